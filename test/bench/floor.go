@@ -36,7 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// floorWorkers are as many as the provider has for a kind.
+// floorWorkers are twice as many as the provider has for one configuration.
 const floorWorkers = 24
 
 // A floor makes what any Crossplane provider must make to create a subscription, and

@@ -22,6 +22,7 @@ import (
 	"math"
 	"net/http"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -118,6 +119,10 @@ func (t *trial) create(ctx context.Context) error {
 		return err
 	}
 	err = t.w.apply(ctx, t.all, func(o *object, _ *gatewayv1alpha1.Subscription) { h.applied(ctx, o) })
+	var suspended time.Duration
+	if err == nil {
+		suspended, err = t.suspend(ctx, h)
+	}
 	if err := errors.Join(err, h.wait()); err != nil {
 		return err
 	}
@@ -146,7 +151,26 @@ func (t *trial) create(ctx context.Context) error {
 	t.report.note("API-server reads per object, provider: %s", c.reads)
 	t.report.note("API-server writes per object, floor: %s", t.floor.parts)
 	t.report.note("API-server writes per object, direct: %s", t.direct.parts)
+	t.report.add(row{editsInBurst, "suspension to PUT, once all are applied", "ms", ms(suspended), none(), none(), goal{}})
 	return t.lost(ctx, h)
+}
+
+const editsInBurst = "3 edits in the burst"
+
+// suspend one of the first to be created, while most wait for that, and tell how long it took.
+func (t *trial) suspend(ctx context.Context, h *hurry) (time.Duration, error) {
+	o := t.all[slices.IndexFunc(t.all, func(o *object) bool { _, edited := h.due[o]; return !edited })]
+	h.due[o] = haste{change: changeStatus}
+	if err := t.w.eventually(ctx, t.patience(t.n), func() error {
+		if t.w.tracker.readyAt(o).IsZero() || learnIDs([]*object{o}) > 0 {
+			return errors.Errorf("%s is not Ready", o.name)
+		}
+		return nil
+	}); err != nil {
+		return 0, err
+	}
+	took, _, err := t.w.latencies(ctx, []*object{o}, 1, []change{changeStatus}, t.patience(t.n))
+	return longest(took), err
 }
 
 // perObject is the processor time, in ms, that programs took for each of n objects.
@@ -188,10 +212,9 @@ func (t *trial) lost(ctx context.Context, h *hurry) error {
 		t.broken(errors.Errorf("%d subscriptions that nobody edited are not as they are wanted", others))
 	}
 	posts := count(t.site.visits.since(0), func(v visit) bool { return v.Method == http.MethodPost && v.Kind == "subscriptions" })
-	const edits = "3 edits in the burst"
 	t.report.add(
-		row{edits, fmt.Sprintf("lost, of %d", len(h.due)), "", float64(lost), none(), none(), atMost(0)},
-		row{edits, "duplicate POSTs", "", float64(posts - len(t.all)), none(), none(), atMost(0)},
+		row{editsInBurst, fmt.Sprintf("lost, of %d", len(h.due)), "", float64(lost), none(), none(), atMost(0)},
+		row{editsInBurst, "duplicate POSTs", "", float64(posts - len(t.all)), none(), none(), atMost(0)},
 	)
 	return nil
 }

@@ -318,9 +318,11 @@ func mutants() []mutant {
 		in("kind", "hold", "A3", "reconcile.go",
 			`if wait, held := r.holds.remaining(uid, causes, r.clock.Now()); held {`, `if wait, held := r.holds.remaining(uid, causes, r.clock.Now()); held && false {`),
 		in("kind", "no-turns", "A4", "lanes.go",
-			`		ns := q.turns[0]
-`, `		ns := slices.Max(q.turns)
-`),
+			`flow{namespace: req.Namespace, to: to}`, `flow{to: to}`),
+		in("kind", "revocation-behind-creates", "S23", "lanes.go",
+			`flow{namespace: req.Namespace, to: to}`, `flow{namespace: req.Namespace}`),
+		in("kind", "drift-behind-edits", "S30", "lanes.go",
+			`if in.overtaken {`, `if false {`),
 		in("kind", "slow-api-server", "A4", "lanes.go",
 			`return w.under > 0 && now.Sub(w.began) > d`, `return now.Sub(w.began) > d`),
 		in("kind", "limit-in-debt", "A4", "pace.go",

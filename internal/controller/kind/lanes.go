@@ -57,10 +57,33 @@ type lane struct {
 	// have not begun yet. A place is kept for these.
 	under    sets.Set[*pass]
 	admitted map[reconcile.Request]time.Time
-	// waits are those that found it full, and whether somebody waits for them. They are in
-	// one of the queues, where some are longer than they wait.
-	waits           map[reconcile.Request]bool
+	// waits are those that found it full, and what for. They are in one of the queues, where
+	// some are longer than they wait.
+	waits           map[reconcile.Request]purpose
 	urgent, patient queue
+	// overtaken is whether the last one to be let in came before patient ones.
+	overtaken bool
+}
+
+// A purpose is what a pass is for.
+type purpose int
+
+const (
+	// toLook is what nobody waits for: a resync, a retry, a change at the gateway.
+	toLook purpose = iota
+	// toCreate is awaited of what holds nothing yet, and toChange of what does.
+	toCreate
+	toChange
+)
+
+func purposeOf(awaited, holds bool) purpose {
+	switch {
+	case !awaited:
+		return toLook
+	case holds:
+		return toChange
+	}
+	return toCreate
 }
 
 // newLanes leave most of the workers to others, and more where a gateway is slow.
@@ -79,12 +102,12 @@ func laneOf(mg resource.ModernManaged) string {
 }
 
 // enter a lane for a pass. If that is full, the request waits until somebody leaves.
-func (l *lanes) enter(name string, p *pass, req reconcile.Request, urgent bool, now time.Time) bool {
+func (l *lanes) enter(name string, p *pass, req reconcile.Request, to purpose, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	in, ok := l.m[name]
 	if !ok {
-		in = &lane{under: sets.New[*pass](), admitted: map[reconcile.Request]time.Time{}, waits: map[reconcile.Request]bool{}}
+		in = &lane{under: sets.New[*pass](), admitted: map[reconcile.Request]time.Time{}, waits: map[reconcile.Request]purpose{}}
 		if l.m == nil {
 			l.m = map[string]*lane{}
 		}
@@ -97,13 +120,13 @@ func (l *lanes) enter(name string, p *pass, req reconcile.Request, urgent bool, 
 		delete(in.waits, req)
 		return true
 	}
-	switch wasUrgent, waits := in.waits[req]; {
-	case urgent && !wasUrgent:
-		in.urgent.add(req)
-		in.waits[req] = true
-	case !waits:
-		in.patient.add(req)
-		in.waits[req] = false
+	if was, waits := in.waits[req]; !waits || to > was {
+		in.waits[req] = to
+		q := &in.urgent
+		if to == toLook {
+			q = &in.patient
+		}
+		q.add(req, to)
 	}
 	return false
 }
@@ -179,47 +202,60 @@ func (l *lanes) admit(name string, in *lane, now time.Time) (next []reconcile.Re
 	return next
 }
 
-// next of those who wait.
+// next of those who wait. Urgent ones come first, but no two in a row: what was changed at a
+// gateway is set back also while thousands are created or edited.
 func (in *lane) next() (reconcile.Request, bool) {
 	waits := func(req reconcile.Request) bool { _, ok := in.waits[req]; return ok }
-	for _, q := range []*queue{&in.urgent, &in.patient} {
+	order := []*queue{&in.urgent, &in.patient}
+	if in.overtaken {
+		slices.Reverse(order)
+	}
+	for _, q := range order {
 		if req, ok := q.next(waits); ok {
 			delete(in.waits, req)
+			in.overtaken = q == &in.urgent && len(in.patient.turns) > 0
 			return req, true
 		}
 	}
 	return reconcile.Request{}, false
 }
 
-// A queue takes one of each namespace in turn, so that nobody waits for all that another
-// tenant asked for before. Those of one namespace keep their order.
+// A queue takes one of each flow in turn, so that nobody waits for all that another tenant
+// asked for before, and no revocation for all that is to be created.
 type queue struct {
-	turns []string
-	of    map[string][]reconcile.Request
+	turns []flow
+	of    map[flow][]reconcile.Request
 }
 
-func (q *queue) add(req reconcile.Request) {
+// A flow is those who keep their order.
+type flow struct {
+	namespace string
+	to        purpose
+}
+
+func (q *queue) add(req reconcile.Request, to purpose) {
 	if q.of == nil {
-		q.of = map[string][]reconcile.Request{}
+		q.of = map[flow][]reconcile.Request{}
 	}
-	if len(q.of[req.Namespace]) == 0 {
-		q.turns = append(q.turns, req.Namespace)
+	f := flow{namespace: req.Namespace, to: to}
+	if len(q.of[f]) == 0 {
+		q.turns = append(q.turns, f)
 	}
-	q.of[req.Namespace] = append(q.of[req.Namespace], req)
+	q.of[f] = append(q.of[f], req)
 }
 
 // next of those who still wait.
 func (q *queue) next(waits func(reconcile.Request) bool) (reconcile.Request, bool) {
 	for len(q.turns) > 0 {
-		ns := q.turns[0]
+		f := q.turns[0]
 		q.turns = q.turns[1:]
-		all := q.of[ns]
+		all := q.of[f]
 		i := slices.IndexFunc(all, waits)
 		if i >= 0 && i+1 < len(all) {
-			q.of[ns] = all[i+1:]
-			q.turns = append(q.turns, ns)
+			q.of[f] = all[i+1:]
+			q.turns = append(q.turns, f)
 		} else {
-			delete(q.of, ns)
+			delete(q.of, f)
 		}
 		if i >= 0 {
 			return all[i], true

@@ -45,7 +45,7 @@ func TestLanes(t *testing.T) {
 	enter := func(reason, lane string, now time.Time, want bool) *pass {
 		t.Helper()
 		p := &pass{}
-		if got := l.enter(lane, p, request("any"), false, now); got != want {
+		if got := l.enter(lane, p, request("any"), toLook, now); got != want {
 			t.Errorf("%s enter(%s): %t, want %t", reason, lane, got, want)
 		}
 		return p
@@ -95,14 +95,14 @@ func TestLanesOfManySlowOnes(t *testing.T) {
 	l, under := newLanes(workers), 0
 	for n := range 10 {
 		lane := strconv.Itoa(n)
-		for l.enter(lane, &pass{}, request("any"), false, now) {
+		for l.enter(lane, &pass{}, request("any"), toLook, now) {
 			under++
 		}
 	}
 	if under >= workers {
 		t.Errorf("all of %d workers wait", workers)
 	}
-	if !l.enter("healthy", &pass{}, request("edited"), true, now) {
+	if !l.enter("healthy", &pass{}, request("edited"), toChange, now) {
 		t.Error("who leads elsewhere is not let in")
 	}
 }
@@ -117,16 +117,16 @@ func TestLanesInOrder(t *testing.T) {
 	first, second := &pass{}, &pass{}
 	asks := func(p *pass) { p.waits.begin(func() time.Time { return now }) }
 	for _, p := range []*pass{first, second} {
-		if !l.enter("a", p, request("in"), false, now) {
+		if !l.enter("a", p, request("in"), toLook, now) {
 			t.Fatal("a lane of two is full with less")
 		}
 		asks(p)
 	}
 	for _, name := range []string{"patient", "other", "patient", "gone"} {
-		l.enter("a", &pass{}, request(name), false, now)
+		l.enter("a", &pass{}, request(name), toLook, now)
 	}
-	l.enter("a", &pass{}, request("edited"), true, now)
-	l.enter("a", &pass{}, request("other"), true, now)
+	l.enter("a", &pass{}, request("edited"), toChange, now)
+	l.enter("a", &pass{}, request("other"), toChange, now)
 
 	leave := func(p *pass, at time.Time, want ...string) {
 		t.Helper()
@@ -139,55 +139,78 @@ func TestLanesInOrder(t *testing.T) {
 		}
 	}
 	leave(first, now, "edited")
-	if l.enter("a", &pass{}, request("overtakes"), true, now) {
+	if l.enter("a", &pass{}, request("overtakes"), toChange, now) {
 		t.Error("the place of who was let in is taken by another")
 	}
 	in := &pass{}
-	l.enter("a", in, request("edited"), true, now)
-	leave(in, now, "other")
-	l.enter("a", in, request("other"), true, now)
+	l.enter("a", in, request("edited"), toChange, now)
+	leave(in, now, "patient")
+	l.enter("a", in, request("patient"), toLook, now)
 	leave(in, now.Add(2*slowAfter))
 	// Whatever comes to an end lets in as many as there is room for.
-	leave(second, now.Add(2*slowAfter), "overtakes", "patient")
+	leave(second, now.Add(2*slowAfter), "other", "gone")
 	leave(&pass{}, now.Add(2*slowAfter))
 	// A place is not kept for ever.
-	leave(&pass{}, now.Add(3*slowAfter+placeKept), "gone")
+	leave(&pass{}, now.Add(3*slowAfter+placeKept), "overtakes")
 	leave(&pass{}, now.Add(4*slowAfter+2*placeKept))
 	if len(l.m) != 0 {
 		t.Errorf("%d lanes are remembered", len(l.m))
 	}
 }
 
-// What one tenant asks for waits for its own, and not for all that another asked for before.
+// Nobody waits for all that was asked for before, unless it is of their own sort.
 //
-// contract: A4
+// contract: A4, S23, S30
 func TestLanesInTurn(t *testing.T) {
-	now := time.Unix(1000, 0)
-	l, under := newLanes(8), &pass{}
-	of := func(ns, name string) reconcile.Request {
-		return reconcile.Request{NamespacedName: types.NamespacedName{Namespace: ns, Name: name}}
+	type waiter struct {
+		namespace, name string
+		to              purpose
 	}
-	if !l.enter("a", under, of("busy", "0"), true, now) {
-		t.Fatal("an empty lane is full")
+	cases := map[string]struct {
+		reason string
+		args   []waiter
+		want   []string
+	}{
+		"Tenants": {
+			reason: "Namespaces take turns, and who asks twice has one place.",
+			args:   []waiter{{"busy", "1", toChange}, {"busy", "2", toChange}, {"busy", "3", toChange}, {"quiet", "new", toCreate}, {"quiet", "new", toCreate}},
+			want:   []string{"1", "new", "2", "3"},
+		},
+		"Revocation": {
+			reason: "An edit does not wait for all that its own namespace creates.",
+			args:   []waiter{{"ns", "1", toCreate}, {"ns", "2", toCreate}, {"ns", "3", toCreate}, {"ns", "revoked", toChange}},
+			want:   []string{"1", "revoked", "2", "3"},
+		},
+		"Drift": {
+			reason: "What was changed at the gateway does not wait until nobody asks for anything.",
+			args:   []waiter{{"busy", "1", toCreate}, {"busy", "2", toChange}, {"busy", "3", toCreate}, {"quiet", "drifted", toLook}},
+			want:   []string{"1", "drifted", "2", "3"},
+		},
+		"Resync": {
+			reason: "An edit overtakes resyncs, its own too.",
+			args:   []waiter{{"ns", "1", toLook}, {"other", "2", toLook}, {"ns", "edited", toLook}, {"ns", "edited", toChange}},
+			want:   []string{"edited", "1", "2"},
+		},
 	}
-	for _, name := range []string{"1", "2", "3"} {
-		l.enter("a", &pass{}, of("busy", name), true, now)
-	}
-	for range 2 {
-		l.enter("a", &pass{}, of("quiet", "1"), true, now)
-	}
-	l.enter("a", &pass{}, of("another", "1"), false, now)
-	for _, want := range []reconcile.Request{of("busy", "1"), of("quiet", "1"), of("busy", "2"), of("busy", "3"), of("another", "1")} {
-		next := l.leave("a", under, now)
-		if diff := cmp.Diff([]reconcile.Request{want}, next); diff != "" {
-			t.Errorf("let in: -want, +got:\n%s", diff)
-		}
-		if under = (&pass{}); !l.enter("a", under, want, true, now) {
-			t.Errorf("%s is not let in", want)
-		}
-	}
-	if next := l.leave("a", under, now); len(next) > 0 || len(l.m) > 0 {
-		t.Errorf("%v is let in, %d lanes are remembered", next, len(l.m))
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			now := time.Unix(1000, 0)
+			l, under := newLanes(8), &pass{}
+			l.enter("a", under, request("in"), toLook, now)
+			for _, w := range tc.args {
+				l.enter("a", &pass{}, reconcile.Request{NamespacedName: types.NamespacedName{Namespace: w.namespace, Name: w.name}}, w.to, now)
+			}
+			var got []string
+			for next := l.leave("a", under, now); len(next) == 1 && l.enter("a", under, next[0], toLook, now); next = l.leave("a", under, now) {
+				got = append(got, next[0].Name)
+			}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
+				t.Errorf("%s\nlet in: -want, +got:\n%s", tc.reason, diff)
+			}
+			if len(l.m) > 0 {
+				t.Errorf("%d lanes are remembered", len(l.m))
+			}
+		})
 	}
 }
 
@@ -198,11 +221,11 @@ func TestLanesForget(t *testing.T) {
 	now := time.Unix(1000, 0)
 	l := newLanes(8)
 	in := &pass{}
-	if !l.enter("a", in, request("in"), false, now) {
+	if !l.enter("a", in, request("in"), toLook, now) {
 		t.Fatal("an empty lane is full")
 	}
 	for _, name := range []string{"gone", "deleted", "next"} {
-		l.enter("a", &pass{}, request(name), false, now)
+		l.enter("a", &pass{}, request(name), toLook, now)
 	}
 	if diff := cmp.Diff([]reconcile.Request{request("gone")}, l.leave("a", in, now)); diff != "" {
 		t.Errorf("let in: -want, +got:\n%s", diff)

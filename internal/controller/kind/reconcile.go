@@ -103,7 +103,7 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 		return atLeisure(d), nil
 	}
 	p, lane := &pass{}, laneOf(mg)
-	if !r.lanes.enter(lane, p, req, urgent, r.clock.Now()) {
+	if !r.lanes.enter(lane, p, req, purposeOf(urgent, r.kind.Holds(mg)), r.clock.Now()) {
 		r.pace.postpone(req, urgent)
 		return reconcile.Result{RequeueAfter: jitter(lanePause, 0.2)}, nil
 	}

@@ -80,6 +80,7 @@ func newBench(t *testing.T, objects ...client.Object) *bench {
 		GroupVersionKind: gatewayv1alpha1.SubscriptionGroupVersionKind,
 
 		New:     func() *gatewayv1alpha1.Subscription { return &gatewayv1alpha1.Subscription{} },
+		Holds:   func(o *gatewayv1alpha1.Subscription) bool { return o.Status.Deployed },
 		Secrets: func(*gatewayv1alpha1.Subscription) []string { return []string{"tok"} },
 		Guard: func(context.Context, *gatewayv1alpha1.Subscription, Environment) (bool, error) {
 			b.guards++
