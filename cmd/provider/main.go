@@ -55,6 +55,7 @@ type options struct {
 	LeaderElectionID         string        `help:"Name of the lease for leader election. Providers that share its namespace, and are no replicas of each other, need one each. Default: crossplane-leader-election-provider-apiplatform." name:"leader-election-id" env:"LEADER_ELECTION_ID" placeholder:"NAME"`
 	MetricsBindAddress       string        `help:"Where metrics are served; 0 serves none." default:":8080" env:"METRICS_BIND_ADDRESS"`
 	HealthProbeBindAddress   string        `help:"Where /healthz and /readyz are served; 0 serves neither." default:":8081" env:"HEALTH_PROBE_BIND_ADDRESS"`
+	PprofBindAddress         string        `help:"Where Go's profiles are served, under /debug/pprof and to anybody; 0 serves none." default:"0" env:"PPROF_BIND_ADDRESS"`
 	Debug                    bool          `help:"Log what is done in detail." env:"DEBUG"`
 	EnableManagementPolicies bool          `help:"Let spec.managementPolicies take effect, which they do unless this is turned off." default:"true" negatable:"" env:"ENABLE_MANAGEMENT_POLICIES"`
 	EnableChangelogs         bool          `help:"Send every change at a gateway to the change log service." env:"ENABLE_CHANGELOGS"`
@@ -132,6 +133,7 @@ func (o *options) run(ctx context.Context) error {
 		LeaderElectionID:        o.LeaderElectionID,
 		MetricsBindAddress:      o.MetricsBindAddress,
 		HealthProbeBindAddress:  o.HealthProbeBindAddress,
+		PprofBindAddress:        o.PprofBindAddress,
 		ManagementPolicies:      o.EnableManagementPolicies,
 		ChangeLogger:            changes,
 		Version:                 version,

@@ -110,6 +110,9 @@ type Options struct {
 	// served; "0" serves none.
 	MetricsBindAddress, HealthProbeBindAddress string
 
+	// PprofBindAddress is where Go's profiles are served; nowhere if empty or "0".
+	PprofBindAddress string
+
 	// ManagementPolicies lets spec.managementPolicies take effect.
 	ManagementPolicies bool
 
@@ -173,6 +176,7 @@ func NewManager(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager,
 		RenewDeadline:                 &renew,
 		Metrics:                       server.Options{BindAddress: o.MetricsBindAddress},
 		HealthProbeBindAddress:        o.HealthProbeBindAddress,
+		PprofBindAddress:              o.PprofBindAddress,
 		// A replica that waits to lead has its caches filled by then.
 		Controller: config.Controller{SkipNameValidation: &o.SkipNameValidation, EnableWarmup: new(true)},
 	})

@@ -50,6 +50,8 @@ provider:
   metricsBindAddress: :8080
   # Where /healthz and /readyz are served; `"0"` serves neither, and then there are no probes.
   healthProbeBindAddress: :8081
+  # Where Go's profiles are served, to anybody: `127.0.0.1:6060` for `kubectl port-forward`; `"0"` serves none.
+  pprofBindAddress: "0"
   # Log what is done in detail.
   debug: false
   # Let `spec.managementPolicies` take effect.
