@@ -189,6 +189,8 @@ func (c accessCase) target(sub *resource) (*target, condition) {
 		return no(reasonProductMissing, "there is no APIProduct %q in namespace %q; name one that is there in spec.productRef, or have the platform team create it", name, c.Namespace)
 	case c.Product.Deleting && kept == nil:
 		return no(reasonProductDeleting, "the APIProduct %q is being deleted and takes no new accesses; name another one in spec.productRef", name)
+	case !atGateway && c.takesTokenAlong(kept):
+		return no(reasonOwnTokenDenied, ownTokenDenied, name)
 	}
 
 	same := kept != nil && kept.Product == name
@@ -243,6 +245,12 @@ func (c accessCase) target(sub *resource) (*target, condition) {
 	}
 	accepted.Message = strings.Join(says, "; ")
 	return t, accepted
+}
+
+// takesTokenAlong tells whether an access would bring a token of its own from the product that
+// it has to one that allows none.
+func (c accessCase) takesTokenAlong(from *target) bool {
+	return from != nil && from.Product != c.Spec.ProductRef.Name && c.Spec.TokenSecretRef != nil && c.Product.Spec.OwnTokens != ownTokensAllow
 }
 
 // held is what a Subscription has, and whether it is at the gateway. Of one that is, the
@@ -393,7 +401,7 @@ func (c accessCase) secrets(sub *resource, t *target) (name string, token map[st
 			return text(sub.Object.Object, "spec", "writeConnectionSecretToRef", "name"), there, refused
 		}
 	case !allowed && (text(there, "name") != ref.Name || cmp.Or(text(there, "key"), keyToken) != cmp.Or(ref.Key, keyToken)):
-		return name, there, no(reasonOwnTokenDenied, "the APIProduct %q takes no tokens of your own; remove spec.tokenSecretRef to have one generated, or have the platform team set spec.ownTokens of the product to %s", c.Spec.ProductRef.Name, ownTokensAllow)
+		return name, there, no(reasonOwnTokenDenied, ownTokenDenied, c.Spec.ProductRef.Name)
 	}
 	token = map[string]any{"name": ref.Name}
 	if ref.Key != "" {
@@ -404,6 +412,8 @@ func (c accessCase) secrets(sub *resource, t *target) (name string, token map[st
 
 // ownTokensAllow is what lets accesses to a product have tokens of their owners' own.
 const ownTokensAllow = "Allow"
+
+const ownTokenDenied = "the APIProduct %q takes no tokens of your own; remove spec.tokenSecretRef to have one generated, or have the platform team set spec.ownTokens of the product to " + ownTokensAllow
 
 // subscription that is composed. Crossplane names it, so that it is never one that
 // somebody else made.
@@ -520,7 +530,7 @@ func (c accessCase) inWords(applied condition, t target, sub *resource) conditio
 		applied.Message = fmt.Sprintf("application %q has access to API %q of product %q under plan %q", c.Spec.Application, t.API, t.Product, t.Plan)
 		if c.Spec.Suspended {
 			applied.Reason = reasonSuspended
-			applied.Message = "suspended: the gateway refuses calls with its token; set spec.suspended to false to let them through again"
+			applied.Message = "suspended: the gateway refuses calls with its token; set spec.suspended to false to let them through again" + c.productWarns(t)
 		}
 		if said != "" {
 			applied.Message += "; " + said
@@ -572,6 +582,20 @@ func (c accessCase) productSays(t target) string {
 		return ""
 	}
 	return fmt.Sprintf(". The platform team finds in APIProduct %q: %s", t.Product, strings.Join(says, "; "))
+}
+
+// productWarns is what the product says of an API although that is ready, such as that it
+// takes no token to call it.
+func (c accessCase) productWarns(t target) string {
+	if c.Product == nil {
+		return ""
+	}
+	for _, p := range c.Product.Status.APIs {
+		if p.Name == t.API && p.Ready && p.Message != "" {
+			return fmt.Sprintf(". But the platform team has to look at API %q of APIProduct %q: %s", t.API, t.Product, p.Message)
+		}
+	}
+	return ""
 }
 
 // configName of a provider configuration.

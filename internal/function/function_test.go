@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -138,6 +139,64 @@ func TestOwnTokens(t *testing.T) {
 			})
 		}
 	}
+}
+
+// An access that is not at the gateway yet takes no token of its own along to a product that
+// allows none.
+func TestOwnTokenStaysWithItsProduct(t *testing.T) {
+	mine := map[string]any{"name": "mine"}
+	got, err := (&Function{}).RunFunction(t.Context(), request(t, testArgs{
+		XR:     "access",
+		Change: map[string]any{"spec": map[string]any{"productRef": map[string]any{"name": "strict"}, "tokenSecretRef": mine}},
+		Observed: map[string]testObserved{nameSubscription: {testObject: testObject{Is: "subscription", Change: map[string]any{
+			"spec": map[string]any{"forProvider": map[string]any{"subscriptionTokenSecretRef": mine}}, "status": nil,
+		}}}},
+		Required: map[string][]testObject{"product": {{Is: "product", Change: map[string]any{
+			"metadata": map[string]any{"name": "strict"}, "spec": map[string]any{"ownTokens": nil},
+		}}}},
+	}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	api := text(got.GetDesired().GetResources()[nameSubscription].GetResource().AsMap(), "spec", "forProvider", "apiIdRef", "name")
+	if reason := got.GetConditions()[0].GetReason(); reason != reasonOwnTokenDenied || api != "books.v1" {
+		t.Errorf("Accepted says %s, and the Subscription is to %s", reason, api)
+	}
+}
+
+// That everybody can call an API is told by its product, and by an access whose suspension
+// keeps nobody out.
+func TestOpenToAll(t *testing.T) {
+	const warning = "the gateway lets everybody call it"
+	tells := func(condition string, args testArgs) map[string]any {
+		t.Helper()
+		got, err := (&Function{}).RunFunction(t.Context(), request(t, args))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !slices.ContainsFunc(got.GetConditions(), func(c *fnv1.Condition) bool {
+			return c.GetType() == condition && c.GetStatus() == fnv1.Status_STATUS_CONDITION_TRUE && strings.Contains(c.GetMessage(), warning)
+		}) {
+			t.Errorf("%s of the %s does not warn: %v", condition, args.XR, got.GetConditions())
+		}
+		return got.GetDesired().GetComposite().GetResource().AsMap()
+	}
+	observed := map[string]testObserved{"api-v1": {testObject: testObject{Is: "apiV1", Change: map[string]any{"status": map[string]any{"conditions": []any{
+		map[string]any{"type": typeReady, "status": isTrue, "observedGeneration": 1},
+		map[string]any{"type": TypeApplied, "status": isTrue, "observedGeneration": 1, "message": warning},
+	}}}}}}
+	for name, is := range map[string]string{"api-v2": "apiV2", "plan-bronze": "planBronze", "plan-gold": "planGold"} {
+		observed[name] = testObserved{testObject: testObject{Is: is}}
+	}
+	product := tells(TypeAPIsReady, testArgs{XR: "product", Observed: observed})
+	tells(TypeApplied, testArgs{
+		XR:     "access",
+		Change: map[string]any{"spec": map[string]any{"suspended": true}},
+		Observed: map[string]testObserved{nameSubscription: {testObject: testObject{Is: "subscription", Change: map[string]any{
+			"spec": map[string]any{"forProvider": map[string]any{"status": "INACTIVE"}},
+		}}}},
+		Required: map[string][]testObject{"product": {{Is: "product", Change: product}}},
+	})
 }
 
 // fataler is a test, or a check of a property.

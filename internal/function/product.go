@@ -171,9 +171,10 @@ func judgeProduct(c productCase) verdict {
 func (v *verdict) compose(name string, r *resource, desired map[string]any, p part) part {
 	ready, applied := judgeManaged(desired, r)
 	v.Composed[name] = desiredResource{Object: desired, Ready: ready}
-	p.ready = ready
+	// Of what is in force a message is a warning.
+	p.ready, p.message = ready, inProductsTerms.Replace(planOfAPI.ReplaceAllString(applied.Message, ""))
 	if !ready || applied.Status != isTrue {
-		p.reason, p.message = applied.Reason, inProductsTerms.Replace(planOfAPI.ReplaceAllString(applied.Message, ""))
+		p.reason = applied.Reason
 	}
 	if applied.Reason == string(v1alpha1.ReasonGatewayUnavailable) {
 		p.message = fmt.Sprintf("the gateway cannot be asked; what is there stays as it is, and it is tried again by itself; if it lasts, look at %s: %s",
@@ -464,16 +465,18 @@ func (c productCase) protect(v *verdict, name, apiVersion, kind, object, reason 
 
 // summary of the APIs or of the plans.
 func summary(t, what string, parts []part) condition {
-	var not []string
+	var not, warnings []string
 	for _, p := range parts {
 		if !p.ready || p.reason != "" {
 			not = append(not, fmt.Sprintf("%s %q: %s: %s", what, p.name, p.reason, p.message))
+		} else if p.message != "" {
+			warnings = append(warnings, fmt.Sprintf("%s %q: %s", what, p.name, p.message))
 		}
 	}
 	if len(not) > 0 {
 		return condition{Type: t, Status: isFalse, Reason: reasonNotReady, Message: strings.Join(not, "; ")}
 	}
-	return condition{Type: t, Status: isTrue, Reason: reasonReady}
+	return condition{Type: t, Status: isTrue, Reason: reasonReady, Message: strings.Join(warnings, "; ")}
 }
 
 // told is the condition that tells what is kept.
