@@ -263,3 +263,23 @@ func TestHandmadeAtAnotherGateway(t *testing.T) {
 	b.at.Accepted = true
 	ready(t, b.settle(mg))
 }
+
+// Nor is it where the gateway was replaced under its address, which no answer about an API tells.
+//
+// contract: S36, A11
+func TestHandmadeAtReplacedGateway(t *testing.T) {
+	mg := managedBooks()
+	b := newBench(t, mg)
+	b.Gateway.AddPlan("Gold")
+	b.at.GatewayID = b.Gateway.GatewayID()
+	ready(t, b.settle(mg))
+	b.Gateway.SetGatewayID("another")
+	b.Gateway.DeleteAPI("books")
+	b.Gateway.AddAPI("books")
+	writes := b.Gateway.Writes()
+	got, err := b.pass(mg)
+	refusedFor(t, got, err, v1alpha1.ReasonGatewayChanged)
+	if n := b.Gateway.Writes() - writes; n != 0 {
+		t.Errorf("%d writes at a gateway that nobody confirmed", n)
+	}
+}

@@ -132,13 +132,6 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.RestApi) (*finding, er
 		return nil, e.refuse(mg, v1alpha1.ReasonRefused, err.Error())
 	case gateway.IsAbsent(err):
 		f.got = nil
-		if f.baseline != nil && !meta.WasDeleted(mg) {
-			if err := e.at.Identify(ctx, e, f.baseline.GatewayID); err != nil {
-				conditions.Set(mg, conditions.Unknown(err))
-				return nil, err
-			}
-			s.sameGateway = e.at.Recorded(f.baseline.Endpoint, f.baseline.GatewayID)
-		}
 		if s.heldHere, err = e.recordedHere(ctx, mg, f.handle, nil); err != nil {
 			return nil, err
 		}
@@ -160,6 +153,14 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.RestApi) (*finding, er
 		if s.heldHere, err = e.heldHere(ctx, mg, f.got); err != nil {
 			return nil, err
 		}
+	}
+	if f.baseline != nil && !s.deleting && (!s.present || s.mark != ours && !hasSeen(mg, f.got)) {
+		// Nothing here shows that this is still the gateway of the record.
+		if err := e.at.Identify(ctx, e, f.baseline.GatewayID); err != nil {
+			conditions.Set(mg, conditions.Unknown(err))
+			return nil, err
+		}
+		s.sameGateway = e.at.Recorded(f.baseline.Endpoint, f.baseline.GatewayID)
 	}
 	f.verdict = decide(s)
 	return f, nil
