@@ -55,7 +55,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 	case p != nil:
 		return managed.ExternalObservation{}, p
 	}
-	listed, err := e.listWith(ctx, id)
+	listed, err := e.listWith(ctx, cr, id)
 	if err != nil {
 		return managed.ExternalObservation{}, e.missAPI(err)
 	}
@@ -78,7 +78,6 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 	e.observed = s
 
 	if e.policies.ShouldOnlyObserve() {
-		e.memory.watched = watched{id: s.ID, apiID: e.wish.APIID, apiInternalID: s.APIID}
 		e.incumbents.Saw(cr.GetUID(), h)
 		e.report(ctx, cr, s)
 		cr.Status.AtProvider.Origin = v1alpha1.OriginImported
@@ -127,11 +126,11 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 
 // listWith lists the subscriptions on the API that is asked for. Of what was found there
 // before, and is only observed, one that is read for all tells as much.
-func (e *external) listWith(ctx context.Context, id string) ([]gateway.Subscription, error) {
-	if w := e.memory.watched; e.policies.ShouldOnlyObserve() && w.id == id && w.apiID == e.wish.APIID {
+func (e *external) listWith(ctx context.Context, cr *v1alpha1.Subscription, id string) ([]gateway.Subscription, error) {
+	if was := cr.Status.AtProvider; e.policies.ShouldOnlyObserve() && was.ID == id && was.APIID == e.wish.APIID && was.Endpoint == e.at.Endpoint {
 		got, err := e.gateway.ObserveSubscription(ctx, e.lookAs, id)
 		switch {
-		case err == nil && got.APIID == w.apiInternalID:
+		case err == nil && got.APIID == was.APIInternalID:
 			return []gateway.Subscription{*got}, nil
 		case err != nil && !gateway.IsNotFound(err):
 			return nil, err

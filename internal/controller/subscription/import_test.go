@@ -392,8 +392,8 @@ func TestDriftIsReported(t *testing.T) {
 	w.silent(secretToken)
 }
 
-// What is only observed is found under its API once, and costs nothing from then on. If the API
-// is another one by then, so is what it has.
+// What is only observed is found under its API once, and costs nothing from then on, nor after a
+// restart. If the API is another one by then, so is what it has.
 //
 // contract: A10, S18
 func TestObservingCostsNothing(t *testing.T) {
@@ -412,6 +412,7 @@ func TestObservingCostsNothing(t *testing.T) {
 	}
 	ofAPI := emulator.Match{Kind: emulator.Subscriptions, Where: func(r emulator.Request) bool { return len(r.Query) > 0 }}
 	look(v1alpha1.ReasonApplied)
+	w.restart()
 	w.ResetJournal()
 	for range 5 {
 		look(v1alpha1.ReasonApplied)

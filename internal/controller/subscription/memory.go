@@ -96,14 +96,7 @@ type memory struct {
 	// inTheWay is the part of it that only the gateway can tell.
 	inTheWay string
 
-	// watched is what is only observed, and was found under its API.
-	watched watched
-
 	// published is the state of the connection Secret after it was last written or
 	// found to be right.
 	published string
 }
-
-// watched is a subscription that was found under an API, by the handle of the API and the
-// ID that the gateway gives it: another API of that handle has another one.
-type watched struct{ id, apiID, apiInternalID string }
