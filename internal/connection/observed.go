@@ -19,6 +19,7 @@ package connection
 import (
 	"context"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 
@@ -62,8 +63,8 @@ type observed struct {
 	plans         *observation.Shared[gateway.SubscriptionPlan]
 	apis          *observation.Shared[ObservedRestAPI]
 
-	// allPlans are for those who look for one that they know by another thing than its ID.
-	allPlans *recentPlans
+	// planNames are the plans by name, for Subscriptions that know no more of theirs.
+	planNames *observation.Shared[gateway.SubscriptionPlan]
 }
 
 // observe a gateway through a client. Nothing is read before somebody looks.
@@ -72,7 +73,11 @@ func observe(c *gateway.Client, interval time.Duration, now func() time.Time, wa
 		return observation.Options{Interval: interval, Clock: passiveClock(now), Wake: func(cause observation.Cause, who []types.NamespacedName) { wake(of, cause, who) }}
 	}
 	return &observed{
-		allPlans: newRecentPlans(c, interval, now),
+		planNames: observation.New(observation.Source[gateway.SubscriptionPlan]{
+			List: c.ListSubscriptionPlans,
+			ID:   func(p *gateway.SubscriptionPlan) string { return p.PlanName },
+			Same: func(a, b *gateway.SubscriptionPlan) bool { return a.ID == b.ID },
+		}, options(gateway.KindSubscription)),
 		subscriptions: observation.New(observation.Source[gateway.Subscription]{
 			List: func(ctx context.Context) ([]gateway.Subscription, error) {
 				return c.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
@@ -155,6 +160,7 @@ func (o *observed) refresh(ctx context.Context) {
 	for _, r := range o.readings() {
 		wg.Go(func() { r.Refresh(ctx) })
 	}
+	o.planNames.Refresh(ctx)
 	wg.Wait()
 }
 
@@ -173,7 +179,12 @@ func (o *observed) ages() map[gateway.Kind]time.Duration {
 }
 
 // forget a managed resource that looks elsewhere, or nowhere, by now.
-func (o *observed) forget(who Looker) { o.readings()[who.Kind].Forget(who.Name) }
+func (o *observed) forget(who Looker) {
+	o.readings()[who.Kind].Forget(who.Name)
+	if who.Kind == gateway.KindSubscription {
+		o.planNames.Forget(who.Name)
+	}
+}
 
 // Observed tells whether one reading of the gateway serves all who look at it.
 func (g *Gateway) Observed() bool { return g.link.observed != nil }
@@ -186,7 +197,7 @@ func (g *Gateway) ObserveSubscription(ctx context.Context, l Look, id string) (*
 	}
 	answered := waiting(ctx)
 	defer answered()
-	g.link.pool.lookers.move(Looker{gateway.KindSubscription, l.Who}, g.link.observed)
+	g.link.pool.lookers.look(Looker{gateway.KindSubscription, l.Who}, g.link.observed)
 	return g.link.observed.subscriptions.Get(ctx, l.Who, id, l.Need)
 }
 
@@ -197,19 +208,28 @@ func (g *Gateway) ObserveSubscriptionPlan(ctx context.Context, l Look, id string
 	}
 	answered := waiting(ctx)
 	defer answered()
-	g.link.pool.lookers.move(Looker{gateway.KindSubscriptionPlan, l.Who}, g.link.observed)
+	g.link.pool.lookers.look(Looker{gateway.KindSubscriptionPlan, l.Who}, g.link.observed)
 	return g.link.observed.plans.Get(ctx, l.Who, id, l.Need)
 }
 
-// ListObservedSubscriptionPlans returns all plans as they were read for all who ask for them, no
-// longer ago than the look allows. Nobody is woken when they change.
-func (g *Gateway) ListObservedSubscriptionPlans(ctx context.Context, l Look) ([]gateway.SubscriptionPlan, error) {
+// ObservePlanID returns the ID of the plan with a name, empty if there is none, for a
+// Subscription. That is woken when the name comes to mean another plan, or none.
+func (g *Gateway) ObservePlanID(ctx context.Context, l Look, name string) (string, error) {
 	if g.link.observed == nil {
-		return g.ListSubscriptionPlans(ctx)
+		plans, err := g.ListSubscriptionPlans(ctx)
+		if i := slices.IndexFunc(plans, func(p gateway.SubscriptionPlan) bool { return p.PlanName == name }); i >= 0 {
+			return plans[i].ID, nil
+		}
+		return "", err
 	}
 	answered := waiting(ctx)
 	defer answered()
-	return g.link.observed.allPlans.get(ctx, l.Need)
+	g.link.pool.lookers.move(Looker{gateway.KindSubscription, l.Who}, g.link.observed)
+	p, err := g.link.observed.planNames.Get(ctx, l.Who, name, l.Need)
+	if p == nil {
+		return "", err
+	}
+	return p.ID, nil
 }
 
 // ObserveRestAPI returns the API with a handle in the same way.
@@ -219,7 +239,7 @@ func (g *Gateway) ObserveRestAPI(ctx context.Context, l Look, handle string) (*O
 	}
 	answered := waiting(ctx)
 	defer answered()
-	g.link.pool.lookers.move(Looker{gateway.KindRestAPI, l.Who}, g.link.observed)
+	g.link.pool.lookers.look(Looker{gateway.KindRestAPI, l.Who}, g.link.observed)
 	return g.link.observed.apis.Get(ctx, l.Who, handle, l.Need)
 }
 
@@ -238,6 +258,14 @@ type lookers struct {
 	away sets.Set[Looker]
 }
 
+// look tells through which connection a looker looks at its own object; nil if at none.
+func (l *lookers) look(who Looker, through *observed) {
+	l.move(who, through)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.away.Delete(who)
+}
+
 // move a looker to a connection; to none if that is nil.
 func (l *lookers) move(who Looker, to *observed) {
 	l.mu.Lock()
@@ -248,7 +276,6 @@ func (l *lookers) move(who Looker, to *observed) {
 	if l.at[who] = to; to == nil {
 		delete(l.at, who)
 	}
-	l.away.Delete(who)
 	l.mu.Unlock()
 	if was != nil && was != to {
 		was.forget(who)
@@ -288,7 +315,7 @@ func (p *Pool) Watches(who Looker) bool {
 }
 
 // Ignore a managed resource that is gone.
-func (p *Pool) Ignore(who Looker) { p.lookers.move(who, nil) }
+func (p *Pool) Ignore(who Looker) { p.lookers.look(who, nil) }
 
 // Observe the gateways of all configurations until the context is done. Each is read
 // when that is due, and if somebody looks at what it has.

@@ -236,54 +236,55 @@ func TestObserveWithoutConfig(t *testing.T) {
 	}
 }
 
-// Who looks for a plan by its name shares the list with all who do. None is older than half
-// an interval, or than the look allows.
+// All who know their plan by its name share one list, whatever the names and whether they are
+// there, and are woken when theirs comes to mean another plan.
 //
 // contract: A10, S25
-func TestListObservedSubscriptionPlans(t *testing.T) {
+func TestObservePlanID(t *testing.T) {
 	w := newObservedWorld(t)
 	gw := w.must(t)
-	closely := look("s")
-	closely.MaxAge = time.Nanosecond
-	lists := 0
-	listed := func(reason string, l Look, read bool, want ...string) {
+	finds := func(reason string, l Look, name, want string, lists int) {
 		t.Helper()
-		plans, err := gw.ListObservedSubscriptionPlans(t.Context(), l)
-		var got []string
-		for _, p := range plans {
-			got = append(got, p.PlanName)
-		}
-		slices.Sort(got)
-		if read {
-			lists++
-		}
-		if n := w.Count(emulator.Match{}); err != nil || !slices.Equal(got, want) || n != lists {
-			t.Errorf("%s\ngot %v, %v after %d lists, want %v after %d", reason, got, err, n, want, lists)
+		w.ResetJournal()
+		got, err := gw.ObservePlanID(t.Context(), l, name)
+		if n := w.Count(emulator.Match{}); err != nil || got != want || n != lists {
+			t.Errorf("%s\ngot %q, %v by %d lists, want %q by %d", reason, got, err, n, want, lists)
 		}
 	}
-	listed("Nothing is read yet.", look("s"), true)
-	w.AddPlan("Gold")
-	listed("Another one asks soon after.", look("other"), false)
-	w.clock.advance(time.Second)
-	listed("Somebody waits.", closely, true, "Gold")
-	w.AddPlan("Silver")
-	w.clock.advance(14 * time.Second)
-	listed("It is young enough.", look("s"), false, "Gold")
-	w.clock.advance(time.Second)
-	w.Inject(emulator.FailOnce(emulator.Match{}, emulator.Status(http.StatusInternalServerError, "no")))
-	if _, err := gw.ListObservedSubscriptionPlans(t.Context(), look("s")); err == nil {
-		t.Error("no error although the list failed")
+	wakes := func(reason string, lists int, want ...string) {
+		t.Helper()
+		w.ResetJournal()
+		w.clock.advance(w.o.DriftInterval)
+		if got, n := w.tick(t.Context()), w.Count(emulator.Match{}); !slices.Equal(got, want) || n != lists {
+			t.Errorf("%s\n%v are woken by %d lists, want %v by %d", reason, got, n, want, lists)
+		}
 	}
-	lists++
-	listed("The one before failed.", look("s"), true, "Gold", "Silver")
+	gold, _ := w.AddPlan("Gold")
+	w.LookAgain(Looker{gateway.KindSubscription, look("a").Who})
+	finds("Nothing is read yet.", look("a"), "Gold", gold.ID, 1)
+	if w.Watches(Looker{gateway.KindSubscription, look("a").Who}) {
+		t.Error("who has looked at a plan's name alone is said to be woken for its subscription")
+	}
+	finds("What is missing takes no list of its own.", look("b"), "Silver", "", 0)
+	wakes("Nothing changed.", 1)
 
-	var all sync.WaitGroup
-	w.clock.advance(time.Minute)
-	for range 20 {
-		all.Go(func() { _, _ = gw.ListObservedSubscriptionPlans(t.Context(), look("s")) })
+	silver, _ := w.AddPlan("Silver")
+	wakes("A plan has come.", 1, "Subscription b vanished")
+	finds("It is in that list.", look("b"), "Silver", silver.ID, 0)
+
+	w.Do(http.MethodPut, "/subscription-plans/"+gold.ID, map[string]any{"planName": "Old"})
+	gold, _ = w.AddPlan("Gold")
+	wakes("The name is another plan's.", 1, "Subscription a changed")
+
+	closely := look("a")
+	closely.Urgent, closely.MaxAge = true, time.Nanosecond
+	w.clock.advance(time.Second)
+	finds("Somebody waits.", closely, "Gold", gold.ID, 1)
+
+	for _, name := range []string{"a", "b"} {
+		w.Ignore(Looker{gateway.KindSubscription, look(name).Who})
 	}
-	all.Wait()
-	listed("Many asked at once.", look("s"), true, "Gold", "Silver")
+	wakes("Nobody is left.", 0)
 }
 
 // A gateway that does not answer costs all who wait for its plans one time-out, and not one
@@ -293,15 +294,15 @@ func TestListObservedSubscriptionPlans(t *testing.T) {
 func TestPlansFailForAllWhoWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		lists, release, failed := 0, make(chan struct{}), errors.New("no answer")
-		r := &recentPlans{interval: time.Minute, now: time.Now, turn: make(chan struct{}, 1), list: func(context.Context) ([]gateway.SubscriptionPlan, error) {
+		r := observation.New(observation.Source[gateway.SubscriptionPlan]{List: func(context.Context) ([]gateway.SubscriptionPlan, error) {
 			lists++
 			<-release
 			return nil, failed
-		}}
+		}}, observation.Options{Interval: time.Minute, Clock: passiveClock(time.Now)})
 		var all sync.WaitGroup
 		for range 5 {
 			all.Go(func() {
-				if _, err := r.get(t.Context(), observation.Need{}); !errors.Is(err, failed) {
+				if _, err := r.Get(t.Context(), look("s").Who, "Gold", observation.Need{Urgent: true}); !errors.Is(err, failed) {
 					t.Errorf("got %v", err)
 				}
 			})
@@ -312,7 +313,7 @@ func TestPlansFailForAllWhoWait(t *testing.T) {
 		if lists != 1 {
 			t.Errorf("the gateway was asked %d times", lists)
 		}
-		if _, err := r.get(t.Context(), observation.Need{}); err == nil || lists != 2 {
+		if _, err := r.Get(t.Context(), look("s").Who, "Gold", observation.Need{Urgent: true}); err == nil || lists != 2 {
 			t.Errorf("who asks later is to ask again: %d lists, %v", lists, err)
 		}
 	})

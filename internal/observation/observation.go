@@ -39,7 +39,8 @@ type Source[T any] struct {
 	// List all objects, complete.
 	List func(ctx context.Context) ([]T, error)
 
-	// Get one object. Its error is passed on unchanged.
+	// Get one object. Its error is passed on unchanged. It is nil where a list is the only
+	// way to find one: what that lacks is then served as nil, without an error.
 	Get func(ctx context.Context, id string) (*T, error)
 
 	// ID of an object. It is called with a lock held, as Same is.
@@ -274,7 +275,7 @@ func (r *Shared[T]) Get(ctx context.Context, who types.NamespacedName, id string
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		if way == list {
+		if way == list || r.source.Get == nil {
 			l := r.list(ctx)
 			if err := r.wait(ctx, l); err != nil {
 				return nil, err
@@ -393,7 +394,7 @@ func (r *Shared[T]) enter(id string) *entry[T] {
 		if v, ok := s.byID[id]; ok {
 			r.store(e, s.order, s.began, v, nil)
 		} else {
-			e.lacked = s.order
+			r.lack(e, s.order, s.began)
 		}
 	}
 	return e

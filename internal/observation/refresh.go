@@ -74,7 +74,7 @@ func (r *Shared[T]) ripen() time.Duration {
 // single tells whether objects are read one by one: a gateway that holds far more than
 // anybody is interested in would be asked for all of it for nothing.
 func (r *Shared[T]) single() bool {
-	return len(r.entries) > 0 && len(r.entries) <= r.few && r.o.Clock.Since(r.counted) < recount*r.o.Interval
+	return r.source.Get != nil && len(r.entries) > 0 && len(r.entries) <= r.few && r.o.Clock.Since(r.counted) < recount*r.o.Interval
 }
 
 // listed takes in a list.
@@ -93,8 +93,7 @@ func (r *Shared[T]) listed(l *request[T], items []T) {
 	}
 	for _, e := range r.entries {
 		if e.listed != l.order && r.clean(e.id, l.order) {
-			// That it is gone, only a request for it proves.
-			e.lacked = l.order
+			r.lack(e, l.order, l.began)
 		}
 		e.succeeded(l.order)
 	}
@@ -110,6 +109,15 @@ func (r *Shared[T]) listed(l *request[T], items []T) {
 		}
 	}
 	r.grew = false
+}
+
+// lack notes that a list lacks an object. That it is gone, only a request for it proves, if
+// there is such a one.
+func (r *Shared[T]) lack(e *entry[T], order uint64, began time.Time) {
+	e.lacked = order
+	if r.source.Get == nil {
+		r.store(e, order, began, nil, nil)
+	}
 }
 
 // round reads those objects that are due, one by one. The first error that proves no

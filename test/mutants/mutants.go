@@ -254,7 +254,7 @@ func mutants() []mutant {
 		observation("lacked-is-there", "observation.go",
 			`func (e *entry[T]) doubtful() bool { return e.value != nil && e.order < e.lacked }`, `func (e *entry[T]) doubtful() bool { return false }`),
 		observation("lacked-is-gone", "refresh.go",
-			`			e.lacked = l.order
+			`			r.lack(e, l.order, l.began)
 `, `			r.store(e, l.order, l.began, nil, context.Canceled)
 `),
 		observation("drift-unseen", "refresh.go",
@@ -293,6 +293,10 @@ func mutants() []mutant {
 			`	case s.elsewhere():
 		return verdict{action: refuse, reason: v1alpha1.ReasonGatewayChanged, message: anothers`, `	case false:
 		return verdict{action: refuse, reason: v1alpha1.ReasonGatewayChanged, message: anothers`),
+		in("restapi", "api-at-replaced-gateway", "S36", "observe.go",
+			`(!s.present || s.mark != ours && !hasSeen(mg, f.got))`, `!s.present`),
+		in("subscription", "reference-to-replaced-gateway", "S25", "references.go",
+			`case !e.at.Recorded(e.at.Endpoint, api.Status.AtProvider.GatewayID):`, `case false:`),
 		in("restapi", "handle-of-gone-api", "R2", "decide.go",
 			`	case s.heldHere:
 		// It is about`, `	case false:

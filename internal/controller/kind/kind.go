@@ -186,10 +186,6 @@ type Kind[T resource.ModernManaged] struct {
 	// Optional.
 	Guard func(ctx context.Context, mg T, env Environment) (bool, error)
 
-	// Polled tells whether a managed resource depends on more at its gateway than the
-	// object it looks at, for whose changes it is woken. Optional.
-	Polled func(mg T) bool
-
 	// Forget is called when a managed resource is gone. Optional.
 	Forget func(uid types.UID)
 
@@ -301,7 +297,7 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		WithOptions(o.ForControllerRuntime()).
 		For(k.New(), builder.WithPredicates(desiredStateChanged()))
 	k.watch(b, mgr.GetClient(), o, r.pace.await)
-	b.WatchesRawSource(o.Wakes.source(gateway.Kind(k.GroupVersionKind.Kind)))
+	b.WatchesRawSource(o.Wakes.source(gateway.Kind(k.GroupVersionKind.Kind), r.pace))
 	if k.Watch != nil {
 		k.Watch(Watches{builder: b, absent: o.Absent, scheme: mgr.GetScheme(), cache: mgr.GetCache()})
 	}

@@ -26,10 +26,14 @@ import (
 	"golang.org/x/time/rate"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
 func request(name string) reconcile.Request {
@@ -284,6 +288,27 @@ func TestPace(t *testing.T) {
 	p.forget(request("next"))
 	if len(p.awaited)+len(p.granted) != 0 {
 		t.Errorf("remembered: %v, %v", p.awaited, p.granted)
+	}
+}
+
+// What was changed at a gateway does not wait for the limit, which thousands of resyncs may have
+// used up. Those whose gateway is merely back do.
+//
+// contract: S30
+func TestPaceOfWoken(t *testing.T) {
+	p := newPace(&workqueue.TypedBucketRateLimiter[string]{Limiter: rate.NewLimiter(rate.Every(time.Hour), 1)})
+	p.begin(request("resync"), false)
+	w, q := &Wakes{Metrics: metrics.New("test")}, priorityqueue.New[reconcile.Request]("")
+	defer q.ShutDown()
+	if err := w.source(gateway.KindSubscription, p).Start(t.Context(), q); err != nil {
+		t.Fatal(err)
+	}
+	for cause, waits := range map[observation.Cause]bool{observation.Changed: false, observation.Vanished: false, observation.Readable: true, observation.Unreadable: true} {
+		req := request(string(cause))
+		w.Wake(gateway.KindSubscription, cause, []types.NamespacedName{req.NamespacedName})
+		if _, d := p.begin(req, false); d > 0 != waits {
+			t.Errorf("%s: it waits %s", cause, d)
+		}
 	}
 }
 

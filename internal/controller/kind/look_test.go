@@ -178,7 +178,7 @@ func TestWakes(t *testing.T) {
 
 	q := priorityqueue.New[reconcile.Request]("test")
 	defer q.ShutDown()
-	if err := w.source(gateway.KindSubscription).Start(t.Context(), q); err != nil {
+	if err := w.source(gateway.KindSubscription, newPace(nil)).Start(t.Context(), q); err != nil {
 		t.Fatal(err)
 	}
 	w.Wake(gateway.KindSubscription, observation.Changed, who)

@@ -47,6 +47,13 @@ func (p *pace) await(req reconcile.Request) {
 	p.awaited.Insert(req)
 }
 
+// grant reconciles that are about to be asked for that they need not wait for their time.
+func (p *pace) grant(requests []reconcile.Request) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.granted.Insert(requests...)
+}
+
 // begin a reconcile. It returns whether somebody waits for it, and if nobody does, how
 // long it has to.
 func (p *pace) begin(req reconcile.Request, awaited bool) (_ bool, d time.Duration) {

@@ -159,8 +159,7 @@ func (r *reconciler[T]) next(mg T, causes string, res reconcile.Result, p *pass)
 		return reconcile.Result{RequeueAfter: r.requeues.next(uid)}
 	}
 	r.requeues.forget(uid)
-	polled := r.kind.Polled != nil && r.kind.Polled(mg)
-	if p.settled && !polled && r.options.Gateways.Watches(r.looker(client.ObjectKeyFromObject(mg))) {
+	if p.settled && r.options.Gateways.Watches(r.looker(client.ObjectKeyFromObject(mg))) {
 		// It is woken when what it looks at changes.
 		return atLeisure(jitter(r.options.ResyncInterval, 0.2))
 	}

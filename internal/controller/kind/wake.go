@@ -38,7 +38,13 @@ type Wakes struct {
 	Metrics *metrics.Metrics
 
 	mu     sync.Mutex
-	queues map[gateway.Kind]workqueue.TypedRateLimitingInterface[reconcile.Request]
+	queues map[gateway.Kind]pacedQueue
+}
+
+// A pacedQueue is the work queue of a kind, and what holds back those who come out of it.
+type pacedQueue struct {
+	queue workqueue.TypedRateLimitingInterface[reconcile.Request]
+	pace  *pace
 }
 
 // Wake managed resources of a kind, after whatever users wait for. It is a
@@ -48,42 +54,53 @@ func (w *Wakes) Wake(of gateway.Kind, cause observation.Cause, who []types.Names
 	for _, name := range who {
 		requests = append(requests, reconcile.Request{NamespacedName: name})
 	}
-	if w.add(of, handler.LowPriority, requests) {
-		w.Metrics.Woke(of, cause, len(who))
+	q, ok := w.queue(of)
+	if !ok || len(who) == 0 {
+		return
 	}
+	if cause == observation.Changed || cause == observation.Vanished {
+		// It is to be set back within a poll, however many resyncs are due.
+		q.pace.grant(requests)
+	}
+	q.add(handler.LowPriority, requests)
+	w.Metrics.Woke(of, cause, len(who))
 }
 
 // admit managed resources of a kind whose lane was full. They come before all else, as
 // nobody can take their place meanwhile, and no more are admitted than have one.
-func (w *Wakes) admit(of gateway.Kind, requests []reconcile.Request) { _ = w.add(of, 1, requests) }
-
-// add requests to the queue of a kind, unless that is not there.
-func (w *Wakes) add(of gateway.Kind, priority int, requests []reconcile.Request) bool {
-	w.mu.Lock()
-	q, ok := w.queues[of]
-	w.mu.Unlock()
-	if !ok || len(requests) == 0 {
-		return false
+func (w *Wakes) admit(of gateway.Kind, requests []reconcile.Request) {
+	if q, ok := w.queue(of); ok && len(requests) > 0 {
+		q.add(1, requests)
 	}
-	if pq, ok := q.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
+}
+
+// queue of a kind, once its controller runs.
+func (w *Wakes) queue(of gateway.Kind) (pacedQueue, bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	q, ok := w.queues[of]
+	return q, ok
+}
+
+func (q pacedQueue) add(priority int, requests []reconcile.Request) {
+	if pq, ok := q.queue.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
 		pq.AddWithOpts(priorityqueue.AddOpts{Priority: new(priority)}, requests...)
-		return true
+		return
 	}
 	for _, r := range requests {
-		q.Add(r)
+		q.queue.Add(r)
 	}
-	return true
 }
 
 // source of the wake-ups of a kind.
-func (w *Wakes) source(of gateway.Kind) source.Source {
+func (w *Wakes) source(of gateway.Kind, p *pace) source.Source {
 	return source.Func(func(_ context.Context, q workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		if w.queues == nil {
-			w.queues = map[gateway.Kind]workqueue.TypedRateLimitingInterface[reconcile.Request]{}
+			w.queues = map[gateway.Kind]pacedQueue{}
 		}
-		w.queues[of] = q
+		w.queues[of] = pacedQueue{queue: q, pace: p}
 		return nil
 	})
 }

@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"context"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
@@ -31,7 +32,7 @@ import (
 // was refused: if its status was changed at the gateway, or the subscription
 // vanished, it is reconciled now; and so is an import that was refused, if what it
 // names fits by now, and a create, if what was in its way is not what it was, or the API
-// is there that was not.
+// or the plan is there that was not.
 func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env kind.Environment) (bool, error) {
 	e, err := c.connect(ctx, cr, env)
 	if err != nil {
@@ -48,6 +49,8 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 	switch {
 	case e.attempt == nil && cr.Status.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonAmbiguousAttempt:
 		// The record was taken away, as was advised.
+		return true, nil
+	case e.planHasCome(ctx, cr):
 		return true, nil
 	case e.baseline == nil && conditions.RefusedAsTaken(&cr.Status.ConditionedStatus):
 		return e.outOfTheWay(ctx, cr)
@@ -72,6 +75,12 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 		return false, nil
 	}
 	return e.policies.ShouldUpdate() && judgeWake(wanted, got.Status, moved || c.contests.Rests(cr.GetUID(), cr.GetGeneration(), e.now())), nil
+}
+
+// planHasCome tells whether the gateway has a plan by now that was missed by its name.
+func (e *external) planHasCome(ctx context.Context, cr *v1alpha1.Subscription) bool {
+	name := cr.Spec.ForProvider.SubscriptionPlanName
+	return name != nil && strings.Contains(cr.GetCondition(v1alpha1.TypeApplied).Message, noPlanNamed(*name).Message) && e.planNamed(ctx, e.lookAs, *name).ID != ""
 }
 
 // outOfTheWay tells whether the gateway has something else by now than what was in

@@ -257,9 +257,11 @@ func (e *external) makeReady(ctx context.Context, cr *v1alpha1.Subscription) err
 	if p != nil {
 		return p
 	}
-	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil && !e.looksNow() {
+	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil && e.lookAs.MaxAge != time.Nanosecond {
 		// A plan that is asked for with a create may not be changed later.
-		if e.wish.Plan = e.planListed(ctx, *name, time.Nanosecond); e.wish.Plan.Problem != nil {
+		now := e.lookAs
+		now.Urgent, now.MaxAge = true, time.Nanosecond
+		if e.wish.Plan = e.planNamed(ctx, now, *name); e.wish.Plan.Problem != nil {
 			return e.wish.Plan.Problem
 		}
 	}

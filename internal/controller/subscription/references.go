@@ -21,7 +21,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -30,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -109,6 +109,9 @@ func (e *external) api(ctx context.Context, cr *v1alpha1.Subscription, kept stri
 		return "", problemf(v1alpha1.ReasonAPIMissing, "waiting for RestApi %q in namespace %q to be at the gateway", api.GetName(), api.GetNamespace()), nil
 	case !e.here(api.Status.AtProvider.Endpoint):
 		return "", problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s and this object at %s; a subscription and its API must be at the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, e.at.Endpoint), nil
+	case !e.at.Recorded(e.at.Endpoint, api.Status.AtProvider.GatewayID):
+		// What this gateway has under the handle is somebody else's.
+		return "", problemf(v1alpha1.ReasonAPIMissing, "RestApi %q in namespace %q is deployed at another gateway than the one that answers at %s now; its condition Applied says what to do", api.GetName(), api.GetNamespace(), e.at.Endpoint), nil
 	}
 	return api.Status.AtProvider.ID, nil, nil
 }
@@ -123,7 +126,7 @@ func (e *external) plan(ctx context.Context, cr *v1alpha1.Subscription, choice s
 	case p.SubscriptionPlanID != nil:
 		return planWish{ID: *p.SubscriptionPlanID}, nil
 	case p.SubscriptionPlanName != nil:
-		return e.planNamed(ctx, *p.SubscriptionPlanName), nil
+		return e.planNamed(ctx, e.lookAs, *p.SubscriptionPlanName), nil
 	case p.SubscriptionPlanIDRef != nil:
 		err := e.kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: p.SubscriptionPlanIDRef.Name}, plan)
 		if kerrors.IsNotFound(err) {
@@ -161,34 +164,21 @@ func (e *external) plan(ctx context.Context, cr *v1alpha1.Subscription, choice s
 	return w, nil
 }
 
-// planNamed looks a plan up by its name at the gateway, among those that were listed for all
-// lately. One that is missing there may have come since.
-func (e *external) planNamed(ctx context.Context, name string) planWish {
-	w := e.planListed(ctx, name, e.poll)
-	if w.Problem != nil && w.Problem.Reason == v1alpha1.ReasonPlanMissing && !e.looksNow() {
-		w = e.planListed(ctx, name, e.poll/10)
-	}
-	return w
-}
-
-// looksNow tells whether nothing that was read before this pass is good enough for it.
-func (e *external) looksNow() bool { return e.lookAs.MaxAge == time.Nanosecond }
-
-// planListed looks a plan up by its name in a list that is no older than allowed.
-func (e *external) planListed(ctx context.Context, name string, maxAge time.Duration) planWish {
-	look := e.lookAs
-	look.MaxAge = min(cmp.Or(look.MaxAge, maxAge), maxAge)
-	plans, err := e.gateway.ListObservedSubscriptionPlans(ctx, look)
-	if err != nil {
+// planNamed looks a plan up by its name at the gateway.
+func (e *external) planNamed(ctx context.Context, look connection.Look, name string) planWish {
+	id, err := e.gateway.ObservePlanID(ctx, look, name)
+	switch {
+	case err != nil:
 		// It must not keep a revocation from being sent.
 		return planWish{Problem: problemOf(err)}
+	case id == "":
+		return planWish{Problem: noPlanNamed(name)}
 	}
-	for _, p := range plans {
-		if p.PlanName == name {
-			return planWish{ID: p.ID}
-		}
-	}
-	return planWish{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)}
+	return planWish{ID: id}
+}
+
+func noPlanNamed(name string) *problem {
+	return problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)
 }
 
 // here tells whether an endpoint in the status of another managed resource is that

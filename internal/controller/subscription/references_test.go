@@ -170,6 +170,13 @@ func TestReferencesElsewhere(t *testing.T) {
 		cr, err = w.pass("new")
 		refused(t, cr, err, v1alpha1.ReasonRefused)
 		w.only()
+
+		// Another gateway answers under its address, and has a stranger's API of that handle.
+		o.Status.AtProvider.Endpoint = w.stored("s").Status.AtProvider.Endpoint
+		elsewhere(w, o, &o.Status.AtProvider.GatewayID)
+		cr, err = w.pass("new")
+		refused(t, cr, err, v1alpha1.ReasonAPIMissing)
+		w.only()
 	})
 }
 
@@ -353,8 +360,8 @@ func TestIndexes(t *testing.T) {
 	}
 }
 
-// All that name their plan share a list of plans: two for each poll, and ten while one is
-// missing, however many they are and however often they look.
+// All that name their plan share a list of plans: one for each poll, however many they are
+// and however often they look. Who misses the plan does not wait once it is there.
 //
 // contract: A10, S25
 func TestNamedPlansCostNothing(t *testing.T) {
@@ -366,25 +373,26 @@ func TestNamedPlansCostNothing(t *testing.T) {
 		w.add(tokenSecret(name, name), subscription(name, tokenIn(name), application(name), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
 		_, _ = w.pass(name)
 	}
-	lists := func(want int) {
+	lists := func() {
 		t.Helper()
 		w.ResetJournal()
-		for range 30 {
+		for range 31 {
 			w.wait(time.Second)
 			for _, name := range names {
 				_, _ = w.pass(name)
 			}
 		}
-		// One may fall on either end.
-		if n := w.Count(emulator.Match{Kind: emulator.SubscriptionPlans}); n == 0 || n > want+1 {
-			t.Errorf("%d lists in one poll, want %d", n, want)
+		if n := w.Count(emulator.Match{Kind: emulator.SubscriptionPlans}); n != 1 {
+			t.Errorf("%d lists in one poll, want one", n)
 		}
 	}
-	lists(10)
+	lists()
+	w.guarded("a", false)
 	w.addPlan("Gold")
-	w.wait(w.poll)
+	w.wait(w.poll + time.Second)
+	w.guarded("a", true)
 	for _, name := range names {
 		w.settle(name)
 	}
-	lists(2)
+	lists()
 }

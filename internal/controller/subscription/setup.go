@@ -83,9 +83,7 @@ func newKind(c *controller, kube client.Reader) *kind.Kind[*v1alpha1.Subscriptio
 		Client: func(ctx context.Context, cr *v1alpha1.Subscription, env kind.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
 			return c.connect(ctx, cr, env)
 		},
-		Needs: []schema.GroupVersionKind{v1alpha1.RestApiGroupVersionKind, v1alpha1.SubscriptionPlanGroupVersionKind},
-		// A plan's name leads to whatever plan has it.
-		Polled:  func(cr *v1alpha1.Subscription) bool { return cr.Spec.ForProvider.SubscriptionPlanName != nil },
+		Needs:   []schema.GroupVersionKind{v1alpha1.RestApiGroupVersionKind, v1alpha1.SubscriptionPlanGroupVersionKind},
 		Holds:   holds,
 		Secrets: secrets,
 		Causes:  func(ctx context.Context, cr *v1alpha1.Subscription) string { return causes(ctx, kube, cr) },
@@ -204,7 +202,7 @@ func causes(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) 
 	p := cr.Spec.ForProvider
 	api := func(o *v1alpha1.RestApi) {
 		at := o.Status.AtProvider
-		c = append(c, fmt.Sprint(o.GetName(), o.GetLabels(), at.ID, at.Endpoint, at.SubscriptionPlans))
+		c = append(c, fmt.Sprint(o.GetName(), o.GetLabels(), at.ID, at.Endpoint, at.GatewayID, at.SubscriptionPlans))
 	}
 	switch {
 	case p.APIIDRef != nil:
