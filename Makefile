@@ -24,12 +24,18 @@ N ?= 1000
 CGO     := $(shell go env CGO_ENABLED)
 CC      := $(shell command -v $$(go env CC) 2>/dev/null)
 RACE    ?= $(if $(and $(filter 1,$(CGO)),$(CC)),-race)
+# All else is compiled as for a package, so that dependencies are compiled once and not three times.
+export CGO_ENABLED := 0
+export GOFLAGS     := $(shell go env GOFLAGS) -trimpath
+
 # What takes the time of a test is the API server; these start none.
 RACED   := $(patsubst %,./%/...,$(wildcard $(addprefix internal/,gateway connection observation metrics ownership emulator controller sandbox/process)))
 
-# Each of these has an API server of its own and takes all the machine has. A result of
-# theirs is not taken from Go's cache, which does not see what they build and run.
-ALONE   := ./test/contract ./test/crash ./test/bench ./test/docs ./test/composition ./test/chart ./test/crossplane
+# Each of these has an API server of its own. A result of theirs is not taken from Go's cache,
+# which does not see what they build and run. Some take all the machine has, or are timed; the
+# others mostly wait.
+ALONE   := ./test/contract ./test/crash ./test/crossplane
+PAIRED  := ./test/chart ./test/bench ./test/docs ./test/composition
 
 ##@ Try it
 
@@ -55,9 +61,9 @@ tools: ## Build the tools that tests and the demo need (about 20 minutes on 2 co
 	@for tool in etcd kube-apiserver kube-controller-manager kubectl promql gitops crane xpkg helm crossplane-core crossplane-cli; do $(TOOL) $$tool >/dev/null; done
 
 .PHONY: build
-build: ## Build static binaries of provider and sandbox into bin/ (BUILDFLAGS=-trimpath for a release)
+build: ## Build static binaries of provider and sandbox into bin/
 	@mkdir -p bin
-	CGO_ENABLED=0 go build $(BUILDFLAGS) -ldflags '$(LDFLAGS)' -o bin/ ./cmd/...
+	go build -ldflags '$(LDFLAGS)' -o bin/ ./cmd/...
 
 .PHONY: xpkg
 xpkg: ## Build the Crossplane packages into _output/xpkg, for amd64 and arm64, with an SBOM each; needs no container engine
@@ -86,23 +92,27 @@ generate: ## Generate deep copies, method sets and CRDs from apis/, and from tho
 
 # Collecting less garbage makes tests cheaper, those with an API server by a fifth.
 TESTENV := GOGC=400
+# The linter vets; go test would analyse all dependencies to do it again.
+GOTEST  := test -vet=off
 
 .PHONY: test
 test: tools ## Run all tests (TESTFLAGS='-run …' for some of them)
 	@status=0; export $(TESTENV); \
 	echo "==> tests of what runs concurrently, $(if $(RACE),with the race detector,without the race detector: it needs cgo and a C compiler)"; \
-	go test $(RACE) -timeout 20m $(TESTFLAGS) $$(go list $(RACED)) || status=1; \
+	$(if $(RACE),CGO_ENABLED=1) go $(GOTEST) $(RACE) -timeout 20m $(TESTFLAGS) $$(go list $(RACED)) || status=1; \
 	echo "==> tests of all else"; \
-	go test -timeout 20m $(TESTFLAGS) $$(go list ./... | grep -vxF -f <(go list $(RACED) $(ALONE))) || status=1; \
+	go $(GOTEST) -timeout 20m $(TESTFLAGS) $$(go list ./... | grep -vxF -f <(go list $(RACED) $(ALONE) $(PAIRED))) || status=1; \
+	echo "==> $(PAIRED), on real API servers"; \
+	go $(GOTEST) -p 2 -count=1 -timeout 20m $(TESTFLAGS) $(PAIRED) || status=1; \
 	for suite in $(ALONE); do \
 	  echo "==> $$suite, on a real API server"; \
-	  go -C $$suite test -count=1 -timeout 20m $(TESTFLAGS) || status=1; \
+	  go -C $$suite $(GOTEST) -count=1 -timeout 20m $(TESTFLAGS) || status=1; \
 	done; \
 	exit $$status
 
 .PHONY: test-long
 test-long: tools ## Kill the provider, and answer it wrongly, at every write it makes, where make test tries a sample (about 50 minutes on 2 cores)
-	$(TESTENV) CRASH_ALL=1 go test -count=1 -v -timeout 4h $(TESTFLAGS) ./test/crash
+	$(TESTENV) CRASH_ALL=1 go $(GOTEST) -count=1 -v -timeout 4h $(TESTFLAGS) ./test/crash
 
 .PHONY: bench
 bench: tools ## Measure the provider with N=1000 subscriptions beside two references (about 20 minutes; BENCH_STRICT=1 fails where a goal is missed; see docs/benchmarks.md)
@@ -115,13 +125,13 @@ mutants: ## Disable one guard of the provider at a time, and see that a test not
 .PHONY: conformance
 conformance: ## Run the conformance suite against a gateway: GATEWAY_URL=… GATEWAY_USER=… GATEWAY_PASSWORD=… GATEWAY_GENERATION=legacy|in-place
 	@echo "==> conformance of $${GATEWAY_URL:-the emulator, in both generations}"
-	go test -count=1 -v -timeout 15m $(TESTFLAGS) ./test/conformance/...
+	go $(GOTEST) -count=1 -v -timeout 15m $(TESTFLAGS) ./test/conformance/...
 
 .PHONY: fuzz
 fuzz: ## Feed each fuzz target for FUZZTIME=30s; what breaks one is kept in its testdata/fuzz, and is from then on part of its tests
 	@grep -rE --include='*_test.go' '^func Fuzz' internal apis cmd test | sed -E 's|^(.*)/[^/]*:func ([A-Za-z0-9_]+).*|\1 \2|' | while read -r package target; do \
 	  echo "==> $$target in $$package"; \
-	  go test -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10s "./$$package" </dev/null; \
+	  $(TESTENV) go $(GOTEST) -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10s "./$$package" </dev/null; \
 	done
 
 .PHONY: lint

@@ -76,7 +76,8 @@ if [[ ! -x $binary ]]; then
   if [[ ! -x $binary ]]; then
     echo "building $name (usually takes $usually on 2 cores, once)" >&2
     started=$SECONDS
-    go build -buildvcs=false -trimpath -ldflags "$ldflags" -o "$binary.$$" "$package" >&2 9>&- || { rm -f "$binary.$$"; exit 1; }
+    # Nobody debugs these, and the compiler is the faster the less garbage it collects.
+    GOGC=400 go build -gcflags=all=-dwarf=false -buildvcs=false -trimpath -ldflags "$ldflags" -o "$binary.$$" "$package" >&2 9>&- || { rm -f "$binary.$$"; exit 1; }
     if [[ $name == crossplane-core ]]; then
       # What its image and its chart have beside the binary: CRDs, webhooks, rights.
       rm -rf "$(dirname "$binary")/cluster"
