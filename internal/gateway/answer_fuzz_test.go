@@ -27,6 +27,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -63,6 +64,36 @@ func FuzzDecode(f *testing.F) {
 		again := &RestAPI{}
 		if err := json.Unmarshal(raw, again); err != nil {
 			t.Fatalf("what was written cannot be read: %v", err)
+		}
+	})
+}
+
+// FuzzDecodeList reads a list one object at a time. What that accepts is a whole answer, and has
+// what it has when it is read at once: one that was cut off is never a shorter list.
+//
+// contract: A10, S31
+func FuzzDecodeList(f *testing.F) {
+	const whole = `{"count":2,"l":[{"id":"a"},{"id":2}],"other":[{}]}`
+	for n := range len(whole) + 1 {
+		f.Add(whole[:n])
+	}
+	for _, s := range []string{`{"l":null}`, `{"l":[null]}`, `{"l":{}}`, `{"l":[]}{}`, `{"l":[{}],"l":[]}`, `{"l":[{},]}`, `{"l":[{}{}]}`, `{"l":[],}`, `{"l":[}]`, `{"l" []}`} {
+		f.Add(s)
+	}
+	f.Fuzz(func(t *testing.T, s string) {
+		got, err := decodeList[Subscription]([]byte(s), "l")
+		if err != nil && s != whole {
+			return
+		}
+		m, err := decodeObject([]byte(s))
+		if _, listed := m["l"]; err != nil || !listed {
+			t.Fatalf("it is taken for a list of %d: %v", len(got), err)
+		}
+		var want struct {
+			L []Subscription `json:"l"`
+		}
+		if fill(&want, m); !slices.Equal(want.L, got) {
+			t.Errorf("got %v, want %v", got, want.L)
 		}
 	})
 }

@@ -154,16 +154,13 @@ func listAll[T any](ctx context.Context, c *Client, r resource[T], query url.Val
 	if err != nil {
 		return nil, err
 	}
-	items, err := answer.items(r.list)
+	out, err := decodeList[T](answer.body, r.list)
 	if err != nil {
 		return nil, answer.finish(err, "")
 	}
-	out, gatewayID := make([]T, len(items)), ""
-	for i, item := range items {
-		fill(&out[i], item)
-		if gatewayID == "" {
-			gatewayID = r.gatewayID(&out[i])
-		}
+	gatewayID := ""
+	for i := 0; i < len(out) && gatewayID == ""; i++ {
+		gatewayID = r.gatewayID(&out[i])
 	}
 	return out, answer.finish(nil, gatewayID)
 }
@@ -248,31 +245,6 @@ type answer struct {
 	status int
 	body   []byte
 	leave  func(Outcome)
-}
-
-// items returns the objects of a list. A list that is null is empty; an answer
-// without the list, or with fewer objects than it counts, must not be taken for
-// proof that objects are absent.
-func (a *answer) items(name string) ([]map[string]any, error) {
-	m, err := decodeObject(a.body)
-	if err != nil {
-		return nil, err
-	}
-	v, present := m[name]
-	list, ok := v.([]any)
-	if !present || (v != nil && !ok) {
-		return nil, fmt.Errorf("the answer holds no list named %s", name)
-	}
-	if count, ok := integer(m["count"]); ok && count > int64(len(list)) {
-		return nil, errors.New("the answer holds fewer objects than it says there are")
-	}
-	out := make([]map[string]any, len(list))
-	for i, item := range list {
-		if out[i], ok = item.(map[string]any); !ok {
-			return nil, errors.New("the answer's list holds something that is not an object")
-		}
-	}
-	return out, nil
 }
 
 // finish tells the gate how the call went, and returns the complaint about the
@@ -482,11 +454,10 @@ func (c *Client) refused(fail *Error, resp *http.Response, body []byte, red reda
 	// The form of authentication failures proves nothing under another status.
 	fail.Envelope = own && (!env.auth || resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden)
 	fail.Reason, fail.Subject = classify(fail.Kind, fail.Verb, resp.StatusCode, env, fail.Envelope)
-	volatile := ephemeral()
-	fail.Message = red.clean(env.message, volatile)
+	fail.Message = red.clean(env.message, ephemeral)
 	for _, f := range env.fields {
 		fail.FieldErrors = append(fail.FieldErrors, FieldError{
-			Field: red.clean(f.Field, volatile), Message: red.clean(f.Message, volatile),
+			Field: red.clean(f.Field, ephemeral), Message: red.clean(f.Message, ephemeral),
 		})
 	}
 	if fail.Reason == ReasonBadAnswer {

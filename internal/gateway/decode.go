@@ -18,8 +18,10 @@ package gateway
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"math"
 	"reflect"
@@ -50,6 +52,88 @@ func decodeObject(body []byte) (map[string]any, error) {
 	return m, nil
 }
 
+// decodeList reads the objects that an answer lists under a name, one at a time: as maps,
+// ten thousand of them take several times the memory of what is made of them. A list that is
+// null is empty; an answer without the list, or with fewer objects than it counts, must not
+// be taken for proof that objects are absent.
+func decodeList[T any](body []byte, name string) ([]T, error) {
+	dec := json.NewDecoder(bytes.NewReader(body))
+	dec.UseNumber()
+	var list []T
+	var count any
+	err := eachMember(dec, func(member json.Token) (err error) {
+		switch member {
+		case name:
+			list, err = decodeItems[T](dec, name)
+			return err
+		case "count":
+			return dec.Decode(&count)
+		}
+		return dec.Decode(new(any))
+	})
+	switch n, _ := integer(count); {
+	case err != nil:
+		// What is wrong with the answer as a whole is said as for any other, which quotes none of it.
+		_, whole := decodeObject(body)
+		return nil, cmp.Or(whole, err)
+	case list == nil:
+		return nil, noList(name)
+	case n > int64(len(list)):
+		return nil, errors.New("the answer holds fewer objects than it says there are")
+	}
+	return list, nil
+}
+
+func noList(name string) error { return fmt.Errorf("the answer holds no list named %s", name) }
+
+// eachMember of the one object that a decoder has is read by a function, which is told its name.
+func eachMember(dec *json.Decoder, read func(name json.Token) error) error {
+	malformed := errors.New("the answer is not one JSON object")
+	if first, err := dec.Token(); err != nil || first != json.Delim('{') {
+		return malformed
+	}
+	for dec.More() {
+		name, err := dec.Token()
+		if err != nil {
+			return malformed
+		}
+		if err := read(name); err != nil {
+			return err
+		}
+	}
+	if _, err := dec.Token(); err != nil {
+		return malformed
+	}
+	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
+		return malformed
+	}
+	return nil
+}
+
+// decodeItems of the list that comes next. An empty one is not nil.
+func decodeItems[T any](dec *json.Decoder, name string) ([]T, error) {
+	list := []T{}
+	switch first, err := dec.Token(); {
+	case err == nil && first == nil:
+		return list, nil
+	case first != json.Delim('['):
+		return nil, noList(name)
+	}
+	for dec.More() {
+		var item any
+		err := dec.Decode(&item)
+		fields, ok := item.(map[string]any)
+		if err != nil || !ok {
+			return nil, errors.New("the answer's list holds something that is not an object")
+		}
+		var o T
+		fill(&o, fields)
+		list = append(list, o)
+	}
+	_, err := dec.Token()
+	return list, err
+}
+
 func looksLike(body []byte) string {
 	if bytes.HasPrefix(bytes.TrimSpace(body), []byte("<")) {
 		return " but looks like HTML; does the endpoint lead to the gateway?"
@@ -69,14 +153,14 @@ func assign(dst reflect.Value, src any) bool {
 	if src == nil {
 		return false
 	}
-	switch dst.Interface().(type) {
-	case time.Time:
+	switch dst.Type() {
+	case reflect.TypeFor[time.Time]():
 		t, ok := parseTime(src)
 		if ok {
 			dst.Set(reflect.ValueOf(t))
 		}
 		return ok
-	case Params:
+	case reflect.TypeFor[Params]():
 		raw, err := json.Marshal(src)
 		if err != nil {
 			return false

@@ -192,14 +192,12 @@ func isWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || r
 
 // ephemeral lists what differs between equal failures, or names an object that
 // is none of the caller's business.
-func ephemeral() []*regexp.Regexp {
-	return []*regexp.Regexp{
-		regexp.MustCompile(`(?i)\s*[\[({]?\b(?:correlation|request|trace)[-_ ]?id['"]?\s*[:= ]\s*['"]?[A-Za-z0-9._-]+['"]?[\])}]?`),
-		regexp.MustCompile(`\s*\((?:ID|UUID): [^)]*\)`),
-		regexp.MustCompile(`\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\.\d+(?:Z|[+-]\d\d:?\d\d)?(?: m=[+-]\S+)?`),
-		regexp.MustCompile(`\b(?:\d{1,3}\.){3}\d{1,3}:\d+->`),
-		regexp.MustCompile(`\[[0-9a-fA-F:]+\]:\d+->`),
-	}
+var ephemeral = []*regexp.Regexp{
+	regexp.MustCompile(`(?i)\s*[\[({]?\b(?:correlation|request|trace)[-_ ]?id['"]?\s*[:= ]\s*['"]?[A-Za-z0-9._-]+['"]?[\])}]?`),
+	regexp.MustCompile(`\s*\((?:ID|UUID): [^)]*\)`),
+	regexp.MustCompile(`\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\.\d+(?:Z|[+-]\d\d:?\d\d)?(?: m=[+-]\S+)?`),
+	regexp.MustCompile(`\b(?:\d{1,3}\.){3}\d{1,3}:\d+->`),
+	regexp.MustCompile(`\[[0-9a-fA-F:]+\]:\d+->`),
 }
 
 // clean makes a server's text fit for a message: redacted, on one line, bounded,

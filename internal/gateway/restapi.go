@@ -259,6 +259,6 @@ func (c *Client) Probe(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, err = answer.items(r.list)
+	_, err = decodeList[struct{}](answer.body, r.list)
 	return answer.finish(err, "")
 }
