@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/customresourcesgate"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
@@ -159,7 +160,7 @@ func NewManager(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager,
 		Logger:    o.Logger,
 		NewClient: kind.NewClient(writes, absent, ours),
 		Cache: cache.Options{
-			DefaultTransform: cache.TransformStripManagedFields(),
+			DefaultTransform: lean,
 			ByObject: map[client.Object]cache.ByObject{
 				&apiextensionsv1.CustomResourceDefinition{}: {Transform: customresourcesgate.TransformStripCRDSchema},
 				&corev1.Secret{}:    {Transform: versionOnly},
@@ -194,6 +195,16 @@ func NewManager(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager,
 		return nil, err
 	}
 	return &orderly{Manager: mgr, startup: ko.Startup}, setup(mgr, ko, changes)
+}
+
+// lean keeps no managed fields of anything, and of a ProviderConfigUsage, of which there is
+// one for each managed resource, only whose it is and what is used. Its CRD may not be there
+// yet, so it cannot have options of its own in the cache.
+func lean(o any) (any, error) {
+	if u, ok := o.(*v1alpha1.ProviderConfigUsage); ok {
+		u.Labels, u.ResourceReference = nil, xpv2.TypedReference{}
+	}
+	return cache.TransformStripManagedFields()(o)
 }
 
 // versionOnly keeps, of an object whose metadata is watched, what tells its versions

@@ -231,6 +231,10 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 			return err
 		}
 	}
+	all, err := k.store(ctx, mgr.GetCache())
+	if err != nil {
+		return err
+	}
 
 	recorder := event.NewAPIRecorder(mgr.GetEventRecorderFor(name), o.EventFilterFunctions...) //nolint:staticcheck // The runtime takes this kind of recorder only.
 	log := o.Logger.WithValues("controller", name)
@@ -262,8 +266,7 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 	}
 	if o.MetricOptions != nil && o.MetricOptions.MRStateMetrics != nil {
 		states := &stateRecorder{
-			kube:     mgr.GetClient(),
-			newList:  k.NewList,
+			store:    all,
 			kind:     k.GroupVersionKind,
 			metrics:  o.MetricOptions.MRStateMetrics,
 			interval: o.MetricOptions.PollStateMetricInterval,
@@ -290,7 +293,7 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		requeues: backoff{base: 10 * time.Millisecond, most: time.Minute, factor: 4},
 	}
 
-	o.Users.set(k.GroupVersionKind.GroupKind(), k.usersIndexed(mgr.GetClient()))
+	o.Users.set(k.GroupVersionKind.GroupKind(), all.users)
 
 	b := ctrl.NewControllerManagedBy(mgr).
 		Named(name).

@@ -27,7 +27,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
@@ -35,8 +34,7 @@ import (
 // synced. The runtime's own keeps a copy of all of them from one count to the next, which
 // is as much memory as the cache takes, and ends the process when it cannot list once.
 type stateRecorder struct {
-	kube     client.Reader
-	newList  func() resource.ManagedList
+	store    store
 	kind     schema.GroupVersionKind
 	metrics  *statemetrics.MRStateMetrics
 	interval time.Duration
@@ -62,12 +60,16 @@ func (r *stateRecorder) Start(ctx context.Context) error {
 }
 
 func (r *stateRecorder) record(ctx context.Context) error {
-	l := r.newList()
-	if err := r.kube.List(ctx, l, client.UnsafeDisableDeepCopy); err != nil {
+	s, err := r.store(ctx)
+	if err != nil {
 		return err
 	}
-	ready, synced := 0, 0
-	for _, mg := range l.GetItems() {
+	all, ready, synced := s.List(), 0, 0
+	for _, o := range all {
+		mg, ok := o.(resource.Conditioned)
+		if !ok {
+			continue
+		}
 		if mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
 			ready++
 		}
@@ -76,7 +78,7 @@ func (r *stateRecorder) record(ctx context.Context) error {
 		}
 	}
 	labels := prometheus.Labels{"gvk": r.kind.String()}
-	r.metrics.Exists.With(labels).Set(float64(len(l.GetItems())))
+	r.metrics.Exists.With(labels).Set(float64(len(all)))
 	r.metrics.Ready.With(labels).Set(float64(ready))
 	r.metrics.Synced.With(labels).Set(float64(synced))
 	return nil

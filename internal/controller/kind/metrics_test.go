@@ -23,26 +23,19 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/statemetrics"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
+	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
 // What is counted is what there is, and that it cannot be listed once ends nothing.
 func TestStateRecorder(t *testing.T) {
-	s := runtime.NewScheme()
-	if err := gatewayv1alpha1.SchemeBuilder.AddToScheme(s); err != nil {
-		t.Fatal(err)
-	}
 	is := func(name string, conditions ...xpv2.Condition) client.Object {
 		mg := &gatewayv1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: name}}
 		mg.SetConditions(conditions...)
@@ -52,21 +45,25 @@ func TestStateRecorder(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	lists := 0
-	kube := fake.NewClientBuilder().WithScheme(s).WithObjects(
+	all := toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, nil)
+	if err := all.Replace([]any{
 		is("ready", xpv2.Available(), xpv2.ReconcileSuccess()),
 		is("synced", xpv2.Creating(), xpv2.ReconcileSuccess()),
 		is("stuck", xpv2.Unavailable(), xpv2.ReconcileError(errors.New("no"))),
 		is("new"),
-	).WithInterceptorFuncs(interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, o ...client.ListOption) error {
+	}, ""); err != nil {
+		t.Fatal(err)
+	}
+	flaky := func(context.Context) (toolscache.Indexer, error) {
 		if lists++; lists <= failures {
-			return errors.New("no")
+			return nil, errors.New("no")
 		}
-		defer cancel()
-		return c.List(ctx, l, o...)
-	}}).Build()
+		cancel()
+		return all, nil
+	}
 	metrics := statemetrics.NewMRStateMetrics()
 	r := &stateRecorder{
-		kube: kube, newList: func() resource.ManagedList { return &gatewayv1alpha1.SubscriptionList{} }, kind: gatewayv1alpha1.SubscriptionGroupVersionKind,
+		store: flaky, kind: gatewayv1alpha1.SubscriptionGroupVersionKind,
 		metrics: metrics, interval: time.Millisecond, log: logging.NewNopLogger(),
 	}
 	if err := r.Start(ctx); err != nil {

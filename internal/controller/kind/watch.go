@@ -158,15 +158,17 @@ func labelsChanged() predicate.Predicate {
 	})
 }
 
+// configKeys has the configKey of what a managed resource of this kind uses.
+func (k *Kind[T]) configKeys(o any) []string {
+	if mg, ok := o.(T); ok {
+		return []string{configKey(ConfigOf(mg))}
+	}
+	return nil
+}
+
 // index the managed resources of this kind, so that the watches find them.
 func (k *Kind[T]) index(ctx context.Context, indexer client.FieldIndexer, of client.Object) error {
-	if err := indexer.IndexField(ctx, of, IndexConfig, func(o client.Object) []string {
-		mg, ok := o.(T)
-		if !ok {
-			return nil
-		}
-		return []string{configKey(ConfigOf(mg))}
-	}); err != nil {
+	if err := indexer.IndexField(ctx, of, IndexConfig, func(o client.Object) []string { return k.configKeys(o) }); err != nil {
 		return errors.Wrap(err, "cannot index by configuration")
 	}
 	return errors.Wrap(indexer.IndexField(ctx, of, IndexSecret, func(o client.Object) []string {

@@ -1,0 +1,54 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package kind
+
+import (
+	"context"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	toolscache "k8s.io/client-go/tools/cache"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+)
+
+// A store returns the managed resources of a kind as the cache has them, once it has all.
+// They must not be changed. It is for counting: a client's List copies each one twice even
+// where it is told not to copy deeply.
+type store func(ctx context.Context) (toolscache.Indexer, error)
+
+// indexUsers of a store finds the managed resources that use a configuration, by configKey.
+const indexUsers = "kind.users"
+
+// store of this kind.
+func (k *Kind[T]) store(ctx context.Context, informers cache.Informers) (store, error) {
+	got, err := informers.GetInformer(ctx, k.New(), cache.BlockUntilSynced(false))
+	if err != nil {
+		return nil, errors.Wrap(err, "cannot get the informer")
+	}
+	informer, ok := got.(toolscache.SharedIndexInformer)
+	if !ok {
+		return nil, errors.Errorf("an informer of type %T has no store", got)
+	}
+	if err := informer.AddIndexers(toolscache.Indexers{indexUsers: func(o any) ([]string, error) { return k.configKeys(o), nil }}); err != nil {
+		return nil, errors.Wrap(err, "cannot index the users of configurations")
+	}
+	return func(ctx context.Context) (toolscache.Indexer, error) {
+		if !toolscache.WaitForCacheSync(ctx.Done(), informer.HasSynced) {
+			return nil, errors.New("the cache is not filled yet")
+		}
+		return informer.GetIndexer(), nil
+	}, nil
+}
