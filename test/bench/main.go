@@ -64,11 +64,11 @@ type config struct {
 	// edits are how many are made one after the other, and foreign how many subscriptions
 	// are changed, and deleted, by others.
 	edits, foreign int
-	// sites are how many gateways there are where one of them hangs, and soak how long it
-	// has hung before something is measured. besides are the edits at the others before
-	// that, and after; meanwhile there are as many as both.
+	// sites are how many gateways there are where one of them hangs, and besides how many edits
+	// are made at the others: before that, after it, and after each soak meanwhile. After the
+	// first one calls still wait; after the second one they have timed out, and objects say so.
 	sites, besides int
-	soak           time.Duration
+	soak           [2]time.Duration
 	// directCreate and directEdits are how many the direct one creates in a burst, and
 	// edits; it takes its time. directPoll is how often it looks at each, directRate how
 	// many reconciles a second it may do.
@@ -85,7 +85,7 @@ type config struct {
 func defaults() config {
 	return config{
 		n: 1000, seed: 1, idle: 2 * time.Minute, still: 15 * time.Second, restart: time.Minute, drift: 30 * time.Second,
-		edits: 200, foreign: 20, sites: 10, besides: 500, soak: 10 * time.Second,
+		edits: 1000, foreign: 20, sites: 10, besides: 500, soak: [2]time.Duration{10 * time.Second, 90 * time.Second},
 		directCreate: 200, directEdits: 5, directRate: 10, directPoll: time.Minute, warm: 2 * time.Minute, log: io.Discard,
 	}
 }

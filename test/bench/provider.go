@@ -465,15 +465,22 @@ func (t *trial) hang(ctx context.Context) error {
 		_, err := t.w.edit(ctx, o, changeStatus)
 		return err
 	})
-	if err := errors.Join(err, t.w.pass(ctx, t.soak)); err != nil {
-		return err
-	}
-	t.tell("provider: %d edits while one of %d gateways hangs", 2*t.besides, t.sites)
-	with, err := measure(2 * t.besides)
-	release()
 	if err != nil {
 		return err
 	}
+	var with []time.Duration
+	for _, soak := range t.soak {
+		if err := t.w.pass(ctx, soak); err != nil {
+			return err
+		}
+		t.tell("provider: %d edits while one of %d gateways hangs", t.besides, t.sites)
+		took, err := measure(t.besides)
+		if err != nil {
+			return err
+		}
+		with = append(with, took...)
+	}
+	release()
 	t.tell("provider: the gateway that hung is to get what it missed")
 	if err := t.w.eventually(ctx, t.patience(0), func() error {
 		if n := count(wanted, func(o *object) bool { return !o.there() }); n > 0 {
@@ -485,6 +492,9 @@ func (t *trial) hang(ctx context.Context) error {
 			return err
 		}
 		t.broken(err)
+	}
+	if _, err := t.settle(ctx); err != nil {
+		return err
 	}
 	t.tell("provider: %d edits while all gateways answer again", t.besides)
 	after, err := measure(t.besides)

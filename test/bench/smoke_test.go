@@ -31,7 +31,7 @@ import (
 func TestSmoke(t *testing.T) {
 	c := defaults()
 	c.n, c.edits, c.foreign, c.directCreate, c.directEdits, c.sites, c.besides = 20, 9, 5, 10, 2, 3, 6
-	c.idle, c.still, c.restart, c.soak = 3*time.Second, 2*time.Second, 3*time.Second, time.Second
+	c.idle, c.still, c.restart, c.soak = 3*time.Second, 2*time.Second, 3*time.Second, [2]time.Duration{time.Second}
 	c.drift, c.directPoll = 3*time.Second, 3*time.Second
 	c.providerArgs = []string{"--poll=3s", "--min-poll=1s"}
 	c.log = t.Output()

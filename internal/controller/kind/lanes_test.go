@@ -19,6 +19,7 @@ package kind
 import (
 	"strconv"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -310,6 +311,37 @@ func TestPaceOfWoken(t *testing.T) {
 			t.Errorf("%s: it waits %s", cause, d)
 		}
 	}
+}
+
+// Ten a second tell of an outage, and nobody waits for that once it is over.
+//
+// contract: A4, A10
+func TestOutageIsToldSlowly(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w, q := &Wakes{Metrics: metrics.New("test")}, priorityqueue.New[reconcile.Request]("")
+		defer q.ShutDown()
+		if err := w.source(gateway.KindSubscription, newPace(nil)).Start(t.Context(), q); err != nil {
+			t.Fatal(err)
+		}
+		all := make([]types.NamespacedName, 100)
+		for i := range all {
+			all[i].Name = strconv.Itoa(i)
+		}
+		takes := func(cause observation.Cause, n int, want time.Duration) {
+			t.Helper()
+			began := time.Now()
+			w.Wake(gateway.KindSubscription, cause, all)
+			for range n {
+				req, _ := q.Get()
+				q.Done(req)
+			}
+			if got := time.Since(began); got != want {
+				t.Errorf("%s: %d came within %s, want %s", cause, n, got, want)
+			}
+		}
+		takes(observation.Unreadable, 11, time.Second)
+		takes(observation.Readable, len(all), 0)
+	})
 }
 
 // A tenant has one lane, however many configurations it makes.

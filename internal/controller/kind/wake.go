@@ -19,6 +19,7 @@ package kind
 import (
 	"context"
 	"sync"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
@@ -31,6 +32,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
+
+// outageApart is how long one after the other managed resources tell that their gateway cannot
+// be read. Each writes its status and an event: thousands at once would take the API server from
+// those whose gateway works, to say what the configuration says already.
+const outageApart = 100 * time.Millisecond
 
 // Wakes bring what was seen at gateways to the queues of the kinds.
 type Wakes struct {
@@ -62,15 +68,19 @@ func (w *Wakes) Wake(of gateway.Kind, cause observation.Cause, who []types.Names
 		// It is to be set back within a poll, however many resyncs are due.
 		q.pace.grant(requests)
 	}
-	q.add(handler.LowPriority, requests)
+	apart := time.Duration(0)
+	if cause == observation.Unreadable {
+		apart = outageApart
+	}
+	q.add(handler.LowPriority, apart, requests)
 	w.Metrics.Woke(of, cause, len(who))
 }
 
 // admit managed resources of a kind whose lane was full. They come before all else, as
 // nobody can take their place meanwhile, and no more are admitted than have one.
 func (w *Wakes) admit(of gateway.Kind, requests []reconcile.Request) {
-	if q, ok := w.queue(of); ok && len(requests) > 0 {
-		q.add(1, requests)
+	if q, ok := w.queue(of); ok {
+		q.add(1, 0, requests)
 	}
 }
 
@@ -82,13 +92,15 @@ func (w *Wakes) queue(of gateway.Kind) (pacedQueue, bool) {
 	return q, ok
 }
 
-func (q pacedQueue) add(priority int, requests []reconcile.Request) {
-	if pq, ok := q.queue.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
-		pq.AddWithOpts(priorityqueue.AddOpts{Priority: new(priority)}, requests...)
-		return
-	}
-	for _, r := range requests {
-		q.queue.Add(r)
+// add requests that are due some time apart, the first one now.
+func (q pacedQueue) add(priority int, apart time.Duration, requests []reconcile.Request) {
+	pq, prioritized := q.queue.(priorityqueue.PriorityQueue[reconcile.Request])
+	for i, r := range requests {
+		if after := time.Duration(i) * apart; prioritized {
+			pq.AddWithOpts(priorityqueue.AddOpts{Priority: &priority, After: after}, r)
+		} else {
+			q.queue.AddAfter(r, after)
+		}
 	}
 }
 
