@@ -75,6 +75,10 @@ func mustJSON(v any) []byte {
 	return b
 }
 
+// editPause is between one edit's arrival and the next edit, so that status and event of the one
+// are written. Without it they keep two cores busy, and what is measured is not a provider at rest.
+const editPause = 50 * time.Millisecond
+
 // latencies are the times from the moment the API server answered an edit to the moment
 // the gateway received it, of so many edits made one after the other. One that has not
 // arrived in time counts as one that took that long, and as missing.
@@ -98,7 +102,7 @@ func (w *world) latencies(ctx context.Context, all []*object, n int, kinds []cha
 		}
 		timer.Stop()
 		if err == nil {
-			err = w.failed()
+			err = w.pass(ctx, editPause)
 		}
 		if err != nil {
 			return nil, 0, err
