@@ -31,6 +31,8 @@ import (
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"sigs.k8s.io/yaml"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/page"
 )
 
 // verb is what fmt puts a value in the place of.
@@ -40,9 +42,9 @@ var verb = regexp.MustCompile(`%[+#]?[svdqw]|%T`)
 func shaped(text string) string {
 	text = verb.ReplaceAllStringFunc(text, func(v string) string {
 		if v == "%q" {
-			return `"` + anything + `"`
+			return `"` + page.Anything + `"`
 		}
-		return anything
+		return page.Anything
 	})
 	return strings.Join(strings.Fields(text), " ")
 }
@@ -69,13 +71,13 @@ func text(e ast.Expr, constants map[string]string) (string, bool) {
 		left, known := text(e.X, constants)
 		right, also := text(e.Y, constants)
 		if !known && !also {
-			return anything, false
+			return page.Anything, false
 		}
 		if !known {
-			left = anything
+			left = page.Anything
 		}
 		if !also {
-			right = anything
+			right = page.Anything
 		}
 		return left + right, true
 	default:
@@ -166,7 +168,7 @@ func rules(s *apiextensionsv1.JSONSchemaProps) []string {
 	for _, r := range s.XValidations {
 		all = append(all, shaped(r.Message))
 		if r.MessageExpression != "" {
-			all = append(all, shaped(strings.Trim(value.ReplaceAllString(r.MessageExpression, anything), "'")))
+			all = append(all, shaped(strings.Trim(value.ReplaceAllString(r.MessageExpression, page.Anything), "'")))
 		}
 	}
 	for name := range s.Properties {
@@ -223,7 +225,7 @@ func isSaid(message string, all []string) bool {
 		return true
 	}
 	long := false
-	for _, piece := range strings.Split(message, anything) {
+	for _, piece := range strings.Split(message, page.Anything) {
 		if piece = bare(piece); piece == "" {
 			continue
 		}
@@ -236,7 +238,7 @@ func isSaid(message string, all []string) bool {
 }
 
 // bare text, without what joins it to others.
-func bare(s string) string { return strings.Trim(s, " ;:\"()"+anything) }
+func bare(s string) string { return strings.Trim(s, " ;:\"()"+page.Anything) }
 
 func within(piece string, all []string) bool {
 	return slices.ContainsFunc(all, func(s string) bool { return strings.Contains(s, piece) })

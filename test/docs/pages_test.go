@@ -23,6 +23,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -33,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/page"
 )
 
 // The commands of each page do, in their order, what the page says.
@@ -40,12 +42,13 @@ func TestPages(t *testing.T) {
 	all := pages(t)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		p := all[name]
-		if slices.Contains(elsewhere, name) || !slices.ContainsFunc(p.blocks, func(b block) bool { return b.info == "console" }) {
+		blocks := p.RunBy(page.Docs)
+		if slices.Contains(elsewhere, name) || len(blocks) == 0 {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
 			w := theWorld(t)
-			if slices.Contains(p.with, "legacy gateway") {
+			if slices.Contains(p.With, "legacy gateway") {
 				var err error
 				if w, err = newWorld(t.Context(), t.TempDir(), sandbox.Options{Generation: emulator.Legacy}); err != nil {
 					t.Fatal(err)
@@ -60,15 +63,14 @@ func TestPages(t *testing.T) {
 			}
 			home := t.TempDir()
 			env := []string{"HOME=" + home, "PATH=" + filepath.Dir(w.kubectl) + string(os.PathListSeparator) + os.Getenv("PATH")}
-			for k, v := range w.environment(t, p.with) {
+			for k, v := range w.environment(t, p.With) {
 				env = append(env, k+"="+v)
 			}
-			s, err := open(t.Context(), clone(t, w.box.Root), env)
-			if err != nil {
+			reader := page.Reader{Dir: t.TempDir(), Env: env, Patience: 20 * time.Second, Longest: time.Minute}
+			if err := page.Clone(w.box.Root, reader.Dir); err != nil {
 				t.Fatal(err)
 			}
-			s.play(t, p)
-			s.close()
+			reader.Play(t, blocks)
 			if err := w.box.Failed(); err != nil {
 				t.Error(err)
 			}
@@ -89,23 +91,23 @@ func TestManifests(t *testing.T) {
 	w := theWorld(t)
 	kube := client.WithFieldValidation(w.kube, metav1.FieldValidationStrict)
 	for name, p := range pages(t) {
-		for _, b := range p.blocks {
-			if b.info != "yaml" {
+		for _, b := range p.Blocks {
+			if b.Info != "yaml" {
 				continue
 			}
-			objects, err := manifest.Parse([]byte(strings.Join(b.lines, "\n")))
+			objects, err := manifest.Parse([]byte(strings.Join(b.Lines, "\n")))
 			if err != nil {
-				t.Errorf("%s:%d: %v", name, b.line, err)
+				t.Errorf("%s:%d: %v", name, b.Line, err)
 				continue
 			}
 			for _, o := range objects {
 				whole := o.GetAPIVersion() != "" && o.GetKind() != ""
 				switch {
-				case b.comment == "fragment" && whole:
-					t.Errorf("%s:%d: a fragment that is whole; remove the comment, and it is checked", name, b.line)
-				case b.comment == "fragment":
+				case b.Comment == "fragment" && whole:
+					t.Errorf("%s:%d: a fragment that is whole; remove the comment, and it is checked", name, b.Line)
+				case b.Comment == "fragment":
 				case !whole:
-					t.Errorf("%s:%d: it has no apiVersion and kind; write <!-- fragment --> above it if it is to be a part", name, b.line)
+					t.Errorf("%s:%d: it has no apiVersion and kind; write <!-- fragment --> above it if it is to be a part", name, b.Line)
 				default:
 					if ns := o.GetNamespace(); ns != "" && kerrors.IsNotFound(kube.Get(t.Context(), client.ObjectKey{Name: ns}, &corev1.Namespace{})) {
 						// Of a reader's cluster, not of the sandbox.
@@ -118,7 +120,7 @@ func TestManifests(t *testing.T) {
 					}
 					// What the quickstart made is there already, if a page was played before.
 					if err != nil && !strings.Contains(err.Error(), "already exists") {
-						t.Errorf("%s:%d: %s %s: %v", name, b.line, o.GetKind(), o.GetName(), err)
+						t.Errorf("%s:%d: %s %s: %v", name, b.Line, o.GetKind(), o.GetName(), err)
 					}
 				}
 			}

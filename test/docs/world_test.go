@@ -422,20 +422,3 @@ func (w *world) secondCluster(t *testing.T) string {
 	}
 	return path
 }
-
-// clone is a folder that looks like a clone of the repository, and in which commands can
-// write.
-func clone(t *testing.T, root string) string {
-	t.Helper()
-	dir := t.TempDir()
-	entries, err := os.ReadDir(root)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, e := range entries {
-		if err := os.Symlink(filepath.Join(root, e.Name()), filepath.Join(dir, e.Name())); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return dir
-}

@@ -14,14 +14,16 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package docs
+package page
 
 import (
 	"bufio"
 	"context"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -32,15 +34,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
-const (
-	// patience is how long a command that only reads is repeated until it prints what the
-	// page shows.
-	patience = 20 * time.Second
-	// longest is how long one command may take.
-	longest = time.Minute
-	// anything stands in a page for any text.
-	anything = "…"
-)
+// Anything stands in a page for any text.
+const Anything = "…"
 
 // A command of a page, and what it prints there.
 type command struct {
@@ -50,14 +45,14 @@ type command struct {
 }
 
 // commands of a console block, in their order.
-func commands(b block) []command {
+func commands(b Block) []command {
 	var all []command
-	for i, line := range b.lines {
+	for i, line := range b.Lines {
 		text, begins := strings.CutPrefix(line, "$ ")
 		more, goesOn := strings.CutPrefix(line, "> ")
 		switch {
 		case begins:
-			all = append(all, command{line: b.line + 1 + i, text: text})
+			all = append(all, command{line: b.Line + 1 + i, text: text})
 		case len(all) == 0:
 		case goesOn && len(all[len(all)-1].want) == 0:
 			all[len(all)-1].text += "\n" + more
@@ -69,7 +64,7 @@ func commands(b block) []command {
 }
 
 var (
-	reading = regexp.MustCompile(`^(kubectl( --context \w+)? (get|describe|events) |curl |test )|--dry-run=server`)
+	reading = regexp.MustCompile(`^(kubectl( (--context|-n) \S+)? (get|describe|events) |curl |test )|--dry-run=server`)
 	writing = regexp.MustCompile(`(^| )(-X|-d|--data\S*)( |$)`)
 	failing = regexp.MustCompile(`^(Error from server|error:|The \S+ "\S+" is invalid)`)
 )
@@ -116,10 +111,10 @@ func (c command) judge(output []string, code int) error {
 	for _, line := range c.want {
 		switch line = normal(line); line {
 		case "":
-		case anything:
+		case Anything:
 			pattern.WriteString(`(?:[^\n]*\n)*`)
 		default:
-			pattern.WriteString(strings.ReplaceAll(regexp.QuoteMeta(line), anything, `[^\n]*`) + `\n`)
+			pattern.WriteString(strings.ReplaceAll(regexp.QuoteMeta(line), Anything, `[^\n]*`) + `\n`)
 		}
 	}
 	pattern.WriteString("$")
@@ -143,7 +138,7 @@ type shell struct {
 	cmd   *exec.Cmd
 }
 
-// open a shell in a folder.
+// open a shell in a folder. It ends with the context.
 func open(ctx context.Context, dir string, env []string) (*shell, error) {
 	cmd := exec.CommandContext(ctx, "bash", "--noprofile", "--norc", "-o", "pipefail")
 	cmd.Dir, cmd.Env = dir, env
@@ -175,7 +170,7 @@ func open(ctx context.Context, dir string, env []string) (*shell, error) {
 }
 
 // run a command, and return what it printed and the code it ended with.
-func (s *shell) run(text string) ([]string, int, error) {
+func (s *shell) run(text string, longest time.Duration) ([]string, int, error) {
 	s.marks++
 	mark := fmt.Sprintf("<end of command %d> ", s.marks)
 	if _, err := fmt.Fprintf(s.in, "{ %s\n} 2>&1 </dev/null\nprintf '\\n%s%%d\\n' $?\n", text, mark); err != nil {
@@ -201,25 +196,54 @@ func (s *shell) run(text string) ([]string, int, error) {
 	}
 }
 
-// close the shell.
-func (s *shell) close() {
-	_ = s.in.Close()
-	for line := range s.lines {
-		// What it still says is of no interest.
-		_ = line
-	}
-	_ = s.cmd.Wait()
+// A Reader types the commands of pages into a terminal.
+type Reader struct {
+	// Dir is where commands run, see Clone.
+	Dir string
+	// Env is all of their environment, as KEY=value.
+	Env []string
+	// Patience is how long a command that only reads is repeated until it prints what the
+	// page shows.
+	Patience time.Duration
+	// Longest is how long one command may take.
+	Longest time.Duration
 }
 
-// play the commands of a page, as a reader would.
-func (s *shell) play(t *testing.T, p *page) {
-	t.Helper()
-	for _, b := range p.blocks {
-		if b.info != "console" {
+// Clone makes an empty folder look like a fresh clone of the repository at root, in which
+// commands can write.
+func Clone(root, dir string) error {
+	entries, err := os.ReadDir(root)
+	if err != nil {
+		return errors.Wrap(err, "cannot list the repository")
+	}
+	for _, e := range entries {
+		if slices.Contains(built, e.Name()) {
 			continue
 		}
+		if err := os.Symlink(filepath.Join(root, e.Name()), filepath.Join(dir, e.Name())); err != nil {
+			return errors.Wrap(err, "cannot link to the repository")
+		}
+	}
+	return nil
+}
+
+// Play the commands of console blocks in a new shell. The first one that does not do what
+// its page shows marks the test as failed, and is the last one.
+func (r Reader) Play(t *testing.T, blocks []Block) {
+	t.Helper()
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	s, err := open(ctx, r.Dir, r.Env)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() {
+		cancel()
+		_ = s.cmd.Wait() // All it tells is that it was ended.
+	}()
+	for _, b := range blocks {
 		for _, c := range commands(b) {
-			if !s.try(t, p, c) {
+			if !r.try(t, s, b.Path, c) {
 				return
 			}
 		}
@@ -227,78 +251,25 @@ func (s *shell) play(t *testing.T, p *page) {
 }
 
 // try a command, and tell whether it is worth going on.
-func (s *shell) try(t *testing.T, p *page, c command) bool {
+func (r Reader) try(t *testing.T, s *shell, path string, c command) bool {
 	t.Helper()
 	ticker := time.NewTicker(250 * time.Millisecond)
 	defer ticker.Stop()
 	for began := time.Now(); ; <-ticker.C {
-		output, code, err := s.run(c.text)
+		output, code, err := s.run(c.text, r.Longest)
 		if err != nil {
-			t.Errorf("%s:%d: $ %s\n%v; it printed:\n%s", p.path, c.line, c.text, err, strings.Join(output, "\n"))
+			t.Errorf("%s:%d: $ %s\n%v; it printed:\n%s", path, c.line, c.text, err, strings.Join(output, "\n"))
 			return false
 		}
 		err = c.judge(output, code)
 		if err == nil {
-			t.Logf("$ %s\n%s", c.text, strings.Join(output, "\n"))
+			t.Logf("$ %s   (%.1f s)\n%s", c.text, time.Since(began).Seconds(), strings.Join(output, "\n"))
 			return true
 		}
-		if !c.reads() || time.Since(began) > patience {
-			t.Errorf("%s:%d: $ %s\n%v; it printed:\n%s\n\nwhere the page shows:\n%s", p.path, c.line, c.text, err, strings.Join(output, "\n"), strings.Join(c.want, "\n"))
+		if !c.reads() || time.Since(began) > r.Patience {
+			t.Errorf("%s:%d: $ %s\n%v; it printed:\n%s\n\nwhere the page shows:\n%s", path, c.line, c.text, err, strings.Join(output, "\n"), strings.Join(c.want, "\n"))
 			// What follows builds on it.
 			return false
-		}
-	}
-}
-
-// What is run, and what is accepted, is what a reader of the page would expect.
-func TestJudge(t *testing.T) {
-	cases := map[string]struct {
-		reason string
-		lines  []string
-		output string
-		code   int
-		ok     bool
-	}{
-		"Same":         {"The same is accepted.", []string{"$ x", "a b"}, "a  b\n", 0, true},
-		"Other":        {"Something else is not.", []string{"$ x", "a b"}, "a c", 0, false},
-		"More":         {"More is not either.", []string{"$ x", "a"}, "a\nb", 0, false},
-		"Less":         {"Nor less.", []string{"$ x", "a", "b"}, "a", 0, false},
-		"Nothing":      {"Where nothing is shown anything will do.", []string{"$ x"}, "a", 0, true},
-		"Failed":       {"But failure will not.", []string{"$ x"}, "a", 1, false},
-		"MustFail":     {"What is shown to fail must fail.", []string{"$ x", `Error from server (Forbidden): no`}, `Error from server (Forbidden): no`, 0, false},
-		"Fails":        {"And may.", []string{"$ x", `Error from server (Forbidden): no`}, `Error from server (Forbidden): no`, 1, true},
-		"Differs":      {"What differs on every run is not compared.", []string{"$ x", "a 5s 282fcc91-8aef-4083-bcea-8dc5ad7d8c3e 127.0.0.1:80"}, "a 3m4s f4da442e-fdf9-4aff-b7b2-49aff9e36784 127.0.0.1:99", 0, true},
-		"Within":       {"An ellipsis stands for any text.", []string{"$ x", "a … c"}, "a b b c", 0, true},
-		"WithinALine":  {"But not for more than one line.", []string{"$ x", "a … c"}, "a b\nb c", 0, false},
-		"Lines":        {"On a line of its own it stands for lines.", []string{"$ x", "a", "…", "c"}, "a\nb\nb\nc", 0, true},
-		"Continuation": {"A command may have several lines.", []string{"$ x \\", ">   y", "a"}, "a", 0, true},
-	}
-	for name, tc := range cases {
-		t.Run(name, func(t *testing.T) {
-			all := commands(block{lines: tc.lines})
-			if len(all) != 1 {
-				t.Fatalf("%d commands", len(all))
-			}
-			if err := all[0].judge(strings.Split(tc.output, "\n"), tc.code); (err == nil) != tc.ok {
-				t.Errorf("%s\njudge(): %v", tc.reason, err)
-			}
-		})
-	}
-}
-
-// Only what does no harm is repeated.
-func TestReads(t *testing.T) {
-	for text, want := range map[string]bool{
-		"kubectl get gwsub":                       true,
-		"kubectl --context old get gwsub | jq .":  true,
-		"kubectl delete gwapi x":                  false,
-		"kubectl delete gwapi x --dry-run=server": true,
-		"curl -s $GATEWAY/x | jq .":               true,
-		"curl -s -X PUT $GATEWAY/x":               false,
-		"curl -s $GATEWAY/x -d '{}'":              false,
-	} {
-		if got := (command{text: text}).reads(); got != want {
-			t.Errorf("%s: reads() is %t", text, got)
 		}
 	}
 }
