@@ -30,7 +30,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
 )
 
 const (
@@ -60,9 +59,7 @@ metadata:
   name: %s
 spec:
   package: xpkg.crossplane.io/crossplane-contrib/provider-apiplatform:%s
-  runtimeConfigRef:
-    name: %s
-`, providerName, version, crossplane.ProviderRuntimeConfig))
+`, providerName, version))
 }
 
 // activation policy that activates some kinds.
@@ -245,9 +242,8 @@ spec:
 	// the provider first leaves alone what is at the gateway.
 	w.then("Uninstall", func(w *world) {
 		writes := w.writes()
-		// The sandbox runs the provider by a configuration that an ImageConfig names.
 		w.apply(w.example("cluster/crossplane/stopped.yaml")...)
-		w.replicas(0)
+		w.edit(w.provider(current), `{"spec":{"runtimeConfigRef":{"name":"stopped"}}}`)
 		w.eventually("nothing runs any more", func() error {
 			if pods := w.core.Pods(); len(pods) != 0 {
 				return fmt.Errorf("these run: %v", pods)
@@ -294,7 +290,6 @@ spec:
 			}
 			return nil
 		})
-		w.replicas(1)
 		w.apply(w.provider(current))
 		w.has(healthy, w.provider(current))
 		w.eventually("all kinds are there anew", func() error {
@@ -340,13 +335,6 @@ spec:
 			}
 		}
 	})
-}
-
-// replicas of the provider that Crossplane runs.
-func (w *world) replicas(n int) {
-	w.t.Helper()
-	config := w.object("apiVersion: pkg.crossplane.io/v1beta1\nkind: DeploymentRuntimeConfig\nmetadata: {name: " + crossplane.ProviderRuntimeConfig + "}")
-	w.edit(config, fmt.Sprintf(`{"spec":{"deploymentTemplate":{"spec":{"replicas":%d}}}}`, n))
 }
 
 // ids of what a gateway holds.

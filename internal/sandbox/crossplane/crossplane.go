@@ -55,10 +55,6 @@ const (
 	// Namespace that Crossplane is installed in, and that packages run in.
 	Namespace = "crossplane-system"
 
-	// ProviderRuntimeConfig is the DeploymentRuntimeConfig that the provider of this project
-	// is run with.
-	ProviderRuntimeConfig = "sandbox-provider"
-
 	// Organisation that the packages of this project belong to, at any registry.
 	Organisation = "crossplane-contrib"
 
@@ -116,8 +112,9 @@ type Options struct {
 	Dir string
 	// LogDir is where the output of core and of packages goes. Default: logs, in Dir.
 	LogDir string
-	// ProviderArgs are the arguments of the provider of this project. It is told of them
-	// as a user tells it, by a DeploymentRuntimeConfig. Default: none.
+	// ProviderArgs are given to the provider of this project before those of its Deployment.
+	// The kubelet adds them: an ImageConfig would overrule the DeploymentRuntimeConfig that a
+	// user names in the Provider. Default: none.
 	ProviderArgs []string
 	// Log is told in short lines what happens. Default: nobody.
 	Log io.Writer
@@ -198,11 +195,11 @@ func (c *Crossplane) start(ctx context.Context, helm string, args []string) erro
 	if err := c.initialize(ctx, webhooks); err != nil {
 		return err
 	}
-	c.kubelet = &kubelet{c: c}
+	c.kubelet = &kubelet{c: c, providerArgs: args}
 	if c.services, err = startServices(ctx, c.kubelet.resolve); err != nil {
 		return err
 	}
-	if err := c.configure(ctx, args); err != nil {
+	if err := c.configure(ctx); err != nil {
 		return err
 	}
 	if err := c.startCore(ctx, webhooks); err != nil {
@@ -258,28 +255,14 @@ func (c *Crossplane) apply(ctx context.Context, objects ...*unstructured.Unstruc
 
 // configure core to pull from the registry of this machine what users find in that of
 // Crossplane, so that what they apply, and what packages depend on, is the same here.
-func (c *Crossplane) configure(ctx context.Context, providerArgs []string) error {
-	image := func(name, prefix string, spec map[string]any) *unstructured.Unstructured {
-		spec["matchImages"] = []any{map[string]any{"prefix": prefix}}
-		return &unstructured.Unstructured{Object: map[string]any{
-			"apiVersion": "pkg.crossplane.io/v1beta1", "kind": "ImageConfig", "metadata": map[string]any{"name": name}, "spec": spec,
-		}}
-	}
-	args := make([]any, 0, len(providerArgs))
-	for _, arg := range providerArgs {
-		args = append(args, arg)
-	}
-	return c.apply(ctx,
-		image("sandbox-registry", publicRegistry, map[string]any{"rewriteImage": map[string]any{"prefix": c.registry.address}}),
-		image(ProviderRuntimeConfig, c.registry.address+"/"+Organisation+"/provider-apiplatform", map[string]any{"runtime": map[string]any{"configRef": map[string]any{"name": ProviderRuntimeConfig}}}),
-		&unstructured.Unstructured{Object: map[string]any{
-			"apiVersion": "pkg.crossplane.io/v1beta1", "kind": "DeploymentRuntimeConfig", "metadata": map[string]any{"name": ProviderRuntimeConfig},
-			"spec": map[string]any{"deploymentTemplate": map[string]any{"spec": map[string]any{
-				"selector": map[string]any{},
-				"template": map[string]any{"spec": map[string]any{"containers": []any{map[string]any{"name": "package-runtime", "args": args}}}},
-			}}},
-		}},
-	)
+func (c *Crossplane) configure(ctx context.Context) error {
+	return c.apply(ctx, &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "pkg.crossplane.io/v1beta1", "kind": "ImageConfig", "metadata": map[string]any{"name": "sandbox-registry"},
+		"spec": map[string]any{
+			"matchImages":  []any{map[string]any{"prefix": publicRegistry}},
+			"rewriteImage": map[string]any{"prefix": c.registry.address},
+		},
+	}})
 }
 
 // initialize does what the init container of core does.

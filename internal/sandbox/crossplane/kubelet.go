@@ -57,13 +57,14 @@ const (
 	lastRestart  = 10 * time.Second
 )
 
-// A kubelet runs what the Deployments of packages say, one pod for each: the program
+// A kubelet runs what the Deployments in Namespace say, one pod for each: the program
 // in the image, with the arguments, the environment and the Secrets that are written
 // there, as the service account that is named there. It tells the Deployment whether
 // that is available. What a pod has of its own and a process has not, addresses and
 // file systems, is made up for by other ports and other paths.
 type kubelet struct {
-	c *Crossplane
+	c            *Crossplane
+	providerArgs []string
 
 	mu     sync.Mutex
 	pods   map[string]*pod
@@ -233,11 +234,21 @@ func (k *kubelet) run(ctx context.Context, d *appsv1.Deployment, p *pod) (*proce
 	return process.Start(ctx, process.Options{
 		Name:    d.Name,
 		Path:    filepath.Join(i.root, command[0]),
-		Args:    command[1:],
+		Args:    k.arguments(p, command[1:]),
 		Env:     append(env, listen...),
 		Dir:     i.root,
 		LogPath: p.log,
 	})
+}
+
+// arguments of a pod's program on this machine. Those that say where to listen are left
+// out, since they would count more than what listen tells it.
+func (k *kubelet) arguments(p *pod, args []string) []string {
+	args = slices.DeleteFunc(args, func(arg string) bool { return strings.Contains(arg, "-bind-address=") })
+	if strings.HasSuffix(p.labels[labelProvider], "provider-apiplatform") {
+		return slices.Concat(k.providerArgs, args)
+	}
+	return args
 }
 
 // listen finds ports for a pod, and returns the environment that tells its program of
