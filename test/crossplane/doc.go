@@ -18,5 +18,5 @@ limitations under the License.
 // server with its garbage collector, core and its RBAC manager run as their chart has
 // them, pull the packages from a registry and deploy them; what they deploy runs out of
 // the packages' images, as the service account that Crossplane gives it, and with the
-// rights that it grants that.
+// rights that it grants that. What the pages tell people to type is done by their commands.
 package crossplane

@@ -21,9 +21,8 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"runtime"
+	"slices"
 	"testing"
 
 	"github.com/go-logr/logr"
@@ -35,21 +34,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
 )
 
-// Versions that packages are built of. They differ in nothing but that.
-const (
-	previous = "v0.1.0"
-	current  = "v0.1.1"
-)
-
 // shared is what all tests share: one core, which packages are installed in and
 // uninstalled from in turn.
 var shared struct {
-	plane    *controlplane.ControlPlane
-	core     *crossplane.Crossplane
-	kube     client.Client
-	gateway  *emulator.Server
-	root     string
-	packages string
+	plane   *controlplane.ControlPlane
+	core    *crossplane.Crossplane
+	kube    client.Client
+	gateway *emulator.Server
+	root    string
+	pages   *pages
 }
 
 func TestMain(m *testing.M) {
@@ -68,7 +61,17 @@ func run(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	return m.Run()
+	code := m.Run()
+	if left := shared.pages.unplayed(); code == 0 && allRan() && len(left) > 0 {
+		fmt.Fprintf(os.Stderr, "FAIL: no test plays the commands of %v\n", left)
+		return 1
+	}
+	return code
+}
+
+// allRan tells whether no flag left tests out.
+func allRan() bool {
+	return !slices.ContainsFunc([]string{"test.run", "test.skip", "test.list"}, func(name string) bool { return flag.Lookup(name).Value.String() != "" })
 }
 
 // start what is shared, and return how it is stopped.
@@ -87,11 +90,8 @@ func start(ctx context.Context) (stop func(), err error) {
 		return stop, err
 	}
 	stops = append(stops, func() { _ = os.RemoveAll(dir) })
-	shared.packages = filepath.Join(dir, "packages")
-	for _, version := range []string{previous, current} {
-		if err := build(ctx, version, filepath.Join(shared.packages, version)); err != nil {
-			return stop, err
-		}
+	if shared.pages, err = readPages(ctx, dir); err != nil {
+		return stop, err
 	}
 
 	crds, err := crossplane.CRDs(ctx)
@@ -118,14 +118,4 @@ func start(ctx context.Context) (stop func(), err error) {
 	}
 	shared.gateway, err = emulator.Start(ctx, emulator.Options{Generation: emulator.InPlace, Users: []emulator.User{{Name: "admin", Password: "admin", Roles: []emulator.Role{emulator.RoleAdmin}}}})
 	return stop, err
-}
-
-// build the packages of a version, for this machine alone.
-func build(ctx context.Context, version, dir string) error {
-	cmd := exec.CommandContext(ctx, filepath.Join(shared.root, "hack", "xpkg.sh"), "build", dir)
-	cmd.Env = append(os.Environ(), "VERSION="+version, "ARCHITECTURES="+runtime.GOARCH)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("cannot build packages: %w: %s", err, out)
-	}
-	return nil
 }

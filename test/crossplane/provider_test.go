@@ -17,6 +17,7 @@ limitations under the License.
 package crossplane
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -24,12 +25,16 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
 )
 
 const (
@@ -38,7 +43,6 @@ const (
 	providerName = "crossplane-contrib-provider-apiplatform"
 
 	// Conditions of packages and of what they define.
-	installed   = "Installed"
 	healthy     = "Healthy"
 	established = "Established"
 	ready       = "Ready"
@@ -50,16 +54,9 @@ var (
 	mrdKind = schema.GroupVersionKind{Group: "apiextensions.crossplane.io", Version: "v1alpha1", Kind: "ManagedResourceDefinition"}
 )
 
-// provider of a version.
-func (w *world) provider(version string) *unstructured.Unstructured {
-	return w.object(fmt.Sprintf(`
-apiVersion: pkg.crossplane.io/v1
-kind: Provider
-metadata:
-  name: %s
-spec:
-  package: xpkg.crossplane.io/crossplane-contrib/provider-apiplatform:%s
-`, providerName, version))
+// provider as people install it.
+func (w *world) provider() *unstructured.Unstructured {
+	return w.example("cluster/crossplane/provider.yaml")[0]
 }
 
 // activation policy that activates some kinds.
@@ -77,12 +74,15 @@ spec:
 // The life of the provider's package on the real core: installed with some kinds off,
 // which are turned on later; used; upgraded under live objects; uninstalled from under
 // them, and installed anew. It never has more rights than Crossplane grants it.
+//
+// contract: R6
+// case: B9
 func TestProvider(t *testing.T) {
 	w := in(t)
-	w.push(previous)
-	quickstart := w.example("quickstart")
+	w.pushed()
+	examples := slices.Concat(w.example("quickstart"), w.example("subscription/generated-token.yaml"))
 	of := func(kinds ...string) (found []*unstructured.Unstructured) {
-		for _, o := range quickstart {
+		for _, o := range examples {
 			if slices.Contains(kinds, o.GetKind()) {
 				found = append(found, o)
 			}
@@ -115,9 +115,10 @@ spec:
 `)
 
 	w.then("InstallWithAPIsAlone", func(w *world) {
-		w.apply(w.activation(apis), w.provider(previous))
-		w.has(installed, w.provider(previous))
-		w.has(healthy, w.provider(previous))
+		w.apply(w.activation(apis))
+		w.play("docs/crossplane.md#install-the-provider")
+		w.play("docs/crossplane.md#name-the-cluster")
+		w.play("docs/crossplane.md#connect-a-gateway")
 		if diff := cmp.Diff([]string{apis, plans, subscriptions}, w.names(mrdKind)); diff != "" {
 			w.t.Errorf("definitions of managed resources: -want, +got:\n%s", diff)
 		}
@@ -129,15 +130,27 @@ spec:
 			}
 			return nil
 		})
-		w.apply(of("Secret", "ClusterProviderConfig", "RestApi")...)
+		w.apply(of("Secret", "RestApi")...)
 		w.apply(refers)
 		w.has(ready, of("ClusterProviderConfig", "RestApi")...)
 		w.says(refers, synced, `there is no SubscriptionPlan "bronze"`)
+		w.marked()
 		pid = w.pod(providerName).PID
 	})
 
+	// The registry here asks nobody who pulls, but a kubelet would have the answer.
+	w.then("RegistryLogin", func(w *world) {
+		d := &appsv1.Deployment{}
+		if err := w.kube.Get(w.t.Context(), client.ObjectKey{Namespace: crossplane.Namespace, Name: w.pod(providerName).Name}, d); err != nil {
+			w.t.Fatal(err)
+		}
+		if diff := cmp.Diff([]corev1.LocalObjectReference{{Name: "registry-login"}}, d.Spec.Template.Spec.ImagePullSecrets); diff != "" {
+			w.t.Errorf("Secrets to pull with: -want, +got:\n%s", diff)
+		}
+	})
+
 	w.then("TurnPlansOn", func(w *world) {
-		w.apply(w.activation(apis, plans))
+		w.play("docs/crossplane.md#activate-some-kinds")
 		w.served(of("SubscriptionPlan")[0])
 		w.apply(of("SubscriptionPlan")...)
 		w.has(ready, of("SubscriptionPlan")...)
@@ -195,7 +208,7 @@ spec:
 `)
 		w.apply(config, plan)
 		w.says(plan, synced, "examples/cluster/namespaces.yaml")
-		w.apply(w.example("cluster/namespaces.yaml")...)
+		w.play("docs/crossplane.md#what-it-may-do")
 		w.has(ready, plan)
 		w.delete(plan)
 		w.gone(plan)
@@ -206,15 +219,14 @@ spec:
 	w.then("Upgrade", func(w *world) {
 		before, writes := w.snapshot(of(managed...)...), w.writes()
 		was := w.pod(providerName)
-		w.push(current)
-		w.apply(w.provider(current))
+		w.play("docs/crossplane.md#upgrade")
 		w.eventually("another revision runs, alone", func() error {
 			if pods := w.core.Pods(); len(pods) != 1 || pods[providerName].Name == was.Name {
 				return fmt.Errorf("these run: %v", pods)
 			}
 			return nil
 		})
-		w.has(healthy, w.provider(current))
+		w.has(healthy, w.provider())
 		w.has(ready, of(managed...)...)
 		w.listed()
 		if n := w.writes() - writes; n != 0 {
@@ -230,28 +242,22 @@ spec:
 		protection := w.example("cluster/crossplane/protect-provider.yaml")
 		w.apply(protection...)
 		w.has(ready, protection...)
-		err := w.kube.Delete(w.t.Context(), w.provider(current))
+		err := w.kube.Delete(w.t.Context(), w.provider())
 		if err == nil || !strings.Contains(err.Error(), "delete or hand over those first") {
 			w.t.Fatalf("deleting the Provider: want it refused, got: %v", err)
 		}
 		w.delete(protection...)
 		w.gone(protection...)
+		w.eventually("the Provider may be deleted", func() error { return w.kube.Delete(w.t.Context(), w.provider(), client.DryRunAll) })
 	})
 
 	// Crossplane deletes the kinds with the Provider, and with them all objects. Who stops
 	// the provider first leaves alone what is at the gateway.
 	w.then("Uninstall", func(w *world) {
 		writes := w.writes()
-		w.apply(w.example("cluster/crossplane/stopped.yaml")...)
-		w.edit(w.provider(current), `{"spec":{"runtimeConfigRef":{"name":"stopped"}}}`)
-		w.eventually("nothing runs any more", func() error {
-			if pods := w.core.Pods(); len(pods) != 0 {
-				return fmt.Errorf("these run: %v", pods)
-			}
-			return nil
-		})
-		w.eventually("the Provider may be deleted", func() error { return client.IgnoreNotFound(w.kube.Delete(w.t.Context(), w.provider(current))) })
-		w.gone(w.provider(current))
+		w.play("docs/crossplane.md#stop-the-provider")
+		w.stopped()
+		w.play("docs/crossplane.md#save-then-delete")
 		for _, o := range of(append(managed, "ClusterProviderConfig")...) {
 			w.eventually(fmt.Sprintf("%s %s waits to be deleted", o.GetKind(), o.GetName()), func() error {
 				if got := w.get(o); got.GetDeletionTimestamp() == nil || len(got.GetFinalizers()) == 0 {
@@ -260,7 +266,7 @@ spec:
 				return nil
 			})
 		}
-		if n := w.writes() - writes; n != 0 || len(w.gw.Subscriptions()) != 1 {
+		if n := w.writes() - writes; n != 0 || len(w.gw.Subscriptions()) != len(of("Subscription")) {
 			w.t.Errorf("without a provider nothing can be done at a gateway, but there were %d writes and are %d subscriptions", n, len(w.gw.Subscriptions()))
 		}
 	})
@@ -268,30 +274,11 @@ spec:
 	// Who gives up the objects, and takes them over anew, loses nothing at the gateway.
 	w.then("InstallAnew", func(w *world) {
 		writes := w.writes()
-		for _, o := range of(append(managed, "ClusterProviderConfig")...) {
-			giveUp := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))
-			if err := w.kube.Patch(w.t.Context(), o.DeepCopy(), giveUp); err != nil {
-				w.t.Fatal(err)
-			}
-		}
-		w.eventually("all kinds are gone", func() error {
-			if crds := w.crds(); len(crds) != 0 {
-				return fmt.Errorf("there are %v", crds)
-			}
-			return nil
-		})
-		w.eventually("nobody has rights from before", func() error {
-			var left []string
-			for _, kind := range []string{"ClusterRole", "ClusterRoleBinding"} {
-				left = append(left, w.names(schema.GroupVersionKind{Group: "rbac.authorization.k8s.io", Version: "v1", Kind: kind})...)
-			}
-			if left = slices.DeleteFunc(left, func(n string) bool { return !strings.Contains(n, providerName) }); len(left) != 0 {
-				return fmt.Errorf("there are %v", left)
-			}
-			return nil
-		})
-		w.apply(w.provider(current))
-		w.has(healthy, w.provider(current))
+		tokens := map[string]string{"own": w.token("web-shop-token"), "generated": w.token("reports-connection")}
+		w.play("docs/crossplane.md#let-the-objects-go")
+		w.uninstalled()
+		w.play("docs/crossplane.md#install-the-provider")
+		w.play("docs/crossplane.md#name-the-cluster")
 		w.eventually("all kinds are there anew", func() error {
 			crds := w.crds()
 			if len(crds) != 6 {
@@ -311,22 +298,18 @@ spec:
 		for _, o := range of(managed...) {
 			w.served(o)
 		}
-		for _, o := range of("SubscriptionPlan") {
-			if err := unstructured.SetNestedField(o.Object, "IfUnique", "spec", "adoptionPolicy"); err != nil {
-				w.t.Fatal(err)
-			}
-		}
-		token, _, _ := unstructured.NestedString(of("Secret")[1].Object, "stringData", "token")
 		held := slices.Concat(ids(w.gw.APIs()), ids(w.gw.Plans()), ids(w.gw.Subscriptions()))
-		w.apply(quickstart...)
+		w.play("docs/crossplane.md#take-it-over-again")
 		w.has(ready, of("ClusterProviderConfig")...)
 		w.has(ready, of(managed...)...)
 		w.listed()
 		if diff := cmp.Diff(held, slices.Concat(ids(w.gw.APIs()), ids(w.gw.Plans()), ids(w.gw.Subscriptions()))); diff != "" {
 			w.t.Errorf("the gateway holds other objects than before: -before, +after:\n%s", diff)
 		}
-		if !w.gw.LetThrough("books-v1", token) {
-			w.t.Error("the token is not let through any more")
+		for which, token := range tokens {
+			if !w.gw.LetThrough("books-v1", token) {
+				w.t.Errorf("the %s token is not let through any more", which)
+			}
 		}
 		for _, r := range w.gw.Requests(emulator.Match{Writes: true})[writes:] {
 			// Nobody knows any more that the gateway has the token; it is sent once more.
@@ -335,6 +318,86 @@ spec:
 			}
 		}
 	})
+
+	w.then("ProtectAnAPI", func(w *world) { w.play("docs/tasks/protect-an-api.md") })
+
+	// As GitOps tools do that find a folder empty: all at once, and again where it is refused.
+	w.then("Prune", func(w *world) {
+		all := slices.Concat(examples, w.example("restapi/crossplane/protected.yaml"))
+		w.eventually("all of it is gone", func() error {
+			var left []error
+			for _, o := range all {
+				if err := w.kube.Delete(w.t.Context(), o.DeepCopy()); !kerrors.IsNotFound(err) {
+					left = append(left, fmt.Errorf("%s %s is there: %w", o.GetKind(), o.GetName(), err))
+				}
+			}
+			return errors.Join(left...)
+		})
+		if n := len(w.gw.APIs()) + len(w.gw.Plans()) + len(w.gw.Subscriptions()); n != 0 {
+			w.t.Errorf("%d things are left at the gateway", n)
+		}
+	})
+
+	w.then("UninstallWithoutObjects", func(w *world) {
+		w.nothingForbidden(providerName)
+		w.delete(w.provider())
+		w.uninstalled()
+	})
+}
+
+// stopped waits until nothing runs. There are no Pods here that kubectl could wait for.
+func (w *world) stopped() {
+	w.t.Helper()
+	w.eventually("nothing runs any more", func() error {
+		if pods := w.core.Pods(); len(pods) != 0 {
+			return fmt.Errorf("these run: %v", pods)
+		}
+		return nil
+	})
+}
+
+// uninstalled waits until nothing is left of what was installed.
+func (w *world) uninstalled() {
+	w.t.Helper()
+	w.stopped()
+	w.eventually("all kinds are gone", func() error {
+		if crds := w.crds(); len(crds) != 0 {
+			return fmt.Errorf("there are %v", crds)
+		}
+		return nil
+	})
+	w.eventually("nobody has rights from before", func() error {
+		var left []string
+		for _, kind := range []string{"ClusterRole", "ClusterRoleBinding"} {
+			left = append(left, w.names(schema.GroupVersionKind{Group: "rbac.authorization.k8s.io", Version: "v1", Kind: kind})...)
+		}
+		if left = slices.DeleteFunc(left, func(n string) bool { return !strings.Contains(n, providerName) }); len(left) != 0 {
+			return fmt.Errorf("there are %v", left)
+		}
+		return nil
+	})
+}
+
+// marked fails unless the APIs at the gateway bear the name that docs/crossplane.md gives
+// the cluster, which is not the one that the provider would take by itself.
+func (w *world) marked() {
+	w.t.Helper()
+	id := string(w.get(w.object("apiVersion: v1\nkind: Namespace\nmetadata: {name: kube-system}")).GetUID())
+	for _, a := range w.gw.APIs() {
+		if mark := a.Annotations[gatewayv1alpha1.AnnotationOwner]; !strings.HasPrefix(mark, id+"/") {
+			w.t.Errorf("API %s bears the mark %q, and the cluster was named %s", a.Handle, mark, id)
+		}
+	}
+}
+
+// token in a Secret.
+func (w *world) token(secret string) string {
+	w.t.Helper()
+	s := &corev1.Secret{}
+	if err := w.kube.Get(w.t.Context(), client.ObjectKey{Namespace: "default", Name: secret}, s); err != nil {
+		w.t.Fatal(err)
+	}
+	return string(s.Data["token"])
 }
 
 // ids of what a gateway holds.

@@ -17,6 +17,7 @@ limitations under the License.
 package crossplane
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -29,7 +30,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -120,20 +120,11 @@ func (w *world) letThrough(a *access) error {
 // or by a claim.
 //
 // contract: R6
-// case: B9
 func TestSelfService(t *testing.T) {
 	w := in(t)
-	w.push(current)
+	w.pushed()
 	w.apply(w.activation("*"))
-	configuration := w.object(fmt.Sprintf(`
-apiVersion: pkg.crossplane.io/v1
-kind: Configuration
-metadata:
-  name: configuration-apiplatform
-spec:
-  package: xpkg.crossplane.io/crossplane-contrib/configuration-apiplatform:%s
-`, current))
-	function := w.object("apiVersion: pkg.crossplane.io/v1\nkind: Function\nmetadata: {name: " + functionName + "}")
+	configuration := w.example("cluster/crossplane/configuration.yaml")[0]
 	product, xr, claim := w.example("access/product.yaml")[0], w.example("access/access.yaml")[0], w.example("access/claim.yaml")[0]
 	asks := map[string]*unstructured.Unstructured{"CompositeResource": xr, "Claim": claim}
 	// A team has the rights of the example, and no other ones.
@@ -152,30 +143,24 @@ spec:
 	}
 
 	w.then("Install", func(w *world) {
-		w.apply(configuration)
-		w.has(healthy, configuration, function, w.provider(current))
-		w.served(product)
-		w.served(xr)
-		w.served(claim)
-		w.served(w.example("quickstart/1-gateway.yaml")[1])
+		w.play("docs/self-service.md#install")
+		w.play("docs/crossplane.md#name-the-cluster")
+		w.play("docs/crossplane.md#connect-a-gateway")
+		w.play("docs/self-service.md#set-it-up")
 	})
 
 	w.then("Offer", func(w *world) {
-		gateway := w.example("quickstart/1-gateway.yaml")
-		if err := unstructured.SetNestedField(gateway[1].Object, calledAt, "spec", "gateway", "invocationURL"); err != nil {
-			w.t.Fatal(err)
-		}
-		w.apply(gateway...)
-		w.apply(product)
-		w.has(ready, product)
+		w.play("docs/self-service.md#write-a-product")
+		w.marked()
 	})
 
+	howToAsk := map[string]string{"CompositeResource": "docs/access.md#ask-for-an-access", "Claim": "docs/access.md#as-a-claim"}
 	for name, ask := range asks {
 		secret := ask.GetName()
 		w.then("Ask/"+name, func(w *world) {
 			w.apply(rights(ask)...)
 			started := time.Now()
-			w.as(secret).apply(ask)
+			w.as(secret).play(howToAsk[name])
 			got := w.gives(secret, "gives access", w.letThrough)
 			took := time.Since(started)
 			w.t.Logf("Secret %s gives access %.1f s after it was asked for", secret, took.Seconds())
@@ -385,12 +370,11 @@ spec:
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		fewer := product.DeepCopy()
-		left := slices.DeleteFunc(offered, func(p any) bool { return p.(map[string]any)["name"] == plan })
-		if err := unstructured.SetNestedSlice(fewer.Object, left, "spec", "plans"); err != nil {
+		left, err := json.Marshal(slices.DeleteFunc(offered, func(p any) bool { return p.(map[string]any)["name"] == plan }))
+		if err != nil {
 			w.t.Fatal(err)
 		}
-		w.apply(fewer)
+		w.edit(product, fmt.Sprintf(`{"spec":{"plans":%s}}`, left))
 		w.tells(kept, "Accepted", "Withdrawn", plan)
 		w.says(product, "Withdrawn", plan)
 		after := w.gives(kept.GetName(), "gives access", w.letThrough)
@@ -472,12 +456,6 @@ spec:
 	})
 
 	w.then("ConfigurationIsProtected", func(w *world) {
-		configs := slices.Concat(w.example("cluster/crossplane/registry.yaml"), w.example("cluster/crossplane/registry-login.yaml"), w.example("cluster/crossplane/cluster-id.yaml"))
-		for _, o := range configs {
-			if err := w.kube.Create(w.t.Context(), o, client.DryRunAll); err != nil {
-				w.t.Error(err)
-			}
-		}
 		protection := w.example("cluster/crossplane/protect-configuration.yaml")
 		w.apply(protection...)
 		w.has(ready, protection...)
@@ -489,12 +467,7 @@ spec:
 		w.gone(protection...)
 	})
 
-	w.then("ProductIsProtected", func(w *world) {
-		err := w.kube.Delete(w.t.Context(), product.DeepCopy())
-		if err == nil || !strings.Contains(err.Error(), "in-use") {
-			w.t.Fatalf("deleting a product that is used: want it refused, got: %v", err)
-		}
-	})
+	w.then("ProductIsProtected", func(w *world) { w.play("docs/self-service.md#change-a-product") })
 
 	w.then("GiveUp", func(w *world) {
 		for name, ask := range asks {
@@ -551,25 +524,6 @@ spec:
 		})
 	})
 
-	// As GitOps tools do that find a folder empty: all at once, and again where it is refused.
-	w.then("Prune", func(w *world) {
-		all := slices.Concat(w.example("quickstart"), w.example("restapi/crossplane/protected.yaml"))
-		w.apply(all...)
-		w.has(ready, all[len(all)-1])
-		w.eventually("all of it is gone", func() error {
-			var left []error
-			for _, o := range all {
-				if err := w.kube.Delete(w.t.Context(), o.DeepCopy()); !kerrors.IsNotFound(err) {
-					left = append(left, fmt.Errorf("%s %s is there: %w", o.GetKind(), o.GetName(), err))
-				}
-			}
-			return errors.Join(left...)
-		})
-		if n := len(w.gw.APIs()) + len(w.gw.Plans()) + len(w.gw.Subscriptions()); n != 0 {
-			w.t.Errorf("%d things are left at the gateway", n)
-		}
-	})
-
 	w.then("NothingForbidden", func(w *world) {
 		w.nothingForbidden(providerName)
 		for name, pod := range w.core.Pods() {
@@ -580,23 +534,22 @@ spec:
 	})
 
 	// What a Configuration depends on, Crossplane installs again as long as that is there.
+	// The function shows it: a provider would come back while its CRDs are being deleted.
 	w.then("Uninstall", func(w *world) {
-		was := w.get(w.provider(current)).GetUID()
-		w.eventually("the Provider may be deleted", func() error { return client.IgnoreNotFound(w.kube.Delete(w.t.Context(), w.provider(current))) })
+		gateway := w.example("quickstart/1-gateway.yaml")
+		w.delete(gateway...)
+		w.gone(gateway...)
+		function := w.object("apiVersion: pkg.crossplane.io/v1\nkind: Function\nmetadata: {name: " + functionName + "}")
+		was := w.get(function).GetUID()
+		w.delete(function)
 		w.eventually("it is there again", func() error {
-			got := w.provider(current)
+			got := function.DeepCopy()
 			if err := w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(got), got); err != nil || got.GetUID() == was {
 				return fmt.Errorf("it is the same, or: %w", err)
 			}
 			return nil
 		})
-		w.eventually("the Configuration may be deleted", func() error { return client.IgnoreNotFound(w.kube.Delete(w.t.Context(), configuration.DeepCopy())) })
-		w.gone(configuration)
-		w.eventually("nobody can ask for access any more", func() error {
-			if kinds := w.names(schema.GroupVersionKind{Group: "apiextensions.crossplane.io", Version: "v2", Kind: "CompositeResourceDefinition"}); len(kinds) != 0 {
-				return fmt.Errorf("there are %v", kinds)
-			}
-			return nil
-		})
+		w.play("docs/self-service.md#uninstall")
+		w.uninstalled()
 	})
 }

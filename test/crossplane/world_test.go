@@ -35,7 +35,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
-	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis"
@@ -61,29 +61,44 @@ type world struct {
 	core *crossplane.Crossplane
 	kube client.Client
 	gw   *emulator.Server
+	// kubeconfig is to commands what kube is to the test.
+	kubeconfig string
 }
 
 func in(t *testing.T) *world {
-	return &world{t: t, core: shared.core, kube: shared.kube, gw: shared.gateway}
+	return &world{t: t, core: shared.core, kube: shared.kube, gw: shared.gateway, kubeconfig: shared.plane.Kubeconfig()}
 }
 
 // as a person of a group, who may do what is granted to that.
 func (w *world) as(group string) *world {
 	w.t.Helper()
-	cfg := rest.CopyConfig(shared.plane.RESTConfig())
-	cfg.Impersonate = rest.ImpersonationConfig{UserName: "somebody", Groups: []string{group}}
-	kube, err := client.New(cfg, client.Options{Scheme: newScheme()})
+	person := *w
+	person.kubeconfig = filepath.Join(w.t.TempDir(), "kubeconfig")
+	file, err := clientcmd.LoadFromFile(w.kubeconfig)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return &world{t: w.t, core: w.core, kube: kube, gw: w.gw}
+	for _, user := range file.AuthInfos {
+		user.Impersonate, user.ImpersonateGroups = "somebody", []string{group}
+	}
+	if err := clientcmd.WriteToFile(*file, person.kubeconfig); err != nil {
+		w.t.Fatal(err)
+	}
+	cfg, err := clientcmd.BuildConfigFromFlags("", person.kubeconfig)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	if person.kube, err = client.New(cfg, client.Options{Scheme: newScheme()}); err != nil {
+		w.t.Fatal(err)
+	}
+	return &person
 }
 
 // then is the same world, to a part of a test.
 func (w *world) then(name string, do func(*world)) {
 	w.t.Helper()
 	started := time.Now()
-	if !w.t.Run(name, func(t *testing.T) { do(&world{t: t, core: w.core, kube: w.kube, gw: w.gw}) }) {
+	if !w.t.Run(name, func(t *testing.T) { do(&world{t: t, core: w.core, kube: w.kube, gw: w.gw, kubeconfig: w.kubeconfig}) }) {
 		w.t.FailNow() // What follows builds on it.
 	}
 	w.t.Logf("%s: %.1f s", name, time.Since(started).Seconds())
@@ -346,12 +361,4 @@ func (w *world) object(text string) *unstructured.Unstructured {
 		w.t.Fatalf("cannot read an object: %d found, %v", len(objects), err)
 	}
 	return objects[0]
-}
-
-// push the packages of a version to the registry.
-func (w *world) push(version string) {
-	w.t.Helper()
-	if err := w.core.PushAll(w.t.Context(), filepath.Join(shared.packages, version), version); err != nil {
-		w.t.Fatal(err)
-	}
 }

@@ -51,10 +51,6 @@ func pages(t *testing.T) map[string]*page.Page {
 	return all
 }
 
-// elsewhere are pages whose commands need Helm or Crossplane's core, which other tests run.
-// Others link to them, also while they are not there yet.
-var elsewhere = []string{"docs/access.md", "docs/crossplane.md", "docs/install.md", "docs/self-service.md"}
-
 // Every link within the repository leads somewhere.
 func TestLinks(t *testing.T) {
 	all, dir := pages(t), root(t)
@@ -69,9 +65,7 @@ func TestLinks(t *testing.T) {
 				to = path.Join(path.Dir(p.Path), file)
 			}
 			if _, err := os.Stat(filepath.Join(dir, filepath.FromSlash(to))); err != nil || strings.HasPrefix(to, "..") {
-				if !slices.Contains(elsewhere, to) {
-					t.Errorf("%s:%d: %s leads nowhere", p.Path, l.Line, l.Target)
-				}
+				t.Errorf("%s:%d: %s leads nowhere", p.Path, l.Line, l.Target)
 				continue
 			}
 			if anchor == "" {
@@ -103,9 +97,6 @@ func TestListed(t *testing.T) {
 func TestBlocks(t *testing.T) {
 	known := []string{"console", "sh", "yaml", "text", "mermaid"}
 	for _, p := range pages(t) {
-		if slices.Contains(elsewhere, p.Path) {
-			continue
-		}
 		for _, b := range p.Blocks {
 			reason, why := strings.CutPrefix(b.Comment, "not run: ")
 			switch {

@@ -43,7 +43,7 @@ func TestPages(t *testing.T) {
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		p := all[name]
 		blocks := p.RunBy(page.Docs)
-		if slices.Contains(elsewhere, name) || len(blocks) == 0 {
+		if len(blocks) == 0 {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {

@@ -1,0 +1,6 @@
+apiVersion: pkg.crossplane.io/v1
+kind: Configuration
+metadata:
+  name: configuration-apiplatform
+spec:
+  package: xpkg.crossplane.io/crossplane-contrib/configuration-apiplatform:v0.1.0

@@ -1,0 +1,6 @@
+apiVersion: pkg.crossplane.io/v1
+kind: Provider
+metadata:
+  name: crossplane-contrib-provider-apiplatform
+spec:
+  package: xpkg.crossplane.io/crossplane-contrib/provider-apiplatform:v0.1.0

@@ -1,0 +1,150 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package crossplane
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"testing"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+)
+
+// pages are the blocks of commands that this suite has to run, and who types them.
+type pages struct {
+	reader page.Reader
+	blocks []page.Block
+	// played sections.
+	played map[string]bool
+}
+
+// readPages, for a reader who keeps all files in a folder.
+func readPages(ctx context.Context, dir string) (*pages, error) {
+	path := os.Getenv("PATH")
+	for _, tool := range []string{"kubectl", "helm"} {
+		binary, err := controlplane.FindBinary(ctx, tool)
+		if err != nil {
+			return nil, err
+		}
+		path = filepath.Dir(binary) + string(os.PathListSeparator) + path
+	}
+	// Go keeps its settings and caches; the other tools get their own.
+	env := append(os.Environ(), "PATH="+path, "KUBERC=off", "ARCHITECTURES="+runtime.GOARCH)
+	for _, name := range []string{"KUBECACHEDIR", "HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME"} {
+		env = append(env, name+"="+filepath.Join(dir, name))
+	}
+	p := &pages{
+		// The first make xpkg-push may have to compile everything.
+		reader: page.Reader{Dir: filepath.Join(dir, "clone"), Env: env, Patience: patience, Longest: 10 * time.Minute},
+		played: map[string]bool{},
+	}
+	all, err := page.All(shared.root)
+	if err != nil {
+		return nil, err
+	}
+	for _, one := range all {
+		p.blocks = append(p.blocks, one.RunBy(page.Crossplane)...)
+	}
+	if err := os.Mkdir(p.reader.Dir, 0o750); err != nil {
+		return nil, err
+	}
+	return p, page.Clone(shared.root, p.reader.Dir)
+}
+
+// section of a block, as a link names it.
+func section(b page.Block) string { return b.Path + "#" + b.Anchor }
+
+// unplayed sections.
+func (p *pages) unplayed() (left []string) {
+	for _, b := range p.blocks {
+		if !p.played[section(b)] {
+			left = append(left, section(b))
+		}
+	}
+	return slices.Compact(left)
+}
+
+// play the commands of a page, or of one section of it.
+func (w *world) play(link string) {
+	w.t.Helper()
+	var blocks []page.Block
+	for _, b := range shared.pages.blocks {
+		if link == b.Path || link == section(b) {
+			blocks = append(blocks, b)
+			shared.pages.played[section(b)] = true
+		}
+	}
+	if len(blocks) == 0 {
+		w.t.Fatalf("%s has no commands for %s", link, page.Crossplane)
+	}
+	reader := shared.pages.reader
+	reader.Env = slices.Concat(reader.Env, []string{
+		"KUBECONFIG=" + w.kubeconfig, "GATEWAY=" + w.gw.Endpoint(),
+		// Core finds nothing in this organisation unless a page tells it of it.
+		"REGISTRY=" + w.core.Registry() + "/platform", "REGISTRY_USER=somebody", "REGISTRY_PASSWORD=secret",
+	})
+	reader.Play(w.t, blocks)
+	if w.t.Failed() {
+		w.t.FailNow()
+	}
+}
+
+// pushed has the packages built and in the registry, unless another test did that.
+func (w *world) pushed() {
+	w.t.Helper()
+	if link := "docs/crossplane.md#push-the-packages"; !shared.pages.played[link] {
+		w.play(link)
+	}
+}
+
+// The chart runs the provider out of its package. Core has no part in that, but the
+// registry and the kubelet are here; test/chart tests all else about the chart.
+func TestHelm(t *testing.T) {
+	w := in(t)
+	w.play("docs/install.md")
+	w.play("cluster/charts/provider-apiplatform/README.md")
+	w.play("docs/install.md#uninstall")
+	w.uninstalled()
+}
+
+// A newcomer gets an access on what make sandbox CORE=1 starts.
+func TestGettingStarted(t *testing.T) {
+	in(t).pushed()
+	box, err := sandbox.Start(t.Context(), sandbox.Options{Packages: filepath.Join(shared.pages.reader.Dir, "_output", "xpkg"), LogDir: t.TempDir()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(box.Stop)
+	kube, err := client.New(box.ControlPlane.RESTConfig(), client.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := &world{t: t, core: box.Crossplane, kube: kube, gw: box.Emulator, kubeconfig: box.ControlPlane.Kubeconfig()}
+	product := w.example("access/product.yaml")
+	w.apply(slices.Concat(w.example("quickstart/1-gateway.yaml"), product)...)
+	w.has(ready, product...)
+	w.apply(w.example("access/access.yaml")...)
+	w.play("docs/getting-started.md")
+}
