@@ -129,7 +129,8 @@ func TestHelm(t *testing.T) {
 	w.uninstalled()
 }
 
-// A newcomer gets an access on what make sandbox CORE=1 starts.
+// A newcomer gets an access on what make sandbox CORE=1 starts, where the Configuration
+// brings provider and function.
 func TestGettingStarted(t *testing.T) {
 	in(t).pushed()
 	box, err := sandbox.Start(t.Context(), sandbox.Options{Packages: filepath.Join(shared.pages.reader.Dir, "_output", "xpkg"), LogDir: t.TempDir()})

@@ -116,8 +116,8 @@ spec:
 
 	w.then("InstallWithAPIsAlone", func(w *world) {
 		w.apply(w.activation(apis))
-		w.play("docs/crossplane.md#install-the-provider")
 		w.play("docs/crossplane.md#name-the-cluster")
+		w.play("docs/crossplane.md#install-the-provider")
 		w.play("docs/crossplane.md#connect-a-gateway")
 		if diff := cmp.Diff([]string{apis, plans, subscriptions}, w.names(mrdKind)); diff != "" {
 			w.t.Errorf("definitions of managed resources: -want, +got:\n%s", diff)
@@ -278,7 +278,6 @@ spec:
 		w.play("docs/crossplane.md#let-the-objects-go")
 		w.uninstalled()
 		w.play("docs/crossplane.md#install-the-provider")
-		w.play("docs/crossplane.md#name-the-cluster")
 		w.eventually("all kinds are there anew", func() error {
 			crds := w.crds()
 			if len(crds) != 6 {

@@ -115,7 +115,7 @@ func (w *world) letThrough(a *access) error {
 	return nil
 }
 
-// Self-service on the real core: one Configuration brings the provider and the function,
+// Self-service on the real core: one Configuration brings the function and the definitions,
 // a platform team offers a product, and teams ask for access, by a composite resource
 // or by a claim.
 //
@@ -143,8 +143,9 @@ func TestSelfService(t *testing.T) {
 	}
 
 	w.then("Install", func(w *world) {
-		w.play("docs/self-service.md#install")
 		w.play("docs/crossplane.md#name-the-cluster")
+		w.play("docs/crossplane.md#install-the-provider")
+		w.play("docs/self-service.md#install")
 		w.play("docs/crossplane.md#connect-a-gateway")
 		w.play("docs/self-service.md#set-it-up")
 	})

@@ -4,3 +4,5 @@ metadata:
   name: crossplane-contrib-provider-apiplatform
 spec:
   package: xpkg.crossplane.io/crossplane-contrib/provider-apiplatform:v0.1.0
+  runtimeConfigRef:
+    name: provider-apiplatform
