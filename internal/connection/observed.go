@@ -37,6 +37,12 @@ type Look struct {
 	observation.Need
 }
 
+// Closer is a look at the object itself, now.
+func (l Look) Closer() Look {
+	l.Urgent, l.MaxAge = true, time.Nanosecond
+	return l
+}
+
 // Woken is called when something became of the objects that managed resources look at.
 type Woken func(of gateway.Kind, cause observation.Cause, who []types.NamespacedName)
 

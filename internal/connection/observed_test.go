@@ -276,10 +276,8 @@ func TestObservePlanID(t *testing.T) {
 	gold, _ = w.AddPlan("Gold")
 	wakes("The name is another plan's.", 1, "Subscription a changed")
 
-	closely := look("a")
-	closely.Urgent, closely.MaxAge = true, time.Nanosecond
 	w.clock.advance(time.Second)
-	finds("Somebody waits.", closely, "Gold", gold.ID, 1)
+	finds("Somebody waits.", look("a").Closer(), "Gold", gold.ID, 1)
 
 	for _, name := range []string{"a", "b"} {
 		w.Ignore(Looker{gateway.KindSubscription, look(name).Who})

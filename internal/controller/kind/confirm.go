@@ -72,7 +72,7 @@ func (c *Connector[T]) confirm(ctx context.Context, mg T) {
 	if err != nil {
 		return
 	}
-	env.Look, env.Confirming = closer(env.Look), true
+	env.Look, env.Confirming = env.Look.Closer(), true
 	external, err := c.kind.Client(ctx, seen, env)
 	if err != nil {
 		return

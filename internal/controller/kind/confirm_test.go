@@ -59,7 +59,7 @@ func TestConfirm(t *testing.T) {
 			looks := 0
 			c := &Connector[*gatewayv1alpha1.Subscription]{environments: b.environments, kind: &Kind[*gatewayv1alpha1.Subscription]{
 				Client: func(_ context.Context, _ *gatewayv1alpha1.Subscription, env Environment) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
-					if env.Look != closer(env.Look) {
+					if env.Look != env.Look.Closer() {
 						t.Error("what was created is not looked at itself")
 					}
 					return managed.TypedExternalClientFns[*gatewayv1alpha1.Subscription]{

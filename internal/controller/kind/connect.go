@@ -121,10 +121,10 @@ func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternal
 // does not.
 func (c *Connector[T]) closer(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
 	env, err := c.Environment(ctx, mg)
-	if err != nil || !env.Gateway.Observed() || env.Look == closer(env.Look) {
+	if err != nil || !env.Gateway.Observed() || env.Look == env.Look.Closer() {
 		return nil, err
 	}
-	env.Look = closer(env.Look)
+	env.Look = env.Look.Closer()
 	return c.kind.Client(ctx, mg, env)
 }
 

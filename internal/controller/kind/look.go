@@ -38,7 +38,7 @@ func lookOf(mg resource.ModernManaged, floor time.Duration) connection.Look {
 		l.Urgent, l.MaxAge = true, max(own, floor)
 	}
 	if awaited(mg) {
-		return closer(l)
+		return l.Closer()
 	}
 	return l
 }
@@ -47,12 +47,6 @@ func lookOf(mg resource.ModernManaged, floor time.Duration) connection.Look {
 // edited or deleted, or a reconcile was requested.
 func awaited(mg resource.ModernManaged) bool {
 	return meta.WasDeleted(mg) || requested(mg) || mg.GetCondition(xpv2.TypeSynced).ObservedGeneration != mg.GetGeneration()
-}
-
-// closer is a look at the object itself, now.
-func closer(l connection.Look) connection.Look {
-	l.Urgent, l.MaxAge = true, time.Nanosecond
-	return l
 }
 
 // requested tells whether the annotation crossplane.io/reconcile-requested-at asks for

@@ -20,7 +20,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -109,7 +108,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 	}
 	cr.Status.AtProvider.Origin = v1alpha1.OriginImported
 	// What differs is written in this pass.
-	e.lookAs.MaxAge = time.Nanosecond
+	e.lookAs = e.lookAs.Closer()
 	if e.wish, err = e.follow(ctx, cr, e.baseline, nil); err != nil {
 		return managed.ExternalObservation{}, err
 	}

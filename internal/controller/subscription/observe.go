@@ -257,11 +257,9 @@ func (e *external) makeReady(ctx context.Context, cr *v1alpha1.Subscription) err
 	if p != nil {
 		return p
 	}
-	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil && e.lookAs.MaxAge != time.Nanosecond {
+	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil && e.lookAs != e.lookAs.Closer() {
 		// A plan that is asked for with a create may not be changed later.
-		now := e.lookAs
-		now.Urgent, now.MaxAge = true, time.Nanosecond
-		if e.wish.Plan = e.planNamed(ctx, now, *name); e.wish.Plan.Problem != nil {
+		if e.wish.Plan = e.planNamed(ctx, e.lookAs.Closer(), *name); e.wish.Plan.Problem != nil {
 			return e.wish.Plan.Problem
 		}
 	}
