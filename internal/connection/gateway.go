@@ -188,8 +188,12 @@ func (l *link) learn(c gateway.Call, o gateway.Outcome, e *gateway.Error) {
 	if o.Err == nil {
 		l.worked.Store(true)
 	}
-	if l.site.identify(o.GatewayID) {
+	news, renamed := l.site.identify(o.GatewayID)
+	if news {
 		l.pool.siteChanged(l.site)
+	}
+	if renamed {
+		l.pool.siteRenamed(l.site)
 	}
 	if l.pool.current(l) && l.health.record(c, o.Err, l.pool.o.Now()) {
 		l.pool.changed(l.ref)

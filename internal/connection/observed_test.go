@@ -236,6 +236,33 @@ func TestObserveWithoutConfig(t *testing.T) {
 	}
 }
 
+// Nothing in an API tells that its gateway has another ID. Until its object has looked again,
+// no Subscription can refer to it.
+//
+// contract: A10
+func TestAPIsAreWokenByAnotherGatewayID(t *testing.T) {
+	w := newObservedWorld(t)
+	gw := w.must(t)
+	w.AddAPI("books")
+	w.AddPlan("Gold")
+	if _, err := gw.ObserveRestAPI(t.Context(), look("books"), "books"); err != nil {
+		t.Fatal(err)
+	}
+	wakes := func(reason string, want ...string) {
+		t.Helper()
+		if _, err := gw.ListSubscriptionPlans(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if got := w.tick(t.Context()); !slices.Equal(got, want) {
+			t.Errorf("%s\nwoken: %v, want %v", reason, got, want)
+		}
+	}
+	wakes("The first ID is not another one.")
+	w.SetGatewayID("other")
+	wakes("This is.", "RestApi books reconnected")
+	wakes("Once.")
+}
+
 // All who know their plan by its name share one list, whatever the names and whether they are
 // there, and are woken when theirs comes to mean another plan.
 //

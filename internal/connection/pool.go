@@ -355,7 +355,8 @@ func (p *Pool) connect(ctx context.Context, s settings) (*Gateway, error) {
 	return g, err
 }
 
-// Reconnected is why those are woken who looked through a connection that is replaced.
+// Reconnected is why those are woken who looked through a connection that is replaced, or
+// leads to another gateway by now.
 const Reconnected observation.Cause = "reconnected"
 
 // observedThrough is what is read of an entry's gateway for all, nil if nothing is.
@@ -490,15 +491,29 @@ func (p *Pool) changed(ref Ref) {
 
 // siteChanged tells all configurations of an endpoint what was learnt about it.
 func (p *Pool) siteChanged(s *site) {
-	p.mu.Lock()
-	refs := []Ref{}
-	for ref, e := range p.entries {
-		if e.lastGood != nil && e.lastGood.link.site == s {
-			refs = append(refs, ref)
+	for _, l := range p.linksTo(s) {
+		p.changed(l.ref)
+	}
+}
+
+// siteRenamed wakes the APIs of an endpoint whose gateway has another ID by now. Plans and
+// subscriptions have the ID in them, and are woken by their lists.
+func (p *Pool) siteRenamed(s *site) {
+	for _, l := range p.linksTo(s) {
+		if who := p.lookers.through(l.observed)[gateway.KindRestAPI]; len(who) > 0 {
+			p.o.Woken(gateway.KindRestAPI, Reconnected, who)
 		}
 	}
-	p.mu.Unlock()
-	for _, ref := range refs {
-		p.changed(ref)
+}
+
+func (p *Pool) linksTo(s *site) []*link {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	var links []*link
+	for _, e := range p.entries {
+		if e.lastGood != nil && e.lastGood.link.site == s {
+			links = append(links, e.lastGood.link)
+		}
 	}
+	return links
 }
