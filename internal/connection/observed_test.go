@@ -18,12 +18,10 @@ package connection
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -310,36 +308,4 @@ func TestObservePlanID(t *testing.T) {
 		w.Ignore(Looker{gateway.KindSubscription, look(name).Who})
 	}
 	wakes("Nobody is left.", 0)
-}
-
-// A gateway that does not answer costs all who wait for its plans one time-out, and not one
-// after the other: they may have access to take away.
-//
-// contract: S23, A4
-func TestPlansFailForAllWhoWait(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		lists, release, failed := 0, make(chan struct{}), errors.New("no answer")
-		r := observation.New(observation.Source[gateway.SubscriptionPlan]{List: func(context.Context) ([]gateway.SubscriptionPlan, error) {
-			lists++
-			<-release
-			return nil, failed
-		}}, observation.Options{Interval: time.Minute, Clock: passiveClock(time.Now)})
-		var all sync.WaitGroup
-		for range 5 {
-			all.Go(func() {
-				if _, err := r.Get(t.Context(), look("s").Who, "Gold", observation.Need{Urgent: true}); !errors.Is(err, failed) {
-					t.Errorf("got %v", err)
-				}
-			})
-		}
-		synctest.Wait()
-		close(release)
-		all.Wait()
-		if lists != 1 {
-			t.Errorf("the gateway was asked %d times", lists)
-		}
-		if _, err := r.Get(t.Context(), look("s").Who, "Gold", observation.Need{Urgent: true}); err == nil || lists != 2 {
-			t.Errorf("who asks later is to ask again: %d lists, %v", lists, err)
-		}
-	})
 }

@@ -20,11 +20,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
 	clocktesting "k8s.io/utils/clock/testing"
 )
 
@@ -1205,5 +1207,45 @@ func TestDefaults(t *testing.T) {
 		if r.ripe < interval*3/4 || r.ripe > interval*4/5 {
 			t.Errorf("due after %s", r.ripe)
 		}
+	})
+}
+
+// Where a list is the only way, a gateway that does not answer costs all who wait one time-out,
+// and not one after the other: they may have access to take away. However many ask, it is an
+// outage only if it lasts.
+//
+// contract: S23, A4, A10
+func TestUrgentListsFail(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		lists, wakes, release, failed := 0, 0, make(chan struct{}), errors.New("no answer")
+		r := New(Source[string]{List: func(context.Context) ([]string, error) {
+			lists++
+			<-release
+			return nil, failed
+		}}, Options{Interval: time.Minute, Clock: clock.RealClock{}, Wake: func(Cause, []types.NamespacedName) { wakes++ }})
+		ask := func() {
+			if _, err := r.Get(t.Context(), types.NamespacedName{Name: "s"}, "Gold", Need{Urgent: true}); !errors.Is(err, failed) {
+				t.Errorf("got %v", err)
+			}
+		}
+		want := func(reason string, wantLists, wantWakes int) {
+			t.Helper()
+			if lists != wantLists || wakes != wantWakes {
+				t.Errorf("%s\n%d lists and %d wake-ups, want %d and %d", reason, lists, wakes, wantLists, wantWakes)
+			}
+		}
+		var all sync.WaitGroup
+		for range 5 {
+			all.Go(ask)
+		}
+		synctest.Wait()
+		close(release)
+		all.Wait()
+		want("All share one failure.", 1, 0)
+		ask()
+		want("Who asks right after has a try, and wakes nobody.", 2, 0)
+		<-time.After(r.pause())
+		ask()
+		want("It lasts.", 3, 1)
 	})
 }

@@ -190,7 +190,13 @@ func (r *Shared[T]) round(ctx context.Context) {
 	r.mu.Lock()
 }
 
-func (r *Shared[T]) all() iter.Seq[*entry[T]] { return maps.Values(r.entries) }
+// listFailed counts against all objects, unless somebody could not wait for the pause after
+// the last failure: two in one moment are no outage.
+func (r *Shared[T]) listFailed(l *request[T], err error) {
+	if !l.began.Before(r.next) {
+		r.failed(l.order, err, maps.Values(r.entries))
+	}
+}
 
 // failed is what would have read some objects. What was known of them is kept, so that
 // it is noticed what changed in the meantime.

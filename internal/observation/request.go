@@ -102,7 +102,7 @@ func (r *Shared[T]) runList(ctx context.Context, l *request[T]) {
 	}
 	l.over, l.err, r.listing = true, err, nil
 	if err != nil {
-		r.failed(l.order, err, r.all())
+		r.listFailed(l, err)
 	} else {
 		r.listed(l, items)
 	}
@@ -120,7 +120,7 @@ func (r *Shared[T]) listGivenUp(l *request[T], why error) {
 	if err == nil {
 		return
 	}
-	r.failed(l.order, err, r.all())
+	r.listFailed(l, err)
 	wake := r.notice(l.order)
 	r.mu.Unlock()
 	r.wake(wake)

@@ -247,7 +247,7 @@ func mutants() []mutant {
 			`ok && r.joinable(id, g) {`, `ok && r.joinable(id, g) && false {`),
 		observation("failed-is-empty", "request.go",
 			`	if err != nil {
-		r.failed(l.order, err, r.all())
+		r.listFailed(l, err)
 	} else {
 `, `	{
 `),
