@@ -75,6 +75,17 @@ func (h *holds) refuse(uid types.UID, causes string, now time.Time, atMost time.
 	return d
 }
 
+// end a hold early. Should the managed resource be refused again, the next one is longer all
+// the same.
+func (h *holds) end(uid types.UID) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if held, ok := h.m[uid]; ok {
+		held.until = time.Time{}
+		h.m[uid] = held
+	}
+}
+
 // forget a managed resource.
 func (h *holds) forget(uid types.UID) {
 	h.mu.Lock()

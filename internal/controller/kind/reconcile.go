@@ -119,6 +119,7 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 			if !r.guard(ctx, mg) {
 				return atLeisure(r.untilNextLook(wait)), nil
 			}
+			r.holds.end(uid)
 		}
 	}
 

@@ -727,3 +727,23 @@ func TestUsers(t *testing.T) {
 		t.Error("a kind that cannot be counted has no users")
 	}
 }
+
+// What a guard lets go is tried again like any other if that fails: the guard need not see its
+// reason twice.
+//
+// contract: A3
+func TestFailureAfterGuard(t *testing.T) {
+	b := newBench(t, subscription())
+	b.noted = Refuse(errors.New("refused"))
+	for range holdSteps {
+		b.wait(maxHold)
+		b.reconcile()
+	}
+	b.guarded, b.noted = true, errors.New("no answer")
+	b.wait(b.reconcile())
+	b.guarded = false
+	before := b.passes
+	if b.reconcile(); b.passes == before {
+		t.Error("it is still left alone")
+	}
+}

@@ -18,7 +18,6 @@ package subscription
 
 import (
 	"context"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
@@ -50,7 +49,7 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 	case e.attempt == nil && cr.Status.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonAmbiguousAttempt:
 		// The record was taken away, as was advised.
 		return true, nil
-	case e.planHasCome(ctx, cr):
+	case e.namesOtherPlan(ctx, cr):
 		return true, nil
 	case e.baseline == nil && conditions.RefusedAsTaken(&cr.Status.ConditionedStatus):
 		return e.outOfTheWay(ctx, cr)
@@ -77,10 +76,15 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 	return e.policies.ShouldUpdate() && judgeWake(wanted, got.Status, moved || c.contests.Rests(cr.GetUID(), cr.GetGeneration(), e.now())), nil
 }
 
-// planHasCome tells whether the gateway has a plan by now that was missed by its name.
-func (e *external) planHasCome(ctx context.Context, cr *v1alpha1.Subscription) bool {
+// namesOtherPlan tells whether the name of a plan means one by now that it did not.
+func (e *external) namesOtherPlan(ctx context.Context, cr *v1alpha1.Subscription) bool {
 	name := cr.Spec.ForProvider.SubscriptionPlanName
-	return name != nil && strings.Contains(cr.GetCondition(v1alpha1.TypeApplied).Message, noPlanNamed(*name).Message) && e.planNamed(ctx, e.lookAs, *name).ID != ""
+	if name == nil {
+		return false
+	}
+	was := e.memory.namedPlan
+	is := e.planNamed(ctx, e.lookAs, *name).ID
+	return is != "" && is != was
 }
 
 // outOfTheWay tells whether the gateway has something else by now than what was in

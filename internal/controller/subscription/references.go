@@ -167,18 +167,14 @@ func (e *external) plan(ctx context.Context, cr *v1alpha1.Subscription, choice s
 // planNamed looks a plan up by its name at the gateway.
 func (e *external) planNamed(ctx context.Context, look connection.Look, name string) planWish {
 	id, err := e.gateway.ObservePlanID(ctx, look, name)
-	switch {
-	case err != nil:
+	if err != nil {
 		// It must not keep a revocation from being sent.
 		return planWish{Problem: problemOf(err)}
-	case id == "":
-		return planWish{Problem: noPlanNamed(name)}
+	}
+	if e.memory.namedPlan = id; id == "" {
+		return planWish{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)}
 	}
 	return planWish{ID: id}
-}
-
-func noPlanNamed(name string) *problem {
-	return problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)
 }
 
 // here tells whether an endpoint in the status of another managed resource is that

@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -28,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -395,4 +397,23 @@ func TestNamedPlansCostNothing(t *testing.T) {
 		w.settle(name)
 	}
 	lists()
+}
+
+// Who was refused the plan of a name does not wait once the name is another plan's.
+//
+// contract: S25, A3
+func TestRefusedPlanIsReplaced(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
+	old, _ := w.AddPlan("Gold")
+	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"status": "INACTIVE"})
+	w.add(subscription("s", tokenIn("tok"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
+	if _, err := w.pass("s"); !kind.IsRefusal(err) {
+		t.Fatalf("want a refusal, got %v", err)
+	}
+	w.guarded("s", false)
+
+	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"planName": "Old"})
+	w.addPlan("Gold")
+	w.wait(time.Minute)
+	w.guarded("s", true)
 }
