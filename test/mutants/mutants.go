@@ -330,9 +330,7 @@ func mutants() []mutant {
 		in("kind", "slow-api-server", "A4", "lanes.go",
 			`return w.under > 0 && now.Sub(w.began) > d`, `return now.Sub(w.began) > d`),
 		in("kind", "limit-in-debt", "A4", "pace.go",
-			`		// The limit is on what is done.
-		p.granted.Insert(req)
-`, ``),
+			`{ p.grant(to, req) }`, `{ if to != toLook { p.grant(to, req) } }`),
 		in("providerconfig", "users-at-once", "A10", "setup.go",
 			`q.AddAfter(r, lag)`, `q.AddAfter(r, 0)`),
 		{

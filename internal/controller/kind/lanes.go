@@ -65,26 +65,18 @@ type lane struct {
 	overtaken bool
 }
 
-// A purpose is what a pass is for.
+// A purpose is what a pass is for. Of two, the greater one counts.
 type purpose int
 
 const (
-	// toLook is what nobody waits for: a resync, a retry, a change at the gateway.
+	// toLook is what nobody waits for: a resync, a retry.
 	toLook purpose = iota
+	// toRepair is for what changed at the gateway.
+	toRepair
 	// toCreate is awaited of what holds nothing yet, and toChange of what does.
 	toCreate
 	toChange
 )
-
-func purposeOf(awaited, holds bool) purpose {
-	switch {
-	case !awaited:
-		return toLook
-	case holds:
-		return toChange
-	}
-	return toCreate
-}
 
 // newLanes leave most of the workers to others, and more where a gateway is slow.
 func newLanes(workers int) *lanes {
@@ -123,7 +115,7 @@ func (l *lanes) enter(name string, p *pass, req reconcile.Request, to purpose, n
 	if was, waits := in.waits[req]; !waits || to > was {
 		in.waits[req] = to
 		q := &in.urgent
-		if to == toLook {
+		if to <= toRepair {
 			q = &in.patient
 		}
 		q.add(req, to)

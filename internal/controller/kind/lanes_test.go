@@ -188,8 +188,13 @@ func TestLanesInTurn(t *testing.T) {
 		},
 		"Drift": {
 			reason: "What was changed at the gateway does not wait until nobody asks for anything.",
-			args:   []waiter{{"busy", "1", toCreate}, {"busy", "2", toChange}, {"busy", "3", toCreate}, {"quiet", "drifted", toLook}},
+			args:   []waiter{{"busy", "1", toCreate}, {"busy", "2", toChange}, {"busy", "3", toCreate}, {"quiet", "drifted", toRepair}},
 			want:   []string{"1", "drifted", "2", "3"},
+		},
+		"DriftAmongResyncs": {
+			reason: "Nor for all resyncs.",
+			args:   []waiter{{"ns", "1", toLook}, {"ns", "2", toLook}, {"ns", "drifted", toLook}, {"ns", "drifted", toRepair}},
+			want:   []string{"1", "drifted", "2"},
 		},
 		"Resync": {
 			reason: "An edit overtakes resyncs, its own too.",
@@ -260,35 +265,36 @@ func TestLanesForget(t *testing.T) {
 func TestPace(t *testing.T) {
 	// One at once, and one an hour.
 	p := newPace(&workqueue.TypedBucketRateLimiter[string]{Limiter: rate.NewLimiter(rate.Every(time.Hour), 1)})
-	begin := func(name string, urgent, wantAwaited bool, want time.Duration) {
+	begin := func(name string, awaited bool, wantTo purpose, want time.Duration) {
 		t.Helper()
-		awaited, d := p.begin(request(name), urgent)
-		if awaited != wantAwaited || d.Round(time.Minute) != want {
-			t.Errorf("%s: awaited %t, to wait %s", name, awaited, d)
+		to, d := p.begin(request(name), awaited)
+		if to != wantTo || d.Round(time.Minute) != want {
+			t.Errorf("%s: purpose %d, to wait %s", name, to, d)
 		}
 	}
-	begin("edited", true, true, 0)
-	begin("edited", true, true, 0)
-	begin("polled", false, false, 0)
-	begin("next", false, false, time.Hour)
-	begin("edited", true, true, 0)
+	begin("edited", true, toChange, 0)
+	begin("edited", true, toChange, 0)
+	begin("polled", false, toLook, 0)
+	begin("next", false, toLook, time.Hour)
+	begin("edited", true, toChange, 0)
 	p.await(request("next"))
-	begin("next", false, true, 0)
-	begin("next", false, false, 2*time.Hour)
-	begin("next", false, false, 0)
+	begin("next", false, toChange, 0)
+	begin("next", false, toLook, 2*time.Hour)
+	begin("next", false, toLook, 0)
 	// Who finds that there is no room has done nothing yet.
 	for range 3 {
-		p.postpone(request("next"), false)
-		begin("next", false, false, 0)
+		p.postpone(request("next"), toLook)
+		begin("next", false, toLook, 0)
 	}
-	p.postpone(request("edited"), true)
-	begin("edited", false, true, 0)
+	p.postpone(request("edited"), toChange)
+	p.grant(toRepair, request("edited"))
+	begin("edited", false, toChange, 0)
 	p.await(request("next"))
 	p.forget(request("next"))
-	begin("next", false, false, 3*time.Hour)
+	begin("next", false, toLook, 3*time.Hour)
 	p.forget(request("next"))
-	if len(p.awaited)+len(p.granted) != 0 {
-		t.Errorf("remembered: %v, %v", p.awaited, p.granted)
+	if len(p.granted) != 0 {
+		t.Errorf("remembered: %v", p.granted)
 	}
 }
 
@@ -307,8 +313,8 @@ func TestPaceOfWoken(t *testing.T) {
 	for cause, waits := range map[observation.Cause]bool{observation.Changed: false, observation.Vanished: false, observation.Readable: true, observation.Unreadable: true} {
 		req := request(string(cause))
 		w.Wake(gateway.KindSubscription, cause, []types.NamespacedName{req.NamespacedName})
-		if _, d := p.begin(req, false); d > 0 != waits {
-			t.Errorf("%s: it waits %s", cause, d)
+		if to, d := p.begin(req, false); d > 0 != waits || to == toRepair == waits {
+			t.Errorf("%s: it waits %s, for purpose %d", cause, d, to)
 		}
 	}
 }

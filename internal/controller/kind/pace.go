@@ -21,7 +21,6 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/ratelimiter"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
@@ -31,62 +30,52 @@ type pace struct {
 	limit ratelimiter.RateLimiter
 
 	mu sync.Mutex
-	// awaited are those that somebody waits for, and granted those that had to wait, be it
-	// for their time or for something else since, and need not again.
-	awaited, granted sets.Set[reconcile.Request]
+	// granted are those that need not wait for their time, and what for: somebody waits for them,
+	// or they have waited already.
+	granted map[reconcile.Request]purpose
 }
 
 func newPace(limit ratelimiter.RateLimiter) *pace {
-	return &pace{limit: limit, awaited: sets.New[reconcile.Request](), granted: sets.New[reconcile.Request]()}
+	return &pace{limit: limit, granted: map[reconcile.Request]purpose{}}
 }
 
 // await tells that somebody waits for a reconcile that is about to be asked for.
-func (p *pace) await(req reconcile.Request) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.awaited.Insert(req)
-}
+func (p *pace) await(req reconcile.Request) { p.grant(toChange, req) }
 
-// grant reconciles that are about to be asked for that they need not wait for their time.
-func (p *pace) grant(requests []reconcile.Request) {
+// grant the next reconcile of some that it need not wait for its time.
+func (p *pace) grant(to purpose, requests ...reconcile.Request) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.granted.Insert(requests...)
-}
-
-// begin a reconcile. It returns whether somebody waits for it, and if nobody does, how
-// long it has to.
-func (p *pace) begin(req reconcile.Request, awaited bool) (_ bool, d time.Duration) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	awaited = awaited || p.awaited.Has(req)
-	p.awaited.Delete(req)
-	if awaited || p.granted.Has(req) {
-		p.granted.Delete(req)
-		return awaited, 0
-	}
-	if d = p.limit.When(req.String()); d > 0 {
-		p.granted.Insert(req)
-	}
-	return false, d
-}
-
-// postpone a reconcile that has begun and did nothing yet.
-func (p *pace) postpone(req reconcile.Request, awaited bool) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if awaited {
-		p.awaited.Insert(req)
-	} else {
-		// The limit is on what is done.
-		p.granted.Insert(req)
+	for _, req := range requests {
+		p.granted[req] = max(to, p.granted[req])
 	}
 }
+
+// begin a reconcile. It returns what that is for, and how long it has to wait.
+func (p *pace) begin(req reconcile.Request, awaited bool) (purpose, time.Duration) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	to, granted := p.granted[req]
+	delete(p.granted, req)
+	switch {
+	case awaited:
+		return toChange, 0
+	case granted:
+		return to, 0
+	}
+	d := p.limit.When(req.String())
+	if d > 0 {
+		p.granted[req] = toLook
+	}
+	return toLook, d
+}
+
+// postpone a reconcile that has begun and did nothing yet: the limit is on what is done.
+func (p *pace) postpone(req reconcile.Request, to purpose) { p.grant(to, req) }
 
 // forget what is gone.
 func (p *pace) forget(req reconcile.Request) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.awaited.Delete(req)
-	p.granted.Delete(req)
+	delete(p.granted, req)
 }

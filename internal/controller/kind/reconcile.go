@@ -98,13 +98,16 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 		return reconcile.Result{RequeueAfter: lag}, nil
 	}
 
-	urgent, d := r.pace.begin(req, awaited(mg))
+	to, d := r.pace.begin(req, awaited(mg))
 	if d > 0 {
 		return atLeisure(d), nil
 	}
+	if to == toChange && !r.kind.Holds(mg) {
+		to = toCreate
+	}
 	p, lane := &pass{}, laneOf(mg)
-	if !r.lanes.enter(lane, p, req, purposeOf(urgent, r.kind.Holds(mg)), r.clock.Now()) {
-		r.pace.postpone(req, urgent)
+	if !r.lanes.enter(lane, p, req, to, r.clock.Now()) {
+		r.pace.postpone(req, to)
 		return reconcile.Result{RequeueAfter: jitter(lanePause, 0.2)}, nil
 	}
 	defer func() {

@@ -66,7 +66,7 @@ func (w *Wakes) Wake(of gateway.Kind, cause observation.Cause, who []types.Names
 	}
 	if cause == observation.Changed || cause == observation.Vanished {
 		// It is to be set back within a poll, however many resyncs are due.
-		q.pace.grant(requests)
+		q.pace.grant(toRepair, requests...)
 	}
 	apart := time.Duration(0)
 	if cause == observation.Unreadable {
