@@ -25,7 +25,7 @@ CGO     := $(shell go env CGO_ENABLED)
 CC      := $(shell command -v $$(go env CC) 2>/dev/null)
 RACE    ?= $(if $(and $(filter 1,$(CGO)),$(CC)),-race)
 # All else is compiled as for a package, so that dependencies are compiled once and not three times.
-export CGO_ENABLED := 0
+export CGO_ENABLED := $(if $(filter -race,$(TESTFLAGS)),1,0)
 export GOFLAGS     := $(shell go env GOFLAGS) -trimpath
 
 # What takes the time of a test is the API server; these start none.
