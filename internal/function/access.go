@@ -559,9 +559,15 @@ func (c accessCase) inWords(applied condition, t target, sub *resource) conditio
 	return applied
 }
 
+// hasProductOf tells whether the product at hand is that of a target: it is the one that is
+// asked for, and an access that is refused a move stays with another.
+func (c accessCase) hasProductOf(t target) bool {
+	return c.Product != nil && t.Product == c.Spec.ProductRef.Name
+}
+
 // productSays is what the product says about an API or plan that is waited for.
 func (c accessCase) productSays(t target) string {
-	if c.Product == nil {
+	if !c.hasProductOf(t) {
 		return ""
 	}
 	var says []string
@@ -587,7 +593,7 @@ func (c accessCase) productSays(t target) string {
 // productWarns is what the product says of an API although that is ready, such as that it
 // takes no token to call it.
 func (c accessCase) productWarns(t target) string {
-	if c.Product == nil {
+	if !c.hasProductOf(t) {
 		return ""
 	}
 	for _, p := range c.Product.Status.APIs {

@@ -199,6 +199,21 @@ func TestOpenToAll(t *testing.T) {
 	})
 }
 
+// An access that stays with its product is not told what another one says of an API of the
+// same name.
+func TestOtherProductSaysNothing(t *testing.T) {
+	c := accessCase{Product: &product{}}
+	c.Spec.ProductRef.Name = "asked"
+	c.Product.Status.APIs = []partStatus{{Name: "v1", Ready: true, Message: "open to all"}}
+	c.Product.Status.Plans = []partStatus{{Name: "gold", Message: "refused"}}
+	for name, told := range map[string]bool{"asked": true, "kept": false} {
+		at := target{Product: name, API: "v1", Plan: "gold"}
+		if says, warns := c.productSays(at), c.productWarns(at); says != "" != told || warns != "" != told {
+			t.Errorf("an access to %q is told %q and %q", name, says, warns)
+		}
+	}
+}
+
 // fataler is a test, or a check of a property.
 type fataler interface {
 	Helper()
