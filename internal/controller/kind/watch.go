@@ -171,18 +171,21 @@ func (k *Kind[T]) index(ctx context.Context, indexer client.FieldIndexer, of cli
 	if err := indexer.IndexField(ctx, of, IndexConfig, func(o client.Object) []string { return k.configKeys(o) }); err != nil {
 		return errors.Wrap(err, "cannot index by configuration")
 	}
-	return errors.Wrap(indexer.IndexField(ctx, of, IndexSecret, func(o client.Object) []string {
-		mg, ok := o.(T)
-		if !ok || k.Secrets == nil {
-			return nil
-		}
-		var keys []string
-		for _, name := range k.Secrets(mg) {
-			keys = append(keys, mg.GetNamespace()+"/"+name)
-		}
-		slices.Sort(keys)
-		return slices.Compact(keys)
-	}), "cannot index by Secret")
+	return errors.Wrap(indexer.IndexField(ctx, of, IndexSecret, k.SecretKeys), "cannot index by Secret")
+}
+
+// SecretKeys are the values of IndexSecret for a managed resource.
+func (k *Kind[T]) SecretKeys(o client.Object) []string {
+	mg, ok := o.(T)
+	if !ok || k.Secrets == nil {
+		return nil
+	}
+	var keys []string
+	for _, name := range k.Secrets(mg) {
+		keys = append(keys, mg.GetNamespace()+"/"+name)
+	}
+	slices.Sort(keys)
+	return slices.Compact(keys)
 }
 
 // watch what can change the outcome of a reconcile without the managed resource

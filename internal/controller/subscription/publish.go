@@ -20,8 +20,10 @@ import (
 	"bytes"
 	"context"
 	"maps"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -30,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 )
 
 // Keys of a connection Secret. They are permanent.
@@ -72,6 +75,9 @@ func publish(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription,
 	case client.IgnoreNotFound(err) != nil:
 		return nil, nil, errors.Wrapf(err, "cannot read connection Secret %q", ref.Name)
 	case err != nil:
+		if err := leaveToItsWriter(ctx, kube, cr, ref.Name); err != nil {
+			return nil, nil, err
+		}
 		s = resource.LocalConnectionSecretFor(cr, v1alpha1.SubscriptionGroupVersionKind)
 		s.Data = details
 		if err := kube.Create(ctx, s); err != nil {
@@ -100,6 +106,31 @@ func publish(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription,
 	return versionOf(was), versionOf(s), nil
 }
 
+// leaveToItsWriter refuses the name of a connection Secret that is not there, if another
+// Subscription is about to write it again: who may read it would get a stranger's token.
+func leaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Subscription, name string) error {
+	if isWriter(cr, name) {
+		return nil
+	}
+	l := &v1alpha1.SubscriptionList{}
+	if err := cache.List(ctx, l, client.MatchingFields{kind.IndexSecret: cr.GetNamespace() + "/" + name}); err != nil {
+		return errors.Wrapf(err, "cannot tell who else names connection Secret %q", name)
+	}
+	for i := range l.Items {
+		if o := &l.Items[i]; o.GetUID() != cr.GetUID() && !meta.WasDeleted(o) && isWriter(o, name) {
+			return foreignSecret(name)
+		}
+	}
+	return nil
+}
+
+// isWriter tells whether a Subscription is at its gateway, and names a connection Secret that
+// it was not refused.
+func isWriter(cr *v1alpha1.Subscription, name string) bool {
+	ref := cr.GetWriteConnectionSecretToReference()
+	return cr.Status.Deployed && ref != nil && ref.Name == name && !strings.Contains(cr.GetCondition(v1alpha1.TypeApplied).Message, foreignSecret(name).Message)
+}
+
 // unwritable says why a connection Secret cannot be written, and whether that passes
 // by itself.
 func unwritable(err error, name string) error {
@@ -123,7 +154,7 @@ func isConnectionSecretOf(s *corev1.Secret, cr *v1alpha1.Subscription) bool {
 }
 
 func foreignSecret(name string) *problem {
-	return problemf(v1alpha1.ReasonRefused, "spec.writeConnectionSecretToRef names Secret %q, which exists and was not written by this object; name another one, or delete it", name)
+	return problemf(v1alpha1.ReasonRefused, "spec.writeConnectionSecretToRef names Secret %q, which was not written by this object; name another one, or delete it if nobody uses it", name)
 }
 
 func contains(all, some map[string][]byte) bool {

@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -677,5 +678,44 @@ func TestTwoLostRecreations(t *testing.T) {
 	inForce(t, w.settle("s"))
 	if w.only(); !w.HoldsToken("uid-s", otherToken) {
 		t.Error("the old token is in force, and the new one is said to be")
+	}
+}
+
+// A connection Secret that is deleted goes back to who had it, although another one waits for
+// its name and comes first: those who read it would get a stranger's token.
+//
+// contract: S27
+func TestDeletedSecretIsNotTaken(t *testing.T) {
+	for name, deployed := range map[string]bool{"New": false, "Deployed": true} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace)
+			w.add(subscription("first", generated, application("first"), writesTo("wanted")), subscription("second", generated, application("second"), writesTo("own")))
+			first := w.settle("first")
+			if deployed {
+				w.settle("second")
+			}
+			w.edit("second", writesTo("wanted"))
+			refused := func() {
+				t.Helper()
+				if _, err := w.pass("second"); err == nil || !strings.Contains(err.Error(), "was not written by this object") {
+					t.Fatalf("want the Secret refused, got %v", err)
+				}
+			}
+			refused()
+			w.deleteSecret("wanted")
+			w.restart()
+			refused()
+			refused()
+			w.settle("first")
+			if !isConnectionSecretOf(w.secret("wanted"), first) {
+				t.Error("the Secret is another one's")
+			}
+
+			w.edit("first", writesTo("other"))
+			w.deleteSecret("wanted")
+			if second := w.settle("second"); !isConnectionSecretOf(w.secret("wanted"), second) {
+				t.Error("a name that was given up is not to be had")
+			}
+		})
 	}
 }

@@ -156,6 +156,7 @@ func newWorld(t tester, g emulator.Generation, objects ...client.Object) *world 
 	}
 	b := kubefake.NewClientBuilder().WithScheme(s).WithObjectTracker(passtest.Tracker(s)).
 		WithStatusSubresource(&v1alpha1.RestApi{}, &v1alpha1.SubscriptionPlan{}, &v1alpha1.Subscription{}).
+		WithIndex(&v1alpha1.Subscription{}, kind.IndexSecret, (&kind.Kind[*v1alpha1.Subscription]{Secrets: secrets}).SecretKeys).
 		WithInterceptorFuncs(interceptor.Funcs{Create: w.create, Update: w.update, Patch: w.patch, Get: w.get, SubResourceUpdate: w.updateStatus, SubResourcePatch: w.patchStatus})
 	if err := index(t.Context(), indexer{b}); err != nil {
 		t.Fatal(err)

@@ -20,9 +20,7 @@ args:
             reason: ReconcileError
             status: "False"
             type: Synced
-          - message: spec.writeConnectionSecretToRef names Secret "database", which
-              exists and was not written by this object; name another one, or delete
-              it
+          - message: spec.writeConnectionSecretToRef names Secret "database", which was not written by this object; name another one, or delete it if nobody uses it
             observedGeneration: 2
             reason: Refused
             status: "False"
@@ -49,8 +47,7 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: spec.secretName names Secret "database", which exists and was not written
-      by this object; name another one, or delete it
+  - message: spec.secretName names Secret "database", which was not written by this object; name another one, or delete it if nobody uses it
     reason: Refused
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
