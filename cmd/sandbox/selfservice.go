@@ -192,6 +192,6 @@ As the platform team:
   kubectl delete apiproduct %[5]s        # refused while a team has access
   curl -s -u %[6]s '%[2]s/subscriptions'
 
-What these packages are is in docs/self-service.md. Ctrl-C ends all of it.
+More in docs/access.md and docs/self-service.md. Ctrl-C ends all of it.
 `, s.howToReachIt(), s.gateway.Endpoint(), s.box.Gateway.Username, accessName, productName, s.curlUser())
 }

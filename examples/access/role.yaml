@@ -21,6 +21,10 @@ rules:
   resources: [secrets]
   resourceNames: [web-shop]
   verbs: [get]
+# For kubectl describe. These are the events of all in the namespace.
+- apiGroups: [""]
+  resources: [events]
+  verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -537,7 +537,7 @@ func (c accessCase) inWords(applied condition, t target, sub *resource) conditio
 		}
 	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused:
 		// Not in the Subscription's words, which are for those who may edit it.
-		applied.Message = "the subscription ID or the token that this access asks for is taken at the gateway. Its owner: choose another spec.externalRefId or another token. " +
+		applied.Message = "the subscription ID or the token that this access asks for is taken at the gateway: choose another spec.externalRefId or another token. " +
 			"If what is there ought to be this one's, the platform team can have it adopted, by the annotation crossplane.io/external-name of " + object
 	case v1alpha1.ReasonAPIMissing, v1alpha1.ReasonPlanPending, v1alpha1.ReasonPlanMissing:
 		applied.Message = said + c.productSays(t)
@@ -555,6 +555,9 @@ func (c accessCase) inWords(applied condition, t target, sub *resource) conditio
 		applied.Message = fmt.Sprintf("the platform team has to decide, on %s: %s", object, said)
 	default:
 		applied.Message = said
+	}
+	if c.Spec.Suspended && sub != nil && text(sub.Object.Object, "status", "atProvider", "status") == string(v1alpha1.SubscriptionActive) && applied.Status != isTrue {
+		applied.Message = "not suspended yet, the token is still accepted; " + applied.Message
 	}
 	return applied
 }

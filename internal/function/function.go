@@ -33,11 +33,13 @@ import (
 )
 
 // How long a response is good for if nothing changes. A core that watches what a
-// function asked for calls it at once when something does; others ask after this time, and
-// so does one that drops events for a while, an access that is to be suspended among them.
+// function asked for calls it at once when something does; others ask after this time.
 const (
 	ttlSettled = 10 * time.Minute
 	ttlWaiting = time.Minute
+	// ttlUnresponsive is for a core that drops events for five minutes, a suspension among
+	// them. A handful of quick edits is enough for that.
+	ttlUnresponsive = 10 * time.Second
 	// ttlSoon is for the cache of Secrets, which nobody watches, to catch up.
 	ttlSoon = 5 * time.Second
 )
@@ -287,7 +289,7 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v verd
 	}
 	for _, e := range v.Events {
 		rsp.Results = append(rsp.Results, &fnv1.Result{
-			Severity: fnv1.Severity_SEVERITY_NORMAL, Message: e.Message, Reason: &e.Reason,
+			Severity: fnv1.Severity_SEVERITY_WARNING, Message: e.Message, Reason: &e.Reason,
 			Target: fnv1.Target_TARGET_COMPOSITE_AND_CLAIM.Enum(),
 		})
 	}
@@ -296,7 +298,9 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v verd
 	switch {
 	case v.Soon:
 		rsp.Meta.Ttl = durationpb.New(ttlSoon)
-	case v.Waiting, responsive.Status == isFalse:
+	case responsive.Status == isFalse:
+		rsp.Meta.Ttl = durationpb.New(ttlUnresponsive)
+	case v.Waiting:
 		rsp.Meta.Ttl = durationpb.New(ttlWaiting)
 	}
 	return nil

@@ -214,6 +214,25 @@ func TestOtherProductSaysNothing(t *testing.T) {
 	}
 }
 
+// An outage makes nothing of a product unready, and a suspension that waits for its end says so.
+func TestOutage(t *testing.T) {
+	down := part{name: "v1", ready: true, reason: "GatewayUnavailable", message: "no answer"}
+	if got := summary(TypeAPIsReady, "API", []part{down, down, {ready: true}}); got.Status != isUnknown || strings.Count(got.Message, down.message) != 1 {
+		t.Errorf("of what was ready: %v", got)
+	}
+	if got := summary(TypeAPIsReady, "API", []part{down, {reason: down.reason}}); got.Status != isFalse {
+		t.Errorf("of what never was: %v", got)
+	}
+
+	for state, warns := range map[string]bool{"ACTIVE": true, "INACTIVE": false} {
+		sub := &resource{Object: &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"atProvider": map[string]any{"status": state}}}}}
+		got := accessCase{Spec: accessSpec{Suspended: true}}.inWords(condition{Status: isUnknown, Reason: down.reason}, target{}, sub)
+		if strings.HasPrefix(got.Message, "not suspended yet") != warns {
+			t.Errorf("last seen %s: %s", state, got.Message)
+		}
+	}
+}
+
 // fataler is a test, or a check of a property.
 type fataler interface {
 	Helper()

@@ -473,6 +473,11 @@ func summary(t, what string, parts []part) condition {
 			warnings = append(warnings, fmt.Sprintf("%s %q: %s", what, p.name, p.message))
 		}
 	}
+	unavailable := string(v1alpha1.ReasonGatewayUnavailable)
+	if len(not) > 0 && !slices.ContainsFunc(parts, func(p part) bool { return !p.ready || p.reason != "" && p.reason != unavailable }) {
+		// All were ready when last seen, and one says what each would.
+		return condition{Type: t, Status: isUnknown, Reason: unavailable, Message: not[0]}
+	}
 	if len(not) > 0 {
 		return condition{Type: t, Status: isFalse, Reason: reasonNotReady, Message: strings.Join(not, "; ")}
 	}

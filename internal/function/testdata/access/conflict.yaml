@@ -43,7 +43,7 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
   - message: 'the subscription ID or the token that this access asks for is taken
-      at the gateway. Its owner: choose another spec.externalRefId or another token.
+      at the gateway: choose another spec.externalRefId or another token.
       If what is there ought to be this one''s, the platform team can have it adopted,
       by the annotation crossplane.io/external-name of Subscription "web-shop-1a2b3c"'
     reason: AdoptionRefused

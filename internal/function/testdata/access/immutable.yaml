@@ -27,7 +27,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: it is about to be changed; if that does not happen, the events of this
+  - message: not suspended yet, the token is still accepted; it is about to be changed; if that does not happen, the events of this
       object say why
     reason: Pending
     status: STATUS_CONDITION_UNKNOWN

@@ -123,5 +123,5 @@ want:
       it or the subscription was deleted, or another name was given for it. The old
       token is no longer accepted: whoever uses it has to take over the new one'
     reason: TokenReplaced
-    severity: SEVERITY_NORMAL
+    severity: SEVERITY_WARNING
     target: TARGET_COMPOSITE_AND_CLAIM

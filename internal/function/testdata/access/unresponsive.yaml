@@ -1,5 +1,5 @@
-reason: While Crossplane drops events, since there were too many, it asks again after a
-  minute, so that a suspension does not wait for longer.
+reason: While Crossplane drops events, since there were too many, it asks again after ten
+  seconds, so that a suspension does not wait for longer.
 args:
   change:
     status:
@@ -113,7 +113,7 @@ want:
             reason: APIAccess "web-shop" is an access to it; have that deleted first
   meta:
     tag: a-tag
-    ttl: 60s
+    ttl: 10s
   requirements:
     resources:
       product:

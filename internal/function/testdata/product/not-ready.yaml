@@ -46,8 +46,8 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: ApisReady
   - message: 'plan "bronze": GatewayUnavailable: the gateway cannot be asked; what is there stays as it is, and it is tried again by itself; if it lasts, look at ClusterProviderConfig "default": no answer'
-    reason: NotReady
-    status: STATUS_CONDITION_FALSE
+    reason: GatewayUnavailable
+    status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: PlansReady
   - message: ""
