@@ -190,10 +190,10 @@ func (r *Shared[T]) round(ctx context.Context) {
 	r.mu.Lock()
 }
 
-// listFailed counts against all objects, unless somebody could not wait for the pause after
-// the last failure: two in one moment are no outage.
+// listFailed counts against all objects, unless that is within the pause after the last
+// failure: two in one moment are no outage.
 func (r *Shared[T]) listFailed(l *request[T], err error) {
-	if !l.began.Before(r.next) {
+	if !r.o.Clock.Now().Before(r.next) {
 		r.failed(l.order, err, maps.Values(r.entries))
 	}
 }

@@ -78,6 +78,17 @@ const (
 	toChange
 )
 
+// awaited tells whether somebody waits for it.
+func (p purpose) awaited() bool { return p >= toCreate }
+
+// of a managed resource that holds nothing yet, what is awaited is a create.
+func (p purpose) of(holds bool) purpose {
+	if p.awaited() && !holds {
+		return toCreate
+	}
+	return p
+}
+
 // newLanes leave most of the workers to others, and more where a gateway is slow.
 func newLanes(workers int) *lanes {
 	return &lanes{workers: workers, width: max(1, workers/8), slow: max(1, workers/24)}
@@ -115,7 +126,7 @@ func (l *lanes) enter(name string, p *pass, req reconcile.Request, to purpose, n
 	if was, waits := in.waits[req]; !waits || to > was {
 		in.waits[req] = to
 		q := &in.urgent
-		if to <= toRepair {
+		if !to.awaited() {
 			q = &in.patient
 		}
 		q.add(req, to)

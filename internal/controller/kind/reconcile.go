@@ -102,11 +102,8 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 	if d > 0 {
 		return atLeisure(d), nil
 	}
-	if to == toChange && !r.kind.Holds(mg) {
-		to = toCreate
-	}
 	p, lane := &pass{}, laneOf(mg)
-	if !r.lanes.enter(lane, p, req, to, r.clock.Now()) {
+	if !r.lanes.enter(lane, p, req, to.of(r.kind.Holds(mg)), r.clock.Now()) {
 		r.pace.postpone(req, to)
 		return reconcile.Result{RequeueAfter: jitter(lanePause, 0.2)}, nil
 	}

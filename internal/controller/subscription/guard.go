@@ -31,7 +31,7 @@ import (
 // was refused: if its status was changed at the gateway, or the subscription
 // vanished, it is reconciled now; and so is an import that was refused, if what it
 // names fits by now, and a create, if what was in its way is not what it was, or the API
-// or the plan is there that was not.
+// is there that was not; and any whose plan's name means another plan.
 func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env kind.Environment) (bool, error) {
 	e, err := c.connect(ctx, cr, env)
 	if err != nil {
@@ -40,6 +40,15 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 	if err := e.read(cr); err != nil {
 		return false, err
 	}
+	// Plans come last: a list of them that hangs must not delay a revocation.
+	if now, err := e.hasNews(ctx, cr); now || err != nil {
+		return now, err
+	}
+	return e.namesOtherPlan(ctx, cr), nil
+}
+
+// hasNews tells whether a guard lets go for anything but a plan.
+func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool, error) {
 	if cr.Status.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonAPIMissing {
 		if waits, err := e.waitsForAPI(ctx, cr); waits || err != nil || e.baseline == nil {
 			return !waits && err == nil, err
@@ -48,8 +57,6 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 	switch {
 	case e.attempt == nil && cr.Status.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonAmbiguousAttempt:
 		// The record was taken away, as was advised.
-		return true, nil
-	case e.namesOtherPlan(ctx, cr):
 		return true, nil
 	case e.baseline == nil && conditions.RefusedAsTaken(&cr.Status.ConditionedStatus):
 		return e.outOfTheWay(ctx, cr)
@@ -62,7 +69,7 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 	moved := judgeName(e.baseline, meta.GetExternalName(cr)) != nil
 	got, err := e.gateway.ObserveSubscription(ctx, e.lookAs, e.baseline.ID)
 	if gateway.IsNotFound(err) {
-		return !moved && judgeAbsence(e.baseline, e.at) == nil && !c.contests.Vanishes(cr.GetUID(), e.now()), nil //nolint:nilerr // That it is gone is an answer.
+		return !moved && judgeAbsence(e.baseline, e.at) == nil && !e.contests.Vanishes(cr.GetUID(), e.now()), nil //nolint:nilerr // That it is gone is an answer.
 	}
 	if err != nil {
 		return false, err
@@ -73,7 +80,7 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 	} else if leavesStatus(e.baseline) {
 		return false, nil
 	}
-	return e.policies.ShouldUpdate() && judgeWake(wanted, got.Status, moved || c.contests.Rests(cr.GetUID(), cr.GetGeneration(), e.now())), nil
+	return e.policies.ShouldUpdate() && judgeWake(wanted, got.Status, moved || e.contests.Rests(cr.GetUID(), cr.GetGeneration(), e.now())), nil
 }
 
 // namesOtherPlan tells whether the name of a plan means one by now that it did not.
@@ -82,9 +89,8 @@ func (e *external) namesOtherPlan(ctx context.Context, cr *v1alpha1.Subscription
 	if name == nil {
 		return false
 	}
-	was := e.memory.namedPlan
 	is := e.planNamed(ctx, e.lookAs, *name).ID
-	return is != "" && is != was
+	return is != "" && is != e.memory.plan
 }
 
 // outOfTheWay tells whether the gateway has something else by now than what was in

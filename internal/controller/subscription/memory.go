@@ -83,8 +83,8 @@ type memory struct {
 	// ignoredToken is the MAC of the token that a legacy gateway was last sent.
 	ignoredToken []byte
 
-	// namedPlan is the ID that the name of its plan was last found to mean.
-	namedPlan string
+	// plan is the ID of the one that its spec meant in the last pass.
+	plan string
 
 	// planPending is since when the plan's ID has been awaited.
 	planPending time.Time

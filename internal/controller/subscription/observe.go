@@ -62,6 +62,7 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (mana
 	if e.wish, err = e.follow(ctx, cr, e.baseline, e.attempt); err != nil {
 		return managed.ExternalObservation{}, err
 	}
+	e.memory.plan = e.wish.Plan.ID
 	if e.baseline != nil {
 		return e.observeDeployed(ctx, cr)
 	}

@@ -171,7 +171,7 @@ func (e *external) planNamed(ctx context.Context, look connection.Look, name str
 		// It must not keep a revocation from being sent.
 		return planWish{Problem: problemOf(err)}
 	}
-	if e.memory.namedPlan = id; id == "" {
+	if id == "" {
 		return planWish{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)}
 	}
 	return planWish{ID: id}
