@@ -188,12 +188,9 @@ func (l *link) learn(c gateway.Call, o gateway.Outcome, e *gateway.Error) {
 	if o.Err == nil {
 		l.worked.Store(true)
 	}
-	news, renamed := l.site.identify(o.GatewayID)
-	if news {
+	if l.site.identify(o.GatewayID) {
 		l.pool.siteChanged(l.site)
-	}
-	if renamed {
-		l.pool.siteRenamed(l.site)
+		l.pool.siteIdentified(l.site)
 	}
 	if l.pool.current(l) && l.health.record(c, o.Err, l.pool.o.Now()) {
 		l.pool.changed(l.ref)

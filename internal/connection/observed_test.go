@@ -234,11 +234,11 @@ func TestObserveWithoutConfig(t *testing.T) {
 	}
 }
 
-// Nothing in an API tells that its gateway has another ID. Until its object has looked again,
-// no Subscription can refer to it.
+// Nothing in an API tells its gateway's ID. An object that has recorded none would fill any
+// gateway, and no Subscription can refer to one that has recorded another.
 //
-// contract: A10
-func TestAPIsAreWokenByAnotherGatewayID(t *testing.T) {
+// contract: A10, S36
+func TestAPIsAreWokenByGatewayID(t *testing.T) {
 	w := newObservedWorld(t)
 	gw := w.must(t)
 	w.AddAPI("books")
@@ -255,9 +255,9 @@ func TestAPIsAreWokenByAnotherGatewayID(t *testing.T) {
 			t.Errorf("%s\nwoken: %v, want %v", reason, got, want)
 		}
 	}
-	wakes("The first ID is not another one.")
+	wakes("An API is mostly there before anything tells the ID.", "RestApi books reconnected")
 	w.SetGatewayID("other")
-	wakes("This is.", "RestApi books reconnected")
+	wakes("It is another one.", "RestApi books reconnected")
 	wakes("Once.")
 }
 

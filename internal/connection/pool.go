@@ -356,7 +356,7 @@ func (p *Pool) connect(ctx context.Context, s settings) (*Gateway, error) {
 }
 
 // Reconnected is why those are woken who looked through a connection that is replaced, or
-// leads to another gateway by now.
+// whose gateway's ID is news.
 const Reconnected observation.Cause = "reconnected"
 
 // observedThrough is what is read of an entry's gateway for all, nil if nothing is.
@@ -496,9 +496,9 @@ func (p *Pool) siteChanged(s *site) {
 	}
 }
 
-// siteRenamed wakes the APIs of an endpoint whose gateway has another ID by now. Plans and
+// siteIdentified wakes the APIs of an endpoint whose ID is news, for them to record it. Plans and
 // subscriptions have the ID in them, and are woken by their lists.
-func (p *Pool) siteRenamed(s *site) {
+func (p *Pool) siteIdentified(s *site) {
 	for _, l := range p.linksTo(s) {
 		if who := p.lookers.through(l.observed)[gateway.KindRestAPI]; len(who) > 0 {
 			p.o.Woken(gateway.KindRestAPI, Reconnected, who)

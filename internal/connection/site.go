@@ -81,22 +81,22 @@ func (s *site) leaveAlone(d time.Duration, status int) {
 	}
 }
 
-// identify notes how the gateway names itself, and says whether that is news, and whether it
-// had another name before. What was learnt about another gateway is forgotten.
-func (s *site) identify(id string) (news, renamed bool) {
+// identify notes how the gateway names itself, and says whether that is news.
+// What was learnt about another gateway is forgotten.
+func (s *site) identify(id string) bool {
 	if id == "" {
-		return false, false
+		return false
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.gatewayID == id {
-		return false, false
+		return false
 	}
-	if renamed = s.gatewayID != ""; renamed {
+	if s.gatewayID != "" {
 		s.generation = GenerationUnknown
 	}
 	s.gatewayID = id
-	return true, renamed
+	return true
 }
 
 // learn notes the gateway's generation, and says whether that is news.
