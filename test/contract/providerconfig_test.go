@@ -699,6 +699,9 @@ func TestLearntAboutGateway(t *testing.T) {
 		w.gw.Clear()
 		w.gw.AddAPI("api")
 		shows("another", other)
+		edit(w, c, func(c *v1alpha1.ProviderConfig) {
+			c.SetAnnotations(map[string]string{v1alpha1.AnnotationAcceptGateway: c.Spec.Endpoint})
+		})
 		w.ready(s)
 
 		// What the configuration declares needs no proof.

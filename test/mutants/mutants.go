@@ -319,6 +319,13 @@ func mutants() []mutant {
 			`	case s.heldByOther, s.found == byName && !s.adopt:
 `, `	case s.heldByOther:
 `),
+		in("subscription", "fills-empty-gateway", "S36", "create.go",
+			`	if e.at.Unconfirmed(e.baseline, s.GatewayID) {
+		return e.takeBack(ctx, cr, s)
+	}
+	e.claims`, `	e.claims`),
+		in("subscription", "secret-taken", "S27", "publish.go",
+			`if isWriter(cr, name) {`, `if true {`),
 		in("kind", "hold", "A3", "reconcile.go",
 			`if wait, held := r.holds.remaining(uid, causes, r.clock.Now()); held {`, `if wait, held := r.holds.remaining(uid, causes, r.clock.Now()); held && false {`),
 		in("kind", "no-turns", "A4", "lanes.go",

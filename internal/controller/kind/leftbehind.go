@@ -34,6 +34,12 @@ func LeftElsewhere(because, what string, a *record.Attempt) event.Event {
 	return LeftBehind(fmt.Errorf("%s, and %s did not answer whether it had created the %s %q for it; the provider config no longer leads there", because, a.Endpoint, what, a.AskedID))
 }
 
+// LeftAtAnother tells of what was created at a gateway that turned out to be another one,
+// and could not be taken back.
+func LeftAtAnother(what, id, gatewayID string) event.Event {
+	return LeftBehind(fmt.Errorf("the %s %q was created at gateway %q before that told that it is another one, and was not deleted again; delete it there, or confirm that gateway", what, id, gatewayID))
+}
+
 // Why a create is told of that was sent elsewhere.
 const (
 	BecauseDeleted       = "this object is deleted"

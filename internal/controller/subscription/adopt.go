@@ -113,8 +113,7 @@ func (e *external) probeGeneration(ctx context.Context, cr *v1alpha1.Subscriptio
 	answer, err := e.gateway.CreateSubscription(ctx, probe)
 	switch {
 	case err == nil:
-		e.created(cr, answer)
-		return true, nil
+		return true, e.created(ctx, cr, answer)
 	case gateway.IsConflict(err):
 		e.gateway.Learn(connection.GenerationLegacy)
 	case gateway.ReasonOf(err) == gateway.ReasonInvalid:

@@ -58,6 +58,9 @@ func (e *external) regain(ctx context.Context, cr *v1alpha1.Subscription, s *gat
 	if !e.claims.Reserve(cr.GetUID(), e.seen(s), e.now()) {
 		return e.conflict(cr)
 	}
+	if e.at.Unconfirmed(e.baseline, s.GatewayID) {
+		return e.takeBack(ctx, cr, s)
+	}
 	e.learnFrom(s)
 	if e.gateway.Generation() == connection.GenerationUnknown {
 		// What is believed of its token depends on it.
@@ -131,8 +134,7 @@ func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription) (sent bo
 		}
 		return true, e.missAPI(err)
 	}
-	e.created(cr, answer)
-	return true, nil
+	return true, e.created(ctx, cr, answer)
 }
 
 // claim what is asked for, and the turn to ask, until a create that is sent now can no
@@ -154,13 +156,30 @@ func (e *external) learnFrom(s *gateway.Subscription) {
 }
 
 // created records what a create of our own was answered with.
-func (e *external) created(cr *v1alpha1.Subscription, s *gateway.Subscription) {
+func (e *external) created(ctx context.Context, cr *v1alpha1.Subscription, s *gateway.Subscription) error {
+	if e.at.Unconfirmed(e.baseline, s.GatewayID) {
+		return e.takeBack(ctx, cr, s)
+	}
 	e.claims.Reserve(cr.GetUID(), e.seen(s), e.now())
 	if s.ID != e.attempt.AskedID {
 		e.claims.Release(cr.GetUID(), e.holding(e.attempt.AskedID))
 	}
 	e.turns.end(cr.GetUID(), e.now())
 	e.hold(cr, s, e.wish.fields(), v1alpha1.OriginCreated, &e.tokenNow)
+	return nil
+}
+
+// takeBack what was created again at what turns out to be another gateway. The object keeps
+// what it held, or that could never be revoked.
+func (e *external) takeBack(ctx context.Context, cr *v1alpha1.Subscription, s *gateway.Subscription) error {
+	if e.policies.ShouldDelete() && e.gateway.DeleteSubscription(ctx, s.ID) == nil {
+		e.closeAttempt(cr)
+	} else {
+		// The attempt stays open, to find it by should this gateway be confirmed.
+		e.recorder.Event(cr, kind.LeftAtAnother("subscription", s.ID, s.GatewayID))
+	}
+	e.at.GatewayID = s.GatewayID
+	return gatewayChanged(e.baseline, e.at)
 }
 
 // request is the create the wish asks for.

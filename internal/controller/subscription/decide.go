@@ -579,6 +579,14 @@ func judgeAbsence(b *record.Baseline, at target.Target) *problem {
 	if at.Accepted || at.Recorded(b.Endpoint, b.GatewayID) {
 		return nil
 	}
+	return gatewayChanged(b, at)
+}
+
+func gatewayChanged(b *record.Baseline, at target.Target) *problem {
+	if b.Endpoint == at.Endpoint {
+		return problemf(v1alpha1.ReasonGatewayChanged,
+			"subscription %q is held at gateway %q, and gateway %q answers at %s now; bring the first one back, or confirm the new gateway by setting the config's annotation apiplatform.crossplane.io/accept-gateway to %s", b.ID, b.GatewayID, at.GatewayID, at.Endpoint, at.Endpoint)
+	}
 	return problemf(v1alpha1.ReasonGatewayChanged,
 		"subscription %q was held at %s and is not at %s, to which the provider config now leads; point the config back, or confirm the new gateway by setting the config's annotation apiplatform.crossplane.io/accept-gateway to %s", b.ID, b.Endpoint, at.Endpoint, at.Endpoint)
 }

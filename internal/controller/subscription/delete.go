@@ -60,8 +60,8 @@ func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription
 	got, err := e.gateway.GetSubscription(ctx, b.ID)
 	switch {
 	case gateway.IsAbsent(err):
-		if p := judgeAbsence(b, e.at); p != nil {
-			return managed.ExternalObservation{}, p
+		if err := e.goneForGood(ctx); err != nil {
+			return managed.ExternalObservation{}, err
 		}
 		// It may have been about to be created again.
 		return e.observeDeletedAttempt(ctx, cr)
@@ -85,7 +85,7 @@ func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription
 			return managed.ExternalObservation{}, nil
 		}
 	}
-	if b.Endpoint != e.at.Endpoint {
+	if b.Endpoint != e.at.Endpoint || b.GatewayID != got.GatewayID {
 		// Once it is deleted here, here is where it has to be gone.
 		if err := e.storeBaseline(ctx, cr, e.refreshed(*b, got)); err != nil {
 			return managed.ExternalObservation{}, err
@@ -93,6 +93,19 @@ func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription
 	}
 	e.observed = got
 	return managed.ExternalObservation{ResourceExists: true}, nil
+}
+
+// goneForGood checks that the gateway which lacks a subscription is the one that had it.
+func (e *external) goneForGood(ctx context.Context) error {
+	if !e.memory.deleted {
+		if err := e.at.Identify(ctx, e.gateway, e.baseline.GatewayID); err != nil {
+			return err
+		}
+	}
+	if p := judgeAbsence(e.baseline, e.at); p != nil {
+		return p
+	}
+	return nil
 }
 
 // observeDeletedAttempt looks for what an unanswered create may have left behind.
@@ -151,6 +164,7 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		return managed.ExternalDelete{}, err
 	}
 	if e.baseline != nil {
+		e.memory.deleted = err == nil
 		return managed.ExternalDelete{}, nil
 	}
 	e.closeAttempt(cr)

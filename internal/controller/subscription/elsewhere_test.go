@@ -1014,3 +1014,71 @@ func TestLostBesideAskedByAnotherName(t *testing.T) {
 		}
 	}
 }
+
+// An empty gateway passes for the old one that lost all, until it answers a create. That is
+// taken back, and what is at the old one can be revoked when that answers again.
+//
+// contract: S36, S23
+func TestEmptyGatewayInItsPlace(t *testing.T) {
+	cases := map[string]struct {
+		reason   string
+		refusing bool
+		left     int
+	}{
+		"TakenBack": {reason: "Nothing stays at the wrong gateway."},
+		"Left":      {reason: "What cannot be deleted is told of.", refusing: true, left: 1},
+	}
+	for gname, g := range generations() {
+		for name, tc := range cases {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s"))
+				w.settle("s")
+				first, held := w.GatewayID(), w.only()
+				w.SetGatewayID("another")
+				w.DeleteSubscription(held.ID)
+				if tc.refusing {
+					w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodDelete}, emulator.Status(http.StatusForbidden, "no")))
+				}
+				for i := range 3 {
+					// What is left under the same ID is recognised, here as at the first one.
+					if cr, err := w.pass("s"); i == 0 || !tc.refusing || g == emulator.Legacy {
+						refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
+					}
+				}
+				left := w.Subscriptions()
+				if told, posts := w.events.count("LeftBehind"), w.count(http.MethodPost); len(left) != tc.left || told != tc.left || posts != 2 {
+					t.Errorf("%s\n%d are left and %d told of, after %d POSTs", tc.reason, len(left), told, posts)
+				}
+
+				for _, s := range left {
+					w.DeleteSubscription(s.ID)
+				}
+				w.SetGatewayID(first)
+				w.AddSubscription(held, secretToken)
+				w.edit("s", status(v1alpha1.SubscriptionRevoked))
+				w.settle("s")
+				if got := w.only(); got.ID != held.ID || got.Status != "REVOKED" {
+					t.Errorf("the first gateway has %+v", got)
+				}
+			})
+		}
+	}
+}
+
+// That a gateway with another ID lacks a subscription does not end its deletion, unless it was
+// deleted there.
+//
+// contract: S32, S36
+func TestDeletedAtAnotherGatewayID(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("lacked"), subscription("there", tokenIn("other")))
+	w.addPlan("Gold")
+	w.settle("there")
+	w.DeleteSubscription(w.settle("lacked").Status.AtProvider.ID)
+	w.SetGatewayID("another")
+	w.remove("lacked")
+	if _, err := w.pass("lacked"); err == nil || !strings.Contains(err.Error(), `gateway "another" answers`) {
+		t.Errorf("want the deletion to wait, got %v", err)
+	}
+	w.remove("there")
+	w.gone("there")
+}

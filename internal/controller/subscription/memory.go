@@ -99,6 +99,9 @@ type memory struct {
 	// inTheWay is the part of it that only the gateway can tell.
 	inTheWay string
 
+	// deleted is whether the gateway said that it has deleted the subscription.
+	deleted bool
+
 	// published is the state of the connection Secret after it was last written or
 	// found to be right.
 	published string

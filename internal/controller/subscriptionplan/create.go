@@ -56,6 +56,9 @@ func (e *external) Create(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 		return managed.ExternalCreation{}, err
 	}
 	got, err := e.CreateSubscriptionPlan(ctx, write(mg.Spec.ForProvider))
+	if err == nil && e.at.Unconfirmed(e.found.baseline, got.GatewayID) {
+		return managed.ExternalCreation{}, e.takeBack(ctx, mg, got)
+	}
 	if err == nil {
 		e.recreated(mg)
 		e.keepRecord(mg, got)
@@ -65,6 +68,19 @@ func (e *external) Create(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 		return managed.ExternalCreation{}, e.conflict(ctx, mg)
 	}
 	return managed.ExternalCreation{}, e.failed(mg, err, xpv2.Creating())
+}
+
+// takeBack a plan that was created again at what turns out to be another gateway. The object
+// keeps what it held.
+func (e *external) takeBack(ctx context.Context, mg *v1alpha1.SubscriptionPlan, got *gateway.SubscriptionPlan) error {
+	switch {
+	case !e.policies.ShouldDelete() || e.DeleteSubscriptionPlan(ctx, got.ID) != nil:
+		e.events.Event(mg, kind.LeftAtAnother("plan", got.ID, got.GatewayID))
+	case !e.found.pending:
+		refused(mg)
+		e.release(mg)
+	}
+	return e.refuse(mg, v1alpha1.ReasonGatewayChanged, gatewayChanged)
 }
 
 // recreated tells, where the plan was held before, that it was gone.

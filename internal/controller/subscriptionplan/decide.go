@@ -96,7 +96,7 @@ func decide(s situation) verdict {
 		return decideAbsent(s)
 	case s.deleting, s.observeOnly:
 		return decidePassive(s)
-	case s.found == byName && s.elsewhere():
+	case s.found != byID && s.elsewhere():
 		return verdict{action: refuse, reason: v1alpha1.ReasonGatewayChanged, message: gatewayChanged}
 	case s.found == byID && s.recorded == "" && (s.heldByOther || !s.sameName):
 		return verdict{action: refuse, reason: v1alpha1.ReasonAdoptionRefused, message: noSuchPlan(s.externalName, s.name)}

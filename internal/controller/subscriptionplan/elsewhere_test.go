@@ -512,3 +512,26 @@ func TestRespelledAndDeleted(t *testing.T) {
 		t.Errorf("left is %+v, and told %v", left, told)
 	}
 }
+
+// An empty gateway tells that it is another one only in its answer to a create. That is taken
+// back if it may be, and not held before the gateway is confirmed.
+//
+// contract: S36
+func TestEmptyGatewayInItsPlace(t *testing.T) {
+	for left, policies := range [][]xpv2.ManagementAction{{xpv2.ManagementActionAll}, {xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate}} {
+		mg := managedGold(only(policies...))
+		b := newClockedBench(t, mg)
+		held := b.settle(mg).Status.AtProvider.ID
+		b.Gateway.SetGatewayID("another")
+		b.Gateway.Clear()
+		for range 2 {
+			got, err := b.pass(mg)
+			refusedFor(t, got, err, v1alpha1.ReasonGatewayChanged)
+			if n := len(b.Gateway.Plans()); n != left || named(got) != held {
+				t.Errorf("%v: %d plans, want %d; it holds %s, want %s", policies, n, left, named(got), held)
+			}
+		}
+		b.at.Accepted = true
+		ready(t, b.settle(mg))
+	}
+}

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // A Target is a gateway.
@@ -109,6 +110,13 @@ type plans interface {
 // same endpoint, and as far as both are known under the same ID.
 func (t Target) Recorded(endpoint, gatewayID string) bool {
 	return endpoint == t.Endpoint && (gatewayID == "" || t.GatewayID == "" || gatewayID == t.GatewayID)
+}
+
+// Unconfirmed tells whether the ID in an answer shows another gateway than that of a record,
+// which nobody confirmed. An empty gateway tells its ID only when something is created there.
+func (t Target) Unconfirmed(b *record.Baseline, answered string) bool {
+	t.GatewayID = answered
+	return b != nil && !t.Accepted && !t.Recorded(b.Endpoint, b.GatewayID)
 }
 
 // lateAnswer is how long after a time-out a create that was not answered may still
