@@ -390,8 +390,11 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 		return e.absent(cr, "the subscription is gone from the gateway, and this object may not create it again: add Create to spec.managementPolicies, or delete this object"), nil
 	}
 	e.lastStatus = lastStatus(cr.Status.AtProvider.Status)
-	// What was held comes back, not an edit that would be refused if it were there.
+	// What was held comes back, not an edit that would be refused if it were there. But
+	// while its reference leads to no API, what has that handle may be a stranger's.
+	unresolved := e.wish.APIProblem
 	e.wish = e.wish.held(e.baseline)
+	e.wish.APIProblem = unresolved
 	return e.observeAbsent(ctx, cr)
 }
 

@@ -178,7 +178,14 @@ func TestReferencesElsewhere(t *testing.T) {
 		elsewhere(w, o, &o.Status.AtProvider.GatewayID)
 		cr, err = w.pass("new")
 		refused(t, cr, err, v1alpha1.ReasonAPIMissing)
-		w.only()
+
+		// Nor is one that vanished created again to that.
+		w.DeleteSubscription(w.only().ID)
+		cr, err = w.pass("s")
+		refused(t, cr, err, v1alpha1.ReasonAPIMissing)
+		if n := len(w.Subscriptions()); n != 0 {
+			t.Errorf("%d subscriptions to a stranger's API", n)
+		}
 	})
 }
 
@@ -416,4 +423,19 @@ func TestRefusedPlanIsReplaced(t *testing.T) {
 	w.addPlan("Gold")
 	w.wait(time.Minute)
 	w.guarded("s", true)
+}
+
+// Status does not give the plan in force a name that is another plan's by now.
+//
+// contract: A1
+func TestNameOfAnotherPlan(t *testing.T) {
+	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
+	old := w.addPlan("Gold")
+	before := w.settle("s").Status.AtProvider.SubscriptionPlanName
+	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"planName": "Old"})
+	w.addPlan("Gold")
+	cr, _ := w.pass("s")
+	if after := cr.Status.AtProvider.SubscriptionPlanName; before != "Gold" || after != "" {
+		t.Errorf("it is %q, and then %q", before, after)
+	}
 }

@@ -105,13 +105,16 @@ func (e *external) report(ctx context.Context, cr *v1alpha1.Subscription, s *gat
 }
 
 // planName is the name of a plan, if a managed resource of this namespace is that
-// plan.
+// plan, or the name in the spec means it.
 func (e *external) planName(ctx context.Context, cr *v1alpha1.Subscription, id string) string {
 	if id == "" {
 		return ""
 	}
 	if name := e.planNameOf(ctx, cr.GetNamespace(), id); name != "" {
 		return name
+	}
+	if id != e.wish.Plan.ID {
+		return ""
 	}
 	return value(cr.Spec.ForProvider.SubscriptionPlanName)
 }
