@@ -29,6 +29,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -112,6 +113,10 @@ func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternal
 	env, err := c.Environment(ctx, mg)
 	if err != nil {
 		return nil, nil, err
+	}
+	if mg.GetCondition(gatewayv1alpha1.TypeApplied).Reason == gatewayv1alpha1.ReasonGatewayChanged {
+		// The first gateway may be back, and what was read for all be the other one's.
+		env.Look = env.Look.Closer()
 	}
 	external, err := c.kind.Client(ctx, mg, env)
 	return external, env.Policies, err

@@ -17,14 +17,17 @@ limitations under the License.
 package restapi
 
 import (
+	"context"
 	"net/http"
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -281,5 +284,43 @@ func TestHandmadeAtReplacedGateway(t *testing.T) {
 	refusedFor(t, got, err, v1alpha1.ReasonGatewayChanged)
 	if n := b.Gateway.Writes() - writes; n != 0 {
 		t.Errorf("%d writes at a gateway that nobody confirmed", n)
+	}
+}
+
+// remembering answers with what was read before, unless it is asked for a closer look.
+type remembering struct {
+	api
+
+	read *connection.ObservedRestAPI
+}
+
+func (r remembering) ObserveRestAPI(ctx context.Context, l connection.Look, handle string) (*connection.ObservedRestAPI, error) {
+	if l == l.Closer() {
+		return r.api.ObserveRestAPI(ctx, l, handle)
+	}
+	return r.read, nil
+}
+
+// What was read at one gateway is not recorded with the ID of the next.
+//
+// contract: S36
+func TestReadBeforeGatewayWasReplaced(t *testing.T) {
+	mg := managedBooks()
+	b := newBench(t, mg)
+	b.at.GatewayID = b.Gateway.GatewayID()
+	mg = b.settle(mg)
+	read, err := connection.ReadRestAPI(t.Context(), b.Client, "books")
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.Gateway.DeleteAPI("books")
+	e := b.external(managed.NewManagementPoliciesResolver(false, nil))
+	e.api, e.at.GatewayID = remembering{api: e.api, read: read}, "another"
+	_, err = e.Observe(t.Context(), mg)
+	refusedFor(t, mg, err, v1alpha1.ReasonGatewayChanged)
+
+	e.at = b.at
+	if now, err := e.guard(t.Context(), mg); !now || err != nil {
+		t.Errorf("it is left alone although the first gateway is back: %v", err)
 	}
 }

@@ -39,7 +39,7 @@ func (e *external) guard(ctx context.Context, mg *v1alpha1.RestApi) (bool, error
 	switch {
 	case f.verdict.action == create && f.baseline != nil:
 		return !e.memory.contests.Vanishes(mg.GetUID(), e.now()), nil
-	case !mg.Status.Deployed || f.verdict.action != manage:
+	case !mg.Status.Deployed || f.verdict.action != manage || refused.Reason == v1alpha1.ReasonGatewayChanged:
 		return f.verdict.action != refuse, nil
 	}
 	return kind.WasWritten(mg.Status.AtProvider.UpdatedAt, observation(f.got, e.at, "").UpdatedAt), nil

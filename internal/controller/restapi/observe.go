@@ -126,6 +126,10 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.RestApi) (*finding, er
 		return f, nil
 	}
 
+	if b := f.baseline; b != nil && e.at.GatewayID != "" && b.GatewayID != e.at.GatewayID {
+		// The ID is about to be recorded, and what was read for all may be older than it.
+		e.lookAs = e.lookAs.Closer()
+	}
 	observed, err := e.ObserveRestAPI(ctx, e.lookAs, f.handle)
 	switch {
 	case gateway.ReasonOf(err) == gateway.ReasonUnsafeID && !meta.WasDeleted(mg):

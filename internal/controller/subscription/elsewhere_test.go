@@ -1082,3 +1082,34 @@ func TestDeletedAtAnotherGatewayID(t *testing.T) {
 	w.remove("there")
 	w.gone("there")
 }
+
+// What the gateway in between lacked is not taken for gone once the first one is back, nor left
+// alone for longer.
+//
+// contract: S36, A10
+func TestFirstGatewayIsBack(t *testing.T) {
+	for name, after := range map[string]time.Duration{"BeforeTheNextList": time.Second, "AfterIt": time.Minute} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s"))
+			w.drift = 30 * time.Second
+			w.restart()
+			w.addPlan("Gold")
+			w.settle("s")
+			first, held := w.GatewayID(), w.only()
+			w.SetGatewayID("another")
+			w.DeleteSubscription(held.ID)
+			w.wait(time.Minute)
+			cr, err := w.pass("s")
+			refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
+
+			w.SetGatewayID(first)
+			w.AddSubscription(held, secretToken)
+			w.ResetJournal()
+			w.wait(after)
+			w.guarded("s", after > w.drift)
+			if _, err := w.pass("s"); err != nil || w.count(http.MethodPost) != 0 {
+				t.Errorf("%d POSTs: %v", w.count(http.MethodPost), err)
+			}
+		})
+	}
+}

@@ -74,6 +74,10 @@ func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool
 	if err != nil {
 		return false, err
 	}
+	if cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonGatewayChanged && isHeld(e.baseline, got) {
+		// Its gateway is back.
+		return true, nil
+	}
 	wanted := gateway.SubscriptionActive
 	if s := cr.Spec.ForProvider.Status; s != nil {
 		wanted = string(*s)
