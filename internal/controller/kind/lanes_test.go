@@ -178,7 +178,7 @@ func TestLanesInTurn(t *testing.T) {
 	}{
 		"Tenants": {
 			reason: "Namespaces take turns, and who asks twice has one place.",
-			args:   []waiter{{"busy", "1", toChange}, {"busy", "2", toChange}, {"busy", "3", toChange}, {"quiet", "new", toCreate}, {"quiet", "new", toCreate}},
+			args:   []waiter{{"busy", "1", toChange}, {"busy", "2", toChange}, {"busy", "3", toChange}, {"quiet", "new", toChange}, {"quiet", "new", toChange}},
 			want:   []string{"1", "new", "2", "3"},
 		},
 		"Revocation": {
