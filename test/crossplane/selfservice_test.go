@@ -300,7 +300,7 @@ func TestSelfService(t *testing.T) {
 		w.edit(product, `{"spec":{"ownTokens":"Allow"}}`)
 		w.has(ready, own[1])
 		token, _, _ := unstructured.NestedString(own[0].Object, "stringData", "token")
-		w.gives("mobile-app-access", "has the token that was brought", func(a *access) error {
+		given := w.gives("mobile-app-access", "has the token that was brought", func(a *access) error {
 			if a.token != token {
 				return errors.New("it has another one")
 			}
@@ -308,6 +308,12 @@ func TestSelfService(t *testing.T) {
 		})
 		w.delete(own...)
 		w.gone(own...)
+		w.eventually("its subscription has followed", func() error {
+			if _, there := w.gw.Subscription(given.sub.ID); there {
+				return errors.New("the gateway has it")
+			}
+			return nil
+		})
 		w.edit(product, `{"spec":{"ownTokens":null}}`)
 	})
 
