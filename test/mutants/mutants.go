@@ -213,7 +213,7 @@ func mutants() []mutant {
 		subscription("late-commit", "S33", "delete.go",
 			`if wait := e.at.TooLate(cr, cr.Status.CreateAttempt, e.now()).Sub(e.now()); wait > 0 {`, `if wait := e.at.TooLate(cr, cr.Status.CreateAttempt, e.now()).Sub(e.now()); wait < 0 {`),
 		subscription("gateway-changed", "S36", "decide.go",
-			`	if at.Accepted || at.Recorded(b.Endpoint, b.GatewayID) {
+			`	if !at.Unconfirmed(b, at.GatewayID) {
 		return nil
 	}
 `, `	if at.Timeout >= 0 {

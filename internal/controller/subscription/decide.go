@@ -576,7 +576,7 @@ func sameStamp(a, b time.Time) bool {
 // is created there, and nothing forgotten, until somebody confirms that it is the
 // right one.
 func judgeAbsence(b *record.Baseline, at target.Target) *problem {
-	if at.Accepted || at.Recorded(b.Endpoint, b.GatewayID) {
+	if !at.Unconfirmed(b, at.GatewayID) {
 		return nil
 	}
 	return gatewayChanged(b, at)
