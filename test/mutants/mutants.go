@@ -221,7 +221,11 @@ func mutants() []mutant {
 	}
 `),
 		subscription("foreign-writes", "S22", "decide.go",
-			`foreign := !c.KnownStamp.IsZero() && !sameStamp(c.KnownStamp, c.Observed.UpdatedAt)`, `foreign := false`),
+			`writtenSince(c.KnownStamp, c.Observed) &&`, `false &&`),
+		subscription("no-read-back", "S22", "update.go",
+			`if err == nil && got.Status ==`, `if err == nil && got.ID == "" && got.Status ==`),
+		subscription("status-hides-foreign-write", "S22", "update.go",
+			`if !writtenSince(e.known(cr), *e.observed) {`, `if true {`),
 		subscription("legacy-loop", "S28", "decide.go",
 			`		if c.SentAlready {
 			return statusOnly(legacyProblem(planDiffers, tokenDiffers))

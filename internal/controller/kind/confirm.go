@@ -27,9 +27,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// confirmTimeout is how long what was created is looked for before its status is
-// written without.
-const confirmTimeout = 5 * time.Second
+// ConfirmTimeout is how long what was created or updated is looked for before its
+// status is written without.
+const ConfirmTimeout = 5 * time.Second
 
 // A confirming client looks at what a pass created before it writes the status. The
 // runtime would write that it is being created, and look only in the next pass, which
@@ -66,7 +66,7 @@ func (c *Connector[T]) confirm(ctx context.Context, mg T) {
 	if !ok {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, confirmTimeout)
+	ctx, cancel := context.WithTimeout(ctx, ConfirmTimeout)
 	defer cancel()
 	env, err := c.Environment(ctx, seen)
 	if err != nil {

@@ -475,8 +475,7 @@ func judgeUpdate(c updateCase) update {
 		return update{Action: actionFull}
 	}
 
-	foreign := !c.KnownStamp.IsZero() && !sameStamp(c.KnownStamp, c.Observed.UpdatedAt)
-	if foreign && !c.Legacy {
+	if writtenSince(c.KnownStamp, c.Observed) && !c.Legacy {
 		if c.Rewritten {
 			return update{Foreign: true, Contested: true}
 		}
@@ -524,7 +523,7 @@ func differs(w wish, s gateway.Subscription) []string {
 
 // drifted names the readable fields that are about to be set back since somebody changed
 // them at the gateway, and to what. It compares what was last seen there, and not change
-// stamps as other kinds do: right after a write of its own a Subscription knows none.
+// stamps as other kinds do: after a write of its own a Subscription may know none.
 func drifted(w wish, last v1alpha1.SubscriptionObservation, s gateway.Subscription, a action) []string {
 	if last.ID != s.ID || last.Status == "" {
 		return nil
@@ -563,6 +562,11 @@ func legacyProblem(plan, token bool) *problem {
 	}
 	return problemf(v1alpha1.ReasonLegacyGateway,
 		"this gateway cannot change %s of a subscription: it accepted the change and did nothing; upgrade the gateway, set the spec back, or delete this object and create another one, which gets another ID", what)
+}
+
+// writtenSince tells whether a subscription is known to have been written since it had a change stamp.
+func writtenSince(known time.Time, s gateway.Subscription) bool {
+	return !known.IsZero() && !sameStamp(known, s.UpdatedAt)
 }
 
 // sameStamp compares change stamps in milliseconds: gateways differ in what they

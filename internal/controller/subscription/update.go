@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
@@ -122,6 +121,8 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 	}
 
 	e.reportWritten(ctx, cr, answer)
+	// Last of all: a token that is in force is handed out first.
+	defer e.readBack(ctx, cr, answer)
 	e.observed.Status, e.observed.SubscriptionPlanID = answer.Status, answer.SubscriptionPlanID
 	planKept := answer.SubscriptionPlanID != e.wish.Plan.ID
 	if planKept && e.gateway.Generation() == connection.GenerationUnknown {
@@ -218,6 +219,10 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cau
 	e.metrics.SentStatusAlone()
 	e.observed.Status = answer.Status
 	e.reportWritten(ctx, cr, answer)
+	if !writtenSince(e.known(cr), *e.observed) {
+		// Otherwise the old stamp goes on telling that the token may be another one.
+		e.readBack(ctx, cr, answer)
+	}
 	why := "something it needs cannot be read or written now"
 	var p *problem
 	if errors.As(cause, &p) || gateway.ReasonOf(cause) != "" {
@@ -227,14 +232,24 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cau
 	return cause
 }
 
-// reportWritten puts what a write answered into status. Its change stamp is left
-// out: those of write answers are not to be compared.
+// reportWritten puts what a write answered into status, but for its change stamp.
 func (e *external) reportWritten(ctx context.Context, cr *v1alpha1.Subscription, s *gateway.Subscription) {
 	cr.Status.AtProvider.Status = s.Status
 	cr.Status.AtProvider.SubscriptionPlanID = s.SubscriptionPlanID
 	cr.Status.AtProvider.SubscriptionPlanName = e.planName(ctx, cr, s.SubscriptionPlanID)
-	e.memory.outdated = stampOf(cr)
-	cr.Status.AtProvider.UpdatedAt, e.memory.stamp = nil, time.Time{}
+}
+
+// readBack the change stamp that a write left: those of write answers are not to be compared, and
+// until one is known a write by somebody else passes for this one. If it fails, the next look tells.
+func (e *external) readBack(ctx context.Context, cr *v1alpha1.Subscription, answer *gateway.Subscription) {
+	e.memory.outdated, cr.Status.AtProvider.UpdatedAt = stampOf(cr), nil
+	ctx, cancel := context.WithTimeout(ctx, kind.ConfirmTimeout)
+	defer cancel()
+	got, err := e.gateway.ObserveSubscription(ctx, e.lookAs.Closer(), e.baseline.ID)
+	if err == nil && got.Status == answer.Status && got.SubscriptionPlanID == answer.SubscriptionPlanID {
+		cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(got.UpdatedAt)
+	}
+	e.memory.stamp = stampOf(cr)
 }
 
 // asked is the change of plan and token that is asked for.

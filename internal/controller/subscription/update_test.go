@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -666,5 +667,57 @@ func TestOwnWriteUnreported(t *testing.T) {
 	}
 	if s := w.only(); s.Status != "REVOKED" {
 		t.Errorf("the status is %s", s.Status)
+	}
+}
+
+// A write of its own does not hide that somebody else replaced the token.
+//
+// contract: S22
+func TestForeignWriteBesideItsOwn(t *testing.T) {
+	steal := func(w *world) { w.changeByHand("uid-s", map[string]any{"subscriptionToken": "stolen"}) }
+	suspend := func(w *world, changes ...change) {
+		w.edit("s", append(changes, status(v1alpha1.SubscriptionInactive))...)
+		_, _ = w.pass("s")
+	}
+	cases := map[string]func(*world){
+		"AfterAFullUpdate":     func(w *world) { suspend(w); steal(w) },
+		"AfterTheStatusAlone":  func(w *world) { suspend(w, planRef("missing")); steal(w) },
+		"BeforeTheStatusAlone": func(w *world) { steal(w); suspend(w, planRef("missing")) },
+	}
+	for name, happens := range cases {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+			w.settle("s")
+			happens(w)
+			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanIDRef = nil })
+			inForce(t, w.settle("s"))
+			if !w.HoldsToken("uid-s", secretToken) {
+				t.Error("the token was not set back")
+			}
+		})
+	}
+}
+
+// The pass that sends an edit tells all about it. If the next list had to, all that were edited
+// since the last one would write their status at once, and the next edit wait behind them.
+func TestEditIsReportedOnce(t *testing.T) {
+	cases := map[string]func(*world){
+		"Status": func(w *world) { w.edit("s", status(v1alpha1.SubscriptionInactive)) },
+		"Plan":   func(w *world) { w.addManagedPlan("gold", w.addPlan("Gold").ID); w.edit("s", planRef("gold")) },
+		"Token":  func(w *world) { w.setToken("tok", "another-token") },
+	}
+	for name, edit := range cases {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+			w.settle("s")
+			edit(w)
+			sent, err := w.pass("s")
+			if err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(sent.Status, w.settle("s").Status); diff != "" {
+				t.Errorf("-after the edit, +after the next look:\n%s", diff)
+			}
+		})
 	}
 }
