@@ -123,11 +123,15 @@ func judgeIdentity(b *record.Baseline, w wish, got *gateway.Subscription) *probl
 		case is == "" && slices.Contains(b.LateInitialized, f):
 		case is != "" && was == "" && is == reported[f]:
 		default:
-			return problemf(v1alpha1.ReasonImmutableField,
-				"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; set it back, or delete this object and create another one", f, was, is)
+			return immutable(f, was, is)
 		}
 	}
 	return nil
+}
+
+func immutable(field, was, is string) *problem {
+	return problemf(v1alpha1.ReasonImmutableField,
+		"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; set it back, or delete this object and create another one", field, was, is)
 }
 
 // judgeName tells whether an external-name, if there is one, names what is held.

@@ -391,10 +391,13 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 	}
 	e.lastStatus = lastStatus(cr.Status.AtProvider.Status)
 	// What was held comes back, not an edit that would be refused if it were there. But
-	// while its reference leads to no API, what has that handle may be a stranger's.
-	unresolved := e.wish.APIProblem
-	e.wish = e.wish.held(e.baseline)
-	e.wish.APIProblem = unresolved
+	// while its reference leads to no API or to another, what has that handle may be a stranger's.
+	asked := e.wish
+	e.wish = asked.held(e.baseline)
+	e.wish.APIProblem = asked.APIProblem
+	if cr.Spec.ForProvider.APIID == nil && asked.APIProblem == nil && asked.APIID != e.wish.APIID {
+		e.wish.APIProblem = immutable(fieldAPIID, e.wish.APIID, asked.APIID)
+	}
 	return e.observeAbsent(ctx, cr)
 }
 

@@ -439,3 +439,29 @@ func TestNameOfAnotherPlan(t *testing.T) {
 		t.Errorf("it is %q, and then %q", before, after)
 	}
 }
+
+// Once a reference leads to another API, nobody answers for what has the handle of the first.
+//
+// contract: S30, R2
+func TestVanishedWhileReferenceLeadsElsewhere(t *testing.T) {
+	refersTo := func(name string) change {
+		return func(cr *v1alpha1.Subscription) {
+			cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = nil, &v1alpha1.Reference{Name: name}
+		}
+	}
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", refersTo("books")))
+	w.addRestAPI("books", "books")
+	w.addRestAPI("films", "films")
+	w.settle("s")
+	w.edit("s", refersTo("films"))
+	w.DeleteSubscription(w.only().ID)
+	cr, err := w.pass("s")
+	refused(t, cr, err, v1alpha1.ReasonImmutableField)
+	if n := len(w.Subscriptions()); n != 0 {
+		t.Errorf("%d subscriptions to what may be a stranger's API", n)
+	}
+
+	w.edit("s", refersTo("books"))
+	inForce(t, w.settle("s"))
+	w.only()
+}
