@@ -20,7 +20,9 @@ import (
 	"fmt"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -38,6 +40,15 @@ func LeftElsewhere(because, what string, a *record.Attempt) event.Event {
 // and could not be taken back.
 func LeftAtAnother(what, id, gatewayID string) event.Event {
 	return LeftBehind(fmt.Errorf("the %s %q was created at gateway %q before that told that it is another one, and was not deleted again; delete it there, or confirm that gateway", what, id, gatewayID))
+}
+
+// TellUnanswered tells of a create that was not answered, before a managed resource first says
+// that another gateway answers under its address. Which of the two got the create is not known, so
+// what looks like its result may be a stranger's, and is not taken back.
+func TellUnanswered(r event.Recorder, mg resource.Managed, what, gatewayID string) {
+	if mg.GetCondition(v1alpha1.TypeApplied).Reason != v1alpha1.ReasonGatewayChanged {
+		r.Event(mg, LeftBehind(fmt.Errorf("a create was not answered, and may have made this %s at gateway %q, which is another one; delete it there if it did, or confirm that gateway", what, gatewayID)))
+	}
 }
 
 // Why a create is told of that was sent elsewhere.

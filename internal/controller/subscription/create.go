@@ -59,7 +59,9 @@ func (e *external) regain(ctx context.Context, cr *v1alpha1.Subscription, s *gat
 		return e.conflict(cr)
 	}
 	if e.at.Unconfirmed(e.baseline, s.GatewayID) {
-		return e.takeBack(ctx, cr, s)
+		e.at.GatewayID = s.GatewayID
+		kind.TellUnanswered(e.recorder, cr, "subscription", s.GatewayID)
+		return gatewayChanged(e.baseline, e.at)
 	}
 	e.learnFrom(s)
 	if e.gateway.Generation() == connection.GenerationUnknown {

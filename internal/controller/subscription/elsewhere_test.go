@@ -1113,3 +1113,33 @@ func TestFirstGatewayIsBack(t *testing.T) {
 		})
 	}
 }
+
+// Without an answer it is not known which gateway got a create. What looks like its result at
+// another one is neither held nor deleted, and the user is told once.
+//
+// contract: S36
+func TestAnswerOfAnotherGatewayIsLost(t *testing.T) {
+	for name, hasPlan := range map[string]bool{"APlanTellsItsID": true, "WhatIsFoundTellsItsID": false} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s"))
+			w.settle("s")
+			held := w.only().ID
+			w.SetGatewayID("another")
+			w.DeleteSubscription(held)
+			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
+			if _, err := w.pass("s"); err == nil {
+				t.Fatal("want the answer lost")
+			}
+			if hasPlan {
+				w.addPlan("Gold")
+			}
+			for range 3 {
+				cr, err := w.pass("s")
+				refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
+			}
+			if left, told := len(w.Subscriptions()), w.events.count("LeftBehind"); left != 1 || told != 1 || w.held() != held {
+				t.Errorf("%d are left and %d told of; it holds %s, want %s", left, told, w.held(), held)
+			}
+		})
+	}
+}

@@ -379,6 +379,9 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 		return managed.ExternalObservation{}, err
 	}
 	if p := judgeAbsence(e.baseline, e.at); p != nil {
+		if e.attemptOpen() {
+			kind.TellUnanswered(e.recorder, cr, "subscription", e.at.GatewayID)
+		}
 		return managed.ExternalObservation{}, p
 	}
 	if e.contests.Vanishes(cr.GetUID(), e.now()) {

@@ -535,3 +535,22 @@ func TestEmptyGatewayInItsPlace(t *testing.T) {
 		ready(t, b.settle(mg))
 	}
 }
+
+// What an unanswered create may have made at another gateway is told of, once.
+//
+// contract: S36
+func TestAnswerOfAnotherGatewayIsLost(t *testing.T) {
+	mg := managedGold()
+	b := newClockedBench(t, mg)
+	held := b.settle(mg).Status.AtProvider.ID
+	b.Gateway.SetGatewayID("another")
+	b.Gateway.Clear()
+	b.lost(mg, emulator.Cut().After())
+	for range 2 {
+		got, err := b.pass(mg)
+		refusedFor(t, got, err, v1alpha1.ReasonGatewayChanged)
+		if left, told := len(b.Gateway.Plans()), len(b.Events.With("LeftBehind")); left != 1 || told != 1 || named(got) != held {
+			t.Errorf("%d are left and %d told of; it holds %s, want %s", left, told, named(got), held)
+		}
+	}
+}

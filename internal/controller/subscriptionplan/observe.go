@@ -71,6 +71,9 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (
 				mg.Status.RefusedID = f.baseline.ID
 			}
 		}
+		if f.verdict.reason == v1alpha1.ReasonGatewayChanged && f.how == byAttempt {
+			kind.TellUnanswered(e.events, mg, "plan", e.at.GatewayID)
+		}
 		return managed.ExternalObservation{}, e.refuse(mg, f.verdict.reason, f.verdict.message)
 	case leave:
 		return e.absent(mg)
