@@ -511,6 +511,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              connectionSecretName:
+                description: |-
+                  ConnectionSecretName is the name of the connection Secret that this object wrote. Should
+                  that be deleted, no other Subscription gets the name while the spec asks for it.
+                type: string
               createAttempt:
                 description: |-
                   CreateAttempt vouches for the annotation create-attempt as long as a create is not

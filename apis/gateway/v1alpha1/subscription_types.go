@@ -321,6 +321,11 @@ type SubscriptionStatus struct {
 	// +optional
 	CreateAttempt *CreateAttempt `json:"createAttempt,omitempty"`
 
+	// ConnectionSecretName is the name of the connection Secret that this object wrote. Should
+	// that be deleted, no other Subscription gets the name while the spec asks for it.
+	// +optional
+	ConnectionSecretName string `json:"connectionSecretName,omitempty"`
+
 	// AtProvider is the subscription as the gateway reports it.
 	// +optional
 	AtProvider SubscriptionObservation `json:"atProvider,omitempty"`

@@ -45,6 +45,10 @@ func (e *external) Observe(ctx context.Context, cr *v1alpha1.Subscription) (mana
 }
 
 func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalObservation, error) {
+	if cr.Status.ConnectionSecretName != connectionSecretName(cr) {
+		// It is given up, and may be another's when it is asked for again.
+		cr.Status.ConnectionSecretName = ""
+	}
 	if err := e.read(cr); err != nil {
 		return managed.ExternalObservation{}, err
 	}

@@ -20,7 +20,6 @@ import (
 	"bytes"
 	"context"
 	"maps"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -58,7 +57,10 @@ func (e *external) details(apiID, id string) map[string][]byte {
 // Secret's version before (nil if there was none) and after. Other keys stay as
 // they are. A Secret that is somebody else's is refused.
 func (e *external) publish(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte) (before, after *v1alpha1.TokenVersion, err error) {
-	return publish(ctx, e.kube, cr, details)
+	if before, after, err = publish(ctx, e.kube, cr, details); err == nil {
+		cr.Status.ConnectionSecretName = connectionSecretName(cr)
+	}
+	return before, after, err
 }
 
 // rehearse to publish details: what cannot be handed out must not be put in force.
@@ -125,10 +127,17 @@ func leaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Sub
 }
 
 // isWriter tells whether a Subscription is at its gateway, and names a connection Secret that
-// it was not refused.
+// it wrote.
 func isWriter(cr *v1alpha1.Subscription, name string) bool {
-	ref := cr.GetWriteConnectionSecretToReference()
-	return cr.Status.Deployed && ref != nil && ref.Name == name && !strings.Contains(cr.GetCondition(v1alpha1.TypeApplied).Message, foreignSecret(name).Message)
+	return cr.Status.Deployed && connectionSecretName(cr) == name && cr.Status.ConnectionSecretName == name
+}
+
+// connectionSecretName is the one that the spec asks for, if any.
+func connectionSecretName(cr *v1alpha1.Subscription) string {
+	if ref := cr.GetWriteConnectionSecretToReference(); ref != nil {
+		return ref.Name
+	}
+	return ""
 }
 
 // unwritable says why a connection Secret cannot be written, and whether that passes
@@ -184,6 +193,8 @@ func (e *external) publishDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 		return err
 	}
 	if seen != nil && e.memory.published == state+"\n"+string(seen.GetUID())+"/"+seen.GetResourceVersion() {
+		// The status that said so may not have been stored.
+		cr.Status.ConnectionSecretName = ref.Name
 		return nil
 	}
 

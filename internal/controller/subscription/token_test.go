@@ -702,6 +702,12 @@ func TestDeletedSecretIsNotTaken(t *testing.T) {
 				}
 			}
 			refused()
+			// Its conditions tell of something else by now.
+			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet}, emulator.Status(http.StatusBadRequest, "no")))
+			if _, err := w.pass("second"); err == nil {
+				t.Fatal("want an error")
+			}
+			w.ClearFaults()
 			w.deleteSecret("wanted")
 			w.restart()
 			refused()
