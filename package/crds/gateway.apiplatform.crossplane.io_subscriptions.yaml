@@ -514,7 +514,7 @@ spec:
               connectionSecretName:
                 description: |-
                   ConnectionSecretName is the name of the connection Secret that this object wrote. Should
-                  that be deleted, no other Subscription gets the name while the spec asks for it.
+                  that be deleted, no other Subscription gets the name while this one is deployed and asks for it.
                 type: string
               createAttempt:
                 description: |-

@@ -322,7 +322,7 @@ type SubscriptionStatus struct {
 	CreateAttempt *CreateAttempt `json:"createAttempt,omitempty"`
 
 	// ConnectionSecretName is the name of the connection Secret that this object wrote. Should
-	// that be deleted, no other Subscription gets the name while the spec asks for it.
+	// that be deleted, no other Subscription gets the name while this one is deployed and asks for it.
 	// +optional
 	ConnectionSecretName string `json:"connectionSecretName,omitempty"`
 

@@ -88,7 +88,7 @@ func publish(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription,
 		return nil, versionOf(s), nil
 	}
 	if !isConnectionSecretOf(s, cr) {
-		return nil, nil, foreignSecret(ref.Name)
+		return nil, nil, loseSecret(cr, ref.Name)
 	}
 	owned := metav1.GetControllerOf(s) != nil
 	if owned && contains(s.Data, details) {
@@ -120,7 +120,7 @@ func leaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Sub
 	}
 	for i := range l.Items {
 		if o := &l.Items[i]; o.GetUID() != cr.GetUID() && !meta.WasDeleted(o) && isWriter(o, name) {
-			return foreignSecret(name)
+			return loseSecret(cr, name)
 		}
 	}
 	return nil
@@ -162,7 +162,9 @@ func isConnectionSecretOf(s *corev1.Secret, cr *v1alpha1.Subscription) bool {
 	return err == nil && b != nil && b.ID == string(s.Data[keySubscriptionID])
 }
 
-func foreignSecret(name string) *problem {
+// loseSecret notes that a connection Secret is somebody else's, and says so.
+func loseSecret(cr *v1alpha1.Subscription, name string) *problem {
+	cr.Status.ConnectionSecretName = ""
 	return problemf(v1alpha1.ReasonRefused, "spec.writeConnectionSecretToRef names Secret %q, which was not written by this object; name another one, or delete it if nobody uses it", name)
 }
 

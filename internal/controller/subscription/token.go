@@ -214,7 +214,7 @@ func (e *external) readToken(ctx context.Context, cr *v1alpha1.Subscription, nam
 	}
 	if cr.Spec.ForProvider.SubscriptionTokenSecretRef == nil && !isConnectionSecretOf(s, cr) {
 		// A token of somebody else's must not be sent.
-		return token{state: tokenMissing, problem: foreignSecret(name)}, nil
+		return token{state: tokenMissing, problem: loseSecret(cr, name)}, nil
 	}
 	value := strings.TrimSpace(string(raw))
 	if value == "" {

@@ -725,3 +725,29 @@ func TestDeletedSecretIsNotTaken(t *testing.T) {
 		})
 	}
 }
+
+// A name that went to another object is that one's, whoever had it before.
+//
+// contract: S27
+func TestSecretThatWasGivenUp(t *testing.T) {
+	for name, noticed := range map[string]bool{"Noticed": true, "WhilePaused": false} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace)
+			w.add(subscription("first", generated, application("first"), writesTo("wanted")), subscription("second", generated, application("second"), writesTo("wanted")))
+			w.settle("first")
+			w.edit("first", writesTo("other"))
+			if noticed {
+				w.settle("first")
+			}
+			w.deleteSecret("wanted")
+			w.settle("second")
+			w.edit("first", writesTo("wanted"))
+			_, _ = w.pass("first")
+			w.deleteSecret("wanted")
+			_, _ = w.pass("first")
+			if second := w.settle("second"); !isConnectionSecretOf(w.secret("wanted"), second) {
+				t.Error("the Secret was taken back")
+			}
+		})
+	}
+}

@@ -2,7 +2,7 @@
 apiVersion: apiplatform.crossplane.io/v1alpha1
 kind: ProviderConfig
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:36Z"
   finalizers:
   - in-use.crossplane.io
   generation: 1
@@ -21,27 +21,27 @@ spec:
   timeout: 2s
 status:
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Answers
     status: "True"
     type: Reachable
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Accepted
     status: "True"
     type: Authenticated
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Permitted
     status: "True"
     type: Authorized
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: AcceptsChanges
     status: "True"
@@ -49,20 +49,20 @@ status:
   gateway:
     generation: InPlace
     id: the-gateway
-    lastSeen: "2026-12-24T15:25:26Z"
+    lastSeen: "2026-12-25T06:26:36Z"
   users: 14
 ---
 apiVersion: apiplatform.crossplane.io/v1alpha1
 kind: ClusterProviderConfig
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:36Z"
   finalizers:
   - in-use.crossplane.io
   generation: 1
   labels:
     test-namespace: the-namespace
   name: the-namespace
-  uid: uid(clusterproviderconfig/contract-99lmr)
+  uid: uid(clusterproviderconfig/contract-kvtpw)
 spec:
   credentials:
     basic:
@@ -75,27 +75,27 @@ spec:
   endpoint: http://gateway.example.org:9090
 status:
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Answers
     status: "True"
     type: Reachable
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Accepted
     status: "True"
     type: Authenticated
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Permitted
     status: "True"
     type: Authorized
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: AcceptsChanges
     status: "True"
@@ -103,17 +103,17 @@ status:
   gateway:
     generation: InPlace
     id: the-gateway
-    lastSeen: "2026-12-24T15:25:26Z"
+    lastSeen: "2026-12-25T06:26:36Z"
   users: 1
 ---
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:
   annotations:
-    crossplane.io/external-name: 589d404a-7210-44ed-941f-c582368f8907
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"589d404a-7210-44ed-941f-c582368f8907","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","lateInitialized":["stopOnQuotaReach","status"]}'
+    crossplane.io/external-name: 9194a6f1-9f38-44b7-b7d5-3970423c9949
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"9194a6f1-9f38-44b7-b7d5-3970423c9949","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","lateInitialized":["stopOnQuotaReach","status"]}'
     gateway.apiplatform.crossplane.io/create-attempt: '{"v":1,"askedId":"Bronze","preset":true,"endpoint":"http://gateway.example.org:9090/api/management/v1","outcome":"refused"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:36Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 2
@@ -133,28 +133,28 @@ spec:
     name: gateway
 status:
   atProvider:
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.164040Z"
+    createdAt: "2026-12-25T06:26:36Z"
+    creationStamp: "2026-12-25T06:26:36.427237Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 589d404a-7210-44ed-941f-c582368f8907
+    id: 9194a6f1-9f38-44b7-b7d5-3970423c9949
     origin: Imported
     planName: Bronze
     status: ACTIVE
     stopOnQuotaReach: true
-    updatedAt: "2026-12-24T15:25:26Z"
+    updatedAt: "2026-12-25T06:26:36Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 2
     reason: Applied
     status: "True"
     type: Applied
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 2
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 2
     reason: ReconcileSuccess
     status: "True"
@@ -165,12 +165,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:26Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:26Z"
-    crossplane.io/external-name: 681ba90f-cb1e-4692-b44f-64628a465419
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"681ba90f-cb1e-4692-b44f-64628a465419","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway"}'
+    crossplane.io/external-create-pending: "2026-12-25T06:26:36Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:36Z"
+    crossplane.io/external-name: 52ca8fbf-e5c6-4174-addb-55254ad81fff
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"52ca8fbf-e5c6-4174-addb-55254ad81fff","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway"}'
     gateway.apiplatform.crossplane.io/create-attempt: '{"v":1,"askedId":"Gold","absentBefore":true,"endpoint":"http://gateway.example.org:9090/api/management/v1"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:36Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -192,30 +192,30 @@ spec:
     name: gateway
 status:
   atProvider:
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.608200Z"
+    createdAt: "2026-12-25T06:26:36Z"
+    creationStamp: "2026-12-25T06:26:36.890842Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 681ba90f-cb1e-4692-b44f-64628a465419
+    id: 52ca8fbf-e5c6-4174-addb-55254ad81fff
     origin: Created
     planName: Gold
     status: ACTIVE
     stopOnQuotaReach: true
     throttleLimitCount: 9007199254740992
     throttleLimitUnit: Month
-    updatedAt: "2026-12-24T15:25:26Z"
+    updatedAt: "2026-12-25T06:26:36Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -226,12 +226,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:26Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:26Z"
-    crossplane.io/external-name: 77551725-9b43-4371-89a3-ccac31bc1e72
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"77551725-9b43-4371-89a3-ccac31bc1e72","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway"}'
+    crossplane.io/external-create-pending: "2026-12-25T06:26:36Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:36Z"
+    crossplane.io/external-name: 92f894f4-3050-4ebb-8661-f1baf2a4bb9d
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"92f894f4-3050-4ebb-8661-f1baf2a4bb9d","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway"}'
     gateway.apiplatform.crossplane.io/create-attempt: '{"v":1,"askedId":"Silver","absentBefore":true,"endpoint":"http://gateway.example.org:9090/api/management/v1"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:36Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -249,28 +249,28 @@ spec:
     name: gateway
 status:
   atProvider:
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.615728Z"
+    createdAt: "2026-12-25T06:26:36Z"
+    creationStamp: "2026-12-25T06:26:36.899113Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 77551725-9b43-4371-89a3-ccac31bc1e72
+    id: 92f894f4-3050-4ebb-8661-f1baf2a4bb9d
     origin: Created
     planName: Silver
     status: ACTIVE
     stopOnQuotaReach: true
-    updatedAt: "2026-12-24T15:25:26Z"
+    updatedAt: "2026-12-25T06:26:36Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -281,12 +281,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:26Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:26Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:36Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:36Z"
     crossplane.io/external-name: api
     gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"api","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","mark":"the-cluster/the-namespace/api"}'
     gateway.apiplatform.crossplane.io/create-attempt: '{"v":1,"askedId":"api","absentBefore":true,"endpoint":"http://gateway.example.org:9090/api/management/v1"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:36Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -318,9 +318,9 @@ spec:
 status:
   atProvider:
     context: /api
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.667351Z"
-    deployedAt: "2026-12-24T15:25:26Z"
+    createdAt: "2026-12-25T06:26:36Z"
+    creationStamp: "2026-12-25T06:26:36.939893Z"
+    deployedAt: "2026-12-25T06:26:36Z"
     displayName: api
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
@@ -331,20 +331,22 @@ status:
     - Bronze
     - Gold
     - Silver
-    updatedAt: "2026-12-24T15:25:26Z"
+    updatedAt: "2026-12-25T06:26:36Z"
     version: v1.0
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
+    message: 'the gateway lets everybody call it, or some of its operations, with
+      or without a subscription: the policy subscription-validation is missing'
     observedGeneration: 1
     reason: Applied
     status: "True"
     type: Applied
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
@@ -355,12 +357,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:26Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:26Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:36Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:36Z"
     crossplane.io/external-name: taken-over
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"taken-over","endpoint":"http://gateway.example.org:9090/api/management/v1","mark":"the-cluster/the-namespace/other"}'
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"taken-over","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","mark":"the-cluster/the-namespace/other"}'
     gateway.apiplatform.crossplane.io/create-attempt: '{"v":1,"askedId":"taken-over","preset":true,"endpoint":"http://gateway.example.org:9090/api/management/v1"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:36Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -387,28 +389,29 @@ spec:
 status:
   atProvider:
     context: /other
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.165087Z"
-    deployedAt: "2026-12-24T15:25:26Z"
+    createdAt: "2026-12-25T06:26:36Z"
+    creationStamp: "2026-12-25T06:26:36.427665Z"
+    deployedAt: "2026-12-25T06:26:36Z"
     displayName: Other
     endpoint: http://gateway.example.org:9090/api/management/v1
+    gatewayId: the-gateway
     id: taken-over
     origin: Imported
     state: deployed
-    updatedAt: "2026-12-24T15:25:26Z"
+    updatedAt: "2026-12-25T06:26:36Z"
     version: v1.0
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:36Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -419,12 +422,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:26Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:26Z"
-    crossplane.io/external-name: b53dc778-e313-4887-85fb-f6761ff4f894
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"b53dc778-e313-4887-85fb-f6761ff4f894","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"41412e1d-1336-4742-bbd5-1628faac1a3f","fields":{"apiId":"api","applicationId":"app-adopted"}}'
+    crossplane.io/external-create-pending: "2026-12-25T06:26:37Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:37Z"
+    crossplane.io/external-name: c6e92c6a-268b-4a13-8ee4-79fe666ed78b
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"c6e92c6a-268b-4a13-8ee4-79fe666ed78b","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"bf7c0a33-47c4-451b-b9f2-a15411c7f581","fields":{"apiId":"api","applicationId":"app-adopted"}}'
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"version(secret/adopted)","uid":"uid(secret/adopted)"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -446,38 +449,38 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 41412e1d-1336-4742-bbd5-1628faac1a3f
+    apiInternalId: bf7c0a33-47c4-451b-b9f2-a15411c7f581
     applicationId: app-adopted
     billingCustomerId: by-hand
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.900367Z"
+    createdAt: "2026-12-25T06:26:37Z"
+    creationStamp: "2026-12-25T06:26:37.199019Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: b53dc778-e313-4887-85fb-f6761ff4f894
+    id: c6e92c6a-268b-4a13-8ee4-79fe666ed78b
     origin: Adopted
     status: ACTIVE
     token:
       key: token
       resourceVersion: version(secret/adopted)
       uid: uid(secret/adopted)
-    updatedAt: "2026-12-24T15:25:26.919000Z"
+    updatedAt: "2026-12-25T06:26:37.241000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -488,12 +491,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:26Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:26Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:37Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:37Z"
     crossplane.io/external-name: uid(subscription/by-name)
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/by-name)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"41412e1d-1336-4742-bbd5-1628faac1a3f","fields":{"apiId":"api","applicationId":"app-by-name"}}'
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/by-name)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"bf7c0a33-47c4-451b-b9f2-a15411c7f581","fields":{"apiId":"api","applicationId":"app-by-name"}}'
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"version(secret/by-name)","uid":"uid(secret/by-name)"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -516,40 +519,40 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 41412e1d-1336-4742-bbd5-1628faac1a3f
+    apiInternalId: bf7c0a33-47c4-451b-b9f2-a15411c7f581
     applicationId: app-by-name
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.840252Z"
+    createdAt: "2026-12-25T06:26:37Z"
+    creationStamp: "2026-12-25T06:26:37.136427Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     externalRefId: uid(subscription/by-name)
     gatewayId: the-gateway
     id: uid(subscription/by-name)
     origin: Created
     status: ACTIVE
-    subscriptionPlanId: 589d404a-7210-44ed-941f-c582368f8907
+    subscriptionPlanId: 9194a6f1-9f38-44b7-b7d5-3970423c9949
     subscriptionPlanName: Bronze
     token:
       key: token
       resourceVersion: version(secret/by-name)
       uid: uid(secret/by-name)
-    updatedAt: "2026-12-24T15:25:26.840000Z"
+    updatedAt: "2026-12-25T06:26:37.136000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -560,12 +563,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:26Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:26Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:37Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:37Z"
     crossplane.io/external-name: uid(subscription/by-reference)
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/by-reference)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"41412e1d-1336-4742-bbd5-1628faac1a3f","fields":{"apiId":"api","applicationId":"app-by-reference"}}'
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/by-reference)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"bf7c0a33-47c4-451b-b9f2-a15411c7f581","fields":{"apiId":"api","applicationId":"app-by-reference"}}'
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"version(secret/by-reference)","uid":"uid(secret/by-reference)"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -590,40 +593,40 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 41412e1d-1336-4742-bbd5-1628faac1a3f
+    apiInternalId: bf7c0a33-47c4-451b-b9f2-a15411c7f581
     applicationId: app-by-reference
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.759499Z"
+    createdAt: "2026-12-25T06:26:37Z"
+    creationStamp: "2026-12-25T06:26:37.042274Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     externalRefId: uid(subscription/by-reference)
     gatewayId: the-gateway
     id: uid(subscription/by-reference)
     origin: Created
     status: ACTIVE
-    subscriptionPlanId: 681ba90f-cb1e-4692-b44f-64628a465419
+    subscriptionPlanId: 52ca8fbf-e5c6-4174-addb-55254ad81fff
     subscriptionPlanName: Gold
     token:
       key: token
       resourceVersion: version(secret/by-reference)
       uid: uid(secret/by-reference)
-    updatedAt: "2026-12-24T15:25:26.759000Z"
+    updatedAt: "2026-12-25T06:26:37.042000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -634,12 +637,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:26Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:26Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:37Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:37Z"
     crossplane.io/external-name: uid(subscription/by-selector)
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/by-selector)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"41412e1d-1336-4742-bbd5-1628faac1a3f","fields":{"apiId":"api","applicationId":"app-by-selector"},"planChoice":"gold"}'
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/by-selector)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"bf7c0a33-47c4-451b-b9f2-a15411c7f581","fields":{"apiId":"api","applicationId":"app-by-selector"},"planChoice":"gold"}'
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"version(secret/by-selector)","uid":"uid(secret/by-selector)"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -664,40 +667,40 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 41412e1d-1336-4742-bbd5-1628faac1a3f
+    apiInternalId: bf7c0a33-47c4-451b-b9f2-a15411c7f581
     applicationId: app-by-selector
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.791159Z"
+    createdAt: "2026-12-25T06:26:37Z"
+    creationStamp: "2026-12-25T06:26:37.087183Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     externalRefId: uid(subscription/by-selector)
     gatewayId: the-gateway
     id: uid(subscription/by-selector)
     origin: Created
     status: ACTIVE
-    subscriptionPlanId: 681ba90f-cb1e-4692-b44f-64628a465419
+    subscriptionPlanId: 52ca8fbf-e5c6-4174-addb-55254ad81fff
     subscriptionPlanName: Gold
     token:
       key: token
       resourceVersion: version(secret/by-selector)
       uid: uid(secret/by-selector)
-    updatedAt: "2026-12-24T15:25:26.791000Z"
+    updatedAt: "2026-12-25T06:26:37.087000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -708,12 +711,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:26Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:26Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:36Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:36Z"
     crossplane.io/external-name: chosen-id
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"chosen-id","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"41412e1d-1336-4742-bbd5-1628faac1a3f","fields":{"apiId":"api","applicationId":"app-by-value","billingCustomerId":"customer","externalRefId":"chosen-id"}}'
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"chosen-id","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"bf7c0a33-47c4-451b-b9f2-a15411c7f581","fields":{"apiId":"api","applicationId":"app-by-value","billingCustomerId":"customer","externalRefId":"chosen-id"}}'
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"version(secret/by-value)","uid":"uid(secret/by-value)"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:36Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -728,7 +731,7 @@ spec:
     billingCustomerId: customer
     externalRefId: chosen-id
     status: REVOKED
-    subscriptionPlanId: 589d404a-7210-44ed-941f-c582368f8907
+    subscriptionPlanId: 9194a6f1-9f38-44b7-b7d5-3970423c9949
     subscriptionTokenSecretRef:
       name: by-value
   managementPolicies:
@@ -739,41 +742,41 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 41412e1d-1336-4742-bbd5-1628faac1a3f
+    apiInternalId: bf7c0a33-47c4-451b-b9f2-a15411c7f581
     applicationId: app-by-value
     billingCustomerId: customer
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.709646Z"
+    createdAt: "2026-12-25T06:26:36Z"
+    creationStamp: "2026-12-25T06:26:36.992227Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     externalRefId: chosen-id
     gatewayId: the-gateway
     id: chosen-id
     origin: Created
     status: REVOKED
-    subscriptionPlanId: 589d404a-7210-44ed-941f-c582368f8907
+    subscriptionPlanId: 9194a6f1-9f38-44b7-b7d5-3970423c9949
     subscriptionPlanName: Bronze
     token:
       key: token
       resourceVersion: version(secret/by-value)
       uid: uid(secret/by-value)
-    updatedAt: "2026-12-24T15:25:26.709000Z"
+    updatedAt: "2026-12-25T06:26:36.992000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -784,12 +787,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:27Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:27Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:37Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:37Z"
     crossplane.io/external-name: uid(subscription/edited)
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/edited)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"41412e1d-1336-4742-bbd5-1628faac1a3f","fields":{"apiId":"api","applicationId":"app-edited"}}'
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/edited)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"bf7c0a33-47c4-451b-b9f2-a15411c7f581","fields":{"apiId":"api","applicationId":"app-edited"}}'
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"342","uid":"uid(secret/edited)"}'
-  creationTimestamp: "2026-12-24T15:25:27Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -811,10 +814,10 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 41412e1d-1336-4742-bbd5-1628faac1a3f
+    apiInternalId: bf7c0a33-47c4-451b-b9f2-a15411c7f581
     applicationId: app-edited
-    createdAt: "2026-12-24T15:25:27Z"
-    creationStamp: "2026-12-24T15:25:27.088493Z"
+    createdAt: "2026-12-25T06:26:37Z"
+    creationStamp: "2026-12-25T06:26:37.387590Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     externalRefId: uid(subscription/edited)
     gatewayId: the-gateway
@@ -825,24 +828,24 @@ status:
       key: token
       resourceVersion: version(secret/edited)
       uid: uid(secret/edited)
-    updatedAt: "2026-12-24T15:25:27.121000Z"
+    updatedAt: "2026-12-25T06:26:37.428000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -853,12 +856,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:26Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:26Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:37Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:37Z"
     crossplane.io/external-name: uid(subscription/generated)
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/generated)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"41412e1d-1336-4742-bbd5-1628faac1a3f","fields":{"apiId":"api","applicationId":"app-generated"}}'
-    gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"311","uid":"uid(secret/generated-connection)"}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/generated)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"bf7c0a33-47c4-451b-b9f2-a15411c7f581","fields":{"apiId":"api","applicationId":"app-generated"}}'
+    gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"312","uid":"uid(secret/generated-connection)"}'
+  creationTimestamp: "2026-12-25T06:26:37Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -880,10 +883,10 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 41412e1d-1336-4742-bbd5-1628faac1a3f
+    apiInternalId: bf7c0a33-47c4-451b-b9f2-a15411c7f581
     applicationId: app-generated
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.872176Z"
+    createdAt: "2026-12-25T06:26:37Z"
+    creationStamp: "2026-12-25T06:26:37.168098Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     externalRefId: uid(subscription/generated)
     gatewayId: the-gateway
@@ -894,37 +897,38 @@ status:
       key: token
       resourceVersion: version(secret/generated-connection)
       uid: uid(secret/generated-connection)
-    updatedAt: "2026-12-24T15:25:26.872000Z"
+    updatedAt: "2026-12-25T06:26:37.168000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
     type: Applied
+  connectionSecretName: generated-connection
   deployed: true
 ---
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-name: 66f13b90-ec0e-4217-b5d3-1482f9af276b
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"66f13b90-ec0e-4217-b5d3-1482f9af276b","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"41412e1d-1336-4742-bbd5-1628faac1a3f","fields":{"apiId":"api","applicationId":"app-imported","billingCustomerId":"by-hand"},"lateInitialized":["billingCustomerId","status"]}'
-  creationTimestamp: "2026-12-24T15:25:26Z"
+    crossplane.io/external-name: a21ea45a-6490-49de-bdb2-cae57d6545eb
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"a21ea45a-6490-49de-bdb2-cae57d6545eb","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"bf7c0a33-47c4-451b-b9f2-a15411c7f581","fields":{"apiId":"api","applicationId":"app-imported","billingCustomerId":"by-hand"},"lateInitialized":["billingCustomerId","status"]}'
+  creationTimestamp: "2026-12-25T06:26:37Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 2
@@ -948,38 +952,38 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 41412e1d-1336-4742-bbd5-1628faac1a3f
+    apiInternalId: bf7c0a33-47c4-451b-b9f2-a15411c7f581
     applicationId: app-imported
     billingCustomerId: by-hand
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.948722Z"
+    createdAt: "2026-12-25T06:26:37Z"
+    creationStamp: "2026-12-25T06:26:37.289299Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 66f13b90-ec0e-4217-b5d3-1482f9af276b
+    id: a21ea45a-6490-49de-bdb2-cae57d6545eb
     origin: Imported
     status: INACTIVE
     token:
       key: token
       resourceVersion: version(secret/imported)
       uid: uid(secret/imported)
-    updatedAt: "2026-12-24T15:25:26.967000Z"
+    updatedAt: "2026-12-25T06:26:37.314000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 2
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 2
     reason: Applied
     status: "True"
     type: Applied
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 2
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:26Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 2
     reason: ReconcileSuccess
     status: "True"
@@ -990,8 +994,8 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-name: bc42236e-cdae-400f-9be8-9b3dc86f5a14
-  creationTimestamp: "2026-12-24T15:25:26Z"
+    crossplane.io/external-name: cded8d75-810e-42c2-86f8-9220ff6d3c11
+  creationTimestamp: "2026-12-25T06:26:37Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -1014,34 +1018,34 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 41412e1d-1336-4742-bbd5-1628faac1a3f
+    apiInternalId: bf7c0a33-47c4-451b-b9f2-a15411c7f581
     applicationId: app-observed
     billingCustomerId: by-hand
-    createdAt: "2026-12-24T15:25:26Z"
-    creationStamp: "2026-12-24T15:25:26.990584Z"
+    createdAt: "2026-12-25T06:26:37Z"
+    creationStamp: "2026-12-25T06:26:37.338779Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: bc42236e-cdae-400f-9be8-9b3dc86f5a14
+    id: cded8d75-810e-42c2-86f8-9220ff6d3c11
     origin: Imported
     status: INACTIVE
-    updatedAt: "2026-12-24T15:25:26.990000Z"
+    updatedAt: "2026-12-25T06:26:37.338000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: InSync
     status: "False"
     type: Drifted
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
     type: Applied
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
@@ -1051,13 +1055,13 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:27Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:27Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:37Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:37Z"
     crossplane.io/external-name: uid(subscription/rotated)
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/rotated)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"41412e1d-1336-4742-bbd5-1628faac1a3f","fields":{"apiId":"api","applicationId":"app-rotated"}}'
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"uid(subscription/rotated)","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"bf7c0a33-47c4-451b-b9f2-a15411c7f581","fields":{"apiId":"api","applicationId":"app-rotated"}}'
     gateway.apiplatform.crossplane.io/rotate-token: once
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"357","uid":"uid(secret/rotated-connection)"}'
-  creationTimestamp: "2026-12-24T15:25:27Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -1079,10 +1083,10 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 41412e1d-1336-4742-bbd5-1628faac1a3f
+    apiInternalId: bf7c0a33-47c4-451b-b9f2-a15411c7f581
     applicationId: app-rotated
-    createdAt: "2026-12-24T15:25:27Z"
-    creationStamp: "2026-12-24T15:25:27.143808Z"
+    createdAt: "2026-12-25T06:26:37Z"
+    creationStamp: "2026-12-25T06:26:37.454524Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     externalRefId: uid(subscription/rotated)
     gatewayId: the-gateway
@@ -1094,28 +1098,29 @@ status:
       key: token
       resourceVersion: version(secret/rotated-connection)
       uid: uid(secret/rotated-connection)
-    updatedAt: "2026-12-24T15:25:27.182000Z"
+    updatedAt: "2026-12-25T06:26:37.489000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:27Z"
+  - lastTransitionTime: "2026-12-25T06:26:37Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
     type: Applied
+  connectionSecretName: rotated-connection
   deployed: true
 ---
 apiVersion: v1
@@ -1123,7 +1128,7 @@ data:
   token: dG9rZW4tb2YtYWRvcHRlZA==
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: adopted
   namespace: the-namespace
   uid: uid(secret/adopted)
@@ -1134,7 +1139,7 @@ data:
   token: dG9rZW4tb2YtYnktbmFtZQ==
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: by-name
   namespace: the-namespace
   uid: uid(secret/by-name)
@@ -1145,7 +1150,7 @@ data:
   token: dG9rZW4tb2YtYnktcmVmZXJlbmNl
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: by-reference
   namespace: the-namespace
   uid: uid(secret/by-reference)
@@ -1156,7 +1161,7 @@ data:
   token: dG9rZW4tb2YtYnktc2VsZWN0b3I=
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: by-selector
   namespace: the-namespace
   uid: uid(secret/by-selector)
@@ -1167,7 +1172,7 @@ data:
   token: dG9rZW4tb2YtYnktdmFsdWU=
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:36Z"
   name: by-value
   namespace: the-namespace
   uid: uid(secret/by-value)
@@ -1178,7 +1183,7 @@ data:
   token: ZWRpdGVkLXRva2Vu
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:27Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: edited
   namespace: the-namespace
   uid: uid(secret/edited)
@@ -1189,7 +1194,7 @@ data:
   password: Y29ycmVjdCBob3JzZSBiYXR0ZXJ5IHN0YXBsZQ==
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:24Z"
+  creationTimestamp: "2026-12-25T06:26:34Z"
   name: gateway
   namespace: the-namespace
   uid: uid(secret/gateway)
@@ -1200,7 +1205,7 @@ data:
   token: dG9rZW4tb2YtZ2VuZXJhdGVk
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: generated
   namespace: the-namespace
   uid: uid(secret/generated)
@@ -1209,11 +1214,11 @@ type: Opaque
 apiVersion: v1
 data:
   apiId: YXBp
-  subscriptionId: YjJkOTlmMDYtMjIwOS00Y2MxLTk5MDEtNDMyYmExY2IyYjRk
-  token: VUxJUkRESlhPTVpUQ0I1TkxVR0ZIM0tMWkNLNE5DTzRUVlVGN05HT0xJSTQ2VDVCSEk1UQ==
+  subscriptionId: NDhlZTIzZWUtYTEwYy00YTljLTlmMGQtYjJhNmJhNGE5N2Yw
+  token: VFQzU0FFQUtaUllDVjVFVVk2VFBUUUNZN1JVU1JUUVdOTzQzSlVaUFNOTVZURzRLQTRUTg==
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: generated-connection
   namespace: the-namespace
   ownerReferences:
@@ -1231,7 +1236,7 @@ data:
   token: dG9rZW4tb2YtaW1wb3J0ZWQ=
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: imported
   namespace: the-namespace
   uid: uid(secret/imported)
@@ -1242,7 +1247,7 @@ data:
   token: dG9rZW4tb2Ytb2JzZXJ2ZWQ=
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: observed
   namespace: the-namespace
   uid: uid(secret/observed)
@@ -1253,7 +1258,7 @@ data:
   token: dG9rZW4tb2Ytcm90YXRlZA==
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:27Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: rotated
   namespace: the-namespace
   uid: uid(secret/rotated)
@@ -1262,11 +1267,11 @@ type: Opaque
 apiVersion: v1
 data:
   apiId: YXBp
-  subscriptionId: ZTc2YTU4NjgtYjhkNy00YTU3LWEwZGEtYmYxYjZjYTI3Yzkw
-  token: UzdIUlNaWTczNlBOSTZLRVJHQVpOVkNONVQyRFJPV1VGUk9CRTRISFZYNFJFTkNRVFNKNA==
+  subscriptionId: NjE1YjM2YjMtYzU1Yy00NTRmLTgxNGYtZDRmMTc2OTM2YWE4
+  token: QjQ2U0I0MzM2VU5JS1VPS09PMldIT1ZUQTRaNTQyRVY2R1VaRVJRTDNKQTROQkc3TTNVNQ==
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:27Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   name: rotated-connection
   namespace: the-namespace
   ownerReferences:
@@ -1282,345 +1287,7 @@ type: connection.crossplane.io/v1alpha1
 apiVersion: apiplatform.crossplane.io/v1alpha1
 kind: ProviderConfigUsage
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscriptionplan/gold)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: SubscriptionPlan
-    name: gold
-    uid: uid(subscriptionplan/gold)
-  uid: uid(providerconfigusage/0ee3193f-75d8-4d76-8c9b-a9e4e2da9c82)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: SubscriptionPlan
-  name: gold
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(restapi/api)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: RestApi
-    name: api
-    uid: uid(restapi/api)
-  uid: uid(providerconfigusage/294c2f14-8bab-4581-9e00-6d2f67add2b5)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: RestApi
-  name: api
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/adopted)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: adopted
-    uid: uid(subscription/adopted)
-  uid: uid(providerconfigusage/35ceffbf-45c1-4746-838b-6b6889fefe52)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: adopted
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscriptionplan/bronze)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: SubscriptionPlan
-    name: bronze
-    uid: uid(subscriptionplan/bronze)
-  uid: uid(providerconfigusage/71f284b4-b00e-4d46-8f79-e48dc8f8e1b7)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: SubscriptionPlan
-  name: bronze
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/imported)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: imported
-    uid: uid(subscription/imported)
-  uid: uid(providerconfigusage/729435d8-43f4-4888-80b1-6e3bb554b718)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: imported
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscriptionplan/silver)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: SubscriptionPlan
-    name: silver
-    uid: uid(subscriptionplan/silver)
-  uid: uid(providerconfigusage/79ac302e-6286-4260-a0ca-5d1859b62261)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: SubscriptionPlan
-  name: silver
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:27Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/observed)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: observed
-    uid: uid(subscription/observed)
-  uid: uid(providerconfigusage/7ab6e1a3-61d5-4122-b52c-8c1adaa35d01)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: observed
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(restapi/other)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: RestApi
-    name: other
-    uid: uid(restapi/other)
-  uid: uid(providerconfigusage/a7f0edfc-6287-4220-bed7-0d6668cc87e3)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: RestApi
-  name: other
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/by-name)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: by-name
-    uid: uid(subscription/by-name)
-  uid: uid(providerconfigusage/a9fd08d7-2da3-47a5-83fd-5182673aa39d)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: by-name
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/generated)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: generated
-    uid: uid(subscription/generated)
-  uid: uid(providerconfigusage/b2d99f06-2209-4cc1-9901-432ba1cb2b4d)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: generated
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/by-value)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: by-value
-    uid: uid(subscription/by-value)
-  uid: uid(providerconfigusage/bc631e8d-3051-45f5-95b8-3890e3620a81)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: by-value
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/by-selector)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: by-selector
-    uid: uid(subscription/by-selector)
-  uid: uid(providerconfigusage/bca99f09-f69e-4a0e-a03b-79d465aad73d)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: by-selector
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:27Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/rotated)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: rotated
-    uid: uid(subscription/rotated)
-  uid: uid(providerconfigusage/e76a5868-b8d7-4a57-a0da-bf1b6ca27c90)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: rotated
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:27Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
   generation: 1
   labels:
     crossplane.io/provider-config: gateway
@@ -1634,7 +1301,7 @@ metadata:
     kind: Subscription
     name: edited
     uid: uid(subscription/edited)
-  uid: uid(providerconfigusage/eee94b4b-7ea1-4d91-b6ee-60d3e005d956)
+  uid: uid(providerconfigusage/051fa1cd-1f76-4b07-9b3a-e7ff12fa886b)
 providerConfigRef:
   kind: ProviderConfig
   name: gateway
@@ -1646,7 +1313,85 @@ resourceRef:
 apiVersion: apiplatform.crossplane.io/v1alpha1
 kind: ProviderConfigUsage
 metadata:
-  creationTimestamp: "2026-12-24T15:25:26Z"
+  creationTimestamp: "2026-12-25T06:26:37Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/generated)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: generated
+    uid: uid(subscription/generated)
+  uid: uid(providerconfigusage/48ee23ee-a10c-4a9c-9f0d-b2a6ba4a97f0)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: generated
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:36Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscriptionplan/bronze)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: SubscriptionPlan
+    name: bronze
+    uid: uid(subscriptionplan/bronze)
+  uid: uid(providerconfigusage/49ccf970-f50e-48cf-b4d4-758743eb674d)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: SubscriptionPlan
+  name: bronze
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:37Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/imported)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: imported
+    uid: uid(subscription/imported)
+  uid: uid(providerconfigusage/51666c4e-d59a-4193-b8f6-5787c89bb72e)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: imported
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:37Z"
   generation: 1
   labels:
     crossplane.io/provider-config: the-namespace
@@ -1660,7 +1405,7 @@ metadata:
     kind: Subscription
     name: by-reference
     uid: uid(subscription/by-reference)
-  uid: uid(providerconfigusage/f900c2a4-3b41-46bf-bef4-b7a6a2d314ae)
+  uid: uid(providerconfigusage/5e60099a-7b72-47fd-92e9-225b0fc18164)
 providerConfigRef:
   kind: ClusterProviderConfig
   name: the-namespace
@@ -1668,3 +1413,263 @@ resourceRef:
   apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
   kind: Subscription
   name: by-reference
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:37Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/rotated)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: rotated
+    uid: uid(subscription/rotated)
+  uid: uid(providerconfigusage/615b36b3-c55c-454f-814f-d4f176936aa8)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: rotated
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:37Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/by-name)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: by-name
+    uid: uid(subscription/by-name)
+  uid: uid(providerconfigusage/6ad43b1b-32d7-4405-adae-7565d8c4002d)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: by-name
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:37Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/observed)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: observed
+    uid: uid(subscription/observed)
+  uid: uid(providerconfigusage/775ec3d8-283d-4097-b72f-3db7c11d1b6b)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: observed
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:36Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(restapi/api)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: RestApi
+    name: api
+    uid: uid(restapi/api)
+  uid: uid(providerconfigusage/8e6d395c-673e-4be5-a16c-67c27dd35367)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: RestApi
+  name: api
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:36Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscriptionplan/silver)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: SubscriptionPlan
+    name: silver
+    uid: uid(subscriptionplan/silver)
+  uid: uid(providerconfigusage/a2c3f9fb-ae11-4d8a-be28-bfdd03cc4f51)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: SubscriptionPlan
+  name: silver
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:36Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/by-value)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: by-value
+    uid: uid(subscription/by-value)
+  uid: uid(providerconfigusage/a5eb4b26-85eb-4f6d-8f57-4530f86f287c)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: by-value
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:37Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/by-selector)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: by-selector
+    uid: uid(subscription/by-selector)
+  uid: uid(providerconfigusage/b835bc28-ac04-44b3-b7c8-a6447def35a4)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: by-selector
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:36Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscriptionplan/gold)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: SubscriptionPlan
+    name: gold
+    uid: uid(subscriptionplan/gold)
+  uid: uid(providerconfigusage/bb829843-2d35-4ac3-b2d4-0490b5c517d6)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: SubscriptionPlan
+  name: gold
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:36Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(restapi/other)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: RestApi
+    name: other
+    uid: uid(restapi/other)
+  uid: uid(providerconfigusage/bead6e7c-d8d0-42da-9ddf-cd48d4fa322b)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: RestApi
+  name: other
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:37Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/adopted)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: adopted
+    uid: uid(subscription/adopted)
+  uid: uid(providerconfigusage/fb65a77f-ffa0-442b-8679-f15ffbc3f016)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: adopted

@@ -2,7 +2,7 @@
 apiVersion: apiplatform.crossplane.io/v1alpha1
 kind: ProviderConfig
 metadata:
-  creationTimestamp: "2026-12-24T15:25:30Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   finalizers:
   - in-use.crossplane.io
   generation: 1
@@ -21,27 +21,27 @@ spec:
   timeout: 2s
 status:
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Answers
     status: "True"
     type: Reachable
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Accepted
     status: "True"
     type: Authenticated
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Permitted
     status: "True"
     type: Authorized
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: AcceptsChanges
     status: "True"
@@ -49,20 +49,20 @@ status:
   gateway:
     generation: Legacy
     id: the-gateway
-    lastSeen: "2026-12-24T15:25:31Z"
+    lastSeen: "2026-12-25T06:26:41Z"
   users: 12
 ---
 apiVersion: apiplatform.crossplane.io/v1alpha1
 kind: ClusterProviderConfig
 metadata:
-  creationTimestamp: "2026-12-24T15:25:30Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   finalizers:
   - in-use.crossplane.io
   generation: 1
   labels:
     test-namespace: the-namespace
   name: the-namespace
-  uid: uid(clusterproviderconfig/contract-g7grx)
+  uid: uid(clusterproviderconfig/contract-g6w7v)
 spec:
   credentials:
     basic:
@@ -75,27 +75,27 @@ spec:
   endpoint: http://gateway.example.org:9090
 status:
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Answers
     status: "True"
     type: Reachable
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Accepted
     status: "True"
     type: Authenticated
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Permitted
     status: "True"
     type: Authorized
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: AcceptsChanges
     status: "True"
@@ -103,17 +103,17 @@ status:
   gateway:
     generation: Legacy
     id: the-gateway
-    lastSeen: "2026-12-24T15:25:31Z"
+    lastSeen: "2026-12-25T06:26:41Z"
   users: 1
 ---
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:
   annotations:
-    crossplane.io/external-name: aa5523b2-0764-4ce5-a552-d766e04ef18f
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"aa5523b2-0764-4ce5-a552-d766e04ef18f","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","lateInitialized":["stopOnQuotaReach","status"]}'
+    crossplane.io/external-name: b3323142-15b0-41cb-a32c-9886f54cb94c
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"b3323142-15b0-41cb-a32c-9886f54cb94c","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","lateInitialized":["stopOnQuotaReach","status"]}'
     gateway.apiplatform.crossplane.io/create-attempt: '{"v":1,"askedId":"Bronze","preset":true,"endpoint":"http://gateway.example.org:9090/api/management/v1","outcome":"refused"}'
-  creationTimestamp: "2026-12-24T15:25:30Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 2
@@ -133,28 +133,28 @@ spec:
     name: gateway
 status:
   atProvider:
-    createdAt: "2026-12-24T15:25:30Z"
-    creationStamp: "2026-12-24T15:25:30.814900Z"
+    createdAt: "2026-12-25T06:26:41Z"
+    creationStamp: "2026-12-25T06:26:41.272334Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: aa5523b2-0764-4ce5-a552-d766e04ef18f
+    id: b3323142-15b0-41cb-a32c-9886f54cb94c
     origin: Imported
     planName: Bronze
     status: ACTIVE
     stopOnQuotaReach: true
-    updatedAt: "2026-12-24T15:25:30Z"
+    updatedAt: "2026-12-25T06:26:41Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 2
     reason: Applied
     status: "True"
     type: Applied
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 2
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 2
     reason: ReconcileSuccess
     status: "True"
@@ -165,12 +165,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:31Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:31Z"
-    crossplane.io/external-name: 6cd74a01-bb4e-488d-8d51-55fcc1868761
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"6cd74a01-bb4e-488d-8d51-55fcc1868761","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway"}'
+    crossplane.io/external-create-pending: "2026-12-25T06:26:41Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:41Z"
+    crossplane.io/external-name: aead939f-335d-4fdb-a581-76ba300504f1
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"aead939f-335d-4fdb-a581-76ba300504f1","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway"}'
     gateway.apiplatform.crossplane.io/create-attempt: '{"v":1,"askedId":"Gold","absentBefore":true,"endpoint":"http://gateway.example.org:9090/api/management/v1"}'
-  creationTimestamp: "2026-12-24T15:25:30Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -192,30 +192,30 @@ spec:
     name: gateway
 status:
   atProvider:
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.275233Z"
+    createdAt: "2026-12-25T06:26:41Z"
+    creationStamp: "2026-12-25T06:26:41.739503Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 6cd74a01-bb4e-488d-8d51-55fcc1868761
+    id: aead939f-335d-4fdb-a581-76ba300504f1
     origin: Created
     planName: Gold
     status: ACTIVE
     stopOnQuotaReach: true
     throttleLimitCount: 9007199254740992
     throttleLimitUnit: Month
-    updatedAt: "2026-12-24T15:25:31Z"
+    updatedAt: "2026-12-25T06:26:41Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -226,12 +226,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:31Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:31Z"
-    crossplane.io/external-name: 6953aa06-3f09-47d6-81f5-69856e502843
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"6953aa06-3f09-47d6-81f5-69856e502843","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway"}'
+    crossplane.io/external-create-pending: "2026-12-25T06:26:41Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:41Z"
+    crossplane.io/external-name: 30c84185-1df1-4675-ab71-ea1b2d758c7c
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"30c84185-1df1-4675-ab71-ea1b2d758c7c","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway"}'
     gateway.apiplatform.crossplane.io/create-attempt: '{"v":1,"askedId":"Silver","absentBefore":true,"endpoint":"http://gateway.example.org:9090/api/management/v1"}'
-  creationTimestamp: "2026-12-24T15:25:30Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -249,28 +249,28 @@ spec:
     name: gateway
 status:
   atProvider:
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.297206Z"
+    createdAt: "2026-12-25T06:26:41Z"
+    creationStamp: "2026-12-25T06:26:41.735562Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 6953aa06-3f09-47d6-81f5-69856e502843
+    id: 30c84185-1df1-4675-ab71-ea1b2d758c7c
     origin: Created
     planName: Silver
     status: ACTIVE
     stopOnQuotaReach: true
-    updatedAt: "2026-12-24T15:25:31Z"
+    updatedAt: "2026-12-25T06:26:41Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -281,12 +281,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:31Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:31Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:41Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:41Z"
     crossplane.io/external-name: api
     gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"api","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","mark":"the-cluster/the-namespace/api"}'
     gateway.apiplatform.crossplane.io/create-attempt: '{"v":1,"askedId":"api","absentBefore":true,"endpoint":"http://gateway.example.org:9090/api/management/v1"}'
-  creationTimestamp: "2026-12-24T15:25:30Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -318,9 +318,9 @@ spec:
 status:
   atProvider:
     context: /api
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.337598Z"
-    deployedAt: "2026-12-24T15:25:31Z"
+    createdAt: "2026-12-25T06:26:41Z"
+    creationStamp: "2026-12-25T06:26:41.797147Z"
+    deployedAt: "2026-12-25T06:26:41Z"
     displayName: api
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
@@ -331,20 +331,22 @@ status:
     - Bronze
     - Gold
     - Silver
-    updatedAt: "2026-12-24T15:25:31Z"
+    updatedAt: "2026-12-25T06:26:41Z"
     version: v1.0
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
+    message: 'the gateway lets everybody call it, or some of its operations, with
+      or without a subscription: the policy subscription-validation is missing'
     observedGeneration: 1
     reason: Applied
     status: "True"
     type: Applied
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
@@ -355,12 +357,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:31Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:31Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:41Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:41Z"
     crossplane.io/external-name: taken-over
     gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"taken-over","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","mark":"the-cluster/the-namespace/other"}'
     gateway.apiplatform.crossplane.io/create-attempt: '{"v":1,"askedId":"taken-over","preset":true,"endpoint":"http://gateway.example.org:9090/api/management/v1"}'
-  creationTimestamp: "2026-12-24T15:25:30Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -387,29 +389,29 @@ spec:
 status:
   atProvider:
     context: /other
-    createdAt: "2026-12-24T15:25:30Z"
-    creationStamp: "2026-12-24T15:25:30.815136Z"
-    deployedAt: "2026-12-24T15:25:31Z"
+    createdAt: "2026-12-25T06:26:41Z"
+    creationStamp: "2026-12-25T06:26:41.272638Z"
+    deployedAt: "2026-12-25T06:26:41Z"
     displayName: Other
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
     id: taken-over
     origin: Imported
     state: deployed
-    updatedAt: "2026-12-24T15:25:31Z"
+    updatedAt: "2026-12-25T06:26:41Z"
     version: v1.0
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -420,11 +422,11 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:31Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:31Z"
-    crossplane.io/external-name: 4f23e4aa-1adf-463d-89b3-51eb874b4c09
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"4f23e4aa-1adf-463d-89b3-51eb874b4c09","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"7692693e-727e-45b1-89d9-6469a4ac0fa1","fields":{"apiId":"api","applicationId":"app-adopted"}}'
-  creationTimestamp: "2026-12-24T15:25:31Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:42Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:42Z"
+    crossplane.io/external-name: 34b29b76-9c7b-4447-9b9a-0675a1addd20
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"34b29b76-9c7b-4447-9b9a-0675a1addd20","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"b9edf8ad-aab5-4b3b-851c-bdbc1444e18e","fields":{"apiId":"api","applicationId":"app-adopted"}}'
+  creationTimestamp: "2026-12-25T06:26:42Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -446,36 +448,36 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 7692693e-727e-45b1-89d9-6469a4ac0fa1
+    apiInternalId: b9edf8ad-aab5-4b3b-851c-bdbc1444e18e
     applicationId: app-adopted
     billingCustomerId: by-hand
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.661730Z"
+    createdAt: "2026-12-25T06:26:42Z"
+    creationStamp: "2026-12-25T06:26:42.194776Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 4f23e4aa-1adf-463d-89b3-51eb874b4c09
+    id: 34b29b76-9c7b-4447-9b9a-0675a1addd20
     origin: Adopted
     status: ACTIVE
-    updatedAt: "2026-12-24T15:25:31.728000Z"
+    updatedAt: "2026-12-25T06:26:42.270000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     message: the gateway does not tell which token is in force, and it is not known
       which one was applied last
     observedGeneration: 1
     reason: Unknown
     status: Unknown
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -486,12 +488,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:31Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:31Z"
-    crossplane.io/external-name: 880b4975-2851-4970-b42c-f40ba6ab39a8
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"880b4975-2851-4970-b42c-f40ba6ab39a8","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"7692693e-727e-45b1-89d9-6469a4ac0fa1","fields":{"apiId":"api","applicationId":"app-by-name"}}'
+    crossplane.io/external-create-pending: "2026-12-25T06:26:42Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:42Z"
+    crossplane.io/external-name: 4154acf5-493d-40f9-8286-85b18fd14d87
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"4154acf5-493d-40f9-8286-85b18fd14d87","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"b9edf8ad-aab5-4b3b-851c-bdbc1444e18e","fields":{"apiId":"api","applicationId":"app-by-name"}}'
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"version(secret/by-name)","uid":"uid(secret/by-name)"}'
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:42Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -514,39 +516,39 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 7692693e-727e-45b1-89d9-6469a4ac0fa1
+    apiInternalId: b9edf8ad-aab5-4b3b-851c-bdbc1444e18e
     applicationId: app-by-name
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.580434Z"
+    createdAt: "2026-12-25T06:26:42Z"
+    creationStamp: "2026-12-25T06:26:42.095470Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 880b4975-2851-4970-b42c-f40ba6ab39a8
+    id: 4154acf5-493d-40f9-8286-85b18fd14d87
     origin: Created
     status: ACTIVE
-    subscriptionPlanId: aa5523b2-0764-4ce5-a552-d766e04ef18f
+    subscriptionPlanId: b3323142-15b0-41cb-a32c-9886f54cb94c
     subscriptionPlanName: Bronze
     token:
       key: token
       resourceVersion: version(secret/by-name)
       uid: uid(secret/by-name)
-    updatedAt: "2026-12-24T15:25:31.580000Z"
+    updatedAt: "2026-12-25T06:26:42.095000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -557,12 +559,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:31Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:31Z"
-    crossplane.io/external-name: 05e1fead-aec3-4d7d-a436-acf4b254bea6
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"05e1fead-aec3-4d7d-a436-acf4b254bea6","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"7692693e-727e-45b1-89d9-6469a4ac0fa1","fields":{"apiId":"api","applicationId":"app-by-reference"}}'
+    crossplane.io/external-create-pending: "2026-12-25T06:26:41Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:41Z"
+    crossplane.io/external-name: 1bac8c36-5944-4c0d-a4ce-43c8f3dd2da0
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"1bac8c36-5944-4c0d-a4ce-43c8f3dd2da0","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"b9edf8ad-aab5-4b3b-851c-bdbc1444e18e","fields":{"apiId":"api","applicationId":"app-by-reference"}}'
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"version(secret/by-reference)","uid":"uid(secret/by-reference)"}'
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -587,39 +589,39 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 7692693e-727e-45b1-89d9-6469a4ac0fa1
+    apiInternalId: b9edf8ad-aab5-4b3b-851c-bdbc1444e18e
     applicationId: app-by-reference
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.441829Z"
+    createdAt: "2026-12-25T06:26:41Z"
+    creationStamp: "2026-12-25T06:26:41.978057Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 05e1fead-aec3-4d7d-a436-acf4b254bea6
+    id: 1bac8c36-5944-4c0d-a4ce-43c8f3dd2da0
     origin: Created
     status: ACTIVE
-    subscriptionPlanId: 6cd74a01-bb4e-488d-8d51-55fcc1868761
+    subscriptionPlanId: aead939f-335d-4fdb-a581-76ba300504f1
     subscriptionPlanName: Gold
     token:
       key: token
       resourceVersion: version(secret/by-reference)
       uid: uid(secret/by-reference)
-    updatedAt: "2026-12-24T15:25:31.441000Z"
+    updatedAt: "2026-12-25T06:26:41.978000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -630,12 +632,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:31Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:31Z"
-    crossplane.io/external-name: b8e9aab9-d39c-43e9-89f3-3177af450ef7
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"b8e9aab9-d39c-43e9-89f3-3177af450ef7","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"7692693e-727e-45b1-89d9-6469a4ac0fa1","fields":{"apiId":"api","applicationId":"app-by-selector"},"planChoice":"gold"}'
+    crossplane.io/external-create-pending: "2026-12-25T06:26:42Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:42Z"
+    crossplane.io/external-name: 36b80528-fbc6-4227-880d-36e4a5d927e4
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"36b80528-fbc6-4227-880d-36e4a5d927e4","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"b9edf8ad-aab5-4b3b-851c-bdbc1444e18e","fields":{"apiId":"api","applicationId":"app-by-selector"},"planChoice":"gold"}'
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"version(secret/by-selector)","uid":"uid(secret/by-selector)"}'
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:42Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -660,39 +662,39 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 7692693e-727e-45b1-89d9-6469a4ac0fa1
+    apiInternalId: b9edf8ad-aab5-4b3b-851c-bdbc1444e18e
     applicationId: app-by-selector
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.537700Z"
+    createdAt: "2026-12-25T06:26:42Z"
+    creationStamp: "2026-12-25T06:26:42.043625Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: b8e9aab9-d39c-43e9-89f3-3177af450ef7
+    id: 36b80528-fbc6-4227-880d-36e4a5d927e4
     origin: Created
     status: ACTIVE
-    subscriptionPlanId: 6cd74a01-bb4e-488d-8d51-55fcc1868761
+    subscriptionPlanId: aead939f-335d-4fdb-a581-76ba300504f1
     subscriptionPlanName: Gold
     token:
       key: token
       resourceVersion: version(secret/by-selector)
       uid: uid(secret/by-selector)
-    updatedAt: "2026-12-24T15:25:31.537000Z"
+    updatedAt: "2026-12-25T06:26:42.043000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -703,12 +705,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:31Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:31Z"
-    crossplane.io/external-name: bb96c324-253a-40a0-81cb-43ed5b760cac
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"bb96c324-253a-40a0-81cb-43ed5b760cac","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"7692693e-727e-45b1-89d9-6469a4ac0fa1","fields":{"apiId":"api","applicationId":"app-by-value","billingCustomerId":"customer","externalRefId":"chosen-id"}}'
+    crossplane.io/external-create-pending: "2026-12-25T06:26:41Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:41Z"
+    crossplane.io/external-name: 8d74169e-996a-403a-9107-f1fe09e3cc1b
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"8d74169e-996a-403a-9107-f1fe09e3cc1b","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"b9edf8ad-aab5-4b3b-851c-bdbc1444e18e","fields":{"apiId":"api","applicationId":"app-by-value","billingCustomerId":"customer","externalRefId":"chosen-id"}}'
     gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"version(secret/by-value)","uid":"uid(secret/by-value)"}'
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -723,7 +725,7 @@ spec:
     billingCustomerId: customer
     externalRefId: chosen-id
     status: REVOKED
-    subscriptionPlanId: aa5523b2-0764-4ce5-a552-d766e04ef18f
+    subscriptionPlanId: b3323142-15b0-41cb-a32c-9886f54cb94c
     subscriptionTokenSecretRef:
       name: by-value
   managementPolicies:
@@ -734,40 +736,40 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 7692693e-727e-45b1-89d9-6469a4ac0fa1
+    apiInternalId: b9edf8ad-aab5-4b3b-851c-bdbc1444e18e
     applicationId: app-by-value
     billingCustomerId: customer
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.394198Z"
+    createdAt: "2026-12-25T06:26:41Z"
+    creationStamp: "2026-12-25T06:26:41.866879Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: bb96c324-253a-40a0-81cb-43ed5b760cac
+    id: 8d74169e-996a-403a-9107-f1fe09e3cc1b
     origin: Created
     status: REVOKED
-    subscriptionPlanId: aa5523b2-0764-4ce5-a552-d766e04ef18f
+    subscriptionPlanId: b3323142-15b0-41cb-a32c-9886f54cb94c
     subscriptionPlanName: Bronze
     token:
       key: token
       resourceVersion: version(secret/by-value)
       uid: uid(secret/by-value)
-    updatedAt: "2026-12-24T15:25:31.394000Z"
+    updatedAt: "2026-12-25T06:26:41.866000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:41Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
@@ -778,12 +780,12 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-create-pending: "2026-12-24T15:25:31Z"
-    crossplane.io/external-create-succeeded: "2026-12-24T15:25:31Z"
-    crossplane.io/external-name: 675ab1a6-2ac6-48f1-ad5b-014b9af1e584
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"675ab1a6-2ac6-48f1-ad5b-014b9af1e584","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"7692693e-727e-45b1-89d9-6469a4ac0fa1","fields":{"apiId":"api","applicationId":"app-generated"}}'
-    gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"462","uid":"uid(secret/generated-connection)"}'
-  creationTimestamp: "2026-12-24T15:25:31Z"
+    crossplane.io/external-create-pending: "2026-12-25T06:26:42Z"
+    crossplane.io/external-create-succeeded: "2026-12-25T06:26:42Z"
+    crossplane.io/external-name: 533493db-9041-4a7f-9043-06f0a11ec3bb
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"533493db-9041-4a7f-9043-06f0a11ec3bb","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"b9edf8ad-aab5-4b3b-851c-bdbc1444e18e","fields":{"apiId":"api","applicationId":"app-generated"}}'
+    gateway.apiplatform.crossplane.io/token-memory: '{"key":"token","resourceVersion":"461","uid":"uid(secret/generated-connection)"}'
+  creationTimestamp: "2026-12-25T06:26:42Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -805,50 +807,51 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 7692693e-727e-45b1-89d9-6469a4ac0fa1
+    apiInternalId: b9edf8ad-aab5-4b3b-851c-bdbc1444e18e
     applicationId: app-generated
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.636269Z"
+    createdAt: "2026-12-25T06:26:42Z"
+    creationStamp: "2026-12-25T06:26:42.156708Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 675ab1a6-2ac6-48f1-ad5b-014b9af1e584
+    id: 533493db-9041-4a7f-9043-06f0a11ec3bb
     origin: Created
     status: ACTIVE
     token:
       key: token
       resourceVersion: version(secret/generated-connection)
       uid: uid(secret/generated-connection)
-    updatedAt: "2026-12-24T15:25:31.636000Z"
+    updatedAt: "2026-12-25T06:26:42.156000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
     type: Synced
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: InForce
     status: "True"
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
     type: Applied
+  connectionSecretName: generated-connection
   deployed: true
 ---
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-name: 2d5f3e49-8fd8-4b2c-9625-76370968d301
-    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"2d5f3e49-8fd8-4b2c-9625-76370968d301","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"7692693e-727e-45b1-89d9-6469a4ac0fa1","fields":{"apiId":"api","applicationId":"app-imported","billingCustomerId":"by-hand"},"lateInitialized":["billingCustomerId","status"]}'
-  creationTimestamp: "2026-12-24T15:25:31Z"
+    crossplane.io/external-name: 8bee3bda-f38e-41db-b8df-3641e396df37
+    gateway.apiplatform.crossplane.io/baseline: '{"v":1,"id":"8bee3bda-f38e-41db-b8df-3641e396df37","endpoint":"http://gateway.example.org:9090/api/management/v1","gatewayId":"the-gateway","apiInternalId":"b9edf8ad-aab5-4b3b-851c-bdbc1444e18e","fields":{"apiId":"api","applicationId":"app-imported","billingCustomerId":"by-hand"},"lateInitialized":["billingCustomerId","status"]}'
+  creationTimestamp: "2026-12-25T06:26:42Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 2
@@ -872,36 +875,36 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 7692693e-727e-45b1-89d9-6469a4ac0fa1
+    apiInternalId: b9edf8ad-aab5-4b3b-851c-bdbc1444e18e
     applicationId: app-imported
     billingCustomerId: by-hand
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.752261Z"
+    createdAt: "2026-12-25T06:26:42Z"
+    creationStamp: "2026-12-25T06:26:42.284366Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 2d5f3e49-8fd8-4b2c-9625-76370968d301
+    id: 8bee3bda-f38e-41db-b8df-3641e396df37
     origin: Imported
     status: INACTIVE
-    updatedAt: "2026-12-24T15:25:31.752000Z"
+    updatedAt: "2026-12-25T06:26:42.284000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     message: the gateway does not tell which token is in force, and it is not known
       which one was applied last
     observedGeneration: 2
     reason: Unknown
     status: Unknown
     type: TokenInForce
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 2
     reason: Applied
     status: "True"
     type: Applied
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 2
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 2
     reason: ReconcileSuccess
     status: "True"
@@ -912,8 +915,8 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
-    crossplane.io/external-name: 91a44e88-dd45-4347-a5bb-d1014d7daa38
-  creationTimestamp: "2026-12-24T15:25:31Z"
+    crossplane.io/external-name: 4f69294c-703c-454c-be17-e0fcf44aa8cc
+  creationTimestamp: "2026-12-25T06:26:42Z"
   finalizers:
   - finalizer.managedresource.crossplane.io
   generation: 1
@@ -936,34 +939,34 @@ spec:
 status:
   atProvider:
     apiId: api
-    apiInternalId: 7692693e-727e-45b1-89d9-6469a4ac0fa1
+    apiInternalId: b9edf8ad-aab5-4b3b-851c-bdbc1444e18e
     applicationId: app-observed
     billingCustomerId: by-hand
-    createdAt: "2026-12-24T15:25:31Z"
-    creationStamp: "2026-12-24T15:25:31.781803Z"
+    createdAt: "2026-12-25T06:26:42Z"
+    creationStamp: "2026-12-25T06:26:42.336534Z"
     endpoint: http://gateway.example.org:9090/api/management/v1
     gatewayId: the-gateway
-    id: 91a44e88-dd45-4347-a5bb-d1014d7daa38
+    id: 4f69294c-703c-454c-be17-e0fcf44aa8cc
     origin: Imported
     status: INACTIVE
-    updatedAt: "2026-12-24T15:25:31.781000Z"
+    updatedAt: "2026-12-25T06:26:42.336000Z"
   conditions:
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: Available
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: InSync
     status: "False"
     type: Drifted
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: Applied
     status: "True"
     type: Applied
-  - lastTransitionTime: "2026-12-24T15:25:31Z"
+  - lastTransitionTime: "2026-12-25T06:26:42Z"
     observedGeneration: 1
     reason: ReconcileSuccess
     status: "True"
@@ -974,7 +977,7 @@ data:
   token: dG9rZW4tb2YtYWRvcHRlZA==
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:42Z"
   name: adopted
   namespace: the-namespace
   uid: uid(secret/adopted)
@@ -985,7 +988,7 @@ data:
   token: dG9rZW4tb2YtYnktbmFtZQ==
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:42Z"
   name: by-name
   namespace: the-namespace
   uid: uid(secret/by-name)
@@ -996,7 +999,7 @@ data:
   token: dG9rZW4tb2YtYnktcmVmZXJlbmNl
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   name: by-reference
   namespace: the-namespace
   uid: uid(secret/by-reference)
@@ -1007,7 +1010,7 @@ data:
   token: dG9rZW4tb2YtYnktc2VsZWN0b3I=
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:42Z"
   name: by-selector
   namespace: the-namespace
   uid: uid(secret/by-selector)
@@ -1018,7 +1021,7 @@ data:
   token: dG9rZW4tb2YtYnktdmFsdWU=
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   name: by-value
   namespace: the-namespace
   uid: uid(secret/by-value)
@@ -1029,7 +1032,7 @@ data:
   password: Y29ycmVjdCBob3JzZSBiYXR0ZXJ5IHN0YXBsZQ==
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:30Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   name: gateway
   namespace: the-namespace
   uid: uid(secret/gateway)
@@ -1040,7 +1043,7 @@ data:
   token: dG9rZW4tb2YtZ2VuZXJhdGVk
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:42Z"
   name: generated
   namespace: the-namespace
   uid: uid(secret/generated)
@@ -1049,11 +1052,11 @@ type: Opaque
 apiVersion: v1
 data:
   apiId: YXBp
-  subscriptionId: Njc1YWIxYTYtMmFjNi00OGYxLWFkNWItMDE0YjlhZjFlNTg0
-  token: S0VJSlE0Q0NINEtaV0dIQjVVSkJJU1hXSEJNUkMzSUYyNjJaUERYQlBaRUFHRklXM1lTSA==
+  subscriptionId: NTMzNDkzZGItOTA0MS00YTdmLTkwNDMtMDZmMGExMWVjM2Ji
+  token: SVZWV05PU0VZSFVER1FBN1NRRVdPSzZXU1pNRFdXV1RXTjZGNDZQUzY0REFWN0czVEwzQQ==
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:42Z"
   name: generated-connection
   namespace: the-namespace
   ownerReferences:
@@ -1071,7 +1074,7 @@ data:
   token: dG9rZW4tb2YtaW1wb3J0ZWQ=
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:42Z"
   name: imported
   namespace: the-namespace
   uid: uid(secret/imported)
@@ -1082,7 +1085,7 @@ data:
   token: dG9rZW4tb2Ytb2JzZXJ2ZWQ=
 kind: Secret
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:42Z"
   name: observed
   namespace: the-namespace
   uid: uid(secret/observed)
@@ -1091,267 +1094,7 @@ type: Opaque
 apiVersion: apiplatform.crossplane.io/v1alpha1
 kind: ProviderConfigUsage
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/imported)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: imported
-    uid: uid(subscription/imported)
-  uid: uid(providerconfigusage/150553a9-203d-4d20-9cd5-fa800cb7999e)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: imported
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscriptionplan/bronze)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: SubscriptionPlan
-    name: bronze
-    uid: uid(subscriptionplan/bronze)
-  uid: uid(providerconfigusage/1efac93e-6f71-489a-83d6-ebb420bc3497)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: SubscriptionPlan
-  name: bronze
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscriptionplan/silver)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: SubscriptionPlan
-    name: silver
-    uid: uid(subscriptionplan/silver)
-  uid: uid(providerconfigusage/2725cec1-376c-40a5-9bc7-3fcb96288dc6)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: SubscriptionPlan
-  name: silver
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscriptionplan/gold)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: SubscriptionPlan
-    name: gold
-    uid: uid(subscriptionplan/gold)
-  uid: uid(providerconfigusage/379a9b53-42df-4700-910c-430932b162b7)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: SubscriptionPlan
-  name: gold
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(restapi/api)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: RestApi
-    name: api
-    uid: uid(restapi/api)
-  uid: uid(providerconfigusage/415966e9-f62e-44fb-afb3-392f7442c21a)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: RestApi
-  name: api
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: the-namespace
-    crossplane.io/provider-config-kind: ClusterProviderConfig
-  name: uid(subscription/by-reference)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: by-reference
-    uid: uid(subscription/by-reference)
-  uid: uid(providerconfigusage/49a5a9db-425b-49e4-a301-cd697b41c2b6)
-providerConfigRef:
-  kind: ClusterProviderConfig
-  name: the-namespace
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: by-reference
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/generated)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: generated
-    uid: uid(subscription/generated)
-  uid: uid(providerconfigusage/4c5f79f8-82a9-404c-b126-1e1417f39275)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: generated
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/by-name)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: by-name
-    uid: uid(subscription/by-name)
-  uid: uid(providerconfigusage/515e19a7-c1d1-435d-a112-2cb4fd3e42dd)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: by-name
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/adopted)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: adopted
-    uid: uid(subscription/adopted)
-  uid: uid(providerconfigusage/531306f1-6ec2-40f1-91e7-d77140b83d4a)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: adopted
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
-  generation: 1
-  labels:
-    crossplane.io/provider-config: gateway
-    crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(subscription/by-selector)
-  namespace: the-namespace
-  ownerReferences:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Subscription
-    name: by-selector
-    uid: uid(subscription/by-selector)
-  uid: uid(providerconfigusage/6acfdb12-f7e2-42a7-8ff0-f3ddb88f6681)
-providerConfigRef:
-  kind: ProviderConfig
-  name: gateway
-resourceRef:
-  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-  kind: Subscription
-  name: by-selector
----
-apiVersion: apiplatform.crossplane.io/v1alpha1
-kind: ProviderConfigUsage
-metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   generation: 1
   labels:
     crossplane.io/provider-config: gateway
@@ -1365,7 +1108,7 @@ metadata:
     kind: Subscription
     name: by-value
     uid: uid(subscription/by-value)
-  uid: uid(providerconfigusage/8497d730-a9fb-45c6-a6d1-939e2547b642)
+  uid: uid(providerconfigusage/00d4eab9-64e5-4e6d-b3b7-de295a7dbdd9)
 providerConfigRef:
   kind: ProviderConfig
   name: gateway
@@ -1377,33 +1120,163 @@ resourceRef:
 apiVersion: apiplatform.crossplane.io/v1alpha1
 kind: ProviderConfigUsage
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
   generation: 1
   labels:
     crossplane.io/provider-config: gateway
     crossplane.io/provider-config-kind: ProviderConfig
-  name: uid(restapi/other)
+  name: uid(restapi/api)
   namespace: the-namespace
   ownerReferences:
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     blockOwnerDeletion: true
     controller: true
     kind: RestApi
-    name: other
-    uid: uid(restapi/other)
-  uid: uid(providerconfigusage/8b011f2b-8092-4277-8f56-43ec8bbda7b8)
+    name: api
+    uid: uid(restapi/api)
+  uid: uid(providerconfigusage/2f36bd80-f3f3-4a8d-96fc-fa9aefda6e6b)
 providerConfigRef:
   kind: ProviderConfig
   name: gateway
 resourceRef:
   apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
   kind: RestApi
-  name: other
+  name: api
 ---
 apiVersion: apiplatform.crossplane.io/v1alpha1
 kind: ProviderConfigUsage
 metadata:
-  creationTimestamp: "2026-12-24T15:25:31Z"
+  creationTimestamp: "2026-12-25T06:26:41Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscriptionplan/silver)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: SubscriptionPlan
+    name: silver
+    uid: uid(subscriptionplan/silver)
+  uid: uid(providerconfigusage/46fbb235-9da2-434f-93c3-6b2ee72084ab)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: SubscriptionPlan
+  name: silver
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:42Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/imported)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: imported
+    uid: uid(subscription/imported)
+  uid: uid(providerconfigusage/5aa673fe-993d-4321-92f3-56d55934d147)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: imported
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:41Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscriptionplan/bronze)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: SubscriptionPlan
+    name: bronze
+    uid: uid(subscriptionplan/bronze)
+  uid: uid(providerconfigusage/a51da393-9d1f-49dd-afa7-6f4f548a1a1a)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: SubscriptionPlan
+  name: bronze
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:42Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/by-name)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: by-name
+    uid: uid(subscription/by-name)
+  uid: uid(providerconfigusage/b2656f18-ff4b-4fff-99ee-069f769403c6)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: by-name
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:41Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscriptionplan/gold)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: SubscriptionPlan
+    name: gold
+    uid: uid(subscriptionplan/gold)
+  uid: uid(providerconfigusage/c17ba910-8455-4748-ab4d-c46a1946e794)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: SubscriptionPlan
+  name: gold
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:42Z"
   generation: 1
   labels:
     crossplane.io/provider-config: gateway
@@ -1417,7 +1290,7 @@ metadata:
     kind: Subscription
     name: observed
     uid: uid(subscription/observed)
-  uid: uid(providerconfigusage/e0404043-fba1-4e4d-ac7f-6324a972ac88)
+  uid: uid(providerconfigusage/ca46d0b4-0420-4ffa-97f9-15b5f60abd85)
 providerConfigRef:
   kind: ProviderConfig
   name: gateway
@@ -1425,3 +1298,133 @@ resourceRef:
   apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
   kind: Subscription
   name: observed
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:42Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/generated)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: generated
+    uid: uid(subscription/generated)
+  uid: uid(providerconfigusage/cb9768ab-526c-4123-8ca9-b8f7b7eaba79)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: generated
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:41Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: the-namespace
+    crossplane.io/provider-config-kind: ClusterProviderConfig
+  name: uid(subscription/by-reference)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: by-reference
+    uid: uid(subscription/by-reference)
+  uid: uid(providerconfigusage/d58e0555-f25d-4c19-9056-6ef219e5b1b4)
+providerConfigRef:
+  kind: ClusterProviderConfig
+  name: the-namespace
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: by-reference
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:42Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/adopted)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: adopted
+    uid: uid(subscription/adopted)
+  uid: uid(providerconfigusage/dc165aee-726b-4138-b68c-a04e40735e62)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: adopted
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:42Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(subscription/by-selector)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Subscription
+    name: by-selector
+    uid: uid(subscription/by-selector)
+  uid: uid(providerconfigusage/deb46397-6665-4f6a-9e9b-aa8585f9a282)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  name: by-selector
+---
+apiVersion: apiplatform.crossplane.io/v1alpha1
+kind: ProviderConfigUsage
+metadata:
+  creationTimestamp: "2026-12-25T06:26:41Z"
+  generation: 1
+  labels:
+    crossplane.io/provider-config: gateway
+    crossplane.io/provider-config-kind: ProviderConfig
+  name: uid(restapi/other)
+  namespace: the-namespace
+  ownerReferences:
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: RestApi
+    name: other
+    uid: uid(restapi/other)
+  uid: uid(providerconfigusage/f251bd12-d5a1-4899-972d-0d2d6373f6e5)
+providerConfigRef:
+  kind: ProviderConfig
+  name: gateway
+resourceRef:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: RestApi
+  name: other
