@@ -223,7 +223,7 @@ func mutants() []mutant {
 		subscription("foreign-writes", "S22", "decide.go",
 			`writtenSince(c.KnownStamp, c.Observed) &&`, `false &&`),
 		subscription("no-read-back", "S22", "update.go",
-			`if err == nil && got.Status ==`, `if err == nil && got.ID == "" && got.Status ==`),
+			`= conditions.Milliseconds(got.UpdatedAt)`, `= nil`),
 		subscription("status-hides-foreign-write", "S22", "update.go",
 			`if !writtenSince(e.known(cr), *e.observed) {`, `if true {`),
 		subscription("legacy-loop", "S28", "decide.go",
@@ -328,6 +328,10 @@ func mutants() []mutant {
 		return e.takeBack(ctx, cr, s)
 	}
 	e.claims`, `	e.claims`),
+		in("subscription", "holds-the-copy", "S36", "create.go",
+			`vouchedAttempt(cr) != nil && e.at.Unconfirmed(`, `false && e.at.Unconfirmed(`),
+		in("subscription", "again-at-a-strangers-api", "R2", "observe.go",
+			`asked.APIID != e.wish.APIID {`, `false {`),
 		in("subscription", "secret-taken", "S27", "publish.go",
 			`if isWriter(cr, name) {`, `if true {`),
 		in("kind", "hold", "A3", "reconcile.go",

@@ -42,12 +42,12 @@ func LeftAtAnother(what, id, gatewayID string) event.Event {
 	return LeftBehind(fmt.Errorf("the %s %q was created at gateway %q before that told that it is another one, and was not deleted again; delete it there, or confirm that gateway", what, id, gatewayID))
 }
 
-// TellUnanswered tells of a create that was not answered, before a managed resource first says
+// TellOpenCreate tells of a create that is not over, when a managed resource begins to say
 // that another gateway answers under its address. Which of the two got the create is not known, so
 // what looks like its result may be a stranger's, and is not taken back.
-func TellUnanswered(r event.Recorder, mg resource.Managed, what, gatewayID string) {
+func TellOpenCreate(r event.Recorder, mg resource.Managed, what, gatewayID string) {
 	if mg.GetCondition(v1alpha1.TypeApplied).Reason != v1alpha1.ReasonGatewayChanged {
-		r.Event(mg, LeftBehind(fmt.Errorf("a create was not answered, and may have made this %s at gateway %q, which is another one; delete it there if it did, or confirm that gateway", what, gatewayID)))
+		r.Event(mg, LeftBehind(fmt.Errorf("a create of this object may have left a %s at gateway %q, which is another one; delete it there if it did, or confirm that gateway", what, gatewayID)))
 	}
 }
 

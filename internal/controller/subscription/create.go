@@ -55,13 +55,11 @@ func (e *external) create(ctx context.Context, cr *v1alpha1.Subscription) error 
 
 // regain holds what an earlier create came to.
 func (e *external) regain(ctx context.Context, cr *v1alpha1.Subscription, s *gateway.Subscription) error {
+	if e.at.Unconfirmed(e.baseline, s.GatewayID) {
+		return e.refuseGateway(cr, s.GatewayID)
+	}
 	if !e.claims.Reserve(cr.GetUID(), e.seen(s), e.now()) {
 		return e.conflict(cr)
-	}
-	if e.at.Unconfirmed(e.baseline, s.GatewayID) {
-		e.at.GatewayID = s.GatewayID
-		kind.TellUnanswered(e.recorder, cr, "subscription", s.GatewayID)
-		return gatewayChanged(e.baseline, e.at)
 	}
 	e.learnFrom(s)
 	if e.gateway.Generation() == connection.GenerationUnknown {
@@ -181,6 +179,21 @@ func (e *external) takeBack(ctx context.Context, cr *v1alpha1.Subscription, s *g
 		e.recorder.Event(cr, kind.LeftAtAnother("subscription", s.ID, s.GatewayID))
 	}
 	e.at.GatewayID = s.GatewayID
+	return gatewayChanged(e.baseline, e.at)
+}
+
+// isCopy tells whether what has the ID that is held may be what a create of our own made at another
+// gateway, and was not taken back. To hold it would be to give up the original.
+func (e *external) isCopy(cr *v1alpha1.Subscription, s *gateway.Subscription) bool {
+	return e.attemptOpen() && vouchedAttempt(cr) != nil && e.at.Unconfirmed(e.baseline, s.GatewayID)
+}
+
+// refuseGateway says that a gateway is not the one that was recorded, and what may have been left there.
+func (e *external) refuseGateway(cr *v1alpha1.Subscription, gatewayID string) *problem {
+	if e.attemptOpen() {
+		kind.TellOpenCreate(e.recorder, cr, fmt.Sprintf("subscription of application %q to API %q", e.attempt.ApplicationID, e.attempt.APIID), gatewayID)
+	}
+	e.at.GatewayID = gatewayID
 	return gatewayChanged(e.baseline, e.at)
 }
 

@@ -67,6 +67,8 @@ func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription
 		return e.observeDeletedAttempt(ctx, cr)
 	case err != nil:
 		return managed.ExternalObservation{}, err
+	case e.isCopy(cr, got):
+		return managed.ExternalObservation{}, e.refuseGateway(cr, got.GatewayID)
 	}
 	if lost, err := e.losesFound(ctx, cr, got); err != nil || lost {
 		return managed.ExternalObservation{}, err
@@ -129,6 +131,9 @@ func (e *external) observeDeletedAttempt(ctx context.Context, cr *v1alpha1.Subsc
 		if ambiguous != nil {
 			e.recorder.Event(cr, kind.LeftBehind(errors.Wrap(ambiguous, kind.BecauseDeleted+", and")))
 			return managed.ExternalObservation{}, nil
+		}
+		if found != nil && e.at.Unconfirmed(e.baseline, found.GatewayID) {
+			return managed.ExternalObservation{}, e.refuseGateway(cr, found.GatewayID)
 		}
 		if found != nil {
 			e.observed = found

@@ -1039,11 +1039,9 @@ func TestEmptyGatewayInItsPlace(t *testing.T) {
 				if tc.refusing {
 					w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodDelete}, emulator.Status(http.StatusForbidden, "no")))
 				}
-				for i := range 3 {
-					// What is left under the same ID is recognised, here as at the first one.
-					if cr, err := w.pass("s"); i == 0 || !tc.refusing || g == emulator.Legacy {
-						refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
-					}
+				for range 3 {
+					cr, err := w.pass("s")
+					refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
 				}
 				left := w.Subscriptions()
 				if told, posts := w.events.count("LeftBehind"), w.count(http.MethodPost); len(left) != tc.left || told != tc.left || posts != 2 {
@@ -1119,9 +1117,19 @@ func TestFirstGatewayIsBack(t *testing.T) {
 //
 // contract: S36
 func TestAnswerOfAnotherGatewayIsLost(t *testing.T) {
-	for name, hasPlan := range map[string]bool{"APlanTellsItsID": true, "WhatIsFoundTellsItsID": false} {
+	cases := map[string]struct {
+		generation       emulator.Generation
+		hasPlan, deleted bool
+	}{
+		"APlanTellsItsID":       {generation: emulator.Legacy, hasPlan: true},
+		"WhatIsFoundTellsItsID": {generation: emulator.Legacy},
+		"Deleted":               {generation: emulator.Legacy, deleted: true},
+		"UnderTheSameID":        {generation: emulator.InPlace},
+		"DeletedUnderTheSameID": {generation: emulator.InPlace, deleted: true},
+	}
+	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s"))
+			w := newWorld(t, tc.generation, tokenSecret("tok", secretToken), subscription("s"))
 			w.settle("s")
 			held := w.only().ID
 			w.SetGatewayID("another")
@@ -1130,7 +1138,10 @@ func TestAnswerOfAnotherGatewayIsLost(t *testing.T) {
 			if _, err := w.pass("s"); err == nil {
 				t.Fatal("want the answer lost")
 			}
-			if hasPlan {
+			if tc.deleted {
+				w.remove("s")
+			}
+			if tc.hasPlan {
 				w.addPlan("Gold")
 			}
 			for range 3 {

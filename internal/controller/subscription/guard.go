@@ -71,7 +71,7 @@ func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool
 	if gateway.IsNotFound(err) {
 		return !moved && judgeAbsence(e.baseline, e.at) == nil && !e.contests.Vanishes(cr.GetUID(), e.now()), nil //nolint:nilerr // That it is gone is an answer.
 	}
-	if err != nil {
+	if err != nil || e.isCopy(cr, got) {
 		return false, err
 	}
 	if cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonGatewayChanged && isHeld(e.baseline, got) {

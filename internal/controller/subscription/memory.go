@@ -73,7 +73,7 @@ type memory struct {
 	token []byte
 
 	// stamp is the change stamp of the subscription when it was last as it should be,
-	// zero since it was written.
+	// zero if it could not be read since it was written.
 	stamp time.Time
 
 	// outdated is the change stamp that status told when the subscription was written:

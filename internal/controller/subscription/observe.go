@@ -341,6 +341,8 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 		return e.observeVanished(ctx, cr)
 	case err != nil:
 		return managed.ExternalObservation{}, err
+	case e.isCopy(cr, got):
+		return managed.ExternalObservation{}, e.refuseGateway(cr, got.GatewayID)
 	}
 	if lost, err := e.losesFound(ctx, cr, got); err != nil {
 		return managed.ExternalObservation{}, err
@@ -382,11 +384,8 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 	if err := e.at.Identify(ctx, e.gateway, e.baseline.GatewayID); err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	if p := judgeAbsence(e.baseline, e.at); p != nil {
-		if e.attemptOpen() {
-			kind.TellUnanswered(e.recorder, cr, "subscription", e.at.GatewayID)
-		}
-		return managed.ExternalObservation{}, p
+	if e.at.Unconfirmed(e.baseline, e.at.GatewayID) {
+		return managed.ExternalObservation{}, e.refuseGateway(cr, e.at.GatewayID)
 	}
 	if e.contests.Vanishes(cr.GetUID(), e.now()) {
 		c := conditions.Vanishes()
@@ -398,11 +397,11 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 	}
 	e.lastStatus = lastStatus(cr.Status.AtProvider.Status)
 	// What was held comes back, not an edit that would be refused if it were there. But
-	// while its reference leads to no API or to another, what has that handle may be a stranger's.
+	// while the spec leads to no API or to another, what has that handle may be a stranger's.
 	asked := e.wish
 	e.wish = asked.held(e.baseline)
 	e.wish.APIProblem = asked.APIProblem
-	if cr.Spec.ForProvider.APIID == nil && asked.APIProblem == nil && asked.APIID != e.wish.APIID {
+	if asked.APIProblem == nil && asked.APIID != e.wish.APIID {
 		e.wish.APIProblem = immutable(fieldAPIID, e.wish.APIID, asked.APIID)
 	}
 	return e.observeAbsent(ctx, cr)

@@ -122,7 +122,7 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 
 	e.reportWritten(ctx, cr, answer)
 	// Last of all: a token that is in force is handed out first.
-	defer e.readBack(ctx, cr, answer)
+	defer e.learnStamp(ctx, cr, answer)
 	e.observed.Status, e.observed.SubscriptionPlanID = answer.Status, answer.SubscriptionPlanID
 	planKept := answer.SubscriptionPlanID != e.wish.Plan.ID
 	if planKept && e.gateway.Generation() == connection.GenerationUnknown {
@@ -221,7 +221,7 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cau
 	e.reportWritten(ctx, cr, answer)
 	if !writtenSince(e.known(cr), *e.observed) {
 		// Otherwise the old stamp goes on telling that the token may be another one.
-		e.readBack(ctx, cr, answer)
+		e.learnStamp(ctx, cr, answer)
 	}
 	why := "something it needs cannot be read or written now"
 	var p *problem
@@ -239,14 +239,18 @@ func (e *external) reportWritten(ctx context.Context, cr *v1alpha1.Subscription,
 	cr.Status.AtProvider.SubscriptionPlanName = e.planName(ctx, cr, s.SubscriptionPlanID)
 }
 
-// readBack the change stamp that a write left: those of write answers are not to be compared, and
+// learnStamp reads the change stamp that a write left: those of write answers are not to be compared, and
 // until one is known a write by somebody else passes for this one. If it fails, the next look tells.
-func (e *external) readBack(ctx context.Context, cr *v1alpha1.Subscription, answer *gateway.Subscription) {
-	e.memory.outdated, cr.Status.AtProvider.UpdatedAt = stampOf(cr), nil
+func (e *external) learnStamp(ctx context.Context, cr *v1alpha1.Subscription, answer *gateway.Subscription) {
 	ctx, cancel := context.WithTimeout(ctx, kind.ConfirmTimeout)
 	defer cancel()
 	got, err := e.gateway.ObserveSubscription(ctx, e.lookAs.Closer(), e.baseline.ID)
-	if err == nil && got.Status == answer.Status && got.SubscriptionPlanID == answer.SubscriptionPlanID {
+	if err == nil && (got.Status != answer.Status || got.SubscriptionPlanID != answer.SubscriptionPlanID) {
+		// Somebody else wrote already, which the old stamp tells.
+		return
+	}
+	e.memory.outdated, cr.Status.AtProvider.UpdatedAt = stampOf(cr), nil
+	if err == nil {
 		cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(got.UpdatedAt)
 	}
 	e.memory.stamp = stampOf(cr)

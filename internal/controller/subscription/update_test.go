@@ -683,6 +683,13 @@ func TestForeignWriteBesideItsOwn(t *testing.T) {
 		"AfterAFullUpdate":     func(w *world) { suspend(w); steal(w) },
 		"AfterTheStatusAlone":  func(w *world) { suspend(w, planRef("missing")); steal(w) },
 		"BeforeTheStatusAlone": func(w *world) { steal(w); suspend(w, planRef("missing")) },
+		"SeenWhenTheStampIsRead": func(w *world) {
+			written := func() bool { return w.count(http.MethodPut) > 0 }
+			remove := w.Inject(emulator.While(written, emulator.Match{Method: http.MethodGet}, emulator.SetField("status", "ACTIVE")))
+			suspend(w)
+			remove()
+			steal(w)
+		},
 	}
 	for name, happens := range cases {
 		t.Run(name, func(t *testing.T) {

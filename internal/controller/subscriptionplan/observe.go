@@ -72,7 +72,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (
 			}
 		}
 		if f.verdict.reason == v1alpha1.ReasonGatewayChanged && f.how == byAttempt {
-			kind.TellUnanswered(e.events, mg, "plan", e.at.GatewayID)
+			kind.TellOpenCreate(e.events, mg, fmt.Sprintf("plan %q", f.got.PlanName), e.at.GatewayID)
 		}
 		return managed.ExternalObservation{}, e.refuse(mg, f.verdict.reason, f.verdict.message)
 	case leave:
