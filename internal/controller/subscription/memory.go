@@ -80,6 +80,9 @@ type memory struct {
 	// should what status told then not be stored, it tells nothing any more.
 	outdated time.Time
 
+	// unanswered is whether a new change stamp may be that of an update whose answer was lost.
+	unanswered bool
+
 	// ignoredToken is the MAC of the token that a legacy gateway was last sent.
 	ignoredToken []byte
 

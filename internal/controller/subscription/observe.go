@@ -517,7 +517,7 @@ func (e *external) updateCase(cr *v1alpha1.Subscription, known time.Time) update
 		TokenProblem:   e.tokenNow.problem,
 		KnownStamp:     known,
 		PlanPendingFor: now.Sub(e.memory.planPending),
-		Rewritten:      !e.memory.rewritten.IsZero() && now.Sub(e.memory.rewritten) < contest.Pause,
+		Rewritten:      !e.memory.unanswered && !e.memory.rewritten.IsZero() && now.Sub(e.memory.rewritten) < contest.Pause,
 		Legacy:         e.gateway.Generation() == connection.GenerationLegacy,
 		Lost:           e.contests.Lost(cr.GetUID(), cr.GetGeneration(), differs(e.wish, *e.observed), e.now()),
 		SentAlready:    equality.Semantic.DeepEqual(cr.Status.AtProvider.IgnoredUpdate, e.asked(cr)),

@@ -107,6 +107,7 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 		SubscriptionToken: t.value,
 	})
 	if err != nil {
+		e.memory.unanswered = e.memory.unanswered || gateway.MayHaveBeenApplied(err)
 		if refuses(err) && gateway.SubjectOf(err) != gateway.SubjectStatus {
 			return e.putStatus(ctx, cr, problemOf(err))
 		}
@@ -115,10 +116,11 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 	if d := differs(e.wish, *e.observed); len(d) > 0 {
 		e.contests.Wrote(cr.GetUID(), cr.GetGeneration(), d, e.now())
 	}
-	if e.update.Foreign {
+	if e.update.Foreign && !e.memory.unanswered {
 		e.memory.rewritten = e.now()
 		e.recorder.Event(cr, event.Normal("Rewritten", "Somebody else wrote this subscription at the gateway; it was written again"))
 	}
+	e.memory.unanswered = false
 
 	e.reportWritten(ctx, cr, answer)
 	// Last of all: a token that is in force is handed out first.
@@ -211,6 +213,7 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cau
 	}
 	answer, err := e.gateway.UpdateSubscription(ctx, e.baseline.ID, gateway.SubscriptionUpdate{Status: e.wish.Status})
 	if err != nil {
+		e.memory.unanswered = e.memory.unanswered || gateway.MayHaveBeenApplied(err)
 		if refuses(err) {
 			return cause
 		}

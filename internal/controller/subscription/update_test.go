@@ -728,3 +728,25 @@ func TestEditIsReportedOnce(t *testing.T) {
 		})
 	}
 }
+
+// An update whose answer was lost is sent again, and nobody else is blamed for the change stamp that it
+// left: the one write in ten minutes is kept for who does replace the token.
+//
+// contract: S22
+func TestUnansweredUpdateIsNoForeignWrite(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+	w.settle("s")
+	for _, edit := range []change{status(v1alpha1.SubscriptionInactive), status(v1alpha1.SubscriptionActive)} {
+		w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
+		w.edit("s", edit)
+		inForce(t, w.settle("s"))
+	}
+	if n := w.events.count("Rewritten") + w.events.count("Contested"); n != 0 {
+		t.Errorf("somebody else is blamed %d times", n)
+	}
+	w.changeByHand("uid-s", map[string]any{"subscriptionToken": "stolen"})
+	w.settle("s")
+	if n := w.events.count("Rewritten"); n != 1 || !w.HoldsToken("uid-s", secretToken) {
+		t.Errorf("want the token set back, and that told once; it is told %d times", n)
+	}
+}
