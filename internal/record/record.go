@@ -96,6 +96,10 @@ type Baseline struct {
 	// LateInitialized are the fields that were filled in from the gateway.
 	LateInitialized []string `json:"lateInitialized,omitempty"`
 	PlanChoice      string   `json:"planChoice,omitempty"`
+
+	// AskedAgain is true once what is held was to be created again, which may have left a copy
+	// at another gateway under the same endpoint.
+	AskedAgain bool `json:"askedAgain,omitempty"`
 }
 
 // ReadAttempt returns the attempt of an object, or nil if it has none that can

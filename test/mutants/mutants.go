@@ -328,10 +328,12 @@ func mutants() []mutant {
 		return e.takeBack(ctx, cr, s)
 	}
 	e.claims`, `	e.claims`),
-		in("subscription", "holds-the-copy", "S36", "create.go",
-			`vouchedAttempt(cr) != nil && e.at.Unconfirmed(`, `false && e.at.Unconfirmed(`),
-		in("subscription", "again-at-a-strangers-api", "R2", "observe.go",
-			`asked.APIID != e.wish.APIID {`, `false {`),
+		in("subscription", "holds-the-copy", "S36", "elsewhere.go",
+			`b.AskedAgain || `, ``),
+		in("subscription", "copy-keeps-access", "S23", "elsewhere.go",
+			`Action: actionStatus, `, ``),
+		in("subscription", "again-at-a-strangers-api", "R2", "decide.go",
+			`asked.APIID != w.APIID {`, `false {`),
 		in("subscription", "secret-taken", "S27", "publish.go",
 			`if isWriter(cr, name) {`, `if true {`),
 		in("kind", "hold", "A3", "reconcile.go",

@@ -169,34 +169,6 @@ func (e *external) created(ctx context.Context, cr *v1alpha1.Subscription, s *ga
 	return nil
 }
 
-// takeBack what was created again at what turns out to be another gateway. The object keeps
-// what it held, or that could never be revoked.
-func (e *external) takeBack(ctx context.Context, cr *v1alpha1.Subscription, s *gateway.Subscription) error {
-	if e.policies.ShouldDelete() && e.gateway.DeleteSubscription(ctx, s.ID) == nil {
-		e.closeAttempt(cr)
-	} else {
-		// The attempt stays open, to find it by should this gateway be confirmed.
-		e.recorder.Event(cr, kind.LeftAtAnother("subscription", s.ID, s.GatewayID))
-	}
-	e.at.GatewayID = s.GatewayID
-	return gatewayChanged(e.baseline, e.at)
-}
-
-// isCopy tells whether what has the ID that is held may be what a create of our own made at another
-// gateway, and was not taken back. To hold it would be to give up the original.
-func (e *external) isCopy(cr *v1alpha1.Subscription, s *gateway.Subscription) bool {
-	return e.attemptOpen() && vouchedAttempt(cr) != nil && e.at.Unconfirmed(e.baseline, s.GatewayID)
-}
-
-// refuseGateway says that a gateway is not the one that was recorded, and what may have been left there.
-func (e *external) refuseGateway(cr *v1alpha1.Subscription, gatewayID string) *problem {
-	if e.attemptOpen() {
-		kind.TellOpenCreate(e.recorder, cr, fmt.Sprintf("subscription of application %q to API %q", e.attempt.ApplicationID, e.attempt.APIID), gatewayID)
-	}
-	e.at.GatewayID = gatewayID
-	return gatewayChanged(e.baseline, e.at)
-}
-
 // request is the create the wish asks for.
 func (e *external) request() gateway.SubscriptionCreate {
 	status := e.wish.Status
@@ -225,7 +197,7 @@ func (e *external) hold(cr *v1alpha1.Subscription, s *gateway.Subscription, fiel
 	}
 	b := e.baselineFor(s, fields)
 	if e.baseline != nil {
-		b.LateInitialized = e.baseline.LateInitialized
+		b.LateInitialized, b.AskedAgain = e.baseline.LateInitialized, true
 	}
 	if leavesStatus(&b) {
 		// Once an import, always one: what its spec does not say is left alone.

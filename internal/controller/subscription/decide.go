@@ -77,6 +77,9 @@ type planWish struct {
 	Pending bool
 }
 
+// lessAccess tells whether a status is asked for that lets no calls through.
+func (w wish) lessAccess() bool { return w.Status != "" && w.Status != gateway.SubscriptionActive }
+
 // fields are the immutable fields of a wish, by their names in the spec.
 func (w wish) fields() map[string]string {
 	return map[string]string{
@@ -132,6 +135,18 @@ func judgeIdentity(b *record.Baseline, w wish, got *gateway.Subscription) *probl
 func immutable(field, was, is string) *problem {
 	return problemf(v1alpha1.ReasonImmutableField,
 		"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; set it back, or delete this object and create another one", field, was, is)
+}
+
+// judgeRecreation tells what is asked for in place of a subscription that vanished: what was held,
+// not an edit that would be refused if it were there. But while the spec leads to no API or to
+// another, what has that handle may be a stranger's.
+func judgeRecreation(b *record.Baseline, asked wish) wish {
+	w := asked.held(b)
+	w.APIProblem = asked.APIProblem
+	if asked.APIProblem == nil && asked.APIID != w.APIID {
+		w.APIProblem = immutable(fieldAPIID, w.APIID, asked.APIID)
+	}
+	return w
 }
 
 // judgeName tells whether an external-name, if there is one, names what is held.
@@ -438,7 +453,7 @@ const planPatience = 60 * time.Second
 // status: access is taken away first and complained about afterwards.
 func judgeUpdate(c updateCase) update {
 	statusDiffers := c.Wish.Status != "" && c.Wish.Status != c.Observed.Status
-	lessAccess := c.Wish.Status != "" && c.Wish.Status != gateway.SubscriptionActive
+	lessAccess := c.Wish.lessAccess()
 	statusOnly := func(p *problem) update {
 		u := update{Problem: p}
 		if statusDiffers {

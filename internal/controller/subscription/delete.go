@@ -73,19 +73,15 @@ func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription
 	if lost, err := e.losesFound(ctx, cr, got); err != nil || lost {
 		return managed.ExternalObservation{}, err
 	}
-	if !isHeld(b, got) {
-		listed, err := e.listAPI(ctx, b.Fields[fieldAPIID])
-		if err != nil {
-			return managed.ExternalObservation{}, err
+	if fits, err := e.fitsBaseline(ctx, got); err != nil {
+		return managed.ExternalObservation{}, err
+	} else if !fits {
+		// Another gateway may well have another one under this ID.
+		if p := judgeAbsence(b, e.at); p != nil {
+			return managed.ExternalObservation{}, p
 		}
-		if s, _ := judgeImport(wish{}.held(b), got.ID, listed); s == nil {
-			// Another gateway may well have another one under this ID.
-			if p := judgeAbsence(b, e.at); p != nil {
-				return managed.ExternalObservation{}, p
-			}
-			e.recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("the subscription %q at the gateway is not the one this object held; it is left alone", got.ID)))
-			return managed.ExternalObservation{}, nil
-		}
+		e.recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("the subscription %q at the gateway is not the one this object held; it is left alone", got.ID)))
+		return managed.ExternalObservation{}, nil
 	}
 	if b.Endpoint != e.at.Endpoint || b.GatewayID != got.GatewayID {
 		// Once it is deleted here, here is where it has to be gone.

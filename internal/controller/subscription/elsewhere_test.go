@@ -1154,3 +1154,113 @@ func TestAnswerOfAnotherGatewayIsLost(t *testing.T) {
 		})
 	}
 }
+
+// leaveCopy lets another gateway take the place of the first, and loses its answer to the create.
+func (w *world) leaveCopy() {
+	w.t.Helper()
+	w.wait(time.Minute)
+	w.SetGatewayID("another")
+	w.DeleteSubscription(w.only().ID)
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
+	if _, err := w.pass("s"); err == nil {
+		w.t.Fatal("want the answer lost")
+	}
+}
+
+// swapFor lets a gateway answer that has a subscription like the one there is, created at another time.
+func (w *world) swapFor(gatewayID string, s emulator.Subscription) {
+	w.wait(time.Minute)
+	w.DeleteSubscription(s.ID)
+	w.SetGatewayID(gatewayID)
+	w.AddSubscription(s, secretToken)
+}
+
+// contract: S36
+func TestCopyIsNeverHeldUnconfirmed(t *testing.T) {
+	cases := map[string]func(*world){
+		"Later":        func(*world) {},
+		"Deleted":      func(w *world) { w.remove("s") },
+		"CreatedAgain": func(w *world) { w.wait(time.Hour); w.DeleteSubscription("uid-s"); w.settle("s") },
+	}
+	for name, meanwhile := range cases {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+			w.settle("s")
+			first, held := w.GatewayID(), w.only()
+			w.leaveCopy()
+			w.swapFor(first, held)
+			inForce(t, w.settle("s"))
+			meanwhile(w)
+
+			w.swapFor("another", held)
+			w.restart()
+			cr, err := w.pass("s")
+			refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
+			if got := baselineOf(t, cr).GatewayID; got != first {
+				t.Errorf("it is held at gateway %q, want %q", got, first)
+			}
+		})
+	}
+}
+
+// contract: S36
+func TestRenamedGatewayHasNoCopy(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+	w.settle("s")
+	w.DeleteSubscription("uid-s")
+	w.settle("s")
+	w.SetGatewayID("renamed")
+	inForce(t, w.settle("s"))
+}
+
+// A copy lets calls through as the original did.
+//
+// contract: S23, S36
+func TestCopyLosesAccess(t *testing.T) {
+	cases := map[string]struct {
+		reason string
+		before func(*world)
+		asked  v1alpha1.SubscriptionStatusValue
+		want   string
+	}{
+		"Revoked": {reason: "Access is taken away.", before: func(*world) {}, asked: v1alpha1.SubscriptionRevoked, want: "REVOKED"},
+		"RevokedAgain": {
+			reason: "Nobody gives it back.", asked: v1alpha1.SubscriptionRevoked, want: "REVOKED",
+			before: func(w *world) {
+				_, _ = w.pass("s")
+				w.guarded("s", false)
+				w.changeByHand("uid-s", map[string]any{"status": "ACTIVE"})
+				w.guarded("s", true)
+			},
+		},
+		"NotGiven": {
+			reason: "None is given at a gateway that nobody confirmed.", asked: v1alpha1.SubscriptionActive, want: "INACTIVE",
+			before: func(w *world) {
+				w.changeByHand("uid-s", map[string]any{"status": "INACTIVE"})
+				w.guarded("s", false)
+			},
+		},
+		"Stranger": {
+			reason: "What merely has the ID is left alone.", asked: v1alpha1.SubscriptionRevoked, want: "ACTIVE",
+			before: func(w *world) {
+				s := w.only()
+				s.ApplicationID = "stranger"
+				w.swapFor("another", s)
+			},
+		},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+			w.settle("s")
+			w.leaveCopy()
+			w.edit("s", status(tc.asked))
+			tc.before(w)
+			cr, err := w.pass("s")
+			refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
+			if got := w.only().Status; got != tc.want {
+				t.Errorf("%s\nit is %s, want %s", tc.reason, got, tc.want)
+			}
+		})
+	}
+}

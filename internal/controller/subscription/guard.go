@@ -71,10 +71,11 @@ func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool
 	if gateway.IsNotFound(err) {
 		return !moved && judgeAbsence(e.baseline, e.at) == nil && !e.contests.Vanishes(cr.GetUID(), e.now()), nil //nolint:nilerr // That it is gone is an answer.
 	}
-	if err != nil || e.isCopy(cr, got) {
+	if err != nil {
 		return false, err
 	}
-	if cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonGatewayChanged && isHeld(e.baseline, got) {
+	isCopy := e.isCopy(cr, got)
+	if !isCopy && cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonGatewayChanged && isHeld(e.baseline, got) {
 		// Its gateway is back.
 		return true, nil
 	}
@@ -84,7 +85,7 @@ func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool
 	} else if leavesStatus(e.baseline) {
 		return false, nil
 	}
-	return e.policies.ShouldUpdate() && judgeWake(wanted, got.Status, moved || e.contests.Rests(cr.GetUID(), cr.GetGeneration(), e.now())), nil
+	return e.policies.ShouldUpdate() && judgeWake(wanted, got.Status, moved || isCopy || e.contests.Rests(cr.GetUID(), cr.GetGeneration(), e.now())), nil
 }
 
 // namesOtherPlan tells whether the name of a plan means one by now that it did not.

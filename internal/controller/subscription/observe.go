@@ -275,6 +275,10 @@ func (e *external) makeReady(ctx context.Context, cr *v1alpha1.Subscription) err
 	if e.attemptElsewhere(cr) {
 		e.recorder.Event(cr, kind.LeftElsewhere(kind.BecauseAsksElsewhere, "subscription", e.attempt))
 	}
+	if e.baseline != nil {
+		e.baseline.AskedAgain = true
+		record.WriteBaseline(cr, *e.baseline)
+	}
 	record.WriteAttempt(cr, a)
 	remember(cr, e.tokenNow.version)
 	e.attempt = &a
@@ -342,7 +346,7 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 	case err != nil:
 		return managed.ExternalObservation{}, err
 	case e.isCopy(cr, got):
-		return managed.ExternalObservation{}, e.refuseGateway(cr, got.GatewayID)
+		return e.observeCopy(ctx, cr, got)
 	}
 	if lost, err := e.losesFound(ctx, cr, got); err != nil {
 		return managed.ExternalObservation{}, err
@@ -384,7 +388,7 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 	if err := e.at.Identify(ctx, e.gateway, e.baseline.GatewayID); err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	if e.at.Unconfirmed(e.baseline, e.at.GatewayID) {
+	if judgeAbsence(e.baseline, e.at) != nil {
 		return managed.ExternalObservation{}, e.refuseGateway(cr, e.at.GatewayID)
 	}
 	if e.contests.Vanishes(cr.GetUID(), e.now()) {
@@ -396,14 +400,7 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 		return e.absent(cr, "the subscription is gone from the gateway, and this object may not create it again: add Create to spec.managementPolicies, or delete this object"), nil
 	}
 	e.lastStatus = lastStatus(cr.Status.AtProvider.Status)
-	// What was held comes back, not an edit that would be refused if it were there. But
-	// while the spec leads to no API or to another, what has that handle may be a stranger's.
-	asked := e.wish
-	e.wish = asked.held(e.baseline)
-	e.wish.APIProblem = asked.APIProblem
-	if asked.APIProblem == nil && asked.APIID != e.wish.APIID {
-		e.wish.APIProblem = immutable(fieldAPIID, e.wish.APIID, asked.APIID)
-	}
+	e.wish = judgeRecreation(e.baseline, e.wish)
 	return e.observeAbsent(ctx, cr)
 }
 

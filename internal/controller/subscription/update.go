@@ -57,7 +57,7 @@ func (e *external) apply(ctx context.Context, cr *v1alpha1.Subscription) error {
 	switch {
 	case e.update.Problem == nil:
 		return nil
-	case e.update.Waiting && e.wish.Status != "" && e.wish.Status != gateway.SubscriptionActive:
+	case e.update.Waiting && e.wish.lessAccess():
 		// Less access is asked for: that does not wait longer than it must.
 		return kind.After(e.update.Problem, planPatience-e.now().Sub(e.memory.planPending))
 	}
