@@ -225,7 +225,7 @@ func mutants() []mutant {
 		subscription("no-read-back", "S22", "update.go",
 			`= conditions.Milliseconds(got.UpdatedAt)`, `= nil`),
 		subscription("status-hides-foreign-write", "S22", "update.go",
-			`if !writtenSince(e.known(cr), *e.observed) {`, `if true {`),
+			`e.metrics.SentStatusAlone()`, `e.metrics.SentStatusAlone(); e.learnStamp(ctx, cr, answer)`),
 		subscription("legacy-loop", "S28", "decide.go",
 			`		if c.SentAlready {
 			return statusOnly(legacyProblem(planDiffers, tokenDiffers))

@@ -73,7 +73,7 @@ func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, env
 		policies:   env.Policies,
 		poll:       env.Options.PollInterval,
 		metrics:    env.Options.Metrics,
-		memory:     c.memories.of(string(cr.GetUID())),
+		memory:     c.memories.of(cr),
 	}, nil
 }
 

@@ -23,6 +23,9 @@ import (
 	"sync"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -44,11 +47,13 @@ func newMemories() *memories {
 }
 
 // of a managed resource. It is used by one reconcile at a time.
-func (m *memories) of(uid string) *memory {
+func (m *memories) of(cr *v1alpha1.Subscription) *memory {
+	uid := string(cr.GetUID())
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, ok := m.m[uid]; !ok {
-		m.m[uid] = &memory{}
+		// An earlier process may have sent a part of what is not applied.
+		m.m[uid] = &memory{ownStamp: cr.Status.Deployed && cr.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionTrue}
 	}
 	return m.m[uid]
 }
@@ -80,8 +85,9 @@ type memory struct {
 	// should what status told then not be stored, it tells nothing any more.
 	outdated time.Time
 
-	// unanswered is whether a new change stamp may be that of an update whose answer was lost.
-	unanswered bool
+	// ownStamp is whether a new change stamp may be that of an update of our own: of the
+	// status alone, or one whose answer was lost.
+	ownStamp bool
 
 	// ignoredToken is the MAC of the token that a legacy gateway was last sent.
 	ignoredToken []byte

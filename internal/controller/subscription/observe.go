@@ -481,7 +481,7 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeContested)
 		e.contests.Settled(cr.GetUID())
 		cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(got.UpdatedAt)
-		e.memory.stamp = stampOf(cr)
+		e.memory.stamp, e.memory.ownStamp = stampOf(cr), false
 	}
 	if n := cr.Status.AtProvider.IgnoredUpdate; n != nil && n.Token == nil {
 		// The plan was set back. Of a token that was sent it has to be known for longer.
@@ -514,7 +514,7 @@ func (e *external) updateCase(cr *v1alpha1.Subscription, known time.Time) update
 		TokenProblem:   e.tokenNow.problem,
 		KnownStamp:     known,
 		PlanPendingFor: now.Sub(e.memory.planPending),
-		Rewritten:      !e.memory.unanswered && !e.memory.rewritten.IsZero() && now.Sub(e.memory.rewritten) < contest.Pause,
+		Rewritten:      !e.memory.ownStamp && !e.memory.rewritten.IsZero() && now.Sub(e.memory.rewritten) < contest.Pause,
 		Legacy:         e.gateway.Generation() == connection.GenerationLegacy,
 		Lost:           e.contests.Lost(cr.GetUID(), cr.GetGeneration(), differs(e.wish, *e.observed), e.now()),
 		SentAlready:    equality.Semantic.DeepEqual(cr.Status.AtProvider.IgnoredUpdate, e.asked(cr)),

@@ -107,7 +107,7 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 		SubscriptionToken: t.value,
 	})
 	if err != nil {
-		e.memory.unanswered = e.memory.unanswered || gateway.MayHaveBeenApplied(err)
+		e.memory.ownStamp = e.memory.ownStamp || gateway.MayHaveBeenApplied(err)
 		if refuses(err) && gateway.SubjectOf(err) != gateway.SubjectStatus {
 			return e.putStatus(ctx, cr, problemOf(err))
 		}
@@ -116,11 +116,11 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 	if d := differs(e.wish, *e.observed); len(d) > 0 {
 		e.contests.Wrote(cr.GetUID(), cr.GetGeneration(), d, e.now())
 	}
-	if e.update.Foreign && !e.memory.unanswered {
+	if e.update.Foreign && !e.memory.ownStamp {
 		e.memory.rewritten = e.now()
 		e.recorder.Event(cr, event.Normal("Rewritten", "Somebody else wrote this subscription at the gateway; it was written again"))
 	}
-	e.memory.unanswered = false
+	e.memory.ownStamp = false
 
 	e.reportWritten(ctx, cr, answer)
 	// Last of all: a token that is in force is handed out first.
@@ -206,14 +206,17 @@ func (e *external) applied(ctx context.Context, cr *v1alpha1.Subscription, t tok
 }
 
 // putStatus sends the status alone, if it differs, and returns what kept the rest
-// from being sent.
+// from being sent. The change stamp it leaves is not learnt: that may cover a token
+// which somebody replaced a moment before, so a full update has to follow.
 func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cause error) error {
 	if e.wish.Status == "" || e.wish.Status == e.observed.Status {
 		return cause
 	}
 	answer, err := e.gateway.UpdateSubscription(ctx, e.baseline.ID, gateway.SubscriptionUpdate{Status: e.wish.Status})
+	if (err == nil || gateway.MayHaveBeenApplied(err)) && !writtenSince(e.known(cr), *e.observed) {
+		e.memory.ownStamp = true
+	}
 	if err != nil {
-		e.memory.unanswered = e.memory.unanswered || gateway.MayHaveBeenApplied(err)
 		if refuses(err) {
 			return cause
 		}
@@ -222,10 +225,6 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cau
 	e.metrics.SentStatusAlone()
 	e.observed.Status = answer.Status
 	e.reportWritten(ctx, cr, answer)
-	if !writtenSince(e.known(cr), *e.observed) {
-		// Otherwise the old stamp goes on telling that the token may be another one.
-		e.learnStamp(ctx, cr, answer)
-	}
 	why := "something it needs cannot be read or written now"
 	var p *problem
 	if errors.As(cause, &p) || gateway.ReasonOf(cause) != "" {

@@ -683,6 +683,14 @@ func TestForeignWriteBesideItsOwn(t *testing.T) {
 		"AfterAFullUpdate":     func(w *world) { suspend(w); steal(w) },
 		"AfterTheStatusAlone":  func(w *world) { suspend(w, planRef("missing")); steal(w) },
 		"BeforeTheStatusAlone": func(w *world) { steal(w); suspend(w, planRef("missing")) },
+		"UnseenBeforeTheStatusAlone": func(w *world) {
+			stamp := w.only().UpdatedAt
+			steal(w)
+			puts := w.count(http.MethodPut)
+			unwritten := func() bool { return w.count(http.MethodPut) == puts }
+			w.Inject(emulator.While(unwritten, emulator.Match{Method: http.MethodGet}, emulator.SetField("updatedAt", stamp)))
+			suspend(w, planRef("missing"))
+		},
 		"SeenWhenTheStampIsRead": func(w *world) {
 			written := func() bool { return w.count(http.MethodPut) > 0 }
 			remove := w.Inject(emulator.While(written, emulator.Match{Method: http.MethodGet}, emulator.SetField("status", "ACTIVE")))
@@ -748,5 +756,47 @@ func TestUnansweredUpdateIsNoForeignWrite(t *testing.T) {
 	w.settle("s")
 	if n := w.events.count("Rewritten"); n != 1 || !w.HoldsToken("uid-s", secretToken) {
 		t.Errorf("want the token set back, and that told once; it is told %d times", n)
+	}
+}
+
+// The full update that follows the status alone blames nobody, also in another process.
+//
+// contract: S22, S23
+func TestStatusAloneIsNoForeignWrite(t *testing.T) {
+	cases := map[string]struct{ lost, restarted bool }{"Answered": {}, "Lost": {lost: true}, "Restarted": {restarted: true}}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+			w.settle("s")
+			if tc.lost {
+				w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
+			}
+			w.edit("s", planRef("missing"), status(v1alpha1.SubscriptionInactive))
+			_, _ = w.pass("s")
+			if tc.restarted {
+				w.restart()
+			}
+			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanIDRef = nil })
+			inForce(t, w.settle("s"))
+			if puts, blamed := w.count(http.MethodPut), w.events.count("Rewritten"); puts != 2 || blamed != 0 {
+				t.Errorf("%d PUTs, want 2; somebody else is blamed %d times", puts, blamed)
+			}
+		})
+	}
+}
+
+// contract: S22
+func TestForeignWriteAfterUpdateThatCameToNothing(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+	w.settle("s")
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().Before()))
+	w.edit("s", status(v1alpha1.SubscriptionInactive))
+	_, _ = w.pass("s")
+	w.edit("s", status(v1alpha1.SubscriptionActive))
+	w.settle("s")
+	w.changeByHand("uid-s", map[string]any{"subscriptionToken": "stolen"})
+	w.settle("s")
+	if n := w.events.count("Rewritten"); n != 1 {
+		t.Errorf("it is told %d times, want once", n)
 	}
 }
