@@ -155,8 +155,13 @@ func TestValueBecomesReference(t *testing.T) {
 		// The API that is referred to may go: that is no change of the API.
 		edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.APIIDRef.Name = "nowhere" })
 		w.ready(s)
-		if w.writes() != writes+1 {
-			t.Errorf("%d writes", w.writes()-writes)
+		want := 1
+		if w.inPlace {
+			// A full update follows the status alone.
+			want++
+		}
+		if got := w.writes() - writes; got != want {
+			t.Errorf("%d writes, want %d", got, want)
 		}
 	})
 }

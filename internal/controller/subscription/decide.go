@@ -404,7 +404,8 @@ type updateCase struct {
 	// PlanPendingFor is for how long the plan's ID has been awaited.
 	PlanPendingFor time.Duration
 
-	// Rewritten is true if a foreign write was answered less than ten minutes ago.
+	// Rewritten is true if a foreign write was answered less than ten minutes ago, and
+	// no update of our own explains a new change stamp.
 	Rewritten bool
 
 	// Lost is true if the same was written several times in a row and did not last.
@@ -434,7 +435,7 @@ type update struct {
 	// Waiting is true if the problem passes by itself.
 	Waiting bool
 
-	// Foreign is true if somebody else wrote.
+	// Foreign is true if the change stamp is one that somebody else may have left.
 	Foreign bool
 
 	// Contested is true if somebody else keeps writing.

@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -45,9 +46,9 @@ func (e *external) takeBack(ctx context.Context, cr *v1alpha1.Subscription, s *g
 // when it was created, whatever its gateway calls itself.
 func (e *external) isCopy(cr *v1alpha1.Subscription, s *gateway.Subscription) bool {
 	b, created := e.baseline, cr.Status.AtProvider.CreationStamp
-	askedAgain := b.AskedAgain || vouchedAttempt(cr) != nil
+	askedAgain := b.AskedAgain && b.Endpoint == e.at.Endpoint || vouchedAttempt(cr) != nil
 	original := created != nil && sameStamp(created.Time, s.CreatedAt)
-	return askedAgain && !original && b.Endpoint == e.at.Endpoint && e.at.Unconfirmed(b, s.GatewayID)
+	return askedAgain && !original && e.at.Unconfirmed(b, s.GatewayID)
 }
 
 // observeCopy refuses to hold a copy. It lets calls through all the same, so access is taken away.
@@ -56,15 +57,11 @@ func (e *external) observeCopy(ctx context.Context, cr *v1alpha1.Subscription, g
 	if !e.policies.ShouldUpdate() || !e.wish.lessAccess() || e.wish.Status == got.Status {
 		return managed.ExternalObservation{}, p
 	}
-	lost, err := e.losesFound(ctx, cr, got)
-	if err != nil {
-		return managed.ExternalObservation{}, err
+	if lost, err := e.losesFound(ctx, cr, got); err != nil || lost {
+		return managed.ExternalObservation{}, cmp.Or[error](err, p)
 	}
-	switch fits, err := e.fitsBaseline(ctx, got); {
-	case err != nil:
-		return managed.ExternalObservation{}, err
-	case lost || !fits:
-		return managed.ExternalObservation{}, p
+	if fits, err := e.fitsBaseline(ctx, got); err != nil || !fits {
+		return managed.ExternalObservation{}, cmp.Or[error](err, p)
 	}
 	e.observed, e.update = got, update{Action: actionStatus, Problem: p}
 	return managed.ExternalObservation{ResourceExists: true, Diff: fieldStatus}, nil

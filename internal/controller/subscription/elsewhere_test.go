@@ -1167,7 +1167,7 @@ func (w *world) leaveCopy() {
 	}
 }
 
-// swapFor lets a gateway answer that has a subscription like the one there is, created at another time.
+// swapFor lets a gateway answer that has the given subscription, with a time of creation of its own.
 func (w *world) swapFor(gatewayID string, s emulator.Subscription) {
 	w.wait(time.Minute)
 	w.DeleteSubscription(s.ID)
@@ -1198,6 +1198,11 @@ func TestCopyIsNeverHeldUnconfirmed(t *testing.T) {
 			refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
 			if got := baselineOf(t, cr).GatewayID; got != first {
 				t.Errorf("it is held at gateway %q, want %q", got, first)
+			}
+
+			w.config(accepted)
+			if _, err := w.pass("s"); err != nil {
+				t.Errorf("once it is confirmed: %v", err)
 			}
 		})
 	}
@@ -1240,6 +1245,16 @@ func TestCopyLosesAccess(t *testing.T) {
 				w.guarded("s", false)
 			},
 		},
+		"ByAnotherName": {
+			reason: "It is a copy under any address while its create is open.", asked: v1alpha1.SubscriptionRevoked, want: "REVOKED",
+			before: func(w *world) {
+				w.config(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Endpoint = anotherName(c.Spec.Endpoint) })
+			},
+		},
+		"ObservedOnly": {
+			reason: "Management policies hold.", asked: v1alpha1.SubscriptionRevoked, want: "ACTIVE",
+			before: func(w *world) { w.edit("s", policies("Observe")) },
+		},
 		"Stranger": {
 			reason: "What merely has the ID is left alone.", asked: v1alpha1.SubscriptionRevoked, want: "ACTIVE",
 			before: func(w *world) {
@@ -1261,6 +1276,24 @@ func TestCopyLosesAccess(t *testing.T) {
 			if got := w.only().Status; got != tc.want {
 				t.Errorf("%s\nit is %s, want %s", tc.reason, got, tc.want)
 			}
+			if got := cr.Status.AtProvider.Status; got != "ACTIVE" {
+				t.Errorf("status tells that the original is %s", got)
+			}
 		})
+	}
+}
+
+// Nobody revokes what another object holds by calling it a copy.
+//
+// contract: S36
+func TestForgedCopy(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
+	b := *baselineOf(t, w.settle("s"))
+	b.Endpoint, b.GatewayID, b.AskedAgain = anotherName(b.Endpoint), "former", true
+	w.addConfig("alias", b.Endpoint, "")
+	w.add(subscription("thief", through("alias"), application("app"), theft(b), status(v1alpha1.SubscriptionRevoked)))
+	w.passes("thief")
+	if n := w.count(http.MethodPut); n != 0 {
+		t.Errorf("%d PUTs; it is %s", n, w.only().Status)
 	}
 }

@@ -53,7 +53,7 @@ func (m *memories) of(cr *v1alpha1.Subscription) *memory {
 	defer m.mu.Unlock()
 	if _, ok := m.m[uid]; !ok {
 		// An earlier process may have sent a part of what is not applied.
-		m.m[uid] = &memory{ownStamp: cr.Status.Deployed && cr.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionTrue}
+		m.m[uid] = &memory{mayHaveWritten: cr.Status.Deployed && cr.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionTrue}
 	}
 	return m.m[uid]
 }
@@ -85,9 +85,9 @@ type memory struct {
 	// should what status told then not be stored, it tells nothing any more.
 	outdated time.Time
 
-	// ownStamp is whether a new change stamp may be that of an update of our own: of the
+	// mayHaveWritten is whether a new change stamp may be that of an update of our own: of the
 	// status alone, or one whose answer was lost.
-	ownStamp bool
+	mayHaveWritten bool
 
 	// ignoredToken is the MAC of the token that a legacy gateway was last sent.
 	ignoredToken []byte

@@ -388,7 +388,7 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 	if err := e.at.Identify(ctx, e.gateway, e.baseline.GatewayID); err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	if judgeAbsence(e.baseline, e.at) != nil {
+	if e.at.Unconfirmed(e.baseline, e.at.GatewayID) {
 		return managed.ExternalObservation{}, e.refuseGateway(cr, e.at.GatewayID)
 	}
 	if e.contests.Vanishes(cr.GetUID(), e.now()) {
@@ -481,7 +481,7 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeContested)
 		e.contests.Settled(cr.GetUID())
 		cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(got.UpdatedAt)
-		e.memory.stamp, e.memory.ownStamp = stampOf(cr), false
+		e.memory.stamp, e.memory.mayHaveWritten = stampOf(cr), false
 	}
 	if n := cr.Status.AtProvider.IgnoredUpdate; n != nil && n.Token == nil {
 		// The plan was set back. Of a token that was sent it has to be known for longer.
@@ -514,7 +514,7 @@ func (e *external) updateCase(cr *v1alpha1.Subscription, known time.Time) update
 		TokenProblem:   e.tokenNow.problem,
 		KnownStamp:     known,
 		PlanPendingFor: now.Sub(e.memory.planPending),
-		Rewritten:      !e.memory.ownStamp && !e.memory.rewritten.IsZero() && now.Sub(e.memory.rewritten) < contest.Pause,
+		Rewritten:      !e.memory.mayHaveWritten && !e.memory.rewritten.IsZero() && now.Sub(e.memory.rewritten) < contest.Pause,
 		Legacy:         e.gateway.Generation() == connection.GenerationLegacy,
 		Lost:           e.contests.Lost(cr.GetUID(), cr.GetGeneration(), differs(e.wish, *e.observed), e.now()),
 		SentAlready:    equality.Semantic.DeepEqual(cr.Status.AtProvider.IgnoredUpdate, e.asked(cr)),

@@ -107,7 +107,7 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 		SubscriptionToken: t.value,
 	})
 	if err != nil {
-		e.memory.ownStamp = e.memory.ownStamp || gateway.MayHaveBeenApplied(err)
+		e.expectStamp(cr, err)
 		if refuses(err) && gateway.SubjectOf(err) != gateway.SubjectStatus {
 			return e.putStatus(ctx, cr, problemOf(err))
 		}
@@ -116,11 +116,11 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 	if d := differs(e.wish, *e.observed); len(d) > 0 {
 		e.contests.Wrote(cr.GetUID(), cr.GetGeneration(), d, e.now())
 	}
-	if e.update.Foreign && !e.memory.ownStamp {
+	if e.update.Foreign && !e.memory.mayHaveWritten {
 		e.memory.rewritten = e.now()
 		e.recorder.Event(cr, event.Normal("Rewritten", "Somebody else wrote this subscription at the gateway; it was written again"))
 	}
-	e.memory.ownStamp = false
+	e.memory.mayHaveWritten = false
 
 	e.reportWritten(ctx, cr, answer)
 	// Last of all: a token that is in force is handed out first.
@@ -213,8 +213,10 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cau
 		return cause
 	}
 	answer, err := e.gateway.UpdateSubscription(ctx, e.baseline.ID, gateway.SubscriptionUpdate{Status: e.wish.Status})
-	if (err == nil || gateway.MayHaveBeenApplied(err)) && !writtenSince(e.known(cr), *e.observed) {
-		e.memory.ownStamp = true
+	// Status tells of what is held.
+	held := !e.isCopy(cr, e.observed)
+	if held {
+		e.expectStamp(cr, err)
 	}
 	if err != nil {
 		if refuses(err) {
@@ -224,7 +226,9 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cau
 	}
 	e.metrics.SentStatusAlone()
 	e.observed.Status = answer.Status
-	e.reportWritten(ctx, cr, answer)
+	if held {
+		e.reportWritten(ctx, cr, answer)
+	}
 	why := "something it needs cannot be read or written now"
 	var p *problem
 	if errors.As(cause, &p) || gateway.ReasonOf(cause) != "" {
@@ -239,6 +243,16 @@ func (e *external) reportWritten(ctx context.Context, cr *v1alpha1.Subscription,
 	cr.Status.AtProvider.Status = s.Status
 	cr.Status.AtProvider.SubscriptionPlanID = s.SubscriptionPlanID
 	cr.Status.AtProvider.SubscriptionPlanName = e.planName(ctx, cr, s.SubscriptionPlanID)
+}
+
+// expectStamp notes that an update which ended with the given error, or none, may have left a change
+// stamp that is not learnt. A full update follows it, for which nobody is blamed who had not written before.
+func (e *external) expectStamp(cr *v1alpha1.Subscription, err error) {
+	if err != nil && !gateway.MayHaveBeenApplied(err) || writtenSince(e.known(cr), *e.observed) {
+		return
+	}
+	cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(e.observed.UpdatedAt)
+	e.memory.stamp, e.memory.mayHaveWritten = stampOf(cr), true
 }
 
 // learnStamp reads the change stamp that a write left: those of write answers are not to be compared, and

@@ -691,6 +691,16 @@ func TestForeignWriteBesideItsOwn(t *testing.T) {
 			w.Inject(emulator.While(unwritten, emulator.Match{Method: http.MethodGet}, emulator.SetField("updatedAt", stamp)))
 			suspend(w, planRef("missing"))
 		},
+		"AfterTheStatusAloneWithNoStampKnown": func(w *world) {
+			written := func() bool { return w.count(http.MethodPut) > 0 }
+			remove := w.Inject(emulator.While(written, emulator.Match{Method: http.MethodGet}, emulator.Status(http.StatusInternalServerError, "no")))
+			w.edit("s", status(v1alpha1.SubscriptionRevoked))
+			_, _ = w.pass("s")
+			remove()
+			suspend(w, planRef("missing"))
+			steal(w)
+		},
+		"SoonAfterAnother": func(w *world) { steal(w); w.settle("s"); suspend(w, planRef("missing")); steal(w) },
 		"SeenWhenTheStampIsRead": func(w *world) {
 			written := func() bool { return w.count(http.MethodPut) > 0 }
 			remove := w.Inject(emulator.While(written, emulator.Match{Method: http.MethodGet}, emulator.SetField("status", "ACTIVE")))
@@ -795,6 +805,7 @@ func TestForeignWriteAfterUpdateThatCameToNothing(t *testing.T) {
 	w.edit("s", status(v1alpha1.SubscriptionActive))
 	w.settle("s")
 	w.changeByHand("uid-s", map[string]any{"subscriptionToken": "stolen"})
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().Before()))
 	w.settle("s")
 	if n := w.events.count("Rewritten"); n != 1 {
 		t.Errorf("it is told %d times, want once", n)
