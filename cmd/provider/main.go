@@ -98,9 +98,9 @@ func main() {
 }
 
 // gcPercent is how much garbage there may be for what is in use, unless GOGC says so. What
-// is in use are caches: there is half as much memory on top of these, in place of as much
-// again, for collecting twice as often.
-const gcPercent = 50
+// is in use are caches: there is less than half as much memory on top of these, in place of as
+// much again, for collecting more often.
+const gcPercent = 40
 
 func (o *options) run(ctx context.Context) error {
 	if os.Getenv("GOGC") == "" {
