@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -56,6 +57,7 @@ type reconciler[T resource.ModernManaged] struct {
 
 	lanes    *lanes
 	pace     *pace
+	outages  outages
 	holds    holds
 	failures backoff
 	requeues backoff
@@ -110,6 +112,13 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 	defer func() {
 		r.options.Wakes.admit(r.looker(req.NamespacedName).Kind, r.lanes.leave(lane, p, r.clock.Now()))
 	}()
+	if to == toLook && mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
+		// It has nothing to send, or to send again.
+		if d := r.outages.wait(ConfigOf(mg), r.clock.Now()); d > 0 {
+			r.pace.postpone(req, to)
+			return atLeisure(d), nil
+		}
+	}
 	ctx = connection.WithWait(withPass(ctx, p), func() func() { return p.waits.begin(r.clock.Now) })
 
 	causes := ""
@@ -145,6 +154,7 @@ func (r *reconciler[T]) next(mg T, causes string, res reconcile.Result, p *pass)
 	if p.err != nil {
 		r.requeues.forget(uid)
 		if observation.IsShared(p.err) {
+			r.outages.told(ConfigOf(mg), r.clock.Now())
 			// It is woken as soon as the gateway can be read again.
 			return atLeisure(jitter(maxHold, 0.2))
 		}

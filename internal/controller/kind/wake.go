@@ -33,11 +33,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
-// outageApart is how long one after the other managed resources tell that their gateway cannot
-// be read. Each writes its status and an event: thousands at once would take the API server from
-// those whose gateway works, to say what the configuration says already.
-const outageApart = 100 * time.Millisecond
-
 // Wakes bring what was seen at gateways to the queues of the kinds.
 type Wakes struct {
 	// Metrics count who is woken.
