@@ -92,6 +92,15 @@ func (b *breaker) enter() (leave func(verdict, string), wait time.Duration, why 
 	}, 0, ""
 }
 
+// overhear a try that was made out of turn. It heals, but makes no back-off longer.
+func (b *breaker) overhear(v verdict, why string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if v == alive {
+		b.judge(v, why, b.epoch)
+	}
+}
+
 func (b *breaker) judge(v verdict, why string, epoch int) {
 	switch v {
 	case noVerdict:

@@ -127,6 +127,9 @@ type link struct {
 	observed *observed
 	// worked is whether a call succeeded.
 	worked atomic.Bool
+	// spareTry is whether one object may be read although the gateway counts as dead. Each list that
+	// goes unanswered leaves such a try: who is too slow to list thousands may still revoke one.
+	spareTry atomic.Bool
 }
 
 // Enter implements gateway.Gate.
@@ -135,6 +138,9 @@ func (l *link) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		return nil, l.holdOff(c, wait, why)
 	}
 	leave, wait, why := l.breaker.enter()
+	if leave == nil && c.Verb == gateway.VerbGet && l.spareTry.Swap(false) {
+		leave = l.breaker.overhear
+	}
 	if leave == nil {
 		return nil, l.holdOff(c, wait, why)
 	}
@@ -146,6 +152,9 @@ func (l *link) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		written()
 		e := gateway.AsError(o.Err)
 		v, why := judge(e)
+		if c.Verb == gateway.VerbList || c.Verb == gateway.VerbProbe {
+			l.spareTry.Store(v == unanswered)
+		}
 		leave(v, why)
 		l.learn(c, o, e)
 	}, nil

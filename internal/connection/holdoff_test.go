@@ -161,6 +161,39 @@ func TestDeadGatewayCostsOneProbe(t *testing.T) {
 	}
 }
 
+// Lists that go unanswered must not use up the tries of a revocation, which begins with a read.
+//
+// contract: A4, S23
+func TestUnansweredListLeavesATry(t *testing.T) {
+	ctx := t.Context()
+	var dead atomic.Bool
+	s := serve(t, func(w http.ResponseWriter, r *http.Request) {
+		if dead.Load() || !strings.HasSuffix(r.URL.Path, "/x") {
+			panic(http.ErrAbortHandler)
+		}
+		ok(w, r)
+	})
+	w := newWorld(t, creds("x"), config(s.URL))
+	g := w.must(t)
+	list := func() error { _, err := g.ListSubscriptionPlans(ctx); return err }
+	get := func() error { _, err := g.GetSubscription(ctx, "x"); return err }
+
+	dead.Store(true)
+	together(strikesToDeath, list)
+	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 49, gateway.ReasonUnanswered: 1}, together(50, get)); diff != "" {
+		t.Errorf("while nothing is answered: -want, +got:\n%s", diff)
+	}
+
+	dead.Store(false)
+	w.clock.advance(maxBackoff)
+	if err := list(); g.HeldOff() == 0 {
+		t.Fatalf("want a list to use up the try: %v", err)
+	}
+	if err := get(); g.HeldOff() != 0 {
+		t.Errorf("want a read to show that the gateway is there: %v", err)
+	}
+}
+
 // contract: A4, A5
 func TestOneBadConfigHoldsOffNobodyElse(t *testing.T) {
 	ctx := context.Background()
