@@ -332,6 +332,8 @@ func mutants() []mutant {
 			`b.AskedAgain && `, `false && `),
 		in("subscription", "forged-copy", "S36", "elsewhere.go",
 			`err != nil || lost {`, `err != nil || lost && false {`),
+		in("subscription", "revocation-needs-list", "S23", "observe.go",
+			`look.Urgent = true`, ``),
 		in("subscription", "copy-keeps-access", "S23", "elsewhere.go",
 			`Action: actionStatus, `, ``),
 		in("subscription", "again-at-a-strangers-api", "R2", "decide.go",

@@ -67,7 +67,7 @@ func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool
 		return false, err
 	}
 	moved := judgeName(e.baseline, meta.GetExternalName(cr)) != nil
-	got, err := e.gateway.ObserveSubscription(ctx, e.lookAs, e.baseline.ID)
+	got, err := e.readHeld(ctx, cr)
 	if gateway.IsNotFound(err) {
 		return !moved && judgeAbsence(e.baseline, e.at) == nil && !e.contests.Vanishes(cr.GetUID(), e.now()), nil //nolint:nilerr // That it is gone is an answer.
 	}

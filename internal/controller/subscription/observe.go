@@ -335,7 +335,7 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 	case p != nil:
 		return managed.ExternalObservation{}, p
 	}
-	got, err := e.gateway.ObserveSubscription(ctx, e.lookAs, b.ID)
+	got, err := e.readHeld(ctx, cr)
 	switch {
 	case e.moved != nil && gateway.IsNotFound(err) && e.attemptOpen() && e.policies.ShouldCreate():
 		return managed.ExternalObservation{}, e.recoverNamed(ctx, cr)
@@ -363,6 +363,16 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 		e.claims.Release(cr.GetUID(), h)
 	}
 	return e.judge(ctx, cr, got)
+}
+
+// readHeld reads the subscription that is held. While access is yet to be taken away, that does
+// not wait for a list, nor fail with one.
+func (e *external) readHeld(ctx context.Context, cr *v1alpha1.Subscription) (*gateway.Subscription, error) {
+	look := e.lookAs
+	if s := cr.Spec.ForProvider.Status; s != nil && *s != v1alpha1.SubscriptionActive && string(*s) != cr.Status.AtProvider.Status && e.policies.ShouldUpdate() {
+		look.Urgent = true
+	}
+	return e.gateway.ObserveSubscription(ctx, look, e.baseline.ID)
 }
 
 // recoverNamed recovers what the user names of what may have been created again, where

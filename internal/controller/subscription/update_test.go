@@ -811,3 +811,27 @@ func TestForeignWriteAfterUpdateThatCameToNothing(t *testing.T) {
 		t.Errorf("it is told %d times, want once", n)
 	}
 }
+
+// A revocation that is sent again does not depend on lists.
+//
+// contract: S23, A10
+func TestRevocationWhileListsFail(t *testing.T) {
+	cases := map[string]emulator.Fault{"Refused": emulator.Status(http.StatusInternalServerError, "no"), "Unanswered": emulator.Cut()}
+	for name, fault := range cases {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+			w.settle("s")
+			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().Before()))
+			w.edit("s", status(v1alpha1.SubscriptionRevoked))
+			if _, err := w.pass("s"); err == nil {
+				t.Fatal("want the first try to fail")
+			}
+			w.Inject(emulator.While(func() bool { return true }, emulator.Match{Lists: true}, fault))
+			w.drift = time.Minute
+			w.restart()
+			if _, err := w.pass("s"); w.only().Status != "REVOKED" {
+				t.Errorf("it is not revoked: %v", err)
+			}
+		})
+	}
+}
