@@ -334,6 +334,8 @@ func mutants() []mutant {
 			`err != nil || lost {`, `err != nil || lost && false {`),
 		in("subscription", "revocation-needs-list", "S23", "observe.go",
 			`look.Urgent = true`, ``),
+		in("subscription", "revocation-awaits-plans", "S23", "references.go",
+			`if e.revokes(cr) {`, `if false {`),
 		in("subscription", "copy-keeps-access", "S23", "elsewhere.go",
 			`Action: actionStatus, `, ``),
 		in("subscription", "again-at-a-strangers-api", "R2", "decide.go",

@@ -365,11 +365,17 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 	return e.judge(ctx, cr, got)
 }
 
+// revokes tells whether access is yet to be taken away from what is held, as far as was last seen.
+func (e *external) revokes(cr *v1alpha1.Subscription) bool {
+	s := cr.Spec.ForProvider.Status
+	return e.baseline != nil && e.policies.ShouldUpdate() && s != nil && *s != v1alpha1.SubscriptionActive && string(*s) != cr.Status.AtProvider.Status
+}
+
 // readHeld reads the subscription that is held. While access is yet to be taken away, that does
 // not wait for a list, nor fail with one.
 func (e *external) readHeld(ctx context.Context, cr *v1alpha1.Subscription) (*gateway.Subscription, error) {
 	look := e.lookAs
-	if s := cr.Spec.ForProvider.Status; s != nil && *s != v1alpha1.SubscriptionActive && string(*s) != cr.Status.AtProvider.Status && e.policies.ShouldUpdate() {
+	if e.revokes(cr) {
 		look.Urgent = true
 	}
 	return e.gateway.ObserveSubscription(ctx, look, e.baseline.ID)

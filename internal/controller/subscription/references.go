@@ -21,6 +21,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -126,6 +127,9 @@ func (e *external) plan(ctx context.Context, cr *v1alpha1.Subscription, choice s
 	case p.SubscriptionPlanID != nil:
 		return planWish{ID: *p.SubscriptionPlanID}, nil
 	case p.SubscriptionPlanName != nil:
+		if e.revokes(cr) {
+			return e.planNamedInTime(ctx, *p.SubscriptionPlanName), nil
+		}
 		return e.planNamed(ctx, e.lookAs, *p.SubscriptionPlanName), nil
 	case p.SubscriptionPlanIDRef != nil:
 		err := e.kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: p.SubscriptionPlanIDRef.Name}, plan)
@@ -175,6 +179,20 @@ func (e *external) planNamed(ctx context.Context, look connection.Look, name str
 		return planWish{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)}
 	}
 	return planWish{ID: id}
+}
+
+// listPatience is how long a restriction of access waits for a list of plans.
+const listPatience = 2 * time.Second
+
+// planNamedInTime looks a plan up for a revocation, which rather goes out alone than late.
+func (e *external) planNamedInTime(ctx context.Context, name string) planWish {
+	ctx, cancel := context.WithTimeout(ctx, listPatience)
+	defer cancel()
+	w := e.planNamed(ctx, e.lookAs, name)
+	if w.Problem != nil && ctx.Err() != nil {
+		w.Problem = problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway did not list its plans within %s; spec.forProvider.subscriptionPlanName is looked up again", listPatience)
+	}
+	return w
 }
 
 // here tells whether an endpoint in the status of another managed resource is that

@@ -835,3 +835,23 @@ func TestRevocationWhileListsFail(t *testing.T) {
 		})
 	}
 }
+
+// contract: S23
+func TestRevocationWhilePlansHang(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
+	w.drift = time.Minute
+	w.restart()
+	w.addPlan("Gold")
+	w.add(subscription("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
+	w.settle("s")
+	release := make(chan struct{})
+	w.Inject(emulator.While(func() bool { return true }, emulator.Match{Lists: true}, emulator.Delay(release)))
+	w.wait(time.Second)
+	w.edit("s", status(v1alpha1.SubscriptionRevoked))
+	_, err := w.pass("s")
+	close(release)
+	if got := w.only().Status; got != "REVOKED" || err == nil || !strings.Contains(err.Error(), "its plans within 2s") {
+		t.Errorf("want it revoked before the list times out; it is %s: %v", got, err)
+	}
+	inForce(t, w.settle("s"))
+}
