@@ -113,6 +113,14 @@ func (g *Gateway) HeldOff() time.Duration {
 	return max(asked, g.link.breaker.wait())
 }
 
+type revocationKey struct{}
+
+// ForRevocation marks the read with which a revocation begins. It gets a try at a gateway that
+// counts as dead since a list went unanswered.
+func ForRevocation(ctx context.Context) context.Context {
+	return context.WithValue(ctx, revocationKey{}, true)
+}
+
 // link is the gate of one client: it holds calls back, and learns from those that
 // are made.
 type link struct {
@@ -127,7 +135,7 @@ type link struct {
 	observed *observed
 	// worked is whether a call succeeded.
 	worked atomic.Bool
-	// spareTry is whether one object may be read although the gateway counts as dead. Each list that
+	// spareTry is whether one revocation may try although the gateway counts as dead. Each list that
 	// goes unanswered leaves such a try: who is too slow to list thousands may still revoke one.
 	spareTry atomic.Bool
 }
@@ -138,7 +146,7 @@ func (l *link) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		return nil, l.holdOff(c, wait, why)
 	}
 	leave, wait, why := l.breaker.enter()
-	if leave == nil && c.Verb == gateway.VerbGet && l.spareTry.Swap(false) {
+	if leave == nil && ctx.Value(revocationKey{}) != nil && l.spareTry.Swap(false) {
 		leave = l.breaker.overhear
 	}
 	if leave == nil {

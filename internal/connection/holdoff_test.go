@@ -176,10 +176,13 @@ func TestUnansweredListLeavesATry(t *testing.T) {
 	w := newWorld(t, creds("x"), config(s.URL))
 	g := w.must(t)
 	list := func() error { _, err := g.ListSubscriptionPlans(ctx); return err }
-	get := func() error { _, err := g.GetSubscription(ctx, "x"); return err }
+	get := func() error { _, err := g.GetSubscription(ForRevocation(ctx), "x"); return err }
 
 	dead.Store(true)
 	together(strikesToDeath, list)
+	if _, err := g.GetSubscription(ctx, "x"); gateway.ReasonOf(err) != gateway.ReasonHeldOff {
+		t.Errorf("want other reads held off, got %v", err)
+	}
 	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 49, gateway.ReasonUnanswered: 1}, together(50, get)); diff != "" {
 		t.Errorf("while nothing is answered: -want, +got:\n%s", diff)
 	}

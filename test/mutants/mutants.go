@@ -336,6 +336,8 @@ func mutants() []mutant {
 			`look.Urgent = true`, ``),
 		in("subscription", "revocation-awaits-plans", "S23", "references.go",
 			`if e.revokes(cr) {`, `if false {`),
+		in("subscription", "lists-take-every-try", "S23", "observe.go",
+			`ctx = connection.ForRevocation(ctx)`, ``),
 		in("subscription", "copy-keeps-access", "S23", "elsewhere.go",
 			`Action: actionStatus, `, ``),
 		in("subscription", "again-at-a-strangers-api", "R2", "decide.go",

@@ -376,6 +376,7 @@ func (e *external) revokes(cr *v1alpha1.Subscription) bool {
 func (e *external) readHeld(ctx context.Context, cr *v1alpha1.Subscription) (*gateway.Subscription, error) {
 	look := e.lookAs
 	if e.revokes(cr) {
+		ctx = connection.ForRevocation(ctx)
 		look.Urgent = true
 	}
 	return e.gateway.ObserveSubscription(ctx, look, e.baseline.ID)

@@ -829,6 +829,12 @@ func TestRevocationWhileListsFail(t *testing.T) {
 			w.Inject(emulator.While(func() bool { return true }, emulator.Match{Lists: true}, fault))
 			w.drift = time.Minute
 			w.restart()
+			// The lists of another object make a gateway that does not answer them count as dead.
+			w.add(subscription("other", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
+			for range 2 {
+				w.wait(2 * time.Minute)
+				_, _ = w.pass("other")
+			}
 			if _, err := w.pass("s"); w.only().Status != "REVOKED" {
 				t.Errorf("it is not revoked: %v", err)
 			}
