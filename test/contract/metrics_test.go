@@ -84,8 +84,17 @@ func TestMetrics(t *testing.T) {
 		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
 		is(1, "token_rotations_total")
 
-		w.gw.SetSubscriptionStatus(externalName(s), "INACTIVE")
-		is(1, "wakeups_total", "changed", "Subscription")
+		// A pass that is under way sees a change without being woken, and sets it back.
+		w.eventually("a change at the gateway wakes it", func() error {
+			if counted("wakeups_total", "changed", "Subscription") > 0 {
+				return nil
+			}
+			if w.only().Status == "ACTIVE" {
+				w.gw.SetSubscriptionStatus(externalName(s), "INACTIVE")
+				w.polled(externalName(s), 8)
+			}
+			return errNotYet
+		})
 
 		taken, mine := "taken", "mine"
 		w.gw.AddSubscription(emulator.Subscription{ID: taken, APIHandle: "api", ApplicationID: "stranger", Status: "ACTIVE"}, "token-of-stranger")
