@@ -28,6 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -207,6 +208,44 @@ func equalSubscriptions(a, b []emulator.Subscription) bool {
 	return true
 }
 
+// A create that meets something is told the same whether its ID or its token is taken, and
+// whoever has it.
+//
+// contract: S9
+func TestConflictTellsNothing(t *testing.T) {
+	held := func(changes ...change) func(w *world) {
+		return func(w *world) {
+			w.add(subscription("holder", append(changes, application("app"))...))
+			w.settle("holder")
+		}
+	}
+	taken := map[string]func(w *world){
+		"ID":        func(w *world) { w.byHand(byHandLike("x", "stranger", "mine")) },
+		"Token":     func(w *world) { w.byHand(byHandLike(secretToken, "somebody", "theirs")) },
+		"HeldID":    held(externalRef("mine"), tokenIn("other")),
+		"HeldToken": held(),
+	}
+	for policy, reason := range map[v1alpha1.SubscriptionAdoptionPolicy]xpv2.ConditionReason{
+		v1alpha1.SubscriptionAdoptIfUnique: v1alpha1.ReasonConflict,
+		v1alpha1.SubscriptionAdoptNever:    v1alpha1.ReasonAdoptionRefused,
+	} {
+		t.Run(string(policy), func(t *testing.T) {
+			said := map[string]string{}
+			for name, take := range taken {
+				w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
+				take(w)
+				w.add(subscription("s", application("app"), externalRef("mine"), adopt(policy)))
+				cr, err := w.pass("s")
+				refused(t, cr, err, reason)
+				said[cr.GetCondition(xpv2.TypeSynced).Message] = name
+			}
+			if len(said) != 1 {
+				t.Errorf("they are told apart: %v", said)
+			}
+		})
+	}
+}
+
 // Two clusters on one gateway do not see each other's subscriptions: one takes those of
 // the other for made by hand, unless it adopts none.
 //
@@ -284,6 +323,9 @@ func TestConflictIsNotRepeated(t *testing.T) {
 		for range 3 {
 			cr, err := w.pass("s")
 			refused(t, cr, err, v1alpha1.ReasonConflict)
+			if kind.IsPostponed(err) {
+				t.Errorf("it is tried again at a fixed time, and not less and less often: %v", err)
+			}
 		}
 		if n := w.count(http.MethodPost); n != 3 {
 			t.Errorf("%d POSTs, want 3: the wrapper spreads them", n)
@@ -322,9 +364,6 @@ func TestMadeForAnother(t *testing.T) {
 	for gname, g := range generations() {
 		for _, ref := range []string{"", "acme"} {
 			for name, elsewhere := range map[string]bool{"": false, "OtherName": true} {
-				if elsewhere && g == emulator.Legacy {
-					continue // There the gateway picks the ID, and nothing tells whose it is.
-				}
 				t.Run(gname+ref+name, func(t *testing.T) {
 					w := newWorld(t, g, tokenSecret("tok", secretToken))
 					w.declareReal(g)

@@ -311,6 +311,9 @@ func TestJudgeAdoption(t *testing.T) {
 			reason: "But not a stranger's.", listed: []gateway.Subscription{{ID: "asked", ApplicationID: "stranger"}}, exists: true,
 		},
 		"AskedIDHeld": {reason: "Nor one that is held.", listed: []gateway.Subscription{ours("asked")}, exists: true, held: heldIs("asked")},
+		"AskedIDBilling": {
+			reason: "Nor one that is billed to another customer.", listed: []gateway.Subscription{{ID: "asked", ApplicationID: "app", BillingCustomerID: "other"}}, exists: true,
+		},
 		"AskedIDOtherRef": {
 			reason: "Nor one that says it is another.", listed: []gateway.Subscription{{ID: "asked", ExternalRefID: "other", ApplicationID: "app"}}, exists: true, ref: "asked",
 		},
