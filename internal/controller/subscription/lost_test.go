@@ -295,6 +295,21 @@ func TestConvertedIsCleaned(t *testing.T) {
 	}
 }
 
+// That the gateway's operator says to have applied this very version of the Secret does not
+// keep the token from being sent.
+//
+// contract: S20
+func TestConvertedTokenIsNotBelieved(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
+	id := w.byHand(byHandLike(otherToken, "app", "theirs"))
+	w.add(subscription("s", application("app"), externalName(id),
+		annotated("gateway.api-platform.wso2.com/last-applied-subscription-token-secret-rv", w.secret("tok").ResourceVersion)))
+	inForce(t, w.settle("s"))
+	if !w.HoldsToken(id, secretToken) {
+		t.Error("the token of the spec is not in force")
+	}
+}
+
 // Where several subscriptions may be what was created again, the user names the right one
 // in the external-name, as the message says.
 //
