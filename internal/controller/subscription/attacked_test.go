@@ -254,6 +254,61 @@ func TestWhoDoesNotLookBlocksNobody(t *testing.T) {
 	}
 }
 
+// Of two that asked for one ID and were not answered the older one looks first, by whatever
+// name of the gateway: for ten minutes from when the creates are over or the provider is back,
+// and not at all where it is paused or its create was over when the other one was sent.
+//
+// contract: S11
+func TestOlderLooksFirst(t *testing.T) {
+	cases := map[string]struct {
+		paused bool
+		// later is how much later the younger one asks, and down for how long the provider is then.
+		later, down time.Duration
+		waits       bool
+	}{
+		"Paused":      {paused: true},
+		"Over":        {later: 3 * time.Minute},
+		"Silent":      {waits: true},
+		"AfterAStart": {down: time.Hour, waits: true},
+	}
+	for _, config := range []string{"default", "other"} {
+		for name, tc := range cases {
+			t.Run(config+"/"+name, func(t *testing.T) {
+				w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
+				w.declareReal(emulator.InPlace)
+				w.addConfig("other", anotherName(w.URL()), configv1alpha1.GatewayGenerationInPlace)
+				w.add(subscription("older", application("app"), tokenIn("other"), externalRef("acme"), through(config), w.aged(time.Hour)))
+				w.add(subscription("s", application("app"), externalRef("acme")))
+				w.lost("older", emulator.Cut().Before())
+				if tc.paused {
+					w.edit("older", paused)
+				}
+				// So that the ID is not reserved for the older one, and the start is long ago.
+				w.restart()
+				w.controller.start.Do(func() { w.controller.started = w.clock.Now().Add(-time.Hour) })
+				w.wait(tc.later)
+				w.lost("s", emulator.Cut().After())
+				if tc.down > 0 {
+					w.wait(tc.down)
+					w.restart()
+				}
+				if tc.waits {
+					for _, d := range []time.Duration{0, 10*time.Minute - time.Second} {
+						w.wait(d)
+						if cr, err := w.pass("s"); err == nil || baselineOf(t, cr) != nil {
+							t.Fatalf("the older one is not waited for after %s: %v", d, err)
+						}
+					}
+					// A create is over after the time-out and 30 s.
+					w.wait(time.Minute + 2*time.Second)
+				}
+				inForce(t, w.settle("s"))
+				w.only()
+			})
+		}
+	}
+}
+
 // What status reports is not what an older object has whose status vouches for a create
 // that was not answered.
 //
@@ -325,6 +380,37 @@ func TestVouchedElsewhereLongAgo(t *testing.T) {
 				}
 				w.passes("s")
 				inForce(t, w.stored("s"))
+			})
+		}
+	}
+}
+
+// What a create by another name of the gateway can have made is left to its object by who has
+// no more than a record: for an hour if that record is of the endpoint that it is looked at
+// from, and else for longer.
+//
+// contract: S11
+func TestRecordWaitsForAnHour(t *testing.T) {
+	for gname, g := range generations() {
+		for name, here := range map[string]bool{"Here": true, "Elsewhere": false} {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w := newWorld(t, g, tokenSecret("tok", secretToken))
+				w.declareReal(g)
+				w.addConfig("other", anotherName(w.URL()), configv1alpha1.GatewayGeneration(g))
+				w.add(subscription("asker", application("app"), externalRef("acme"), through("other")))
+				w.lost("asker", emulator.Cut().After())
+				b := record.Baseline{ID: w.only().ID, Endpoint: "http://elsewhere"}
+				if here {
+					b.Endpoint = w.Endpoint()
+				}
+				w.add(subscription("s", application("app"), theft(b)))
+				w.wait(59 * time.Minute)
+				cr, err := w.pass("s")
+				refused(t, cr, err, v1alpha1.ReasonConflict)
+				w.wait(2 * time.Minute)
+				if cr, err := w.pass("s"); cr.Status.Deployed != here {
+					t.Errorf("after an hour it is held: %t, want %t: %v", cr.Status.Deployed, here, err)
+				}
 			})
 		}
 	}

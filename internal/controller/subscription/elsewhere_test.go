@@ -962,6 +962,9 @@ func TestMovedWhileOpen(t *testing.T) {
 				_, _ = w.pass("s")
 				w.wait(time.Minute)
 			}
+			if said := w.events.messages("LeftBehind"); len(said) != 1 || !strings.Contains(said[0], w.Endpoint()) || !strings.Contains(said[0], "uid-s") {
+				t.Errorf("want to be told once where which ID was asked for, got %q", said)
+			}
 			w.remove("s")
 			w.gone("s")
 			if n, m := len(w.Subscriptions()), len(elsewhere.Subscriptions()); n+m != 0 && w.events.count("LeftBehind") == 0 {

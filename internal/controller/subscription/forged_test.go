@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
@@ -145,6 +146,43 @@ func TestOpenAttemptBlocksForAMoment(t *testing.T) {
 	w.add(subscription("b", application("app")))
 	if _, err := w.pass("b"); err != nil {
 		t.Errorf("it waits for what cannot happen any more: %v", err)
+	}
+}
+
+// A create that was not answered keeps its turn, and the ID that it asked for, for the time-out
+// of its configuration and 30 s, and no longer.
+//
+// contract: S11
+func TestOpenAttemptEnds(t *testing.T) {
+	cases := map[string]struct {
+		generation emulator.Generation
+		asks       change
+		restarted  bool
+	}{
+		"Turn":             {generation: emulator.Legacy, asks: application("app")},
+		"TurnAfterRestart": {generation: emulator.Legacy, asks: application("app"), restarted: true},
+		"ID":               {generation: emulator.InPlace, asks: externalRef("acme")},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, tc.generation, tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("a", tc.asks, tokenIn("other")), subscription("b", tc.asks))
+			w.declareReal(tc.generation)
+			w.config(func(c *configv1alpha1.ClusterProviderConfig) {
+				c.Spec.Timeout = &metav1.Duration{Duration: time.Minute}
+			})
+			w.lost("a", emulator.Cut().Before())
+			over := w.clock.Now().Add(90 * time.Second)
+			if tc.restarted {
+				w.restart()
+			}
+			// Status tells the time in whole seconds.
+			w.clock.SetTime(over.Add(-2 * time.Second))
+			if _, err := w.pass("b"); err == nil || w.count(http.MethodPost) != 1 {
+				t.Fatalf("it does not wait, although the other create may still take effect: %v", err)
+			}
+			w.clock.SetTime(over.Add(time.Second))
+			inForce(t, w.settle("b"))
+		})
 	}
 }
 

@@ -465,6 +465,30 @@ func TestStaleAttemptRestored(t *testing.T) {
 	}
 }
 
+// What a create made whose answer was lost is found again long after, although status was lost
+// too: when it was sent the runtime has noted. That is no adoption.
+//
+// contract: S10, S11
+func TestLostWithoutStatus(t *testing.T) {
+	for gname, g := range generations() {
+		for _, policy := range []v1alpha1.SubscriptionAdoptionPolicy{v1alpha1.SubscriptionAdoptIfUnique, v1alpha1.SubscriptionAdoptIfProven, v1alpha1.SubscriptionAdoptNever} {
+			t.Run(gname+"/"+string(policy), func(t *testing.T) {
+				w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app"), adopt(policy)))
+				w.declareReal(g)
+				w.wait(24 * time.Hour)
+				w.lost("s", emulator.Cut().After())
+				w.loseStatus("s")
+				w.wait(24 * time.Hour)
+				w.restart()
+				at := w.settle("s").Status.AtProvider
+				if n := w.count(http.MethodPost); at.ID != w.only().ID || at.Origin != v1alpha1.OriginCreated || n != 1 {
+					t.Errorf("it holds %q, %s, after %d POSTs", at.ID, at.Origin, n)
+				}
+			})
+		}
+	}
+}
+
 // What a create made whose answer was lost is revoked although the reference to its API
 // cannot be followed any more.
 //
@@ -595,10 +619,22 @@ func TestAttemptTakenAway(t *testing.T) {
 //
 // contract: S11
 func TestKilledBeforeSending(t *testing.T) {
-	for name, g := range generations() {
+	cases := map[string]struct {
+		generation emulator.Generation
+		declared   bool
+		// at is how many creates are sent while the first one could still take effect.
+		at int
+	}{
+		"InPlace":    {generation: emulator.InPlace, declared: true, at: 1},
+		"Undeclared": {generation: emulator.InPlace},
+		"Legacy":     {generation: emulator.Legacy, declared: true},
+	}
+	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s"))
-			w.declareReal(g)
+			w := newWorld(t, tc.generation, tokenSecret("tok", secretToken), subscription("s"))
+			if tc.declared {
+				w.declareReal(tc.generation)
+			}
 			writes := 0
 			w.refuseWrites(func() bool { writes++; return writes > 2 })
 			_, _ = w.pass("s")
@@ -607,14 +643,14 @@ func TestKilledBeforeSending(t *testing.T) {
 			}
 			w.allowWrites()
 			w.restart()
-			at := map[emulator.Generation]int{emulator.InPlace: 1}[g]
-			for range 3 {
+			for _, d := range []time.Duration{0, 0, 56 * time.Second} {
+				w.wait(d)
 				_, err := w.pass("s")
-				if n := w.count(http.MethodPost); n != at {
-					t.Errorf("want %d creates right after the restart, got %d: %v", at, n, err)
+				if n := w.count(http.MethodPost); n != tc.at {
+					t.Errorf("want %d creates %s after the restart, got %d: %v", tc.at, d, n, err)
 				}
 			}
-			w.wait(time.Minute)
+			w.wait(3 * time.Second)
 			inForce(t, w.settle("s"))
 			if n := w.count(http.MethodPost); n != 1 {
 				t.Errorf("%d creates", n)
