@@ -470,6 +470,41 @@ func TestRecordOfAnotherPlace(t *testing.T) {
 	}
 }
 
+// A record that is right in all but the API, or the application, has nothing changed or deleted,
+// although nobody else holds what it names.
+//
+// contract: S17
+func TestRecordThatDoesNotFit(t *testing.T) {
+	cases := map[string]struct {
+		api, application string
+		fits             bool
+	}{
+		"Fits":        {api: "books", application: "app", fits: true},
+		"API":         {api: "films", application: "app"},
+		"Application": {api: "books", application: "stranger"},
+	}
+	for name, tc := range cases {
+		for dname, deleted := range map[string]bool{"Changed": false, "Deleted": true} {
+			t.Run(name+"/"+dname, func(t *testing.T) {
+				w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
+				w.addAPI("films")
+				books, _ := w.API("books")
+				id := w.byHand(map[string]any{"apiId": tc.api, "applicationId": tc.application, "subscriptionToken": "x"})
+				w.add(subscription("s", application("app"), theft(record.Baseline{ID: id, Endpoint: w.Endpoint(), GatewayID: w.GatewayID(), APIInternalID: books.InternalID})))
+				if deleted {
+					w.remove("s")
+					w.gone("s")
+				} else {
+					w.passes("s")
+				}
+				if n := w.Writes(); (n > 0) != tc.fits {
+					t.Errorf("%d writes; it fits: %t", n, tc.fits)
+				}
+			})
+		}
+	}
+}
+
 // openAttempt is a forged record of a create that asked for all that another one does.
 func openAttempt(w *world, id string) change {
 	return func(cr *v1alpha1.Subscription) {
