@@ -29,6 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/test/passtest"
 )
 
@@ -116,6 +117,39 @@ func TestImportCheck(t *testing.T) {
 	}
 }
 
+// An object that may create learns that an ID is taken, and no more than that. It sends nothing.
+//
+// contract: S18
+func TestRefusedImportThatMayCreate(t *testing.T) {
+	taken := map[string]func(w *world){
+		"Application": func(w *world) { w.byHand(byHandLike("x", "stranger", "theirs")) },
+		"API": func(w *world) {
+			w.addAPI("films")
+			w.byHand(map[string]any{"apiId": "films", "subscriptionToken": "x", "applicationId": "app", "externalRefId": "theirs"})
+		},
+		"Held": func(w *world) {
+			w.add(subscription("holder", externalRef("theirs"), application("app"), tokenIn("other")))
+			w.settle("holder")
+		},
+	}
+	said := map[string]string{}
+	for name, take := range taken {
+		w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
+		take(w)
+		writes := w.Writes()
+		w.add(subscription("s", externalName("theirs"), application("app"), status(v1alpha1.SubscriptionRevoked)))
+		cr, err := w.pass("s")
+		refused(t, cr, err, v1alpha1.ReasonImmutableField)
+		said[cr.GetCondition(xpv2.TypeSynced).Message] = name
+		if n := w.Writes() - writes; n != 0 {
+			t.Errorf("%s: %d writes", name, n)
+		}
+	}
+	if len(said) != 1 {
+		t.Errorf("they are told apart: %v", said)
+	}
+}
+
 // An import fills what the spec leaves open, once; afterwards an absent plan means
 // no plan.
 //
@@ -176,6 +210,35 @@ func TestLateInitialize(t *testing.T) {
 	}
 	if cr.Spec.ForProvider.SubscriptionPlanID != nil || cr.Spec.ForProvider.BillingCustomerID != nil {
 		t.Error("the spec was filled again")
+	}
+}
+
+// contract: S19
+func TestWhatIsLateInitialized(t *testing.T) {
+	type parameters = v1alpha1.SubscriptionParameters
+	there := &gateway.Subscription{
+		ID: "id", ExternalRefID: "id", APIID: "api", ApplicationID: "app",
+		SubscriptionPlanID: "plan", BillingCustomerID: "customer", BillingSubscriptionID: "billing", Status: "INACTIVE",
+	}
+	given := parameters{SubscriptionPlanID: ptr("mine"), BillingCustomerID: ptr("mine"), BillingSubscriptionID: ptr("mine"), Status: ptr(v1alpha1.SubscriptionRevoked)}
+	cases := map[string]struct {
+		reason     string
+		args, want parameters
+	}{
+		"Open": {
+			reason: "Plan, billing IDs and status are filled in, and not who it belongs to.",
+			want:   parameters{SubscriptionPlanID: ptr("plan"), BillingCustomerID: ptr("customer"), BillingSubscriptionID: ptr("billing"), Status: ptr(v1alpha1.SubscriptionInactive)},
+		},
+		"Given": {reason: "What the spec says stays.", args: given, want: given},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			cr := &v1alpha1.Subscription{Spec: v1alpha1.SubscriptionSpec{ForProvider: *tc.args.DeepCopy()}}
+			lateInitialize(cr, there)
+			if diff := cmp.Diff(tc.want, cr.Spec.ForProvider); diff != "" {
+				t.Errorf("%s lateInitialize(...): -want, +got:\n%s", tc.reason, diff)
+			}
+		})
 	}
 }
 
