@@ -166,16 +166,16 @@ func TestImmutableAtAdmission(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
 		w.gw.AddAPI("other")
-		waiting := w.subscription("waiting", "api")
-		w.create(waiting)
-		w.refused(waiting, gatewayv1alpha1.ReasonTokenSecretMissing)
-		edit(w, waiting, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = ptr("changed-before") })
-
-		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) {
+		settled := func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.ExternalRefID = ptr("ref")
 			s.Spec.ForProvider.BillingCustomerID = ptr("customer")
 			s.Spec.ForProvider.BillingSubscriptionID = ptr("billing")
-		})
+		}
+		waiting := w.subscription("waiting", "api", settled)
+		w.create(waiting)
+		w.refused(waiting, gatewayv1alpha1.ReasonTokenSecretMissing)
+
+		s := w.subscribed("one", settled)
 		writes := w.writes()
 		for field, change := range map[string]func(p *gatewayv1alpha1.SubscriptionParameters){
 			"externalRefId":         func(p *gatewayv1alpha1.SubscriptionParameters) { p.ExternalRefID = ptr("changed") },
@@ -184,6 +184,9 @@ func TestImmutableAtAdmission(t *testing.T) {
 			"billingCustomerId":     func(p *gatewayv1alpha1.SubscriptionParameters) { p.BillingCustomerID = ptr("changed") },
 			"billingSubscriptionId": func(p *gatewayv1alpha1.SubscriptionParameters) { p.BillingSubscriptionID = ptr("changed") },
 		} {
+			if err := tryEdit(w, waiting, func(s *gatewayv1alpha1.Subscription) { change(&s.Spec.ForProvider) }); err != nil {
+				t.Errorf("%s cannot be changed before there is anything: %v", field, err)
+			}
 			err := tryEdit(w, s, func(s *gatewayv1alpha1.Subscription) { change(&s.Spec.ForProvider) })
 			if err == nil || !strings.Contains(err.Error(), "spec.forProvider."+field) || !strings.Contains(err.Error(), "cannot be changed") {
 				t.Errorf("want a clear refusal of a changed %s, got: %v", field, err)

@@ -403,6 +403,30 @@ func TestImmutableFields(t *testing.T) {
 	})
 }
 
+// What a create asked for in vain is not settled.
+//
+// contract: S15
+func TestAllChangesBeforeItIsDeployed(t *testing.T) {
+	billed := func(customer, id string) change {
+		return func(cr *v1alpha1.Subscription) {
+			cr.Spec.ForProvider.BillingCustomerID, cr.Spec.ForProvider.BillingSubscriptionID = &customer, &id
+		}
+	}
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", externalRef("first"), application("app"), billed("customer", "billing")))
+	w.addAPI("films")
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Status(http.StatusBadRequest, "not now")))
+	cr, err := w.pass("s")
+	refused(t, cr, err, v1alpha1.ReasonRefused)
+
+	w.edit("s", externalRef("second"), api("films"), application("other"), billed("other-customer", "other-billing"))
+	inForce(t, w.settle("s"))
+	got := w.only()
+	want := []string{"second", "films", "other", "other-customer", "other-billing"}
+	if diff := cmp.Diff(want, []string{got.ID, got.APIHandle, got.ApplicationID, got.BillingCustomerID, got.BillingSubscriptionID}); diff != "" {
+		t.Errorf("at the gateway: -want, +got:\n%s", diff)
+	}
+}
+
 // What somebody changed at the gateway is set back; until then it is not ready.
 //
 // contract: S30, A1
