@@ -42,6 +42,8 @@ func TestSubscriptionAdmission(t *testing.T) {
 		names string
 	}{
 		"ID":            {`{"forProvider":{"externalRefId":"a1.B_c-d"}}`, ""},
+		"ShortestID":    {`{"forProvider":{"externalRefId":"A"}}`, ""},
+		"IDDigitFirst":  {`{"forProvider":{"externalRefId":"1a"}}`, ""},
 		"LongestID":     {`{"forProvider":{"externalRefId":"` + strings.Repeat("a", 64) + `"}}`, ""},
 		"TooLongID":     {`{"forProvider":{"externalRefId":"` + strings.Repeat("a", 65) + `"}}`, "spec.forProvider.externalRefId"},
 		"EmptyID":       {`{"forProvider":{"externalRefId":""}}`, "spec.forProvider.externalRefId"},
@@ -51,6 +53,7 @@ func TestSubscriptionAdmission(t *testing.T) {
 		"IDFragment":    {`{"forProvider":{"externalRefId":"a#b"}}`, "externalRefId must be 1 to 64"},
 		"IDEscaped":     {`{"forProvider":{"externalRefId":"a%2Fb"}}`, "externalRefId must be 1 to 64"},
 		"IDHyphenFirst": {`{"forProvider":{"externalRefId":"-"}}`, "externalRefId must be 1 to 64"},
+		"IDUnderscore":  {`{"forProvider":{"externalRefId":"_a"}}`, "externalRefId must be 1 to 64"},
 		"IDLineBreak":   {`{"forProvider":{"externalRefId":"a\n"}}`, "externalRefId must be 1 to 64"},
 		"IDUmlaut":      {`{"forProvider":{"externalRefId":"ä"}}`, "externalRefId must be 1 to 64"},
 
