@@ -385,22 +385,30 @@ func TestVouchedElsewhereLongAgo(t *testing.T) {
 	}
 }
 
-// What a create by another name of the gateway can have made is left to its object by who has
-// no more than a record: for an hour if that record is of the endpoint that it is looked at
-// from, and else for longer.
+// What a create can have made is left to its object by who has no more than a record: for an
+// hour if that record is of this endpoint and the create was sent to another, and else for longer.
 //
 // contract: S11
 func TestRecordWaitsForAnHour(t *testing.T) {
+	cases := map[string]struct {
+		// config is the one through which the create was sent.
+		config           string
+		recordHere, held bool
+	}{
+		"Here":      {config: "other", recordHere: true, held: true},
+		"Elsewhere": {config: "other"},
+		"SentHere":  {config: "default", recordHere: true},
+	}
 	for gname, g := range generations() {
-		for name, here := range map[string]bool{"Here": true, "Elsewhere": false} {
+		for name, tc := range cases {
 			t.Run(gname+"/"+name, func(t *testing.T) {
 				w := newWorld(t, g, tokenSecret("tok", secretToken))
 				w.declareReal(g)
 				w.addConfig("other", anotherName(w.URL()), configv1alpha1.GatewayGeneration(g))
-				w.add(subscription("asker", application("app"), externalRef("acme"), through("other")))
+				w.add(subscription("asker", application("app"), externalRef("acme"), through(tc.config)))
 				w.lost("asker", emulator.Cut().After())
 				b := record.Baseline{ID: w.only().ID, Endpoint: "http://elsewhere"}
-				if here {
+				if tc.recordHere {
 					b.Endpoint = w.Endpoint()
 				}
 				w.add(subscription("s", application("app"), theft(b)))
@@ -408,8 +416,8 @@ func TestRecordWaitsForAnHour(t *testing.T) {
 				cr, err := w.pass("s")
 				refused(t, cr, err, v1alpha1.ReasonConflict)
 				w.wait(2 * time.Minute)
-				if cr, err := w.pass("s"); cr.Status.Deployed != here {
-					t.Errorf("after an hour it is held: %t, want %t: %v", cr.Status.Deployed, here, err)
+				if cr, err := w.pass("s"); cr.Status.Deployed != tc.held {
+					t.Errorf("after an hour it is held: %t, want %t: %v", cr.Status.Deployed, tc.held, err)
 				}
 			})
 		}
