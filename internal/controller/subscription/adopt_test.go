@@ -580,3 +580,31 @@ func TestGenerationProbe(t *testing.T) {
 		})
 	}
 }
+
+// Before its first update such a gateway is asked once, with a plan that cannot exist, which
+// changes nothing.
+//
+// contract: S28
+func TestGenerationProbeOfAnUpdate(t *testing.T) {
+	for name, g := range generations() {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken))
+			fields, gold := byHandLike(secretToken, "app", ""), w.addPlan("Gold")
+			fields["subscriptionPlanId"] = gold.ID
+			id := w.byHand(fields)
+			w.add(subscription("s", externalName(id), application("app"), planID(gold.ID), status(v1alpha1.SubscriptionInactive)))
+			update := emulator.Match{Method: http.MethodPut, Where: func(r emulator.Request) bool { return r.N == 2 }}
+			w.Inject(emulator.FailOnce(update, emulator.Status(http.StatusInternalServerError, "no")))
+			if _, err := w.pass("s"); err == nil {
+				t.Fatal("want the update after the probe to fail")
+			}
+			if got := w.only(); got.SubscriptionPlanID != gold.ID || !w.LetThrough("books", secretToken) {
+				t.Errorf("the probe changed it: %+v", got)
+			}
+			inForce(t, w.settle("s"))
+			if n := w.count(http.MethodPut); n != 3 {
+				t.Errorf("%d PUTs, want 3: one probe and two tries", n)
+			}
+		})
+	}
+}
