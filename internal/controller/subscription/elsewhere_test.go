@@ -1231,7 +1231,8 @@ func TestCopyLosesAccess(t *testing.T) {
 		asked  v1alpha1.SubscriptionStatusValue
 		want   string
 	}{
-		"Revoked": {reason: "Access is taken away.", before: func(*world) {}, asked: v1alpha1.SubscriptionRevoked, want: "REVOKED"},
+		"Revoked":   {reason: "Access is taken away.", before: func(*world) {}, asked: v1alpha1.SubscriptionRevoked, want: "REVOKED"},
+		"Suspended": {reason: "Also for a while.", before: func(*world) {}, asked: v1alpha1.SubscriptionInactive, want: "INACTIVE"},
 		"RevokedAgain": {
 			reason: "Nobody gives it back.", asked: v1alpha1.SubscriptionRevoked, want: "REVOKED",
 			before: func(w *world) {

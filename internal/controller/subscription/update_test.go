@@ -212,6 +212,30 @@ func TestStatusNotTriedInVain(t *testing.T) {
 	}
 }
 
+// The status goes out alone whichever of token and plan the gateway refuses, with whichever code.
+//
+// contract: S23
+func TestStatusAloneAfterRefusal(t *testing.T) {
+	for name, f := range map[string]emulator.Fault{
+		"Token400": emulator.Status(http.StatusBadRequest, "subscriptionToken is too short"),
+		"Plan409":  emulator.Status(http.StatusConflict, "Subscription plan is full"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+			w.settle("s")
+			w.setToken("tok", otherToken)
+			w.edit("s", planID(w.addPlan("Gold").ID), status(v1alpha1.SubscriptionRevoked))
+			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, f))
+			if _, err := w.pass("s"); !kind.IsRefusal(err) {
+				t.Errorf("not a refusal: %v", err)
+			}
+			if got := w.only(); got.Status != "REVOKED" || got.SubscriptionPlanID != "" || !w.HoldsToken("uid-s", secretToken) {
+				t.Errorf("want the status alone in force: %+v", got)
+			}
+		})
+	}
+}
+
 // A plan that is about to be there is waited for, so that all goes out as one;
 // what takes access away waits for a minute at most.
 //
@@ -485,7 +509,7 @@ func TestForeignWrites(t *testing.T) {
 	if !w.HoldsToken("uid-s", secretToken) {
 		t.Error("the token was not set back")
 	}
-	for range 3 {
+	for range 10 {
 		foreign()
 		cr, err := w.pass("s")
 		if err != nil {
@@ -836,21 +860,28 @@ func TestForeignWriteAfterUpdateThatCameToNothing(t *testing.T) {
 	}
 }
 
-// A revocation that is sent again does not depend on lists.
+// A revocation or suspension that is sent again does not depend on lists.
 //
-// contract: S23, A10
+// contract: S23, A4, A10
 func TestRevocationWhileListsFail(t *testing.T) {
-	cases := map[string]emulator.Fault{"Refused": emulator.Status(http.StatusInternalServerError, "no"), "Unanswered": emulator.Cut()}
-	for name, fault := range cases {
+	cases := map[string]struct {
+		fault emulator.Fault
+		asked v1alpha1.SubscriptionStatusValue
+	}{
+		"Refused":    {fault: emulator.Status(http.StatusInternalServerError, "no"), asked: v1alpha1.SubscriptionRevoked},
+		"Unanswered": {fault: emulator.Cut(), asked: v1alpha1.SubscriptionRevoked},
+		"Suspension": {fault: emulator.Cut(), asked: v1alpha1.SubscriptionInactive},
+	}
+	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
 			w.settle("s")
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().Before()))
-			w.edit("s", status(v1alpha1.SubscriptionRevoked))
+			w.edit("s", status(tc.asked))
 			if _, err := w.pass("s"); err == nil {
 				t.Fatal("want the first try to fail")
 			}
-			w.Inject(emulator.While(func() bool { return true }, emulator.Match{Lists: true}, fault))
+			w.Inject(emulator.While(func() bool { return true }, emulator.Match{Lists: true}, tc.fault))
 			w.drift = time.Minute
 			w.restart()
 			// The lists of another object make a gateway that does not answer them count as dead.
@@ -859,8 +890,8 @@ func TestRevocationWhileListsFail(t *testing.T) {
 				w.wait(2 * time.Minute)
 				_, _ = w.pass("other")
 			}
-			if _, err := w.pass("s"); w.only().Status != "REVOKED" {
-				t.Errorf("it is not revoked: %v", err)
+			if _, err := w.pass("s"); w.only().Status != string(tc.asked) {
+				t.Errorf("it is not %s: %v", tc.asked, err)
 			}
 		})
 	}
