@@ -227,8 +227,11 @@ func TestDeleteWhileAttemptIsOpen(t *testing.T) {
 		if n := len(w.Subscriptions()); n != 2 {
 			t.Errorf("%d subscriptions, want 2: none of them may be guessed at", n)
 		}
-		if w.events.count("LeftBehind") != 1 {
-			t.Error("no event names what may be left behind")
+		told := w.events.messages("LeftBehind")
+		for _, s := range w.Subscriptions() {
+			if len(told) != 1 || !strings.Contains(told[0], s.ID) {
+				t.Errorf("want one event that names %q, got %q", s.ID, told)
+			}
 		}
 	})
 }
@@ -396,8 +399,8 @@ func TestOpenAttemptAtAnotherGateway(t *testing.T) {
 			if n := len(other.Subscriptions()); n != 1 {
 				t.Error("a subscription at another gateway was deleted")
 			}
-			if w.events.count("LeftBehind") == 0 {
-				t.Error("no event says what could not be checked")
+			if told := w.events.messages("LeftBehind"); len(told) == 0 || !strings.Contains(told[0], `"same"`) || !strings.Contains(told[0], w.Endpoint()) {
+				t.Errorf("no event says what could not be checked, and where: %q", told)
 			}
 		})
 	}
