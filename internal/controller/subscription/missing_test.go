@@ -21,6 +21,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
@@ -89,6 +91,39 @@ func TestMissingAPIIsAskedForOnce(t *testing.T) {
 			if name == "Create" {
 				inForce(t, w.settle("a"))
 				inForce(t, w.settle("b"))
+			}
+		})
+	}
+}
+
+// That an API is missing is not taken on trust from another configuration, nor by who has an
+// interval of its own.
+//
+// contract: A3
+func TestWhoAsksForAMissingAPIItself(t *testing.T) {
+	cases := map[string]struct {
+		reason string
+		change change
+		want   int
+	}{
+		"SameConfig":  {reason: "Another one has just asked.", change: through("default")},
+		"OtherConfig": {reason: "Other credentials may be told otherwise.", change: through("other"), want: 1},
+		"OwnInterval": {reason: "It is to know sooner.", change: annotated(meta.AnnotationKeyPollInterval, "10s"), want: 1},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken),
+				subscription("a", api("nowhere")), subscription("b", api("nowhere"), application("other"), tokenIn("other"), tc.change))
+			w.addConfig("other", w.URL(), "")
+			w.poll = 30 * time.Second
+			_, _ = w.pass("b")
+			w.wait(w.poll)
+			_, _ = w.pass("a")
+			w.ResetJournal()
+			cr, err := w.pass("b")
+			refused(t, cr, err, v1alpha1.ReasonAPIMissing)
+			if n := w.Count(emulator.Match{}); n != tc.want {
+				t.Errorf("%s\n%d requests, want %d", tc.reason, n, tc.want)
 			}
 		})
 	}
