@@ -78,3 +78,34 @@ func TestVanishes(t *testing.T) {
 		t.Error("not forgotten")
 	}
 }
+
+// What was created again three times within an hour waits for ten minutes.
+//
+// contract: S30
+func TestVanishesWithinAnHour(t *testing.T) {
+	cases := map[string]struct {
+		reason string
+		// minutes at which it was created again, and at which it is gone once more.
+		recreated []int
+		gone      int
+		want      bool
+	}{
+		"Twice":       {reason: "It is created a third time at once.", recreated: []int{0, 1}, gone: 2},
+		"WithinHour":  {reason: "All of an hour counts.", recreated: []int{0, 30, 58}, gone: 59, want: true},
+		"OverAnHour":  {reason: "What is longer ago does not.", recreated: []int{0, 30, 58}, gone: 61},
+		"NineMinutes": {reason: "The pause is not over.", recreated: []int{0, 1, 2}, gone: 11, want: true},
+		"TenMinutes":  {reason: "Now it is.", recreated: []int{0, 1, 2}, gone: 12},
+		"NextPause":   {reason: "Another one follows the next try.", recreated: []int{0, 1, 2, 12}, gone: 21, want: true},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			start, c := time.Unix(0, 0), &Contests{}
+			for _, at := range tc.recreated {
+				c.Recreated("u", start.Add(time.Duration(at)*time.Minute))
+			}
+			if got := c.Vanishes("u", start.Add(time.Duration(tc.gone)*time.Minute)); got != tc.want {
+				t.Errorf("%s\nVanishes(...): want %t, got %t", tc.reason, tc.want, got)
+			}
+		})
+	}
+}
