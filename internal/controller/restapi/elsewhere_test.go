@@ -104,6 +104,27 @@ func TestErasedMarkOfTheHolder(t *testing.T) {
 	}
 }
 
+// By another name of the gateway it does not, once status no longer knows when the API was
+// created.
+//
+// contract: R2
+func TestErasedMarkAndForgottenCreation(t *testing.T) {
+	mg := managedBooks()
+	b := newBench(t, mg)
+	held := b.settle(mg)
+	held.Status.AtProvider.CreationStamp = nil
+	if err := b.Kube.Status().Update(t.Context(), held); err != nil {
+		t.Fatal(err)
+	}
+	b.mark("books", "")
+	b.at.Endpoint = "http://another-name"
+	got, err := b.pass(mg)
+	refusedFor(t, got, err, v1alpha1.ReasonGatewayChanged)
+	if o := b.owner("books"); o != "" {
+		t.Errorf("its owner is %q", o)
+	}
+}
+
 // Nor is it taken by one that earned an API of that handle at a gateway of its own, which says that it was
 // created in the same second: to the microsecond nobody guesses it.
 //
@@ -135,7 +156,7 @@ func TestErasedMarkAndGuessedSecond(t *testing.T) {
 // What somebody holds at another gateway is no reason to keep others from the same handle
 // here.
 //
-// contract: R2, S12, A5
+// contract: R2, S12, S30, A5
 func TestEarnedElsewhereBlocksNothing(t *testing.T) {
 	thief := managedBooks(preset("books"), func(mg *v1alpha1.RestApi) {
 		mg.Namespace, mg.Name, mg.UID = "team-b", "thief", "uid-thief"
@@ -151,6 +172,10 @@ func TestEarnedElsewhereBlocksNothing(t *testing.T) {
 	if o := b.owner("books"); o != "cluster-1/team-a/books" {
 		t.Errorf("its owner is %q", o)
 	}
+	// Nor from creating it again.
+	b.Gateway.DeleteAPI("books")
+	b.memory = &memory{} // The provider was restarted.
+	ready(t, b.settle(mg))
 }
 
 // What was asked for where the configuration no longer leads, and was not answered, is told of

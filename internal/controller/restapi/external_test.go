@@ -545,7 +545,7 @@ func TestDeletedWithAnUnusableRecord(t *testing.T) {
 
 // What is under the handle is left alone, unless it was asked for.
 //
-// contract: R1, R2
+// contract: R1, R2, A8
 func TestTaken(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -599,6 +599,9 @@ func TestTaken(t *testing.T) {
 			}
 			if n := passtest.Counted(t, b.metrics, "apiplatform_adoptions_total", "RestApi"); n != float64(len(b.Events.With("Adopted"))) || n == 0 && tc.origin == v1alpha1.OriginAdopted {
 				t.Errorf("%v adoptions are counted", n)
+			}
+			if n := len(b.Events.With("Adopted")); tc.origin != "" && n != 1 {
+				t.Errorf("it is told %d times, want once", n)
 			}
 			if n := b.Gateway.Count(emulator.Match{Method: http.MethodPost}); n != 0 {
 				t.Errorf("%d POSTs", n)
@@ -1419,6 +1422,50 @@ func TestPlanReferences(t *testing.T) {
 	if a, _ := b.Gateway.API("books"); !cmp.Equal([]string{"Silver"}, a.SubscriptionPlans) {
 		t.Errorf("plans %v", a.SubscriptionPlans)
 	}
+}
+
+// A plan that is missing keeps no API from its deletion.
+//
+// contract: S32
+func TestDeletedWithoutItsPlan(t *testing.T) {
+	mg := managedBooks()
+	b := newBench(t, mg)
+	b.settle(mg)
+	b.edit(mg, func(mg *v1alpha1.RestApi) {
+		mg.Spec.ForProvider.SubscriptionPlanRefs = []v1alpha1.Reference{{Name: "gone"}}
+	})
+	b.delete(mg)
+	b.gone(mg)
+	if n := len(b.Gateway.APIs()); n != 0 {
+		t.Errorf("%d are left behind", n)
+	}
+}
+
+// An API that waits for a plan is tried at once when that is there.
+//
+// contract: A3
+func TestCauses(t *testing.T) {
+	mg := managedBooks(func(mg *v1alpha1.RestApi) {
+		mg.Spec.ForProvider.SubscriptionPlanRefs = []v1alpha1.Reference{{Name: "gold"}}
+	})
+	b := newBench(t, mg)
+	k, gold := newKind(b.Kube), plan("gold", "", "Gold")
+	changes := func(what string, want bool, change func() error) {
+		t.Helper()
+		before := k.Causes(t.Context(), mg)
+		if err := change(); err != nil {
+			t.Fatal(err)
+		}
+		if got := k.Causes(t.Context(), mg) != before; got != want {
+			t.Errorf("%s changes: %t, want %t", what, got, want)
+		}
+	}
+	changes("a plan that is not referred to", false, func() error { return b.Kube.Create(t.Context(), plan("silver", "", "Silver")) })
+	changes("a plan that comes", true, func() error { return b.Kube.Create(t.Context(), gold) })
+	changes("a plan that is at the gateway", true, func() error {
+		gold.Status = plan("gold", b.at.Endpoint, "Gold").Status
+		return b.Kube.Status().Update(t.Context(), gold)
+	})
 }
 
 // case: G11
