@@ -292,14 +292,15 @@ func TestClaimedElsewhere(t *testing.T) {
 // What somebody holds at another gateway, which calls itself like this one, keeps nobody
 // with more than a record from what it holds, nor from deleting it.
 //
-// contract: P1, S12, S32, A5
+// contract: P1, S12, S30, S32, A5
 func TestEarnedElsewhereBlocksNothing(t *testing.T) {
 	cases := map[string]struct {
-		happens func(b *bench, mg *v1alpha1.SubscriptionPlan)
-		deleted bool
+		happens           func(b *bench, mg *v1alpha1.SubscriptionPlan)
+		deleted, vanished bool
 	}{
 		"Held":        {happens: func(b *bench, mg *v1alpha1.SubscriptionPlan) { b.settle(mg) }},
 		"JustCreated": {happens: func(b *bench, mg *v1alpha1.SubscriptionPlan) { _, _ = b.pass(mg) }},
+		"Vanished":    {happens: func(b *bench, mg *v1alpha1.SubscriptionPlan) { b.settle(mg) }, vanished: true},
 		"Deleted":     {happens: func(b *bench, mg *v1alpha1.SubscriptionPlan) { b.settle(mg) }, deleted: true},
 	}
 	for name, tc := range cases {
@@ -314,6 +315,9 @@ func TestEarnedElsewhereBlocksNothing(t *testing.T) {
 				ID: p.ID, Endpoint: "http://elsewhere", GatewayID: b.Gateway.GatewayID(), PlanName: "Gold", CreationStamp: conditions.Milliseconds(time.Unix(1, 0)),
 			}})
 			b.memory = &memory{}
+			if tc.vanished {
+				b.Gateway.DeletePlan(p.ID)
+			}
 			if tc.deleted {
 				b.delete(mg)
 				b.gone(mg)
@@ -530,6 +534,9 @@ func TestEmptyGatewayInItsPlace(t *testing.T) {
 			if n := len(b.Gateway.Plans()); n != left || named(got) != held {
 				t.Errorf("%v: %d plans, want %d; it holds %s, want %s", policies, n, left, named(got), held)
 			}
+		}
+		if told := b.Events.With("LeftBehind"); len(told) != left {
+			t.Errorf("%v: %d are left, and told is %q", policies, left, told)
 		}
 		b.at.Accepted = true
 		ready(t, b.settle(mg))

@@ -560,6 +560,31 @@ func TestTwoOfOneName(t *testing.T) {
 	ready(t, b.settle(mg))
 }
 
+// A plan is not held by who only observes it.
+//
+// contract: P1
+func TestObserversHoldNothing(t *testing.T) {
+	b := newBench(t, emulator.Options{})
+	p, _ := b.Gateway.AddPlan("Gold")
+	observe := only(xpv2.ManagementActionObserve)
+	observers := []*v1alpha1.SubscriptionPlan{managedGold(observe, preset(p.ID)), managedGold(observe, other)}
+	for _, mg := range observers {
+		b.add(mg)
+	}
+	for range 2 {
+		for _, mg := range observers {
+			if got, err := b.pass(mg); err != nil || got.Status.AtProvider.ID != p.ID {
+				t.Errorf("%s sees %q, want %q: %v", mg.GetUID(), got.Status.AtProvider.ID, p.ID, err)
+			}
+		}
+	}
+	adopter := managedGold(adopt, func(mg *v1alpha1.SubscriptionPlan) { mg.Name, mg.UID = "adopter", "uid-adopter" })
+	b.add(adopter)
+	if got := b.settle(adopter); meta.GetExternalName(got) != p.ID {
+		t.Errorf("it holds %q, want %q", meta.GetExternalName(got), p.ID)
+	}
+}
+
 // A name that is asked for no more is free.
 //
 // contract: A3
@@ -936,6 +961,26 @@ func TestDeleteInUse(t *testing.T) {
 				t.Error("left behind")
 			}
 		})
+	}
+}
+
+// All subscriptions that use a plan are counted, and no others.
+//
+// contract: P5
+func TestUsersAreCounted(t *testing.T) {
+	mg := managedGold()
+	b := newBench(t, emulator.Options{}, mg)
+	gold := meta.GetExternalName(b.settle(mg))
+	silver, _ := b.Gateway.AddPlan("Silver")
+	b.Gateway.AddAPI("books")
+	for n, plan := range []string{gold, silver.ID, gold, ""} {
+		if _, ok := b.Gateway.AddSubscription(emulator.Subscription{APIHandle: "books", SubscriptionPlanID: plan}, fmt.Sprint("token-", n)); !ok {
+			t.Fatal("cannot subscribe")
+		}
+	}
+	b.delete(mg)
+	if _, err := b.pass(mg); err == nil || !strings.Contains(err.Error(), "in use by 2 subscriptions ") {
+		t.Errorf("error %v", err)
 	}
 }
 
