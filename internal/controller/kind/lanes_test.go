@@ -224,6 +224,24 @@ func TestLanesInTurn(t *testing.T) {
 	}
 }
 
+// What is edited waits as a create while it holds nothing, so that it takes turns with edits.
+//
+// contract: A4
+func TestWaitsAsCreateOrChange(t *testing.T) {
+	for deployed, want := range map[bool]purpose{false: toCreate, true: toChange} {
+		o := subscription(func(o *gatewayv1alpha1.Subscription) { o.Status.Deployed = deployed })
+		b, lane := newBench(t, o), laneOf(o)
+		for range b.lanes.width {
+			b.lanes.enter(lane, &pass{}, request("in"), toLook, start)
+		}
+		b.pace.await(request(o.GetName()))
+		b.reconcile()
+		if got := b.lanes.m[lane].waits[request(o.GetName())]; got != want {
+			t.Errorf("deployed %t: it waits for purpose %d, want %d", deployed, got, want)
+		}
+	}
+}
+
 // Whoever is gone leaves its place to the next.
 //
 // contract: A4
