@@ -19,6 +19,7 @@ package providerconfig
 import (
 	"errors"
 	"fmt"
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -34,6 +35,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/passtest"
 )
 
 // A configuration is ready if nothing is known to be wrong and all that is needed
@@ -82,6 +85,45 @@ func TestConditions(t *testing.T) {
 			tc.want.Type, tc.want.ObservedGeneration = xpv2.TypeReady, 7
 			if diff := cmp.Diff(tc.want, got); diff != "" {
 				t.Errorf("-want, +got:\n%s", diff)
+			}
+		})
+	}
+}
+
+// Calls that were made anyway spare the probe for a poll, unless something is wrong.
+//
+// contract: C3
+func TestProbe(t *testing.T) {
+	cases := map[string]struct {
+		reason    string
+		forbidden bool
+		since     time.Duration
+		want      int
+	}{
+		"Called":    {reason: "A call has just shown that all is well."},
+		"NotCalled": {reason: "There was none for a poll.", since: time.Minute, want: 1},
+		"Wrong":     {reason: "It is to be noticed when the role is granted.", forbidden: true, want: 1},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			b := passtest.New(t, emulator.Options{}, nil)
+			r := &reconciler{gateways: b.Pool(t), clock: b, poll: time.Minute}
+			ref := connection.Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: "default"}
+			gw, err := r.gateways.ForConfig(t.Context(), ref)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if tc.forbidden {
+				b.Gateway.Inject(emulator.FailOnce(emulator.Match{}, emulator.Denied(http.StatusForbidden)))
+			}
+			_, _ = gw.ListRestAPIs(t.Context())
+			b.Advance(tc.since)
+			b.Gateway.ResetJournal()
+			if err := r.probe(t.Context(), ref); err != nil {
+				t.Fatal(err)
+			}
+			if n := b.Gateway.Count(emulator.Match{}); n != tc.want {
+				t.Errorf("%s\n%d probes, want %d", tc.reason, n, tc.want)
 			}
 		})
 	}
