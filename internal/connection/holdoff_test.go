@@ -30,6 +30,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -411,5 +412,29 @@ func TestOAuth2NoAnswer(t *testing.T) {
 				t.Errorf("got %q, may have been applied %v", gateway.ReasonOf(err), gateway.MayHaveBeenApplied(err))
 			}
 		})
+	}
+}
+
+// The time-out of a configuration bounds the request for a token too.
+//
+// contract: A7, C1
+func TestOAuth2HasADeadline(t *testing.T) {
+	release := make(chan struct{})
+	defer close(release)
+	idp := serve(t, func(http.ResponseWriter, *http.Request) { <-release })
+	w := newWorld(t, creds("x"), config("http://gw.invalid", func(c *v1alpha1.ProviderConfig) {
+		c.Spec.Timeout = &metav1.Duration{Duration: 50 * time.Millisecond}
+		c.Spec.Credentials = v1alpha1.Credentials{
+			Source: v1alpha1.CredentialsOAuth2ClientCredentials,
+			OAuth2: &v1alpha1.OAuth2Credentials{
+				OAuth2Settings:  v1alpha1.OAuth2Settings{TokenURL: idp.URL, ClientID: "client"},
+				ClientSecretRef: v1alpha1.SecretKeyReference{Name: "creds", Key: "password"},
+			},
+		}
+	}))
+	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	defer cancel()
+	if err := w.must(t).Probe(ctx); err == nil || ctx.Err() != nil {
+		t.Errorf("want it to give up by itself, got %v", err)
 	}
 }

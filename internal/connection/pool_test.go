@@ -629,6 +629,27 @@ func TestRotation(t *testing.T) {
 	}
 }
 
+// contract: A6
+func TestBearerTokenRotation(t *testing.T) {
+	var sent atomic.Value
+	c := clusterConfig(nil)
+	c.Spec.Endpoint = serve(t, func(w http.ResponseWriter, r *http.Request) {
+		sent.Store(r.Header.Get("Authorization"))
+		ok(w, r)
+	}).URL
+	w := newWorld(t, c, secretObject("platform", "creds", nil))
+	for _, token := range []string{"first", "second"} {
+		w.update(t, secretObject("platform", "creds", map[string]string{"token": token}))
+		g, err := w.For(t.Context(), clusterRef(), "team")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := g.Probe(t.Context()); err != nil || sent.Load() != "Bearer "+token {
+			t.Errorf("want %s in use, got %v: %v", token, sent.Load(), err)
+		}
+	}
+}
+
 // contract: A7, A10
 func TestReadsAndClients(t *testing.T) {
 	w := newWorld(t, config("http://gw"), creds("x"))
