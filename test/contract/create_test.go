@@ -370,6 +370,24 @@ func TestWaitsAPollAtMost(t *testing.T) {
 	})
 }
 
+// Nor is a RestApi.
+//
+// contract: A3, S14
+func TestWaitsAPollAtMostForARestApi(t *testing.T) {
+	in(t, emulator.InPlace, func(_ *testing.T, w *world) {
+		s := w.asked("one", func(s *gatewayv1alpha1.Subscription) {
+			s.Spec.ForProvider.APIID, s.Spec.ForProvider.APIIDRef = nil, &gatewayv1alpha1.Reference{Name: "books"}
+		})
+		w.refused(s, gatewayv1alpha1.ReasonAPIMissing)
+		w.eventually("it is tried eight times", func() error {
+			if n := w.told(s, "CannotObserveExternalResource"); n < 8 {
+				return fmt.Errorf("%d times", n)
+			}
+			return nil
+		})
+	})
+}
+
 // An API that a gateway does not know is asked for about once per poll, however many wait
 // for it, and nothing else is done meanwhile. Once it is there, all go on.
 //

@@ -344,8 +344,14 @@ func TestPlanAdmission(t *testing.T) {
 		if !kerrors.IsInvalid(err) || !strings.Contains(err.Error(), "not clear it") {
 			t.Errorf("want a refusal with the reason, got %v", err)
 		}
-		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.ThrottleLimitCount = ptr(int64(6)) })
+		later := time.Now().Add(2 * time.Hour).Truncate(time.Second)
+		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+			p.Spec.ForProvider.ThrottleLimitCount, p.Spec.ForProvider.ExpiryTime = ptr(int64(6)), &metav1.Time{Time: later}
+		})
 		w.ready(p)
+		if at, _ := w.gw.Plan(externalName(p)); at.ThrottleLimitCount != 6 || !at.ExpiryTime.Equal(later) {
+			t.Errorf("want both changed, got %+v", at)
+		}
 	})
 }
 
