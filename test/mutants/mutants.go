@@ -336,6 +336,12 @@ func mutants() []mutant {
 			`look.Urgent = true`, ``),
 		in("subscription", "revocation-awaits-plans", "S23", "references.go",
 			`if e.revokes(cr) {`, `if false {`),
+		in("restapi", "api-uncounted", "S30", "observe.go",
+			`	e.tellHeld(mg)
+`, ``),
+		in("subscriptionplan", "plan-uncounted", "S30", "observe.go",
+			`	e.tellHeld(mg)
+`, ``),
 		in("subscription", "lists-take-every-try", "S23", "observe.go",
 			`ctx = connection.ForRevocation(ctx)`, ``),
 		in("subscription", "copy-keeps-access", "S23", "elsewhere.go",

@@ -275,7 +275,7 @@ func Pass[T resource.ModernManaged](t Tester, b *Bench, gvk schema.GroupVersionK
 			RemoveFinalizerFn: func(ctx context.Context, o resource.Object) error { return setFinalizers(ctx, b.Kube, o, nil) },
 		}),
 		managed.WithManagementPolicies(),
-		managed.WithRecorder(event.NewNopRecorder()),
+		managed.WithRecorder(b.Events),
 		managed.WithTimeout(time.Minute),
 	)
 	b.setRunning(true)
@@ -392,6 +392,17 @@ func (e *Events) With(reason event.Reason) []string {
 	for _, ev := range e.all {
 		if ev.Reason == reason {
 			out = append(out, ev.Message)
+		}
+	}
+	return out
+}
+
+// Count returns how many events there are with each of the reasons, if any.
+func (e *Events) Count(reasons ...event.Reason) map[string]int {
+	out := map[string]int{}
+	for _, r := range reasons {
+		if n := len(e.With(r)); n > 0 {
+			out[string(r)] = n
 		}
 	}
 	return out

@@ -20,7 +20,6 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -58,11 +57,17 @@ func (e *external) Create(ctx context.Context, mg *v1alpha1.RestApi) (managed.Ex
 
 // recreated tells, where the API was held before, that it was gone.
 func (e *external) recreated(mg *v1alpha1.RestApi) {
-	if e.found.baseline == nil {
+	if e.found.baseline == nil || sawCreated(mg, e.found.got) {
 		return
 	}
 	e.memory.contests.Recreated(mg.GetUID(), e.now())
-	e.events.Event(mg, event.Warning("Recreated", errors.New("the API was gone at the gateway and was created again")))
+	e.events.Event(mg, kind.Recreated("API"))
+}
+
+// adopted tells that the API was there before it was held.
+func (e *external) adopted(mg *v1alpha1.RestApi) {
+	e.metrics.Adopted(gateway.KindRestAPI)
+	e.events.Event(mg, kind.Adopted("API"))
 }
 
 // conflict finds out what a 409 is about. The gateway compares names before
@@ -77,6 +82,7 @@ func (e *external) conflict(ctx context.Context, mg *v1alpha1.RestApi) error {
 	e.found = f
 	switch f.verdict.action {
 	case manage:
+		e.recreated(mg)
 		e.keepRecord(mg)
 		return nil
 	case take:
@@ -101,8 +107,7 @@ func (e *external) takeOver(ctx context.Context, mg *v1alpha1.RestApi) error {
 	if _, err := e.UpdateRestAPI(ctx, f.handle, keep(f.want, f.got)); err != nil {
 		return e.failed(mg, err, xpv2.Creating())
 	}
-	e.metrics.Adopted(gateway.KindRestAPI)
-	e.events.Event(mg, event.Normal("Adopted", "Took over the API that was at the gateway"))
+	e.adopted(mg)
 	e.keepRecord(mg)
 	return nil
 }

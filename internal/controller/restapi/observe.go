@@ -483,7 +483,23 @@ func (e *external) hold(ctx context.Context, mg *v1alpha1.RestApi) error {
 		// from us.
 		record.WriteAttempt(mg, record.Attempt{AskedID: f.handle, Preset: f.preset, Endpoint: e.at.Endpoint, Outcome: record.Refused})
 	}
-	return errors.Wrap(kind.RecordHeld(ctx, e.kube, mg), "cannot record what is held")
+	if err := kind.RecordHeld(ctx, e.kube, mg); err != nil {
+		return errors.Wrap(err, "cannot record what is held")
+	}
+	e.tellHeld(mg)
+	return nil
+}
+
+// tellHeld tells how an API came to be held, where no create was answered that would have.
+func (e *external) tellHeld(mg *v1alpha1.RestApi) {
+	switch f := e.found; {
+	case f.verdict.action == take, open(f.attempt) && !f.attempt.AbsentBefore:
+		e.adopted(mg)
+	case open(f.attempt) && f.baseline == nil:
+		e.events.Event(mg, kind.FoundCreated("API"))
+	case open(f.attempt):
+		e.recreated(mg)
+	}
 }
 
 func (e *external) baseline(mg *v1alpha1.RestApi, handle string) record.Baseline {

@@ -20,7 +20,6 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -89,7 +88,13 @@ func (e *external) recreated(mg *v1alpha1.SubscriptionPlan) {
 		return
 	}
 	e.memory.contests.Recreated(mg.GetUID(), e.now())
-	e.events.Event(mg, event.Warning("Recreated", errors.New("the plan was gone at the gateway and was created again")))
+	e.events.Event(mg, kind.Recreated("plan"))
+}
+
+// adopted tells that the plan was there before it was held.
+func (e *external) adopted(mg *v1alpha1.SubscriptionPlan) {
+	e.metrics.Adopted(gateway.KindSubscriptionPlan)
+	e.events.Event(mg, kind.Adopted("plan"))
 }
 
 // conflict finds out whose the plan is that has the name: ours, if an earlier
@@ -106,6 +111,9 @@ func (e *external) conflict(ctx context.Context, mg *v1alpha1.SubscriptionPlan) 
 	e.found = f
 	switch f.verdict.action {
 	case manage:
+		if f.how == byAttempt {
+			e.recreated(mg)
+		}
 		e.keepRecord(mg, f.got)
 		return nil
 	case take:
@@ -131,8 +139,7 @@ func (e *external) takeOver(ctx context.Context, mg *v1alpha1.SubscriptionPlan) 
 			return e.failed(mg, err, xpv2.Creating())
 		}
 	}
-	e.metrics.Adopted(gateway.KindSubscriptionPlan)
-	e.events.Event(mg, event.Normal("Adopted", "Took over the plan that was at the gateway"))
+	e.adopted(mg)
 	e.keepRecord(mg, f.got)
 	return nil
 }

@@ -339,17 +339,28 @@ func (e *external) manage(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 			return managed.ExternalObservation{}, err
 		}
 	}
-	imported := e.found.baseline == nil && e.found.how == byID
 	filled, err := e.hold(ctx, mg)
 	if err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	if imported {
-		e.events.Event(mg, event.Normal("Imported", fmt.Sprintf("Plan %q at the gateway is held from now on", e.found.got.ID)))
-	}
+	e.tellHeld(mg)
 	o, err := e.compare(mg)
 	o.ResourceLateInitialized = filled
 	return o, err
+}
+
+// tellHeld tells how a plan came to be held, where no create was answered that would have.
+func (e *external) tellHeld(mg *v1alpha1.SubscriptionPlan) {
+	switch f := e.found; {
+	case f.verdict.action == take:
+		e.adopted(mg)
+	case f.how == byID && f.baseline == nil:
+		e.events.Event(mg, event.Normal("Imported", fmt.Sprintf("Plan %q at the gateway is held from now on", f.got.ID)))
+	case f.how == byAttempt && f.baseline == nil:
+		e.events.Event(mg, kind.FoundCreated("plan"))
+	case f.how == byAttempt:
+		e.recreated(mg)
+	}
 }
 
 // putBack a record that somebody changed, or that is about another endpoint, before

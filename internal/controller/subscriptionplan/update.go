@@ -20,7 +20,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
@@ -48,8 +47,7 @@ func (e *external) Update(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 		if _, err := e.hold(ctx, mg); err != nil {
 			return managed.ExternalUpdate{}, err
 		}
-		e.metrics.Adopted(gateway.KindSubscriptionPlan)
-		e.events.Event(mg, event.Normal("Adopted", "Took over the plan that was at the gateway"))
+		e.adopted(mg)
 	}
 
 	mg.Status.Deployed = true
