@@ -24,7 +24,7 @@ import (
 	"github.com/alecthomas/kong"
 )
 
-// A poll is a minute, and nothing is left alone for more than an hour, unless somebody
+// A poll is 30 s, and nothing is left alone for more than an hour, unless somebody
 // says so: docs/promises.md counts in polls.
 func TestDefaults(t *testing.T) {
 	o := &options{}

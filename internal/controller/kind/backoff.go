@@ -35,6 +35,14 @@ type backoff struct {
 	n  map[types.UID]int
 }
 
+// afterFailures is the back-off of what fails for the moment.
+func afterFailures() *backoff { return &backoff{base: time.Second, most: time.Minute, factor: 2} }
+
+// afterRequeues is the back-off of what the runtime wants another pass of, without an error.
+func afterRequeues() *backoff {
+	return &backoff{base: 10 * time.Millisecond, most: time.Minute, factor: 4}
+}
+
 // next is how long to wait this time.
 func (b *backoff) next(uid types.UID) time.Duration {
 	b.mu.Lock()

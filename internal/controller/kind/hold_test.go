@@ -131,7 +131,7 @@ func TestHoldInvariants(t *testing.T) {
 //
 // contract: A3
 func TestBackoff(t *testing.T) {
-	b := &backoff{base: time.Second, most: time.Minute, factor: 2}
+	b := afterFailures()
 	near := func(got, want time.Duration) bool {
 		return got >= time.Duration(0.8*float64(want)) && got <= time.Duration(1.2*float64(want))
 	}
@@ -157,7 +157,7 @@ func TestBackoff(t *testing.T) {
 
 // All of it is used by many reconciles at once.
 func TestMemoriesAreSafe(*testing.T) {
-	h, b, n, w := &holds{}, &backoff{base: time.Second, most: time.Minute, factor: 2}, &names{}, &Writes{}
+	h, b, n, w := &holds{}, afterFailures(), &names{}, &Writes{}
 	var wg sync.WaitGroup
 	for i := range 20 {
 		wg.Go(func() {

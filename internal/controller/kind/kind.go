@@ -289,8 +289,8 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		poll:     o.PollInterval,
 		lanes:    newLanes(o.MaxConcurrentReconciles),
 		pace:     newPace(o.GlobalRateLimiter),
-		failures: backoff{base: time.Second, most: time.Minute, factor: 2},
-		requeues: backoff{base: 10 * time.Millisecond, most: time.Minute, factor: 4},
+		failures: afterFailures(),
+		requeues: afterRequeues(),
 	}
 
 	o.Users.set(k.GroupVersionKind.GroupKind(), all.users)

@@ -59,8 +59,8 @@ type reconciler[T resource.ModernManaged] struct {
 	pace     *pace
 	outages  outages
 	holds    holds
-	failures backoff
-	requeues backoff
+	failures *backoff
+	requeues *backoff
 
 	// names remember the UID behind a name, to forget it once the name is gone.
 	names names

@@ -98,8 +98,8 @@ func newBench(t *testing.T, objects ...client.Object) *bench {
 		poll:     time.Minute,
 		lanes:    newLanes(24),
 		pace:     newPace(ratelimiter.NewGlobal(1000)),
-		failures: backoff{base: time.Second, most: time.Minute, factor: 2},
-		requeues: backoff{base: 10 * time.Millisecond, most: time.Minute, factor: 4},
+		failures: afterFailures(),
+		requeues: afterRequeues(),
 	}
 	b.options.Features = &feature.Flags{}
 	return b
