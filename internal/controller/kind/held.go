@@ -22,8 +22,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 )
 
-// FoundCreated tells of what a create made that was not answered. The runtime, whose reason
-// it has, tells of those only that are.
+// FoundCreated tells of what a create made that was not answered. It has the reason of the
+// runtime's event, which comes only of creates that are.
 func FoundCreated(what string) event.Event {
 	return event.Normal("CreatedExternalResource", fmt.Sprintf("Found the %s that a create made whose answer was lost", what))
 }

@@ -45,7 +45,7 @@ func (e *external) Create(ctx context.Context, mg *v1alpha1.RestApi) (managed.Ex
 	}
 	_, err := e.CreateRestAPI(ctx, f.want)
 	if err == nil {
-		e.recreated(mg)
+		e.tellRecreated(mg)
 		e.keepRecord(mg)
 		return managed.ExternalCreation{}, nil
 	}
@@ -55,8 +55,8 @@ func (e *external) Create(ctx context.Context, mg *v1alpha1.RestApi) (managed.Ex
 	return managed.ExternalCreation{}, e.failed(mg, err, xpv2.Creating())
 }
 
-// recreated tells, where the API was held before, that it was gone.
-func (e *external) recreated(mg *v1alpha1.RestApi) {
+// tellRecreated counts and tells, where the API was held before, that it was gone.
+func (e *external) tellRecreated(mg *v1alpha1.RestApi) {
 	if e.found.baseline == nil || sawCreated(mg, e.found.got) {
 		return
 	}
@@ -64,8 +64,8 @@ func (e *external) recreated(mg *v1alpha1.RestApi) {
 	e.events.Event(mg, kind.Recreated("API"))
 }
 
-// adopted tells that the API was there before it was held.
-func (e *external) adopted(mg *v1alpha1.RestApi) {
+// tellAdopted counts and tells that the API was there before it was held.
+func (e *external) tellAdopted(mg *v1alpha1.RestApi) {
 	e.metrics.Adopted(gateway.KindRestAPI)
 	e.events.Event(mg, kind.Adopted("API"))
 }
@@ -82,7 +82,9 @@ func (e *external) conflict(ctx context.Context, mg *v1alpha1.RestApi) error {
 	e.found = f
 	switch f.verdict.action {
 	case manage:
-		e.recreated(mg)
+		if f.pending {
+			e.tellRecreated(mg)
+		}
 		e.keepRecord(mg)
 		return nil
 	case take:
@@ -107,7 +109,7 @@ func (e *external) takeOver(ctx context.Context, mg *v1alpha1.RestApi) error {
 	if _, err := e.UpdateRestAPI(ctx, f.handle, keep(f.want, f.got)); err != nil {
 		return e.failed(mg, err, xpv2.Creating())
 	}
-	e.adopted(mg)
+	e.tellAdopted(mg)
 	e.keepRecord(mg)
 	return nil
 }

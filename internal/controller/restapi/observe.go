@@ -493,12 +493,16 @@ func (e *external) hold(ctx context.Context, mg *v1alpha1.RestApi) error {
 // tellHeld tells how an API came to be held, where no create was answered that would have.
 func (e *external) tellHeld(mg *v1alpha1.RestApi) {
 	switch f := e.found; {
-	case f.verdict.action == take, open(f.attempt) && !f.attempt.AbsentBefore:
-		e.adopted(mg)
-	case open(f.attempt) && f.baseline == nil:
+	case f.verdict.action == take:
+		e.tellAdopted(mg)
+	case meta.WasDeleted(mg), hasSeen(mg, f.got):
+		// It is no news.
+	case open(f.attempt) && f.attempt.AbsentBefore && f.baseline == nil:
 		e.events.Event(mg, kind.FoundCreated("API"))
-	case open(f.attempt):
-		e.recreated(mg)
+	case open(f.attempt) && f.attempt.AbsentBefore:
+		e.tellRecreated(mg)
+	case open(f.attempt), f.baseline == nil:
+		e.tellAdopted(mg)
 	}
 }
 

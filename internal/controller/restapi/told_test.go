@@ -25,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // How an API came to be held is told once, whether or not the gateway answered.
@@ -32,6 +33,14 @@ import (
 // contract: A8
 func TestToldHowItIsHeld(t *testing.T) {
 	const created = "CreatedExternalResource"
+	saidGone := func(b *bench) {
+		b.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet}, emulator.Status(http.StatusNotFound, "RestAPI with handle 'books' not found")))
+	}
+	takeoverUnanswered := func(b *bench, mg *v1alpha1.RestApi) {
+		b.Gateway.AddAPI("books")
+		b.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
+		_, _ = b.pass(mg)
+	}
 	cases := map[string]struct {
 		reason string
 		mg     *v1alpha1.RestApi
@@ -63,20 +72,53 @@ func TestToldHowItIsHeld(t *testing.T) {
 			mg:     managedBooks(),
 			before: func(b *bench, mg *v1alpha1.RestApi) {
 				b.settle(mg)
-				b.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet}, emulator.Status(http.StatusNotFound, "RestAPI with handle 'books' not found")))
+				saidGone(b)
 				b.lost(mg, emulator.Cut().Before())
 			},
 			want: map[string]int{created: 1},
 		},
+		"NeverGoneUnseen": {
+			reason: "Nor where status does not know it: a first create that is refused made nothing.",
+			mg:     managedBooks(),
+			before: func(b *bench, mg *v1alpha1.RestApi) {
+				_, _ = b.pass(mg)
+				saidGone(b)
+			},
+			want: map[string]int{created: 2},
+		},
+		"RecreatedInTheWay": {
+			reason: "A create that was not answered may show only by being in the way of the next.",
+			mg:     managedBooks(),
+			before: func(b *bench, mg *v1alpha1.RestApi) {
+				b.settle(mg)
+				b.Gateway.DeleteAPI("books")
+				b.lost(mg, emulator.Cut().After())
+				saidGone(b)
+			},
+			want: map[string]int{created: 2, "Recreated": 1},
+		},
+		"Forged": {
+			reason: "A record that a user wrote makes no news of what is held.",
+			mg:     managedBooks(),
+			before: func(b *bench, mg *v1alpha1.RestApi) {
+				b.settle(mg)
+				b.edit(mg, func(mg *v1alpha1.RestApi) {
+					record.WriteAttempt(mg, record.Attempt{AskedID: "books", Endpoint: b.at.Endpoint, Outcome: record.Open})
+				})
+			},
+			want: map[string]int{created: 1},
+		},
+		"AdoptedByUnansweredUpdate": {
+			reason: "Who may not create records nothing before a takeover.",
+			mg:     managedBooks(preset("books"), only(xpv2.ManagementActionObserve, xpv2.ManagementActionUpdate)),
+			before: takeoverUnanswered,
+			want:   map[string]int{"Adopted": 1},
+		},
 		"AdoptedUnanswered": {
 			reason: "A takeover that was not answered is told of when its mark is found.",
 			mg:     managedBooks(preset("books")),
-			before: func(b *bench, mg *v1alpha1.RestApi) {
-				b.Gateway.AddAPI("books")
-				b.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
-				_, _ = b.pass(mg)
-			},
-			want: map[string]int{"Adopted": 1},
+			before: takeoverUnanswered,
+			want:   map[string]int{"Adopted": 1},
 		},
 		"AdoptedUnwritten": {
 			reason: "Who may only delete it holds it without a write.",

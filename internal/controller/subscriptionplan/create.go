@@ -59,7 +59,7 @@ func (e *external) Create(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 		return managed.ExternalCreation{}, e.takeBack(ctx, mg, got)
 	}
 	if err == nil {
-		e.recreated(mg)
+		e.tellRecreated(mg)
 		e.keepRecord(mg, got)
 		return managed.ExternalCreation{}, nil
 	}
@@ -82,17 +82,17 @@ func (e *external) takeBack(ctx context.Context, mg *v1alpha1.SubscriptionPlan, 
 	return e.refuse(mg, v1alpha1.ReasonGatewayChanged, gatewayChanged)
 }
 
-// recreated tells, where the plan was held before, that it was gone.
-func (e *external) recreated(mg *v1alpha1.SubscriptionPlan) {
-	if e.found.baseline == nil {
+// tellRecreated counts and tells, where the plan was held before, that it was gone.
+func (e *external) tellRecreated(mg *v1alpha1.SubscriptionPlan) {
+	if f := e.found; f.baseline == nil || f.got != nil && f.got.ID == f.baseline.ID {
 		return
 	}
 	e.memory.contests.Recreated(mg.GetUID(), e.now())
 	e.events.Event(mg, kind.Recreated("plan"))
 }
 
-// adopted tells that the plan was there before it was held.
-func (e *external) adopted(mg *v1alpha1.SubscriptionPlan) {
+// tellAdopted counts and tells that the plan was there before it was held.
+func (e *external) tellAdopted(mg *v1alpha1.SubscriptionPlan) {
 	e.metrics.Adopted(gateway.KindSubscriptionPlan)
 	e.events.Event(mg, kind.Adopted("plan"))
 }
@@ -111,9 +111,7 @@ func (e *external) conflict(ctx context.Context, mg *v1alpha1.SubscriptionPlan) 
 	e.found = f
 	switch f.verdict.action {
 	case manage:
-		if f.how == byAttempt {
-			e.recreated(mg)
-		}
+		e.tellRecreated(mg)
 		e.keepRecord(mg, f.got)
 		return nil
 	case take:
@@ -139,7 +137,7 @@ func (e *external) takeOver(ctx context.Context, mg *v1alpha1.SubscriptionPlan) 
 			return e.failed(mg, err, xpv2.Creating())
 		}
 	}
-	e.adopted(mg)
+	e.tellAdopted(mg)
 	e.keepRecord(mg, f.got)
 	return nil
 }

@@ -343,7 +343,6 @@ func (e *external) manage(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 	if err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	e.tellHeld(mg)
 	o, err := e.compare(mg)
 	o.ResourceLateInitialized = filled
 	return o, err
@@ -353,13 +352,13 @@ func (e *external) manage(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 func (e *external) tellHeld(mg *v1alpha1.SubscriptionPlan) {
 	switch f := e.found; {
 	case f.verdict.action == take:
-		e.adopted(mg)
+		e.tellAdopted(mg)
 	case f.how == byID && f.baseline == nil:
 		e.events.Event(mg, event.Normal("Imported", fmt.Sprintf("Plan %q at the gateway is held from now on", f.got.ID)))
 	case f.how == byAttempt && f.baseline == nil:
 		e.events.Event(mg, kind.FoundCreated("plan"))
 	case f.how == byAttempt:
-		e.recreated(mg)
+		e.tellRecreated(mg)
 	}
 }
 
@@ -422,10 +421,13 @@ func (e *external) hold(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (fil
 	record.Answer(mg)
 	meta.SetExternalName(mg, want.ID)
 	record.WriteBaseline(mg, want)
-	if f.baseline == nil && len(want.LateInitialized) > 0 {
-		return true, nil
+	if filled = f.baseline == nil && len(want.LateInitialized) > 0; !filled {
+		if err := kind.RecordHeld(ctx, e.kube, mg); err != nil {
+			return false, errors.Wrap(err, "cannot record what is held")
+		}
 	}
-	return false, errors.Wrap(kind.RecordHeld(ctx, e.kube, mg), "cannot record what is held")
+	e.tellHeld(mg)
+	return filled, nil
 }
 
 // compare what is there with what is asked for.

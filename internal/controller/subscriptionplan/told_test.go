@@ -17,6 +17,7 @@ limitations under the License.
 package subscriptionplan
 
 import (
+	"net/http"
 	"testing"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -24,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // How a plan came to be held is told once, whether or not the gateway answered.
@@ -55,6 +57,34 @@ func TestToldHowItIsHeld(t *testing.T) {
 				b.lost(mg, emulator.Cut().After())
 			},
 			want: map[string]int{created: 1, "Recreated": 1},
+		},
+		"RecreatedInTheWay": {
+			reason: "It may show only by being in the way of the next.",
+			mg:     managedGold(),
+			before: func(b *bench, mg *v1alpha1.SubscriptionPlan) {
+				b.Gateway.DeletePlan(named(b.settle(mg)))
+				b.lost(mg, emulator.Cut().After())
+				b.Gateway.Inject(emulator.FailOnce(emulator.Match{Lists: true}, emulator.Raw(http.StatusOK, "application/json", `{"subscriptionPlans":[],"count":0}`)))
+			},
+			want: map[string]int{created: 2, "Recreated": 1},
+		},
+		"NeverGone": {
+			reason: "What was said to be gone and was not is not created again, whatever a record says.",
+			mg:     managedGold(),
+			before: func(b *bench, mg *v1alpha1.SubscriptionPlan) {
+				b.settle(mg)
+				b.edit(mg, func(mg *v1alpha1.SubscriptionPlan) {
+					record.WriteAttempt(mg, record.Attempt{AskedID: "Gold", AbsentBefore: true, Endpoint: b.at.Endpoint, Outcome: record.Open})
+				})
+				b.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet}, emulator.Status(http.StatusNotFound, "Subscription plan not found")))
+			},
+			want: map[string]int{created: 1},
+		},
+		"AdoptedByUpdate": {
+			reason: "Who may not create takes it over by an update.",
+			mg:     managedGold(adopt, only(xpv2.ManagementActionObserve, xpv2.ManagementActionUpdate)),
+			before: func(b *bench, _ *v1alpha1.SubscriptionPlan) { b.Gateway.AddPlan("Gold") },
+			want:   map[string]int{"Adopted": 1},
 		},
 		"AdoptedUnwritten": {
 			reason: "Who may only delete it holds it without a write.",

@@ -47,7 +47,6 @@ func (e *external) Update(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 		if _, err := e.hold(ctx, mg); err != nil {
 			return managed.ExternalUpdate{}, err
 		}
-		e.adopted(mg)
 	}
 
 	mg.Status.Deployed = true
