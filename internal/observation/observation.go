@@ -62,7 +62,7 @@ const (
 	Vanished Cause = "vanished"
 	// Changed means that the object is another than the one that was served last.
 	Changed Cause = "changed"
-	// Unreadable means that reading fails, and more than once.
+	// Unreadable means that reading fails, and more than once; or does so for another cause by now.
 	Unreadable Cause = "unreadable"
 	// Readable means that it no longer does.
 	Readable Cause = "readable"
@@ -130,6 +130,8 @@ type Shared[T any] struct {
 	failures int
 	failure  error
 	next     time.Time
+	// told is the text of the failure that somebody was last woken for.
+	told string
 
 	// few is up to how many objects are read one by one, by a list that began at
 	// counted.

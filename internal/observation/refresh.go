@@ -201,14 +201,19 @@ func (r *Shared[T]) listFailed(l *request[T], err error) {
 // failed is what would have read some objects. What was known of them is kept, so that
 // it is noticed what changed in the meantime.
 func (r *Shared[T]) failed(at uint64, err error, whose iter.Seq[*entry[T]]) {
+	// Another cause is told if it lasts, as the first one was.
+	again := r.failures >= strikes && r.failure.Error() == err.Error() && r.told != err.Error()
 	r.failures++
+	if r.failures == strikes || again {
+		r.told = err.Error()
+	}
 	r.failure = err
 	r.next = r.o.Clock.Now().Add(r.pause())
 	r.due = r.next
 	for e := range whose {
 		e.failures++
 		e.failure = err
-		if e.failures == strikes {
+		if e.failures == strikes || again && e.unreadable() {
 			e.turn, e.turned = Unreadable, at
 		}
 	}
