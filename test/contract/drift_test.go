@@ -17,6 +17,7 @@ limitations under the License.
 package contract
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -665,5 +666,49 @@ func TestObserveAnother(t *testing.T) {
 		shows("second", "ACTIVE")
 		w.gw.Do(http.MethodPut, "/subscriptions/second", map[string]any{"status": "REVOKED"})
 		shows("second", "REVOKED")
+	})
+}
+
+// An update that the provider gave up waiting for is carried out after the revocation that
+// followed it, and no list tells of that.
+//
+// contract: S23
+func TestRevocationIsOvertaken(t *testing.T) {
+	inBoth(t, func(t *testing.T, w *world) {
+		ask := func(status gatewayv1alpha1.SubscriptionStatusValue) func(*gatewayv1alpha1.Subscription) {
+			return func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.Status = &status }
+		}
+		s := w.subscribed("one", ask(gatewayv1alpha1.SubscriptionInactive))
+		w.gw.Inject(emulator.Always(emulator.Match{Lists: true}, emulator.Status(http.StatusServiceUnavailable, "no")))
+		w.says(s, xpv2.TypeSynced, corev1.ConditionFalse)
+
+		put, late := emulator.Match{Method: http.MethodPut}, make(chan struct{})
+		w.gw.Inject(emulator.FailOnce(put, emulator.Delay(late)))
+		edit(w, s, ask(gatewayv1alpha1.SubscriptionActive))
+		w.eventually("the update is under way", func() error {
+			if w.gw.Count(put) == 0 {
+				return errors.New("it is not")
+			}
+			return nil
+		})
+		edit(w, s, ask(gatewayv1alpha1.SubscriptionRevoked))
+		w.ready(s)
+		// Not by the one look that follows each update.
+		one := emulator.Match{Method: http.MethodGet, Where: func(r emulator.Request) bool { return r.ID == externalName(s) }}
+		reads := w.gw.Count(one)
+		w.eventually("it is looked at by itself", func() error {
+			if n := w.gw.Count(one) - reads; n < 3 {
+				return fmt.Errorf("%d times", n)
+			}
+			return nil
+		})
+
+		close(late)
+		w.eventually("it is revoked again", func() error {
+			if first := w.gw.Requests(put)[0]; !first.Committed || w.only().Status != "REVOKED" {
+				return fmt.Errorf("it is %s; the late update is carried out: %t", w.only().Status, first.Committed)
+			}
+			return nil
+		})
 	})
 }

@@ -41,6 +41,8 @@ type pass struct {
 	err error
 	// settled is whether it was found that there is nothing to do.
 	settled bool
+	// polls is whether it is looked at again after a poll all the same.
+	polls bool
 	// creating is whether the runtime stores next that a create is pending.
 	creating bool
 	// created is whether there is something since.
@@ -62,6 +64,10 @@ func passOf(ctx context.Context) *pass {
 	}
 	return &pass{}
 }
+
+// KeepPolling has the managed resource of a pass looked at again after a poll, although there is
+// nothing to do about it: it cannot count on being woken.
+func KeepPolling(ctx context.Context) { passOf(ctx).polls = true }
 
 // note the error of a pass, if it has one.
 func note(ctx context.Context, err error) {

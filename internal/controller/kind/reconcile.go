@@ -170,7 +170,7 @@ func (r *reconciler[T]) next(mg T, causes string, res reconcile.Result, p *pass)
 		return reconcile.Result{RequeueAfter: r.requeues.next(uid)}
 	}
 	r.requeues.forget(uid)
-	if p.settled && r.options.Gateways.Watches(r.looker(client.ObjectKeyFromObject(mg))) {
+	if p.settled && !p.polls && r.options.Gateways.Watches(r.looker(client.ObjectKeyFromObject(mg))) {
 		// It is woken when what it looks at changes.
 		return atLeisure(jitter(r.options.ResyncInterval, 0.2))
 	}

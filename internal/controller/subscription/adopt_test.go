@@ -594,7 +594,7 @@ func TestGenerationProbeOfAnUpdate(t *testing.T) {
 			id := w.byHand(fields)
 			w.add(subscription("s", externalName(id), application("app"), planID(gold.ID), status(v1alpha1.SubscriptionInactive)))
 			update := emulator.Match{Method: http.MethodPut, Where: func(r emulator.Request) bool { return r.N == 2 }}
-			w.Inject(emulator.FailOnce(update, emulator.Status(http.StatusInternalServerError, "no")))
+			w.Inject(emulator.FailOnce(update, emulator.Status(http.StatusServiceUnavailable, "no")))
 			if _, err := w.pass("s"); err == nil {
 				t.Fatal("want the update after the probe to fail")
 			}

@@ -120,6 +120,10 @@ type external struct {
 	// lastStatus is the status a subscription that vanished was last seen with.
 	lastStatus string
 
+	// rotationWaits is true if a subscription that vanished is created again with the token that it
+	// had: this may be another gateway, and the first one cannot be given a new token.
+	rotationWaits bool
+
 	// recovered is what an earlier attempt created, if its answer was lost.
 	recovered *gateway.Subscription
 

@@ -209,8 +209,8 @@ func (e *external) hold(cr *v1alpha1.Subscription, s *gateway.Subscription, fiel
 	// The ID at once, where that is stored: until it is reported, what status says of the
 	// attempt bears the record out.
 	rotation := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
-	if e.baseline != nil && t == nil {
-		// It is not known whether what was found has the token that was asked for.
+	if e.baseline != nil && (t == nil || e.rotationWaits) {
+		// It is not known that it has the token that was asked for.
 		rotation = cr.Status.AtProvider.HandledRotation
 	}
 	// What belongs to it too, should the record be taken away before it is reported.

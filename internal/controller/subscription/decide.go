@@ -504,6 +504,24 @@ func judgeUpdate(c updateCase) update {
 	return update{}
 }
 
+// A revocationCase is what is known of the status of a subscription before it is read.
+type revocationCase struct {
+	// Wanted is empty if the spec does not say.
+	Wanted, Seen string
+
+	// SeenSinceEdit is false if an update for an earlier spec may have changed it unseen.
+	SeenSinceEdit bool
+
+	// MayBeUndone is true if an update that gives access was not answered, and it was not seen
+	// since that can no longer be carried out.
+	MayBeUndone bool
+}
+
+// judgeRevocation tells whether access may yet have to be taken away.
+func judgeRevocation(c revocationCase) bool {
+	return wish{Status: c.Wanted}.lessAccess() && (c.Wanted != c.Seen || !c.SeenSinceEdit || c.MayBeUndone)
+}
+
 // judgeWake tells whether a subscription that is left alone, since something in its
 // spec was refused, is to be looked at for its status. Access is taken away in any
 // case, but not given while that is of no use, or must not be.

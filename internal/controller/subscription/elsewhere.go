@@ -54,7 +54,7 @@ func (e *external) isCopy(cr *v1alpha1.Subscription, s *gateway.Subscription) bo
 // observeCopy refuses to hold a copy. It lets calls through all the same, so access is taken away.
 func (e *external) observeCopy(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription) (managed.ExternalObservation, error) {
 	p := e.refuseGateway(cr, got.GatewayID)
-	if !e.policies.ShouldUpdate() || !e.wish.lessAccess() || e.wish.Status == got.Status {
+	if !e.takesAccessFrom(got) {
 		return managed.ExternalObservation{}, p
 	}
 	if lost, err := e.losesFound(ctx, cr, got); err != nil || lost {
@@ -63,8 +63,7 @@ func (e *external) observeCopy(ctx context.Context, cr *v1alpha1.Subscription, g
 	if fits, err := e.fitsBaseline(ctx, got); err != nil || !fits {
 		return managed.ExternalObservation{}, cmp.Or[error](err, p)
 	}
-	e.observed, e.update = got, update{Action: actionStatus, Problem: p}
-	return managed.ExternalObservation{ResourceExists: true, Diff: fieldStatus}, nil
+	return e.observeRevocable(got, p), nil
 }
 
 // fitsBaseline tells whether a subscription has the API and the application that are recorded, be it at

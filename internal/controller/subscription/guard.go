@@ -20,6 +20,7 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
@@ -28,7 +29,7 @@ import (
 )
 
 // guard looks after a Subscription that is left alone since something in its spec
-// was refused: if its status was changed at the gateway, or the subscription
+// was refused: if its status or perhaps its token was changed at the gateway, or the subscription
 // vanished, it is reconciled now; and so is an import that was refused, if what it
 // names fits by now, and a create, if what was in its way is not what it was, or the API
 // is there that was not; and any whose plan's name means another plan.
@@ -77,6 +78,10 @@ func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool
 	isCopy := e.isCopy(cr, got)
 	if !isCopy && cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonGatewayChanged && isHeld(e.baseline, got) {
 		// Its gateway is back.
+		return true, nil
+	}
+	if cr.GetCondition(v1alpha1.TypeTokenInForce).Status == corev1.ConditionTrue && e.asRecorded(got) && e.mayHaveOtherToken(e.known(cr), got) {
+		// That is no longer known.
 		return true, nil
 	}
 	wanted := gateway.SubscriptionActive

@@ -140,13 +140,8 @@ func (e *external) listWith(ctx context.Context, cr *v1alpha1.Subscription, id s
 
 // checkAgain checks that a subscription which does not look like the one that is
 // held, or was found elsewhere, is the one the baseline describes.
-func (e *external) checkAgain(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription) error {
-	held := e.wish.held(e.baseline)
-	listed, err := e.listAPI(ctx, held.APIID)
-	if err != nil {
-		return err
-	}
-	s, p := judgeImport(held, got.ID, listed)
+func (e *external) checkAgain(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription, listed []gateway.Subscription) error {
+	s, p := judgeImport(e.wish.held(e.baseline), got.ID, listed)
 	if p != nil && !e.borneOut(cr) {
 		return unproven()
 	}

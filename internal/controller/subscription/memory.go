@@ -89,6 +89,10 @@ type memory struct {
 	// status alone, or one whose answer was lost.
 	mayHaveWritten bool
 
+	// mayGiveUntil is until when an update that gives access, and was not answered, may be carried
+	// out. It is zero once access was seen to be taken away after that.
+	mayGiveUntil time.Time
+
 	// ignoredToken is the MAC of the token that a legacy gateway was last sent.
 	ignoredToken []byte
 

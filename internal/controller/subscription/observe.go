@@ -353,9 +353,9 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 	} else if lost {
 		return managed.ExternalObservation{}, e.loseToAnother(cr)
 	}
-	if !isHeld(b, got) || b.Endpoint != e.at.Endpoint || b.GatewayID != got.GatewayID {
-		if err := e.checkAgain(ctx, cr, got); err != nil {
-			return managed.ExternalObservation{}, err
+	if !e.asRecorded(got) {
+		if o, done, err := e.observeUnrecorded(ctx, cr, got); done {
+			return o, err
 		}
 	}
 	e.incumbents.Saw(cr.GetUID(), recordedIn(e.baseline))
@@ -365,21 +365,22 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 	return e.judge(ctx, cr, got)
 }
 
-// revokes tells whether access is yet to be taken away from what is held, as far as was last seen.
-func (e *external) revokes(cr *v1alpha1.Subscription) bool {
-	s := cr.Spec.ForProvider.Status
-	return e.baseline != nil && e.policies.ShouldUpdate() && s != nil && *s != v1alpha1.SubscriptionActive && string(*s) != cr.Status.AtProvider.Status
+// asRecorded tells whether a subscription is what the baseline records, and where.
+func (e *external) asRecorded(got *gateway.Subscription) bool {
+	b := e.baseline
+	return isHeld(b, got) && b.Endpoint == e.at.Endpoint && b.GatewayID == got.GatewayID
 }
 
-// readHeld reads the subscription that is held. While access is yet to be taken away, that does
-// not wait for a list, nor fail with one.
-func (e *external) readHeld(ctx context.Context, cr *v1alpha1.Subscription) (*gateway.Subscription, error) {
-	look := e.lookAs
-	if e.revokes(cr) {
-		ctx = connection.ForRevocation(ctx)
-		look.Urgent = true
+// observeUnrecorded looks at a subscription that is not, and tells whether that is all for this pass.
+func (e *external) observeUnrecorded(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription) (o managed.ExternalObservation, done bool, err error) {
+	listed, p, err := e.listToCheck(ctx, got)
+	if p != nil {
+		return e.observeRevocable(got, p), true, nil
 	}
-	return e.gateway.ObserveSubscription(ctx, look, e.baseline.ID)
+	if err == nil {
+		err = e.checkAgain(ctx, cr, got, listed)
+	}
+	return managed.ExternalObservation{}, err != nil, err
 }
 
 // recoverNamed recovers what the user names of what may have been created again, where
@@ -416,6 +417,7 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 	if !e.policies.ShouldCreate() {
 		return e.absent(cr, "the subscription is gone from the gateway, and this object may not create it again: add Create to spec.managementPolicies, or delete this object"), nil
 	}
+	e.rotationWaits = e.at.MayBeAnother(e.baseline) && e.gateway.Generation() != connection.GenerationInPlace
 	e.lastStatus = lastStatus(cr.Status.AtProvider.Status)
 	e.wish = judgeRecreation(e.baseline, e.wish)
 	return e.observeAbsent(ctx, cr)
@@ -472,6 +474,8 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 	inForce := tokenCondition(e.tokenNow, e.gateway.Generation() == connection.GenerationLegacy)
 	if e.update.Contested && e.update.Foreign {
 		inForce = tokenUnsure("somebody else wrote this subscription at the gateway, and may have changed its token")
+	} else if e.tokenNow.state == tokenInForce && e.mayHaveOtherToken(known, got) {
+		inForce = tokenUnsure("this subscription was written at the gateway since its token was last sent, and may have another one; it is sent again as soon as all of the spec can be")
 	}
 	conditions.Set(cr, inForce)
 

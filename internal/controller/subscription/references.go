@@ -21,7 +21,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -181,9 +180,6 @@ func (e *external) planNamed(ctx context.Context, look connection.Look, name str
 	return planWish{ID: id}
 }
 
-// listPatience is how long a restriction of access waits for a list of plans.
-const listPatience = 2 * time.Second
-
 // planNamedInTime looks a plan up for a revocation, which rather goes out alone than late.
 func (e *external) planNamedInTime(ctx context.Context, name string) planWish {
 	ctx, cancel := context.WithTimeout(ctx, listPatience)
@@ -228,11 +224,11 @@ func sameController(a, b client.Object) bool {
 	return ca != nil && cb != nil && ca.UID == cb.UID
 }
 
-func value(s *string) string {
+func value[T ~string](s *T) string {
 	if s == nil {
 		return ""
 	}
-	return *s
+	return string(*s)
 }
 
 // planNameOf returns the name of the plan with an ID, if a managed resource of the

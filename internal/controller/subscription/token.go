@@ -22,6 +22,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -134,7 +135,7 @@ func (e *external) token(ctx context.Context, cr *v1alpha1.Subscription, deploye
 		// Which of several creates took effect is not known, nor what it carried.
 		known = cr.Status.AtProvider.Token
 	}
-	rotate := generated && rotationAsked(cr)
+	rotate := generated && rotationAsked(cr) && !e.rotationWaits
 	ignored := cr.Status.AtProvider.IgnoredUpdate
 	sent := ignored != nil && ignored.Token != nil
 	// A gateway that was sent a token while it was believed to take none may have taken
@@ -168,6 +169,12 @@ func (e *external) token(ctx context.Context, cr *v1alpha1.Subscription, deploye
 	t.state = state
 	t.sentBefore = sent && state == tokenChanged && hmac.Equal(e.memory.ignoredToken, e.memories.mac(t.value))
 	return t, nil
+}
+
+// mayHaveOtherToken tells whether a subscription was written since it had a change stamp, at a
+// gateway where that may replace its token.
+func (e *external) mayHaveOtherToken(known time.Time, got *gateway.Subscription) bool {
+	return e.gateway.Generation() != connection.GenerationLegacy && writtenSince(known, *got)
 }
 
 // rotationAsked tells whether the annotation that asks for a rotation has a value

@@ -751,3 +751,73 @@ func TestSecretThatWasGivenUp(t *testing.T) {
 		})
 	}
 }
+
+// What is created again carries a token that was asked to be rotated only where the gateway has told
+// that it is the same: another one must not cost the only copy of the token that the first accepts.
+//
+// contract: S27, S36
+func TestRotationOfWhatVanished(t *testing.T) {
+	cases := map[string]struct {
+		reason                string
+		tells, other, rotated bool
+	}{
+		"Same":    {reason: "A plan tells that it is the same gateway.", tells: true, rotated: true},
+		"Empty":   {reason: "An empty one does not, and the rotation is still to come."},
+		"Another": {reason: "It may be another one.", other: true},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.Legacy, subscription("s", generated))
+			w.settle("s")
+			token := func() string { return string(w.secret("conn").Data["token"]) }
+			first := token()
+			w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "1"))
+			w.passes("s")
+			if tc.tells {
+				w.addPlan("Gold")
+			}
+			if tc.other {
+				w.SetGatewayID("another")
+			}
+			w.DeleteSubscription(w.only().ID)
+			w.passes("s")
+			if rotated := token() != first; rotated != tc.rotated {
+				t.Errorf("%s\nrotated: %t", tc.reason, rotated)
+			}
+			if tc.other {
+				return
+			}
+			if cr := w.stored("s"); !w.HoldsToken(w.only().ID, token()) || rotationAsked(cr) == tc.rotated {
+				t.Errorf("%s\nwant the Secret's token in force, and a rotation told only if there was one: %+v", tc.reason, cr.Status)
+			}
+		})
+	}
+}
+
+// While the token cannot be sent, a write by somebody else may have replaced it for long.
+//
+// contract: A1, S22
+func TestForeignWriteWhileRefused(t *testing.T) {
+	for name, wrong := range map[string]change{"ByTheGateway": planID("none"), "Here": application("other")} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
+			spec := w.settle("s").Spec
+			w.edit("s", wrong)
+			cr, _ := w.pass("s")
+			tokenInForceIs(t, cr, corev1.ConditionTrue)
+			w.guarded("s", false)
+
+			w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
+			w.guarded("s", true)
+			cr, _ = w.pass("s")
+			tokenInForceIs(t, cr, corev1.ConditionUnknown)
+			w.guarded("s", false)
+
+			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec = spec })
+			tokenInForceIs(t, w.settle("s"), corev1.ConditionTrue)
+			if !w.HoldsToken("uid-s", secretToken) {
+				t.Error("the token is not set back")
+			}
+		})
+	}
+}

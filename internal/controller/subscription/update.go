@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net/http"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
@@ -101,7 +102,7 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 		}
 	}
 	asked := e.asked(cr)
-	answer, err := e.gateway.UpdateSubscription(ctx, e.baseline.ID, gateway.SubscriptionUpdate{
+	answer, err := e.put(ctx, gateway.SubscriptionUpdate{
 		Status:            e.wish.Status,
 		Plan:              gateway.SetPlan(e.wish.Plan.ID),
 		SubscriptionToken: t.value,
@@ -110,6 +111,10 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 		e.expectStamp(cr, err)
 		if refuses(err) && gateway.SubjectOf(err) != gateway.SubjectStatus {
 			return e.putStatus(ctx, cr, problemOf(err))
+		}
+		if failure := gateway.AsError(err); failure != nil && failure.HTTPStatus == http.StatusInternalServerError && e.wish.lessAccess() {
+			// Gateways answer that also to what they will never take.
+			return e.putStatus(ctx, cr, err)
 		}
 		return err
 	}
@@ -212,7 +217,7 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cau
 	if e.wish.Status == "" || e.wish.Status == e.observed.Status {
 		return cause
 	}
-	answer, err := e.gateway.UpdateSubscription(ctx, e.baseline.ID, gateway.SubscriptionUpdate{Status: e.wish.Status})
+	answer, err := e.put(ctx, gateway.SubscriptionUpdate{Status: e.wish.Status})
 	// Status tells of what is held.
 	held := !e.isCopy(cr, e.observed)
 	if held {

@@ -185,15 +185,15 @@ func TestStatusFirst(t *testing.T) {
 	}
 }
 
-// The status alone is not tried where it was the status that was refused, or the
-// subscription that was gone.
+// The status alone is not tried where it was the status that was refused, the
+// subscription that was gone, or the gateway that is down.
 //
 // contract: S23
 func TestStatusNotTriedInVain(t *testing.T) {
 	for name, f := range map[string]emulator.Fault{
-		"Status":  emulator.Status(http.StatusBadRequest, "invalid status: REVOKED"),
-		"Gone":    emulator.Status(http.StatusNotFound, "Subscription not found"),
-		"Failure": emulator.Status(http.StatusInternalServerError, "no"),
+		"Status": emulator.Status(http.StatusBadRequest, "invalid status: REVOKED"),
+		"Gone":   emulator.Status(http.StatusNotFound, "Subscription not found"),
+		"Outage": emulator.Status(http.StatusServiceUnavailable, "no"),
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
@@ -661,6 +661,9 @@ func TestGuard(t *testing.T) {
 	}
 	expect("s", false)
 	expect("never", false)
+	// Of a token that is in force any write would be news.
+	w.deleteSecret("tok")
+	_, _ = w.pass("s")
 	w.changeByHand("uid-s", map[string]any{"status": "REVOKED"})
 	expect("s", true)
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
@@ -671,6 +674,7 @@ func TestGuard(t *testing.T) {
 	w.edit("s", status(v1alpha1.SubscriptionInactive))
 	expect("s", true)
 	w.edit("s", status(v1alpha1.SubscriptionActive), externalName("uid-s"))
+	w.add(tokenSecret("tok", secretToken))
 	for range 4 {
 		w.changeByHand("uid-s", map[string]any{"status": "REVOKED"})
 		_, _ = w.pass("s")

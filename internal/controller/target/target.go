@@ -40,6 +40,8 @@ type Target struct {
 	Endpoint string
 	// GatewayID is how the gateway calls itself, empty while that is unknown.
 	GatewayID string
+	// Identified is whether it told that in this pass.
+	Identified bool
 	// Accepted is whether the configuration's annotation accept-gateway confirms
 	// that it leads here on purpose.
 	Accepted bool
@@ -97,7 +99,7 @@ func (t *Target) Identify(ctx context.Context, gw plans, recorded string) error 
 // Heard notes how the gateway calls itself in a list of its plans.
 func (t *Target) Heard(listed []gateway.SubscriptionPlan) {
 	if len(listed) > 0 && listed[0].GatewayID != "" {
-		t.GatewayID = listed[0].GatewayID
+		t.GatewayID, t.Identified = listed[0].GatewayID, true
 	}
 }
 
@@ -119,7 +121,13 @@ func (t Target) Unconfirmed(b *record.Baseline, answered string) bool {
 	return b != nil && !t.Accepted && !t.Recorded(b.Endpoint, b.GatewayID)
 }
 
-// lateAnswer is how long after a time-out a create that was not answered may still
+// MayBeAnother tells whether the answer to a create may yet show another gateway than that of a
+// record, since this one did not identify itself.
+func (t Target) MayBeAnother(b *record.Baseline) bool {
+	return !t.Identified && !t.Accepted && b.GatewayID != ""
+}
+
+// lateAnswer is how long after a time-out a write that was not answered may still
 // take effect.
 const lateAnswer = 30 * time.Second
 
@@ -141,7 +149,7 @@ func (t Target) TooLate(mg metav1.Object, vouched *gatewayv1alpha1.CreateAttempt
 	return t.TooLateFor(sent)
 }
 
-// TooLateFor is when a create that is sent at the given time, and not answered, can
+// TooLateFor is when a write that is sent at the given time, and not answered, can
 // no longer take effect.
 func (t Target) TooLateFor(sent time.Time) time.Time {
 	return sent.Add(t.Timeout + lateAnswer)

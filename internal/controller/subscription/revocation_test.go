@@ -1,0 +1,181 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
+)
+
+// failLists has all lists of the gateway fail from now on.
+func (w *world) failLists(f emulator.Fault) (mend func()) {
+	return w.Inject(emulator.Always(emulator.Match{Lists: true}, f))
+}
+
+// Status may still tell of a revocation that was undone since: that is no reason not to send the next.
+//
+// contract: S23
+func TestRevocationThatStatusTellsOf(t *testing.T) {
+	for name, g := range generations() {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionRevoked)))
+			w.settle("s")
+			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
+			w.edit("s", status(v1alpha1.SubscriptionActive))
+			_, _ = w.pass("s")
+			back := w.Inject(emulator.Always(emulator.Match{}, emulator.Status(http.StatusServiceUnavailable, "no")))
+			w.edit("s", status(v1alpha1.SubscriptionRevoked))
+			if cr, _ := w.pass("s"); cr.Status.AtProvider.Status != "REVOKED" || w.only().Status != "ACTIVE" {
+				t.Fatalf("want status to be wrong; it says %s", cr.Status.AtProvider.Status)
+			}
+			back()
+			w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
+			w.drift = time.Minute
+			w.restart()
+			if _, err := w.pass("s"); w.only().Status != "REVOKED" {
+				t.Errorf("it is not revoked: %v", err)
+			}
+		})
+	}
+}
+
+// What was revoked long ago costs no call of its own while lists fail.
+//
+// contract: A10
+func TestRevokedWaitsForLists(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionRevoked)))
+	w.settle("s")
+	w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
+	w.drift = time.Minute
+	w.restart()
+	for range 2 {
+		if _, err := w.pass("s"); !observation.IsShared(err) {
+			t.Errorf("want the error of the list, got %v", err)
+		}
+	}
+}
+
+// By another name of the gateway it takes a list to hold a subscription, but none to revoke it.
+//
+// contract: S23
+func TestRevocationByAnotherName(t *testing.T) {
+	for gname, g := range generations() {
+		for name, hangs := range map[string]bool{"Fails": false, "Hangs": true} {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				t.Parallel()
+				w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s"))
+				w.settle("s")
+				f := emulator.Status(http.StatusServiceUnavailable, "no")
+				if hangs {
+					f = emulator.Delay(t.Context().Done())
+				}
+				mend := w.failLists(f)
+				w.respelled("localhost")
+				w.edit("s", status(v1alpha1.SubscriptionRevoked))
+				cr, err := w.pass("s")
+				if w.only().Status != "REVOKED" || err == nil {
+					t.Errorf("want it revoked, and to be looked at again; it is %s: %v", w.only().Status, err)
+				}
+				if b := baselineOf(t, cr); b.Endpoint != w.Endpoint() {
+					t.Errorf("it is held at %s unchecked", b.Endpoint)
+				}
+				mend()
+				inForce(t, w.settle("s"))
+			})
+		}
+	}
+}
+
+// That lists fail lets nobody revoke what does not fit his record.
+//
+// contract: S17
+func TestRevocationByARecordThatDoesNotFit(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app"), externalRef("acme")))
+	w.settle("s")
+	w.deleteByHand("acme")
+	w.byHand(byHandLike(otherToken, "stranger", "acme"))
+	w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
+	w.edit("s", status(v1alpha1.SubscriptionRevoked))
+	if _, err := w.pass("s"); w.only().Status != "ACTIVE" {
+		t.Errorf("a stranger's is revoked: %v", err)
+	}
+}
+
+// An update that was not answered may give access back after it was taken away. That is looked
+// for without a list, until it can no longer be.
+//
+// contract: S23
+func TestRevocationIsOvertaken(t *testing.T) {
+	for name, g := range generations() {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionInactive)))
+			w.drift = 10 * time.Second
+			w.restart()
+			id := w.settle("s").Status.AtProvider.ID
+			w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
+			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().Before()))
+			w.edit("s", status(v1alpha1.SubscriptionActive))
+			_, _ = w.pass("s")
+			w.edit("s", status(v1alpha1.SubscriptionRevoked))
+			w.settle("s")
+
+			w.wait(55 * time.Second)
+			inForce(t, w.settle("s"))
+			w.changeByHand(id, map[string]any{"status": "ACTIVE"}) // It is carried out now.
+			w.wait(time.Minute)
+			w.guarded("s", true)
+			if _, err := w.pass("s"); w.only().Status != "REVOKED" {
+				t.Fatalf("it is not revoked again: %v", err)
+			}
+			w.settle("s")
+			w.wait(time.Minute)
+			if _, err := w.pass("s"); !observation.IsShared(err) {
+				t.Errorf("want it to wait for lists like all others, got %v", err)
+			}
+		})
+	}
+}
+
+// Gateways answer 500 also to what they will never take. Access is taken away then, but not given.
+//
+// contract: S23
+func TestRevocationBesideAFailure(t *testing.T) {
+	for from, to := range map[v1alpha1.SubscriptionStatusValue]v1alpha1.SubscriptionStatusValue{
+		v1alpha1.SubscriptionActive:   v1alpha1.SubscriptionRevoked,
+		v1alpha1.SubscriptionInactive: v1alpha1.SubscriptionActive,
+	} {
+		t.Run(string(to), func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", status(from)))
+			w.settle("s")
+			w.setToken("tok", otherToken)
+			w.edit("s", status(to))
+			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Status(http.StatusInternalServerError, "no")))
+			if _, err := w.pass("s"); err == nil || w.only().Status == "ACTIVE" {
+				t.Errorf("want the failure, and no access; it is %s: %v", w.only().Status, err)
+			}
+			inForce(t, w.settle("s"))
+			if !w.HoldsToken("uid-s", otherToken) {
+				t.Error("the rest does not follow")
+			}
+		})
+	}
+}
