@@ -80,25 +80,28 @@ func observe(c *gateway.Client, interval time.Duration, now func() time.Time, wa
 	}
 	return &observed{
 		planNames: observation.New(observation.Source[gateway.SubscriptionPlan]{
-			List: c.ListSubscriptionPlans,
-			ID:   func(p *gateway.SubscriptionPlan) string { return p.PlanName },
-			Same: func(a, b *gateway.SubscriptionPlan) bool { return a.ID == b.ID },
+			List:        c.ListSubscriptionPlans,
+			ID:          func(p *gateway.SubscriptionPlan) string { return p.PlanName },
+			Same:        func(a, b *gateway.SubscriptionPlan) bool { return a.ID == b.ID },
+			SameFailure: sameFailure,
 		}, options(gateway.KindSubscription)),
 		subscriptions: observation.New(observation.Source[gateway.Subscription]{
 			List: func(ctx context.Context) ([]gateway.Subscription, error) {
 				return c.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
 			},
-			Get:    c.GetSubscription,
-			ID:     func(s *gateway.Subscription) string { return s.ID },
-			Absent: gateway.IsNotFound,
-			Same:   func(a, b *gateway.Subscription) bool { return *a == *b },
+			Get:         c.GetSubscription,
+			ID:          func(s *gateway.Subscription) string { return s.ID },
+			Absent:      gateway.IsNotFound,
+			Same:        func(a, b *gateway.Subscription) bool { return *a == *b },
+			SameFailure: sameFailure,
 		}, options(gateway.KindSubscription)),
 		plans: observation.New(observation.Source[gateway.SubscriptionPlan]{
-			List:   c.ListSubscriptionPlans,
-			Get:    c.GetSubscriptionPlan,
-			ID:     func(p *gateway.SubscriptionPlan) string { return p.ID },
-			Absent: gateway.IsNotFound,
-			Same:   func(a, b *gateway.SubscriptionPlan) bool { return reflect.DeepEqual(a, b) },
+			List:        c.ListSubscriptionPlans,
+			Get:         c.GetSubscriptionPlan,
+			ID:          func(p *gateway.SubscriptionPlan) string { return p.ID },
+			Absent:      gateway.IsNotFound,
+			Same:        func(a, b *gateway.SubscriptionPlan) bool { return reflect.DeepEqual(a, b) },
+			SameFailure: sameFailure,
 		}, options(gateway.KindSubscriptionPlan)),
 		apis: observation.New(observation.Source[ObservedRestAPI]{
 			List: func(ctx context.Context) ([]ObservedRestAPI, error) {
@@ -112,9 +115,10 @@ func observe(c *gateway.Client, interval time.Duration, now func() time.Time, wa
 			Get: func(ctx context.Context, handle string) (*ObservedRestAPI, error) {
 				return ReadRestAPI(ctx, c, handle)
 			},
-			ID:     func(a *ObservedRestAPI) string { return a.Metadata.Name },
-			Absent: gateway.IsNotFound,
-			Same:   sameAPI,
+			ID:          func(a *ObservedRestAPI) string { return a.Metadata.Name },
+			Absent:      gateway.IsNotFound,
+			Same:        sameAPI,
+			SameFailure: sameFailure,
 		}, options(gateway.KindRestAPI)),
 	}
 }
@@ -135,6 +139,13 @@ func sameAPI(a, b *ObservedRestAPI) bool {
 		x.Spec.Context, y.Spec.Context = x.Spec.ResolvedContext(), y.Spec.ResolvedContext()
 	}
 	return reflect.DeepEqual(x, y)
+}
+
+// sameFailure tells whether two calls were answered with the same status, or both not at all. Their
+// words may differ in what they were about.
+func sameFailure(a, b error) bool {
+	x, y := gateway.AsError(a), gateway.AsError(b)
+	return x == nil || y == nil || x.HTTPStatus == y.HTTPStatus
 }
 
 // A reading is one of what is read of a gateway, of whatever kind.

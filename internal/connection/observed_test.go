@@ -309,3 +309,34 @@ func TestObservePlanID(t *testing.T) {
 	}
 	wakes("Nobody is left.", 0)
 }
+
+// An outage is told again when the gateway answers with another status, and not with other words.
+//
+// contract: A10
+func TestOutageHasAnotherCause(t *testing.T) {
+	w := newObservedWorld(t)
+	plan, _ := w.AddPlan("Gold")
+	if _, err := w.must(t).ObserveSubscriptionPlan(t.Context(), look("gold"), plan.ID); err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range []struct {
+		fault emulator.Fault
+		told  int
+	}{
+		{emulator.Status(http.StatusServiceUnavailable, "busy"), 1},
+		{emulator.Status(http.StatusServiceUnavailable, "still busy"), 0},
+		{emulator.Denied(http.StatusUnauthorized), 1},
+		{emulator.Cut(), 1},
+	} {
+		mend := w.Inject(emulator.Always(emulator.Match{}, step.fault))
+		var woken []string
+		for range 6 {
+			w.clock.advance(30 * time.Second)
+			woken = append(woken, w.tick(t.Context())...)
+		}
+		if len(woken) != step.told {
+			t.Errorf("%+v: woken %v, want %d times", step.fault, woken, step.told)
+		}
+		mend()
+	}
+}

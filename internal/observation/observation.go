@@ -51,6 +51,10 @@ type Source[T any] struct {
 
 	// Same tells whether two objects are equal as far as anybody looks at them.
 	Same func(a, b *T) bool
+
+	// SameFailure tells whether two errors have the same cause, whatever they were about. If it is
+	// nil all have.
+	SameFailure func(a, b error) bool
 }
 
 // A Cause is why somebody is woken.
@@ -130,8 +134,8 @@ type Shared[T any] struct {
 	failures int
 	failure  error
 	next     time.Time
-	// told is the text of the failure that somebody was last woken for.
-	told string
+	// told is the failure that somebody was last woken for.
+	told error
 
 	// few is up to how many objects are read one by one, by a list that began at
 	// counted.
@@ -224,6 +228,9 @@ type spare[T any] struct {
 func New[T any](s Source[T], o Options) *Shared[T] {
 	if o.Random == nil {
 		o.Random = rand.Float64
+	}
+	if s.SameFailure == nil {
+		s.SameFailure = func(_, _ error) bool { return true }
 	}
 	if o.Wake == nil {
 		o.Wake = func(Cause, []types.NamespacedName) {}

@@ -202,10 +202,10 @@ func (r *Shared[T]) listFailed(l *request[T], err error) {
 // it is noticed what changed in the meantime.
 func (r *Shared[T]) failed(at uint64, err error, whose iter.Seq[*entry[T]]) {
 	// Another cause is told if it lasts, as the first one was.
-	again := r.failures >= strikes && r.failure.Error() == err.Error() && r.told != err.Error()
+	again := r.failures >= strikes && r.source.SameFailure(r.failure, err) && !r.source.SameFailure(r.told, err)
 	r.failures++
 	if r.failures == strikes || again {
-		r.told = err.Error()
+		r.told = err
 	}
 	r.failure = err
 	r.next = r.o.Clock.Now().Add(r.pause())

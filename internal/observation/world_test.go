@@ -104,9 +104,10 @@ func newWorld(t testing.TB, objects ...thing) *world {
 			}
 			return &a.items[0], nil
 		},
-		ID:     func(x *thing) string { return x.ID },
-		Absent: func(err error) bool { return errors.Is(err, errAbsent) },
-		Same:   func(a, b *thing) bool { return a.ID == b.ID && a.Value == b.Value },
+		ID:          func(x *thing) string { return x.ID },
+		Absent:      func(err error) bool { return errors.Is(err, errAbsent) },
+		Same:        func(a, b *thing) bool { return a.ID == b.ID && a.Value == b.Value },
+		SameFailure: func(a, b error) bool { return a.Error() == b.Error() },
 	}, Options{
 		Interval: interval,
 		Clock:    w.clock,
