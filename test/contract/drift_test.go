@@ -674,7 +674,7 @@ func TestObserveAnother(t *testing.T) {
 //
 // contract: S23
 func TestRevocationIsOvertaken(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inBoth(t, func(_ *testing.T, w *world) {
 		ask := func(status gatewayv1alpha1.SubscriptionStatusValue) func(*gatewayv1alpha1.Subscription) {
 			return func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.Status = &status }
 		}

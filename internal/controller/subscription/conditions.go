@@ -60,6 +60,11 @@ func tokenUnsure(why string) xpv2.Condition {
 	return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionUnknown, reasonUnknown, why)
 }
 
+// tokenWrittenOver says that a write without the token came after the last one with it.
+func tokenWrittenOver() xpv2.Condition {
+	return tokenUnsure("this subscription was written at the gateway since its token was last sent, and may have another one; it is sent again as soon as all of the spec can be")
+}
+
 // foreignWrites says that somebody else keeps writing, unseen but for the change
 // stamp.
 func foreignWrites() xpv2.Condition {

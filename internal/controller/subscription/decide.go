@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -504,6 +505,16 @@ func judgeUpdate(c updateCase) update {
 	return update{}
 }
 
+// judgeFailure tells whether the status alone is sent after a full update failed: where plan or token
+// was refused, or, to take access away, may have been. Gateways answer 500 also to what they never take.
+func judgeFailure(err error, w wish) bool {
+	if refuses(err) {
+		return gateway.SubjectOf(err) != gateway.SubjectStatus
+	}
+	failure := gateway.AsError(err)
+	return w.lessAccess() && failure != nil && failure.HTTPStatus == http.StatusInternalServerError
+}
+
 // A revocationCase is what is known of the status of a subscription before it is read.
 type revocationCase struct {
 	// Wanted is empty if the spec does not say.
@@ -512,8 +523,8 @@ type revocationCase struct {
 	// SeenSinceEdit is false if an update for an earlier spec may have changed it unseen.
 	SeenSinceEdit bool
 
-	// MayBeUndone is true if an update that gives access was not answered, and it was not seen
-	// since that can no longer be carried out.
+	// MayBeUndone is true if an update that gives access failed and may be carried out all
+	// the same, or may have been since the last look.
 	MayBeUndone bool
 }
 

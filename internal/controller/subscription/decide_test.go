@@ -674,3 +674,27 @@ func TestJudgeAnswer(t *testing.T) {
 		})
 	}
 }
+
+// contract: S23
+func TestJudgeRevocation(t *testing.T) {
+	cases := map[string]struct {
+		reason string
+		args   revocationCase
+		want   bool
+	}{
+		"Open":      {reason: "It was last seen with access.", args: revocationCase{Wanted: "REVOKED", Seen: "ACTIVE", SeenSinceEdit: true}, want: true},
+		"Suspended": {reason: "A suspension takes access away too.", args: revocationCase{Wanted: "INACTIVE", Seen: "ACTIVE", SeenSinceEdit: true}, want: true},
+		"Done":      {reason: "It was seen without.", args: revocationCase{Wanted: "REVOKED", Seen: "REVOKED", SeenSinceEdit: true}},
+		"Stale":     {reason: "That was before the spec said so.", args: revocationCase{Wanted: "REVOKED", Seen: "REVOKED"}, want: true},
+		"Overtaken": {reason: "It may not stay so.", args: revocationCase{Wanted: "REVOKED", Seen: "REVOKED", SeenSinceEdit: true, MayBeUndone: true}, want: true},
+		"Active":    {reason: "To give access is not urgent.", args: revocationCase{Wanted: "ACTIVE", Seen: "REVOKED", MayBeUndone: true}},
+		"Unsaid":    {reason: "Nor is what the spec does not say.", args: revocationCase{Seen: "ACTIVE", MayBeUndone: true}},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			if got := judgeRevocation(tc.args); got != tc.want {
+				t.Errorf("%s\njudgeRevocation(...): want %t, got %t", tc.reason, tc.want, got)
+			}
+		})
+	}
+}

@@ -20,7 +20,6 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
@@ -80,7 +79,7 @@ func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool
 		// Its gateway is back.
 		return true, nil
 	}
-	if cr.GetCondition(v1alpha1.TypeTokenInForce).Status == corev1.ConditionTrue && e.asRecorded(got) && e.mayHaveOtherToken(e.known(cr), got) {
+	if saysTokenInForce(cr) && e.asRecorded(got) && e.mayHaveOtherToken(e.known(cr), got) {
 		// That is no longer known.
 		return true, nil
 	}

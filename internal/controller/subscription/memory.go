@@ -89,9 +89,9 @@ type memory struct {
 	// status alone, or one whose answer was lost.
 	mayHaveWritten bool
 
-	// mayGiveUntil is until when an update that gives access, and was not answered, may be carried
-	// out. It is zero once access was seen to be taken away after that.
-	mayGiveUntil time.Time
+	// mayBeUndoneUntil is until when an update that gives access, and failed, may be carried
+	// out all the same. It is zero once access was seen to be taken away after that.
+	mayBeUndoneUntil time.Time
 
 	// ignoredToken is the MAC of the token that a legacy gateway was last sent.
 	ignoredToken []byte

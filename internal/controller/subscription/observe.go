@@ -322,6 +322,10 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 		return managed.ExternalObservation{}, e.loseToAnother(cr)
 	}
 
+	if !e.policies.ShouldUpdate() {
+		// It would not be kept true.
+		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce)
+	}
 	e.moved = judgeName(b, meta.GetExternalName(cr))
 	if stored, err := record.ReadBaseline(cr); e.moved == nil && (meta.GetExternalName(cr) == "" || err != nil || stored == nil || stored.ID != b.ID || isConverted(cr)) {
 		if err := e.storeBaseline(ctx, cr, *b); err != nil {
@@ -369,18 +373,6 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 func (e *external) asRecorded(got *gateway.Subscription) bool {
 	b := e.baseline
 	return isHeld(b, got) && b.Endpoint == e.at.Endpoint && b.GatewayID == got.GatewayID
-}
-
-// observeUnrecorded looks at a subscription that is not, and tells whether that is all for this pass.
-func (e *external) observeUnrecorded(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription) (o managed.ExternalObservation, done bool, err error) {
-	listed, p, err := e.listToCheck(ctx, got)
-	if p != nil {
-		return e.observeRevocable(got, p), true, nil
-	}
-	if err == nil {
-		err = e.checkAgain(ctx, cr, got, listed)
-	}
-	return managed.ExternalObservation{}, err != nil, err
 }
 
 // recoverNamed recovers what the user names of what may have been created again, where
@@ -464,6 +456,10 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 	}
 	e.report(ctx, cr, got)
 	cr.Status.Deployed = true
+	if known.IsZero() {
+		// Whatever else is wrong, a write from now on is to be noticed.
+		e.acceptStamp(cr, got)
+	}
 	if !e.policies.ShouldUpdate() {
 		if err := e.publishDeployed(ctx, cr, e.baseline.Fields[fieldAPIID], got.ID, &e.tokenNow); err != nil {
 			return managed.ExternalObservation{}, err
@@ -471,13 +467,7 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 		return e.drift(cr)
 	}
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
-	inForce := tokenCondition(e.tokenNow, e.gateway.Generation() == connection.GenerationLegacy)
-	if e.update.Contested && e.update.Foreign {
-		inForce = tokenUnsure("somebody else wrote this subscription at the gateway, and may have changed its token")
-	} else if e.tokenNow.state == tokenInForce && e.mayHaveOtherToken(known, got) {
-		inForce = tokenUnsure("this subscription was written at the gateway since its token was last sent, and may have another one; it is sent again as soon as all of the spec can be")
-	}
-	conditions.Set(cr, inForce)
+	conditions.Set(cr, e.tokenInForce(known, got))
 
 	if !e.update.Nothing() {
 		if e.update.Action == actionNone {
@@ -501,8 +491,8 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 	} else {
 		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeContested)
 		e.contests.Settled(cr.GetUID())
-		cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(got.UpdatedAt)
-		e.memory.stamp, e.memory.mayHaveWritten = stampOf(cr), false
+		e.acceptStamp(cr, got)
+		e.memory.mayHaveWritten = false
 	}
 	if n := cr.Status.AtProvider.IgnoredUpdate; n != nil && n.Token == nil {
 		// The plan was set back. Of a token that was sent it has to be known for longer.

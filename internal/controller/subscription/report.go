@@ -128,6 +128,12 @@ func (e *external) known(cr *v1alpha1.Subscription) time.Time {
 	return e.memory.stamp
 }
 
+// acceptStamp makes the change stamp of a subscription the one that is known.
+func (e *external) acceptStamp(cr *v1alpha1.Subscription, s *gateway.Subscription) {
+	cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(s.UpdatedAt)
+	e.memory.stamp = stampOf(cr)
+}
+
 func stampOf(cr *v1alpha1.Subscription) time.Time {
 	if t := cr.Status.AtProvider.UpdatedAt; t != nil {
 		return t.Time

@@ -39,7 +39,7 @@ func (e *external) revokes(cr *v1alpha1.Subscription) bool {
 		Seen:   cr.Status.AtProvider.Status,
 		// Ready stays as it is while the gateway cannot be read.
 		SeenSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),
-		MayBeUndone:   !e.memory.mayGiveUntil.IsZero(),
+		MayBeUndone:   !e.memory.mayBeUndoneUntil.IsZero(),
 	})
 }
 
@@ -49,7 +49,7 @@ func (e *external) readHeld(ctx context.Context, cr *v1alpha1.Subscription) (*ga
 	if !e.revokes(cr) {
 		return e.gateway.ObserveSubscription(ctx, e.lookAs, e.baseline.ID)
 	}
-	look, until := e.lookAs, e.memory.mayGiveUntil
+	look, until := e.lookAs, e.memory.mayBeUndoneUntil
 	look.Urgent = true
 	if !until.IsZero() {
 		look = look.Closer()
@@ -59,17 +59,17 @@ func (e *external) readHeld(ctx context.Context, cr *v1alpha1.Subscription) (*ga
 	over := e.now().After(until)
 	got, err := e.gateway.ObserveSubscription(connection.ForRevocation(ctx), look, e.baseline.ID)
 	if err == nil && over && got.Status == value(cr.Spec.ForProvider.Status) {
-		e.memory.mayGiveUntil = time.Time{}
+		e.memory.mayBeUndoneUntil = time.Time{}
 	}
 	return got, err
 }
 
-// put an update. One that gives access and is not answered may be carried out after one that
-// takes it away.
+// put an update. One that gives access and fails without being refused may yet be carried out,
+// after one that takes it away.
 func (e *external) put(ctx context.Context, u gateway.SubscriptionUpdate) (*gateway.Subscription, error) {
 	answer, err := e.gateway.UpdateSubscription(ctx, e.baseline.ID, u)
 	if err != nil && gateway.MayHaveBeenApplied(err) && u.Status == gateway.SubscriptionActive {
-		e.memory.mayGiveUntil = e.at.TooLateFor(e.now())
+		e.memory.mayBeUndoneUntil = e.at.TooLateFor(e.now())
 	}
 	return answer, err
 }
@@ -86,20 +86,24 @@ func (e *external) observeRevocable(got *gateway.Subscription, p *problem) manag
 	return managed.ExternalObservation{ResourceExists: true, Diff: fieldStatus}
 }
 
-// listToCheck lists the subscriptions on the API that is recorded. Where a revocation must not wait
-// for that, the problem says that it went without: the recorded API and application are proof enough
-// for it, as for a deletion.
-func (e *external) listToCheck(ctx context.Context, got *gateway.Subscription) ([]gateway.Subscription, *problem, error) {
-	api := e.baseline.Fields[fieldAPIID]
-	if !e.takesAccessFrom(got) || !isHeld(e.baseline, got) {
-		listed, err := e.listAPI(ctx, api)
-		return listed, nil, err
+// observeUnrecorded checks a subscription that is not what the baseline records, or not there, and
+// tells whether that is all for this pass. It takes a list, for which a revocation does not wait:
+// the recorded API and application are proof enough for that, as for a deletion.
+func (e *external) observeUnrecorded(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription) (o managed.ExternalObservation, done bool, err error) {
+	api, urgent := e.baseline.Fields[fieldAPIID], e.takesAccessFrom(got) && isHeld(e.baseline, got)
+	listing := ctx
+	if urgent {
+		var cancel context.CancelFunc
+		listing, cancel = context.WithTimeout(ctx, listPatience)
+		defer cancel()
 	}
-	ctx, cancel := context.WithTimeout(ctx, listPatience)
-	defer cancel()
-	listed, err := e.listAPI(ctx, api)
-	if err != nil {
-		return nil, problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway has another endpoint or ID than is recorded, and did not list the subscriptions of API %q, by which this one is recognised; it is asked again", api), nil //nolint:nilerr // The next pass tells why.
+	listed, err := e.listAPI(listing, api)
+	switch {
+	case err == nil:
+		err = e.checkAgain(ctx, cr, got, listed)
+	case urgent:
+		// The next pass tells why.
+		return e.observeRevocable(got, problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway has another endpoint or ID than is recorded, and did not list the subscriptions of API %q, by which this one is recognised; it is asked again", api)), true, nil
 	}
-	return listed, nil, nil
+	return o, err != nil, err
 }

@@ -27,6 +27,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -169,6 +170,22 @@ func (e *external) token(ctx context.Context, cr *v1alpha1.Subscription, deploye
 	t.state = state
 	t.sentBefore = sent && state == tokenChanged && hmac.Equal(e.memory.ignoredToken, e.memories.mac(t.value))
 	return t, nil
+}
+
+// tokenInForce tells whether the token of a subscription that was judged is in force.
+func (e *external) tokenInForce(known time.Time, got *gateway.Subscription) xpv2.Condition {
+	switch {
+	case e.update.Contested && e.update.Foreign:
+		return tokenUnsure("somebody else wrote this subscription at the gateway, and may have changed its token")
+	case e.tokenNow.state == tokenInForce && e.mayHaveOtherToken(known, got):
+		return tokenWrittenOver()
+	}
+	return tokenCondition(e.tokenNow, e.gateway.Generation() == connection.GenerationLegacy)
+}
+
+// saysTokenInForce tells whether the condition says that it is.
+func saysTokenInForce(cr *v1alpha1.Subscription) bool {
+	return cr.GetCondition(v1alpha1.TypeTokenInForce).Status == corev1.ConditionTrue
 }
 
 // mayHaveOtherToken tells whether a subscription was written since it had a change stamp, at a

@@ -758,12 +758,13 @@ func TestSecretThatWasGivenUp(t *testing.T) {
 // contract: S27, S36
 func TestRotationOfWhatVanished(t *testing.T) {
 	cases := map[string]struct {
-		reason                string
-		tells, other, rotated bool
+		reason                          string
+		tells, other, accepted, rotated bool
 	}{
-		"Same":    {reason: "A plan tells that it is the same gateway.", tells: true, rotated: true},
-		"Empty":   {reason: "An empty one does not, and the rotation is still to come."},
-		"Another": {reason: "It may be another one.", other: true},
+		"Same":      {reason: "A plan tells that it is the same gateway.", tells: true, rotated: true},
+		"Confirmed": {reason: "Or it does not matter.", accepted: true, rotated: true},
+		"Empty":     {reason: "An empty one does not, and the rotation is still to come."},
+		"Another":   {reason: "It may be another one.", other: true},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -775,6 +776,11 @@ func TestRotationOfWhatVanished(t *testing.T) {
 			w.passes("s")
 			if tc.tells {
 				w.addPlan("Gold")
+			}
+			if tc.accepted {
+				w.config(func(c *configv1alpha1.ClusterProviderConfig) {
+					c.SetAnnotations(map[string]string{configv1alpha1.AnnotationAcceptGateway: w.URL()})
+				})
 			}
 			if tc.other {
 				w.SetGatewayID("another")
@@ -820,4 +826,53 @@ func TestForeignWriteWhileRefused(t *testing.T) {
 			}
 		})
 	}
+}
+
+// A foreign write is noticed also where the spec was refused ever since the subscription was created.
+//
+// contract: S22
+func TestForeignWriteBeforeItWasInForce(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
+	w.settle("s")
+	w.edit("s", application("other"))
+	w.deleteByHand("uid-s")
+	w.passes("s")
+	w.wait(time.Hour)
+	w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
+	w.guarded("s", true)
+	w.edit("s", application("app"))
+	if w.settle("s"); !w.HoldsToken("uid-s", secretToken) {
+		t.Error("the token is not set back")
+	}
+}
+
+// The status alone may cover a token that was replaced a moment before.
+//
+// contract: S22
+func TestTokenAfterStatusAlone(t *testing.T) {
+	for g, want := range map[emulator.Generation]corev1.ConditionStatus{emulator.InPlace: corev1.ConditionUnknown, emulator.Legacy: corev1.ConditionTrue} {
+		t.Run(string(g), func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
+			w.settle("s")
+			w.edit("s", application("other"), status(v1alpha1.SubscriptionRevoked))
+			for range 2 {
+				cr, _ := w.pass("s")
+				tokenInForceIs(t, cr, want)
+				w.guarded("s", false)
+			}
+		})
+	}
+}
+
+// Who may not update has nothing to say of a token, and is not woken for one.
+//
+// contract: A3
+func TestForeignWriteWakesNoObserver(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+	w.settle("s")
+	w.edit("s", externalName("moved"), policies(xpv2.ManagementActionObserve, xpv2.ManagementActionDelete))
+	w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
+	cr, _ := w.pass("s")
+	tokenInForceIs(t, cr, corev1.ConditionUnknown)
+	w.guarded("s", false)
 }

@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net/http"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
@@ -109,12 +108,8 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 	})
 	if err != nil {
 		e.expectStamp(cr, err)
-		if refuses(err) && gateway.SubjectOf(err) != gateway.SubjectStatus {
+		if judgeFailure(err, e.wish) {
 			return e.putStatus(ctx, cr, problemOf(err))
-		}
-		if failure := gateway.AsError(err); failure != nil && failure.HTTPStatus == http.StatusInternalServerError && e.wish.lessAccess() {
-			// Gateways answer that also to what they will never take.
-			return e.putStatus(ctx, cr, err)
 		}
 		return err
 	}
@@ -234,6 +229,9 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cau
 	if held {
 		e.reportWritten(ctx, cr, answer)
 	}
+	if held && saysTokenInForce(cr) && e.gateway.Generation() != connection.GenerationLegacy {
+		conditions.Set(cr, tokenWrittenOver())
+	}
 	why := "something it needs cannot be read or written now"
 	var p *problem
 	if errors.As(cause, &p) || gateway.ReasonOf(cause) != "" {
@@ -256,8 +254,8 @@ func (e *external) expectStamp(cr *v1alpha1.Subscription, err error) {
 	if err != nil && !gateway.MayHaveBeenApplied(err) || writtenSince(e.known(cr), *e.observed) {
 		return
 	}
-	cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(e.observed.UpdatedAt)
-	e.memory.stamp, e.memory.mayHaveWritten = stampOf(cr), true
+	e.acceptStamp(cr, e.observed)
+	e.memory.mayHaveWritten = true
 }
 
 // learnStamp reads the change stamp that a write left: those of write answers are not to be compared, and
