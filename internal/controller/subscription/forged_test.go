@@ -384,3 +384,18 @@ func TestRecordTakenAwayAtOnce(t *testing.T) {
 		}
 	}
 }
+
+// The guard of an object that was given the record of another subscription looks after the one that
+// it holds.
+//
+// contract: A3, S23
+func TestGuardDistrustsTheRecord(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
+	b := baselineOf(t, w.settle("s"))
+	b.ID = w.byHand(byHandLike(otherToken, "app", "theirs"))
+	w.edit("s", status(v1alpha1.SubscriptionRevoked), externalName(b.ID), func(cr *v1alpha1.Subscription) { record.WriteBaseline(cr, *b) })
+	w.passes("s")
+	w.guarded("s", false)
+	w.changeByHand("uid-s", map[string]any{"status": "ACTIVE"})
+	w.guarded("s", true)
+}

@@ -40,6 +40,9 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 	if err := e.read(cr); err != nil {
 		return false, err
 	}
+	if err := e.distrust(ctx, cr); err != nil {
+		return false, err
+	}
 	// Plans come last: a list of them that hangs must not delay a revocation.
 	if now, err := e.hasNews(ctx, cr); now || err != nil {
 		return now, err
