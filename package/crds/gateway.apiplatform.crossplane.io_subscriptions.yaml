@@ -461,7 +461,9 @@ spec:
                         type: string
                     type: object
                   updatedAt:
-                    description: UpdatedAt is the change stamp last seen at the gateway.
+                    description: |-
+                      UpdatedAt is the change stamp last seen at the gateway. It stays as it is
+                      while a write that may have replaced the token is yet to be answered.
                     format: date-time
                     type: string
                 type: object

@@ -239,7 +239,8 @@ type SubscriptionObservation struct {
 	// +optional
 	CreationStamp *metav1.MicroTime `json:"creationStamp,omitempty"`
 
-	// UpdatedAt is the change stamp last seen at the gateway.
+	// UpdatedAt is the change stamp last seen at the gateway. It stays as it is
+	// while a write that may have replaced the token is yet to be answered.
 	// +optional
 	UpdatedAt *metav1.MicroTime `json:"updatedAt,omitempty"`
 

@@ -876,3 +876,30 @@ func TestForeignWriteWakesNoObserver(t *testing.T) {
 	tokenInForceIs(t, cr, corev1.ConditionUnknown)
 	w.guarded("s", false)
 }
+
+// What somebody wrote while the object could not update is answered once it can.
+//
+// contract: S22, S34
+func TestForeignWriteWhileObserved(t *testing.T) {
+	for name, written := range map[string]bool{"Written": true, "Idle": false} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+			w.settle("s")
+			w.edit("s", policies(xpv2.ManagementActionObserve))
+			if written {
+				w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
+			}
+			w.passes("s")
+			if c := w.stored("s").GetCondition(v1alpha1.TypeDrifted); (c.Status == corev1.ConditionTrue) != written {
+				t.Errorf("Drifted is %s: %s", c.Status, c.Message)
+			}
+			w.restart()
+			w.ResetJournal()
+			w.edit("s", policies(xpv2.ManagementActionAll))
+			inForce(t, w.settle("s"))
+			if n := w.count(http.MethodPut); !w.HoldsToken("uid-s", secretToken) || (n > 0) != written {
+				t.Errorf("want its own token in force, and an update only for that; there were %d", n)
+			}
+		})
+	}
+}
