@@ -415,7 +415,7 @@ func (c *chaos) edit(t *rapid.T) {
 	}
 	if cr := c.stored(name); !d.imported && !held {
 		// Until it is deployed all may change, but what was asked for may be there.
-		d.late = attemptOf(c.t, cr) != nil
+		d.late = attemptOf(c.t, cr) != nil || vouchedAttempt(cr) != nil
 		d.api = rapid.SampledFrom([]string{"books", "films"}).Draw(t, "api")
 		d.app = rapid.SampledFrom([]string{"app-a", "app-b"}).Draw(t, "application")
 	}

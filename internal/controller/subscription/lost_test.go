@@ -658,3 +658,23 @@ func TestKilledBeforeSending(t *testing.T) {
 		})
 	}
 }
+
+// An edit comes too late for a create whose answer was lost, also where only status tells of that.
+//
+// contract: S11, S16
+func TestEditedAfterAttemptWasTakenAway(t *testing.T) {
+	for name, g := range generations() {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
+			w.lost("s", emulator.Cut().After())
+			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Annotations = nil }, application("other"))
+			w.restart()
+			w.passes("s")
+			cr, err := w.pass("s")
+			refused(t, cr, err, v1alpha1.ReasonImmutableField)
+			if got := w.only(); got.ApplicationID != "app" || got.ID != cr.Status.AtProvider.ID {
+				t.Errorf("it holds %q, and the gateway has %+v", cr.Status.AtProvider.ID, got)
+			}
+		})
+	}
+}
