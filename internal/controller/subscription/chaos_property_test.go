@@ -51,6 +51,8 @@ import (
 //   - Of several who ask for one ID, whoever came first has it (Conflict).
 //   - What came of a create that a legacy gateway did not answer is named where it
 //     cannot be told from others (AmbiguousAttempt, LeftBehind).
+//   - Who names what was made by hand and is nobody's gets it, also by a configuration
+//     that is led to its gateway later.
 //
 // contract: S11, S12, S13, S15, S17, S22, S23, S30, S31, S32, S33, S36, A2, A5, A10, A11
 // case: A6, B10, C7, C11, D1, D2, D6, E8, W3, W7, W8
@@ -97,6 +99,8 @@ type chaos struct {
 	wanted map[string]*declared
 	// tokens that were ever given out.
 	tokens []issued
+	// ofThieves are those among them that thieves have.
+	ofThieves []string
 	// generations of objects, so that each has a UID of its own.
 	uids int
 	// writes at the gateways.
@@ -478,7 +482,7 @@ func (c *chaos) forge(t *rapid.T) {
 		told[k] = strings.ReplaceAll(v, from, to)
 	}
 	d.at, d.status = c.withinReach(t), rapid.SampledFrom(chaosStatus).Draw(t, "status")
-	c.giveToken(name, d.at)
+	c.ofThieves = append(c.ofThieves, c.giveToken(name, d.at))
 	c.add(subscription(name, d.spec(), c.newUID, tokenIn(clientKey(tokenSecretOf(name)).Name), func(cr *v1alpha1.Subscription) {
 		cr.Annotations = told
 	}))
@@ -853,6 +857,8 @@ func (c *chaos) checkPlaces() {
 				maker := string(p.makers[s.ID])
 				switch {
 				case !p.HoldsToken(s.ID, i.token):
+				case p.handmade.Has(s.ID) && slices.Contains(c.ofThieves, i.token):
+					// That it was nobody's was checked when it was written.
 				case p != i.at:
 					c.t.Errorf("a token of %s at %s is also at %s", i.tenant, i.at.config.Name, p.config.Name)
 				case slices.Contains(tenants, i.tenant) && strings.HasPrefix(maker, "uid-") && !strings.Contains(maker, "-of-"+i.tenant+"-") && !p.handmade.Has(s.ID):
