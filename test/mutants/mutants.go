@@ -356,6 +356,8 @@ func mutants() []mutant {
 			` && isHeld(e.baseline, got)`, ``),
 		in("subscription", "no-stamp-while-refused", "S22", "observe.go",
 			`if known.IsZero() {`, `if false {`),
+		in("subscription", "vouched-for-any-api", "S12", "holders.go",
+			`return recorded != "" && recorded != seen`, `return false`),
 		in("subscription", "rotated-elsewhere", "S27", "token.go",
 			` && !e.rotationWaits`, ``),
 		in("subscription", "again-at-a-strangers-api", "R2", "decide.go",

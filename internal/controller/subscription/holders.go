@@ -123,5 +123,10 @@ func mayHaveMade(cr *v1alpha1.Subscription, s *gateway.Subscription) (may, chose
 		return found != nil && !(chosen && v.APIID == ""), chosen
 	}
 	b, err := baselineFrom(cr)
-	return err == nil && b != nil && b.ID == s.ID && (v.ID == s.ID || v.APIID != "" && strings.TrimSpace(s.ApplicationID) == v.ApplicationID), false
+	return err == nil && b != nil && b.ID == s.ID && !onAnotherAPI(b.APIInternalID, s.APIID) &&
+		(v.ID == s.ID || v.APIID != "" && strings.TrimSpace(s.ApplicationID) == v.ApplicationID), false
 }
+
+// onAnotherAPI tells whether a subscription is on another API than a record says, by their internal
+// IDs. It is then not what the create made whose answer that records.
+func onAnotherAPI(recorded, seen string) bool { return recorded != "" && recorded != seen }

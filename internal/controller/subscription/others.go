@@ -68,7 +68,7 @@ func (e *external) othersHolding(ctx context.Context, cr *v1alpha1.Subscription,
 		theirs := holdingOf(&recorded[i])
 		theirs.Began = h.Began
 		o := holderOf(&recorded[i], theirs, e.now())
-		if h.Began.IsZero() {
+		if h.Began.IsZero() || onAnotherAPI(theirs.Scope, h.Scope) {
 			// Whether its create can have made this is known once this is seen.
 			o.Vouched = false
 		}

@@ -26,6 +26,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -591,5 +592,28 @@ func TestOldAttemptDelaysNobody(t *testing.T) {
 				w.wait(30 * time.Second)
 			}
 		})
+	}
+}
+
+// A create that was answered made what its record says, and nothing on another API: it is nothing
+// against a holder without status at another gateway, although both gateways have one ID.
+//
+// contract: S12, S32
+func TestVouchedForAnotherAPI(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
+	elsewhere := newSite(t, emulator.InPlace, w.GatewayID(), w.clock.Now)
+	w.addConfig("other", elsewhere.URL(), configv1alpha1.GatewayGenerationInPlace)
+	w.add(subscription("older", externalRef("acme"), tokenIn("other"), through("other"), w.aged(time.Hour)), subscription("s", externalRef("acme")))
+	for _, name := range []string{"older", "s"} {
+		if _, err := w.pass(name); err != nil {
+			t.Fatal(err)
+		}
+	}
+	w.loseStatus("s")
+	w.restart()
+	w.remove("s")
+	w.gone("s")
+	if here, there := len(w.Subscriptions()), len(elsewhere.Subscriptions()); here != 0 || there != 1 {
+		t.Errorf("%d are left here and %d at the other gateway, want 0 and 1", here, there)
 	}
 }
