@@ -439,6 +439,10 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 		// Its Secret changed, and not the token.
 		cr.Status.AtProvider.IgnoredUpdate.Token = e.tokenNow.version
 	}
+	if e.tokenNow.state == tokenUnmanaged && e.gateway.Generation() != connection.GenerationLegacy {
+		// It is no longer set back, so what was applied tells nothing should the spec name it again.
+		cr.Status.AtProvider.Token, e.memory.token = nil, nil
+	}
 
 	if !e.wish.Plan.Pending {
 		e.memory.planPending = time.Time{}

@@ -33,8 +33,10 @@ import (
 
 // drift reports on a subscription that may not be changed.
 func (e *external) drift(cr *v1alpha1.Subscription) (managed.ExternalObservation, error) {
-	// A write that may have replaced the token is to be answered once that is allowed.
-	if e.observed != nil && (e.tokenNow.state != tokenInForce || !e.mayHaveOtherToken(e.known(cr), e.observed)) {
+	if e.tokenNow.state != tokenUnmanaged && e.mayHaveOtherToken(e.known(cr), e.observed) {
+		// It is to be answered once that is allowed, whatever has become of the spec's token by then.
+		e.update.Foreign = true
+	} else {
 		cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(e.observed.UpdatedAt)
 	}
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce, v1alpha1.TypeContested)

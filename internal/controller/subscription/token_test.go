@@ -903,3 +903,42 @@ func TestForeignWriteWhileObserved(t *testing.T) {
 		})
 	}
 }
+
+// A token that was not the spec's for a while, and is again, is not taken to be in force still.
+//
+// contract: S22, A1
+func TestForeignWriteWhileTheTokenIsAway(t *testing.T) {
+	unnamed := func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionTokenSecretRef = nil }
+	cases := map[string]struct {
+		away, back func(*world)
+		drifts     bool
+	}{
+		"Missing": {away: func(w *world) { w.deleteSecret("tok") }, back: func(w *world) { w.add(tokenSecret("tok", secretToken)) }, drifts: true},
+		"Changed": {away: func(w *world) { w.setToken("tok", "a-third-token") }, back: func(w *world) { w.setToken("tok", secretToken) }, drifts: true},
+		"Unnamed": {away: func(w *world) { w.edit("s", unnamed) }, back: func(w *world) { w.edit("s", tokenIn("tok")) }},
+	}
+	for name, tc := range cases {
+		for _, may := range []xpv2.ManagementAction{xpv2.ManagementActionObserve, xpv2.ManagementActionAll} {
+			t.Run(name+"/"+string(may), func(t *testing.T) {
+				w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+				w.settle("s")
+				w.edit("s", policies(may))
+				tc.away(w)
+				w.passes("s")
+				w.wait(time.Second)
+				w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
+				w.passes("s")
+				if c := w.stored("s").GetCondition(v1alpha1.TypeDrifted); may == xpv2.ManagementActionObserve && tc.drifts && c.Status != corev1.ConditionTrue {
+					t.Errorf("Drifted is %s: %s", c.Status, c.Message)
+				}
+				tc.back(w)
+				w.passes("s")
+				w.edit("s", policies(xpv2.ManagementActionAll))
+				inForce(t, w.settle("s"))
+				if !w.HoldsToken("uid-s", secretToken) {
+					t.Error("somebody else's token is in force")
+				}
+			})
+		}
+	}
+}
