@@ -109,12 +109,12 @@ func rebuilt(cr *v1alpha1.Subscription) *record.Baseline {
 	return b
 }
 
-// distrust a record that names something else than status does, if what status names
+// distrust a record that names another subscription or application than status does, if what status names
 // is there: somebody changed the record. It may also be that status was not written
 // since the subscription was created again, but then what it names is gone.
 func (e *external) distrust(ctx context.Context, cr *v1alpha1.Subscription) error {
 	at := cr.Status.AtProvider
-	if e.baseline == nil || !cr.Status.Deployed || at.ID == "" || at.ID == e.baseline.ID {
+	if e.baseline == nil || !cr.Status.Deployed || at.ID == "" || namesSame(e.baseline, rebuilt(cr)) {
 		return nil
 	}
 	got, err := e.gateway.GetSubscription(ctx, at.ID)
@@ -128,6 +128,11 @@ func (e *external) distrust(ctx context.Context, cr *v1alpha1.Subscription) erro
 		e.baseline = b
 	}
 	return nil
+}
+
+// namesSame tells whether two baselines name the same subscription, as that of the same application.
+func namesSame(a, b *record.Baseline) bool {
+	return a.ID == b.ID && a.Fields[fieldApplicationID] == b.Fields[fieldApplicationID]
 }
 
 // baselineFor records that a managed resource holds a subscription, which has the

@@ -399,3 +399,33 @@ func TestGuardDistrustsTheRecord(t *testing.T) {
 	w.changeByHand("uid-s", map[string]any{"status": "ACTIVE"})
 	w.guarded("s", true)
 }
+
+// Another application in the record keeps an object neither from revoking nor from deleting what it holds.
+//
+// contract: S17, S23, S32
+func TestRecordOfAnotherApplication(t *testing.T) {
+	for name, g := range generations() {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
+			b := baselineOf(t, w.settle("s"))
+			b.Fields[fieldApplicationID] = "another"
+			forge := func(cr *v1alpha1.Subscription) { record.WriteBaseline(cr, *b) }
+
+			w.edit("s", forge, status(v1alpha1.SubscriptionRevoked))
+			w.passes("s")
+			if got := w.only().Status; got != "REVOKED" {
+				t.Errorf("it is %s", got)
+			}
+			if got := baselineOf(t, w.stored("s")).Fields[fieldApplicationID]; got != "app" {
+				t.Errorf("the record is not put back: it names %q", got)
+			}
+
+			w.edit("s", forge)
+			w.remove("s")
+			w.gone("s")
+			if left := w.Subscriptions(); len(left) > 0 {
+				t.Errorf("it is left behind: %v", left)
+			}
+		})
+	}
+}
