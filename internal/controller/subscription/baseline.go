@@ -109,12 +109,19 @@ func rebuilt(cr *v1alpha1.Subscription) *record.Baseline {
 	return b
 }
 
-// distrust a record that names another subscription or application than status does, if what status names
+// distrust a record that names another application than status does, or another subscription if what status names
 // is there: somebody changed the record. It may also be that status was not written
 // since the subscription was created again, but then what it names is gone.
 func (e *external) distrust(ctx context.Context, cr *v1alpha1.Subscription) error {
 	at := cr.Status.AtProvider
-	if e.baseline == nil || !cr.Status.Deployed || at.ID == "" || namesSame(e.baseline, rebuilt(cr)) {
+	if e.baseline == nil || !cr.Status.Deployed || at.ID == "" {
+		return nil
+	}
+	b := rebuilt(cr)
+	if b.ID == e.baseline.ID {
+		if !namesSame(b, e.baseline) {
+			e.baseline = b
+		}
 		return nil
 	}
 	got, err := e.gateway.GetSubscription(ctx, at.ID)
@@ -124,7 +131,7 @@ func (e *external) distrust(ctx context.Context, cr *v1alpha1.Subscription) erro
 	if err != nil {
 		return err
 	}
-	if b := rebuilt(cr); isHeld(b, got) {
+	if isHeld(b, got) {
 		e.baseline = b
 	}
 	return nil

@@ -429,3 +429,34 @@ func TestRecordOfAnotherApplication(t *testing.T) {
 		})
 	}
 }
+
+// Nor does it get the object that application's subscription, be it one that is there or a new one.
+//
+// contract: S17
+func TestRecordOfAnotherApplicationGetsNothing(t *testing.T) {
+	for name, replaced := range map[string]bool{"Replaced": true, "Vanished": false} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app"), externalRef("acme")))
+			b := baselineOf(t, w.settle("s"))
+			b.Fields[fieldApplicationID] = "another"
+			w.deleteByHand("acme")
+			want := "app"
+			if replaced {
+				want = "another"
+				w.byHand(byHandLike(otherToken, want, "acme"))
+			}
+			w.ResetJournal()
+
+			w.edit("s", status(v1alpha1.SubscriptionRevoked), func(cr *v1alpha1.Subscription) { record.WriteBaseline(cr, *b) })
+			w.passes("s")
+			if got := w.only().ApplicationID; got != want {
+				t.Errorf("want a subscription of %q, got one of %q", want, got)
+			}
+			w.remove("s")
+			w.gone("s")
+			if n := w.Writes(); replaced && n > 0 {
+				t.Errorf("%d writes to a stranger's", n)
+			}
+		})
+	}
+}
