@@ -111,7 +111,7 @@ test: tools ## Run all tests (TESTFLAGS='-run …' for some of them)
 	exit $$status
 
 .PHONY: test-long
-test-long: tools ## Kill the provider, and answer it wrongly, at every write it makes, where make test tries a sample (about 50 minutes on 2 cores)
+test-long: tools ## Kill the provider, and answer it wrongly, at every write it makes, where make test tries a sample (about 20 minutes on 2 cores)
 	$(TESTENV) CRASH_ALL=1 go $(GOTEST) -count=1 -v -timeout 4h $(TESTFLAGS) ./test/crash
 
 .PHONY: bench
@@ -119,7 +119,7 @@ bench: tools ## Measure the provider with N=1000 subscriptions beside two refere
 	go run ./test/bench -n $(N) $(ARGS)
 
 .PHONY: mutants
-mutants: ## Disable one guard of the provider at a time, and see that a test notices which promise that breaks (about 20 minutes; ARGS='status-first …' for some)
+mutants: ## Disable one guard of the provider at a time, and see that a test notices which promise that breaks (about 30 minutes; ARGS='status-first …' for some)
 	go run ./test/mutants $(ARGS)
 
 .PHONY: conformance
