@@ -432,7 +432,7 @@ func TestRecordOfAnotherApplication(t *testing.T) {
 
 // Nor does it get the object that application's subscription, be it one that is there or a new one.
 //
-// contract: S17
+// contract: S17, A1
 func TestRecordOfAnotherApplicationGetsNothing(t *testing.T) {
 	for name, replaced := range map[string]bool{"Replaced": true, "Vanished": false} {
 		t.Run(name, func(t *testing.T) {
@@ -451,6 +451,9 @@ func TestRecordOfAnotherApplicationGetsNothing(t *testing.T) {
 			w.passes("s")
 			if got := w.only().ApplicationID; got != want {
 				t.Errorf("want a subscription of %q, got one of %q", want, got)
+			}
+			if replaced && saysTokenInForce(w.stored("s")) {
+				t.Error("its token is said to be in force")
 			}
 			w.remove("s")
 			w.gone("s")

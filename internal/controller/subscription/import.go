@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -142,6 +143,9 @@ func (e *external) listWith(ctx context.Context, cr *v1alpha1.Subscription, id s
 // held, or was found elsewhere, is the one the baseline describes.
 func (e *external) checkAgain(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription, listed []gateway.Subscription) error {
 	s, p := judgeImport(e.wish.held(e.baseline), got.ID, listed)
+	if p != nil && saysTokenInForce(cr) {
+		conditions.Set(cr, tokenUnsure("the gateway does not list the subscription that was held"))
+	}
 	if p != nil && !e.borneOut(cr) {
 		return unproven()
 	}
