@@ -52,7 +52,7 @@ type options struct {
 	GatewayUser       string `help:"User of the real gateway." env:"GATEWAY_USER" default:"admin"`
 	GatewayPassword   string `help:"Password of the real gateway." env:"GATEWAY_PASSWORD" default:"admin"`
 	GatewayGeneration string `help:"Generation of the emulated gateway: ${enum}. A legacy one picks subscription IDs itself, and can change nothing of a subscription but its status." env:"GATEWAY_GENERATION" enum:"in-place,legacy" default:"in-place"`
-	Provider          string `help:"Binary of the provider. Default: the one beside this one, else it is built." placeholder:"PATH"`
+	Provider          string `help:"Binary of the provider. Default: the one beside this one, else it is built." placeholder:"PATH" type:"path"`
 }
 
 func (o options) start(ctx context.Context, out io.Writer, packages string) (*sandbox.Sandbox, error) {
