@@ -109,9 +109,9 @@ func rebuilt(cr *v1alpha1.Subscription) *record.Baseline {
 	return b
 }
 
-// distrust a record that names another application than status does, or another subscription if what status names
-// is there: somebody changed the record. It may also be that status was not written
-// since the subscription was created again, but then what it names is gone.
+// distrust a record that somebody changed, and go by status. The application under one ID never
+// changes. Another ID may also mean that status was not written since the subscription was created
+// again, but then what status names is gone.
 func (e *external) distrust(ctx context.Context, cr *v1alpha1.Subscription) error {
 	at := cr.Status.AtProvider
 	if e.baseline == nil || !cr.Status.Deployed || at.ID == "" {
@@ -119,7 +119,7 @@ func (e *external) distrust(ctx context.Context, cr *v1alpha1.Subscription) erro
 	}
 	b := rebuilt(cr)
 	if b.ID == e.baseline.ID {
-		if !namesSame(b, e.baseline) {
+		if !sameSubscription(b, e.baseline) {
 			e.baseline = b
 		}
 		return nil
@@ -137,8 +137,8 @@ func (e *external) distrust(ctx context.Context, cr *v1alpha1.Subscription) erro
 	return nil
 }
 
-// namesSame tells whether two baselines name the same subscription, as that of the same application.
-func namesSame(a, b *record.Baseline) bool {
+// sameSubscription tells whether two baselines name the same ID and the same application.
+func sameSubscription(a, b *record.Baseline) bool {
 	return a.ID == b.ID && a.Fields[fieldApplicationID] == b.Fields[fieldApplicationID]
 }
 

@@ -430,7 +430,7 @@ func TestRecordOfAnotherApplication(t *testing.T) {
 	}
 }
 
-// Nor does it get the object that application's subscription, be it one that is there or a new one.
+// Another application in the record gets an object no subscription of that application, existing or new.
 //
 // contract: S17, A1
 func TestRecordOfAnotherApplicationGetsNothing(t *testing.T) {

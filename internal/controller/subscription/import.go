@@ -143,13 +143,13 @@ func (e *external) listWith(ctx context.Context, cr *v1alpha1.Subscription, id s
 // held, or was found elsewhere, is the one the baseline describes.
 func (e *external) checkAgain(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription, listed []gateway.Subscription) error {
 	s, p := judgeImport(e.wish.held(e.baseline), got.ID, listed)
-	if p != nil && saysTokenInForce(cr) {
-		conditions.Set(cr, tokenUnsure("the gateway does not list the subscription that was held"))
-	}
-	if p != nil && !e.borneOut(cr) {
-		return unproven()
-	}
 	if p != nil {
+		if saysTokenInForce(cr) {
+			conditions.Set(cr, tokenUnsure("the gateway does not list the subscription that was held"))
+		}
+		if !e.borneOut(cr) {
+			return unproven()
+		}
 		return p
 	}
 	b := e.refreshed(*e.baseline, s)

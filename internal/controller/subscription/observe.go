@@ -327,7 +327,7 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce)
 	}
 	e.moved = judgeName(b, meta.GetExternalName(cr))
-	if stored, err := record.ReadBaseline(cr); e.moved == nil && (meta.GetExternalName(cr) == "" || err != nil || stored == nil || !namesSame(stored, b) || isConverted(cr)) {
+	if stored, err := record.ReadBaseline(cr); e.moved == nil && (meta.GetExternalName(cr) == "" || err != nil || stored == nil || !sameSubscription(stored, b) || isConverted(cr)) {
 		if err := e.storeBaseline(ctx, cr, *b); err != nil {
 			return managed.ExternalObservation{}, err
 		}
