@@ -95,6 +95,14 @@ TESTENV := GOGC=400
 # The linter vets; go test would analyse all dependencies to do it again.
 GOTEST  := test -vet=off
 
+# API servers and tools are reached through this package, so a package that does not import it is fast.
+CONTROLPLANE := internal/sandbox/controlplane
+FAST = go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}} {{.Deps}} {{.TestImports}} {{.XTestImports}}{{end}}' ./... | grep -vF $(CONTROLPLANE) | cut -d' ' -f1
+
+.PHONY: test-fast
+test-fast: ## Run the unit and scenario tests: no API server, race detector or tool builds, and fewer random cases
+	@packages=$$($(FAST)); $(TESTENV) go $(GOTEST) -short -count=1 -timeout 5m $(TESTFLAGS) $$packages
+
 .PHONY: test
 test: tools ## Run all tests (TESTFLAGS='-run …' for some of them)
 	@status=0; export $(TESTENV); \
@@ -119,7 +127,7 @@ bench: tools ## Measure the provider with N=1000 subscriptions beside two refere
 	go run ./test/bench -n $(N) $(ARGS)
 
 .PHONY: mutants
-mutants: ## Disable one guard of the provider at a time, and see that a test notices which promise that breaks (about 30 minutes; ARGS='status-first …' for some)
+mutants: ## Disable one guard of the provider at a time, and see that a test notices which promise that breaks (about 30 minutes; ARGS='status-first …' for some, ARGS=--check only checks that they apply)
 	go run ./test/mutants $(ARGS)
 
 .PHONY: conformance

@@ -18,7 +18,9 @@ limitations under the License.
 // the provider with one of them disabled at a time and runs the tests, of which at
 // least one must fail that names the promise which is broken.
 //
-//	go run ./test/mutants [name…]
+//	go run ./test/mutants [--check] [name…]
+//
+// It first checks that every mutant still applies to the code; --check stops there.
 //
 // Nothing in the working tree is changed: the compiler is given the altered file
 // in place of the real one.
@@ -28,6 +30,8 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -43,16 +47,18 @@ import (
 )
 
 func main() {
+	checkOnly := flag.Bool("check", false, "only check that the mutants still apply to the code")
+	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
-	if err := run(ctx, os.Args[1:]); err != nil {
+	if err := run(ctx, flag.Args(), *checkOnly); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		stop()
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, names []string) error {
+func run(ctx context.Context, names []string, checkOnly bool) error {
 	chosen := mutants()
 	for _, n := range names {
 		if !slices.ContainsFunc(chosen, func(m mutant) bool { return m.name == n }) {
@@ -61,6 +67,13 @@ func run(ctx context.Context, names []string) error {
 	}
 	if len(names) > 0 {
 		chosen = slices.DeleteFunc(chosen, func(m mutant) bool { return !slices.Contains(names, m.name) })
+	}
+	if err := check(chosen); err != nil {
+		return err
+	}
+	if checkOnly {
+		fmt.Printf("%d mutants apply\n", len(chosen))
+		return nil
 	}
 	named, err := promises.ByTest(".")
 	if err != nil {
@@ -88,6 +101,22 @@ func run(ctx context.Context, names []string) error {
 		return fmt.Errorf("%d mutants survived", survived)
 	}
 	return nil
+}
+
+// check reports every mutant that no longer applies to the code or repeats a name.
+func check(all []mutant) error {
+	var errs []error
+	seen := map[string]bool{}
+	for _, m := range all {
+		if seen[m.name] {
+			errs = append(errs, fmt.Errorf("two mutants are called %s", m.name))
+		}
+		seen[m.name] = true
+		if _, err := m.source(m.file); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", m.name, err))
+		}
+	}
+	return errors.Join(errs...)
 }
 
 // sound tells whether the tests pass where nothing is disabled: otherwise it means
