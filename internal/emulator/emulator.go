@@ -30,6 +30,7 @@ import (
 	"io"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -109,6 +110,14 @@ type Options struct {
 	// with 405, before they look at credentials.
 	Immutable bool
 
+	// IgnorePlanNulls makes an in-place gateway ignore the nulls that clear a plan's limit,
+	// expiry and billing plan, as legacy gateways do. Such builds may exist.
+	IgnorePlanNulls bool
+
+	// ThrottleLimit32Bit stores throttleLimitCount in 32 bits, as Postgres and SQL Server do:
+	// a larger count is answered with a bare 500.
+	ThrottleLimit32Bit bool
+
 	// Policies that the gateway image has, by name, with the major versions
 	// ("v1") of each. Nil accepts every policy name in every major version.
 	Policies map[string][]string
@@ -138,16 +147,16 @@ type Options struct {
 // and accessors that let a test look into it and act as somebody else at the
 // gateway. It is safe for concurrent use.
 type Gateway struct {
-	newID    func() string
-	policies map[string][]string
-	env      map[string]string
-	mux      *http.ServeMux
-	store    *store
-	journal  *journal
-	access   *access
-	faults   *faultSet
-	closed   chan struct{}
-	close    sync.Once
+	options Options
+	mux     *http.ServeMux
+	store   *store
+	journal *journal
+	access  *access
+	faults  *faultSet
+	closed  chan struct{}
+	close   sync.Once
+
+	databaseDown atomic.Bool
 }
 
 var _ http.Handler = &Gateway{}
@@ -170,14 +179,12 @@ func New(o Options) *Gateway {
 		o.JournalLimit = 10000
 	}
 	g := &Gateway{
-		newID:    o.NewID,
-		policies: o.Policies,
-		env:      o.Env,
-		store:    newStore(o.Generation, o.GatewayID, o.Now, o.NewID),
-		journal:  newJournal(o.JournalLimit, o.Now),
-		access:   newAccess(o),
-		faults:   &faultSet{last: o.Faults},
-		closed:   make(chan struct{}),
+		options: o,
+		store:   newStore(o.Generation, o.GatewayID, o.Now, o.NewID),
+		journal: newJournal(o.JournalLimit, o.Now),
+		access:  newAccess(o),
+		faults:  &faultSet{last: o.Faults},
+		closed:  make(chan struct{}),
 	}
 	g.mux = g.routes()
 	return g
@@ -202,7 +209,7 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	correlationID := r.Header.Get(CorrelationIDHeader)
 	given := correlationID != ""
 	if !given {
-		correlationID = g.newID()
+		correlationID = g.options.NewID()
 	}
 	req := g.journal.begin(r, body, given)
 	fault := g.faults.ask(req)

@@ -63,7 +63,10 @@ type Plan struct {
 // A Subscription is a snapshot of a subscription. Empty strings stand for what
 // is unset.
 type Subscription struct {
-	ID            string
+	ID string
+
+	// ExternalRefID is the ID that its creator asked for and got. An in-place gateway's answers
+	// have the field in any case.
 	ExternalRefID string
 
 	// APIID is the internal ID of the API, APIHandle its handle.
@@ -282,7 +285,7 @@ func (g *Gateway) Do(method, path string, body any) (int, map[string]any) {
 	}
 	r.Header.Set("Content-Type", "application/json")
 	a := newAnswer()
-	insider := &Gateway{newID: g.newID, policies: g.policies, env: g.env, store: g.store, access: &access{}}
+	insider := &Gateway{options: g.options, store: g.store, access: &access{}}
 	insider.routes().ServeHTTP(a, r)
 	var out map[string]any
 	_ = json.Unmarshal(a.body.Bytes(), &out)

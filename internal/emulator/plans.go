@@ -19,6 +19,7 @@ package emulator
 import (
 	"errors"
 	"fmt"
+	"math"
 	"net/http"
 	"slices"
 	"strings"
@@ -31,17 +32,19 @@ const (
 	statusRevoked  = "REVOKED"
 )
 
-// planRequest is the body of a creation or a change. A change merges: what is
-// absent or null stays as it is, so nothing can ever be cleared but a string.
+// planRequest is the body of a creation or a change. A change merges: what is absent stays as
+// it is, and so does what is null unless the gateway can clear it.
 type planRequest struct {
-	PlanName           *string    `json:"planName"`
-	BillingPlan        *string    `json:"billingPlan"`
-	StopOnQuotaReach   *bool      `json:"stopOnQuotaReach"`
-	ThrottleLimitCount *int       `json:"throttleLimitCount"`
-	ThrottleLimitUnit  *string    `json:"throttleLimitUnit"`
-	ExpiryTime         *time.Time `json:"expiryTime"`
-	Status             *string    `json:"status"`
+	PlanName           *string             `json:"planName"`
+	BillingPlan        nullable[string]    `json:"billingPlan"`
+	StopOnQuotaReach   *bool               `json:"stopOnQuotaReach"`
+	ThrottleLimitCount nullable[int]       `json:"throttleLimitCount"`
+	ThrottleLimitUnit  nullable[string]    `json:"throttleLimitUnit"`
+	ExpiryTime         nullable[time.Time] `json:"expiryTime"`
+	Status             *string             `json:"status"`
 }
+
+const messageHalfALimit = "throttleLimitCount and throttleLimitUnit must be provided together"
 
 type planResponse struct {
 	BillingPlan        *string    `json:"billingPlan,omitempty"`
@@ -71,14 +74,14 @@ func (g *Gateway) planResponse(p *planRow) planResponse {
 
 // checkPlan returns what is wrong with the throttle limits or the status.
 func checkPlan(req planRequest) string {
-	count := req.ThrottleLimitCount != nil
-	unit := req.ThrottleLimitUnit != nil && *req.ThrottleLimitUnit != ""
+	count := req.ThrottleLimitCount.value != nil
+	unit := value(req.ThrottleLimitUnit.value) != ""
 	switch {
 	case count != unit:
-		return "throttleLimitCount and throttleLimitUnit must be provided together"
-	case count && *req.ThrottleLimitCount <= 0:
+		return messageHalfALimit
+	case count && *req.ThrottleLimitCount.value <= 0:
 		return "throttleLimitCount must be positive"
-	case count && !slices.Contains([]string{"Day", "Hour", "Min", "Month"}, *req.ThrottleLimitUnit):
+	case count && !slices.Contains([]string{"Day", "Hour", "Min", "Month"}, *req.ThrottleLimitUnit.value):
 		return "throttleLimitUnit must be one of: Day, Hour, Min, Month"
 	}
 	return ""
@@ -92,24 +95,49 @@ func checkPlanStatus(status *string) string {
 }
 
 func (p *planRow) merge(req planRequest) {
-	if req.BillingPlan != nil {
-		p.billingPlan = req.BillingPlan
+	if req.BillingPlan.value != nil {
+		p.billingPlan = req.BillingPlan.value
 	}
 	if req.StopOnQuotaReach != nil {
 		p.stopOnQuotaReach = *req.StopOnQuotaReach
 	}
-	if req.ThrottleLimitCount != nil && req.ThrottleLimitUnit != nil {
-		p.throttleLimitCount, p.throttleLimitUnit = req.ThrottleLimitCount, req.ThrottleLimitUnit
+	if req.ThrottleLimitCount.value != nil {
+		p.throttleLimitCount, p.throttleLimitUnit = req.ThrottleLimitCount.value, req.ThrottleLimitUnit.value
 	}
-	if req.ExpiryTime != nil {
-		p.expiryTime = req.ExpiryTime
+	if req.ExpiryTime.value != nil {
+		p.expiryTime = req.ExpiryTime.value
 	}
 	if req.Status != nil {
 		p.status = *req.Status
 	}
 }
 
+// clearNulls removes what a change sends as null, and a blank billing plan.
+func (p *planRow) clearNulls(req planRequest) {
+	if req.BillingPlan.null || strings.TrimSpace(value(p.billingPlan)) == "" {
+		p.billingPlan = nil
+	}
+	if req.ThrottleLimitCount.null {
+		p.throttleLimitCount, p.throttleLimitUnit = nil, nil
+	}
+	if req.ExpiryTime.null {
+		p.expiryTime = nil
+	}
+}
+
+func (g *Gateway) clearsPlanNulls() bool {
+	return g.store.generation == InPlace && !g.options.IgnorePlanNulls
+}
+
+// overflows reports whether the database has no room for the request's limit.
+func (g *Gateway) overflows(req planRequest) bool {
+	return g.options.ThrottleLimit32Bit && value(req.ThrottleLimitCount.value) > math.MaxInt32
+}
+
 func (g *Gateway) listPlans(w http.ResponseWriter, _ *http.Request) {
+	if g.failedOnDatabase(w, "Failed to list subscription plans") {
+		return
+	}
 	items := []planResponse{}
 	for _, p := range newest(g.store.plans, func(p *planRow) uint64 { return p.seq }) {
 		items = append(items, g.planResponse(p))
@@ -119,8 +147,7 @@ func (g *Gateway) listPlans(w http.ResponseWriter, _ *http.Request) {
 
 func (g *Gateway) createPlan(w http.ResponseWriter, r *http.Request) {
 	var req planRequest
-	if err := bind(r, &req); err != nil {
-		fail(w, http.StatusBadRequest, "Invalid request body")
+	if !g.bind(w, r, &req) {
 		return
 	}
 	name := ""
@@ -137,6 +164,10 @@ func (g *Gateway) createPlan(w http.ResponseWriter, r *http.Request) {
 	}
 	if wrong := checkPlanStatus(req.Status); wrong != "" {
 		fail(w, http.StatusBadRequest, wrong)
+		return
+	}
+	if g.databaseDown.Load() || g.overflows(req) {
+		fail(w, http.StatusInternalServerError, "Failed to create subscription plan")
 		return
 	}
 	s := g.store
@@ -157,6 +188,9 @@ func (g *Gateway) createPlan(w http.ResponseWriter, r *http.Request) {
 }
 
 func (g *Gateway) getPlan(w http.ResponseWriter, r *http.Request) {
+	if g.failedOnDatabase(w, "Failed to get subscription plan") {
+		return
+	}
 	p, ok := g.store.plans[r.PathValue("id")]
 	if !ok {
 		fail(w, http.StatusNotFound, "Subscription plan not found")
@@ -166,6 +200,9 @@ func (g *Gateway) getPlan(w http.ResponseWriter, r *http.Request) {
 }
 
 func (g *Gateway) updatePlan(w http.ResponseWriter, r *http.Request) {
+	if g.failedOnDatabase(w, "Failed to get subscription plan") {
+		return
+	}
 	s := g.store
 	p, ok := s.plans[r.PathValue("id")]
 	if !ok {
@@ -173,12 +210,15 @@ func (g *Gateway) updatePlan(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var req planRequest
-	if err := bind(r, &req); err != nil {
-		fail(w, http.StatusBadRequest, "Invalid request body")
+	if !g.bind(w, r, &req) {
 		return
 	}
 	if wrong := checkPlan(req); wrong != "" {
 		fail(w, http.StatusBadRequest, wrong)
+		return
+	}
+	if g.clearsPlanNulls() && req.ThrottleLimitCount.null != req.ThrottleLimitUnit.null {
+		fail(w, http.StatusBadRequest, messageHalfALimit)
 		return
 	}
 	name := p.planName
@@ -192,17 +232,21 @@ func (g *Gateway) updatePlan(w http.ResponseWriter, r *http.Request) {
 		fail(w, http.StatusBadRequest, wrong)
 		return
 	}
-	if err := s.checkPlanName(p.id, name); err != nil {
-		// A legacy gateway does not tell a clash of names from its own faults.
-		if s.generation == InPlace {
-			fail(w, http.StatusConflict, "Subscription plan already exists")
-			return
-		}
+	taken := s.checkPlanName(p.id, name) != nil
+	if taken && s.generation == InPlace {
+		fail(w, http.StatusConflict, "A subscription plan with this name already exists")
+		return
+	}
+	// A legacy gateway does not tell a clash of names from its own faults.
+	if taken || g.overflows(req) {
 		fail(w, http.StatusInternalServerError, "Failed to update subscription plan")
 		return
 	}
 	p.planName = name
 	p.merge(req)
+	if g.clearsPlanNulls() {
+		p.clearNulls(req)
+	}
 	p.updatedAt = s.stamp()
 	s.publish(eventKey(r), p.id)
 	committed(w)
@@ -212,6 +256,9 @@ func (g *Gateway) updatePlan(w http.ResponseWriter, r *http.Request) {
 }
 
 func (g *Gateway) deletePlan(w http.ResponseWriter, r *http.Request) {
+	if g.failedOnDatabase(w, "Failed to delete subscription plan") {
+		return
+	}
 	err := g.store.deletePlan(r.PathValue("id"), eventKey(r))
 	switch {
 	case err == nil:
@@ -220,7 +267,7 @@ func (g *Gateway) deletePlan(w http.ResponseWriter, r *http.Request) {
 	case errors.Is(err, errNotFound):
 		fail(w, http.StatusNotFound, "Subscription plan not found")
 	case g.store.generation == InPlace:
-		fail(w, http.StatusConflict, "Subscription plan is in use")
+		fail(w, http.StatusConflict, "Subscription plan is in use by one or more subscriptions")
 	default:
 		fail(w, http.StatusInternalServerError, "Failed to delete subscription plan")
 	}

@@ -156,6 +156,9 @@ func (g *Gateway) listAPIs(w http.ResponseWriter, r *http.Request) {
 	if repeated(w, q, "displayName", "version", "context", "status") {
 		return
 	}
+	if g.failedOnDatabase(w, "Failed to retrieve API configurations") {
+		return
+	}
 	apis := []restAPI{}
 	for _, a := range newest(g.store.apis, func(a *apiRow) uint64 { return a.seq }) {
 		if differs(q.Get("displayName"), a.name) || differs(q.Get("version"), a.version) ||
@@ -178,11 +181,11 @@ func (g *Gateway) createAPI(w http.ResponseWriter, r *http.Request) {
 		fail(w, http.StatusBadRequest, "failed to parse configuration: "+err.Error())
 		return
 	}
-	doc.Status = nil
-	// Only a creation fills in the default virtual hosts.
-	if doc.Spec.Vhosts == nil {
-		doc.Spec.Vhosts = &vhosts{Main: "*", Sandbox: ptr("sandbox-*")}
+	if g.failedOnDatabase(w, "Failed to create configuration") {
+		return
 	}
+	doc.Status = nil
+	doc.Spec.Vhosts = withDefaultHosts(doc.Spec.Vhosts)
 	s := g.store
 	uuid, ok := value(doc.Metadata.Annotations)[artifactID]
 	switch {
@@ -216,8 +219,24 @@ func (g *Gateway) createAPI(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusCreated, out)
 }
 
+// withDefaultHosts fills in the gateway's default virtual hosts, where none are given or the
+// placeholder asks for them. Only a creation does so: a replacement stores what it is sent.
+func withDefaultHosts(v *vhosts) *vhosts {
+	const placeholder = "_gateway_default_"
+	if v == nil {
+		v = &vhosts{Main: placeholder, Sandbox: ptr(placeholder)}
+	}
+	if v.Main == placeholder {
+		v.Main = "*"
+	}
+	if value(v.Sandbox) == placeholder {
+		v.Sandbox = ptr("sandbox-*")
+	}
+	return v
+}
+
 func (g *Gateway) getAPI(w http.ResponseWriter, r *http.Request) {
-	a := g.store.apiByHandle(r.PathValue("id"))
+	a := g.lookUpAPI(r.PathValue("id"))
 	if a == nil {
 		failNoAPI(w, r.PathValue("id"))
 		return
@@ -239,7 +258,7 @@ func (g *Gateway) updateAPI(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s := g.store
-	a := s.apiByHandle(handle)
+	a := g.lookUpAPI(handle)
 	if a == nil {
 		failNoAPI(w, handle)
 		return
@@ -266,7 +285,7 @@ func (g *Gateway) updateAPI(w http.ResponseWriter, r *http.Request) {
 
 func (g *Gateway) deleteAPI(w http.ResponseWriter, r *http.Request) {
 	handle := r.PathValue("id")
-	a := g.store.apiByHandle(handle)
+	a := g.lookUpAPI(handle)
 	if a == nil {
 		failNoAPI(w, handle)
 		return
@@ -312,7 +331,7 @@ func (g *Gateway) rendered(doc restAPI) (restAPI, error) {
 		}
 	}
 	b = envTemplate.ReplaceAllFunc(b, func(m []byte) []byte {
-		quoted, err := json.Marshal(g.env[string(envTemplate.FindSubmatch(m)[1])])
+		quoted, err := json.Marshal(g.options.Env[string(envTemplate.FindSubmatch(m)[1])])
 		if err != nil {
 			return nil
 		}

@@ -132,12 +132,25 @@ func committed(w http.ResponseWriter) {
 // eventKey is the correlation ID that the client sent, if it sent one.
 func eventKey(r *http.Request) string { return r.Header.Get(CorrelationIDHeader) }
 
-// bind reads the body of a plan or subscription: YAML if it says so, else JSON.
-func bind(r *http.Request, into any) error {
+// maxInPlaceBody bounds the body of a plan or subscription at an in-place gateway.
+const maxInPlaceBody = 64 << 10
+
+// bind reads the body of a plan or subscription, or answers why it cannot and reports false.
+func (g *Gateway) bind(w http.ResponseWriter, r *http.Request, into any) bool {
 	body, err := io.ReadAll(r.Body)
-	if err != nil {
-		return err
+	if g.store.generation == InPlace && len(body) > maxInPlaceBody {
+		fail(w, http.StatusRequestEntityTooLarge, "Request body too large")
+		return false
 	}
+	if err != nil || decodeFlat(r, body, into) != nil {
+		fail(w, http.StatusBadRequest, "Invalid request body")
+		return false
+	}
+	return true
+}
+
+// decodeFlat reads YAML if the request says so, else JSON.
+func decodeFlat(r *http.Request, body []byte, into any) error {
 	contentType, _, _ := strings.Cut(r.Header.Get("Content-Type"), ";")
 	switch strings.ToLower(strings.TrimSpace(contentType)) {
 	case "application/yaml", "text/yaml":
@@ -145,6 +158,18 @@ func bind(r *http.Request, into any) error {
 	default:
 		return json.Unmarshal(body, into)
 	}
+}
+
+// nullable is a field of a request that tells null from absent.
+type nullable[T any] struct {
+	value *T
+	null  bool
+}
+
+// UnmarshalJSON is only called for a field that is present.
+func (n *nullable[T]) UnmarshalJSON(b []byte) error {
+	n.null = string(b) == "null"
+	return json.Unmarshal(b, &n.value)
 }
 
 // parse reads the body of a REST API. Anything that is not exactly one of the

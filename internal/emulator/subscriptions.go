@@ -26,9 +26,16 @@ import (
 	"time"
 )
 
-// messageSubscribed is what gateways answer when an ID or a token is taken. It
+// conflictMessage is the one answer for a taken ID and a taken token. That of legacy gateways
 // is misleading: applications have nothing to do with it.
-const messageSubscribed = "Application already subscribed to this API"
+func (s *store) conflictMessage() string {
+	if s.generation == InPlace {
+		return "The subscription conflicts with an existing subscription"
+	}
+	return "Application already subscribed to this API"
+}
+
+const messageUnresolvedAPI = "Failed to resolve API identifier"
 
 var externalRefIDRule = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
 
@@ -67,12 +74,16 @@ type subscriptionResponse struct {
 }
 
 func (g *Gateway) subscriptionResponse(s *subscriptionRow) subscriptionResponse {
-	return subscriptionResponse{
-		ID: s.id, ExternalRefID: s.externalRefID, APIID: s.apiUUID, ApplicationID: s.applicationID,
+	out := subscriptionResponse{
+		ID: s.id, APIID: s.apiUUID, ApplicationID: s.applicationID,
 		SubscriptionPlanID: s.planID, BillingCustomerID: s.billingCustomerID,
 		BillingSubscriptionID: s.billingSubscriptionID, GatewayID: g.store.gatewayID,
 		Status: s.status, CreatedAt: s.createdAt, UpdatedAt: s.updatedAt,
 	}
+	if g.store.generation == InPlace {
+		out.ExternalRefID = &s.id
+	}
+	return out
 }
 
 func knownStatus(s string) bool {
@@ -86,12 +97,18 @@ func (g *Gateway) listSubscriptions(w http.ResponseWriter, r *http.Request) {
 	}
 	uuid := ""
 	if id := q.Get("apiId"); id != "" {
+		if g.failedOnDatabase(w, messageUnresolvedAPI) {
+			return
+		}
 		a := g.store.resolveAPI(id)
 		if a == nil {
 			fail(w, http.StatusNotFound, noSubscriptionAPI(id))
 			return
 		}
 		uuid = a.uuid
+	}
+	if g.failedOnDatabase(w, "Failed to list subscriptions") {
+		return
 	}
 	items := []subscriptionResponse{}
 	for _, s := range newest(g.store.subs, func(s *subscriptionRow) uint64 { return s.seq }) {
@@ -113,18 +130,17 @@ func noSubscriptionAPI(id string) string {
 
 func (g *Gateway) createSubscription(w http.ResponseWriter, r *http.Request) {
 	var req subscriptionRequest
-	if err := bind(r, &req); err != nil {
-		fail(w, http.StatusBadRequest, "Invalid request body")
+	if !g.bind(w, r, &req) {
 		return
 	}
-	row, no := g.store.newSubscription(req)
+	row, no := g.newSubscription(req)
 	if no != nil {
 		fail(w, no.status, no.message)
 		return
 	}
 	if err := g.store.insertSubscription(row, eventKey(r)); err != nil {
 		if errors.Is(err, errConflict) {
-			fail(w, http.StatusConflict, messageSubscribed)
+			fail(w, http.StatusConflict, g.store.conflictMessage())
 			return
 		}
 		fail(w, http.StatusInternalServerError, "Failed to create subscription")
@@ -139,7 +155,8 @@ func (g *Gateway) createSubscription(w http.ResponseWriter, r *http.Request) {
 }
 
 // newSubscription makes a row of a request, or says why not.
-func (s *store) newSubscription(req subscriptionRequest) (*subscriptionRow, *refusal) {
+func (g *Gateway) newSubscription(req subscriptionRequest) (*subscriptionRow, *refusal) {
+	s := g.store
 	bad := func(message string) (*subscriptionRow, *refusal) {
 		return nil, &refusal{status: http.StatusBadRequest, message: message}
 	}
@@ -153,6 +170,9 @@ func (s *store) newSubscription(req subscriptionRequest) (*subscriptionRow, *ref
 	externalRefID, ok := s.externalRefID(req.ExternalRefID)
 	if !ok {
 		return bad("externalRefId must be 1-64 characters and match ^[A-Za-z0-9][A-Za-z0-9._-]*$")
+	}
+	if g.databaseDown.Load() {
+		return nil, &refusal{status: http.StatusInternalServerError, message: messageUnresolvedAPI}
 	}
 	a := s.resolveAPI(req.APIID)
 	if a == nil {
@@ -195,7 +215,7 @@ func (s *store) insertSubscription(row *subscriptionRow, correlationID string) e
 // externalRefID reads the ID that a client asks for. A legacy gateway does not
 // know the field and accepts anything there.
 func (s *store) externalRefID(raw json.RawMessage) (*string, bool) {
-	if s.generation != InPlace || len(raw) == 0 || string(raw) == "null" {
+	if s.generation != InPlace || len(raw) == 0 || string(raw) == "null" || string(raw) == `""` {
 		return nil, true
 	}
 	var id string
@@ -206,6 +226,9 @@ func (s *store) externalRefID(raw json.RawMessage) (*string, bool) {
 }
 
 func (g *Gateway) getSubscription(w http.ResponseWriter, r *http.Request) {
+	if g.failedOnDatabase(w, "Failed to get subscription") {
+		return
+	}
 	s, ok := g.store.subs[r.PathValue("id")]
 	if !ok {
 		fail(w, http.StatusNotFound, "Subscription not found")
@@ -215,6 +238,9 @@ func (g *Gateway) getSubscription(w http.ResponseWriter, r *http.Request) {
 }
 
 func (g *Gateway) updateSubscription(w http.ResponseWriter, r *http.Request) {
+	if g.failedOnDatabase(w, "Failed to get subscription") {
+		return
+	}
 	s := g.store
 	row, ok := s.subs[r.PathValue("id")]
 	if !ok {
@@ -222,8 +248,7 @@ func (g *Gateway) updateSubscription(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var req subscriptionUpdate
-	if err := bind(r, &req); err != nil {
-		fail(w, http.StatusBadRequest, "Invalid request body")
+	if !g.bind(w, r, &req) {
 		return
 	}
 	// Changes are made to a copy, so that a refusal leaves nothing behind.
@@ -249,40 +274,46 @@ func (g *Gateway) updateSubscription(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusOK, out)
 }
 
-// applyInPlace changes plan and token. Where the description of such gateways
-// is silent it takes the stricter reading: a plan that is sent must be usable
-// even if it is the one that the subscription has, an empty plan ID is no way
-// to clear the plan, and a token that is sent as null is a bad token.
+// optionalText reads a field that may be absent, null or a string, and reports false for any other.
+func optionalText(raw json.RawMessage) (*string, bool) {
+	var text *string
+	ok := len(raw) == 0 || json.Unmarshal(raw, &text) == nil
+	return text, ok
+}
+
+// applyInPlace changes plan and token. A plan is only validated if it changes.
 func (s *store) applyInPlace(row *subscriptionRow, req subscriptionUpdate) *refusal {
+	planID, planOK := optionalText(req.SubscriptionPlanID)
+	token, tokenOK := optionalText(req.SubscriptionToken)
+	if !planOK || !tokenOK {
+		return &refusal{status: http.StatusBadRequest, message: "Invalid request body"}
+	}
 	if len(req.SubscriptionPlanID) > 0 {
-		var planID *string
-		if err := json.Unmarshal(req.SubscriptionPlanID, &planID); err != nil {
-			return &refusal{status: http.StatusBadRequest, message: "Invalid request body"}
-		}
-		if planID != nil {
-			if no := s.planRefusal(*planID, s.apis[row.apiUUID]); no != "" {
+		id := strings.TrimSpace(value(planID))
+		if id != "" && id != value(row.planID) {
+			if no := s.planRefusal(id, s.apis[row.apiUUID]); no != "" {
 				return &refusal{status: http.StatusBadRequest, message: no}
 			}
 		}
-		row.planID = planID
+		row.planID = given(id)
 	}
-	if len(req.SubscriptionToken) > 0 {
-		var token string
-		if err := json.Unmarshal(req.SubscriptionToken, &token); err != nil {
-			return &refusal{status: http.StatusBadRequest, message: "Invalid request body"}
-		}
-		if token = strings.TrimSpace(token); token == "" {
+	if token != nil {
+		trimmed := strings.TrimSpace(*token)
+		if trimmed == "" {
 			return &refusal{status: http.StatusBadRequest, message: "subscriptionToken must not be empty"}
 		}
-		row.hash = hashOf(token)
+		row.hash = hashOf(trimmed)
 	}
 	if err := s.checkSubscription(row, false); err != nil {
-		return &refusal{status: http.StatusConflict, message: messageSubscribed}
+		return &refusal{status: http.StatusConflict, message: s.conflictMessage()}
 	}
 	return nil
 }
 
 func (g *Gateway) deleteSubscription(w http.ResponseWriter, r *http.Request) {
+	if g.failedOnDatabase(w, "Failed to get subscription") {
+		return
+	}
 	s := g.store
 	id := r.PathValue("id")
 	if _, ok := s.subs[id]; !ok {

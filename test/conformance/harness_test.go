@@ -50,6 +50,9 @@ type target struct {
 	others   map[string]login
 	policy   string
 	emulator *emulator.Server
+
+	// ignoresPlanNulls is only known of the emulator.
+	ignoresPlanNulls bool
 }
 
 // login is a user; the zero value sends no credentials.
@@ -76,22 +79,25 @@ type answer struct {
 	body   obj
 }
 
-// TestEmulator checks the emulator in both generations.
+// TestEmulator checks the emulator as each of the gateways that it stands for.
 func TestEmulator(t *testing.T) {
-	for _, generation := range []emulator.Generation{emulator.Legacy, emulator.InPlace} {
-		t.Run(string(generation), func(t *testing.T) {
+	for name, o := range map[string]emulator.Options{
+		"Legacy":                   {Generation: emulator.Legacy},
+		"Postgres":                 {Generation: emulator.Legacy, ThrottleLimit32Bit: true},
+		"InPlace":                  {Generation: emulator.InPlace},
+		"InPlaceIgnoringPlanNulls": {Generation: emulator.InPlace, IgnorePlanNulls: true},
+	} {
+		t.Run(name, func(t *testing.T) {
 			admin := login{"admin", "pa55word"}
 			developer, consumer := login{"developer", "d3veloper"}, login{"consumer", "c0nsumer"}
-			s, err := emulator.Start(t.Context(), emulator.Options{
-				Generation: generation,
-				Users: []emulator.User{
-					{Name: admin.name, Password: admin.password, Roles: []emulator.Role{emulator.RoleAdmin}},
-					{Name: developer.name, Password: developer.password, Roles: []emulator.Role{emulator.RoleDeveloper}},
-					{Name: consumer.name, Password: consumer.password, Roles: []emulator.Role{emulator.RoleConsumer}},
-				},
-				BearerTokens: map[string][]emulator.Role{"b3arer": {emulator.RoleAdmin}},
-				Policies:     map[string][]string{"anything": {"v1"}},
-			})
+			o.Users = []emulator.User{
+				{Name: admin.name, Password: admin.password, Roles: []emulator.Role{emulator.RoleAdmin}},
+				{Name: developer.name, Password: developer.password, Roles: []emulator.Role{emulator.RoleDeveloper}},
+				{Name: consumer.name, Password: consumer.password, Roles: []emulator.Role{emulator.RoleConsumer}},
+			}
+			o.BearerTokens = map[string][]emulator.Role{"b3arer": {emulator.RoleAdmin}}
+			o.Policies = map[string][]string{"anything": {"v1"}}
+			s, err := emulator.Start(t.Context(), o)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -101,7 +107,7 @@ func TestEmulator(t *testing.T) {
 			s.AddSubscription(emulator.Subscription{APIHandle: "stranger"}, "stranger")
 			s.AddPlan("stranger")
 			run(t, target{
-				url: s.URL(), inPlace: generation == emulator.InPlace, admin: admin,
+				url: s.URL(), inPlace: o.Generation == emulator.InPlace, ignoresPlanNulls: o.IgnorePlanNulls, admin: admin,
 				others: map[string]login{"developer": developer, "consumer": consumer}, policy: "anything", emulator: s,
 			})
 		})
@@ -170,6 +176,7 @@ func run(t *testing.T, to target) {
 		{"Subscription", subscriptionChecks()},
 		{"InPlace", inPlaceChecks()},
 		{"Client", clientChecks()},
+		{"Database", databaseChecks()},
 	} {
 		t.Run(group.name, func(t *testing.T) {
 			for _, c := range group.checks {

@@ -22,11 +22,12 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
 // inPlaceChecks are about the generation of gateways that takes the caller's
-// IDs and changes plans and tokens in place. What its description does not say
-// is checked on the emulator only: it takes the stricter reading.
+// IDs and changes plans and tokens in place.
 func inPlaceChecks() []check {
 	return []check{
 		{fact: "externalRefId is the ID of the subscription, and answered", inPlace: true, run: func(t *testing.T, g *gatewayUnderTest) {
@@ -43,15 +44,36 @@ func inPlaceChecks() []check {
 				}
 			}
 		}},
-		{fact: "without externalRefId the gateway picks the ID", inPlace: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			s := g.subscribe(t, obj{"apiId": g.api(t), "subscriptionToken": token()})
-			if id, _ := s["id"].(string); !uuid.MatchString(id) {
-				t.Errorf("want a UUID, got %v", s["id"])
+		{fact: "without externalRefId the gateway picks the ID, and every answer has it as externalRefId", inPlace: true, run: func(t *testing.T, g *gatewayUnderTest) {
+			handle := g.api(t)
+			for _, body := range []obj{{}, {"externalRefId": ""}, {"externalRefId": nil}} {
+				body["apiId"], body["subscriptionToken"] = handle, token()
+				s := g.subscribe(t, body)
+				id, _ := s["id"].(string)
+				if !uuid.MatchString(id) {
+					t.Errorf("want a UUID, got %v", s["id"])
+				}
+				for where, o := range map[string]obj{
+					"POST": s, "GET": g.get(t, "/subscriptions/"+id), "LIST": g.subscriptions(t, "?apiId="+handle)[0],
+					"PUT": g.want(t, http.StatusOK, http.MethodPut, "/subscriptions/"+id, obj{"externalRefId": g.name()}).body,
+				} {
+					if o["externalRefId"] != id {
+						t.Errorf("%s: want externalRefId %q, got %v", where, id, o["externalRefId"])
+					}
+				}
+			}
+		}},
+		{fact: "a subscription from before an upgrade has externalRefId too", inPlace: true, emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
+			g.emulator.SetGeneration(emulator.Legacy)
+			s := g.subscribe(t, obj{"apiId": g.api(t), "subscriptionToken": token(), "externalRefId": g.name()})
+			g.emulator.SetGeneration(emulator.InPlace)
+			if got := g.get(t, "/subscriptions/"+s["id"].(string))["externalRefId"]; got != s["id"] {
+				t.Errorf("want externalRefId %v, got %v", s["id"], got)
 			}
 		}},
 		{fact: "an externalRefId that does not match the pattern is 400", inPlace: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			handle := g.api(t)
-			for _, id := range []any{"", "-", ".a", "_a", "a/b", "a b", " a", "ä", "a#", "..", strings.Repeat("x", 65), 7, obj{}} {
+			for _, id := range []any{"-", ".a", "_a", "a/b", "a b", " a", "ä", "a#", "..", strings.Repeat("x", 65), 7, obj{}} {
 				g.refused(t, http.StatusBadRequest, "", http.MethodPost, "/subscriptions",
 					obj{"apiId": handle, "subscriptionToken": token(), "externalRefId": id})
 			}
@@ -77,7 +99,7 @@ func inPlaceChecks() []check {
 				{"apiId": one, "subscriptionToken": secret, "externalRefId": g.name()},
 				{"apiId": one, "subscriptionToken": secret},
 			} {
-				g.want(t, http.StatusConflict, http.MethodPost, "/subscriptions", body)
+				g.refused(t, http.StatusConflict, g.conflictText(), http.MethodPost, "/subscriptions", body)
 			}
 			g.subscribe(t, obj{"apiId": two, "subscriptionToken": secret, "externalRefId": strings.ToUpper(id)})
 		}},
@@ -104,6 +126,10 @@ func inPlaceChecks() []check {
 				{obj{}, two["id"]},
 				{obj{"subscriptionPlanId": nil}, nil},
 				{obj{"status": "ACTIVE"}, nil},
+				{obj{"subscriptionPlanId": " " + two["id"].(string) + "\n"}, two["id"]},
+				{obj{"subscriptionPlanId": ""}, nil},
+				{obj{"subscriptionPlanId": two["id"]}, two["id"]},
+				{obj{"subscriptionPlanId": " "}, nil},
 				{obj{"subscriptionPlanId": one["id"], "status": "REVOKED"}, one["id"]},
 			} {
 				g.want(t, http.StatusOK, http.MethodPut, path, c.body)
@@ -122,10 +148,10 @@ func inPlaceChecks() []check {
 			}
 			g.want(t, http.StatusConflict, http.MethodPost, "/subscriptions", obj{"apiId": handle, "subscriptionToken": current})
 			other := g.subscribe(t, obj{"apiId": handle, "subscriptionToken": old})
-			for _, body := range []obj{{"subscriptionToken": current}, {}, {"status": "REVOKED"}} {
+			for _, body := range []obj{{"subscriptionToken": current}, {"subscriptionToken": nil}, {}, {"status": "REVOKED"}} {
 				g.want(t, http.StatusOK, http.MethodPut, path, body)
 			}
-			g.want(t, http.StatusConflict, http.MethodPut, path, obj{"subscriptionToken": old})
+			g.refused(t, http.StatusConflict, g.conflictText(), http.MethodPut, path, obj{"subscriptionToken": old})
 			g.want(t, http.StatusConflict, http.MethodPut, "/subscriptions/"+other["id"].(string), obj{"subscriptionToken": current})
 		}},
 		{fact: "status, plan and token change together, or not at all", inPlace: true, run: func(t *testing.T, g *gatewayUnderTest) {
@@ -166,27 +192,24 @@ func inPlaceChecks() []check {
 			g.want(t, http.StatusConflict, http.MethodPost, "/subscriptions", obj{"apiId": handle, "subscriptionToken": fresh})
 			g.subscribe(t, obj{"apiId": handle, "subscriptionToken": old})
 		}},
-		{fact: "stricter reading: an empty plan ID or a null token is 400", inPlace: true, emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			s := g.subscribe(t, obj{"apiId": g.api(t), "subscriptionToken": token()})
-			path := "/subscriptions/" + s["id"].(string)
-			for _, body := range []obj{{"subscriptionPlanId": ""}, {"subscriptionToken": nil}} {
-				g.refused(t, http.StatusBadRequest, "", http.MethodPut, path, body)
-			}
-		}},
-		{fact: "stricter reading: a plan that is sent again must still be usable", inPlace: true, emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			p := g.plan(t)
-			s := g.subscribe(t, obj{"apiId": g.api(t), "subscriptionToken": token(), "subscriptionPlanId": p["id"]})
+		{fact: "a plan is validated only when it changes", inPlace: true, run: func(t *testing.T, g *gatewayUnderTest) {
+			handle, p := g.api(t), g.plan(t)
+			s := g.subscribe(t, obj{"apiId": handle, "subscriptionToken": token(), "subscriptionPlanId": p["id"]})
 			path := "/subscriptions/" + s["id"].(string)
 			g.want(t, http.StatusOK, http.MethodPut, "/subscription-plans/"+p["id"].(string), obj{"status": "INACTIVE"})
-			g.refused(t, http.StatusBadRequest, "not active", http.MethodPut, path, obj{"status": "REVOKED", "subscriptionPlanId": p["id"]})
-			g.want(t, http.StatusOK, http.MethodPut, path, obj{"status": "REVOKED"})
+			g.want(t, http.StatusOK, http.MethodPut, "/rest-apis/"+handle, g.apiDoc(handle, withPlans(g.name())))
+			g.want(t, http.StatusOK, http.MethodPut, path, obj{"status": "REVOKED", "subscriptionPlanId": p["id"], "subscriptionToken": token()})
+			g.want(t, http.StatusOK, http.MethodPut, path, obj{"subscriptionPlanId": nil})
+			g.refused(t, http.StatusBadRequest, "not active", http.MethodPut, path, obj{"subscriptionPlanId": p["id"]})
 		}},
-		{fact: "stricter reading: a subscription without externalRefId never shows one, and a change cannot set it", inPlace: true, emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			s := g.subscribe(t, obj{"apiId": g.api(t), "subscriptionToken": token()})
-			a := g.want(t, http.StatusOK, http.MethodPut, "/subscriptions/"+s["id"].(string), obj{"externalRefId": g.name()})
-			if v, ok := a.body["externalRefId"]; ok {
-				t.Errorf("want no externalRefId, got %v", v)
-			}
+		{fact: "a body over 64 KiB is 413, for subscriptions and plans", inPlace: true, run: func(t *testing.T, g *gatewayUnderTest) {
+			handle, large := g.api(t), strings.Repeat("x", 64<<10)
+			s, p := g.subscribe(t, obj{"apiId": handle, "subscriptionToken": token()}), g.plan(t)
+			const status, text = http.StatusRequestEntityTooLarge, "Request body too large"
+			g.refused(t, status, text, http.MethodPost, "/subscriptions", obj{"apiId": handle, "subscriptionToken": large})
+			g.refused(t, status, text, http.MethodPut, "/subscriptions/"+s["id"].(string), obj{"subscriptionToken": large})
+			g.refused(t, status, text, http.MethodPost, "/subscription-plans", obj{"planName": g.name(), "billingPlan": large})
+			g.refused(t, status, text, http.MethodPut, "/subscription-plans/"+p["id"].(string), obj{"billingPlan": large})
 		}},
 		{fact: "a rotated token works at once, the old one no longer", inPlace: true, emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			handle, old, current := g.api(t), token(), token()

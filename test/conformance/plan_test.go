@@ -17,6 +17,7 @@ limitations under the License.
 package conformance
 
 import (
+	"math"
 	"net/http"
 	"slices"
 	"strings"
@@ -96,27 +97,40 @@ func planChecks() []check {
 			}
 			g.refused(t, http.StatusBadRequest, "Invalid request body", http.MethodPost, "/subscription-plans", "")
 		}},
-		{fact: "integers are exact up to 2^53", run: func(t *testing.T, g *gatewayUnderTest) {
-			p := g.create(t, "/subscription-plans", `{"planName":"`+g.name()+`","throttleLimitCount":9007199254740991,"throttleLimitUnit":"Day"}`)
-			raw := g.want(t, http.StatusOK, http.MethodGet, "/subscription-plans/"+p["id"].(string), nil).raw
-			if !strings.Contains(raw, `"throttleLimitCount":9007199254740991`) {
-				t.Errorf("want the number as it was sent, got %s", raw)
+		{fact: "a limit above 32 bits is kept exactly, or answered with a bare 500", run: func(t *testing.T, g *gatewayUnderTest) {
+			p := g.plan(t, with("throttleLimitCount", math.MaxInt32), with("throttleLimitUnit", "Day"))
+			path := "/subscription-plans/" + p["id"].(string)
+			large, want := obj{"throttleLimitCount": 1<<53 - 1, "throttleLimitUnit": "Day"}, "9007199254740991"
+			if a := g.do(t, request{method: http.MethodPut, url: path, body: large}); a.status != http.StatusOK {
+				g.refused(t, http.StatusInternalServerError, "Failed to update subscription plan", http.MethodPut, path, large)
+				large["planName"], want = g.name(), "2147483647"
+				g.refused(t, http.StatusInternalServerError, "Failed to create subscription plan", http.MethodPost, "/subscription-plans", large)
+			}
+			if raw := g.want(t, http.StatusOK, http.MethodGet, path, nil).raw; !strings.Contains(raw, `"throttleLimitCount":`+want) {
+				t.Errorf("want the limit %s, got %s", want, raw)
+			}
+		}},
+		{fact: "a plan past its expiry takes new subscriptions", run: func(t *testing.T, g *gatewayUnderTest) {
+			p := g.plan(t, with("expiryTime", "2001-01-01T00:00:00Z"))
+			g.subscribe(t, obj{"apiId": g.api(t), "subscriptionToken": token(), "subscriptionPlanId": p["id"]})
+			if got := g.get(t, "/subscription-plans/"+p["id"].(string))["status"]; got != "ACTIVE" {
+				t.Errorf("want the plan ACTIVE, got %v", got)
 			}
 		}},
 		{fact: "the name is no ID", run: func(t *testing.T, g *gatewayUnderTest) {
 			p := g.plan(t)
 			g.refused(t, http.StatusNotFound, "Subscription plan not found", http.MethodGet, "/subscription-plans/"+p["planName"].(string), nil)
 		}},
-		{fact: "a change merges: nothing is cleared but the billing plan", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a change merges, and an empty billing plan clears it", run: func(t *testing.T, g *gatewayUnderTest) {
 			p := g.plan(t, func(o obj) {
 				o["billingPlan"], o["throttleLimitCount"], o["throttleLimitUnit"] = "FREE", 5, "Hour"
 				o["expiryTime"], o["stopOnQuotaReach"], o["status"] = "2031-01-01T00:00:00Z", false, "INACTIVE"
 			})
 			path := "/subscription-plans/" + p["id"].(string)
 			before := g.get(t, path)
-			null := obj{
-				"planName": nil, "billingPlan": nil, "throttleLimitCount": nil, "throttleLimitUnit": nil,
-				"expiryTime": nil, "stopOnQuotaReach": nil, "status": nil,
+			null := obj{"planName": nil, "stopOnQuotaReach": nil, "status": nil}
+			if !g.inPlace {
+				null["billingPlan"], null["throttleLimitCount"], null["throttleLimitUnit"], null["expiryTime"] = nil, nil, nil, nil
 			}
 			for _, body := range []obj{{}, null} {
 				g.want(t, http.StatusOK, http.MethodPut, path, body)
@@ -137,6 +151,31 @@ func planChecks() []check {
 				g.refused(t, http.StatusBadRequest, "Invalid request body", http.MethodPut, path, body)
 			}
 		}},
+		{fact: "nulls clear limit, expiry and billing plan, or are all ignored", inPlace: true, run: func(t *testing.T, g *gatewayUnderTest) {
+			p := g.plan(t, with("billingPlan", "FREE"), with("throttleLimitCount", 5), with("throttleLimitUnit", "Hour"), with("expiryTime", "2031-01-01T00:00:00Z"))
+			path := "/subscription-plans/" + p["id"].(string)
+			nulls := obj{"billingPlan": nil, "throttleLimitCount": nil, "throttleLimitUnit": nil, "expiryTime": nil}
+			g.want(t, http.StatusOK, http.MethodPut, path, nulls)
+			got := g.get(t, path)
+			clears := got["expiryTime"] == nil
+			if g.emulator != nil && clears == g.ignoresPlanNulls {
+				t.Errorf("IgnorePlanNulls is %t, got %v", g.ignoresPlanNulls, got)
+			}
+			for name := range nulls {
+				if _, kept := got[name]; kept == clears {
+					t.Errorf("want %s to fare like expiryTime, got %v", name, got)
+				}
+			}
+			if !clears {
+				return
+			}
+			for _, half := range []obj{{"throttleLimitCount": nil}, {"throttleLimitUnit": nil}, {"throttleLimitCount": nil, "throttleLimitUnit": "Min"}} {
+				g.refused(t, http.StatusBadRequest, "", http.MethodPut, path, half)
+			}
+			if v, ok := g.want(t, http.StatusOK, http.MethodPut, path, obj{"billingPlan": " "}).body["billingPlan"]; ok {
+				t.Errorf("want a blank billing plan cleared, got %q", v)
+			}
+		}},
 		{fact: "a plan may be renamed, but not to nothing", run: func(t *testing.T, g *gatewayUnderTest) {
 			p, name := g.plan(t), g.name()
 			path := "/subscription-plans/" + p["id"].(string)
@@ -152,7 +191,7 @@ func planChecks() []check {
 			before := g.get(t, path)
 			body := obj{"planName": one["planName"], "billingPlan": "X"}
 			if g.inPlace {
-				g.want(t, http.StatusConflict, http.MethodPut, path, body)
+				g.refused(t, http.StatusConflict, "A subscription plan with this name already exists", http.MethodPut, path, body)
 			} else {
 				g.refused(t, http.StatusInternalServerError, "Failed to update subscription plan", http.MethodPut, path, body)
 			}
@@ -165,7 +204,7 @@ func planChecks() []check {
 			path := "/subscription-plans/" + p["id"].(string)
 			s := g.subscribe(t, obj{"apiId": g.api(t), "subscriptionToken": token(), "subscriptionPlanId": p["id"], "status": "REVOKED"})
 			if g.inPlace {
-				g.want(t, http.StatusConflict, http.MethodDelete, path, nil)
+				g.refused(t, http.StatusConflict, "Subscription plan is in use by one or more subscriptions", http.MethodDelete, path, nil)
 			} else {
 				g.refused(t, http.StatusInternalServerError, "Failed to delete subscription plan", http.MethodDelete, path, nil)
 			}

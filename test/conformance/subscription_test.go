@@ -29,7 +29,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-const subscribed = "Application already subscribed to this API"
+// conflictText is the gateway's one message for a taken ID and a taken token.
+func (g *gatewayUnderTest) conflictText() string {
+	if g.inPlace {
+		return "The subscription conflicts with an existing subscription"
+	}
+	return "Application already subscribed to this API"
+}
 
 var uuid = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 
@@ -72,6 +78,9 @@ func subscriptionChecks() []check {
 				t.Errorf("want a gatewayId, got %v", got)
 			}
 			want := obj{"id": s["id"], "apiId": s["apiId"], "gatewayId": got["gatewayId"], "status": "ACTIVE"}
+			if g.inPlace {
+				want["externalRefId"] = s["id"]
+			}
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Errorf("-want, +got:\n%s", diff)
 			}
@@ -111,7 +120,7 @@ func subscriptionChecks() []check {
 					t.Error("want no token in the answer")
 				}
 			}
-			g.refused(t, http.StatusConflict, subscribed, http.MethodPost, "/subscriptions", obj{"apiId": handle, "subscriptionToken": secret})
+			g.refused(t, http.StatusConflict, g.conflictText(), http.MethodPost, "/subscriptions", obj{"apiId": handle, "subscriptionToken": secret})
 			g.subscribe(t, obj{"apiId": handle, "subscriptionToken": strings.ToUpper(secret)})
 		}},
 		{fact: "a token may have one character", run: func(t *testing.T, g *gatewayUnderTest) {
@@ -140,7 +149,7 @@ func subscriptionChecks() []check {
 			handle, other, secret := g.api(t), g.api(t), token()
 			g.subscribe(t, obj{"apiId": handle, "subscriptionToken": secret, "applicationId": "a", "status": "REVOKED"})
 			for _, application := range []any{"a", "b", nil} {
-				g.refused(t, http.StatusConflict, subscribed, http.MethodPost, "/subscriptions",
+				g.refused(t, http.StatusConflict, g.conflictText(), http.MethodPost, "/subscriptions",
 					obj{"apiId": handle, "subscriptionToken": " " + secret, "applicationId": application})
 			}
 			g.subscribe(t, obj{"apiId": handle, "subscriptionToken": token(), "applicationId": "a"})
@@ -317,7 +326,7 @@ func subscriptionChecks() []check {
 				}
 				g.want(t, http.StatusOK, http.MethodPut, path, obj{"status": "ACTIVE"})
 			}
-			g.refused(t, http.StatusConflict, subscribed, http.MethodPost, "/subscriptions", obj{"apiId": handle, "subscriptionToken": old})
+			g.refused(t, http.StatusConflict, g.conflictText(), http.MethodPost, "/subscriptions", obj{"apiId": handle, "subscriptionToken": old})
 		}},
 		{fact: "a legacy gateway ignores externalRefId, whatever it is, and never answers it", legacy: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			handle := g.api(t)
@@ -333,7 +342,7 @@ func subscriptionChecks() []check {
 			secret := token()
 			g.subscribe(t, obj{"apiId": handle, "subscriptionToken": secret})
 			// The probe that tells the generations apart.
-			g.refused(t, http.StatusConflict, subscribed, http.MethodPost, "/subscriptions",
+			g.refused(t, http.StatusConflict, g.conflictText(), http.MethodPost, "/subscriptions",
 				obj{"apiId": handle, "subscriptionToken": secret, "externalRefId": "-"})
 		}},
 		{fact: "what is unknown is 404, whatever the body", run: func(t *testing.T, g *gatewayUnderTest) {
