@@ -62,8 +62,8 @@ func (g *Gateway) GatewayID() string {
 	return cmp.Or(id, g.rememberedID)
 }
 
-// Generation returns what the configuration declares, or else what was learnt, or
-// is remembered of the same gateway.
+// Generation returns what the configuration declares, or else what the last answer with a
+// subscription in it showed, or else what status remembers of the same gateway.
 func (g *Gateway) Generation() Generation {
 	if g.declared != GenerationUnknown {
 		return g.declared
@@ -83,28 +83,27 @@ func (g *Gateway) Learn(learnt Generation) {
 	}
 }
 
-// LearnFromCreate learns the gateway's generation from a subscription that was
-// created with an ID asked for: only an in-place gateway answers with that very
-// ID and reports it as externalRefId.
-func (g *Gateway) LearnFromCreate(askedID string, answer *gateway.Subscription) {
-	if askedID == "" || answer == nil {
-		return
-	}
-	if answer.ID == askedID && answer.ExternalRefID == askedID {
-		g.Learn(GenerationInPlace)
-		return
-	}
-	g.Learn(GenerationLegacy)
+// UpdateSubscriptionPlan merges values into a plan.
+func (g *Gateway) UpdateSubscriptionPlan(ctx context.Context, id string, p gateway.SubscriptionPlanWrite) (*gateway.SubscriptionPlan, error) {
+	plan, err := g.Client.UpdateSubscriptionPlan(ctx, id, p)
+	return plan, g.planFailure(err)
 }
 
-// CreateSubscription makes exactly one attempt to create a subscription, and
-// learns the gateway's generation from the answer.
-func (g *Gateway) CreateSubscription(ctx context.Context, s gateway.SubscriptionCreate) (*gateway.Subscription, error) {
-	answer, err := g.Client.CreateSubscription(ctx, s)
-	if err == nil {
-		g.LearnFromCreate(s.ExternalRefID, answer)
+// DeleteSubscriptionPlan deletes a plan; ReasonInUse means that subscriptions refer to it.
+func (g *Gateway) DeleteSubscriptionPlan(ctx context.Context, id string) error {
+	return g.planFailure(g.Client.DeleteSubscriptionPlan(ctx, id))
+}
+
+// planFailure corrects the client, which takes a 500 for a taken name or a plan in use because
+// legacy gateways answer so. An in-place gateway answers both with 409, so its 500 is a failure.
+func (g *Gateway) planFailure(err error) error {
+	e := gateway.AsError(err)
+	if e == nil || e.HTTPStatus < http.StatusInternalServerError || g.Generation() != GenerationInPlace {
+		return err
 	}
-	return answer, err
+	failure := *e
+	failure.Reason, failure.Subject = gateway.ReasonUnavailable, ""
+	return &failure
 }
 
 // HeldOff returns how long no call will be made, or zero.
@@ -205,8 +204,12 @@ func (l *link) learn(c gateway.Call, o gateway.Outcome, e *gateway.Error) {
 	if o.Err == nil {
 		l.worked.Store(true)
 	}
-	if l.site.identify(o.GatewayID) {
+	// In this order: another gateway's ID resets the generation.
+	identified := l.site.identify(o.GatewayID)
+	if l.site.learn(o.Generation) || identified {
 		l.pool.siteChanged(l.site)
+	}
+	if identified {
 		l.pool.siteIdentified(l.site)
 	}
 	if l.pool.current(l) && l.health.record(c, o.Err, l.pool.o.Now()) {

@@ -18,6 +18,7 @@ package connection
 
 import (
 	"context"
+	"crypto/rand"
 	"fmt"
 	"io"
 	"net/http"
@@ -28,44 +29,95 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-func TestLearnFromCreate(t *testing.T) {
-	cases := map[string]struct {
-		reason string
-		asked  string
-		answer string
-		want   Generation
-	}{
-		"InPlace":   {"Our ID, and reported so.", "x", `{"id":"x","externalRefId":"x"}`, GenerationInPlace},
-		"OtherID":   {"Another ID.", "x", `{"id":"y"}`, GenerationLegacy},
-		"NotSaid":   {"Our ID by chance, but not reported.", "x", `{"id":"x"}`, GenerationLegacy},
-		"OnlySaid":  {"Reported, but another ID.", "x", `{"id":"y","externalRefId":"x"}`, GenerationLegacy},
-		"Test":      {"A gateway that takes an ID that is not valid.", "-", `{"id":"y"}`, GenerationLegacy},
-		"NoneAsked": {"Nothing asked, nothing learnt.", "", `{"id":"y"}`, GenerationUnknown},
+// Every answer with a subscription in it tells the generation, also after an upgrade or a
+// rollback under the same address.
+func TestGenerationIsLearntFromAnyAnswer(t *testing.T) {
+	calls := map[string]func(ctx context.Context, g *Gateway, id string) error{
+		"Get": func(ctx context.Context, g *Gateway, id string) error {
+			_, err := g.GetSubscription(ctx, id)
+			return err
+		},
+		"List": func(ctx context.Context, g *Gateway, _ string) error {
+			_, err := g.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
+			return err
+		},
+		"Update": func(ctx context.Context, g *Gateway, id string) error {
+			_, err := g.UpdateSubscription(ctx, id, gateway.SubscriptionUpdate{})
+			return err
+		},
+		"Create": func(ctx context.Context, g *Gateway, _ string) error {
+			_, err := g.CreateSubscription(ctx, gateway.SubscriptionCreate{APIID: "api", SubscriptionToken: gateway.Secret(rand.Text())})
+			return err
+		},
 	}
-	for name, tc := range cases {
+	for name, call := range calls {
 		t.Run(name, func(t *testing.T) {
-			s := serve(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, tc.answer) })
-			w := newWorld(t, creds("x"), config(s.URL), config(s.URL, named("twin"), without),
-				config(s.URL, named("declared"), without, func(c *v1alpha1.ProviderConfig) {
+			s := emulate(t, emulator.Options{})
+			s.AddAPI("api")
+			w := newWorld(t, creds("x"), config(s.URL()), config(s.URL(), named("twin"), without),
+				config(s.URL(), named("declared"), without, func(c *v1alpha1.ProviderConfig) {
 					c.Spec.Gateway = &v1alpha1.GatewaySettings{Generation: v1alpha1.GatewayGenerationInPlace}
 				}))
 			g := w.must(t)
-			if _, err := g.CreateSubscription(context.Background(), gateway.SubscriptionCreate{ExternalRefID: tc.asked, APIID: "a", SubscriptionToken: "t"}); err != nil {
-				t.Fatal(err)
-			}
-			twin, err := w.For(context.Background(), Ref{Kind: v1alpha1.ProviderConfigKind, Name: "twin"}, "team")
+			twin, err := w.For(t.Context(), Ref{Kind: v1alpha1.ProviderConfigKind, Name: "twin"}, "team")
 			if err != nil {
 				t.Fatal(err)
 			}
-			declared, err := w.For(context.Background(), Ref{Kind: v1alpha1.ProviderConfigKind, Name: "declared"}, "team")
+			declared, err := w.For(t.Context(), Ref{Kind: v1alpha1.ProviderConfigKind, Name: "declared"}, "team")
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff([]Generation{tc.want, tc.want, GenerationInPlace}, []Generation{g.Generation(), twin.Generation(), declared.Generation()}); diff != "" {
-				t.Errorf("\n%s\nGeneration(): -want, +got:\n%s", tc.reason, diff)
+			if _, err := g.ListSubscriptions(t.Context(), gateway.SubscriptionFilter{}); err != nil || g.Generation() != GenerationUnknown {
+				t.Fatalf("an empty list: generation %q, error %v", g.Generation(), err)
+			}
+			sub, _ := s.AddSubscription(emulator.Subscription{APIHandle: "api"}, "token")
+			for _, want := range []Generation{GenerationLegacy, GenerationInPlace, GenerationLegacy} {
+				s.SetGeneration(emulator.Generation(want))
+				if err := call(t.Context(), g, sub.ID); err != nil {
+					t.Fatal(err)
+				}
+				if diff := cmp.Diff([]Generation{want, want, GenerationInPlace}, []Generation{g.Generation(), twin.Generation(), declared.Generation()}); diff != "" {
+					t.Errorf("Generation(): -want, +got:\n%s", diff)
+				}
+			}
+		})
+	}
+}
+
+func emulate(t *testing.T, o emulator.Options) *emulator.Server {
+	t.Helper()
+	s, err := emulator.Start(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(s.Close)
+	return s
+}
+
+func TestPlanFailure(t *testing.T) {
+	cases := map[emulator.Generation][]gateway.Reason{
+		emulator.Legacy:  {gateway.ReasonConflict, gateway.ReasonInUse},
+		emulator.InPlace: {gateway.ReasonUnavailable, gateway.ReasonUnavailable},
+	}
+	for generation, want := range cases {
+		t.Run(string(generation), func(t *testing.T) {
+			s := emulate(t, emulator.Options{Generation: generation})
+			s.AddAPI("api")
+			s.AddSubscription(emulator.Subscription{APIHandle: "api"}, "token")
+			s.Inject(emulator.Always(emulator.Match{Method: http.MethodPut}, emulator.Status(500, "Failed to update subscription plan")))
+			s.Inject(emulator.Always(emulator.Match{Method: http.MethodDelete}, emulator.Status(500, "Failed to delete subscription plan")))
+			g := newWorld(t, creds("x"), config(s.URL())).must(t)
+			if _, err := g.ListSubscriptions(t.Context(), gateway.SubscriptionFilter{}); err != nil {
+				t.Fatal(err)
+			}
+			_, updated := g.UpdateSubscriptionPlan(t.Context(), "p", gateway.SubscriptionPlanWrite{PlanName: "gold"})
+			deleted := g.DeleteSubscriptionPlan(t.Context(), "p")
+			if diff := cmp.Diff(want, []gateway.Reason{gateway.ReasonOf(updated), gateway.ReasonOf(deleted)}); diff != "" {
+				t.Errorf("a 500 to an update and a delete: -want, +got:\n%s", diff)
 			}
 		})
 	}

@@ -26,17 +26,13 @@ import (
 )
 
 // Generation is what a gateway can do with a subscription.
-type Generation string
+type Generation = gateway.Generation
 
 // The generations. Unknown is proof of nothing.
 const (
-	GenerationUnknown Generation = ""
-	// GenerationLegacy gateways pick subscription IDs themselves and change
-	// nothing but the status.
-	GenerationLegacy Generation = "Legacy"
-	// GenerationInPlace gateways take the caller's subscription IDs and change
-	// plan and token in place.
-	GenerationInPlace Generation = "InPlace"
+	GenerationUnknown = gateway.GenerationUnknown
+	GenerationLegacy  = gateway.GenerationLegacy
+	GenerationInPlace = gateway.GenerationInPlace
 )
 
 func generationOf(g v1alpha1.GatewayGeneration) Generation {

@@ -65,6 +65,8 @@ type Outcome struct {
 	Err error
 	// GatewayID is what the answer said about the gateway's identity, if it did.
 	GatewayID string
+	// Generation is what an answer with a subscription in it showed; else unknown.
+	Generation Generation
 }
 
 // A Gate is asked before every call whether it may be made, and is told how it
@@ -137,9 +139,10 @@ type resource[T any] struct {
 	// path of the collection, relative to the endpoint.
 	path string
 	// list is the name of the list in the answer to a list call.
-	list      string
-	id        func(*T) string
-	gatewayID func(*T) string
+	list string
+	id   func(*T) string
+	// reveals returns what an object shows about the gateway itself.
+	reveals func(*T) Outcome
 }
 
 // payload is the body of a request.
@@ -156,13 +159,13 @@ func listAll[T any](ctx context.Context, c *Client, r resource[T], query url.Val
 	}
 	out, err := decodeList[T](answer.body, r.list)
 	if err != nil {
-		return nil, answer.finish(err, "")
+		return nil, answer.finish(err, Outcome{})
 	}
-	gatewayID := ""
-	for i := 0; i < len(out) && gatewayID == ""; i++ {
-		gatewayID = r.gatewayID(&out[i])
+	var revealed Outcome
+	for i := 0; i < len(out) && revealed.GatewayID == ""; i++ {
+		revealed = r.reveals(&out[i])
 	}
-	return out, answer.finish(nil, gatewayID)
+	return out, answer.finish(nil, revealed)
 }
 
 func getOne[T any](ctx context.Context, c *Client, r resource[T], id string) (*T, error) {
@@ -205,16 +208,16 @@ func deleteOne[T any](ctx context.Context, c *Client, r resource[T], id string) 
 		return err
 	}
 	if len(bytes.TrimSpace(answer.body)) == 0 {
-		return answer.finish(nil, "")
+		return answer.finish(nil, Outcome{})
 	}
 	m, err := decodeObject(answer.body)
 	if err != nil {
-		return answer.finish(err, "")
+		return answer.finish(err, Outcome{})
 	}
 	if said, ok := text(m["id"]); ok && said != id {
-		return answer.finish(errors.New("the answer is about another object than the one asked for"), "")
+		return answer.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
 	}
-	return answer.finish(nil, "")
+	return answer.finish(nil, Outcome{})
 }
 
 // object reads an answer that is one object. If must is given, the answer has to
@@ -222,20 +225,20 @@ func deleteOne[T any](ctx context.Context, c *Client, r resource[T], id string) 
 func object[T any](a *answer, r resource[T], must *string) (*T, error) {
 	m, err := decodeObject(a.body)
 	if err != nil {
-		return nil, a.finish(err, "")
+		return nil, a.finish(err, Outcome{})
 	}
 	out := new(T)
 	fill(out, m)
 	switch id := r.id(out); {
 	case id == "":
-		return nil, a.finish(errors.New("the answer holds no ID"), "")
+		return nil, a.finish(errors.New("the answer holds no ID"), Outcome{})
 	case checkPathID(id) != nil:
 		// Nothing could ever be asked about it.
-		return nil, a.finish(errors.New("the answer holds an ID that cannot be used in a URL"), "")
+		return nil, a.finish(errors.New("the answer holds an ID that cannot be used in a URL"), Outcome{})
 	case must != nil && id != *must:
-		return nil, a.finish(errors.New("the answer is about another object than the one asked for"), "")
+		return nil, a.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
 	}
-	return out, a.finish(nil, r.gatewayID(out))
+	return out, a.finish(nil, r.reveals(out))
 }
 
 // answer is a successful answer whose content is still to be judged.
@@ -249,9 +252,9 @@ type answer struct {
 
 // finish tells the gate how the call went, and returns the complaint about the
 // answer as an *Error.
-func (a *answer) finish(complaint error, gatewayID string) error {
+func (a *answer) finish(complaint error, revealed Outcome) error {
 	if complaint == nil {
-		a.leave(Outcome{GatewayID: gatewayID})
+		a.leave(revealed)
 		return nil
 	}
 	e := a.client.newError(a.call)

@@ -668,7 +668,7 @@ func TestGate(t *testing.T) {
 	_, mismatch := c.GetSubscription(ctx, "y")
 	status = 500
 	failed := c.DeleteSubscription(ctx, "x")
-	want := []Outcome{{GatewayID: "g"}, {GatewayID: "h"}, {Err: mismatch}, {Err: failed}}
+	want := []Outcome{{GatewayID: "g", Generation: GenerationLegacy}, {GatewayID: "h", Generation: GenerationLegacy}, {Err: mismatch}, {Err: failed}}
 	if diff := cmp.Diff(want, gate.left, cmpopts.EquateErrors()); diff != "" {
 		t.Errorf("outcomes: -want, +got:\n%s", diff)
 	}

@@ -218,8 +218,8 @@ func (w RestAPIWrite) secrets() []Secret { return nil }
 func restAPIs() resource[RestAPI] {
 	return resource[RestAPI]{
 		kind: KindRestAPI, path: "rest-apis", list: "apis",
-		id:        func(a *RestAPI) string { return a.Metadata.Name },
-		gatewayID: func(*RestAPI) string { return "" },
+		id:      func(a *RestAPI) string { return a.Metadata.Name },
+		reveals: func(*RestAPI) Outcome { return Outcome{} },
 	}
 }
 
@@ -260,5 +260,5 @@ func (c *Client) Probe(ctx context.Context) error {
 		return err
 	}
 	_, err = decodeList[struct{}](answer.body, r.list)
-	return answer.finish(err, "")
+	return answer.finish(err, Outcome{})
 }

@@ -34,7 +34,8 @@ const (
 // not kept.
 type Subscription struct {
 	ID string `json:"id,omitempty"`
-	// ExternalRefID is the ID the caller asked for. A legacy gateway knows none.
+	// ExternalRefID equals ID at an in-place gateway, whoever chose the ID. A legacy gateway
+	// reports none.
 	ExternalRefID string `json:"externalRefId,omitempty"`
 	// APIID is the gateway's internal ID of the API, never its handle.
 	APIID                 string    `json:"apiId,omitempty"`
@@ -46,6 +47,32 @@ type Subscription struct {
 	Status                string    `json:"status,omitempty"`
 	CreatedAt             time.Time `json:"createdAt,omitzero"`
 	UpdatedAt             time.Time `json:"updatedAt,omitzero"`
+}
+
+// Generation is what a gateway can do with a subscription.
+type Generation string
+
+// The generations. Unknown is proof of nothing.
+const (
+	GenerationUnknown Generation = ""
+	// GenerationLegacy gateways pick subscription IDs themselves and change
+	// nothing but the status.
+	GenerationLegacy Generation = "Legacy"
+	// GenerationInPlace gateways take the caller's subscription IDs and change
+	// plan and token in place.
+	GenerationInPlace Generation = "InPlace"
+)
+
+// generation returns that of the gateway which reported the subscription.
+func (s *Subscription) generation() Generation {
+	switch s.ID {
+	case "":
+		return GenerationUnknown
+	case s.ExternalRefID:
+		return GenerationInPlace
+	default:
+		return GenerationLegacy
+	}
 }
 
 // SubscriptionFilter narrows a list of subscriptions; what is empty does not.
@@ -136,8 +163,8 @@ func (u SubscriptionUpdate) secrets() []Secret { return []Secret{u.SubscriptionT
 func subscriptions() resource[Subscription] {
 	return resource[Subscription]{
 		kind: KindSubscription, path: "subscriptions", list: "subscriptions",
-		id:        func(s *Subscription) string { return s.ID },
-		gatewayID: func(s *Subscription) string { return s.GatewayID },
+		id:      func(s *Subscription) string { return s.ID },
+		reveals: func(s *Subscription) Outcome { return Outcome{GatewayID: s.GatewayID, Generation: s.generation()} },
 	}
 }
 

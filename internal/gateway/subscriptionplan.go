@@ -18,6 +18,7 @@ package gateway
 
 import (
 	"context"
+	"encoding/json"
 	"time"
 )
 
@@ -38,8 +39,7 @@ type SubscriptionPlan struct {
 }
 
 // SubscriptionPlanWrite creates or updates a plan. What is nil or empty is not
-// sent: an update then leaves the old value, which for throttle limits and expiry
-// is all a gateway can do.
+// sent: an update then leaves the old value.
 type SubscriptionPlanWrite struct {
 	PlanName string
 	// BillingPlan is cleared by a pointer to an empty string.
@@ -49,18 +49,46 @@ type SubscriptionPlanWrite struct {
 	ThrottleLimitUnit  string
 	ExpiryTime         *time.Time
 	Status             string
+
+	// ClearLimit and ClearExpiry make an update send the nulls that remove the throttle limit
+	// and the expiry. Legacy gateways and some in-place ones answer 200 and keep both: only the
+	// plan in the answer tells.
+	ClearLimit  bool
+	ClearExpiry bool
 }
 
 func (p SubscriptionPlanWrite) wire() any {
+	unit := &p.ThrottleLimitUnit
+	if p.ThrottleLimitUnit == "" {
+		unit = nil
+	}
 	return struct {
-		PlanName           string     `json:"planName,omitempty"`
-		BillingPlan        *string    `json:"billingPlan,omitempty"`
-		StopOnQuotaReach   *bool      `json:"stopOnQuotaReach,omitempty"`
-		ThrottleLimitCount *int64     `json:"throttleLimitCount,omitempty"`
-		ThrottleLimitUnit  string     `json:"throttleLimitUnit,omitempty"`
-		ExpiryTime         *time.Time `json:"expiryTime,omitempty"`
-		Status             string     `json:"status,omitempty"`
-	}(p)
+		PlanName           string               `json:"planName,omitempty"`
+		BillingPlan        *string              `json:"billingPlan,omitempty"`
+		StopOnQuotaReach   *bool                `json:"stopOnQuotaReach,omitempty"`
+		ThrottleLimitCount clearable[int64]     `json:"throttleLimitCount,omitzero"`
+		ThrottleLimitUnit  clearable[string]    `json:"throttleLimitUnit,omitzero"`
+		ExpiryTime         clearable[time.Time] `json:"expiryTime,omitzero"`
+		Status             string               `json:"status,omitempty"`
+	}{
+		p.PlanName, p.BillingPlan, p.StopOnQuotaReach,
+		clearable[int64]{p.ThrottleLimitCount, p.ClearLimit}, clearable[string]{unit, p.ClearLimit},
+		clearable[time.Time]{p.ExpiryTime, p.ClearExpiry}, p.Status,
+	}
+}
+
+// clearable is a field that is sent as null, as a value, or, if it is zero, not at all.
+type clearable[T any] struct {
+	value *T
+	clear bool
+}
+
+// MarshalJSON returns null or the value.
+func (c clearable[T]) MarshalJSON() ([]byte, error) {
+	if c.clear {
+		return []byte("null"), nil
+	}
+	return json.Marshal(c.value)
 }
 
 func (p SubscriptionPlanWrite) secrets() []Secret { return nil }
@@ -68,8 +96,8 @@ func (p SubscriptionPlanWrite) secrets() []Secret { return nil }
 func subscriptionPlans() resource[SubscriptionPlan] {
 	return resource[SubscriptionPlan]{
 		kind: KindSubscriptionPlan, path: "subscription-plans", list: "subscriptionPlans",
-		id:        func(p *SubscriptionPlan) string { return p.ID },
-		gatewayID: func(p *SubscriptionPlan) string { return p.GatewayID },
+		id:      func(p *SubscriptionPlan) string { return p.ID },
+		reveals: func(p *SubscriptionPlan) Outcome { return Outcome{GatewayID: p.GatewayID} },
 	}
 }
 

@@ -17,6 +17,7 @@ limitations under the License.
 package conformance
 
 import (
+	"math"
 	"net/http"
 	"strings"
 	"testing"
@@ -135,7 +136,7 @@ func clientChecks() []check {
 			c, ctx := g.typed(t, g.admin), t.Context()
 			expiry := time.Date(2031, 2, 3, 4, 5, 6, 0, time.FixedZone("", 19800))
 			w := gateway.SubscriptionPlanWrite{
-				PlanName: g.name(), BillingPlan: ptr("FREE"), StopOnQuotaReach: ptr(false), ThrottleLimitCount: ptr(int64(1) << 53),
+				PlanName: g.name(), BillingPlan: ptr("FREE"), StopOnQuotaReach: ptr(false), ThrottleLimitCount: ptr(int64(math.MaxInt32)),
 				ThrottleLimitUnit: "Day", ExpiryTime: &expiry, Status: "ACTIVE",
 			}
 			p, err := c.CreateSubscriptionPlan(ctx, w)
@@ -179,6 +180,18 @@ func clientChecks() []check {
 			}
 			if err := c.DeleteSubscriptionPlan(ctx, p.ID); !gateway.IsNotFound(err) {
 				t.Errorf("DeleteSubscriptionPlan(...): want not found, got %v", err)
+			}
+		}},
+		{fact: "limit and expiry are removed one at a time, where the gateway can", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
+			c, clears := g.typed(t, g.admin), g.inPlace && !g.ignoresPlanNulls
+			id := g.plan(t, with("throttleLimitCount", 5), with("throttleLimitUnit", "Hour"), with("expiryTime", "2031-01-01T00:00:00Z"))["id"].(string)
+			p, err := c.UpdateSubscriptionPlan(t.Context(), id, gateway.SubscriptionPlanWrite{ClearLimit: true})
+			if err != nil || (p.ThrottleLimitCount == nil) != clears || (p.ThrottleLimitUnit == "") != clears || p.ExpiryTime == nil {
+				t.Errorf("ClearLimit: got %+v, %v", p, err)
+			}
+			p, err = c.UpdateSubscriptionPlan(t.Context(), id, gateway.SubscriptionPlanWrite{ClearExpiry: true})
+			if err != nil || (p.ExpiryTime == nil) != clears {
+				t.Errorf("ClearExpiry: got %+v, %v", p, err)
 			}
 		}},
 		{fact: "the life of a subscription", run: func(t *testing.T, g *gatewayUnderTest) {

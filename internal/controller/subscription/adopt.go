@@ -28,7 +28,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -48,12 +47,7 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription) error {
 		}
 	}
 
-	if e.gateway.Generation() == connection.GenerationUnknown {
-		done, err := e.probeGeneration(ctx, cr)
-		if err != nil || done {
-			return err
-		}
-	}
+	// Reading the subscription that is in the way also tells the gateway's generation.
 	there, err := e.inTheWay(ctx, cr)
 	if err != nil {
 		return err
@@ -102,26 +96,6 @@ func (e *external) prove(ctx context.Context, cr *v1alpha1.Subscription, candida
 		return e.conflict(cr)
 	}
 	return err
-}
-
-// probeGeneration finds out what a gateway can do by repeating a refused create
-// with an ID that only an in-place gateway finds fault with. It returns true if
-// the gateway created the subscription after all.
-func (e *external) probeGeneration(ctx context.Context, cr *v1alpha1.Subscription) (bool, error) {
-	probe := e.request()
-	probe.ExternalRefID = "-"
-	answer, err := e.gateway.CreateSubscription(ctx, probe)
-	switch {
-	case err == nil:
-		return true, e.created(ctx, cr, answer)
-	case gateway.IsConflict(err):
-		e.gateway.Learn(connection.GenerationLegacy)
-	case gateway.ReasonOf(err) == gateway.ReasonInvalid:
-		e.gateway.Learn(connection.GenerationInPlace)
-	default:
-		return false, err
-	}
-	return false, nil
 }
 
 // obstacles are what could be in the way of a create.

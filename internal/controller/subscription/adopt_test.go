@@ -548,62 +548,28 @@ func TestProofInterrupted(t *testing.T) {
 	}
 }
 
-// A gateway of which nothing is known is asked what it can do when it refuses a
-// create, with a request that only an in-place gateway finds fault with.
-func TestGenerationProbe(t *testing.T) {
-	t.Run("NoLongerInTheWay", func(t *testing.T) {
-		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken))
-		stranger := w.byHand(byHandLike(secretToken, "stranger", ""))
-		w.add(subscription("s", application("app")))
-		// What is in the way goes between the refused create and the probe.
-		w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost, Where: func(r emulator.Request) bool {
-			if r.N == 2 {
-				w.deleteByHand(stranger)
-			}
-			return false
-		}}, emulator.Cut()))
-		inForce(t, w.settle("s"))
-		w.only()
-	})
+// No request is sent only to find out the generation: reads tell it.
+//
+// contract: S28
+func TestGenerationIsNotProbed(t *testing.T) {
 	for name, g := range generations() {
-		t.Run("Answered/"+name, func(t *testing.T) {
+		t.Run("Conflict/"+name, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken))
 			w.byHand(byHandLike(secretToken, "stranger", ""))
 			w.add(subscription("s", application("app")))
-			for range 2 {
-				cr, err := w.pass("s")
-				refused(t, cr, err, v1alpha1.ReasonConflict)
-			}
-			if n := w.count(http.MethodPost); n != 3 {
-				t.Errorf("%d POSTs, want 3: two tries and one probe", n)
+			cr, err := w.pass("s")
+			refused(t, cr, err, v1alpha1.ReasonConflict)
+			if n := w.count(http.MethodPost); n != 1 {
+				t.Errorf("%d POSTs, want 1", n)
 			}
 		})
-	}
-}
-
-// Before its first update such a gateway is asked once, with a plan that cannot exist, which
-// changes nothing.
-//
-// contract: S28
-func TestGenerationProbeOfAnUpdate(t *testing.T) {
-	for name, g := range generations() {
-		t.Run(name, func(t *testing.T) {
+		t.Run("Import/"+name, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken))
-			fields, gold := byHandLike(secretToken, "app", ""), w.addPlan("Gold")
-			fields["subscriptionPlanId"] = gold.ID
-			id := w.byHand(fields)
-			w.add(subscription("s", externalName(id), application("app"), planID(gold.ID), status(v1alpha1.SubscriptionInactive)))
-			update := emulator.Match{Method: http.MethodPut, Where: func(r emulator.Request) bool { return r.N == 2 }}
-			w.Inject(emulator.FailOnce(update, emulator.Status(http.StatusServiceUnavailable, "no")))
-			if _, err := w.pass("s"); err == nil {
-				t.Fatal("want the update after the probe to fail")
-			}
-			if got := w.only(); got.SubscriptionPlanID != gold.ID || !w.LetThrough("books", secretToken) {
-				t.Errorf("the probe changed it: %+v", got)
-			}
+			id := w.byHand(byHandLike(secretToken, "app", ""))
+			w.add(subscription("s", externalName(id), application("app"), status(v1alpha1.SubscriptionInactive)))
 			inForce(t, w.settle("s"))
-			if n := w.count(http.MethodPut); n != 3 {
-				t.Errorf("%d PUTs, want 3: one probe and two tries", n)
+			if n := w.count(http.MethodPut); n != 1 {
+				t.Errorf("%d PUTs, want 1", n)
 			}
 		})
 	}

@@ -61,13 +61,6 @@ func (e *external) regain(ctx context.Context, cr *v1alpha1.Subscription, s *gat
 	if !e.claims.Reserve(cr.GetUID(), e.seen(s), e.now()) {
 		return e.conflict(cr)
 	}
-	e.learnFrom(s)
-	if e.gateway.Generation() == connection.GenerationUnknown {
-		// What is believed of its token depends on it.
-		if err := e.learnGeneration(ctx, s.ID); err != nil {
-			return err
-		}
-	}
 	e.hold(cr, s, e.attempted(cr), v1alpha1.OriginCreated, nil)
 	return nil
 }
@@ -144,15 +137,6 @@ func (e *external) claim(cr *v1alpha1.Subscription, asked ownership.Holding) err
 		return e.conflict(cr)
 	}
 	return e.takeTurn(cr)
-}
-
-// learnFrom what was found, and not answered to a create of ours, that the gateway
-// is an in-place one, if it says so. That it is not can only be learnt from an
-// answer: what was found may be another's, and a record of an attempt forged.
-func (e *external) learnFrom(s *gateway.Subscription) {
-	if s.ID == s.ExternalRefID {
-		e.gateway.Learn(connection.GenerationInPlace)
-	}
 }
 
 // created records what a create of our own was answered with.

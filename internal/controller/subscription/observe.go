@@ -429,7 +429,6 @@ func lastStatus(seen string) string {
 // judge what is to be done about a subscription that is held and exists.
 func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription) (managed.ExternalObservation, error) {
 	e.observed = got
-	e.learnFrom(got)
 	known := e.known(cr)
 	var err error
 	if e.tokenNow, err = e.token(ctx, cr, true); err != nil {

@@ -84,22 +84,6 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 			e.recorder.Event(cr, event.Warning("TokenLost", errors.New("the connection Secret no longer has the token that was generated; it is replaced by a new one")))
 		}
 	}
-	if e.gateway.Generation() == connection.GenerationUnknown && t.value != "" {
-		if err := e.learnGeneration(ctx, e.baseline.ID); err != nil {
-			return e.putStatus(ctx, cr, err)
-		}
-		if e.gateway.Generation() == connection.GenerationLegacy {
-			// What was decided without knowing this is decided anew.
-			if e.tokenNow, err = e.token(ctx, cr, true); err != nil {
-				return err
-			}
-			e.update = judgeUpdate(e.updateCase(cr, e.known(cr)))
-			if e.update.Action != actionFull {
-				conditions.Set(cr, tokenCondition(e.tokenNow, true))
-				return e.apply(ctx, cr)
-			}
-		}
-	}
 	asked := e.asked(cr)
 	answer, err := e.put(ctx, gateway.SubscriptionUpdate{
 		Status:            e.wish.Status,
@@ -127,10 +111,6 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 	defer e.learnStamp(ctx, cr, answer)
 	e.observed.Status, e.observed.SubscriptionPlanID = answer.Status, answer.SubscriptionPlanID
 	planKept := answer.SubscriptionPlanID != e.wish.Plan.ID
-	if planKept && e.gateway.Generation() == connection.GenerationUnknown {
-		// It accepted the change and did nothing.
-		e.gateway.Learn(connection.GenerationLegacy)
-	}
 	if e.gateway.Generation() != connection.GenerationLegacy {
 		if err := e.applied(ctx, cr, t); err != nil {
 			return err
@@ -146,23 +126,6 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeContested)
 	conditions.Set(cr, conditions.Applied(""), xpv2.Available())
 	return nil
-}
-
-// learnGeneration finds out whether a gateway changes anything but the status of a
-// subscription. A token cannot be read back, so a gateway that accepts a new one
-// and does nothing would not be noticed. One that would change the plan refuses a
-// plan that cannot exist, and changes nothing; one that would not accepts it.
-func (e *external) learnGeneration(ctx context.Context, id string) error {
-	_, err := e.gateway.UpdateSubscription(ctx, id, gateway.SubscriptionUpdate{Plan: gateway.SetPlan("-")})
-	switch {
-	case err == nil:
-		e.gateway.Learn(connection.GenerationLegacy)
-		return nil
-	case refuses(err):
-		e.gateway.Learn(connection.GenerationInPlace)
-		return nil
-	}
-	return err
 }
 
 // applied records that a token is in force, and publishes it.
