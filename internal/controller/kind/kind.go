@@ -238,7 +238,7 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 
 	recorder := event.NewAPIRecorder(mgr.GetEventRecorderFor(name), o.EventFilterFunctions...) //nolint:staticcheck // The runtime takes this kind of recorder only.
 	log := o.Logger.WithValues("controller", name)
-	usage := resource.NewProviderConfigUsageTracker(mgr.GetClient(), &v1alpha1.ProviderConfigUsage{})
+	usage := newUsageTracker(mgr.GetClient())
 	connect := k.Connector(mgr.GetClient(), mgr.GetCache(), recorder, usage, o)
 	ro := []managed.ReconcilerOption{
 		managed.WithTypedExternalConnector(connect),
