@@ -31,14 +31,14 @@ type ClusterBasicCredentials struct {
 	Username string `json:"username"`
 
 	// PasswordSecretRef names the key of a Secret that holds the password.
-	// Surrounding white space is trimmed.
+	// A byte order mark and surrounding white space are removed.
 	PasswordSecretRef NamespacedSecretKeyReference `json:"passwordSecretRef"`
 }
 
 // ClusterBearerTokenCredentials are a token sent as it is.
 type ClusterBearerTokenCredentials struct {
-	// SecretRef names the key of a Secret that holds the token. Surrounding
-	// white space is trimmed.
+	// SecretRef names the key of a Secret that holds the token. A byte order mark
+	// and surrounding white space are removed.
 	SecretRef NamespacedSecretKeyReference `json:"secretRef"`
 }
 
@@ -47,7 +47,7 @@ type ClusterOAuth2Credentials struct {
 	OAuth2Settings `json:",inline"`
 
 	// ClientSecretRef names the key of a Secret that holds the client secret.
-	// Surrounding white space is trimmed.
+	// A byte order mark and surrounding white space are removed.
 	ClientSecretRef NamespacedSecretKeyReference `json:"clientSecretRef"`
 }
 
@@ -76,8 +76,8 @@ type ClusterCredentials struct {
 // ClusterTLSSettings say whom to trust and how to prove who we are.
 // +kubebuilder:validation:XValidation:rule="[has(self.caBundle), has(self.caSecretRef), has(self.caConfigMapRef)].filter(x, x).size() <= 1",message="at most one of caBundle, caSecretRef and caConfigMapRef may be given"
 type ClusterTLSSettings struct {
-	// CABundle holds the certificates to trust, in PEM. They replace the
-	// system's.
+	// CABundle holds the certificates to trust, in PEM. For the gateway they
+	// replace the system's; for an OAuth2 token URL elsewhere they add to them.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1048576
 	// +kubebuilder:validation:MinLength=1
@@ -97,8 +97,9 @@ type ClusterTLSSettings struct {
 	// +optional
 	ClientCertSecretRef *NamespacedSecretReference `json:"clientCertSecretRef,omitempty"`
 
-	// InsecureSkipVerify accepts any certificate. It opens the door to anyone on
-	// the path, who then has the credentials too: for experiments only.
+	// InsecureSkipVerify accepts any certificate from the gateway's host and port;
+	// an OAuth2 token URL elsewhere is still verified. Anyone on the path can then
+	// read the credentials: for experiments only.
 	// +optional
 	InsecureSkipVerify bool `json:"insecureSkipVerify,omitempty"`
 }

@@ -235,14 +235,14 @@ type BasicCredentials struct {
 	Username string `json:"username"`
 
 	// PasswordSecretRef names the key of a Secret that holds the password.
-	// Surrounding white space is trimmed.
+	// A byte order mark and surrounding white space are removed.
 	PasswordSecretRef SecretKeyReference `json:"passwordSecretRef"`
 }
 
 // BearerTokenCredentials are a token sent as it is.
 type BearerTokenCredentials struct {
-	// SecretRef names the key of a Secret that holds the token. Surrounding
-	// white space is trimmed.
+	// SecretRef names the key of a Secret that holds the token. A byte order mark
+	// and surrounding white space are removed.
 	SecretRef SecretKeyReference `json:"secretRef"`
 }
 
@@ -251,7 +251,7 @@ type OAuth2Credentials struct {
 	OAuth2Settings `json:",inline"`
 
 	// ClientSecretRef names the key of a Secret that holds the client secret.
-	// Surrounding white space is trimmed.
+	// A byte order mark and surrounding white space are removed.
 	ClientSecretRef SecretKeyReference `json:"clientSecretRef"`
 }
 
@@ -280,8 +280,8 @@ type Credentials struct {
 // TLSSettings say whom to trust and how to prove who we are.
 // +kubebuilder:validation:XValidation:rule="[has(self.caBundle), has(self.caSecretRef), has(self.caConfigMapRef)].filter(x, x).size() <= 1",message="at most one of caBundle, caSecretRef and caConfigMapRef may be given"
 type TLSSettings struct {
-	// CABundle holds the certificates to trust, in PEM. They replace the
-	// system's.
+	// CABundle holds the certificates to trust, in PEM. For the gateway they
+	// replace the system's; for an OAuth2 token URL elsewhere they add to them.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1048576
 	// +kubebuilder:validation:MinLength=1
@@ -301,8 +301,9 @@ type TLSSettings struct {
 	// +optional
 	ClientCertSecretRef *SecretReference `json:"clientCertSecretRef,omitempty"`
 
-	// InsecureSkipVerify accepts any certificate. It opens the door to anyone on
-	// the path, who then has the credentials too: for experiments only.
+	// InsecureSkipVerify accepts any certificate from the gateway's host and port;
+	// an OAuth2 token URL elsewhere is still verified. Anyone on the path can then
+	// read the credentials: for experiments only.
 	// +optional
 	InsecureSkipVerify bool `json:"insecureSkipVerify,omitempty"`
 }

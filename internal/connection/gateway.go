@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -130,6 +131,8 @@ type link struct {
 	health    *health
 	tokens    *tokens // Nil unless credentials are OAuth2.
 	transport *http.Transport
+	// secretHint is added to a 401, if the password or bearer token looks damaged.
+	secretHint string
 	// observed is what is read for all, nil if each reads for itself.
 	observed *observed
 	// worked is whether a call succeeded.
@@ -196,6 +199,9 @@ func (l *link) learn(c gateway.Call, o gateway.Outcome, e *gateway.Error) {
 		}
 		if e.HTTPStatus == http.StatusUnauthorized && l.tokens != nil {
 			l.tokens.forget()
+		}
+		if e.HTTPStatus == http.StatusUnauthorized {
+			e.Message = strings.TrimPrefix(e.Message+l.secretHint, "; ")
 		}
 		if errors.Is(e, context.Canceled) {
 			return

@@ -33,6 +33,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
 // material is everything that makes a client what it is. Two equal materials
@@ -50,6 +51,8 @@ type material struct {
 	cert     gateway.Secret
 	key      gateway.Secret
 	insecure bool
+	// secretHint is added to a refusal of the secret. It is empty unless the secret looks damaged.
+	secretHint string
 }
 
 // read judges a configuration and reads live what it refers to.
@@ -66,6 +69,11 @@ func read(ctx context.Context, live client.Reader, s settings) (material, *tls.C
 	}
 	config, err := r.tls(ctx, &m)
 	return m, config, err
+}
+
+// String names the key and its object for a message.
+func (k keyRef) String() string {
+	return fmt.Sprintf("key %q of %s %q", k.key, k.Kind, types.NamespacedName{Namespace: k.Namespace, Name: k.Name})
 }
 
 // reader reads each Secret and ConfigMap at most once.
@@ -113,8 +121,8 @@ func (r *reader) data(ctx context.Context, d Dependency, hint string) (map[strin
 	return data, nil
 }
 
-// value returns one key's content, which must not be empty.
-func (r *reader) value(ctx context.Context, k keyRef, what string) (string, error) {
+// value returns one key's content, cleaned by a function of package savedtext.
+func (r *reader) value(ctx context.Context, k keyRef, what string, clean func(string) (string, error)) (string, error) {
 	hint := fmt.Sprintf("%s under key %q", what, k.key)
 	data, err := r.data(ctx, k.Dependency, hint)
 	if err != nil {
@@ -125,8 +133,12 @@ func (r *reader) value(ctx context.Context, k keyRef, what string) (string, erro
 	if !ok {
 		return "", r.settings.wrong(ProblemReferenceMissing, fmt.Sprintf("%s %q has no key %q; it must hold %s", k.Kind, name, k.key, hint))
 	}
-	if strings.TrimSpace(v) == "" {
+	v, err = clean(v)
+	if errors.Is(err, savedtext.ErrBlank) {
 		return "", r.settings.wrong(ProblemInvalid, fmt.Sprintf("%s %q is empty under key %q; it must hold %s there", k.Kind, name, k.key, what))
+	}
+	if err != nil {
+		return "", r.settings.wrong(ProblemInvalid, fmt.Sprintf("%s must hold %s: %s", k, what, err))
 	}
 	return v, nil
 }
@@ -159,25 +171,20 @@ func (r *reader) credentials(ctx context.Context, m *material) error {
 	if s.secret == nil {
 		return s.wrong(ProblemInvalid, fmt.Sprintf("spec.credentials has no block for source %s", s.source))
 	}
-	v, err := r.value(ctx, *s.secret, what)
+	v, err := r.value(ctx, *s.secret, what, savedtext.Credential)
 	if err != nil {
 		return err
 	}
-	// Editors and `echo` add line ends that nobody means.
-	v = strings.TrimSpace(v)
-	if strings.ContainsFunc(v, isControl) {
-		name := types.NamespacedName{Namespace: s.secret.Namespace, Name: s.secret.Name}
-		return s.wrong(ProblemInvalid, fmt.Sprintf("Secret %q holds a line break or another control character in the middle of %s under key %q; it must be one line", name, what, s.secret.key))
+	if err := savedtext.Suspect(v); err != nil {
+		m.secretHint = fmt.Sprintf("; check %s under %s: %s", what, *s.secret, err)
 	}
 	m.secret = gateway.Secret(v)
 	return nil
 }
 
-func notInUsername(c rune) bool { return c == ':' || isControl(c) }
+func notInUsername(c rune) bool { return c == ':' || c < ' ' || c == 0x7f }
 
-func isControl(c rune) bool { return c < ' ' || c == 0x7f }
-
-// tls returns nil if the defaults will do.
+// tls returns the TLS settings for the gateway.
 func (r *reader) tls(ctx context.Context, m *material) (*tls.Config, error) {
 	s := r.settings
 	config := &tls.Config{
@@ -190,11 +197,11 @@ func (r *reader) tls(ctx context.Context, m *material) (*tls.Config, error) {
 	if s.clientCert == nil {
 		return config, nil
 	}
-	cert, err := r.value(ctx, keyRef{*s.clientCert, tlsCertKey}, "a client certificate in PEM")
+	cert, err := r.value(ctx, keyRef{*s.clientCert, tlsCertKey}, "a client certificate in PEM", savedtext.PEM)
 	if err != nil {
 		return nil, err
 	}
-	key, err := r.value(ctx, keyRef{*s.clientCert, tlsKeyKey}, "the client certificate's private key in PEM")
+	key, err := r.value(ctx, keyRef{*s.clientCert, tlsKeyKey}, "the client certificate's private key in PEM", savedtext.PrivateKey)
 	if err != nil {
 		return nil, err
 	}
@@ -222,21 +229,27 @@ func (r *reader) authorities(ctx context.Context, m *material, config *tls.Confi
 	case sources > 1:
 		return s.wrong(ProblemInvalid, "spec.tls must have at most one of caBundle, caSecretRef and caConfigMapRef; put all certificates into one bundle")
 	}
-	var bundle, where string
+	var (
+		bundle, where string
+		pool          *x509.CertPool
+		err           error
+	)
 	if s.caBundle != nil {
-		bundle, where = *s.caBundle, "spec.tls.caBundle"
+		where = "spec.tls.caBundle"
+		bundle, err = savedtext.PEM(*s.caBundle)
 	} else {
 		ref := s.caRefs[0]
 		if ref.key == "" {
 			ref.key = defaultCAKey
 		}
-		var err error
-		if bundle, err = r.value(ctx, ref, "CA certificates in PEM"); err != nil {
+		if bundle, err = r.value(ctx, ref, "CA certificates in PEM", savedtext.PEM); err != nil {
 			return err
 		}
-		where = fmt.Sprintf("key %q of %s %q", ref.key, ref.Kind, types.NamespacedName{Namespace: ref.Namespace, Name: ref.Name})
+		where = ref.String()
 	}
-	pool, err := parseBundle(bundle)
+	if err == nil {
+		pool, err = parseBundle(bundle)
+	}
 	if err != nil {
 		return s.wrong(ProblemInvalid, where+" must hold CA certificates in PEM: "+err.Error())
 	}

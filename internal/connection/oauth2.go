@@ -59,6 +59,8 @@ type tokens struct {
 	now     func() time.Time
 	timeout time.Duration
 	breaker *breaker
+	// secretHint is added when the authorization server refuses the client.
+	secretHint string
 
 	// turn is held by the one caller that obtains a token; a channel, so that
 	// waiting ends with the context.
@@ -80,7 +82,7 @@ func newTokens(m material, transport http.RoundTripper, timeout time.Duration, n
 			// A redirect could carry the client secret somewhere else.
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		},
-		now: now, timeout: timeout,
+		now: now, timeout: timeout, secretHint: m.secretHint,
 		breaker: &breaker{now: now, random: random},
 		turn:    make(chan struct{}, 1),
 	}
@@ -148,12 +150,14 @@ func (t *tokens) describe(err error) *gateway.Error {
 		}
 		if refused.Response.StatusCode >= http.StatusInternalServerError {
 			e.Reason = gateway.ReasonUnavailable
+		} else {
+			e.Message += t.secretHint
 		}
 	case err == nil || strings.HasPrefix(err.Error(), "oauth2:"):
 		e.Message = where + "the authorization server's answer holds none"
 	default:
 		e.Reason = gateway.ReasonUnavailable
-		e.Message = where + gateway.DescribeNetworkError(err, t.timeout)
+		e.Message = where + gateway.DescribeNetworkError(err, t.timeout) + tokenTLSAdvice(err)
 	}
 	// The body, which errors of this kind print, must not travel on.
 	e.Cause = nil

@@ -431,7 +431,9 @@ func (p *Pool) link(e *entry, s settings, m material, config *tls.Config) *link 
 		if timeout <= 0 {
 			timeout = gateway.DefaultTimeout
 		}
-		l.tokens = newTokens(m, l.transport, timeout, p.o.Now, p.o.Random)
+		l.tokens = newTokens(m, tokenTransport(m, config), timeout, p.o.Now, p.o.Random)
+	} else {
+		l.secretHint = m.secretHint
 	}
 	return l
 }

@@ -323,7 +323,7 @@ func TestConfigErrors(t *testing.T) {
 		"LineBreak": {
 			"A line break in the middle is refused.",
 			[]client.Object{config(end), creds("s3cret-\nPassw0rd")},
-			`ProviderConfig "team/pc": Secret "team/creds" holds a line break or another control character in the middle of the password under key "password"; it must be one line`, ProblemInvalid,
+			`ProviderConfig "team/pc": key "password" of Secret "team/creds" must hold the password: it has several lines, with a line break in the middle; it must be one line`, ProblemInvalid,
 		},
 		"Userinfo": {
 			"Credentials in the URL are refused and not shown.",
@@ -358,7 +358,7 @@ func TestConfigErrors(t *testing.T) {
 		"EmptyBundle": {
 			"An empty bundle never means the system's authorities.",
 			[]client.Object{config(end, inline("")), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must hold CA certificates in PEM: it holds no certificate`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must hold CA certificates in PEM: it is blank`, ProblemInvalid,
 		},
 		"JunkBundle": {
 			"Junk is refused.",

@@ -56,6 +56,10 @@ func run(m *testing.M) int {
 	defer cancel()
 	shared.life = ctx
 	ctrl.SetLogger(logr.Discard())
+	if err := trustAsPublic(); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
 
 	root, err := controlplane.FindRoot()
 	if err != nil {

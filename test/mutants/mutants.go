@@ -204,7 +204,7 @@ func mutants() []mutant {
 `, `		return only, false
 `),
 		subscription("token-trim", "S26", "token.go",
-			`value := strings.TrimSpace(string(raw))`, `value := string(raw)`),
+			`gateway.Secret(value),`, `gateway.Secret(string(raw) + value[:0]),`),
 		subscription("adoption-policy", "S10", "decide.go",
 			`	if c.Policy == v1alpha1.SubscriptionAdoptNever {
 		return nil, false

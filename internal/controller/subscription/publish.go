@@ -208,7 +208,9 @@ func (e *external) publishDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 			return err
 		}
 		if is.problem == nil && is.version != nil && t.version != nil && *is.version == *t.version {
-			details[keyToken] = []byte(is.value.Reveal())
+			if details[keyToken], err = e.tokenToPublish(ctx, cr, is); err != nil {
+				return err
+			}
 		}
 	}
 	before, after, err := e.publish(ctx, cr, details)

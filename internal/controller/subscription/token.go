@@ -23,8 +23,6 @@ import (
 	"encoding/json"
 	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -32,10 +30,12 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
 // A token is what is known of the token a spec asks for.
@@ -45,6 +45,9 @@ type token struct {
 
 	// value of the token, if it had to be read.
 	value gateway.Secret
+
+	// uncleaned is the value with its byte order mark and the like, as earlier releases sent it.
+	uncleaned gateway.Secret
 
 	// version of the Secret that holds it.
 	version *v1alpha1.TokenVersion
@@ -240,16 +243,17 @@ func (e *external) readToken(ctx context.Context, cr *v1alpha1.Subscription, nam
 		// A token of somebody else's must not be sent.
 		return token{state: tokenMissing, problem: loseSecret(cr, name)}, nil
 	}
-	value := strings.TrimSpace(string(raw))
-	if value == "" {
+	value, err := savedtext.Token(string(raw))
+	if errors.Is(err, savedtext.ErrBlank) {
 		return missing("key %q of Secret %q in namespace %q is blank; it should hold the token", key, name, cr.GetNamespace()), nil
 	}
-	if !utf8.ValidString(value) || strings.ContainsFunc(value, unicode.IsControl) {
-		return missing("key %q of Secret %q in namespace %q holds bytes that are no text, or control characters; a token must be text, for example in base64", key, name, cr.GetNamespace()), nil
+	if err != nil {
+		return missing("key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), err), nil
 	}
 	return token{
-		value:   gateway.Secret(value),
-		version: &v1alpha1.TokenVersion{UID: string(s.GetUID()), Key: key, ResourceVersion: s.GetResourceVersion()},
+		value:     gateway.Secret(value),
+		uncleaned: gateway.Secret(strings.TrimSpace(string(raw))),
+		version:   &v1alpha1.TokenVersion{UID: string(s.GetUID()), Key: key, ResourceVersion: s.GetResourceVersion()},
 	}, nil
 }
 
@@ -269,6 +273,22 @@ func (e *external) current(ctx context.Context, cr *v1alpha1.Subscription, t tok
 	}
 	read.state = t.state
 	return read, nil
+}
+
+// tokenToPublish returns the form of an applied token that the connection Secret repeats. If an
+// earlier release sent it uncleaned, the gateway accepts only the copy that is published already.
+func (e *external) tokenToPublish(ctx context.Context, cr *v1alpha1.Subscription, t token) ([]byte, error) {
+	if sentByThisProcess := e.memory.token != nil; sentByThisProcess || t.uncleaned == t.value {
+		return []byte(t.value.Reveal()), nil
+	}
+	s, name := &corev1.Secret{}, connectionSecretName(cr)
+	if err := e.kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s); client.IgnoreNotFound(err) != nil {
+		return nil, errors.Wrapf(err, "cannot read connection Secret %q", name)
+	}
+	if published := s.Data[keyToken]; gateway.Secret(published) == t.uncleaned {
+		return published, nil
+	}
+	return []byte(t.value.Reveal()), nil
 }
 
 // generate a token that cannot be guessed.

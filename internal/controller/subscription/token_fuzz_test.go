@@ -43,15 +43,14 @@ func (h holding) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ .
 	return nil
 }
 
-// FuzzToken reads any content of a token Secret. What is taken for the token is
-// what a gateway keeps that is sent the content as it is, and what is refused is
-// not repeated.
+// FuzzToken reads any content of a token Secret. A gateway keeps the token that is read
+// exactly as it is sent, and content that is refused is not repeated.
 //
 // contract: S26, A2
 // case: A1
 func FuzzToken(f *testing.F) {
 	for _, s := range []string{
-		"abc", "abc\n", "\r\n abc\t", "", " \n", "\u0085\u00a0\u2003", "\u2028abc\u2029", "\ufeffabc", "a\nb", "a\x00b", "a\xffb", "\xff", "<&>\"'\\", "\u200b", "Zq~\x01",
+		"abc", "abc\n", "\r\n abc\t", "", " \n", "\u0085\u00a0\u2003", "\u2028abc\u2029", "\ufeffabc", "\xff\xfea\x00", "a\nb", "a\x00b", "a\xffb", "\xff", "<&>\"'\\", "\u200b", "Zq~\x01",
 	} {
 		f.Add([]byte(s))
 	}
@@ -79,10 +78,10 @@ func FuzzToken(f *testing.F) {
 			}
 			return
 		}
-		if !utf8.Valid(content) || got.value == "" {
+		if !utf8.ValidString(got.value.Reveal()) || strings.Contains(got.value.Reveal(), "\ufeff") || got.value == "" {
 			t.Fatalf("%q is taken for a token", content)
 		}
-		status, out := gw.Do(http.MethodPost, "/subscriptions", map[string]any{"apiId": "books", "subscriptionToken": string(content)})
+		status, out := gw.Do(http.MethodPost, "/subscriptions", map[string]any{"apiId": "books", "subscriptionToken": got.value.Reveal()})
 		id, _ := out["id"].(string)
 		if status != http.StatusCreated || !gw.HoldsToken(id, got.value.Reveal()) {
 			t.Fatalf("of %q the token is %q, but the gateway answers %d or keeps another", content, got.value.Reveal(), status)

@@ -122,7 +122,7 @@ spec:
                       passwordSecretRef:
                         description: |-
                           PasswordSecretRef names the key of a Secret that holds the password.
-                          Surrounding white space is trimmed.
+                          A byte order mark and surrounding white space are removed.
                         properties:
                           key:
                             description: Key in the Secret.
@@ -162,8 +162,8 @@ spec:
                     properties:
                       secretRef:
                         description: |-
-                          SecretRef names the key of a Secret that holds the token. Surrounding
-                          white space is trimmed.
+                          SecretRef names the key of a Secret that holds the token. A byte order mark
+                          and surrounding white space are removed.
                         properties:
                           key:
                             description: Key in the Secret.
@@ -199,7 +199,7 @@ spec:
                       clientSecretRef:
                         description: |-
                           ClientSecretRef names the key of a Secret that holds the client secret.
-                          Surrounding white space is trimmed.
+                          A byte order mark and surrounding white space are removed.
                         properties:
                           key:
                             description: Key in the Secret.
@@ -332,8 +332,8 @@ spec:
                 properties:
                   caBundle:
                     description: |-
-                      CABundle holds the certificates to trust, in PEM. They replace the
-                      system's.
+                      CABundle holds the certificates to trust, in PEM. For the gateway they
+                      replace the system's; for an OAuth2 token URL elsewhere they add to them.
                     maxLength: 1048576
                     minLength: 1
                     type: string
@@ -407,8 +407,9 @@ spec:
                     type: object
                   insecureSkipVerify:
                     description: |-
-                      InsecureSkipVerify accepts any certificate. It opens the door to anyone on
-                      the path, who then has the credentials too: for experiments only.
+                      InsecureSkipVerify accepts any certificate from the gateway's host and port;
+                      an OAuth2 token URL elsewhere is still verified. Anyone on the path can then
+                      read the credentials: for experiments only.
                     type: boolean
                 type: object
                 x-kubernetes-validations:

@@ -1,0 +1,92 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package savedtext reads the values of Secrets and ConfigMaps as editors and shells save
+// them. It removes what nobody means to be part of a value, and names what it cannot remove.
+//
+// Every error starts with "it" for the value, says what to do, and quotes nothing of the value.
+package savedtext
+
+import (
+	"encoding/binary"
+	"errors"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf16"
+	"unicode/utf8"
+)
+
+// ErrBlank means that a value has nothing but white space and invisible characters.
+var ErrBlank = errors.New("it is blank")
+
+const (
+	bomUTF16LE = "\xff\xfe"
+	bomUTF16BE = "\xfe\xff"
+	// bomMisread is a UTF-8 byte order mark that was read as Latin-1 and saved again.
+	bomMisread = "ï»¿"
+)
+
+// decode converts UTF-16 to UTF-8. It leaves other bytes as they are, since a password need not
+// be UTF-8.
+func decode(raw string) (string, error) {
+	text := raw
+	if order := byteOrder(raw); order != nil {
+		units := make([]uint16, 0, len(raw)/2)
+		for b := []byte(raw); len(b) >= 2; b = b[2:] {
+			units = append(units, order.Uint16(b))
+		}
+		runes := utf16.Decode(units)
+		if len(raw)%2 != 0 || slices.Contains(runes, utf8.RuneError) {
+			return "", errors.New("it begins as UTF-16 but is cut off or mixed with another encoding; save it as UTF-8")
+		}
+		text = string(runes)
+	}
+	if strings.ContainsRune(text, 0) {
+		return "", errors.New("it holds a NUL byte, so it is binary, UTF-32 or partly UTF-16; save it as UTF-8 text")
+	}
+	text = strings.TrimFunc(strings.TrimPrefix(text, bomMisread), isPadding)
+	if text == "" {
+		return "", ErrBlank
+	}
+	return text, nil
+}
+
+// byteOrder returns nil unless raw is UTF-16. Without a byte order mark that is certain only if
+// every other byte is NUL.
+func byteOrder(raw string) binary.ByteOrder {
+	nulFrom := func(start int) bool {
+		for i := start; i < len(raw); i += 2 {
+			if raw[i] != 0 {
+				return false
+			}
+		}
+		return raw != "" && len(raw)%2 == 0
+	}
+	switch {
+	case strings.HasPrefix(raw, bomUTF16LE), nulFrom(1):
+		return binary.LittleEndian
+	case strings.HasPrefix(raw, bomUTF16BE), nulFrom(0):
+		return binary.BigEndian
+	default:
+		return nil
+	}
+}
+
+// isInvisible is true of byte order marks, zero-width characters, soft hyphens and direction marks.
+func isInvisible(r rune) bool { return unicode.Is(unicode.Cf, r) }
+
+func isPadding(r rune) bool { return unicode.IsSpace(r) || isInvisible(r) }
