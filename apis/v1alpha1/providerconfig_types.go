@@ -67,8 +67,8 @@ const (
 
 // GatewaySettings describe the gateway behind the endpoint.
 type GatewaySettings struct {
-	// Generation of the gateway. With Auto the provider learns it from the first
-	// subscription that it creates, changes or imports. Set it where that is too late.
+	// Generation of the gateway. With Auto the provider learns it from every answer
+	// with a subscription in it, and notices an upgrade. Any other value overrides that.
 	// +optional
 	// +kubebuilder:default=Auto
 	Generation GatewayGeneration `json:"generation,omitempty"`
@@ -177,9 +177,9 @@ type NamespacedSecretReference struct {
 // what needs no reference.
 type ConnectionSettings struct {
 	// Endpoint is the URL of the gateway's management API, for example
-	// https://gateway.example.org:9090. Without a path /api/management/v1 is
-	// used; older gateways and reverse proxies may need another one. User, password,
-	// query and fragment are not allowed in it.
+	// https://gateway.example.org:9090. It needs no path: the provider finds that of
+	// gateway 1.1.0 or later by itself. Behind a proxy's prefix, give the prefix followed
+	// by /api/management/v1. User, password, query and fragment are not allowed in it.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[hH][tT][tT][pP][sS]?://')",reason=FieldValueForbidden,message="endpoint must begin with http:// or https://, for example https://gateway.example.org:9090"

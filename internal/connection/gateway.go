@@ -162,7 +162,7 @@ func (l *link) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		written()
 		e := gateway.AsError(o.Err)
 		v, why := judge(e)
-		if c.Verb == gateway.VerbList || c.Verb == gateway.VerbProbe {
+		if lists(c) {
 			l.spareTry.Store(v == unanswered)
 		}
 		leave(v, why)

@@ -34,7 +34,7 @@ import (
 	"time"
 )
 
-// BasePath is where the management API lives. The same routes also answer
+// BasePath is where the management API lives from version 1.2.0 on. The same routes also answer
 // without it, with headers that call them deprecated.
 const BasePath = "/api/management/v1"
 
@@ -94,6 +94,9 @@ type Options struct {
 	// Generation defaults to Legacy.
 	Generation Generation
 
+	// Version defaults to 1.2.0. Earlier ones are of the generation Legacy.
+	Version Version
+
 	// GatewayID is answered in the bodies of plans and subscriptions. It
 	// defaults to "emulated-gateway".
 	GatewayID string
@@ -148,7 +151,7 @@ type Options struct {
 // gateway. It is safe for concurrent use.
 type Gateway struct {
 	options Options
-	mux     *http.ServeMux
+	mux     atomic.Pointer[http.ServeMux]
 	store   *store
 	journal *journal
 	access  *access
@@ -186,7 +189,7 @@ func New(o Options) *Gateway {
 		faults:  &faultSet{last: o.Faults},
 		closed:  make(chan struct{}),
 	}
-	g.mux = g.routes()
+	g.SetVersion(o.Version)
 	return g
 }
 
@@ -230,7 +233,7 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 	a := newAnswer()
 	a.header.Set(CorrelationIDHeader, correlationID)
-	g.mux.ServeHTTP(a, r)
+	g.mux.Load().ServeHTTP(a, r)
 	committed := a.committed
 
 	if fault != nil && fault.Phase == AfterCommit {

@@ -279,14 +279,15 @@ func (g *Gateway) Do(method, path string, body any) (int, map[string]any) {
 			return 0, nil
 		}
 	}
-	r, err := http.NewRequestWithContext(context.Background(), method, BasePath+path, bytes.NewReader(b))
+	version := g.version()
+	r, err := http.NewRequestWithContext(context.Background(), method, version.basePath()+path, bytes.NewReader(b))
 	if err != nil {
 		return 0, nil
 	}
 	r.Header.Set("Content-Type", "application/json")
 	a := newAnswer()
 	insider := &Gateway{options: g.options, store: g.store, access: &access{}}
-	insider.routes().ServeHTTP(a, r)
+	insider.routes(version).ServeHTTP(a, r)
 	var out map[string]any
 	_ = json.Unmarshal(a.body.Bytes(), &out)
 	return a.status, out
@@ -304,7 +305,7 @@ func (g *Gateway) AddAPI(handle string, plans ...string) (API, bool) {
 		spec["subscriptionPlans"] = plans
 	}
 	status, _ := g.Do(http.MethodPost, "/rest-apis", map[string]any{
-		"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": kindRestAPI,
+		"apiVersion": g.version().apiVersion(), "kind": kindRestAPI,
 		"metadata": map[string]any{"name": handle}, "spec": spec,
 	})
 	if status != http.StatusCreated {

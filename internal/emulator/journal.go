@@ -231,7 +231,7 @@ func (j *journal) wake() {
 
 // target reads kind and ID out of a path.
 func target(u *url.URL) (Kind, string) {
-	path := strings.TrimPrefix(u.EscapedPath(), BasePath)
+	path := strings.TrimPrefix(strings.TrimPrefix(u.EscapedPath(), BasePath), basePath110)
 	parts := strings.Split(strings.TrimPrefix(path, "/"), "/")
 	kind := Kind(parts[0])
 	if kind != RestAPIs && kind != SubscriptionPlans && kind != Subscriptions {

@@ -297,6 +297,7 @@ func (g *Gateway) deleteAPI(w http.ResponseWriter, r *http.Request) {
 
 // valid answers with what is wrong with the API, if anything is.
 func (g *Gateway) valid(w http.ResponseWriter, row *apiRow) bool {
+	g.store.version.dropUnknown(&row.doc.Spec)
 	doc, err := g.rendered(row.doc)
 	if err != nil {
 		fail(w, http.StatusBadRequest, err.Error())

@@ -47,10 +47,15 @@ type fieldError struct {
 // routes registers every route twice: under the base path, and without it,
 // where answers call the route deprecated. The multiplexer answers unknown
 // routes and wrong verbs by itself, in plain text, as it does in a gateway.
-func (g *Gateway) routes() *http.ServeMux {
+func (g *Gateway) routes(v Version) *http.ServeMux {
 	mux := http.NewServeMux()
 	admin := []Role{RoleAdmin}
 	developer := []Role{RoleAdmin, RoleDeveloper}
+	if v.before120() {
+		admin = developer
+		// These versions authenticate before they look for a route.
+		mux.Handle("/", g.guard(v, []Role{RoleAdmin, RoleDeveloper, RoleConsumer}, http.NotFoundHandler()))
+	}
 	for _, route := range []struct {
 		method  string
 		path    string
@@ -73,23 +78,28 @@ func (g *Gateway) routes() *http.ServeMux {
 		{http.MethodPut, "/subscriptions/{id}", admin, g.updateSubscription},
 		{http.MethodDelete, "/subscriptions/{id}", admin, g.deleteSubscription},
 	} {
-		guarded := g.guard(route.allowed, route.handler)
-		mux.Handle(route.method+" "+BasePath+route.path, guarded)
-		mux.Handle(route.method+" "+route.path, deprecated(guarded))
+		guarded := g.guard(v, route.allowed, route.handler)
+		mux.Handle(route.method+" "+v.basePath()+route.path, guarded)
+		if v.basePath() != "" {
+			mux.Handle(route.method+" "+route.path, deprecated(v.basePath(), guarded))
+		}
 	}
 	return mux
 }
 
 // guard refuses what is not allowed, and serialises the rest, as the one
 // connection of a gateway to its database does.
-func (g *Gateway) guard(allowed []Role, next http.Handler) http.Handler {
+func (g *Gateway) guard(v Version, allowed []Role, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if no := g.access.refuse(r, allowed); no != nil {
-			if no.code == "" {
+			switch {
+			case no.code == "":
 				fail(w, no.status, no.message)
-				return
+			case v.before120():
+				writeJSON(w, no.status, map[string]string{"error": no.message})
+			default:
+				writeJSON(w, no.status, map[string]string{"code": no.code, "message": no.message})
 			}
-			writeJSON(w, no.status, map[string]string{"code": no.code, "message": no.message})
 			return
 		}
 		g.store.mu.Lock()
@@ -98,11 +108,11 @@ func (g *Gateway) guard(allowed []Role, next http.Handler) http.Handler {
 	})
 }
 
-func deprecated(next http.Handler) http.Handler {
+func deprecated(basePath string, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Deprecation", "true")
-		w.Header().Set("Link", fmt.Sprintf("<%s>; rel=\"successor-version\"", BasePath+r.URL.Path))
-		w.Header().Set("Warning", fmt.Sprintf("299 - \"Deprecated API: migrate to %s prefix\"", BasePath))
+		w.Header().Set("Link", fmt.Sprintf("<%s>; rel=\"successor-version\"", basePath+r.URL.Path))
+		w.Header().Set("Warning", fmt.Sprintf("299 - \"Deprecated API: migrate to %s prefix\"", basePath))
 		next.ServeHTTP(w, r)
 	})
 }

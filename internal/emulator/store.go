@@ -104,6 +104,7 @@ type subscriptionRow struct {
 type store struct {
 	mu         sync.Mutex
 	generation Generation
+	version    Version
 	gatewayID  string
 	now        func() time.Time
 	newID      func() string

@@ -44,7 +44,11 @@ var (
 const healthPrefix = "/_gateway-health"
 
 // report collects what is wrong.
-type report struct{ errs []fieldError }
+type report struct {
+	errs []fieldError
+	// lenient skips the rules that came with 1.2.0.
+	lenient bool
+}
 
 func (r *report) add(field, format string, args ...any) {
 	r.errs = append(r.errs, fieldError{Field: field, Message: fmt.Sprintf(format, args...)})
@@ -55,7 +59,10 @@ func (r *report) add(field, format string, args ...any) {
 func templated(s string) bool { return strings.Contains(s, "{{") }
 
 func (g *Gateway) validateAPI(doc restAPI) []fieldError {
-	r := &report{}
+	r := &report{lenient: g.store.version.before120()}
+	if g.store.version.before120() && doc.APIVersion != apiVersionAlpha {
+		r.add("version", "Unsupported API version (must be '%s')", apiVersionAlpha)
+	}
 	if doc.Kind != kindRestAPI {
 		r.add("kind", "Unsupported kind (must be 'RestApi')")
 	}
@@ -177,10 +184,10 @@ func (r *report) definitions(definitions []upstreamDefinition) {
 			r.add(field+".name", "Upstream definition name is required")
 			continue
 		}
-		if len(d.Name) > 100 {
+		if !r.lenient && len(d.Name) > 100 {
 			r.add(field+".name", "Upstream definition name must be 1-100 characters")
 		}
-		if !definitionRule.MatchString(d.Name) {
+		if !r.lenient && !definitionRule.MatchString(d.Name) {
 			r.add(field+".name", "Upstream definition name must match ^[a-zA-Z0-9\\-_]+$ (letters, numbers, hyphens, underscores)")
 		}
 		if seen[d.Name] {
@@ -188,7 +195,7 @@ func (r *report) definitions(definitions []upstreamDefinition) {
 			continue
 		}
 		seen[d.Name] = true
-		if d.BasePath != nil && !basePathRule.MatchString(*d.BasePath) {
+		if !r.lenient && d.BasePath != nil && !basePathRule.MatchString(*d.BasePath) {
 			r.add(field+".basePath", "Invalid basePath (must start with '/' and must not end with '/'; omit for root)")
 		}
 		if len(d.Upstreams) == 0 {
@@ -217,18 +224,24 @@ func (r *report) target(field string, t upstreamTarget) {
 		if u.Host == "" {
 			r.add(field+".url", "URL must include a host")
 		}
-		if u.Path != "" && u.Path != "/" {
-			r.add(field+".url", "URL must not include a path; set the base path in upstreamDefinitions[].basePath instead")
-		}
-		if u.RawQuery != "" || u.ForceQuery {
-			r.add(field+".url", "URL must not include a query string; only host[:port] is used")
-		}
-		if u.Fragment != "" {
-			r.add(field+".url", "URL must not include a fragment; only host[:port] is used")
+		if !r.lenient {
+			r.onlyHost(field+".url", u)
 		}
 	}
 	if t.Weight != nil && (*t.Weight < 0 || *t.Weight > 100) {
 		r.add(field+".weight", "Weight must be between 0 and 100")
+	}
+}
+
+func (r *report) onlyHost(field string, u *url.URL) {
+	if u.Path != "" && u.Path != "/" {
+		r.add(field, "URL must not include a path; set the base path in upstreamDefinitions[].basePath instead")
+	}
+	if u.RawQuery != "" || u.ForceQuery {
+		r.add(field, "URL must not include a query string; only host[:port] is used")
+	}
+	if u.Fragment != "" {
+		r.add(field, "URL must not include a fragment; only host[:port] is used")
 	}
 }
 
@@ -238,11 +251,11 @@ func (r *report) connectTimeout(field, value string) {
 	}
 	d, err := time.ParseDuration(value)
 	switch {
-	case !durationRule.MatchString(value):
+	case !r.lenient && !durationRule.MatchString(value):
 		r.add(field, "Invalid timeout format (expected a single-unit duration like '30s', '1m', '500ms')")
 	case err != nil:
 		r.add(field, "Invalid timeout format: %v", err)
-	case d <= 0:
+	case !r.lenient && d <= 0:
 		r.add(field, "Connect timeout must be positive")
 	}
 }
@@ -299,7 +312,7 @@ func (r *report) operations(spec apiSpec) {
 			r.add(pathField, "Operation path must start with /")
 		}
 		full := path.Clean("/" + strings.TrimSuffix(spec.Context, "/") + "/" + strings.TrimPrefix(route, "/"))
-		if full == healthPrefix || strings.HasPrefix(full, healthPrefix+"/") {
+		if !r.lenient && strings.HasPrefix(full+"/", healthPrefix+"/") {
 			r.add(pathField, "path conflicts with the reserved gateway health-check namespace (%s)", healthPrefix)
 		}
 		if strings.Count(route, "{") != strings.Count(route, "}") {

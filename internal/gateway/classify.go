@@ -23,7 +23,7 @@ import (
 )
 
 // envelope is the gateway's form of an error. Authentication failures have a
-// code instead of a status.
+// code instead of a status, and before gateway 1.2.0 nothing but an error.
 type envelope struct {
 	message string
 	fields  []FieldError
@@ -31,19 +31,24 @@ type envelope struct {
 }
 
 // readEnvelope returns false if an answer is not in the gateway's own form.
-func readEnvelope(body []byte) (envelope, bool) {
+func readEnvelope(status int, body []byte) (envelope, bool) {
 	var raw struct {
 		Status  any `json:"status"`
 		Code    any `json:"code"`
 		Message any `json:"message"`
 		Errors  any `json:"errors"`
+		Error   any `json:"error"`
 	}
 	if err := json.Unmarshal(body, &raw); err != nil {
 		return envelope{}, false
 	}
 	message, ok := raw.Message.(string)
 	if !ok {
-		return envelope{}, false
+		message, ok = raw.Error.(string)
+		if !ok || (status != http.StatusUnauthorized && status != http.StatusForbidden) {
+			return envelope{}, false
+		}
+		return envelope{message: message, auth: true}, true
 	}
 	out := envelope{message: message}
 	switch code, _ := raw.Code.(string); {

@@ -100,10 +100,12 @@ type Options struct {
 
 // Client makes calls to one gateway. It is safe for concurrent use, never
 // follows redirects and never sends a correlation ID, which the gateway takes
-// for the identity of a change. It does not repeat calls.
+// for the identity of a change. It repeats a request only if the gateway has no such
+// route, and has its management API under the base path of another version.
 type Client struct {
-	o    Options
-	http *http.Client
+	o        Options
+	http     *http.Client
+	location atomic.Pointer[Endpoint]
 }
 
 // New returns a client.
@@ -120,14 +122,16 @@ func New(o Options) *Client {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	return &Client{o: o, http: &http.Client{
+	c := &Client{o: o, http: &http.Client{
 		Transport: o.Transport,
 		// A redirect could carry credentials, or a write, somewhere else.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
+	c.location.Store(&o.Endpoint)
+	return c
 }
 
-// Endpoint returns the address of the gateway.
+// Endpoint returns the configured address of the gateway, which identifies it.
 func (c *Client) Endpoint() Endpoint { return c.o.Endpoint }
 
 // Timeout returns what bounds a call.
@@ -147,8 +151,8 @@ type resource[T any] struct {
 
 // payload is the body of a request.
 type payload interface {
-	// wire returns what is marshalled, with its secrets in clear.
-	wire() any
+	// wire returns what is marshalled for the gateway at a location, with its secrets in clear.
+	wire(at Endpoint) any
 	secrets() []Secret
 }
 
@@ -247,7 +251,9 @@ type answer struct {
 	call   Call
 	status int
 	body   []byte
-	leave  func(Outcome)
+	// deprecated is true if the route is marked so.
+	deprecated bool
+	leave      func(Outcome)
 }
 
 // finish tells the gate how the call went, and returns the complaint about the
@@ -288,24 +294,53 @@ func method(v Verb) string {
 	return http.MethodGet
 }
 
+// request is a call with all that is sent.
+type request struct {
+	call       Call
+	collection string
+	query      url.Values
+	body       payload
+}
+
+// encode returns the URL and the body of a request to the management API at a location.
+func (c *Client) encode(at Endpoint, r request) (*url.URL, []byte, *Error) {
+	item := r.call.Verb == VerbGet || r.call.Verb == VerbUpdate || r.call.Verb == VerbDelete
+	u, err := at.url(r.collection, r.call.ID, item, r.query)
+	if err != nil {
+		return nil, nil, c.unsafe(r.call, err)
+	}
+	if r.body == nil {
+		return u, nil, nil
+	}
+	invalid := c.newError(r.call)
+	invalid.Reason = ReasonInvalid
+	if api, ok := r.body.(RestAPIWrite); ok && at.is110() {
+		// Sent all the same, the API would be served without these fields and never be up to date.
+		if invalid.FieldErrors = droppedBy110(api.Spec); len(invalid.FieldErrors) > 0 {
+			invalid.Message = "gateway 1.1.0 does not support these fields; upgrade the gateway to 1.2.0, or change them"
+			return nil, nil, invalid
+		}
+	}
+	content, err := json.Marshal(r.body.wire(at))
+	if err != nil {
+		invalid.Message, invalid.Cause = "the request cannot be written as JSON", err
+		return nil, nil, invalid
+	}
+	return u, content, nil
+}
+
 // do makes one call and returns its answer if the status is one of success. The
 // answer's finish must then be called; after an error all is done.
 func (c *Client) do(ctx context.Context, call Call, collection string, query url.Values, body payload) (*answer, error) {
-	item := call.Verb == VerbGet || call.Verb == VerbUpdate || call.Verb == VerbDelete
-	u, err := c.o.Endpoint.url(collection, call.ID, item, query)
-	if err != nil {
-		return nil, c.unsafe(call, err)
-	}
-	var content []byte
-	if body != nil {
-		if content, err = json.Marshal(body.wire()); err != nil {
-			e := c.newError(call)
-			e.Reason, e.Message, e.Cause = ReasonInvalid, "the request cannot be written as JSON", err
-			return nil, e
-		}
+	r := request{call: call, collection: collection, query: query, body: body}
+	at := c.Location()
+	u, content, e := c.encode(at, r)
+	if e != nil {
+		return nil, e
 	}
 	leave := func(Outcome) {}
 	if c.o.Gate != nil {
+		var err error
 		if leave, err = c.o.Gate.Enter(ctx, call); err != nil {
 			if e := AsError(err); e != nil {
 				// Held off for another call's sake: this text is about this one.
@@ -316,7 +351,13 @@ func (c *Client) do(ctx context.Context, call Call, collection string, query url
 			return nil, err
 		}
 	}
-	a, e := c.roundTrip(ctx, call, u, content, body)
+	// One deadline for all requests of the call: callers rely on when a write can last take effect.
+	bounded, cancel := context.WithTimeout(ctx, c.o.Timeout)
+	defer cancel()
+	a, e := c.roundTrip(ctx, bounded, call, u, content, body)
+	if isUnknownRoute(e) && c.relocate(ctx, bounded, at, e) {
+		a, e = c.send(ctx, bounded, c.Location(), r)
+	}
 	if e != nil {
 		leave(Outcome{Err: e})
 		return nil, e
@@ -325,9 +366,17 @@ func (c *Client) do(ctx context.Context, call Call, collection string, query url
 	return a, nil
 }
 
-func (c *Client) roundTrip(parent context.Context, call Call, u *url.URL, content []byte, body payload) (*answer, *Error) {
-	ctx, cancel := context.WithTimeout(parent, c.o.Timeout)
-	defer cancel()
+// send makes one request to a location, without asking the gate.
+func (c *Client) send(parent, ctx context.Context, at Endpoint, r request) (*answer, *Error) {
+	u, content, e := c.encode(at, r)
+	if e != nil {
+		return nil, e
+	}
+	return c.roundTrip(parent, ctx, r.call, u, content, r.body)
+}
+
+// roundTrip makes one request within ctx, which is the caller's context parent plus the timeout.
+func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, content []byte, body payload) (*answer, *Error) {
 	fail := c.newError(call)
 
 	req, err := http.NewRequestWithContext(ctx, method(call.Verb), u.String(), http.NoBody)
@@ -366,7 +415,7 @@ func (c *Client) roundTrip(parent context.Context, call Call, u *url.URL, conten
 		_, _ = io.Copy(io.Discard, io.LimitReader(resp.Body, 256<<10))
 		_ = resp.Body.Close()
 	}()
-	fail.Sent, fail.HTTPStatus = true, resp.StatusCode
+	fail.Sent, fail.HTTPStatus, fail.deprecated = true, resp.StatusCode, resp.Header.Get("Deprecation") != ""
 	limited, err := io.ReadAll(io.LimitReader(resp.Body, c.o.MaxBody+1))
 	if err != nil {
 		return nil, c.unanswered(parent, fail, err)
@@ -377,7 +426,7 @@ func (c *Client) roundTrip(parent context.Context, call Call, u *url.URL, conten
 		return nil, fail
 	}
 	if resp.StatusCode >= 200 && resp.StatusCode <= 299 {
-		return &answer{client: c, call: call, status: resp.StatusCode, body: limited}, nil
+		return &answer{client: c, call: call, status: resp.StatusCode, body: limited, deprecated: fail.deprecated}, nil
 	}
 	c.refused(fail, resp, limited, c.redactor(req, body, content))
 	return nil, fail
@@ -453,18 +502,19 @@ func (c *Client) refused(fail *Error, resp *http.Response, body []byte, red reda
 		}
 		return
 	}
-	env, own := readEnvelope(body)
+	env, own := readEnvelope(resp.StatusCode, body)
 	// The form of authentication failures proves nothing under another status.
 	fail.Envelope = own && (!env.auth || resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden)
 	fail.Reason, fail.Subject = classify(fail.Kind, fail.Verb, resp.StatusCode, env, fail.Envelope)
-	fail.Message = red.clean(env.message, ephemeral)
+	// A message that ends in a colon has lost its cause, perhaps to the cleaning.
+	fail.Message = strings.TrimRight(red.clean(env.message, ephemeral), ":;, ")
 	for _, f := range env.fields {
 		fail.FieldErrors = append(fail.FieldErrors, FieldError{
 			Field: red.clean(f.Field, ephemeral), Message: red.clean(f.Message, ephemeral),
 		})
 	}
 	if fail.Reason == ReasonBadAnswer {
-		said := "the gateway answered " + strconv.Itoa(resp.StatusCode) + " " + http.StatusText(resp.StatusCode)
+		said := "the gateway answered " + statusLine(resp.StatusCode)
 		if resp.StatusCode == http.StatusNotFound && !own {
 			said += ", but not in its own form; does the endpoint's path lead to the management API?"
 		} else if fail.Message != "" {

@@ -21,4 +21,6 @@ limitations under the License.
 // answers 404 to a POST), so every failure is classified by kind, verb, status
 // and message into an *Error with a Reason. Error texts are one sentence, equal
 // between equal failures, and never hold a secret.
+//
+// A Client works with gateway 1.1.0 and later, and finds out by itself which base path it has.
 package gateway

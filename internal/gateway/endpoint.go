@@ -26,8 +26,8 @@ import (
 	"strings"
 )
 
-// DefaultBasePath is used when an endpoint names no path. Older gateways serve
-// /api/management/v0.9 instead, which is then part of the endpoint.
+// DefaultBasePath is used when an endpoint names no path. It is part of the endpoint's
+// identity even where the client finds the management API under the path of gateway 1.1.0.
 const DefaultBasePath = "/api/management/v1"
 
 // Endpoint is the normalised address of a gateway's management API. Two

@@ -18,7 +18,6 @@ package gateway
 
 import (
 	"errors"
-	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
@@ -84,6 +83,9 @@ const (
 	// ReasonBadAnswer means that what answered does not speak the management
 	// API: a redirect, HTML, an unknown route, an empty body, another object.
 	ReasonBadAnswer Reason = "BadAnswer"
+	// ReasonUnsupportedVersion means that the gateway is of version 1.0.0. It did
+	// not carry out the request.
+	ReasonUnsupportedVersion Reason = "UnsupportedVersion"
 	// ReasonUnsafeID means that no call was made because the ID could reach
 	// another object.
 	ReasonUnsafeID Reason = "UnsafeID"
@@ -143,6 +145,9 @@ type Error struct {
 	// Cause is the underlying error. It may differ between equal failures and
 	// is not part of the text.
 	Cause error
+
+	// deprecated is true if the route that answered is marked so.
+	deprecated bool
 }
 
 // Error returns the failure as one sentence.
@@ -154,7 +159,7 @@ func (e *Error) Error() string {
 		b.WriteString(" at " + e.Endpoint)
 	}
 	b.WriteString(": ")
-	b.WriteString(e.why())
+	b.WriteString(e.Why())
 	return b.String()
 }
 
@@ -169,44 +174,6 @@ func (e *Error) what() string {
 	default:
 		return string(e.Verb) + " " + string(e.Kind) + " " + strconv.Quote(e.ID)
 	}
-}
-
-func (e *Error) why() string {
-	said := e.Message
-	for i, f := range e.FieldErrors {
-		if i == 5 {
-			said += fmt.Sprintf("; and %d more", len(e.FieldErrors)-i)
-			break
-		}
-		said += "; " + f.Field + ": " + f.Message
-	}
-	said = strings.TrimPrefix(said, "; ")
-	if e.HTTPStatus == 0 || e.Reason == ReasonBadAnswer || e.Reason == ReasonHeldOff {
-		if said == "" {
-			return "the call failed"
-		}
-		return said
-	}
-	meaning := map[Reason]string{
-		ReasonInUse:        "it is in use",
-		ReasonUnauthorized: "the credentials were not accepted",
-		ReasonForbidden:    "the credentials lack the role this needs",
-		ReasonReadOnly:     "the gateway is read-only",
-	}[e.Reason]
-	if e.Reason == ReasonConflict && e.HTTPStatus == http.StatusInternalServerError {
-		meaning = "the name is probably taken"
-	}
-	if meaning != "" {
-		meaning += "; "
-	}
-	answer := meaning + "the gateway answered " + strconv.Itoa(e.HTTPStatus)
-	if text := http.StatusText(e.HTTPStatus); text != "" {
-		answer += " " + text
-	}
-	if said != "" {
-		answer += ": " + said
-	}
-	return answer
 }
 
 // Unwrap returns the underlying error, such as context.Canceled.
@@ -279,7 +246,7 @@ func MayHaveBeenApplied(err error) bool {
 	if e == nil {
 		return true
 	}
-	if !e.Sent || !e.Verb.Writes() {
+	if !e.Sent || !e.Verb.Writes() || e.Reason == ReasonUnsupportedVersion {
 		return false
 	}
 	if !e.Envelope || e.HTTPStatus < 400 || e.HTTPStatus > 499 {

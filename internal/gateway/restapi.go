@@ -19,15 +19,8 @@ package gateway
 import (
 	"context"
 	"errors"
-	"net/url"
 	"strings"
 	"time"
-)
-
-// What a RestApi document says about itself.
-const (
-	restAPIVersion = "gateway.api-platform.wso2.com/v1"
-	restAPIKind    = "RestApi"
 )
 
 // Deployment states of an API.
@@ -205,9 +198,13 @@ type RestAPIWrite struct {
 	Spec        RestAPISpec
 }
 
-func (w RestAPIWrite) wire() any {
+func (w RestAPIWrite) wire(at Endpoint) any {
+	version := apiVersion
+	if at.is110() {
+		version = apiVersion110
+	}
 	return RestAPI{
-		APIVersion: restAPIVersion, Kind: restAPIKind,
+		APIVersion: version, Kind: string(KindRestAPI),
 		Metadata: Metadata{Name: w.Name, Labels: w.Labels, Annotations: w.Annotations},
 		Spec:     w.Spec,
 	}
@@ -255,7 +252,7 @@ func (c *Client) DeleteRestAPI(ctx context.Context, handle string) error {
 // roles that a provider can work with may make it.
 func (c *Client) Probe(ctx context.Context) error {
 	r := restAPIs()
-	answer, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbProbe}, r.path, url.Values{"displayName": {"~"}}, nil)
+	answer, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbProbe}, r.path, probeQuery(), nil)
 	if err != nil {
 		return err
 	}

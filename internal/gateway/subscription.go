@@ -97,7 +97,7 @@ type SubscriptionCreate struct {
 	Status                string
 }
 
-func (c SubscriptionCreate) wire() any {
+func (c SubscriptionCreate) wire(Endpoint) any {
 	return struct {
 		ExternalRefID         string `json:"externalRefId,omitempty"`
 		APIID                 string `json:"apiId"`
@@ -141,7 +141,7 @@ type SubscriptionUpdate struct {
 	SubscriptionToken Secret
 }
 
-func (u SubscriptionUpdate) wire() any {
+func (u SubscriptionUpdate) wire(Endpoint) any {
 	body := map[string]any{}
 	if u.Status != "" {
 		body["status"] = u.Status

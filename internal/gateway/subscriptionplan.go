@@ -57,7 +57,7 @@ type SubscriptionPlanWrite struct {
 	ClearExpiry bool
 }
 
-func (p SubscriptionPlanWrite) wire() any {
+func (p SubscriptionPlanWrite) wire(Endpoint) any {
 	unit := &p.ThrottleLimitUnit
 	if p.ThrottleLimitUnit == "" {
 		unit = nil

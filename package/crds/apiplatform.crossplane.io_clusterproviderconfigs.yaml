@@ -267,9 +267,9 @@ spec:
               endpoint:
                 description: |-
                   Endpoint is the URL of the gateway's management API, for example
-                  https://gateway.example.org:9090. Without a path /api/management/v1 is
-                  used; older gateways and reverse proxies may need another one. User, password,
-                  query and fragment are not allowed in it.
+                  https://gateway.example.org:9090. It needs no path: the provider finds that of
+                  gateway 1.1.0 or later by itself. Behind a proxy's prefix, give the prefix followed
+                  by /api/management/v1. User, password, query and fragment are not allowed in it.
                 maxLength: 2048
                 minLength: 1
                 type: string
@@ -287,8 +287,8 @@ spec:
                   generation:
                     default: Auto
                     description: |-
-                      Generation of the gateway. With Auto the provider learns it from the first
-                      subscription that it creates, changes or imports. Set it where that is too late.
+                      Generation of the gateway. With Auto the provider learns it from every answer
+                      with a subscription in it, and notices an upgrade. Any other value overrides that.
                     enum:
                     - Auto
                     - Legacy

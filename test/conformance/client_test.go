@@ -32,7 +32,12 @@ import (
 // typed returns the provider's own client for the gateway.
 func (g *gatewayUnderTest) typed(t *testing.T, as login) *gateway.Client {
 	t.Helper()
-	e, err := gateway.ParseEndpoint(g.url)
+	return g.typedAt(t, g.url, as)
+}
+
+func (g *gatewayUnderTest) typedAt(t *testing.T, endpoint string, as login) *gateway.Client {
+	t.Helper()
+	e, err := gateway.ParseEndpoint(endpoint)
 	if err != nil {
 		t.Fatal(err)
 	}

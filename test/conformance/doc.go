@@ -19,8 +19,8 @@ limitations under the License.
 //
 // It speaks HTTP and JSON by itself, so that it judges gateway, emulator and
 // client independently of each other. By default it runs against the emulator
-// in both generations. With GATEWAY_URL it also runs against a real gateway,
-// which it leaves as it was found:
+// in all its variants. With GATEWAY_URL it also runs against a real gateway of
+// version 1.1.0 or later, which it leaves as it was found:
 //
 //	GATEWAY_URL         root of the management API, without the base path
 //	GATEWAY_USER        a user with the role admin

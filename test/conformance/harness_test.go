@@ -37,7 +37,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-const basePath = "/api/management/v1"
+// The base paths of gateway 1.2.0 and later, and of 1.1.0.
+const (
+	currentPath = "/api/management/v1"
+	pathOf110   = "/api/management/v0.9"
+)
 
 // obj is a JSON object.
 type obj = map[string]any
@@ -62,6 +66,9 @@ type login struct{ name, password string }
 type gatewayUnderTest struct {
 	target
 
+	// basePath is found by asking the gateway.
+	basePath string
+
 	prefix string
 	client *http.Client
 
@@ -83,6 +90,7 @@ type answer struct {
 func TestEmulator(t *testing.T) {
 	for name, o := range map[string]emulator.Options{
 		"Legacy":                   {Generation: emulator.Legacy},
+		"1.1.0":                    {Version: emulator.Version110},
 		"Postgres":                 {Generation: emulator.Legacy, ThrottleLimit32Bit: true},
 		"InPlace":                  {Generation: emulator.InPlace},
 		"InPlaceIgnoringPlanNulls": {Generation: emulator.InPlace, IgnorePlanNulls: true},
@@ -121,7 +129,7 @@ func TestGateway(t *testing.T) {
 		t.Skip("GATEWAY_URL names no gateway")
 	}
 	to := target{
-		url:    strings.TrimSuffix(strings.TrimRight(root, "/"), basePath),
+		url:    strings.TrimSuffix(strings.TrimSuffix(strings.TrimRight(root, "/"), currentPath), pathOf110),
 		admin:  login{os.Getenv("GATEWAY_USER"), os.Getenv("GATEWAY_PASSWORD")},
 		others: map[string]login{},
 		policy: os.Getenv("GATEWAY_POLICY"),
@@ -149,6 +157,9 @@ type check struct {
 	// inPlace and legacy restrict the check to that generation.
 	inPlace, legacy bool
 
+	// since120 restricts the check to gateway 1.2.0 and later, only110 to 1.1.0.
+	since120, only110 bool
+
 	// emulator restricts the check to the emulator, as it needs a set-up that a
 	// real gateway has only after a restart, or a look inside, or is about
 	// something on which the description of gateways is silent.
@@ -163,6 +174,10 @@ func run(t *testing.T, to target) {
 		written: map[string]bool{},
 		ours:    map[string]bool{},
 	}
+	g.basePath = currentPath
+	if g.do(t, request{method: http.MethodGet, url: "/rest-apis"}).status == http.StatusNotFound {
+		g.basePath = pathOf110
+	}
 	before := g.inventory(t)
 	// Subtests are not parallel among each other: some count, some list.
 	for _, group := range []struct {
@@ -175,6 +190,7 @@ func run(t *testing.T, to target) {
 		{"SubscriptionPlan", planChecks()},
 		{"Subscription", subscriptionChecks()},
 		{"InPlace", inPlaceChecks()},
+		{"Version", versionChecks()},
 		{"Client", clientChecks()},
 		{"Database", databaseChecks()},
 	} {
@@ -188,6 +204,10 @@ func run(t *testing.T, to target) {
 						t.Skip("about in-place gateways")
 					case c.legacy && g.inPlace:
 						t.Skip("about legacy gateways")
+					case c.since120 && g.is110():
+						t.Skip("about gateway 1.2.0 and later")
+					case c.only110 && !g.is110():
+						t.Skip("about gateway 1.1.0")
 					}
 					c.run(t, g)
 				})
@@ -195,6 +215,16 @@ func run(t *testing.T, to target) {
 		})
 	}
 	g.checkLeftAsFound(t, before)
+}
+
+// is110 reports whether the gateway is of version 1.1.0.
+func (g *gatewayUnderTest) is110() bool { return g.basePath == pathOf110 }
+
+func (g *gatewayUnderTest) apiVersion() string {
+	if g.is110() {
+		return "gateway.api-platform.wso2.com/v1alpha1"
+	}
+	return "gateway.api-platform.wso2.com/v1"
 }
 
 func newClient() *http.Client {
@@ -259,7 +289,7 @@ func (g *gatewayUnderTest) send(ctx context.Context, r request) (answer, error) 
 	}
 	if r.method == http.MethodPut || r.method == http.MethodDelete {
 		g.mu.Lock()
-		g.written[strings.TrimPrefix(strings.TrimPrefix(r.url, g.url), basePath)] = true
+		g.written[strings.TrimPrefix(strings.TrimPrefix(r.url, g.url), g.basePath)] = true
 		g.mu.Unlock()
 	}
 	resp, err := g.client.Do(req)
@@ -281,7 +311,7 @@ func (g *gatewayUnderTest) send(ctx context.Context, r request) (answer, error) 
 func (g *gatewayUnderTest) do(t *testing.T, r request) answer {
 	t.Helper()
 	if strings.HasPrefix(r.url, "/") {
-		r.url = g.url + basePath + r.url
+		r.url = g.url + g.basePath + r.url
 	}
 	a, err := g.send(t.Context(), r)
 	if err != nil {
@@ -320,7 +350,7 @@ func isError(t *testing.T, a answer, text string) {
 	if a.body["status"] != "error" || !strings.Contains(message, text) {
 		t.Errorf("want the error envelope with %q in the message, got %s", text, a.raw)
 	}
-	if ct := a.header.Get("Content-Type"); ct != "application/json" {
+	if ct := a.header.Get("Content-Type"); !strings.HasPrefix(ct, "application/json") {
 		t.Errorf("want content type application/json, got %q", ct)
 	}
 }
@@ -351,7 +381,7 @@ func (g *gatewayUnderTest) apiDoc(handle string, change ...func(spec obj)) obj {
 		c(spec)
 	}
 	return obj{
-		"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "RestApi",
+		"apiVersion": g.apiVersion(), "kind": "RestApi",
 		"metadata": obj{"name": handle}, "spec": spec,
 	}
 }
@@ -406,7 +436,7 @@ func (g *gatewayUnderTest) tidy(t *testing.T, path string) {
 	g.mu.Unlock()
 	t.Cleanup(func() {
 		// The context of the test has ended by now.
-		a, err := g.send(context.WithoutCancel(t.Context()), request{method: http.MethodDelete, url: g.url + basePath + path})
+		a, err := g.send(context.WithoutCancel(t.Context()), request{method: http.MethodDelete, url: g.url + g.basePath + path})
 		if err != nil {
 			t.Errorf("cannot tidy up %s: %v", path, err)
 			return

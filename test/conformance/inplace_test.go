@@ -224,7 +224,7 @@ func inPlaceChecks() []check {
 			g.tidy(t, "/subscriptions/"+id)
 			got := parallel(func() (answer, error) {
 				return g.send(t.Context(), request{
-					method: http.MethodPost, url: g.url + basePath + "/subscriptions",
+					method: http.MethodPost, url: g.url + g.basePath + "/subscriptions",
 					body: obj{"apiId": handle, "subscriptionToken": token(), "externalRefId": id},
 				})
 			})

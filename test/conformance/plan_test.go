@@ -55,6 +55,11 @@ func planChecks() []check {
 			}
 			p := g.create(t, "/subscription-plans", sent)
 			got := g.get(t, "/subscription-plans/"+p["id"].(string))
+			// Postgres answers the instant in UTC, SQLite with the offset that was sent.
+			if !moment(t, got["expiryTime"]).Equal(moment(t, sent["expiryTime"])) {
+				t.Errorf("want expiryTime %v, got %v", sent["expiryTime"], got["expiryTime"])
+			}
+			delete(sent, "expiryTime")
 			for k, v := range sent {
 				if diff := cmp.Diff(v, got[k]); diff != "" {
 					t.Errorf("%s: -want, +got:\n%s", k, diff)
@@ -246,15 +251,16 @@ func planChecks() []check {
 		{fact: "the creation's answer is dated close to what is stored", run: func(t *testing.T, g *gatewayUnderTest) {
 			p := g.plan(t)
 			stored := moment(t, g.get(t, "/subscription-plans/"+p["id"].(string))["createdAt"])
-			if d := stored.Sub(moment(t, p["createdAt"])); d < 0 || d > 5*time.Second {
-				t.Errorf("want createdAt answered not after createdAt stored, got %v and %s", p["createdAt"], stored)
+			// Postgres cuts what it stores to microseconds.
+			if d := stored.Sub(moment(t, p["createdAt"])); d < -time.Microsecond || d > 5*time.Second {
+				t.Errorf("want createdAt answered close to createdAt stored, got %v and %s", p["createdAt"], stored)
 			}
 		}},
 		{fact: "of many creations at once one succeeds", run: func(t *testing.T, g *gatewayUnderTest) {
 			name := g.name()
 			got := parallel(func() (answer, error) {
 				return g.send(t.Context(), request{
-					method: http.MethodPost, url: g.url + basePath + "/subscription-plans", body: obj{"planName": name},
+					method: http.MethodPost, url: g.url + g.basePath + "/subscription-plans", body: obj{"planName": name},
 				})
 			})
 			for _, p := range g.plans(t) {

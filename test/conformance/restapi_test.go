@@ -19,6 +19,7 @@ package conformance
 import (
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -127,6 +128,9 @@ func restAPIChecks() []check {
 				},
 			} {
 				t.Run(name, func(t *testing.T) {
+					if g.is110() && slices.Contains([]string{"match without path", "odd time-out", "odd definition", "path in a definition"}, name) {
+						t.Skip("a rule of gateway 1.2.0 and later")
+					}
 					handle := g.name()
 					g.tidy(t, "/rest-apis/"+handle)
 					a := g.want(t, http.StatusBadRequest, http.MethodPost, "/rest-apis", g.apiDoc(handle, c.change))
@@ -162,7 +166,7 @@ func restAPIChecks() []check {
 			doc["metadata"].(obj)["labels"] = obj{"a b": "c"}
 			hasFieldError(t, g.want(t, http.StatusBadRequest, http.MethodPost, "/rest-apis", doc), "metadata.labels")
 		}},
-		{fact: "the kind is validated, the apiVersion is stored as it is", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "the kind is validated, the apiVersion is stored as it is", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			doc := g.apiDoc(g.name())
 			doc["kind"] = "Mcp"
 			hasFieldError(t, g.want(t, http.StatusBadRequest, http.MethodPost, "/rest-apis", doc), "kind")
@@ -255,7 +259,9 @@ func restAPIChecks() []check {
 		{fact: "empty lists and the order of lists are kept", run: func(t *testing.T, g *gatewayUnderTest) {
 			ops := []any{
 				obj{"method": "POST", "path": "/z"}, obj{"method": "GET", "path": "/a"},
-				obj{"match": obj{"method": "GET", "path": obj{"type": "Exact", "value": "/m"}}},
+			}
+			if !g.is110() {
+				ops = append(ops, obj{"match": obj{"method": "GET", "path": obj{"type": "Exact", "value": "/m"}}})
 			}
 			handle := g.api(t, with("policies", []any{}), withPlans(), with("operations", ops))
 			spec := g.get(t, "/rest-apis/"+handle)["spec"].(obj)
@@ -272,7 +278,7 @@ func restAPIChecks() []check {
 			}
 			handle := g.name()
 			g.tidy(t, "/rest-apis/"+handle)
-			body := `{"apiVersion":"v1","kind":"RestApi","metadata":{"name":"` + handle + `"},"spec":{"displayName":"` + handle + `",
+			body := `{"apiVersion":"` + g.apiVersion() + `","kind":"RestApi","metadata":{"name":"` + handle + `"},"spec":{"displayName":"` + handle + `",
 				"version":"v1.0","context":"/` + handle + `","upstream":{"main":{"url":"http://a.example.com"}},"operations":[{"method":"GET","path":"/"}],
 				"policies":[{"name":"` + g.policy + `","version":"v1","params":{"z":2.0,"a":1e3,"e":{},"l":[3.0,{"n":null}]}},{"name":"` + g.policy + `","version":"v1"}]}}`
 			g.want(t, http.StatusCreated, http.MethodPost, "/rest-apis", body)
@@ -366,7 +372,7 @@ func restAPIChecks() []check {
 				t.Errorf("want the spec as sent and the state deployed, got %v and %v", got["spec"], got["status"])
 			}
 		}},
-		{fact: "most enumerations are not looked at", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "most enumerations are not looked at", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			handle := g.api(t, with("deploymentState", "nonsense"), with("upstream", obj{"main": obj{"url": "http://a", "hostRewrite": "nonsense"}}),
 				with("operations", []any{
 					obj{"method": "get", "path": "/"},
@@ -442,7 +448,7 @@ func restAPIChecks() []check {
 			handle := g.name()
 			g.tidy(t, "/rest-apis/"+handle)
 			got := parallel(func() (answer, error) {
-				return g.send(t.Context(), request{method: http.MethodPost, url: g.url + basePath + "/rest-apis", body: g.apiDoc(handle)})
+				return g.send(t.Context(), request{method: http.MethodPost, url: g.url + g.basePath + "/rest-apis", body: g.apiDoc(handle)})
 			})
 			// A loser that gets past the gateway's own check fails in the database, with 500.
 			if got[http.StatusCreated] != 1 || got[http.StatusConflict]+got[http.StatusInternalServerError] != 19 {

@@ -378,7 +378,7 @@ func subscriptionChecks() []check {
 			handle, secret := g.api(t), token()
 			got := parallel(func() (answer, error) {
 				return g.send(t.Context(), request{
-					method: http.MethodPost, url: g.url + basePath + "/subscriptions",
+					method: http.MethodPost, url: g.url + g.basePath + "/subscriptions",
 					body: obj{"apiId": handle, "subscriptionToken": secret},
 				})
 			})

@@ -29,22 +29,27 @@ func transportChecks() []check {
 			for _, path := range []string{"/rest-apis", "/subscription-plans", "/subscriptions"} {
 				a := g.do(t, request{method: http.MethodGet, url: g.url + path})
 				if a.status != http.StatusOK || a.header.Get("Deprecation") != "true" ||
-					!strings.Contains(a.header.Get("Link"), basePath+path) || !strings.Contains(a.header.Get("Link"), "successor-version") ||
+					!strings.Contains(a.header.Get("Link"), g.basePath+path) || !strings.Contains(a.header.Get("Link"), "successor-version") ||
 					!strings.HasPrefix(a.header.Get("Warning"), "299 ") {
 					t.Errorf("GET %s: want 200 and the headers of a deprecated route, got %d %v", path, a.status, a.header)
 				}
 				a = g.do(t, request{method: http.MethodGet, url: path})
 				if a.header.Get("Deprecation") != "" {
-					t.Errorf("GET %s%s: want no deprecation, got %v", basePath, path, a.header)
+					t.Errorf("GET %s%s: want no deprecation, got %v", g.basePath, path, a.header)
 				}
 			}
 		}},
-		{fact: "unknown routes are 404 in plain text, also without credentials", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "unknown routes are 404 in plain text, from 1.2.0 on also without credentials", run: func(t *testing.T, g *gatewayUnderTest) {
+			otherPath, logins := pathOf110, []login{g.admin, {}}
+			if g.is110() {
+				otherPath, logins = currentPath, logins[:1]
+				g.isDenied(t, g.do(t, request{method: http.MethodGet, url: g.url + otherPath + "/rest-apis", as: &login{}}), http.StatusUnauthorized, "skip_authz")
+			}
 			for _, path := range []string{
-				"/", "/version", "/health", "/ready", basePath + "/version", basePath + "/health", basePath + "/nothing",
-				"/api/management/v0.9/rest-apis", "/api/management/v2/rest-apis", basePath + "/subscriptions/a/b",
+				"/", "/version", "/health", "/ready", g.basePath + "/version", g.basePath + "/health", g.basePath + "/nothing",
+				otherPath + "/rest-apis", "/api/management/v2/rest-apis", g.basePath + "/subscriptions/a/b",
 			} {
-				for _, as := range []login{g.admin, {}} {
+				for _, as := range logins {
 					a := g.do(t, request{method: http.MethodGet, url: g.url + path, as: &as})
 					if a.status != http.StatusNotFound || !strings.HasPrefix(a.header.Get("Content-Type"), "text/plain") {
 						t.Errorf("GET %s: want 404 text/plain, got %d %s", path, a.status, a.header.Get("Content-Type"))
@@ -52,14 +57,14 @@ func transportChecks() []check {
 				}
 			}
 		}},
-		{fact: "a trailing slash is 404", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a trailing slash is 404", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			for _, path := range []string{"/rest-apis/", "/subscription-plans/", "/subscriptions/"} {
 				if a := g.do(t, request{method: http.MethodGet, url: path}); a.status != http.StatusNotFound || a.body != nil {
 					t.Errorf("GET %s: want 404 in plain text, got %d %s", path, a.status, a.raw)
 				}
 			}
 		}},
-		{fact: "a wrong verb is 405 in plain text with Allow, also without credentials", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a wrong verb is 405 in plain text with Allow, also without credentials", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			for path, allow := range map[string]string{
 				"/rest-apis": "GET, HEAD, POST", "/rest-apis/x": "DELETE, GET, HEAD, PUT",
 				"/subscription-plans": "GET, HEAD, POST", "/subscription-plans/x": "DELETE, GET, HEAD, PUT",
@@ -74,7 +79,7 @@ func transportChecks() []check {
 				}
 			}
 		}},
-		{fact: "HEAD works", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "HEAD works", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			handle := g.api(t)
 			for path, status := range map[string]int{
 				"/rest-apis": http.StatusOK, "/rest-apis/" + handle: http.StatusOK, "/rest-apis/" + g.name(): http.StatusNotFound,
@@ -85,9 +90,9 @@ func transportChecks() []check {
 				}
 			}
 		}},
-		{fact: "paths are cleaned by a redirect", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "paths are cleaned by a redirect", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			for _, path := range []string{"//rest-apis", "/subscriptions/../rest-apis", "/subscriptions/.."} {
-				a := g.do(t, request{method: http.MethodGet, url: g.url + basePath + path})
+				a := g.do(t, request{method: http.MethodGet, url: g.url + g.basePath + path})
 				if a.status/100 != 3 {
 					t.Errorf("GET %s: want a redirect, got %d %s", path, a.status, a.raw)
 				}
@@ -99,7 +104,7 @@ func transportChecks() []check {
 				if a.status != http.StatusNotFound && a.status/100 != 3 {
 					t.Errorf("GET /subscriptions/%q: want 404, got %d %s", id, a.status, a.raw)
 				}
-				if id == "a/b" {
+				if id == "a/b" && !g.is110() {
 					isError(t, a, "Subscription not found")
 				}
 			}
@@ -192,7 +197,7 @@ func transportChecks() []check {
 			g.tidy(t, "/rest-apis/"+handle)
 			a = g.do(t, request{
 				method: http.MethodPost, url: "/rest-apis", headers: map[string]string{"Content-Type": "application/yaml"},
-				body: "apiVersion: gateway.api-platform.wso2.com/v1\nkind: RestApi\nmetadata: {name: " + handle + "}\n" +
+				body: "apiVersion: " + g.apiVersion() + "\nkind: RestApi\nmetadata: {name: " + handle + "}\n" +
 					"spec:\n  displayName: " + handle + "\n  version: v1.0\n  context: /" + handle + "\n" +
 					"  upstream: {main: {url: 'http://backend.example.com'}}\n  operations: [{method: GET, path: /}]\n",
 			})
@@ -200,7 +205,7 @@ func transportChecks() []check {
 				t.Errorf("REST API: want 201, got %d %s", a.status, a.raw)
 			}
 		}},
-		{fact: "a filter that is given twice is 400 in plain text", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a filter that is given twice is 400 in plain text", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			for _, path := range []string{"/rest-apis?version=a&version=b", "/subscriptions?apiId=a&apiId=b", "/subscriptions?status=a&status=b"} {
 				a := g.do(t, request{method: http.MethodGet, url: path})
 				if a.status != http.StatusBadRequest || !strings.HasPrefix(a.header.Get("Content-Type"), "text/plain") {
@@ -225,22 +230,22 @@ func accessChecks() []check {
 					method: http.MethodGet, url: "/subscriptions", as: &login{},
 					headers: map[string]string{"Authorization": header},
 				})
-				isDenied(t, a, http.StatusUnauthorized, "skip_authz")
+				g.isDenied(t, a, http.StatusUnauthorized, "skip_authz")
 			}
 		}},
 		{fact: "wrong credentials: 401 authentication_failed", run: func(t *testing.T, g *gatewayUnderTest) {
 			for _, as := range []login{{g.admin.name, g.admin.password + "x"}, {g.name(), g.admin.password}, {g.admin.name, ""}} {
-				isDenied(t, g.do(t, request{method: http.MethodGet, url: "/rest-apis", as: &as}), http.StatusUnauthorized, "authentication_failed")
+				g.isDenied(t, g.do(t, request{method: http.MethodGet, url: "/rest-apis", as: &as}), http.StatusUnauthorized, "authentication_failed")
 			}
 			a := g.do(t, request{
 				method: http.MethodGet, url: "/rest-apis", as: &login{},
 				headers: map[string]string{"Authorization": "Basic !!!"},
 			})
-			isDenied(t, a, http.StatusUnauthorized, "authentication_failed")
+			g.isDenied(t, a, http.StatusUnauthorized, "authentication_failed")
 		}},
 		{fact: "credentials are looked at before the object", run: func(t *testing.T, g *gatewayUnderTest) {
 			a := g.do(t, request{method: http.MethodDelete, url: "/subscriptions/" + g.name(), as: &login{}})
-			isDenied(t, a, http.StatusUnauthorized, "skip_authz")
+			g.isDenied(t, a, http.StatusUnauthorized, "skip_authz")
 		}},
 		{fact: "a user name has no letter case", run: func(t *testing.T, g *gatewayUnderTest) {
 			as := login{strings.ToUpper(g.admin.name), g.admin.password}
@@ -248,8 +253,8 @@ func accessChecks() []check {
 				t.Errorf("want 200, got %d %s", a.status, a.raw)
 			}
 		}},
-		{fact: "a developer has REST APIs only", run: func(t *testing.T, g *gatewayUnderTest) {
-			g.roleMatrix(t, "developer", map[string]bool{"/rest-apis": true, "/subscription-plans": false, "/subscriptions": false})
+		{fact: "a developer has REST APIs only, from 1.2.0 on", run: func(t *testing.T, g *gatewayUnderTest) {
+			g.roleMatrix(t, "developer", map[string]bool{"/rest-apis": true, "/subscription-plans": g.is110(), "/subscriptions": g.is110()})
 		}},
 		{fact: "a consumer has none of these", run: func(t *testing.T, g *gatewayUnderTest) {
 			g.roleMatrix(t, "consumer", map[string]bool{"/rest-apis": false, "/subscription-plans": false, "/subscriptions": false})
@@ -296,14 +301,20 @@ func accessChecks() []check {
 				method: http.MethodGet, url: "/subscriptions", as: &login{},
 				headers: map[string]string{"Authorization": "Bearer nonsense"},
 			})
-			isDenied(t, a, http.StatusUnauthorized, "authentication_failed")
+			g.isDenied(t, a, http.StatusUnauthorized, "authentication_failed")
 		}},
 	}
 }
 
 // isDenied checks the envelope of 401 and 403, which is like no other.
-func isDenied(t *testing.T, a answer, status int, code string) {
+func (g *gatewayUnderTest) isDenied(t *testing.T, a answer, status int, code string) {
 	t.Helper()
+	if g.is110() {
+		if text, _ := a.body["error"].(string); a.status != status || text == "" || len(a.body) != 1 {
+			t.Errorf("want %d with nothing but an error, got %d %s", status, a.status, a.raw)
+		}
+		return
+	}
 	_, other := a.body["status"]
 	if a.status != status || a.body["code"] != code || a.body["message"] == nil || other {
 		t.Errorf("want %d with code %s and a message, got %d %s", status, code, a.status, a.raw)
@@ -327,7 +338,7 @@ func (g *gatewayUnderTest) roleMatrix(t *testing.T, role string, allowed map[str
 			r.as = &as
 			a := g.do(t, r)
 			if !yes {
-				isDenied(t, a, http.StatusForbidden, "forbidden")
+				g.isDenied(t, a, http.StatusForbidden, "forbidden")
 				continue
 			}
 			if a.status == http.StatusForbidden || a.status == http.StatusUnauthorized {

@@ -112,8 +112,15 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if err := r.client.Status().Update(ctx, pc); err != nil {
 		return failed(errors.Wrap(err, "cannot update the status of the provider config"))
 	}
+	if health.NeedsProbe {
+		return reconcile.Result{RequeueAfter: min(r.poll, failingPoll)}, nil
+	}
 	return reconcile.Result{RequeueAfter: r.poll}, nil
 }
+
+// failingPoll is how soon a gateway that answers 5xx is probed again, since the configuration
+// is not Ready before a probe succeeds.
+const failingPoll = 5 * time.Second
 
 // cacheLag is how soon a configuration is looked at again that was not written since
 // the cache shows it older than it is.
@@ -137,7 +144,7 @@ func (r *reconciler) probe(ctx context.Context, ref connection.Ref) error {
 	}
 	health, ok := r.gateways.Health(ref)
 	healthy := ok && health.Reachable.Status == connection.StatusTrue && health.Authenticated.Status == connection.StatusTrue && health.Authorized.Status == connection.StatusTrue
-	if healthy && r.clock.Since(health.LastSeen) < r.poll {
+	if healthy && !health.NeedsProbe && r.clock.Since(health.LastSeen) < r.poll {
 		return nil
 	}
 	// What the call finds out is in the health, also if it fails.

@@ -17,7 +17,7 @@ limitations under the License.
 package restapi
 
 import (
-	"fmt"
+	"slices"
 	"strings"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -38,17 +38,13 @@ func refusal(err error) (xpv2.ConditionReason, string) {
 	if e.Reason == gateway.ReasonConflict {
 		return v1alpha1.ReasonConflict, nameTaken
 	}
-	said := e.Message
-	for i, f := range e.FieldErrors {
-		if i == maxDifferences {
-			said += fmt.Sprintf("; and %d more", len(e.FieldErrors)-i)
-			break
-		}
+	named := *e
+	named.FieldErrors = slices.Clone(e.FieldErrors)
+	for i, f := range named.FieldErrors {
 		field := strings.Replace(f.Field, "spec.", "spec.forProvider.", 1)
-		field = strings.Replace(field, "metadata.", "spec.forProvider.", 1)
-		said += "; " + field + ": " + f.Message
+		named.FieldErrors[i].Field = strings.Replace(field, "metadata.", "spec.forProvider.", 1)
 	}
-	return v1alpha1.ReasonRefused, "the gateway refuses the API: " + strings.TrimPrefix(said, "; ")
+	return v1alpha1.ReasonRefused, named.Refusal("API")
 }
 
 // observation is what status shows of an API.

@@ -17,8 +17,6 @@ limitations under the License.
 package subscriptionplan
 
 import (
-	"strings"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -29,14 +27,10 @@ import (
 
 // refusal is what the gateway says against a write.
 func refusal(err error) string {
-	said := err.Error()
 	if e := gateway.AsError(err); e != nil {
-		said = e.Message
-		for _, f := range e.FieldErrors {
-			said += "; " + f.Field + ": " + f.Message
-		}
+		return e.Refusal("plan")
 	}
-	return "the gateway refuses the plan: " + strings.TrimPrefix(said, "; ")
+	return err.Error()
 }
 
 // observation is what status shows of a plan.

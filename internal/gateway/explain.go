@@ -1,0 +1,123 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// maxFieldErrors is how many complaints about fields a message names.
+const maxFieldErrors = 5
+
+// Why returns the cause of the failure, without the request that failed. It is never empty.
+func (e *Error) Why() string {
+	switch {
+	case e.HTTPStatus == 0, e.Reason == ReasonBadAnswer, e.Reason == ReasonHeldOff, e.Reason == ReasonUnsupportedVersion:
+		return cmp.Or(e.details(), "the call failed")
+	case e.Envelope:
+		return join("; ", e.meaning(), join(": ", "the gateway answered "+statusLine(e.HTTPStatus), e.details()), e.advice())
+	default:
+		return join("; ", e.meaning(), "the request "+e.fromProxy())
+	}
+}
+
+// Refusal returns the message for a condition about a write that was refused. The object is a
+// noun such as "API" or "plan".
+func (e *Error) Refusal(object string) string {
+	refuses := "the gateway refuses the " + object
+	switch {
+	case e.HTTPStatus == 0 && len(e.FieldErrors) > 0:
+		// The client refused it, for what the gateway's version lacks.
+		return e.details()
+	case e.HTTPStatus != 0 && !e.Envelope:
+		return "The request " + e.fromProxy()
+	case e.HTTPStatus == 0 || (e.HTTPStatus == http.StatusBadRequest && e.details() != ""):
+		return join("; ", join(": ", refuses, e.details()), e.advice())
+	default:
+		return join("; ", refuses+": "+join(": ", statusLine(e.HTTPStatus), e.details()), e.advice())
+	}
+}
+
+// fromProxy describes an answer that is not in the gateway's form. A foreign body is not
+// quoted: it is usually a page, and may change from one request to the next.
+func (e *Error) fromProxy() string {
+	outcome := "was refused with " + statusLine(e.HTTPStatus) + ", probably by a proxy in front of the gateway"
+	if e.HTTPStatus >= http.StatusInternalServerError {
+		outcome = "failed with " + statusLine(e.HTTPStatus) + ", probably at a proxy in front of the gateway"
+	}
+	return join("; ", join(": ", outcome, e.details()), e.advice())
+}
+
+// details returns the message and the complaints about fields.
+func (e *Error) details() string {
+	parts := []string{e.Message}
+	for i, f := range e.FieldErrors {
+		if i == maxFieldErrors {
+			parts = append(parts, fmt.Sprintf("and %d more", len(e.FieldErrors)-i))
+			break
+		}
+		parts = append(parts, join(": ", f.Field, f.Message))
+	}
+	return join("; ", parts...)
+}
+
+// meaning says what the status stands for, where that is not plain.
+func (e *Error) meaning() string {
+	if e.Reason == ReasonConflict && e.HTTPStatus == http.StatusInternalServerError {
+		return "the name is probably taken"
+	}
+	if !e.Envelope && e.Reason != ReasonUnauthorized {
+		// A proxy has its own reasons for a 403, 405 or 409.
+		return ""
+	}
+	return map[Reason]string{
+		ReasonInUse:        "it is in use",
+		ReasonUnauthorized: "the credentials were not accepted",
+		ReasonForbidden:    "the credentials lack the role this needs",
+		ReasonReadOnly:     "the gateway is read-only",
+	}[e.Reason]
+}
+
+// advice names a way out that the answer itself does not.
+func (e *Error) advice() string {
+	tooLarge := e.HTTPStatus == http.StatusRequestEntityTooLarge
+	switch {
+	case tooLarge && !e.Envelope:
+		return "raise the proxy's limit on the size of a request body"
+	case tooLarge && e.Kind != KindRestAPI:
+		return "the gateway takes at most 64 KiB for a plan or subscription, so shorten the longest value"
+	case e.Kind == KindRestAPI && slices.ContainsFunc(e.FieldErrors, func(f FieldError) bool {
+		return f.Field == "version" && strings.Contains(f.Message, apiVersion110)
+	}):
+		return "for gateway 1.1.0 the path of the configuration's endpoint must be empty or end in " + basePath110
+	default:
+		return ""
+	}
+}
+
+// statusLine returns a status code with its name, if it has one.
+func statusLine(status int) string { return join(" ", strconv.Itoa(status), http.StatusText(status)) }
+
+// join leaves out empty parts, so that no separator dangles.
+func join(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), separator)
+}

@@ -1,0 +1,127 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+)
+
+// A gateway does not report its version, but each has its management API under another path:
+// 1.2.0 and later under DefaultBasePath, 1.1.0 under basePath110, and 1.0.0 at the root.
+const basePath110 = "/api/management/v0.9"
+
+// The apiVersion that a RestApi is sent with. Gateway 1.1.0 takes no other than its own.
+const (
+	apiVersion    = "gateway.api-platform.wso2.com/v1"
+	apiVersion110 = "gateway.api-platform.wso2.com/v1alpha1"
+)
+
+func (e Endpoint) is110() bool { return strings.HasSuffix(e.path, basePath110) }
+
+func (e Endpoint) withPath(path string) Endpoint {
+	e.path = path
+	return e
+}
+
+// root returns the endpoint without its base path; a proxy's prefix stays. It returns false if
+// the path ends in no known base path, so that nothing is known about the paths beside it.
+func (e Endpoint) root() (Endpoint, bool) {
+	for _, base := range []string{DefaultBasePath, basePath110} {
+		if prefix, ok := strings.CutSuffix(e.path, base); ok {
+			return e.withPath(prefix), true
+		}
+	}
+	return e, false
+}
+
+// Location returns where the management API was last found. It differs from Endpoint if the
+// gateway's version has another base path than the endpoint names.
+func (c *Client) Location() Endpoint { return *c.location.Load() }
+
+// isUnknownRoute reports whether a request got a 404 that is not about an object.
+func isUnknownRoute(e *Error) bool {
+	return e != nil && e.HTTPStatus == http.StatusNotFound && e.Reason == ReasonBadAnswer && !e.Envelope
+}
+
+// relocate looks for the management API after a request to a location met an unknown route,
+// and reports whether it is at another one. It only reads. For gateway 1.0.0 it turns the
+// request's failure into ReasonUnsupportedVersion.
+func (c *Client) relocate(parent, ctx context.Context, from Endpoint, failure *Error) bool {
+	root, ok := from.root()
+	if !ok {
+		return false
+	}
+	other := root.withPath(root.path + basePath110)
+	if from.is110() {
+		other = root.withPath(root.path + DefaultBasePath)
+	}
+	// The 404 may have been a passing fault of a proxy; then the request must not be repeated.
+	if _, again := c.probeAt(parent, ctx, from); !isUnknownRoute(again) {
+		return false
+	}
+	found, e := c.probeAt(parent, ctx, other)
+	if found {
+		c.location.Store(&other)
+		return true
+	}
+	if !isUnknownRoute(e) {
+		return false
+	}
+	if found, _ := c.probeAt(parent, ctx, root); found {
+		failure.Reason = ReasonUnsupportedVersion
+		failure.Message = "this version of the gateway is not supported: it has the management API at the root only, as 1.0.0 does; upgrade the gateway to 1.1.0 or later"
+	}
+	return false
+}
+
+// probeAt reports whether the management API has its home at a location. The gateway's own
+// refusal proves that as well as a list does; a route that is marked deprecated is only an alias.
+func (c *Client) probeAt(parent, ctx context.Context, at Endpoint) (bool, *Error) {
+	r := restAPIs()
+	a, e := c.send(parent, ctx, at, request{call: Call{Kind: r.kind, Verb: VerbProbe}, collection: r.path, query: probeQuery()})
+	if e != nil {
+		return e.Envelope && !e.deprecated && e.HTTPStatus != http.StatusNotFound, e
+	}
+	_, err := decodeList[struct{}](a.body, r.list)
+	return err == nil && !a.deprecated, nil
+}
+
+// probeQuery matches no API.
+func probeQuery() url.Values { return url.Values{"displayName": {"~"}} }
+
+// droppedBy110 returns the fields of a spec that gateway 1.1.0 would accept and not store.
+func droppedBy110(s RestAPISpec) []FieldError {
+	var fields []FieldError
+	resilience := func(path string, r *Resilience) {
+		if r != nil && *r != (Resilience{}) {
+			fields = append(fields, FieldError{Field: path + ".resilience", Message: "remove it"})
+		}
+	}
+	resilience("spec", s.Resilience)
+	for i, op := range s.Operations {
+		path := fmt.Sprintf("spec.operations[%d]", i)
+		if op.Match != nil {
+			fields = append(fields, FieldError{Field: path + ".match", Message: "use method and path instead"})
+		}
+		resilience(path, op.Resilience)
+	}
+	return fields
+}
