@@ -160,6 +160,12 @@ reviewable: generate lint test ## What to run before asking for a review
 
 ##@ Rest
 
+.PHONY: freeze-release
+freeze-release: tools ## Record what this commit stores and accepts as RELEASE=v…, for the upgrade tests of later commits
+	@[[ -n "$(RELEASE)" ]] || { echo "name the release: make freeze-release RELEASE=v0.2.0" >&2; exit 1; }
+	mkdir test/testdata/releases/$(RELEASE)
+	FREEZE_RELEASE='$(RELEASE)' go $(GOTEST) -p 1 -count=1 -run '^(TestReleased|TestUpgrade$$)' $$(grep -rl --include='*_test.go' -E '^func Test(Released|Upgrade\()' cmd internal test | xargs dirname | sort -u | sed 's|^|./|')
+
 .PHONY: clean
 clean: ## Remove what was built (the tools stay: remove .cache for those)
 	rm -rf bin _output .cache/crds
@@ -167,4 +173,4 @@ clean: ## Remove what was built (the tools stay: remove .cache for those)
 
 .PHONY: help
 help: ## List the targets
-	@awk 'BEGIN {FS = ":.*## "} /^##@/ {printf "\n%s\n", substr($$0, 5)} /^[a-z-]+:.*## / {printf "  %-12s %s\n", $$1, $$2}' Makefile
+	@awk 'BEGIN {FS = ":.*## "} /^##@/ {printf "\n%s\n", substr($$0, 5)} /^[a-z-]+:.*## / {printf "  %-15s %s\n", $$1, $$2}' Makefile

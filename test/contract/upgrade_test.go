@@ -17,7 +17,6 @@ limitations under the License.
 package contract
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -32,7 +31,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
@@ -40,12 +38,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	kjson "k8s.io/apimachinery/pkg/util/json"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	kyaml "sigs.k8s.io/yaml"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
@@ -53,16 +48,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/narrow"
+	"github.com/crossplane-contrib/provider-apiplatform/test/release"
 )
 
 const (
-	// releases holds, for each release, what its provider stored, in a folder that is
-	// never changed again: gateways of a generation that its name begins with, as they
-	// were recorded, and by hand what a recording does not come by.
-	releases = "../testdata/releases"
-	// thisRelease is the one that UPDATE_FIXTURES=1 records.
-	thisRelease = "v0.1.0"
-
 	// What in a recording stands for what is another each time.
 	recordedNamespace, recordedURL, recordedGateway = "the-namespace", "http://gateway.example.org:9090", "the-gateway"
 	// recordedCluster is the same each time: marks at the gateway bear its name.
@@ -73,49 +62,38 @@ const (
 	recordedAttempt     = "gateway.apiplatform.crossplane.io/create-attempt"
 )
 
-// storedKinds are the kinds that are recorded, in the order in which they are
-// stored: what others refer to by UID comes first.
-var storedKinds = []schema.GroupVersionKind{
-	v1alpha1.ProviderConfigGroupVersionKind,
-	v1alpha1.ClusterProviderConfigGroupVersionKind,
-	gatewayv1alpha1.SubscriptionPlanGroupVersionKind,
-	gatewayv1alpha1.RestApiGroupVersionKind,
-	gatewayv1alpha1.SubscriptionGroupVersionKind,
-	corev1.SchemeGroupVersion.WithKind("Secret"),
-	v1alpha1.ProviderConfigUsageGroupVersionKind,
-}
-
-// What earlier releases stored works on under this one: nothing is written at the
-// gateway, no spec changes, and all is ready, also a create that was not answered. So it
-// is where status was lost, as by a restore, but that a token of which nobody knows any
-// more that the gateway has it is then sent once more. What is deleted leaves nothing.
+// Today's build takes over what every release stored: all objects become ready, no spec
+// changes, and nothing is written at the gateway. Deleting the objects then leaves nothing
+// that they owned.
 //
-// After a change of what is stored, before a release, UPDATE_FIXTURES=1 records anew.
+// One write is allowed, which changes nothing at the gateway: a Subscription is sent once if
+// nothing that was kept says which token the gateway has (see mayPut). In a recording that
+// happens only without status, and the release does the same after such a restore.
+//
+// A folder whose name ends in -by-hand holds states that a recording cannot catch, such as a
+// pending create.
 //
 // contract: A9, S11, S12, S17, S26, S27, A11
 // case: H7, D1
 func TestUpgrade(t *testing.T) {
 	t.Parallel()
 	generations := recordedGenerations()
-	if os.Getenv("UPDATE_FIXTURES") != "" {
+	if dir := release.Freezing(t); dir != "" {
 		for name, g := range generations {
-			t.Run("Record/"+name, func(t *testing.T) { recordRelease(t, g, filepath.Join(releases, thisRelease, name)) })
+			t.Run("Record/"+name, func(t *testing.T) { recordRelease(t, g, filepath.Join(dir, name)) })
 		}
 	}
-	found, err := filepath.Glob(filepath.Join(releases, "*", "*"))
-	if err != nil || len(found) == 0 {
-		t.Fatalf("%s holds %d recordings: %v", releases, len(found), err)
-	}
-	for _, dir := range found {
-		release, name := filepath.Base(filepath.Dir(dir)), filepath.Base(dir)
+	for _, file := range release.Glob(t, "*/gateway.json") {
+		dir := filepath.Dir(file)
+		version, name := filepath.Base(filepath.Dir(dir)), filepath.Base(dir)
 		generation, _, _ := strings.Cut(name, "-")
 		g, ok := generations[generation]
 		if !ok {
-			t.Errorf("%s is of no generation", dir)
+			t.Errorf("the name of %s begins with no gateway generation", dir)
 			continue
 		}
 		for variant, keep := range map[string]bool{"WithStatus": true, "WithoutStatus": false} {
-			t.Run(release+"/"+name+"/"+variant, func(t *testing.T) {
+			t.Run(version+"/"+name+"/"+variant, func(t *testing.T) {
 				t.Parallel()
 				upgrade(t, g, dir, keep)
 			})
@@ -126,68 +104,6 @@ func TestUpgrade(t *testing.T) {
 // recordedGenerations are those of gateways, by what folders of recordings are named after.
 func recordedGenerations() map[string]emulator.Generation {
 	return map[string]emulator.Generation{"inplace": emulator.InPlace, "legacy": emulator.Legacy}
-}
-
-// A recording that lacks what is stored by now would hold nothing still about it:
-// UPDATE_FIXTURES=1 records anew.
-//
-// contract: A9
-func TestRecordingsAreCurrent(t *testing.T) {
-	t.Parallel()
-	if os.Getenv("UPDATE_FIXTURES") != "" {
-		return // They are being written.
-	}
-	for name, g := range recordedGenerations() {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			dir := t.TempDir()
-			recordRelease(t, g, dir)
-			recorded := storedFields(t, filepath.Join(releases, thisRelease, name))
-			if missing := slices.Sorted(maps.Keys(storedFields(t, dir).Difference(recorded))); len(missing) > 0 {
-				t.Errorf("the recording lacks %s", strings.Join(missing, ", "))
-			}
-		})
-	}
-}
-
-// storedFields are all that a recording's objects have, what is in texts that are JSON too.
-// Which conditions there are depends on the moment.
-func storedFields(t *testing.T, dir string) sets.Set[string] {
-	t.Helper()
-	content, err := os.ReadFile(filepath.Join(dir, "objects.yaml"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	objects, err := manifest.Parse(content)
-	if err != nil {
-		t.Fatal(err)
-	}
-	fields := sets.New[string]()
-	var add func(at string, v any)
-	add = func(at string, v any) {
-		switch v := v.(type) {
-		case map[string]any:
-			for k, below := range v {
-				if k != "conditions" {
-					fields.Insert(at + "." + k)
-					add(at+"."+k, below)
-				}
-			}
-		case []any:
-			for _, below := range v {
-				add(at, below)
-			}
-		case string:
-			var inner map[string]any
-			if json.Unmarshal([]byte(v), &inner) == nil {
-				add(at, inner)
-			}
-		}
-	}
-	for _, o := range objects {
-		add(o.GetKind(), o.Object)
-	}
-	return fields
 }
 
 // onlyObserved tells whether nothing may be written because of a managed resource.
@@ -234,204 +150,9 @@ func recordingOf(gw *emulator.Server, tokens map[string]string) recording {
 	return recording{APIs: gw.APIs(), Plans: gw.Plans(), Subscriptions: gw.Subscriptions(), Tokens: tokens}
 }
 
-// recordRelease records what this build stores.
-func recordRelease(t *testing.T, g emulator.Generation, dir string) {
-	w := newWorld(t, emulator.Options{Generation: g, GatewayID: recordedGateway})
-	w.reconfigure(inCluster)
-	tokens := map[string]string{}
-	byHand := func(name string) string {
-		s, ok := w.gw.AddSubscription(emulator.Subscription{APIHandle: "api", ApplicationID: "app-" + name, BillingCustomerID: "by-hand", Status: "INACTIVE"}, "token-of-"+name)
-		if !ok {
-			t.Fatal("cannot add a subscription")
-		}
-		return s.ID
-	}
-	through := func(o resource.ModernManaged) {
-		o.SetProviderConfigReference(&xpv2.ProviderConfigReference{Kind: v1alpha1.ClusterProviderConfigKind, Name: w.ns})
-	}
-
-	// What is referred to.
-	gold, silver := w.plan("gold", "Gold"), w.plan("silver", "Silver")
-	gold.Spec.ForProvider.ThrottleLimitCount, gold.Spec.ForProvider.ThrottleLimitUnit = ptr(int64(1)<<53), ptr(gatewayv1alpha1.ThrottleLimitUnitMonth)
-	gold.Labels = map[string]string{"tier": "gold"}
-	bronze, _ := w.gw.AddPlan("Bronze")
-	imported := w.plan("bronze", "Bronze")
-	meta.SetExternalName(imported, bronze.ID)
-	api := w.api("api")
-	api.Spec.ForProvider.SubscriptionPlans = []gatewayv1alpha1.PlanName{"Bronze"}
-	api.Spec.ForProvider.SubscriptionPlanRefs = []gatewayv1alpha1.Reference{{Name: "gold"}, {Name: "silver"}}
-	w.gw.AddAPI("taken-over")
-	other := w.api("other")
-	meta.SetExternalName(other, "taken-over")
-	other.Spec.ForProvider.DisplayName = "Other"
-	w.create(w.clusterConfig(w.ns, nil), gold, silver, imported, api, other)
-	w.ready(gold, silver, imported, api, other)
-	through(other)
-
-	// How a subscription can have come about.
-	var all []resource.Managed
-	add := func(name string, change func(s *gatewayv1alpha1.Subscription)) *gatewayv1alpha1.Subscription {
-		s := w.subscription(name, "api", change)
-		w.create(w.secret(name, map[string]string{"token": "token-of-" + name}), s)
-		w.well(s)
-		all = append(all, s)
-		return s
-	}
-	generated := func(s *gatewayv1alpha1.Subscription) {
-		s.Spec.ForProvider.SubscriptionTokenSecretRef = nil
-		s.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: s.GetName() + "-connection"})
-	}
-	add("by-value", func(s *gatewayv1alpha1.Subscription) {
-		f := &s.Spec.ForProvider
-		f.ExternalRefID, f.SubscriptionPlanID, f.BillingCustomerID, f.Status = ptr("chosen-id"), &bronze.ID, ptr("customer"), ptr(gatewayv1alpha1.SubscriptionRevoked)
-	})
-	add("by-reference", func(s *gatewayv1alpha1.Subscription) {
-		f := &s.Spec.ForProvider
-		f.APIID, f.APIIDRef, f.SubscriptionPlanIDRef = nil, &gatewayv1alpha1.Reference{Name: "api"}, &gatewayv1alpha1.Reference{Name: "gold"}
-		through(s)
-	})
-	add("by-selector", func(s *gatewayv1alpha1.Subscription) {
-		s.Spec.ForProvider.SubscriptionPlanIDSelector = &gatewayv1alpha1.Selector{MatchLabels: map[string]string{"tier": "gold"}}
-	})
-	add("by-name", func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanName = ptr("Bronze") })
-	add("generated", generated)
-	byHand("adopted")
-	add("adopted", func(*gatewayv1alpha1.Subscription) {})
-	id := byHand("imported")
-	add("imported", func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, id) })
-	id = byHand("observed")
-	add("observed", func(s *gatewayv1alpha1.Subscription) {
-		meta.SetExternalName(s, id)
-		s.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve})
-		s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionInactive)
-	})
-	if w.inPlace {
-		add("edited", func(*gatewayv1alpha1.Subscription) {})
-		tokens["edited"] = "edited-token"
-		edit(w, w.secret("edited", nil), func(s *corev1.Secret) { s.Data["token"] = []byte(tokens["edited"]) })
-		rotated := add("rotated", generated)
-		edit(w, rotated, func(s *gatewayv1alpha1.Subscription) {
-			meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "once"})
-		})
-		w.eventually("the token is rotated", func() error {
-			if err := w.get(rotated); err != nil || rotated.Status.AtProvider.HandledRotation != "once" {
-				return fmt.Errorf("not yet: %w", err)
-			}
-			return nil
-		})
-		w.eventually("the edited token is in force", func() error {
-			if !w.gw.LetThrough("api", tokens["edited"]) {
-				return fmt.Errorf("it is not")
-			}
-			return nil
-		})
-	}
-	for _, o := range all {
-		w.polled(externalName(o), 3)
-	}
-	w.well(all...)
-	w.stop()
-
-	// Whose token is which: as in the Secrets.
-	at := map[string]string{}
-	for _, o := range all {
-		s := &corev1.Secret{ObjectMeta: w.named(o.GetName())}
-		if ref := o.(*gatewayv1alpha1.Subscription).GetWriteConnectionSecretToReference(); ref != nil {
-			s.Name = ref.Name
-		}
-		if err := w.get(s); err != nil {
-			t.Fatal(err)
-		}
-		at[externalName(o)] = string(s.Data["token"])
-		if !w.gw.HoldsToken(externalName(o), at[externalName(o)]) {
-			t.Fatalf("%s has another token", o.GetName())
-		}
-	}
-	w.write(dir, recordingOf(w.gw, at))
-}
-
-// write what is stored, and what the gateway has, into files.
-func (w *world) write(dir string, r recording) {
-	w.t.Helper()
-	texts := []string{w.ns, recordedNamespace, w.gw.URL(), recordedURL}
-	versions := map[string]string{}
-	var objects []unstructured.Unstructured
-	for _, gvk := range storedKinds {
-		l := &unstructured.UnstructuredList{}
-		l.SetGroupVersionKind(gvk)
-		if err := w.kube.List(w.t.Context(), l); err != nil {
-			w.t.Fatal(err)
-		}
-		n := len(objects)
-		for _, o := range l.Items {
-			if o.GetNamespace() != w.ns && o.GetName() != w.ns {
-				continue
-			}
-			texts = append(texts, string(o.GetUID()), placeholder("uid", o))
-			versions[string(o.GetUID())+" "+o.GetResourceVersion()] = placeholder("version", o)
-			o.SetManagedFields(nil)
-			o.SetResourceVersion("")
-			objects = append(objects, o)
-		}
-		if len(objects) == n {
-			w.t.Errorf("nothing of kind %s is stored", gvk.Kind)
-		}
-	}
-	replacer := strings.NewReplacer(texts...)
-	var out bytes.Buffer
-	for i := range objects {
-		timeless(objects[i].Object, versions)
-		raw, err := kyaml.Marshal(objects[i].Object)
-		if err != nil {
-			w.t.Fatal(err)
-		}
-		out.WriteString("---\n")
-		out.WriteString(replacer.Replace(string(raw)))
-	}
-	gateway, err := json.MarshalIndent(r, "", "  ")
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // It is to be read by everybody.
-		w.t.Fatal(err)
-	}
-	for name, content := range map[string]string{"objects.yaml": out.String(), "gateway.json": replacer.Replace(string(gateway)) + "\n"} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o644); err != nil {
-			w.t.Fatal(err)
-		}
-	}
-}
-
 // placeholder in a recording for what an API server gives an object.
 func placeholder(what string, o unstructured.Unstructured) string {
 	return what + "(" + strings.ToLower(o.GetKind()) + "/" + o.GetName() + ")"
-}
-
-// timeless replaces the resource versions of objects that are referred to as they
-// are now, by UID, wherever that is.
-func timeless(v any, versions map[string]string) {
-	switch v := v.(type) {
-	case map[string]any:
-		uid, _ := v["uid"].(string)
-		at, _ := v["resourceVersion"].(string)
-		if version, ok := versions[uid+" "+at]; ok {
-			v["resourceVersion"] = version
-		}
-		for k, below := range v {
-			var inner map[string]any
-			if text, ok := below.(string); ok && json.Unmarshal([]byte(text), &inner) == nil {
-				timeless(inner, versions)
-				if raw, err := json.Marshal(inner); err == nil && k == recordedTokenMemory {
-					v[k] = string(raw)
-				}
-			}
-			timeless(below, versions)
-		}
-	case []any:
-		for _, below := range v {
-			timeless(below, versions)
-		}
-	}
 }
 
 // A replay lets a gateway give the IDs and times that were recorded.
@@ -481,6 +202,7 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 
 	w.start(w.ns)
 	var all []resource.Managed
+	observed := map[string]bool{}
 	for _, o := range objects {
 		var mg resource.Managed
 		switch o.GetKind() {
@@ -497,8 +219,16 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 		mg.SetNamespace(o.GetNamespace())
 		mg.SetName(o.GetName())
 		id := askedID(&o)
+		// A plan that is observed by its name has an ID in status alone.
+		recordedID, _, _ := unstructured.NestedString(o.Object, "status", "atProvider", "id")
+		if recordedID == "" {
+			recordedID = id
+		}
+		if onlyObserved(&o) {
+			observed[recordedID] = true
+		}
 		w.well(mg)
-		w.polled(externalName(mg), 3)
+		w.polled(recordedID, 3)
 		w.well(mg)
 		if externalName(mg) != id {
 			t.Errorf("%s %s: external-name %q, was %q", o.GetKind(), o.GetName(), externalName(mg), id)
@@ -546,8 +276,18 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	for _, mg := range all {
 		w.gone(mg)
 	}
-	if left := recordingOf(w.gw, nil); len(left.APIs)+len(left.Plans)+len(left.Subscriptions) > 0 {
-		t.Errorf("left behind: %+v", left)
+	left := map[string]bool{}
+	for _, a := range w.gw.APIs() {
+		left[a.Handle] = true
+	}
+	for _, p := range w.gw.Plans() {
+		left[p.ID] = true
+	}
+	for _, s := range w.gw.Subscriptions() {
+		left[s.ID] = true
+	}
+	if diff := cmp.Diff(observed, left); diff != "" {
+		t.Errorf("deletion must leave exactly what was only observed: -want, +got:\n%s", diff)
 	}
 }
 

@@ -1,0 +1,97 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"testing"
+
+	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
+	"github.com/google/go-cmp/cmp"
+	"google.golang.org/protobuf/encoding/protojson"
+	"sigs.k8s.io/yaml"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/release"
+)
+
+// A releasedRun is a request to a release's function, and the specs that it composed.
+type releasedRun struct {
+	Case    string                     `json:"case"`
+	Request json.RawMessage            `json:"request"`
+	Specs   map[string]json.RawMessage `json:"specs"`
+}
+
+// For settled products and accesses, today's function composes the resources that every
+// release did, with the same specs. Any difference would be a write at the gateway.
+func TestReleasedComposites(t *testing.T) {
+	current := func() []byte {
+		var out bytes.Buffer
+		for _, name := range []string{"access/in-force", "access/own-token", "access/suspended", "access/legacy", "product/ready", "product/protected", "product/plan-shared"} {
+			content, err := os.ReadFile(filepath.Join("testdata", name+".yaml"))
+			if err != nil {
+				t.Fatal(err)
+			}
+			tc := testCase{}
+			if err := yaml.Unmarshal(content, &tc); err != nil {
+				t.Fatal(err)
+			}
+			req, err := protojson.Marshal(request(t, tc.Args))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if err := json.NewEncoder(&out).Encode(releasedRun{Case: name, Request: req, Specs: composedSpecs(t, req)}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		return out.Bytes()
+	}
+	release.Each(t, "composites.jsonl", current, func(t *testing.T, frozen []byte) {
+		t.Helper()
+		for line := range bytes.Lines(frozen) {
+			run := releasedRun{}
+			if err := json.Unmarshal(line, &run); err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(run.Specs, composedSpecs(t, run.Request)); diff != "" {
+				t.Errorf("%s: -released, +now:\n%s", run.Case, diff)
+			}
+		}
+	})
+}
+
+// composedSpecs runs the function, and returns the specs of the desired resources by name.
+func composedSpecs(t *testing.T, requestJSON []byte) map[string]json.RawMessage {
+	t.Helper()
+	req := &fnv1.RunFunctionRequest{}
+	if err := protojson.Unmarshal(requestJSON, req); err != nil {
+		t.Fatal(err)
+	}
+	rsp, err := (&Function{}).RunFunction(t.Context(), req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	specs := map[string]json.RawMessage{}
+	for name, r := range rsp.GetDesired().GetResources() {
+		if specs[name], err = json.Marshal(r.GetResource().AsMap()["spec"]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return specs
+}

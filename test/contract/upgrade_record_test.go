@@ -1,0 +1,340 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package contract
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	kyaml "sigs.k8s.io/yaml"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+)
+
+// storedKinds are the kinds that are recorded, in the order in which they are
+// stored: what others refer to by UID comes first.
+var storedKinds = []schema.GroupVersionKind{
+	v1alpha1.ProviderConfigGroupVersionKind,
+	v1alpha1.ClusterProviderConfigGroupVersionKind,
+	gatewayv1alpha1.SubscriptionPlanGroupVersionKind,
+	gatewayv1alpha1.RestApiGroupVersionKind,
+	gatewayv1alpha1.SubscriptionGroupVersionKind,
+	corev1.SchemeGroupVersion.WithKind("Secret"),
+	v1alpha1.ProviderConfigUsageGroupVersionKind,
+}
+
+// recordRelease brings objects into the states that users have, and writes what this build
+// stored and what the gateway has into dir.
+func recordRelease(t *testing.T, g emulator.Generation, dir string) {
+	w := newWorld(t, emulator.Options{Generation: g, GatewayID: recordedGateway})
+	w.reconfigure(inCluster)
+	w.create(w.clusterConfig(w.ns, nil))
+	all := w.plansToRecord()
+	all = append(all, w.apisToRecord()...)
+	subscriptions := w.subscriptionsToRecord()
+	for _, s := range subscriptions {
+		w.polled(externalName(s), 3)
+		all = append(all, s)
+	}
+	w.well(all...)
+	w.stop()
+
+	tokens := map[string]string{}
+	for _, o := range subscriptions {
+		s := &corev1.Secret{ObjectMeta: w.named(o.GetName())}
+		if o.Spec.ForProvider.SubscriptionTokenSecretRef == nil {
+			s.Name = o.GetWriteConnectionSecretToReference().Name
+		}
+		if err := w.get(s); err != nil {
+			t.Fatal(err)
+		}
+		tokens[externalName(o)] = string(s.Data["token"])
+		if !w.gw.HoldsToken(externalName(o), tokens[externalName(o)]) {
+			t.Fatalf("Subscription %s has another token at the gateway than in its Secret", o.GetName())
+		}
+	}
+	w.write(dir, recordingOf(w.gw, tokens))
+}
+
+func (w *world) useClusterConfig(o resource.ModernManaged) {
+	o.SetProviderConfigReference(&xpv2.ProviderConfigReference{Kind: v1alpha1.ClusterProviderConfigKind, Name: w.ns})
+}
+
+func (w *world) plansToRecord() []resource.Managed {
+	w.t.Helper()
+	// existing makes a plan by hand, with a limit and an expiry that no spec mentions.
+	existing := func(name, status string) string {
+		code, plan := w.gw.Do(http.MethodPost, "/subscription-plans", map[string]any{
+			"planName": name, "status": status, "billingPlan": "BY-HAND", "stopOnQuotaReach": false,
+			"throttleLimitCount": 50, "throttleLimitUnit": "Min", "expiryTime": "2099-06-30T12:00:00+05:30",
+		})
+		id, _ := plan["id"].(string)
+		if id == "" {
+			w.t.Fatalf("cannot add plan %s: %d %v", name, code, plan)
+		}
+		return id
+	}
+	gold := w.plan("gold", "Gold")
+	gold.Spec.ForProvider.ThrottleLimitCount, gold.Spec.ForProvider.ThrottleLimitUnit = ptr(int64(1)<<53), ptr(gatewayv1alpha1.ThrottleLimitUnitMonth)
+	gold.Labels = map[string]string{"tier": "gold"}
+	silver := w.plan("silver", "Silver")
+	w.useClusterConfig(silver)
+	imported := w.plan("bronze", "Bronze")
+	meta.SetExternalName(imported, existing("Bronze", "ACTIVE"))
+	notFilled := w.plan("not-late-initialized", "Retired")
+	meta.SetExternalName(notFilled, existing("Retired", "INACTIVE"))
+	notFilled.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate, xpv2.ManagementActionDelete})
+	existing("Adopted", "ACTIVE")
+	adopted := w.plan("adopted", "Adopted")
+	adopted.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
+	existing("Observed", "ACTIVE")
+	observed := w.plan("observed", "Observed")
+	observed.Spec.ForProvider.StopOnQuotaReach = ptr(false)
+	observed.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve})
+	w.create(gold, silver, imported, notFilled, adopted, observed)
+	all := []resource.Managed{gold, silver, imported, notFilled, adopted, observed}
+
+	// Unstructured, because the Go type would rewrite the time in UTC.
+	for name, expiry := range map[string]string{"offset": "2099-12-31T23:59:59+05:30", "expired": "2020-01-01T00:00:00Z"} {
+		plan := w.plan(name, name)
+		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(plan)
+		if err == nil {
+			err = unstructured.SetNestedField(content, expiry, "spec", "forProvider", "expiryTime")
+		}
+		if err != nil {
+			w.t.Fatal(err)
+		}
+		o := &unstructured.Unstructured{Object: content}
+		o.SetGroupVersionKind(gatewayv1alpha1.SubscriptionPlanGroupVersionKind)
+		w.create(o)
+		all = append(all, plan)
+	}
+	w.well(all...)
+	return all
+}
+
+func (w *world) apisToRecord() []resource.Managed {
+	w.t.Helper()
+	api := w.api("api", "Bronze")
+	api.Spec.ForProvider.SubscriptionPlanRefs = []gatewayv1alpha1.Reference{{Name: "gold"}, {Name: "silver"}}
+
+	full := &gatewayv1alpha1.RestApi{}
+	example, err := os.ReadFile(filepath.Join("..", "..", "examples", "restapi", "full.yaml"))
+	if err == nil {
+		err = kyaml.UnmarshalStrict(example, full)
+	}
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	full.SetNamespace(w.ns)
+	w.useClusterConfig(full)
+
+	w.gw.AddAPI("imported-handle")
+	imported := w.api("imported")
+	meta.SetExternalName(imported, "imported-handle")
+	w.gw.AddAPI("taken-over")
+	takenOver := w.api("taken-over")
+	takenOver.Spec.AdoptionPolicy = gatewayv1alpha1.RestApiAdoptionTakeover
+
+	observed := w.api("observed")
+	observed.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve})
+	meta.SetExternalName(observed, "observed")
+	if code, answer := w.gw.Do(http.MethodPost, "/rest-apis", map[string]any{
+		"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "RestApi", "metadata": map[string]any{"name": "observed"}, "spec": observed.Spec.ForProvider,
+	}); code != http.StatusCreated {
+		w.t.Fatalf("cannot add an API: %d %v", code, answer)
+	}
+
+	w.create(api, full, imported, takenOver, observed)
+	all := []resource.Managed{api, full, imported, takenOver, observed}
+	w.well(all...)
+	return all
+}
+
+func (w *world) subscriptionsToRecord() []*gatewayv1alpha1.Subscription {
+	w.t.Helper()
+	var all []*gatewayv1alpha1.Subscription
+	add := func(name string, change ...func(s *gatewayv1alpha1.Subscription)) *gatewayv1alpha1.Subscription {
+		s := w.subscription(name, "api", change...)
+		if s.Spec.ForProvider.SubscriptionTokenSecretRef != nil {
+			w.create(w.secret(name, map[string]string{"token": "token-of-" + name}))
+		}
+		w.create(s)
+		w.well(s)
+		all = append(all, s)
+		return s
+	}
+	existing := func(name, api string) string {
+		s, ok := w.gw.AddSubscription(emulator.Subscription{APIHandle: api, ApplicationID: "app-" + name, BillingCustomerID: "by-hand", Status: "INACTIVE"}, "token-of-"+name)
+		if !ok {
+			w.t.Fatal("cannot add subscription", name)
+		}
+		return s.ID
+	}
+	published := func(s *gatewayv1alpha1.Subscription) {
+		s.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: s.GetName() + "-connection"})
+	}
+	generated := func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef = nil }
+	bronze := w.plan("bronze", "Bronze")
+	w.well(bronze)
+
+	add("by-value", func(s *gatewayv1alpha1.Subscription) {
+		f := &s.Spec.ForProvider
+		f.ExternalRefID, f.SubscriptionPlanID, f.BillingCustomerID = ptr("chosen-id"), ptr(externalName(bronze)), ptr("customer")
+	})
+	add("by-reference", func(s *gatewayv1alpha1.Subscription) {
+		f := &s.Spec.ForProvider
+		f.APIID, f.APIIDRef, f.SubscriptionPlanIDRef = nil, &gatewayv1alpha1.Reference{Name: "api"}, &gatewayv1alpha1.Reference{Name: "gold"}
+		w.useClusterConfig(s)
+	})
+	add("by-selector", func(s *gatewayv1alpha1.Subscription) {
+		s.Spec.ForProvider.SubscriptionPlanIDSelector = &gatewayv1alpha1.Selector{MatchLabels: map[string]string{"tier": "gold"}}
+	})
+	add("by-name", published, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanName = ptr("Bronze") })
+	add("generated", generated, published)
+	existing("adopted", "api")
+	add("adopted")
+	add("imported", func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, existing("imported", "api")) })
+	add("observed", func(s *gatewayv1alpha1.Subscription) {
+		meta.SetExternalName(s, existing("observed", "observed"))
+		s.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve})
+		s.Spec.ForProvider.APIID, s.Spec.ForProvider.Status = ptr("observed"), ptr(gatewayv1alpha1.SubscriptionInactive)
+	})
+	revoked := add("revoked")
+	edit(w, revoked, func(s *gatewayv1alpha1.Subscription) {
+		s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
+	})
+	w.ready(revoked)
+	if !w.inPlace {
+		return all
+	}
+
+	add("edited")
+	edit(w, w.secret("edited", nil), func(s *corev1.Secret) { s.Data["token"] = []byte("edited-token") })
+	rotated := add("rotated", generated, published)
+	edit(w, rotated, func(s *gatewayv1alpha1.Subscription) {
+		meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "once"})
+	})
+	w.eventually("both tokens are rotated", func() error {
+		if err := w.get(rotated); err != nil {
+			return err
+		}
+		if got := rotated.Status.AtProvider.HandledRotation; got != "once" {
+			return fmt.Errorf("the handled rotation is %q", got)
+		}
+		if !w.gw.LetThrough("api", "edited-token") {
+			return errors.New("the gateway refuses the edited token")
+		}
+		return nil
+	})
+	return all
+}
+
+// write what is stored, and what the gateway has, into files.
+func (w *world) write(dir string, r recording) {
+	w.t.Helper()
+	texts := []string{w.ns, recordedNamespace, w.gw.URL(), recordedURL}
+	versions := map[string]string{}
+	var objects []unstructured.Unstructured
+	for _, gvk := range storedKinds {
+		l := &unstructured.UnstructuredList{}
+		l.SetGroupVersionKind(gvk)
+		if err := w.kube.List(w.t.Context(), l); err != nil {
+			w.t.Fatal(err)
+		}
+		n := len(objects)
+		for _, o := range l.Items {
+			if o.GetNamespace() != w.ns && o.GetName() != w.ns {
+				continue
+			}
+			texts = append(texts, string(o.GetUID()), placeholder("uid", o))
+			versions[string(o.GetUID())+" "+o.GetResourceVersion()] = placeholder("version", o)
+			o.SetManagedFields(nil)
+			o.SetResourceVersion("")
+			objects = append(objects, o)
+		}
+		if len(objects) == n {
+			w.t.Errorf("nothing of kind %s is stored", gvk.Kind)
+		}
+	}
+	replacer := strings.NewReplacer(texts...)
+	var out bytes.Buffer
+	for i := range objects {
+		timeless(objects[i].Object, versions)
+		raw, err := kyaml.Marshal(objects[i].Object)
+		if err != nil {
+			w.t.Fatal(err)
+		}
+		out.WriteString("---\n")
+		out.WriteString(replacer.Replace(string(raw)))
+	}
+	gateway, err := json.MarshalIndent(r, "", "  ")
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // It is to be read by everybody.
+		w.t.Fatal(err)
+	}
+	for name, content := range map[string]string{"objects.yaml": out.String(), "gateway.json": replacer.Replace(string(gateway)) + "\n"} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o644); err != nil {
+			w.t.Fatal(err)
+		}
+	}
+}
+
+// timeless replaces the resource versions of objects that are referred to as they
+// are now, by UID, wherever that is.
+func timeless(v any, versions map[string]string) {
+	switch v := v.(type) {
+	case map[string]any:
+		uid, _ := v["uid"].(string)
+		at, _ := v["resourceVersion"].(string)
+		if version, ok := versions[uid+" "+at]; ok {
+			v["resourceVersion"] = version
+		}
+		for k, below := range v {
+			var inner map[string]any
+			if text, ok := below.(string); ok && json.Unmarshal([]byte(text), &inner) == nil {
+				timeless(inner, versions)
+				if raw, err := json.Marshal(inner); err == nil && k == recordedTokenMemory {
+					v[k] = string(raw)
+				}
+			}
+			timeless(below, versions)
+		}
+	case []any:
+		for _, below := range v {
+			timeless(below, versions)
+		}
+	}
+}
