@@ -26,17 +26,14 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 )
+
+// root of the repository.
+const root = "../.."
 
 // Each promise of docs/promises.md is named by a test that always runs, and no
 // test names one that is not made.
 func TestEveryPromiseHasATest(t *testing.T) {
-	root, err := controlplane.FindRoot()
-	if err != nil {
-		t.Fatal(err)
-	}
 	document, err := os.ReadFile(filepath.Join(root, "docs", "promises.md"))
 	if err != nil {
 		t.Fatal(err)
@@ -61,10 +58,6 @@ func TestEveryPromiseHasATest(t *testing.T) {
 //
 // contract: R6
 func TestLinks(t *testing.T) {
-	root, err := controlplane.FindRoot()
-	if err != nil {
-		t.Fatal(err)
-	}
 	docs := filepath.Join(root, "docs")
 	document, err := os.ReadFile(filepath.Join(docs, "promises.md"))
 	if err != nil {
