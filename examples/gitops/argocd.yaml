@@ -1,9 +1,8 @@
-# For Argo CD: how to tell the health of our kinds, and an Application that leaves
-# alone what late-initialisation fills in.
+# For Argo CD: health checks for the provider's kinds, and an Application.
 #
-# Argo CD has a check for all of *.crossplane.io built in, which looks at Ready and
-# Synced. This one also tells an edit that was not looked at yet from one that is in
-# force, and what a person has to mend from what mends itself.
+# Argo CD's built-in check for *.crossplane.io reads only Ready and Synced. These also
+# wait for an edit to be reconciled and for a revocation to reach the gateway, and tell
+# errors that need a person from those that pass.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -54,8 +53,38 @@ data:
           end
           return health
         end
+        -- Ready stays True where managementPolicies forbid the update.
+        if obj.kind == "Subscription" and ready ~= nil and obj.status.atProvider ~= nil and obj.status.atProvider.status == "ACTIVE" then
+          local desired, drifted = obj.spec.forProvider.status, conditions["Drifted"]
+          if desired ~= nil and desired ~= "ACTIVE" then
+            health.message = "spec.forProvider.status is " .. desired .. ", but the gateway has ACTIVE"
+            if current(drifted) and drifted.status == "True" then
+              health.status = "Degraded"
+            end
+            return health
+          end
+        end
         if current(ready) and ready.status == "True" then
           health.status, health.message = "Healthy", "is in force at the gateway"
+        end
+        return health
+    "*.apiplatform.crossplane.io/*APIAccess":
+      health.lua: |
+        local health = {status = "Progressing", message = "was not looked at yet"}
+        if obj.status == nil or obj.status.conditions == nil then
+          return health
+        end
+        health.message = obj.status.summary or health.message
+        for _, c in ipairs(obj.status.conditions) do
+          if c.type == "Synced" and c.status == "False" then
+            return {status = "Degraded", message = c.message}
+          elseif c.type == "Ready" and c.status == "True" and (c.observedGeneration == nil or c.observedGeneration == obj.metadata.generation) then
+            health.status = "Healthy"
+          end
+        end
+        -- Ready stays True while the gateway cannot be reached.
+        if obj.spec.suspended and obj.status.state == "ACTIVE" then
+          return {status = "Progressing", message = "spec.suspended is true, but the gateway has ACTIVE"}
         end
         return health
     apiplatform.crossplane.io/*ProviderConfig:
@@ -86,24 +115,8 @@ spec:
   destination:
     server: https://kubernetes.default.svc
     namespace: default
-  # What an import fills in where the manifest says nothing.
-  ignoreDifferences:
-  - group: gateway.apiplatform.crossplane.io
-    kind: Subscription
-    jsonPointers:
-    - /spec/forProvider/subscriptionPlanId
-    - /spec/forProvider/billingCustomerId
-    - /spec/forProvider/billingSubscriptionId
-    - /spec/forProvider/status
-  - group: gateway.apiplatform.crossplane.io
-    kind: SubscriptionPlan
-    jsonPointers:
-    - /spec/forProvider/billingPlan
-    - /spec/forProvider/expiryTime
-    - /spec/forProvider/status
-    - /spec/forProvider/stopOnQuotaReach
-    - /spec/forProvider/throttleLimitCount
-    - /spec/forProvider/throttleLimitUnit
+  # Ignore no path under /spec: an edit to it in Git, such as a revocation, would never
+  # be applied. Fields that an import fills in are no difference to begin with.
   syncPolicy:
     automated:
       selfHeal: true
@@ -111,4 +124,3 @@ spec:
       prune: false
     syncOptions:
     - ServerSideApply=true
-    - RespectIgnoreDifferences=true

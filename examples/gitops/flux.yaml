@@ -19,14 +19,18 @@ spec:
   healthCheckExprs:
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: Subscription
+    # The last clause of both: revoked in Git, and still ACTIVE at the gateway.
     failed: >-
       status.conditions.exists(c, c.type == 'Applied' && c.status == 'False' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
-      c.reason in ['Conflict', 'AdoptionRefused', 'ImmutableField', 'Refused', 'LegacyGateway', 'AmbiguousAttempt', 'GatewayChanged', 'NewerBaseline'])
+      c.reason in ['Conflict', 'AdoptionRefused', 'ImmutableField', 'Refused', 'LegacyGateway', 'AmbiguousAttempt', 'GatewayChanged', 'NewerBaseline']) ||
+      status.conditions.exists(c, c.type == 'Drifted' && c.status == 'True') &&
+      spec.forProvider.?status.orValue('ACTIVE') != 'ACTIVE' && status.?atProvider.?status.orValue('') == 'ACTIVE'
     current: >-
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
-      !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False')
+      !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False') &&
+      !(spec.forProvider.?status.orValue('ACTIVE') != 'ACTIVE' && status.?atProvider.?status.orValue('') == 'ACTIVE')
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: SubscriptionPlan
     failed: >-
@@ -47,6 +51,14 @@ spec:
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
       !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False')
+  # For claims, repeat this with the group legacy.apiplatform.crossplane.io.
+  - apiVersion: access.apiplatform.crossplane.io/v1alpha1
+    kind: APIAccess
+    current: >-
+      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
+      c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
+      !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False') &&
+      !(spec.?suspended.orValue(false) && status.?state.orValue('') == 'ACTIVE')
   - apiVersion: apiplatform.crossplane.io/v1alpha1
     kind: ClusterProviderConfig
     current: >-

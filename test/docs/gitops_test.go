@@ -184,8 +184,33 @@ func TestHealth(t *testing.T) {
 
 	all = append(all, want{"Observed", patched(api, `{"spec":{"managementPolicies":["Observe"]}}`, func(c map[string]map[string]any) bool { return c["Drifted"]["status"] == "False" }), "Healthy", "Current", ""})
 
+	all = append(all, want{"Revoked, but only observed", patched(subscription, `{"spec":{"managementPolicies":["Observe"],"forProvider":{"status":"REVOKED"}}}`, says("Drifted", "True", "Drifted")), "Degraded", "Failed", "REVOKED"})
+	all = append(all, want{"Revoked", patched(subscription, `{"spec":{"managementPolicies":["*"]}}`, func(c map[string]map[string]any) bool {
+		return ready(c) && c["Drifted"] == nil && says("Applied", "True", "Applied")(c)
+	}), "Healthy", "Current", ""})
+
+	// There is no Crossplane here. An access stays Ready while its gateway cannot be reached.
+	access := func(suspended bool, state string) map[string]any {
+		return map[string]any{
+			"apiVersion": "access.apiplatform.crossplane.io/v1alpha1", "kind": "APIAccess",
+			"metadata": map[string]any{"name": "web-shop", "generation": 2},
+			"spec":     map[string]any{"suspended": suspended},
+			"status": map[string]any{"state": state, "conditions": []any{
+				map[string]any{"type": "Ready", "status": "True", "observedGeneration": 2},
+				map[string]any{"type": "Synced", "status": "True", "observedGeneration": 2},
+			}},
+		}
+	}
+	all = append(all,
+		want{"An access", access(false, "ACTIVE"), "Healthy", "Current", ""},
+		want{"Suspended in Git only", access(true, "ACTIVE"), "Progressing", "InProgress", "spec.suspended"},
+		want{"Suspended", access(true, "INACTIVE"), "Healthy", "Current", ""},
+	)
+	patched(subscription, `{"spec":{"forProvider":{"status":"ACTIVE"}}}`, ready)
+
 	all = append(all, want{"Wrong credentials", patched(config, `{"spec":{"credentials":{"basic":{"username":"nobody"}}}}`, func(c map[string]map[string]any) bool { return c["Ready"]["status"] == "False" }), "Degraded", "InProgress", ""})
 	all = append(all, want{"In force, and unreadable", must(w.until(ctx, subscription, says("Synced", "False", "ReconcileError"))), "Degraded", "InProgress", ""})
+	all = append(all, want{"Revoked, and unreadable", patched(subscription, `{"spec":{"forProvider":{"status":"REVOKED"}}}`, says("Synced", "False", "ReconcileError")), "Degraded", "InProgress", ""})
 	patched(config, `{"spec":{"credentials":{"basic":{"username":"admin"}}}}`, func(c map[string]map[string]any) bool { return c["Ready"]["status"] == "True" })
 
 	objects := make([]map[string]any, 0, len(all))
