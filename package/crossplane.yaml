@@ -24,7 +24,7 @@ metadata:
       | kind | at the gateway |
       |---|---|
       | `RestApi` | an API: context, operations, upstreams, policies, plans it offers |
-      | `SubscriptionPlan` | a limit and an expiry for the subscriptions that use it |
+      | `SubscriptionPlan` | a rate limit for the subscriptions that use it |
       | `Subscription` | an application's access to an API: ID, plan, token, status |
       | `ClusterProviderConfig`, `ProviderConfig` | nothing: how to reach a gateway |
 

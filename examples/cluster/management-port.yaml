@@ -2,9 +2,8 @@
 # provider from it, where gateway and provider are in one cluster and its network
 # plugin enforces policies. It does not keep anybody from listening on the network.
 #
-# Put in the labels of your gateway's controller, and the other ports that it serves; and
-# of the two peers the one that is there: Crossplane labels the pod of a package with the
-# name of the Provider, Helm that of the chart with the chart's.
+# The pod label and the ports are those of the gateway's Helm chart. Put in your gateway's
+# namespace. The first peer is the provider as Crossplane installs it, the second as Helm does.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -37,3 +36,10 @@ spec:
     ports:
     - port: 18000
     - port: 18001
+  # The gateway's metrics. Put in the namespace of your Prometheus.
+  - from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+    ports:
+    - port: 9091

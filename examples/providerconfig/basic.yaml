@@ -14,7 +14,7 @@ kind: ClusterProviderConfig
 metadata:
   name: basic
 spec:
-  # Without a path, /api/management/v1 is used.
+  # Without a path, the provider finds the management path of gateway 1.1.0 or later.
   endpoint: http://gateway.example.org:9090
   credentials:
     source: Basic

@@ -12,10 +12,10 @@ kind: ClusterProviderConfig
 metadata:
   name: gateway-settings
 spec:
-  # A path of its own, for a reverse proxy or an older gateway.
+  # A path of its own, for a reverse proxy.
   endpoint: http://gateway.example.org:9090/api/management/v1
   gateway:
-    # Auto (the default) learns it from the first subscription that is created.
+    # Auto (the default) learns it from any subscription that is read.
     # Legacy gateways choose the ID of a subscription themselves, and can change
     # nothing of it but its status; InPlace ones take the ID that is asked for,
     # and change plan and token in place.

@@ -22,6 +22,8 @@ spec:
       basePath: /api/v2
       timeout:
         connect: 5s
+      # Weights count only where a policy picks this definition. upstream.main.ref
+      # below sends everything to the first URL.
       upstreams:
       - url: http://books-1.example.org:5000
         weight: 80
@@ -35,6 +37,7 @@ spec:
         url: http://sandbox.example.org:5000
     vhosts:
       main: api.example.org;*.example.com
+      # Left out, the sandbox upstream is served under sandbox-*.
       sandbox: sandbox.example.org
     # Subscriptions may use these plans and no others: one by its name at the
     # gateway, one managed here.

@@ -2,7 +2,7 @@
 # gateway: its state is in status.atProvider, and if it differs from what is given
 # here the condition Drifted says in what. Deleting this object leaves it there.
 #
-# Use this for gateways that are owned by a control plane, which removes what it
+# Use this under a control plane, which removes plans and subscriptions that it
 # does not know. To try it, create a subscription by hand as for import.yaml, with
 # the ID watched-by-hand, the application watched and another token.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1

@@ -1,6 +1,7 @@
 # Rotate a token that the provider generated (generated-token.yaml): any new value
 # of this annotation asks for one rotation. The connection Secret has the new
-# token as soon as the gateway has accepted it.
+# token as soon as the gateway has accepted it. A legacy gateway cannot change a
+# token: there the old one stays valid.
 #
 #   kubectl annotate gwsub reports --overwrite gateway.apiplatform.crossplane.io/rotate-token="$(date +%s)"
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1

@@ -1,5 +1,4 @@
-# What a plan can have. A limit and an expiry can be changed later but not
-# removed: the gateway cannot clear them.
+# What a plan can have. See docs/gateway.md for how the gateway counts calls.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:
@@ -15,5 +14,7 @@ spec:
     throttleLimitCount: 10000
     throttleLimitUnit: Hour
     stopOnQuotaReach: true
+    # The gateway stores this and does not enforce it.
     expiryTime: "2030-12-31T23:59:59Z"
+    # INACTIVE keeps new subscriptions out; existing ones go on.
     status: ACTIVE
