@@ -23,6 +23,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -70,6 +71,9 @@ type tale struct {
 	gateway    *gateway.Client
 	quickstart []*unstructured.Unstructured
 
+	// apis and plans are the names at the gateway that are about to be used.
+	apis, plans []string
+
 	// subscriptionID at the gateway.
 	subscriptionID string
 	// legacy gateways cannot change plan and token in place.
@@ -110,7 +114,7 @@ func newTale(box *sandbox.Sandbox) (*tale, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &tale{box: box, kube: kube, gateway: g, quickstart: objects}, nil
+	return &tale{box: box, kube: kube, gateway: g, quickstart: objects, apis: []string{apiName}, plans: []string{bronze, gold}}, nil
 }
 
 // steps of the tale.
@@ -368,8 +372,8 @@ func (t *tale) held(ctx context.Context) ([]string, error) {
 	}
 	hasAPI := false
 	for _, a := range all {
-		if a.Metadata.Name == apiName {
-			hasAPI = true
+		if slices.Contains(t.apis, a.Metadata.Name) {
+			hasAPI = hasAPI || a.Metadata.Name == apiName
 			held = append(held, fmt.Sprintf("API %s at %s, with the plans %s", a.Metadata.Name, a.Spec.Context, strings.Join(a.Spec.SubscriptionPlans, " and ")))
 		}
 	}
@@ -380,7 +384,7 @@ func (t *tale) held(ctx context.Context) ([]string, error) {
 	names := map[string]string{}
 	for _, p := range plans {
 		names[p.ID] = p.PlanName
-		if !strings.EqualFold(p.PlanName, bronze) && !strings.EqualFold(p.PlanName, gold) {
+		if !slices.Contains(t.plans, strings.ToLower(p.PlanName)) {
 			continue
 		}
 		limit := "no limit"
@@ -619,19 +623,6 @@ func (t *tale) noStrangers(ctx context.Context) error {
 		return errors.Errorf("the gateway at %s has things of these names already, and they are left alone: %s", t.box.Gateway.URL, strings.Join(held, "; "))
 	}
 	return nil
-}
-
-// cleanUp a real gateway after the tale was cut short. An emulated one goes as
-// it is.
-func (t *tale) cleanUp(ctx context.Context, n *narrator) error {
-	if t.box.Emulator != nil || t.box.Failed() != nil {
-		return nil
-	}
-	// Also, and above all, when the context has ended.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*soon)
-	defer cancel()
-	err := n.tell(ctx, []step{{name: "Clean up the gateway", do: t.deleteAll, until: t.allGone, within: 2 * soon, say: t.nothingLeft}})
-	return errors.Wrap(err, "something may be left at the gateway")
 }
 
 // invitation to play.

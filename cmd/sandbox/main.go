@@ -167,7 +167,7 @@ func (s *sandboxCommand) Run(ctx context.Context, out io.Writer) error {
 			return tale.cleanUp(ctx, n)
 		case <-ticker.C:
 			if err := box.Failed(); err != nil {
-				return err
+				return errors.Join(err, tale.cleanUp(ctx, n))
 			}
 		}
 	}

@@ -24,7 +24,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -36,10 +35,6 @@ const (
 	// Names in examples/access.
 	productName = "books"
 	accessName  = "web-shop"
-
-	// released is how long Crossplane may take to notice that nobody uses a product any
-	// more.
-	released = 90 * time.Second
 )
 
 // A selfService is what there is to play with where Crossplane runs: a product that a
@@ -80,7 +75,20 @@ func newSelfService(box *sandbox.Sandbox) (*selfService, error) {
 	if s.product == nil || s.access == nil {
 		return nil, errors.Errorf("examples/access has no APIProduct %s or no APIAccess %s", productName, accessName)
 	}
+	t.apis, t.plans = composedNames(s.product, "apis"), composedNames(s.product, "plans")
 	return s, nil
+}
+
+// composedNames are the names at the gateway of a product's APIs or plans.
+func composedNames(product *unstructured.Unstructured, field string) []string {
+	parts, _, _ := unstructured.NestedSlice(product.Object, "spec", field)
+	var names []string
+	for _, p := range parts {
+		if part, ok := p.(map[string]any); ok {
+			names = append(names, fmt.Sprint(product.GetName(), ".", part["name"]))
+		}
+	}
+	return names
 }
 
 // steps of what is there to begin with.
@@ -138,33 +146,6 @@ func (s *selfService) whatTheTeamHas(ctx context.Context) ([]string, error) {
 		fmt.Sprintf("Secret %s was there after %.1f s, with a token and the ID of the subscription", accessName, took.Seconds()),
 		fmt.Sprintf("at the gateway: subscription %s, %s", sub.ID, sub.Status),
 	}, nil
-}
-
-// cleanUp a gateway that outlives the sandbox: accesses first, which the product waits
-// for.
-func (s *selfService) cleanUp(ctx context.Context, n *narrator) error {
-	if s.box.Emulator != nil || s.box.Failed() != nil {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*released)
-	defer cancel()
-	gone := func(o *unstructured.Unstructured) func(context.Context) error {
-		return func(ctx context.Context) error {
-			// It may have to be asked for more than once: a product is protected.
-			switch err := s.kube.Delete(ctx, o.DeepCopy(), client.PropagationPolicy("Foreground")); {
-			case kerrors.IsNotFound(err):
-				return nil
-			case err != nil:
-				return err
-			}
-			return errors.Errorf("%s %s is there", o.GetKind(), o.GetName())
-		}
-	}
-	err := n.tell(ctx, []step{
-		{name: "Clean up the gateway: the access", until: gone(s.access), within: 2 * soon},
-		{name: "Clean up the gateway: the product", until: gone(s.product), within: released},
-	})
-	return errors.Wrap(err, "something may be left at the gateway")
 }
 
 // invitation to play.

@@ -148,4 +148,17 @@ func TestGettingStarted(t *testing.T) {
 	w.has(ready, product...)
 	w.apply(w.example("access/access.yaml")...)
 	w.play("docs/getting-started.md")
+
+	// The sandbox also suggests a claim. A real gateway must not keep any of this.
+	claim := w.example("access/claim.yaml")
+	w.apply(claim...)
+	w.has(ready, claim...)
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	if _, err := box.CleanUp(ctx); err != nil {
+		t.Fatal(err)
+	}
+	if n := len(w.gw.APIs()) + len(w.gw.Plans()) + len(w.gw.Subscriptions()); n != 0 {
+		t.Errorf("%d objects are left at the gateway", n)
+	}
 }

@@ -423,6 +423,14 @@ func (c *Crossplane) Failed() error {
 	return nil
 }
 
+// StopCore ends core, so that nothing is composed any more. Packages keep running.
+func (c *Crossplane) StopCore() {
+	for _, p := range c.running {
+		p.Stop(stopGrace)
+	}
+	c.running = nil
+}
+
 // Stop ends core and all that packages run, and returns once they are gone. It may be
 // called more than once.
 func (c *Crossplane) Stop() {
@@ -430,9 +438,7 @@ func (c *Crossplane) Stop() {
 		if c.kubelet != nil {
 			c.kubelet.stop()
 		}
-		for _, p := range c.running {
-			p.Stop(stopGrace)
-		}
+		c.StopCore()
 		if c.services != nil {
 			c.services.stop()
 		}
