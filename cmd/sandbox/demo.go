@@ -640,7 +640,7 @@ Three things to try:
   curl -s -u %s '%s/subscriptions?apiId=%s'
 
 Ctrl-C ends all of it.
-`, t.howToReachIt(), t.box.Gateway.Username, subscriptionRef, gold, t.curlUser(), t.gateway.Endpoint(), apiName)
+`, t.howToReachIt(), t.box.Gateway.Username, subscriptionRef, gold, t.curlUser(), t.gateway.Location(), apiName)
 }
 
 // howToReachIt with kubectl, and the gateway.
@@ -649,7 +649,7 @@ func (t *tale) howToReachIt() string {
 	if _, err := exec.LookPath("kubectl"); err != nil {
 		kubectl = "  alias kubectl=$(hack/tools/build.sh kubectl)   # there is none here; building it takes half a minute\n"
 	}
-	return "  export KUBECONFIG=" + t.box.ControlPlane.Kubeconfig() + "\n" + kubectl + "  export GATEWAY=" + t.gateway.Endpoint().String() + "\n"
+	return "  export KUBECONFIG=" + t.box.ControlPlane.Kubeconfig() + "\n" + kubectl + "  export GATEWAY=" + t.gateway.Location().String() + "\n"
 }
 
 // curlUser has the password only where it is no secret.

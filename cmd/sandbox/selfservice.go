@@ -174,5 +174,5 @@ As the platform team:
   curl -s -u %[6]s '%[2]s/subscriptions'
 
 More in docs/access.md and docs/self-service.md. Ctrl-C ends all of it.
-`, s.howToReachIt(), s.gateway.Endpoint(), s.box.Gateway.Username, accessName, productName, s.curlUser())
+`, s.howToReachIt(), s.gateway.Location(), s.box.Gateway.Username, accessName, productName, s.curlUser())
 }
