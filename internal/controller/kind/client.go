@@ -132,21 +132,6 @@ func (c *thriftyClient) wrote(o client.Object, err error) error {
 	return err
 }
 
-// Update an object. Its status, which an update does not write, stays as it is in
-// memory until it is written itself: the runtime updates a managed resource
-// between the moment Observe sets its status and the moment that is written.
-func (c *thriftyClient) Update(ctx context.Context, o client.Object, opts ...client.UpdateOption) error {
-	if !c.remembers(o) {
-		return c.Client.Update(ctx, o, opts...)
-	}
-	before := o.DeepCopyObject()
-	err := c.wrote(o, c.Client.Update(ctx, o, opts...))
-	if is, was := statusOf(o), statusOf(before); err == nil && is.IsValid() && was.IsValid() {
-		is.Set(was)
-	}
-	return err
-}
-
 // Patch an object.
 func (c *thriftyClient) Patch(ctx context.Context, o client.Object, p client.Patch, opts ...client.PatchOption) error {
 	return c.wrote(o, c.Client.Patch(ctx, o, p, opts...))

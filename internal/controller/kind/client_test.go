@@ -350,31 +350,6 @@ func (c stale) Get(ctx context.Context, key client.ObjectKey, o client.Object, o
 	return c.Client.Get(ctx, key, o, opts...)
 }
 
-// An update leaves the status in memory alone, so that what Observe found is still
-// there when status is written.
-func TestThriftyUpdateKeepsStatus(t *testing.T) {
-	s := newAPIServer(t, subscription())
-	c := &thriftyClient{Client: s, writes: &Writes{}, absent: &Absent{}, remembers: remembersSubscriptions}
-	o := stored(t, s)
-	o.Status.AtProvider.ID = "in memory"
-	o.SetConditions(xpv2.Available())
-	want := o.Status.DeepCopy()
-	o.Annotations = map[string]string{"a": "b"}
-	if err := c.Update(t.Context(), o); err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(*want, o.Status); diff != "" {
-		t.Errorf("status in memory: -want, +got:\n%s", diff)
-	}
-	got := stored(t, s)
-	if got.Annotations["a"] != "b" || got.Status.AtProvider.ID != "" || got.ResourceVersion != o.ResourceVersion {
-		t.Errorf("stored: %+v", got)
-	}
-	if err := c.Update(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "nowhere"}}); !kerrors.IsNotFound(err) {
-		t.Errorf("other kinds are passed on: %v", err)
-	}
-}
-
 // A write is remembered until it is shown, by whatever way it went; one that
 // failed is not.
 //
@@ -382,10 +357,6 @@ func TestThriftyUpdateKeepsStatus(t *testing.T) {
 // case: D5
 func TestWrites(t *testing.T) {
 	ways := map[string]func(ctx context.Context, c client.Client, o *gatewayv1alpha1.Subscription) error{
-		"Update": func(ctx context.Context, c client.Client, o *gatewayv1alpha1.Subscription) error {
-			o.Annotations = map[string]string{"a": "b"}
-			return c.Update(ctx, o)
-		},
 		"Patch": func(ctx context.Context, c client.Client, o *gatewayv1alpha1.Subscription) error {
 			return PatchMetadata(ctx, c, o, map[string]any{"annotations": map[string]string{"a": "b"}})
 		},

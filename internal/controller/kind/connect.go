@@ -19,6 +19,7 @@ package kind
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
@@ -39,6 +40,12 @@ import (
 // the external client up to the reconciler that wraps the runtime's.
 type pass struct {
 	err error
+
+	// read is the managed resource as the runtime read it.
+	read resource.Managed
+
+	// due is when a condition changes by the mere passing of time; zero if none does.
+	due time.Time
 	// settled is whether it was found that there is nothing to do.
 	settled bool
 	// polls is whether it is looked at again after a poll all the same.
@@ -68,6 +75,9 @@ func passOf(ctx context.Context) *pass {
 // KeepPolling has the managed resource of a pass looked at again after a poll, although there is
 // nothing to do about it: it cannot count on being woken.
 func KeepPolling(ctx context.Context) { passOf(ctx).polls = true }
+
+// ReconcileAt has the managed resource reconciled again at the given time at the latest.
+func ReconcileAt(ctx context.Context, due time.Time) { passOf(ctx).due = due }
 
 // note the error of a pass, if it has one.
 func note(ctx context.Context, err error) {

@@ -186,6 +186,11 @@ type Kind[T resource.ModernManaged] struct {
 	// Optional.
 	Guard func(ctx context.Context, mg T, env Environment) (bool, error)
 
+	// Occupies returns the unique values that a managed resource has at its gateway, and Awaits
+	// the keys of those that it was refused. Optional.
+	Occupies func(mg T) UniqueValues
+	Awaits   func(mg T) []string
+
 	// Forget is called when a managed resource is gone. Optional.
 	Forget func(uid types.UID)
 
@@ -256,7 +261,7 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		managed.WithRecorder(recorder),
 	}
 	if o.Features.Enabled(feature.EnableBetaManagementPolicies) {
-		ro = append(ro, managed.WithManagementPolicies())
+		ro = append(ro, managed.WithManagementPolicies(), managed.WithReconcilerSupportedManagementPolicies(supportedPolicies()))
 	}
 	if o.Features.Enabled(feature.EnableAlphaChangeLogs) && o.ChangeLogOptions != nil {
 		ro = append(ro, managed.WithChangeLogger(o.ChangeLogOptions.ChangeLogger))
@@ -277,12 +282,13 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		}
 	}
 
+	runtimeClient := secretless{confirming[T]{Client: patching{mgr.GetClient()}, confirm: connect.confirm}}
 	r := &reconciler[T]{
 		environments: connect.environments,
 
 		kind:     k,
 		client:   mgr.GetClient(),
-		runtime:  managed.NewReconciler(runtimeManager{Manager: mgr, client: secretless{confirming[T]{Client: mgr.GetClient(), confirm: connect.confirm}}}, resource.ManagedKind(k.GroupVersionKind), ro...),
+		runtime:  managed.NewReconciler(runtimeManager{Manager: mgr, client: runtimeClient}, resource.ManagedKind(k.GroupVersionKind), ro...),
 		writes:   o.Writes,
 		clock:    o.Clock,
 		log:      log,
@@ -299,6 +305,7 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		Named(name).
 		WithOptions(o.ForControllerRuntime()).
 		For(k.New(), builder.WithPredicates(desiredStateChanged()))
+	b.Watches(k.New(), r.enqueueWaiters())
 	k.watch(b, mgr.GetClient(), o, r.pace.await)
 	b.WatchesRawSource(o.Wakes.source(gateway.Kind(k.GroupVersionKind.Kind), r.pace))
 	if k.Watch != nil {

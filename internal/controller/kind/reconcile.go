@@ -172,7 +172,11 @@ func (r *reconciler[T]) next(mg T, causes string, res reconcile.Result, p *pass)
 	r.requeues.forget(uid)
 	if p.settled && !p.polls && r.options.Gateways.Watches(r.looker(client.ObjectKeyFromObject(mg))) {
 		// It is woken when what it looks at changes.
-		return atLeisure(jitter(r.options.ResyncInterval, 0.2))
+		wait := jitter(r.options.ResyncInterval, 0.2)
+		if !p.due.IsZero() {
+			wait = min(wait, soon(p.due.Sub(r.clock.Now())))
+		}
+		return atLeisure(wait)
 	}
 	return atLeisure(res.RequeueAfter)
 }

@@ -171,6 +171,9 @@ func (k *Kind[T]) index(ctx context.Context, indexer client.FieldIndexer, of cli
 	if err := indexer.IndexField(ctx, of, IndexConfig, func(o client.Object) []string { return k.configKeys(o) }); err != nil {
 		return errors.Wrap(err, "cannot index by configuration")
 	}
+	if err := indexer.IndexField(ctx, of, indexAwaited, k.awaitedKeys); err != nil {
+		return errors.Wrap(err, "cannot index by awaited unique value")
+	}
 	return errors.Wrap(indexer.IndexField(ctx, of, IndexSecret, k.SecretKeys), "cannot index by Secret")
 }
 
