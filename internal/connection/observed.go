@@ -54,13 +54,33 @@ type ObservedRestAPI struct {
 	Listed bool
 }
 
-// ReadRestAPI reads an API for itself.
+// ReadRestAPI reads an API live. The gateway answers its own 404 for an API on any failure of
+// its database, so a 404 counts only beside a later list that succeeds and lacks the handle.
 func ReadRestAPI(ctx context.Context, c *gateway.Client, handle string) (*ObservedRestAPI, error) {
 	got, err := c.GetRestAPI(ctx, handle)
-	if err != nil {
+	if err == nil {
+		return &ObservedRestAPI{RestAPI: *got}, nil
+	}
+	if !gateway.IsNotFound(err) {
 		return nil, err
 	}
-	return &ObservedRestAPI{RestAPI: *got}, nil
+	listed, listErr := c.ListRestAPIs(ctx)
+	if listErr != nil {
+		return nil, listErr
+	}
+	if i := slices.IndexFunc(listed, func(a gateway.RestAPI) bool { return a.Metadata.Name == handle }); i >= 0 {
+		return &ObservedRestAPI{RestAPI: listed[i], Listed: true}, nil
+	}
+	return nil, err
+}
+
+// ReadPlanByName reads the plan with a name live. It returns nil if the gateway has none.
+func ReadPlanByName(ctx context.Context, c *gateway.Client, name string) (*gateway.SubscriptionPlan, error) {
+	plans, err := c.ListSubscriptionPlans(ctx)
+	if i := slices.IndexFunc(plans, func(p gateway.SubscriptionPlan) bool { return p.PlanName == name }); i >= 0 {
+		return &plans[i], nil
+	}
+	return nil, err
 }
 
 // observed is what is read of a gateway for all managed resources together.
@@ -71,6 +91,9 @@ type observed struct {
 
 	// planNames are the plans by name, for Subscriptions that know no more of theirs.
 	planNames *observation.Shared[gateway.SubscriptionPlan]
+
+	// plansByName are the same for SubscriptionPlans that only observe and name no ID.
+	plansByName *observation.Shared[gateway.SubscriptionPlan]
 }
 
 // observe a gateway through a client. Nothing is read before somebody looks.
@@ -85,6 +108,12 @@ func observe(c *gateway.Client, interval time.Duration, now func() time.Time, wa
 			Same:        func(a, b *gateway.SubscriptionPlan) bool { return a.ID == b.ID },
 			SameFailure: sameFailure,
 		}, options(gateway.KindSubscription)),
+		plansByName: observation.New(observation.Source[gateway.SubscriptionPlan]{
+			List:        c.ListSubscriptionPlans,
+			ID:          func(p *gateway.SubscriptionPlan) string { return p.PlanName },
+			Same:        samePlan,
+			SameFailure: sameFailure,
+		}, options(gateway.KindSubscriptionPlan)),
 		subscriptions: observation.New(observation.Source[gateway.Subscription]{
 			List: func(ctx context.Context) ([]gateway.Subscription, error) {
 				return c.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
@@ -100,7 +129,7 @@ func observe(c *gateway.Client, interval time.Duration, now func() time.Time, wa
 			Get:         c.GetSubscriptionPlan,
 			ID:          func(p *gateway.SubscriptionPlan) string { return p.ID },
 			Absent:      gateway.IsNotFound,
-			Same:        func(a, b *gateway.SubscriptionPlan) bool { return reflect.DeepEqual(a, b) },
+			Same:        samePlan,
 			SameFailure: sameFailure,
 		}, options(gateway.KindSubscriptionPlan)),
 		apis: observation.New(observation.Source[ObservedRestAPI]{
@@ -115,8 +144,10 @@ func observe(c *gateway.Client, interval time.Duration, now func() time.Time, wa
 			Get: func(ctx context.Context, handle string) (*ObservedRestAPI, error) {
 				return ReadRestAPI(ctx, c, handle)
 			},
-			ID:          func(a *ObservedRestAPI) string { return a.Metadata.Name },
-			Absent:      gateway.IsNotFound,
+			ID:     func(a *ObservedRestAPI) string { return a.Metadata.Name },
+			Absent: gateway.IsNotFound,
+			// Each proof of absence costs a list, which every missing API would repeat per poll.
+			StaysAbsent: true,
 			Same:        sameAPI,
 			SameFailure: sameFailure,
 		}, options(gateway.KindRestAPI)),
@@ -131,6 +162,8 @@ func (c passiveClock) Now() time.Time { return c() }
 
 // Since is how long ago a time was.
 func (c passiveClock) Since(t time.Time) time.Duration { return c().Sub(t) }
+
+func samePlan(a, b *gateway.SubscriptionPlan) bool { return reflect.DeepEqual(a, b) }
 
 // sameAPI tells whether two readings of an API are equal, however they were made.
 func sameAPI(a, b *ObservedRestAPI) bool {
@@ -177,6 +210,7 @@ func (o *observed) refresh(ctx context.Context) {
 	for _, r := range o.readings() {
 		wg.Go(func() { r.Refresh(ctx) })
 	}
+	wg.Go(func() { o.plansByName.Refresh(ctx) })
 	o.planNames.Refresh(ctx)
 	wg.Wait()
 }
@@ -200,6 +234,9 @@ func (o *observed) forget(who Looker) {
 	o.readings()[who.Kind].Forget(who.Name)
 	if who.Kind == gateway.KindSubscription {
 		o.planNames.Forget(who.Name)
+	}
+	if who.Kind == gateway.KindSubscriptionPlan {
+		o.plansByName.Forget(who.Name)
 	}
 }
 
@@ -226,18 +263,32 @@ func (g *Gateway) ObserveSubscriptionPlan(ctx context.Context, l Look, id string
 	answered := waiting(ctx)
 	defer answered()
 	g.link.pool.lookers.look(Looker{gateway.KindSubscriptionPlan, l.Who}, g.link.observed)
+	g.link.observed.plansByName.Forget(l.Who)
 	return g.link.observed.plans.Get(ctx, l.Who, id, l.Need)
+}
+
+// ObserveSubscriptionPlanByName returns the plan with a name in the same way, or nil if the
+// gateway has none.
+func (g *Gateway) ObserveSubscriptionPlanByName(ctx context.Context, l Look, name string) (*gateway.SubscriptionPlan, error) {
+	if g.link.observed == nil {
+		return ReadPlanByName(ctx, g.Client, name)
+	}
+	answered := waiting(ctx)
+	defer answered()
+	g.link.pool.lookers.look(Looker{gateway.KindSubscriptionPlan, l.Who}, g.link.observed)
+	g.link.observed.plans.Forget(l.Who)
+	return g.link.observed.plansByName.Get(ctx, l.Who, name, l.Need)
 }
 
 // ObservePlanID returns the ID of the plan with a name, empty if there is none, for a
 // Subscription. That is woken when the name comes to mean another plan, or none.
 func (g *Gateway) ObservePlanID(ctx context.Context, l Look, name string) (string, error) {
 	if g.link.observed == nil {
-		plans, err := g.ListSubscriptionPlans(ctx)
-		if i := slices.IndexFunc(plans, func(p gateway.SubscriptionPlan) bool { return p.PlanName == name }); i >= 0 {
-			return plans[i].ID, nil
+		p, err := ReadPlanByName(ctx, g.Client, name)
+		if p == nil {
+			return "", err
 		}
-		return "", err
+		return p.ID, nil
 	}
 	answered := waiting(ctx)
 	defer answered()

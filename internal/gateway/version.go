@@ -56,6 +56,10 @@ func (e Endpoint) root() (Endpoint, bool) {
 // gateway's version has another base path than the endpoint names.
 func (c *Client) Location() Endpoint { return *c.location.Load() }
 
+// ServesMixedSchemes reports whether the gateway serves an upstream definition that has both
+// http and https URLs. Gateway 1.1.0 does, since it uses only the first one.
+func (c *Client) ServesMixedSchemes() bool { return c.Location().is110() }
+
 // isUnknownRoute reports whether a request got a 404 that is not about an object.
 func isUnknownRoute(e *Error) bool {
 	return e != nil && e.HTTPStatus == http.StatusNotFound && e.Reason == ReasonBadAnswer && !e.Envelope

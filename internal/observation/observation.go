@@ -49,6 +49,9 @@ type Source[T any] struct {
 	// Absent tells whether an error proves that there is no such object.
 	Absent func(error) bool
 
+	// StaysAbsent lets a list that lacks an object renew an earlier proof of its absence.
+	StaysAbsent bool
+
 	// Same tells whether two objects are equal as far as anybody looks at them.
 	Same func(a, b *T) bool
 

@@ -118,6 +118,10 @@ func (r *Shared[T]) lack(e *entry[T], order uint64, began time.Time) {
 	if r.source.Get == nil {
 		r.store(e, order, began, nil, nil)
 	}
+	// A write since the proof may have created the object.
+	if r.source.StaysAbsent && e.gone != nil && r.clean(e.id, e.order) {
+		r.store(e, order, began, nil, e.gone)
+	}
 }
 
 // round reads those objects that are due, one by one. The first error that proves no

@@ -521,7 +521,8 @@ spec:
                               type: string
                           type: object
                         upstreams:
-                          description: Upstreams are the addresses of this backend.
+                          description: Upstreams are the addresses of this backend,
+                            all http or all https.
                           items:
                             description: An UpstreamTarget is one address of an upstream
                               definition.
@@ -535,8 +536,10 @@ spec:
                                 type: string
                               weight:
                                 description: |-
-                                  Weight of this target among the others, 0 to 100. The gateway stores it and
-                                  for now sends all requests to the first target.
+                                  Weight of this target among the others, 0 to 100. It counts only where a
+                                  policy picks the upstream definition, and a target of weight 0 still gets
+                                  requests. An upstream that names the definition in ref sends all requests to
+                                  the first target.
                                 format: int64
                                 maximum: 100
                                 minimum: 0
@@ -574,18 +577,20 @@ spec:
                         description: |-
                           Main is one or more host names for production traffic, separated by
                           semicolons, for example api.example.com;*.example.org. The first one is the
-                          primary one; * stands for any.
+                          primary one; * stands for any, and _gateway_default_ alone for the
+                          gateway's default host.
                         maxLength: 2048
                         minLength: 1
-                        pattern: ^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$
+                        pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$
                         type: string
                       sandbox:
                         description: |-
-                          Sandbox is a host name for sandbox traffic. Left out beside main, there is
-                          none.
+                          Sandbox is the host name under which upstream.sandbox is served. It must
+                          differ from those in main. Left out or _gateway_default_, it is the gateway's
+                          default, usually sandbox-*.
                         maxLength: 512
                         minLength: 1
-                        pattern: ^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
+                        pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
                         type: string
                     required:
                     - main

@@ -312,7 +312,8 @@ func TestRestApiAdmission(t *testing.T) {
 		"LabelKey":        {`{"labels":{"a b":"c"}}`, "must not be empty or contain white space"},
 		"Owner":           {`{"annotations":{"apiplatform.crossplane.io/owner":"x"}}`, "set by the provider"},
 		"ArtifactID":      {`{"annotations":{"gateway.api-platform.wso2.com/artifact-id":"x"}}`, "can overwrite another API"},
-		"VhostSentinel":   {`{"vhosts":{"main":"_gateway_default_"}}`, "vhosts.main"},
+		"VhostDefault":    {`{"vhosts":{"main":"_gateway_default_"}}`, ""},
+		"VhostInAList":    {`{"vhosts":{"main":"a.example.org;_gateway_default_"}}`, "vhosts.main"},
 		"State":           {`{"deploymentState":"off"}`, "deploymentState"},
 		"Accepted":        {`{"displayName":"{{ env \"X\" }}","vhosts":{"main":"*","sandbox":"sandbox-*"},"policies":[{"name":"a","params":{"x":[1,2.0,null]}}]}`, ""},
 	}

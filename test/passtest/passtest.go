@@ -134,6 +134,11 @@ func (e Each) ObserveSubscriptionPlan(ctx context.Context, _ connection.Look, id
 	return e.GetSubscriptionPlan(ctx, id)
 }
 
+// ObserveSubscriptionPlanByName reads a plan by its name.
+func (e Each) ObserveSubscriptionPlanByName(ctx context.Context, _ connection.Look, name string) (*gateway.SubscriptionPlan, error) {
+	return connection.ReadPlanByName(ctx, e.Client, name)
+}
+
 // ObserveRestAPI reads an API.
 func (e Each) ObserveRestAPI(ctx context.Context, _ connection.Look, handle string) (*connection.ObservedRestAPI, error) {
 	return connection.ReadRestAPI(ctx, e.Client, handle)

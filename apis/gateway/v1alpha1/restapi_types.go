@@ -119,8 +119,10 @@ type UpstreamTarget struct {
 	// +kubebuilder:validation:Pattern=`^([hH][tT][tT][pP][sS]?://[^\s/?#]+/?|.*\{\{.+\}\}.*)$`
 	URL string `json:"url"`
 
-	// Weight of this target among the others, 0 to 100. The gateway stores it and
-	// for now sends all requests to the first target.
+	// Weight of this target among the others, 0 to 100. It counts only where a
+	// policy picks the upstream definition, and a target of weight 0 still gets
+	// requests. An upstream that names the definition in ref sends all requests to
+	// the first target.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
@@ -155,7 +157,7 @@ type UpstreamDefinition struct {
 	// +optional
 	Timeout *UpstreamTimeout `json:"timeout,omitempty"`
 
-	// Upstreams are the addresses of this backend.
+	// Upstreams are the addresses of this backend, all http or all https.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=atomic
@@ -166,18 +168,20 @@ type UpstreamDefinition struct {
 type VirtualHosts struct {
 	// Main is one or more host names for production traffic, separated by
 	// semicolons, for example api.example.com;*.example.org. The first one is the
-	// primary one; * stands for any.
+	// primary one; * stands for any, and _gateway_default_ alone for the
+	// gateway's default host.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
-	// +kubebuilder:validation:Pattern=`^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$`
+	// +kubebuilder:validation:Pattern=`^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$`
 	Main string `json:"main"`
 
-	// Sandbox is a host name for sandbox traffic. Left out beside main, there is
-	// none.
+	// Sandbox is the host name under which upstream.sandbox is served. It must
+	// differ from those in main. Left out or _gateway_default_, it is the gateway's
+	// default, usually sandbox-*.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:Pattern=`^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$`
+	// +kubebuilder:validation:Pattern=`^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$`
 	Sandbox *string `json:"sandbox,omitempty"`
 }
 

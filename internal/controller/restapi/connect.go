@@ -42,6 +42,8 @@ type api interface {
 	CreateRestAPI(ctx context.Context, w gateway.RestAPIWrite) (*gateway.RestAPI, error)
 	UpdateRestAPI(ctx context.Context, handle string, w gateway.RestAPIWrite) (*gateway.RestAPI, error)
 	DeleteRestAPI(ctx context.Context, handle string) error
+	ServesMixedSchemes() bool
+	ListRestAPIs(ctx context.Context) ([]gateway.RestAPI, error)
 	ListSubscriptionPlans(ctx context.Context) ([]gateway.SubscriptionPlan, error)
 	ListSubscriptions(ctx context.Context, f gateway.SubscriptionFilter) ([]gateway.Subscription, error)
 }
@@ -50,6 +52,7 @@ type api interface {
 type memory struct {
 	incumbents ownership.Incumbents
 	contests   contest.Contests
+	grace      kind.CreationGrace
 }
 
 // connect returns the client for one pass.

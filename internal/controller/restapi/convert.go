@@ -53,7 +53,30 @@ func write(handle string, p v1alpha1.RestApiParameters, plans []string, owner st
 		return out, errors.Wrap(err, "cannot decode forProvider")
 	}
 	out.Spec.SubscriptionPlans = slices.Clone(plans)
+	out.Spec.Vhosts = withoutDefaults(out.Spec.Vhosts)
 	return out, nil
+}
+
+// gatewayDefault stands for the gateway's default host.
+const gatewayDefault = "_gateway_default_"
+
+// withoutDefaults leaves out the virtual hosts that ask for the default, which means the same.
+// The gateway resolves the placeholder on create only: an update would store it as a host name.
+func withoutDefaults(v *gateway.Vhosts) *gateway.Vhosts {
+	if v == nil {
+		return nil
+	}
+	out := *v
+	if out.Main == gatewayDefault {
+		out.Main = ""
+	}
+	if out.Sandbox == gatewayDefault {
+		out.Sandbox = ""
+	}
+	if out == (gateway.Vhosts{}) {
+		return nil
+	}
+	return &out
 }
 
 // keep adds to a write what a spec cannot express but a full replacement would

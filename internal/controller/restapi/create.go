@@ -45,6 +45,7 @@ func (e *external) Create(ctx context.Context, mg *v1alpha1.RestApi) (managed.Ex
 	}
 	_, err := e.CreateRestAPI(ctx, f.want)
 	if err == nil {
+		e.memory.grace.Start(mg.GetUID(), e.now())
 		e.tellRecreated(mg)
 		e.keepRecord(mg)
 		return managed.ExternalCreation{}, nil
@@ -103,11 +104,13 @@ func (e *external) conflict(ctx context.Context, mg *v1alpha1.RestApi) error {
 	return e.refuse(mg, v1alpha1.ReasonConflict, handleTaken(f.handle))
 }
 
-// takeOver replaces an API that is there, mark included.
+// takeOver replaces an API that is there, owner annotation included, if the management policies
+// allow an update.
 func (e *external) takeOver(ctx context.Context, mg *v1alpha1.RestApi) error {
-	f := e.found
-	if _, err := e.UpdateRestAPI(ctx, f.handle, keep(f.want, f.got)); err != nil {
-		return e.failed(mg, err, xpv2.Creating())
+	if f := e.found; e.policies.ShouldUpdate() {
+		if _, err := e.UpdateRestAPI(ctx, f.handle, keep(f.want, f.got)); err != nil {
+			return e.failed(mg, err, xpv2.Creating())
+		}
 	}
 	e.tellAdopted(mg)
 	e.keepRecord(mg)

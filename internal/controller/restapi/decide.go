@@ -93,7 +93,11 @@ type situation struct {
 	sameCreation bool
 	// observeOnly is whether nothing may be written.
 	observeOnly bool
-	deleting    bool
+
+	// mayNotUpdate is whether an API that is there must stay as it is.
+	mayNotUpdate bool
+
+	deleting bool
 }
 
 // An action is what is to be done.
@@ -142,7 +146,9 @@ func decide(s situation) verdict {
 		return verdict{action: refuse, reason: v1alpha1.ReasonConflict, message: handleTaken(s.handle)}
 	case s.mark == unmarked && held:
 		return verdict{action: manage}
-	case s.mark == former && s.takeover:
+	case s.takeover && s.mayNotUpdate && s.mark != unmarked && !s.elsewhere():
+		return verdict{action: refuse, reason: v1alpha1.ReasonConflict, message: takeoverNeedsUpdate(s.handle)}
+	case s.mark == former && s.takeover && !s.mayNotUpdate:
 		return verdict{action: take}
 	case s.mark == former:
 		return verdict{action: refuse, reason: v1alpha1.ReasonConflict, message: markedBefore(s.handle)}
@@ -213,6 +219,10 @@ func handleChanged(from, to string) string {
 // another: who has it is nobody else's business.
 func handleTaken(handle string) string {
 	return "the handle \"" + handle + "\" is taken at the gateway; choose another one with the annotation crossplane.io/external-name, or give this object another name"
+}
+
+func takeoverNeedsUpdate(handle string) string {
+	return "the API \"" + handle + "\" at the gateway has another owner annotation, and a takeover has to replace the API; add Update to spec.managementPolicies, or choose another handle with the annotation crossplane.io/external-name"
 }
 
 // markedBefore says how to go on with what was this object's elsewhere.

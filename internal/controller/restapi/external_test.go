@@ -1206,8 +1206,7 @@ func TestManagementPolicies(t *testing.T) {
 	})
 }
 
-// Every set of policies that the runtime accepts does what it says, and nothing else. What is
-// there is taken over by a create as well.
+// Every set of policies that the runtime accepts does what it says, and nothing else.
 //
 // contract: S34
 func TestPolicySets(t *testing.T) {
@@ -1232,7 +1231,7 @@ func TestPolicySets(t *testing.T) {
 			for range 3 {
 				_, _ = b.pass(mg)
 			}
-			if o := b.owner("library"); (o == mine) != (tc.Create || tc.Update) {
+			if o := b.owner("library"); (o == mine) != tc.Update {
 				t.Errorf("its owner is %q", o)
 			}
 			if name == passtest.Paused {

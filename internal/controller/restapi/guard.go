@@ -24,11 +24,16 @@ import (
 )
 
 // guard looks after an API whose managed resource was refused and is left alone.
-// It returns true once there is something to do: the handle is free or ours, or
-// the API is gone, or somebody wrote it.
+// It returns true once there is something to do: the handle is free or ours, the
+// display name is free, the API is gone, or somebody wrote it.
 func (e *external) guard(ctx context.Context, mg *v1alpha1.RestApi) (bool, error) {
 	refused := mg.Status.GetCondition(v1alpha1.TypeApplied)
-	if !mg.Status.Deployed && (refused.Reason != v1alpha1.ReasonConflict || refused.Message == nameTaken) {
+	if refused.Message == nameTaken {
+		if free, err := e.nameIsFree(ctx, mg.Spec.ForProvider); free || err != nil || !mg.Status.Deployed {
+			return free, err
+		}
+	}
+	if !mg.Status.Deployed && refused.Reason != v1alpha1.ReasonConflict {
 		return false, nil
 	}
 	mg = mg.DeepCopy()

@@ -130,10 +130,16 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.RestApi) (*finding, er
 		// The ID is about to be recorded, and what was read for all may be older than it.
 		e.lookAs = e.lookAs.Closer()
 	}
+	lagging := e.memory.grace.Wait(mg.GetUID(), e.now())
+	if lagging != nil {
+		e.lookAs = e.lookAs.Closer()
+	}
 	observed, err := e.ObserveRestAPI(ctx, e.lookAs, f.handle)
 	switch {
 	case gateway.ReasonOf(err) == gateway.ReasonUnsafeID && !meta.WasDeleted(mg):
 		return nil, e.refuse(mg, v1alpha1.ReasonRefused, err.Error())
+	case gateway.IsAbsent(err) && lagging != nil:
+		return nil, lagging
 	case gateway.IsAbsent(err):
 		f.got = nil
 		if s.heldHere, err = e.recordedHere(ctx, mg, f.handle, nil); err != nil {
@@ -143,6 +149,7 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.RestApi) (*finding, er
 		conditions.Set(mg, conditions.Unknown(err))
 		return nil, err
 	default:
+		e.memory.grace.End(mg.GetUID())
 		f.got = &observed.RestAPI
 		if observed.Listed {
 			f.how = fromList
@@ -158,7 +165,7 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.RestApi) (*finding, er
 			return nil, err
 		}
 	}
-	if f.baseline != nil && !s.deleting && (!s.present || s.mark != ours && !hasSeen(mg, f.got)) {
+	if f.baseline != nil && (!s.present || s.mark != ours && !hasSeen(mg, f.got)) {
 		// Nothing here shows that this is still the gateway of the record.
 		if err := e.at.Identify(ctx, e, f.baseline.GatewayID); err != nil {
 			conditions.Set(mg, conditions.Unknown(err))
@@ -200,9 +207,10 @@ func (e *external) situation(mg *v1alpha1.RestApi, f *finding) situation {
 		preset:   f.preset,
 		accepted: e.at.Accepted,
 		// What cannot be marked is not taken from anybody.
-		takeover:    mg.Spec.AdoptionPolicy == v1alpha1.RestApiAdoptionTakeover && (e.policies.ShouldCreate() || e.policies.ShouldUpdate()),
-		observeOnly: !e.policies.ShouldCreate() && !e.policies.ShouldUpdate() && !e.policies.ShouldDelete(),
-		deleting:    meta.WasDeleted(mg),
+		takeover:     mg.Spec.AdoptionPolicy == v1alpha1.RestApiAdoptionTakeover && (e.policies.ShouldCreate() || e.policies.ShouldUpdate()),
+		observeOnly:  !e.policies.ShouldCreate() && !e.policies.ShouldUpdate() && !e.policies.ShouldDelete(),
+		mayNotUpdate: !e.policies.ShouldUpdate(),
+		deleting:     meta.WasDeleted(mg),
 	}
 	if f.baseline != nil {
 		s.recorded, s.sameGateway = f.baseline.ID, e.at.Recorded(f.baseline.Endpoint, f.baseline.GatewayID)
@@ -401,8 +409,8 @@ func (e *external) prepareCreate(ctx context.Context, mg *v1alpha1.RestApi) (man
 // the management policies allow one; else an update.
 func (e *external) prepareTake(ctx context.Context, mg *v1alpha1.RestApi) (managed.ExternalObservation, error) {
 	f := e.found
-	if !e.policies.ShouldCreate() && !e.policies.ShouldUpdate() {
-		// It may be deleted with this object, but not marked: recorded is enough.
+	if !e.policies.ShouldUpdate() {
+		// The owner annotation would take an update, so the record alone has to do.
 		if err := e.hold(ctx, mg); err != nil {
 			return managed.ExternalObservation{}, err
 		}
@@ -447,8 +455,12 @@ func (e *external) wish(ctx context.Context, mg *v1alpha1.RestApi, wait bool) er
 	return err
 }
 
-// admit what is about to be written, as far as the configuration has a say in that.
+// admit refuses to write an API that the gateway would not serve, or that the configuration
+// forbids.
 func (e *external) admit(mg *v1alpha1.RestApi) error {
+	if why := notServed(e.found.want.Spec, e.ServesMixedSchemes()); why != "" {
+		return e.refuse(mg, v1alpha1.ReasonRefused, why)
+	}
 	if !e.at.ExpressionsDenied {
 		return nil
 	}
@@ -564,9 +576,14 @@ func (e *external) compare(ctx context.Context, mg *v1alpha1.RestApi) (managed.E
 	return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, nil
 }
 
-// settle says that all is as asked for, but for plans that cannot be found.
+// settle reports that the gateway has the spec. The API is Ready unless a plan cannot be found
+// or the gateway does not serve it.
 func (e *external) settle(mg *v1alpha1.RestApi) {
-	if v := e.found.verdict; v.reason != "" {
+	v := e.found.verdict
+	if why := notServed(e.found.want.Spec, e.ServesMixedSchemes()); why != "" {
+		v.reason, v.message = v1alpha1.ReasonRefused, why
+	}
+	if v.reason != "" {
 		conditions.Set(mg, conditions.NotApplied(v.reason, v.message), xpv2.Unavailable().WithMessage(v.message))
 		return
 	}

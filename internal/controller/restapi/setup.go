@@ -57,9 +57,11 @@ func newKind(kube client.Client) *kind.Kind[*v1alpha1.RestApi] {
 		Client: func(ctx context.Context, _ *v1alpha1.RestApi, env kind.Environment) (managed.TypedExternalClient[*v1alpha1.RestApi], error) {
 			return connect(ctx, env, m)
 		},
-		Needs:  []schema.GroupVersionKind{v1alpha1.SubscriptionPlanGroupVersionKind},
-		Holds:  holds,
-		Causes: func(ctx context.Context, mg *v1alpha1.RestApi) string { return causes(ctx, kube, mg) },
+		Needs:    []schema.GroupVersionKind{v1alpha1.SubscriptionPlanGroupVersionKind},
+		Holds:    holds,
+		Occupies: occupies,
+		Awaits:   awaits,
+		Causes:   func(ctx context.Context, mg *v1alpha1.RestApi) string { return causes(ctx, kube, mg) },
 		Guard: func(ctx context.Context, mg *v1alpha1.RestApi, env kind.Environment) (bool, error) {
 			e, err := connect(ctx, env, m)
 			if err != nil {
@@ -70,6 +72,7 @@ func newKind(kube client.Client) *kind.Kind[*v1alpha1.RestApi] {
 		Forget: func(uid types.UID) {
 			m.incumbents.Forget(uid)
 			m.contests.Forget(uid)
+			m.grace.End(uid)
 		},
 		Index: index,
 	}

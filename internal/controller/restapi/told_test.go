@@ -19,6 +19,7 @@ package restapi
 import (
 	"net/http"
 	"testing"
+	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
@@ -35,6 +36,7 @@ func TestToldHowItIsHeld(t *testing.T) {
 	const created = "CreatedExternalResource"
 	saidGone := func(b *bench) {
 		b.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet}, emulator.Status(http.StatusNotFound, "RestAPI with handle 'books' not found")))
+		b.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet}, emulator.Raw(http.StatusOK, "application/json", `{"status":"success","count":0,"apis":[]}`)))
 	}
 	takeoverUnanswered := func(b *bench, mg *v1alpha1.RestApi) {
 		b.Gateway.AddAPI("books")
@@ -82,6 +84,7 @@ func TestToldHowItIsHeld(t *testing.T) {
 			mg:     managedBooks(),
 			before: func(b *bench, mg *v1alpha1.RestApi) {
 				_, _ = b.pass(mg)
+				b.Advance(time.Minute)
 				saidGone(b)
 			},
 			want: map[string]int{created: 2},
