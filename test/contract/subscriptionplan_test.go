@@ -299,7 +299,7 @@ func TestPlanDrift(t *testing.T) {
 	})
 }
 
-// What the gateway cannot clear cannot be removed.
+// The API server refuses what no gateway takes.
 //
 // contract: P2, P3
 // case: W13, W16
@@ -334,16 +334,6 @@ func TestPlanAdmission(t *testing.T) {
 		p.Spec.ForProvider.ExpiryTime = &metav1.Time{Time: time.Now().Add(time.Hour)}
 		w.create(p)
 		w.ready(p)
-		err := tryEdit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
-			p.Spec.ForProvider.ThrottleLimitCount, p.Spec.ForProvider.ThrottleLimitUnit = nil, nil
-		})
-		if !kerrors.IsInvalid(err) || !strings.Contains(err.Error(), "not clear it") {
-			t.Errorf("want a refusal with the reason, got %v", err)
-		}
-		err = tryEdit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.ExpiryTime = nil })
-		if !kerrors.IsInvalid(err) || !strings.Contains(err.Error(), "not clear it") {
-			t.Errorf("want a refusal with the reason, got %v", err)
-		}
 		later := time.Now().Add(2 * time.Hour).Truncate(time.Second)
 		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
 			p.Spec.ForProvider.ThrottleLimitCount, p.Spec.ForProvider.ExpiryTime = ptr(int64(6)), &metav1.Time{Time: later}

@@ -60,9 +60,9 @@ const (
 	SubscriptionPlanInactive SubscriptionPlanStatusValue = "INACTIVE"
 )
 
-// SubscriptionPlanParameters are what is asked of the gateway. What is left out
-// is not sent: a new plan gets the gateway's default, an existing one keeps what
-// it has.
+// SubscriptionPlanParameters are what is asked of the gateway. For a field that
+// is left out, a new plan gets the gateway's default and an imported one keeps
+// its value.
 // +kubebuilder:validation:XValidation:rule="has(self.throttleLimitCount) == has(self.throttleLimitUnit)",message="throttleLimitCount and throttleLimitUnit must be given together or not at all"
 type SubscriptionPlanParameters struct {
 	// PlanName of the plan, unique on the gateway. APIs list the plans they offer
@@ -87,11 +87,12 @@ type SubscriptionPlanParameters struct {
 	// +optional
 	StopOnQuotaReach *bool `json:"stopOnQuotaReach,omitempty"`
 
-	// ThrottleLimitCount is how many requests one subscription may make per
-	// throttleLimitUnit: at least 1, at most 2^53, which is what survives JSON
-	// exactly. Left out together with the unit, a new plan does not throttle. The
-	// gateway can change a limit but not remove it, so once the plan is deployed
-	// it cannot be removed here either.
+	// ThrottleLimitCount is how many requests one token may make to one API per
+	// throttleLimitUnit, from 1 to 2^53; a gateway on Postgres or SQL Server takes
+	// at most 2147483647. Each router counts for itself, in memory, and starts anew
+	// after a restart or two idle hours. Left out together with the unit, a new
+	// plan does not throttle. Removing both clears the limit where the gateway can;
+	// a legacy gateway keeps it, and the condition Applied says so.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=9007199254740992
@@ -101,19 +102,19 @@ type SubscriptionPlanParameters struct {
 	// +optional
 	ThrottleLimitUnit *ThrottleLimitUnit `json:"throttleLimitUnit,omitempty"`
 
-	// ExpiryTime is when the plan ceases to be valid, for example
-	// 2026-12-31T23:59:59Z. Left out, a new plan does not expire. The gateway can
-	// change it but not remove it, so once the plan is deployed it cannot be
-	// removed here either.
+	// ExpiryTime is a date that the gateway stores and does not enforce, for
+	// example 2026-12-31T23:59:59Z: subscriptions go on working after it, and new
+	// ones are accepted. Removing it clears it where the gateway can; a legacy
+	// gateway keeps it, and the condition Applied says so.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Pattern=`^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$`
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970",message="expiryTime must be a point in time as in RFC 3339, for example 2026-12-31T23:59:59Z"
 	ExpiryTime *metav1.Time `json:"expiryTime,omitempty"`
 
-	// Status ACTIVE lets subscriptions use the plan. INACTIVE refuses new ones.
-	// Left out, a plan that was created here is ACTIVE, and one that was imported
-	// stays as it is.
+	// Status ACTIVE lets subscriptions use the plan. INACTIVE refuses new ones, and
+	// existing ones go on working. Left out, a plan that was created here is
+	// ACTIVE, and one that was imported stays as it is.
 	// +optional
 	Status *SubscriptionPlanStatusValue `json:"status,omitempty"`
 }
@@ -176,7 +177,8 @@ type SubscriptionPlanSpec struct {
 	// it alone. IfUnique takes it over, unless another managed resource holds
 	// it, and applies the spec to it. It has no effect once the plan is
 	// deployed. A plan that was created here, but whose ID got lost with the
-	// gateway's answer, is found again whatever the policy.
+	// gateway's answer, is found again whatever the policy. So is a plan in use
+	// taken over from a SubscriptionPlan in this namespace that is being deleted.
 	// +optional
 	// +kubebuilder:default=Never
 	AdoptionPolicy SubscriptionPlanAdoptionPolicy `json:"adoptionPolicy,omitempty"`
@@ -204,13 +206,20 @@ type SubscriptionPlanStatus struct {
 	// +optional
 	CreateAttempt *CreateAttempt `json:"createAttempt,omitempty"`
 
+	// Specified names which of throttleLimitCount and expiryTime the spec has set.
+	// A field that is removed from the spec stays here until the gateway has
+	// cleared it.
+	// +optional
+	// +listType=atomic
+	Specified []string `json:"specified,omitempty"`
+
 	// AtProvider is what the gateway says about the plan.
 	// +optional
 	AtProvider SubscriptionPlanObservation `json:"atProvider,omitempty"`
 }
 
-// A SubscriptionPlan sets a limit and an expiry for the subscriptions that use
-// it, and can be offered by any API on the gateway.
+// A SubscriptionPlan sets a limit for the subscriptions that use it, and can be
+// offered by any API on the gateway.
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status
@@ -219,12 +228,10 @@ type SubscriptionPlanStatus struct {
 // +kubebuilder:printcolumn:name="SYNCED",type="string",JSONPath=".status.conditions[?(@.type=='Synced')].status"
 // +kubebuilder:printcolumn:name="EXTERNAL-NAME",type="string",JSONPath=".metadata.annotations.crossplane\\.io/external-name"
 // +kubebuilder:printcolumn:name="PLAN-NAME",type="string",JSONPath=".spec.forProvider.planName"
-// +kubebuilder:printcolumn:name="LIMIT",type="integer",JSONPath=".spec.forProvider.throttleLimitCount"
-// +kubebuilder:printcolumn:name="PER",type="string",JSONPath=".spec.forProvider.throttleLimitUnit"
+// +kubebuilder:printcolumn:name="LIMIT",type="integer",JSONPath=".status.atProvider.throttleLimitCount"
+// +kubebuilder:printcolumn:name="PER",type="string",JSONPath=".status.atProvider.throttleLimitUnit"
 // +kubebuilder:printcolumn:name="STATUS",type="string",JSONPath=".status.atProvider.status"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
-// +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.throttleLimitCount) || has(self.spec.forProvider.throttleLimitCount)",fieldPath=".spec.forProvider.throttleLimitCount",reason=FieldValueForbidden,message="throttleLimitCount and throttleLimitUnit cannot be removed once the plan is deployed: the gateway can change a limit but not clear it. Set another limit, or create another plan"
-// +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.expiryTime) || has(self.spec.forProvider.expiryTime)",fieldPath=".spec.forProvider.expiryTime",reason=FieldValueForbidden,message="expiryTime cannot be removed once the plan is deployed: the gateway can change it but not clear it. Set a later time, or create another plan"
 type SubscriptionPlan struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`

@@ -842,6 +842,11 @@ func (in *SubscriptionPlanStatus) DeepCopyInto(out *SubscriptionPlanStatus) {
 		*out = new(CreateAttempt)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.Specified != nil {
+		in, out := &in.Specified, &out.Specified
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	in.AtProvider.DeepCopyInto(&out.AtProvider)
 }
 

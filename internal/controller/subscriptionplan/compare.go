@@ -62,8 +62,6 @@ type answer struct {
 func compare(p v1alpha1.SubscriptionPlanParameters, got *gateway.SubscriptionPlan, imported bool) answer {
 	a := answer{update: write(p)}
 	differ := func(field string) { a.differs = append(a.differs, "spec.forProvider."+field) }
-	var notes []string
-
 	if p.PlanName != got.PlanName {
 		differ("planName")
 	}
@@ -79,43 +77,32 @@ func compare(p v1alpha1.SubscriptionPlanParameters, got *gateway.SubscriptionPla
 		a.update.StopOnQuotaReach = &stop
 		differ("stopOnQuotaReach")
 	}
-	fields, note := compareLimits(p, got)
-	for _, f := range fields {
+	for _, f := range compareLimits(p, got) {
 		differ(f)
 	}
-	if note != "" {
-		notes = append(notes, note)
-	}
-	if status, note := compareStatus(p.Status, got.Status, imported); status != "" {
+	var status string
+	if status, a.note = compareStatus(p.Status, got.Status, imported); status != "" {
 		a.update.Status = status
 		differ("status")
-	} else if note != "" {
-		notes = append(notes, note)
 	}
-	a.note = strings.Join(notes, "; ")
 	return a
 }
 
-// compareLimits compares what the gateway can change but not clear.
-func compareLimits(p v1alpha1.SubscriptionPlanParameters, got *gateway.SubscriptionPlan) (differs []string, note string) {
-	var notes []string
+// compareLimits returns the fields of the limit and the expiry that the spec sets to other
+// values. Those that it leaves out are a matter of clear.go.
+func compareLimits(p v1alpha1.SubscriptionPlanParameters, got *gateway.SubscriptionPlan) (differs []string) {
 	if p.ThrottleLimitCount != nil && p.ThrottleLimitUnit != nil {
 		if got.ThrottleLimitCount == nil || *got.ThrottleLimitCount != *p.ThrottleLimitCount {
-			differs = append(differs, "throttleLimitCount")
+			differs = append(differs, fieldLimit)
 		}
 		if got.ThrottleLimitUnit != string(*p.ThrottleLimitUnit) {
 			differs = append(differs, "throttleLimitUnit")
 		}
-	} else if got.ThrottleLimitCount != nil {
-		notes = append(notes, "the plan has a throttle limit that is not in the spec and that the gateway cannot clear")
 	}
-	switch {
-	case p.ExpiryTime == nil && got.ExpiryTime != nil:
-		notes = append(notes, "the plan has an expiry time that is not in the spec and that the gateway cannot clear")
-	case p.ExpiryTime != nil && (got.ExpiryTime == nil || !sameInstant(p.ExpiryTime.Time, *got.ExpiryTime)):
-		differs = append(differs, "expiryTime")
+	if p.ExpiryTime != nil && (got.ExpiryTime == nil || !sameInstant(p.ExpiryTime.Time, *got.ExpiryTime)) {
+		differs = append(differs, fieldExpiry)
 	}
-	return differs, strings.Join(notes, "; ")
+	return differs
 }
 
 // compareStatus returns the status to write, or nothing if there is nothing to

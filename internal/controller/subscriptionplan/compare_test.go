@@ -109,11 +109,11 @@ func TestCompare(t *testing.T) {
 			},
 		},
 		"LimitNotAskedFor": {
-			reason: "A limit cannot be cleared, so that is not tried.",
+			reason: "Whether a limit is cleared depends on more than the spec.",
 			args: args{p: gold, got: with(func(p *gateway.SubscriptionPlan) {
 				p.ThrottleLimitCount, p.ThrottleLimitUnit = ptr(int64(5)), "Min"
 			})},
-			want: want{update: gateway.SubscriptionPlanWrite{PlanName: "Gold"}, note: true},
+			want: want{update: gateway.SubscriptionPlanWrite{PlanName: "Gold"}},
 		},
 		"ExpiryInAnotherZone": {
 			reason: "An expiry is an instant.",
@@ -124,9 +124,9 @@ func TestCompare(t *testing.T) {
 			want: want{update: gateway.SubscriptionPlanWrite{PlanName: "Gold", ExpiryTime: &expiry}},
 		},
 		"ExpiryNotAskedFor": {
-			reason: "An expiry cannot be cleared, so that is not tried.",
+			reason: "Whether an expiry is cleared depends on more than the spec.",
 			args:   args{p: gold, got: with(func(p *gateway.SubscriptionPlan) { p.ExpiryTime = &expiry })},
-			want:   want{update: gateway.SubscriptionPlanWrite{PlanName: "Gold"}, note: true},
+			want:   want{update: gateway.SubscriptionPlanWrite{PlanName: "Gold"}},
 		},
 		"BillingCleared": {
 			reason: "An empty billing plan clears it.",

@@ -42,6 +42,8 @@ type api interface {
 	// ObserveSubscriptionPlan returns a plan as it was read for all, or if need be for this
 	// pass.
 	ObserveSubscriptionPlan(ctx context.Context, l connection.Look, id string) (*gateway.SubscriptionPlan, error)
+	// ObserveSubscriptionPlanByName does the same by name, and returns nil if there is none.
+	ObserveSubscriptionPlanByName(ctx context.Context, l connection.Look, name string) (*gateway.SubscriptionPlan, error)
 	CreateSubscriptionPlan(ctx context.Context, p gateway.SubscriptionPlanWrite) (*gateway.SubscriptionPlan, error)
 	UpdateSubscriptionPlan(ctx context.Context, id string, p gateway.SubscriptionPlanWrite) (*gateway.SubscriptionPlan, error)
 	DeleteSubscriptionPlan(ctx context.Context, id string) error
@@ -56,6 +58,8 @@ type memory struct {
 	claims     ownership.Claims
 	incumbents ownership.Incumbents
 	contests   contest.Contests
+	grace      kind.CreationGrace
+	ignored    ignoredClears
 }
 
 // connect returns the client for one pass.
@@ -70,6 +74,7 @@ func connect(ctx context.Context, env kind.Environment, m *memory) (*external, e
 		lookAs:     env.Look,
 		confirming: env.Confirming,
 		at:         at,
+		generation: env.Gateway.Generation(),
 		kube:       env.Kube,
 		policies:   env.Policies,
 		events:     env.Recorder,
@@ -88,6 +93,7 @@ type external struct {
 	// confirming is whether the cache may not show yet what was recorded.
 	confirming bool
 	at         target.Target
+	generation connection.Generation
 	kube       client.Client
 	policies   managed.ManagementPoliciesChecker
 	events     event.Recorder

@@ -18,6 +18,9 @@ package subscriptionplan
 
 import (
 	"context"
+	"fmt"
+	"math"
+	"net/http"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -59,6 +62,7 @@ func (e *external) Create(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 		return managed.ExternalCreation{}, e.takeBack(ctx, mg, got)
 	}
 	if err == nil {
+		e.memory.grace.Start(mg.GetUID(), e.now())
 		e.tellRecreated(mg)
 		e.keepRecord(mg, got)
 		return managed.ExternalCreation{}, nil
@@ -66,7 +70,7 @@ func (e *external) Create(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 	if gateway.IsConflict(err) {
 		return managed.ExternalCreation{}, e.conflict(ctx, mg)
 	}
-	return managed.ExternalCreation{}, e.failed(mg, err, xpv2.Creating())
+	return managed.ExternalCreation{}, e.failed(ctx, mg, err, xpv2.Creating())
 }
 
 // takeBack a plan that was created again at what turns out to be another gateway. The object
@@ -125,16 +129,17 @@ func (e *external) conflict(ctx context.Context, mg *v1alpha1.SubscriptionPlan) 
 	return e.refuse(mg, f.verdict.reason, f.verdict.message)
 }
 
-// takeOver applies the spec to a plan that is there.
+// takeOver adopts a plan that is there, and applies the spec if the management policies allow
+// an update.
 func (e *external) takeOver(ctx context.Context, mg *v1alpha1.SubscriptionPlan) error {
 	f := e.found
 	if !e.memory.claims.Reserve(mg.GetUID(), seen(f.got, e.at), e.now()) {
 		e.release(mg)
 		return e.refuse(mg, v1alpha1.ReasonConflict, nameTaken(mg.Spec.ForProvider.PlanName))
 	}
-	if a := compare(mg.Spec.ForProvider, f.got, false); len(a.differs) > 0 {
+	if a := compare(mg.Spec.ForProvider, f.got, false); len(a.differs) > 0 && e.policies.ShouldUpdate() {
 		if _, err := e.UpdateSubscriptionPlan(ctx, f.got.ID, a.update); err != nil {
-			return e.failed(mg, err, xpv2.Creating())
+			return e.failed(ctx, mg, err, xpv2.Creating())
 		}
 	}
 	e.tellAdopted(mg)
@@ -158,19 +163,37 @@ func (e *external) release(mg *v1alpha1.SubscriptionPlan) {
 }
 
 // failed says why a write failed, and what that means for the next one.
-func (e *external) failed(mg *v1alpha1.SubscriptionPlan, err error, ready xpv2.Condition) error {
+func (e *external) failed(ctx context.Context, mg *v1alpha1.SubscriptionPlan, err error, ready xpv2.Condition) error {
 	if !gateway.MayHaveBeenApplied(err) && !e.found.pending {
 		refused(mg)
 		e.release(mg)
 	}
-	switch gateway.ReasonOf(err) {
-	case gateway.ReasonInvalid, gateway.ReasonMissingDependency, gateway.ReasonUnsafeID:
-		message := refusal(err)
-		ready = conditions.Explain(ready, message)
-		conditions.Set(mg, conditions.NotApplied(v1alpha1.ReasonRefused, message), ready)
-		return kind.Refuse(errors.New(message))
+	var message string
+	switch r := gateway.ReasonOf(err); {
+	case r == gateway.ReasonInvalid, r == gateway.ReasonMissingDependency, r == gateway.ReasonUnsafeID:
+		message = refusal(err)
+	case e.limitOverflows(ctx, mg.Spec.ForProvider, err):
+		message = fmt.Sprintf("spec.forProvider.throttleLimitCount is %d, and the gateway fails to store it; on Postgres and SQL Server it can be at most %d, so lower it or choose a shorter throttleLimitUnit", *mg.Spec.ForProvider.ThrottleLimitCount, math.MaxInt32)
 	default:
 		conditions.Set(mg, conditions.Unknown(err))
 		return err
 	}
+	conditions.Set(mg, conditions.NotApplied(v1alpha1.ReasonRefused, message), conditions.Explain(ready, message))
+	return kind.Refuse(errors.New(message))
+}
+
+// limitOverflows tells whether a write failed because its limit does not fit a 32-bit column.
+// The gateway answers that with the same bare 500 as an outage of its database, but it can
+// still list.
+func (e *external) limitOverflows(ctx context.Context, p v1alpha1.SubscriptionPlanParameters, err error) bool {
+	failure := gateway.AsError(err)
+	if p.ThrottleLimitCount == nil || *p.ThrottleLimitCount <= math.MaxInt32 || failure == nil || !failure.Envelope || failure.HTTPStatus != http.StatusInternalServerError {
+		return false
+	}
+	if got := e.found.got; got != nil && got.ThrottleLimitCount != nil && *got.ThrottleLimitCount > math.MaxInt32 {
+		// This database has room for it.
+		return false
+	}
+	_, err = e.ListSubscriptionPlans(ctx)
+	return err == nil
 }

@@ -163,7 +163,7 @@ func noSuchPlan(id, name string) string {
 
 func nameTaken(name string) string {
 	return "the plan name \"" + name + "\" is taken at the gateway; choose another spec.forProvider.planName, " +
-		"or set spec.adoptionPolicy to IfUnique to take over a plan that no other object holds"
+		"delete the SubscriptionPlan that this object replaces, or set spec.adoptionPolicy to IfUnique to take over a plan that no other object owns"
 }
 
 func renameClash(name string) string {

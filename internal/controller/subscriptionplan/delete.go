@@ -17,6 +17,7 @@ limitations under the License.
 package subscriptionplan
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -48,21 +49,25 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 	}
 	// A legacy gateway answers this like any failure of its database, so it is
 	// looked up.
-	n, uses := 0, "subscriptions"
-	subs, listErr := e.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
-	if listErr != nil {
-		return managed.ExternalDelete{}, listErr
+	n, listErr := e.subscriptionsOf(ctx, f.got.ID)
+	if listErr != nil || n == 0 {
+		return managed.ExternalDelete{}, cmp.Or(listErr, err)
 	}
-	for _, s := range subs {
-		if s.SubscriptionPlanID == f.got.ID {
-			n++
-		}
-	}
-	if n == 0 {
-		return managed.ExternalDelete{}, err
-	}
+	uses := "subscriptions"
 	if n == 1 {
 		uses = "subscription"
 	}
-	return managed.ExternalDelete{}, errors.Errorf("the plan is in use by %d %s and is deleted once they are gone or have another plan", n, uses)
+	return managed.ExternalDelete{}, errors.Errorf("the plan is in use by %d %s and is deleted once they are gone or have another plan; to keep it, create a SubscriptionPlan with the planName %q in this namespace", n, uses, f.got.PlanName)
+}
+
+// subscriptionsOf counts the subscriptions at the gateway that use a plan.
+func (e *external) subscriptionsOf(ctx context.Context, id string) (int, error) {
+	subs, err := e.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
+	n := 0
+	for _, s := range subs {
+		if s.SubscriptionPlanID == id {
+			n++
+		}
+	}
+	return n, err
 }

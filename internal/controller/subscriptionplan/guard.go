@@ -41,6 +41,12 @@ func (e *external) guard(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (bo
 		return !e.memory.contests.Vanishes(mg.GetUID(), e.now()), nil
 	case !mg.Status.Deployed || f.verdict.action != manage || refused == v1alpha1.ReasonGatewayChanged:
 		return f.verdict.action != refuse, nil
+	case refused == v1alpha1.ReasonConflict:
+		// A rename waits for the name.
+		listed, err := e.ListSubscriptionPlans(ctx)
+		if err != nil || byPlanName(listed, mg.Spec.ForProvider.PlanName) == nil {
+			return err == nil, err
+		}
 	}
 	return kind.WasWritten(mg.Status.AtProvider.UpdatedAt, observation(f.got, e.at, "").UpdatedAt), nil
 }

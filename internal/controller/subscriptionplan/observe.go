@@ -19,6 +19,7 @@ package subscriptionplan
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -27,6 +28,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
@@ -46,6 +48,9 @@ type finding struct {
 	// pending is whether an earlier create, which was not answered, may still be carried out:
 	// whatever a later one is answered.
 	pending bool
+	// predecessor is the UID of the owner whose plan passes to this managed resource, or "".
+	predecessor types.UID
+
 	// verdict on what is to be done, and answer to what is different.
 	verdict verdict
 	answer  answer
@@ -82,7 +87,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (
 	case take:
 		return e.prepareTake(ctx, mg)
 	case look:
-		return e.compare(mg)
+		return e.compare(ctx, mg)
 	case manage:
 		if meta.WasDeleted(mg) {
 			return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, e.putBack(ctx, mg)
@@ -110,10 +115,19 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (*fi
 		f.verdict = v
 		return f, nil
 	}
+
+	lagging := e.memory.grace.Wait(mg.GetUID(), e.now())
+	if lagging != nil {
+		e.lookAs = e.lookAs.Closer()
+	}
 	if err := e.look(ctx, mg, f); err != nil {
 		conditions.Set(mg, conditions.Unknown(err))
 		return nil, err
 	}
+	if f.got == nil && lagging != nil {
+		return nil, lagging
+	}
+	e.memory.grace.End(mg.GetUID())
 	if a := f.attempt; a != nil && f.how != byAttempt && a.AskedID != s.name && e.outstanding(mg, a) <= 0 {
 		// It is not about to be created any more, nor was it.
 		e.memory.claims.Release(mg.GetUID(), nameClaim(a.AskedID, e.at))
@@ -141,6 +155,7 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (*fi
 	}
 	s.sameName = f.got != nil && f.got.PlanName == s.name
 	s.found = f.how
+	s.adopt = s.adopt || f.predecessor != ""
 	f.verdict = decide(s)
 	return f, nil
 }
@@ -152,13 +167,18 @@ func (e *external) situation(mg *v1alpha1.SubscriptionPlan, f *finding) situatio
 		accepted:     e.at.Accepted,
 		found:        absent,
 		adopt:        mg.Spec.AdoptionPolicy == v1alpha1.SubscriptionPlanAdoptionIfUnique,
-		observeOnly:  !e.policies.ShouldCreate() && !e.policies.ShouldUpdate() && !e.policies.ShouldDelete(),
+		observeOnly:  e.observesOnly(),
 		deleting:     meta.WasDeleted(mg),
 	}
 	if f.baseline != nil {
 		s.recorded, s.sameGateway = f.baseline.ID, e.at.Recorded(f.baseline.Endpoint, f.baseline.GatewayID)
 	}
 	return s
+}
+
+// observesOnly tells whether the management policies allow no write at all.
+func (e *external) observesOnly() bool {
+	return !e.policies.ShouldCreate() && !e.policies.ShouldUpdate() && !e.policies.ShouldDelete()
 }
 
 // look for the plan: under its ID, if it has one, else under the name that was
@@ -213,12 +233,23 @@ func (e *external) lookByID(ctx context.Context, f *finding, id string) (bool, e
 
 // lookByName looks for what our own create made, or for what has the name in the spec.
 func (e *external) lookByName(ctx context.Context, mg *v1alpha1.SubscriptionPlan, f *finding) error {
+	if e.observesOnly() && f.baseline == nil && !open(f.attempt) {
+		// Nothing is written, so the cached list that all observers share will do.
+		got, err := e.ObserveSubscriptionPlanByName(ctx, e.lookAs, mg.Spec.ForProvider.PlanName)
+		if got != nil {
+			f.how, f.got, e.at.GatewayID = byName, got, got.GatewayID
+		}
+		return err
+	}
 	all, err := e.ListSubscriptionPlans(ctx)
 	if err != nil {
 		return err
 	}
 	e.at.Heard(all)
-	if got := madeBy(mg, f.attempt, e.at.Endpoint, all); got != nil {
+	if i := slices.IndexFunc(all, func(p gateway.SubscriptionPlan) bool { return f.baseline != nil && p.ID == f.baseline.ID }); i >= 0 {
+		// The read by ID lagged.
+		f.how, f.got = byID, &all[i]
+	} else if got := madeBy(mg, f.attempt, e.at.Endpoint, all); got != nil {
 		f.how, f.got = byAttempt, got
 	} else if got := byPlanName(all, mg.Spec.ForProvider.PlanName); got != nil {
 		f.how, f.got = byName, got
@@ -319,6 +350,12 @@ func (e *external) prepareTake(ctx context.Context, mg *v1alpha1.SubscriptionPla
 		return managed.ExternalObservation{}, err
 	}
 	switch {
+	case f.predecessor != "":
+		// The record comes before any update: the predecessor goes once it sees a new owner.
+		f.attempt, mg.Status.AtProvider.Origin = nil, v1alpha1.OriginAdopted
+		o, err := e.manage(ctx, mg)
+		f.verdict.action = manage
+		return o, err
 	case e.policies.ShouldCreate():
 		// No create that it records made this.
 		e.leaveBehind(mg, kind.BecauseAsksElsewhere)
@@ -343,7 +380,7 @@ func (e *external) manage(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 	if err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	o, err := e.compare(mg)
+	o, err := e.compare(ctx, mg)
 	o.ResourceLateInitialized = filled
 	return o, err
 }
@@ -410,18 +447,24 @@ func (e *external) hold(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (fil
 		// An import: the user named the plan by its ID.
 		f.attempt = &record.Attempt{AskedID: mg.Spec.ForProvider.PlanName, Preset: true, Endpoint: e.at.Endpoint, Outcome: record.Refused}
 		record.WriteAttempt(mg, *f.attempt)
-		if e.policies.ShouldLateInitialize() {
-			want.LateInitialized = lateInitialize(&mg.Spec.ForProvider, f.got)
-		}
 	}
 	if f.attempt == nil {
-		f.attempt = &record.Attempt{AskedID: mg.Spec.ForProvider.PlanName, Endpoint: e.at.Endpoint, Outcome: record.Refused}
+		from := mg.Status.AtProvider.Origin
+		f.attempt = &record.Attempt{
+			AskedID: mg.Spec.ForProvider.PlanName, Endpoint: e.at.Endpoint, Outcome: record.Refused,
+			Preset: from == v1alpha1.OriginImported, AbsentBefore: from == v1alpha1.OriginCreated,
+		}
 		record.WriteAttempt(mg, *f.attempt)
+	}
+	// kubectl replace drops the filled fields together with the record, so they are filled again.
+	if stored == nil && f.how == byID && imported(f.attempt) && e.policies.ShouldLateInitialize() {
+		want.LateInitialized = lateInitialize(&mg.Spec.ForProvider, f.got)
+		filled = len(want.LateInitialized) > 0
 	}
 	record.Answer(mg)
 	meta.SetExternalName(mg, want.ID)
 	record.WriteBaseline(mg, want)
-	if filled = f.baseline == nil && len(want.LateInitialized) > 0; !filled {
+	if !filled {
 		if err := kind.RecordHeld(ctx, e.kube, mg); err != nil {
 			return false, errors.Wrap(err, "cannot record what is held")
 		}
@@ -431,9 +474,9 @@ func (e *external) hold(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (fil
 }
 
 // compare what is there with what is asked for.
-func (e *external) compare(mg *v1alpha1.SubscriptionPlan) (managed.ExternalObservation, error) {
+func (e *external) compare(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (managed.ExternalObservation, error) {
 	f := e.found
-	f.answer = compare(mg.Spec.ForProvider, f.got, imported(f.attempt))
+	f.answer = compare(mg.Spec.ForProvider, f.got, origin(mg, f.attempt) == v1alpha1.OriginImported)
 	before, wasInForce := mg.Status.AtProvider.UpdatedAt, kind.WasInForce(mg)
 	mg.Status.AtProvider, mg.Status.RefusedID = observation(f.got, e.at, origin(mg, f.attempt)), ""
 	mg.Status.Deployed = f.baseline != nil || f.verdict.action != look
@@ -449,7 +492,7 @@ func (e *external) compare(mg *v1alpha1.SubscriptionPlan) (managed.ExternalObser
 	if !e.policies.ShouldUpdate() {
 		conditions.Set(mg, xpv2.Available(), conditions.Drifted(f.answer.differs))
 		if len(f.answer.differs) == 0 {
-			conditions.Set(mg, conditions.Applied(f.answer.note))
+			conditions.Set(mg, conditions.Applied(e.notes(ctx, mg, f.got)))
 		} else {
 			conditions.Drop(&mg.Status.ConditionedStatus, v1alpha1.TypeApplied)
 		}
@@ -457,6 +500,8 @@ func (e *external) compare(mg *v1alpha1.SubscriptionPlan) (managed.ExternalObser
 	}
 	conditions.Drop(&mg.Status.ConditionedStatus, v1alpha1.TypeDrifted)
 
+	mg.Status.Specified = specified(mg.Status.Specified, mg.Spec.ForProvider, f.got)
+	f.answer.clear(e.toClear(mg, f.got))
 	if differs := f.answer.differs; len(differs) > 0 {
 		if e.memory.contests.Lost(mg.GetUID(), mg.GetGeneration(), differs, e.now()) {
 			return managed.ExternalObservation{}, e.giveWay(mg, conditions.Contested(differs))
@@ -468,7 +513,7 @@ func (e *external) compare(mg *v1alpha1.SubscriptionPlan) (managed.ExternalObser
 	}
 	e.memory.contests.Settled(mg.GetUID())
 	conditions.Drop(&mg.Status.ConditionedStatus, v1alpha1.TypeContested)
-	conditions.Set(mg, conditions.Applied(f.answer.note), xpv2.Available())
+	e.settle(ctx, mg, f.got)
 	return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, nil
 }
 

@@ -22,6 +22,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -36,7 +37,11 @@ func (e *external) taken(ctx context.Context, mg *v1alpha1.SubscriptionPlan, f *
 	if f.got == nil {
 		return false, nil
 	}
-	held, err := e.heldByOther(ctx, mg, f.got)
+	var err error
+	if f.predecessor, err = e.predecessor(ctx, mg, f); err != nil {
+		return false, err
+	}
+	held, err := e.heldByOther(ctx, mg, f.got, f.predecessor)
 	if err != nil || held {
 		return held, err
 	}
@@ -46,8 +51,9 @@ func (e *external) taken(ctx context.Context, mg *v1alpha1.SubscriptionPlan, f *
 	return e.askedByOther(ctx, mg, f.got)
 }
 
-// heldByOther tells whether another managed resource holds a plan, or is about to.
-func (e *external) heldByOther(ctx context.Context, mg *v1alpha1.SubscriptionPlan, got *gateway.SubscriptionPlan) (bool, error) {
+// heldByOther tells whether another managed resource than the predecessor holds a plan, or is
+// about to.
+func (e *external) heldByOther(ctx context.Context, mg *v1alpha1.SubscriptionPlan, got *gateway.SubscriptionPlan, predecessor types.UID) (bool, error) {
 	what := seen(got, e.at)
 	if e.memory.claims.Reserved(what, mg.GetUID(), e.now()) {
 		return true, nil
@@ -63,7 +69,7 @@ func (e *external) heldByOther(ctx context.Context, mg *v1alpha1.SubscriptionPla
 	var others []ownership.Holder
 	for i := range l.Items {
 		h, ok := holderOf(&l.Items[i], got)
-		if !ok || h.UID == mg.GetUID() || !h.Same(what) {
+		if !ok || h.UID == mg.GetUID() || predecessor != "" && h.UID == predecessor || !h.Same(what) {
 			continue
 		}
 		earned := h.BorneOut() || e.memory.incumbents.Of(h.Holding) == h.UID

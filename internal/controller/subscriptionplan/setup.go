@@ -19,8 +19,8 @@ limitations under the License.
 // The gateway picks the ID of a plan, so a create cannot simply be repeated: a
 // plan whose create was answered by nobody is found again by its name, which is
 // unique, as long as the attempt is on record, the name was free before and the plan
-// was created about then. An update is merged by the gateway, which can change a
-// throttle limit and an expiry time but not clear them.
+// was created about then. An update is merged by the gateway, and not every gateway
+// can clear a throttle limit or an expiry time.
 package subscriptionplan
 
 import (
@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -57,8 +58,10 @@ func newKind(kube client.Client) *kind.Kind[*v1alpha1.SubscriptionPlan] {
 		Client: func(ctx context.Context, _ *v1alpha1.SubscriptionPlan, env kind.Environment) (managed.TypedExternalClient[*v1alpha1.SubscriptionPlan], error) {
 			return connect(ctx, env, m)
 		},
-		Needs: []schema.GroupVersionKind{v1alpha1.SubscriptionGroupVersionKind},
-		Holds: holds,
+		Needs:    []schema.GroupVersionKind{v1alpha1.SubscriptionGroupVersionKind},
+		Holds:    holds,
+		Occupies: occupies,
+		Awaits:   awaits,
 		Guard: func(ctx context.Context, mg *v1alpha1.SubscriptionPlan, env kind.Environment) (bool, error) {
 			e, err := connect(ctx, env, m)
 			if err != nil {
@@ -68,6 +71,8 @@ func newKind(kube client.Client) *kind.Kind[*v1alpha1.SubscriptionPlan] {
 		},
 		Forget: func(uid types.UID) {
 			m.contests.Forget(uid)
+			m.grace.End(uid)
+			m.ignored.forget(uid)
 			m.claims.ReleaseAll(uid)
 			m.incumbents.Forget(uid)
 		},
@@ -76,7 +81,8 @@ func newKind(kube client.Client) *kind.Kind[*v1alpha1.SubscriptionPlan] {
 	}
 }
 
-// watch subscriptions that go: a plan that is to be deleted waits for them.
+// watch what a blocked deletion waits for: subscriptions that go or change their plan, and a
+// successor that takes the plan over.
 func watch(w kind.Watches, c client.Reader) {
 	plans := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
 		l := &v1alpha1.SubscriptionPlanList{}
@@ -92,10 +98,38 @@ func watch(w kind.Watches, c client.Reader) {
 		return waiting
 	})
 	w.Add(&v1alpha1.Subscription{}, plans, predicate.Funcs{
-		CreateFunc:  func(event.CreateEvent) bool { return false },
-		UpdateFunc:  func(event.UpdateEvent) bool { return false },
+		CreateFunc: func(event.CreateEvent) bool { return false },
+		UpdateFunc: func(e event.UpdateEvent) bool {
+			was := planID(e.ObjectOld)
+			return was != "" && was != planID(e.ObjectNew)
+		},
 		GenericFunc: func(event.GenericEvent) bool { return false },
 	})
+	w.Add(&v1alpha1.SubscriptionPlan{}, handler.Funcs{
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+			id := planID(e.ObjectNew)
+			l := &v1alpha1.SubscriptionPlanList{}
+			if id == "" || id == planID(e.ObjectOld) || c.List(ctx, l, client.MatchingFields{indexHolds: id}) != nil {
+				return
+			}
+			for i := range l.Items {
+				if meta.WasDeleted(&l.Items[i]) {
+					q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&l.Items[i])})
+				}
+			}
+		},
+	})
+}
+
+// planID is the ID of the plan in the status of a Subscription or SubscriptionPlan.
+func planID(o client.Object) string {
+	switch o := o.(type) {
+	case *v1alpha1.Subscription:
+		return o.Status.AtProvider.SubscriptionPlanID
+	case *v1alpha1.SubscriptionPlan:
+		return o.Status.AtProvider.ID
+	}
+	return ""
 }
 
 func index(ctx context.Context, indexer client.FieldIndexer) error {

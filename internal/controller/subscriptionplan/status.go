@@ -17,10 +17,18 @@ limitations under the License.
 package subscriptionplan
 
 import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/target"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -31,6 +39,48 @@ func refusal(err error) string {
 		return e.Refusal("plan")
 	}
 	return err.Error()
+}
+
+// settle sets the conditions of a plan that no update would change any further.
+func (e *external) settle(ctx context.Context, mg *v1alpha1.SubscriptionPlan, got *gateway.SubscriptionPlan) {
+	if fields := removed(mg.Status.Specified, mg.Spec.ForProvider, got); len(fields) > 0 {
+		message := fmt.Sprintf("spec.forProvider has no %s any more, but this gateway cannot clear a plan's limit or expiry time and still has %s; set a value again, or create another plan",
+			strings.Join(fields, " and "), values(fields, got))
+		conditions.Set(mg, conditions.NotApplied(v1alpha1.ReasonLegacyGateway, message), xpv2.Unavailable().WithMessage(message))
+		return
+	}
+	conditions.Set(mg, conditions.Applied(e.notes(ctx, mg, got)), xpv2.Available())
+}
+
+// notes are the message of the condition Applied while that is True.
+func (e *external) notes(ctx context.Context, mg *v1alpha1.SubscriptionPlan, got *gateway.SubscriptionPlan) string {
+	var notes []string
+	if fields := leftOver(mg.Spec.ForProvider, got); len(fields) > 0 {
+		notes = append(notes, fmt.Sprintf("the gateway has %s, which the spec does not set", values(fields, got)))
+	}
+	switch t := got.ExpiryTime; {
+	case t == nil:
+	case e.now().Before(*t):
+		kind.ReconcileAt(ctx, *t)
+	default:
+		notes = append(notes, fmt.Sprintf("the expiryTime %s has passed and is not enforced: the gateway only stores it; set status to INACTIVE to keep new subscriptions out, and suspend or revoke the existing ones", t.UTC().Format(time.RFC3339)))
+	}
+	if note := e.found.answer.note; note != "" {
+		notes = append(notes, note)
+	}
+	return strings.Join(notes, "; ")
+}
+
+// values describes the limit and the expiry time of a plan, as far as they are among the fields.
+func values(fields []string, got *gateway.SubscriptionPlan) string {
+	var all []string
+	if slices.Contains(fields, fieldLimit) {
+		all = append(all, fmt.Sprintf("a limit of %d per %s", *got.ThrottleLimitCount, got.ThrottleLimitUnit))
+	}
+	if slices.Contains(fields, fieldExpiry) {
+		all = append(all, "the expiry time "+got.ExpiryTime.UTC().Format(time.RFC3339))
+	}
+	return strings.Join(all, " and ")
 }
 
 // observation is what status shows of a plan.

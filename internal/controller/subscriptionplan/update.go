@@ -40,7 +40,7 @@ func (e *external) Update(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 		if d := f.answer.differs; len(d) > 0 {
 			conditions.Set(mg, conditions.Differs(d))
 		}
-		return managed.ExternalUpdate{}, e.failed(mg, err, xpv2.Unavailable())
+		return managed.ExternalUpdate{}, e.failed(ctx, mg, err, xpv2.Unavailable())
 	}
 	e.memory.contests.Wrote(mg.GetUID(), mg.GetGeneration(), f.answer.differs, e.now())
 	if f.verdict.action == take {
@@ -54,7 +54,11 @@ func (e *external) Update(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 	was := observation(f.got, e.at, "")
 	mg.Status.AtProvider.CreatedAt, mg.Status.AtProvider.CreationStamp = was.CreatedAt, was.CreationStamp
 	conditions.Drop(&mg.Status.ConditionedStatus, v1alpha1.TypeDrifted, v1alpha1.TypeContested)
-	conditions.Set(mg, conditions.Applied(f.answer.note), xpv2.Available())
+	if u := f.answer.update; u.ClearLimit && got.ThrottleLimitCount != nil || u.ClearExpiry && got.ExpiryTime != nil {
+		e.memory.ignored.record(mg, e.generation)
+	}
+	mg.Status.Specified = specified(mg.Status.Specified, mg.Spec.ForProvider, got)
+	e.settle(ctx, mg, got)
 	return managed.ExternalUpdate{}, nil
 }
 

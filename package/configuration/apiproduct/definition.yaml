@@ -458,7 +458,8 @@ spec:
                                     type: string
                                 type: object
                               upstreams:
-                                description: Upstreams are the addresses of this backend.
+                                description: Upstreams are the addresses of this backend,
+                                  all http or all https.
                                 items:
                                   description: An UpstreamTarget is one address of
                                     an upstream definition.
@@ -472,8 +473,10 @@ spec:
                                       type: string
                                     weight:
                                       description: |-
-                                        Weight of this target among the others, 0 to 100. The gateway stores it and
-                                        for now sends all requests to the first target.
+                                        Weight of this target among the others, 0 to 100. It counts only where a
+                                        policy picks the upstream definition, and a target of weight 0 still gets
+                                        requests. An upstream that names the definition in ref sends all requests to
+                                        the first target.
                                       format: int64
                                       maximum: 100
                                       minimum: 0
@@ -511,18 +514,20 @@ spec:
                               description: |-
                                 Main is one or more host names for production traffic, separated by
                                 semicolons, for example api.example.com;*.example.org. The first one is the
-                                primary one; * stands for any.
+                                primary one; * stands for any, and _gateway_default_ alone for the
+                                gateway's default host.
                               maxLength: 2048
                               minLength: 1
-                              pattern: ^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$
+                              pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$
                               type: string
                             sandbox:
                               description: |-
-                                Sandbox is a host name for sandbox traffic. Left out beside main, there is
-                                none.
+                                Sandbox is the host name under which upstream.sandbox is served. It must
+                                differ from those in main. Left out or _gateway_default_, it is the gateway's
+                                default, usually sandbox-*.
                               maxLength: 512
                               minLength: 1
-                              pattern: ^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
+                              pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
                               type: string
                           required:
                           - main
@@ -584,7 +589,8 @@ spec:
                         it alone. IfUnique takes it over, unless another managed resource holds
                         it, and applies the spec to it. It has no effect once the plan is
                         deployed. A plan that was created here, but whose ID got lost with the
-                        gateway's answer, is found again whatever the policy.
+                        gateway's answer, is found again whatever the policy. So is a plan in use
+                        taken over from a SubscriptionPlan in this namespace that is being deleted.
                       enum:
                       - Never
                       - IfUnique
@@ -602,10 +608,10 @@ spec:
                           type: string
                         expiryTime:
                           description: |-
-                            ExpiryTime is when the plan ceases to be valid, for example
-                            2026-12-31T23:59:59Z. Left out, a new plan does not expire. The gateway can
-                            change it but not remove it, so once the plan is deployed it cannot be
-                            removed here either.
+                            ExpiryTime is a date that the gateway stores and does not enforce, for
+                            example 2026-12-31T23:59:59Z: subscriptions go on working after it, and new
+                            ones are accepted. Removing it clears it where the gateway can; a legacy
+                            gateway keeps it, and the condition Applied says so.
                           format: date-time
                           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                           type: string
@@ -625,9 +631,9 @@ spec:
                             rule: self.matches(r'^[^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?$')
                         status:
                           description: |-
-                            Status ACTIVE lets subscriptions use the plan. INACTIVE refuses new ones.
-                            Left out, a plan that was created here is ACTIVE, and one that was imported
-                            stays as it is.
+                            Status ACTIVE lets subscriptions use the plan. INACTIVE refuses new ones, and
+                            existing ones go on working. Left out, a plan that was created here is
+                            ACTIVE, and one that was imported stays as it is.
                           enum:
                           - ACTIVE
                           - INACTIVE
@@ -639,11 +645,12 @@ spec:
                           type: boolean
                         throttleLimitCount:
                           description: |-
-                            ThrottleLimitCount is how many requests one subscription may make per
-                            throttleLimitUnit: at least 1, at most 2^53, which is what survives JSON
-                            exactly. Left out together with the unit, a new plan does not throttle. The
-                            gateway can change a limit but not remove it, so once the plan is deployed
-                            it cannot be removed here either.
+                            ThrottleLimitCount is how many requests one token may make to one API per
+                            throttleLimitUnit, from 1 to 2^53; a gateway on Postgres or SQL Server takes
+                            at most 2147483647. Each router counts for itself, in memory, and starts anew
+                            after a restart or two idle hours. Left out together with the unit, a new
+                            plan does not throttle. Removing both clears the limit where the gateway can;
+                            a legacy gateway keeps it, and the condition Applied says so.
                           format: int64
                           maximum: 9007199254740992
                           minimum: 1

@@ -33,10 +33,10 @@ spec:
     - jsonPath: .spec.forProvider.planName
       name: PLAN-NAME
       type: string
-    - jsonPath: .spec.forProvider.throttleLimitCount
+    - jsonPath: .status.atProvider.throttleLimitCount
       name: LIMIT
       type: integer
-    - jsonPath: .spec.forProvider.throttleLimitUnit
+    - jsonPath: .status.atProvider.throttleLimitUnit
       name: PER
       type: string
     - jsonPath: .status.atProvider.status
@@ -49,8 +49,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A SubscriptionPlan sets a limit and an expiry for the subscriptions that use
-          it, and can be offered by any API on the gateway.
+          A SubscriptionPlan sets a limit for the subscriptions that use it, and can be
+          offered by any API on the gateway.
         properties:
           apiVersion:
             description: |-
@@ -81,7 +81,8 @@ spec:
                   it alone. IfUnique takes it over, unless another managed resource holds
                   it, and applies the spec to it. It has no effect once the plan is
                   deployed. A plan that was created here, but whose ID got lost with the
-                  gateway's answer, is found again whatever the policy.
+                  gateway's answer, is found again whatever the policy. So is a plan in use
+                  taken over from a SubscriptionPlan in this namespace that is being deleted.
                 enum:
                 - Never
                 - IfUnique
@@ -99,10 +100,10 @@ spec:
                     type: string
                   expiryTime:
                     description: |-
-                      ExpiryTime is when the plan ceases to be valid, for example
-                      2026-12-31T23:59:59Z. Left out, a new plan does not expire. The gateway can
-                      change it but not remove it, so once the plan is deployed it cannot be
-                      removed here either.
+                      ExpiryTime is a date that the gateway stores and does not enforce, for
+                      example 2026-12-31T23:59:59Z: subscriptions go on working after it, and new
+                      ones are accepted. Removing it clears it where the gateway can; a legacy
+                      gateway keeps it, and the condition Applied says so.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
@@ -125,9 +126,9 @@ spec:
                       rule: self.matches(r'^[^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?$')
                   status:
                     description: |-
-                      Status ACTIVE lets subscriptions use the plan. INACTIVE refuses new ones.
-                      Left out, a plan that was created here is ACTIVE, and one that was imported
-                      stays as it is.
+                      Status ACTIVE lets subscriptions use the plan. INACTIVE refuses new ones, and
+                      existing ones go on working. Left out, a plan that was created here is
+                      ACTIVE, and one that was imported stays as it is.
                     enum:
                     - ACTIVE
                     - INACTIVE
@@ -139,11 +140,12 @@ spec:
                     type: boolean
                   throttleLimitCount:
                     description: |-
-                      ThrottleLimitCount is how many requests one subscription may make per
-                      throttleLimitUnit: at least 1, at most 2^53, which is what survives JSON
-                      exactly. Left out together with the unit, a new plan does not throttle. The
-                      gateway can change a limit but not remove it, so once the plan is deployed
-                      it cannot be removed here either.
+                      ThrottleLimitCount is how many requests one token may make to one API per
+                      throttleLimitUnit, from 1 to 2^53; a gateway on Postgres or SQL Server takes
+                      at most 2147483647. Each router counts for itself, in memory, and starts anew
+                      after a restart or two idle hours. Left out together with the unit, a new
+                      plan does not throttle. Removing both clears the limit where the gateway can;
+                      a legacy gateway keeps it, and the condition Applied says so.
                     format: int64
                     maximum: 9007199254740992
                     minimum: 1
@@ -387,24 +389,19 @@ spec:
                   RefusedID is the ID of a plan that is recorded in an annotation, and that
                   another managed resource holds.
                 type: string
+              specified:
+                description: |-
+                  Specified names which of throttleLimitCount and expiryTime the spec has set.
+                  A field that is removed from the spec stays here until the gateway has
+                  cleared it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec
         type: object
-        x-kubernetes-validations:
-        - fieldPath: .spec.forProvider.throttleLimitCount
-          message: 'throttleLimitCount and throttleLimitUnit cannot be removed once
-            the plan is deployed: the gateway can change a limit but not clear it.
-            Set another limit, or create another plan'
-          reason: FieldValueForbidden
-          rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.throttleLimitCount)
-            || has(self.spec.forProvider.throttleLimitCount)'
-        - fieldPath: .spec.forProvider.expiryTime
-          message: 'expiryTime cannot be removed once the plan is deployed: the gateway
-            can change it but not clear it. Set a later time, or create another plan'
-          reason: FieldValueForbidden
-          rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.expiryTime)
-            || has(self.spec.forProvider.expiryTime)'
     served: true
     storage: true
     subresources:

@@ -1,0 +1,187 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package contract
+
+import (
+	"fmt"
+	"math"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+)
+
+// limitedPlan is a SubscriptionPlan with a limit and an expiry time.
+func (w *world) limitedPlan(count int64, expiry time.Time) *gatewayv1alpha1.SubscriptionPlan {
+	p := w.plan("gold", "Gold")
+	f := &p.Spec.ForProvider
+	f.ThrottleLimitCount, f.ThrottleLimitUnit, f.ExpiryTime = &count, ptr(gatewayv1alpha1.ThrottleLimitUnitMin), &metav1.Time{Time: expiry}
+	return p
+}
+
+func removeLimitAndExpiry(p *gatewayv1alpha1.SubscriptionPlan) {
+	f := &p.Spec.ForProvider
+	f.ThrottleLimitCount, f.ThrottleLimitUnit, f.ExpiryTime = nil, nil, nil
+}
+
+// A limit and an expiry time that leave the spec are cleared, each for itself.
+//
+// contract: P2
+func TestPlanLimitIsCleared(t *testing.T) {
+	for name, imported := range map[string]bool{"Created": false, "Imported": true} {
+		t.Run(name, func(t *testing.T) {
+			in(t, emulator.InPlace, func(t *testing.T, w *world) {
+				p := w.limitedPlan(5, time.Now().Add(time.Hour))
+				if imported {
+					made, _ := w.gw.AddPlan("Gold")
+					meta.SetExternalName(p, made.ID)
+				}
+				w.createReady(p)
+
+				edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.ExpiryTime = nil })
+				w.ready(p)
+				if at := w.gw.Plans()[0]; at.ExpiryTime != nil || at.ThrottleLimitCount != 5 {
+					t.Errorf("want only the expiry time cleared, got %+v", at)
+				}
+				edit(w, p, removeLimitAndExpiry)
+				w.ready(p)
+				if at := w.gw.Plans()[0]; at.ThrottleLimitCount != 0 || at.ThrottleLimitUnit != "" {
+					t.Errorf("want the limit cleared, got %+v", at)
+				}
+				writes := w.writes()
+				w.polled(externalName(p), 3)
+				if n := w.writes() - writes; n != 0 {
+					t.Errorf("%d more writes", n)
+				}
+			})
+		})
+	}
+	t.Run("AddedByHand", func(t *testing.T) {
+		in(t, emulator.InPlace, func(_ *testing.T, w *world) {
+			p := w.plan("gold", "Gold")
+			w.createReady(p)
+			w.gw.Do(http.MethodPut, "/subscription-plans/"+externalName(p), map[string]any{"throttleLimitCount": 5, "throttleLimitUnit": "Min"})
+			w.eventually("it is cleared", func() error {
+				if at := w.gw.Plans()[0]; at.ThrottleLimitCount != 0 {
+					return fmt.Errorf("at the gateway: %+v", at)
+				}
+				return nil
+			})
+		})
+	})
+	t.Run("CameWithAnAdoptedPlan", func(t *testing.T) {
+		in(t, emulator.InPlace, func(t *testing.T, w *world) {
+			made, _ := w.gw.AddPlan("Gold")
+			w.gw.Do(http.MethodPut, "/subscription-plans/"+made.ID, map[string]any{"throttleLimitCount": 5, "throttleLimitUnit": "Min"})
+			p := w.plan("gold", "Gold")
+			p.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
+			w.create(p)
+			w.says(p, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, "a limit of 5 per Min")
+			if n := w.writes(); n != 0 {
+				t.Errorf("%d writes", n)
+			}
+		})
+	})
+}
+
+// A gateway that cannot clear them is asked once at most, and the plan says what it still has.
+//
+// contract: P2, A1
+func TestPlanLimitCannotBeCleared(t *testing.T) {
+	for name, o := range map[string]emulator.Options{
+		"Legacy":         {Generation: emulator.Legacy},
+		"InPlaceIgnores": {Generation: emulator.InPlace, IgnorePlanNulls: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(t, o)
+			p := w.limitedPlan(5, time.Date(2031, 1, 1, 0, 0, 0, 0, time.UTC))
+			w.createReady(p)
+
+			edit(w, p, removeLimitAndExpiry)
+			w.refused(p, gatewayv1alpha1.ReasonLegacyGateway)
+			w.says(p, xpv2.TypeReady, corev1.ConditionFalse, "a limit of 5 per Min", "2031-01-01T00:00:00Z")
+			w.polled(externalName(p), 5)
+			if n := w.gw.Count(planRequests(http.MethodPut)); n != 1 {
+				t.Errorf("%d PUTs", n)
+			}
+
+			// Other edits go on working.
+			edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+				p.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionPlanInactive)
+			})
+			w.eventually("it is inactive", func() error {
+				if at := w.gw.Plans()[0]; at.Status != "INACTIVE" {
+					return errNotYet
+				}
+				return nil
+			})
+			edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+				p.Spec.ForProvider = w.limitedPlan(6, time.Now().Add(time.Hour)).Spec.ForProvider
+			})
+			w.ready(p)
+		})
+	}
+}
+
+// A plan says that its expiry time is not enforced from the moment that time has passed.
+//
+// contract: P2
+func TestPlanPastItsExpiry(t *testing.T) {
+	in(t, emulator.Legacy, func(_ *testing.T, w *world) {
+		p := w.limitedPlan(5, time.Now().Add(3*time.Second))
+		w.create(p)
+		w.says(p, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, "is not enforced")
+		w.ready(p)
+	})
+}
+
+// A limit that the gateway's database has no room for is a refusal, and no outage.
+//
+// contract: P3
+func TestPlanLimitOverflows(t *testing.T) {
+	for _, g := range []emulator.Generation{emulator.Legacy, emulator.InPlace} {
+		t.Run(string(g), func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(t, emulator.Options{Generation: g, ThrottleLimit32Bit: true})
+			p := w.limitedPlan(math.MaxInt32+1, time.Now().Add(time.Hour))
+			limit := func(count int64) {
+				edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.ThrottleLimitCount = &count })
+			}
+			refused := func() {
+				t.Helper()
+				if m := w.refused(p, gatewayv1alpha1.ReasonRefused); !strings.Contains(m, "throttleLimitCount is 2147483648") || !strings.Contains(m, "2147483647") {
+					t.Errorf("message %q", m)
+				}
+			}
+			w.create(p)
+			refused()
+			limit(math.MaxInt32)
+			w.ready(p)
+			limit(math.MaxInt32 + 1)
+			refused()
+		})
+	}
+}
