@@ -58,7 +58,7 @@ func TestVanishesAgainAndAgain(t *testing.T) {
 			w.ready(s)
 		}
 		w.gw.DeleteSubscription(externalName(s))
-		message := w.refused(s, gatewayv1alpha1.ReasonConflict)
+		message := w.refused(s, gatewayv1alpha1.ReasonRefused)
 		if !strings.Contains(message, "control plane") || !strings.Contains(message, "ten minutes") {
 			t.Errorf("want likely causes and what happens next, got: %s", message)
 		}

@@ -24,10 +24,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -52,12 +54,18 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription) error {
 	if err != nil {
 		return err
 	}
+	if b := e.baseline; b != nil && !e.pending && slices.ContainsFunc(there.listed, func(s gateway.Subscription) bool { return s.ID == b.ID && e.asRecorded(&s) }) {
+		e.closeAttempt(cr)
+		e.memory.conflict = ""
+		return kind.After(errors.New("a read missed the subscription, but the gateway still has it; it is read again"), turnPause)
+	}
 	e.memory.inTheWay = there.key()
 	candidate, needsProof := judgeAdoption(adoptionCase{
 		Policy: cr.Spec.AdoptionPolicy, Wish: e.wish, AskedID: e.attempt.AskedID,
 		Generation: e.gateway.Generation(), AskedExists: there.exists, Listed: there.listed, Held: there.held.Has,
 	})
-	if candidate == nil || !e.claims.Reserve(cr.GetUID(), e.seen(candidate), e.now()) {
+	// The proof is an update, which the management policies may forbid.
+	if candidate == nil || needsProof && !e.policies.ShouldUpdate() || !e.claims.Reserve(cr.GetUID(), e.seen(candidate), e.now()) {
 		e.memory.conflict = e.conflictKey(cr, there)
 		e.attempt.Conflict = e.memory.conflict
 		e.closeAttempt(cr)
@@ -112,7 +120,12 @@ type obstacles struct {
 func (o obstacles) key() string {
 	ids := make([]string, 0, len(o.listed))
 	for _, s := range o.listed {
-		ids = append(ids, fmt.Sprint(s.ID, " ", o.held.Has(s.ID)))
+		id := fmt.Sprint(s.ID, " ", o.held.Has(s.ID))
+		if s.ExternalRefID != "" && !sameStamp(s.CreatedAt, s.UpdatedAt) {
+			// On an in-place gateway, any update may have freed a token.
+			id += fmt.Sprint(" ", s.UpdatedAt.UnixMilli())
+		}
+		ids = append(ids, id)
 	}
 	slices.Sort(ids)
 	return fmt.Sprint(o.exists, ids)

@@ -43,8 +43,8 @@ type controller struct {
 	claims     *ownership.Claims
 	incumbents ownership.Incumbents
 	contests   contest.Contests
-
-	turns turns
+	grace      kind.CreationGrace
+	turns      turns
 
 	missing missingAPIs
 

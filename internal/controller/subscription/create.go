@@ -149,6 +149,7 @@ func (e *external) created(ctx context.Context, cr *v1alpha1.Subscription, s *ga
 		e.claims.Release(cr.GetUID(), e.holding(e.attempt.AskedID))
 	}
 	e.turns.end(cr.GetUID(), e.now())
+	e.grace.Start(cr.GetUID(), e.now())
 	e.hold(cr, s, e.wish.fields(), v1alpha1.OriginCreated, &e.tokenNow)
 	return nil
 }

@@ -58,8 +58,14 @@ func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription
 		return managed.ExternalObservation{}, err
 	}
 	got, err := e.gateway.GetSubscription(ctx, b.ID)
+	if err == nil {
+		e.grace.End(cr.GetUID())
+	}
 	switch {
 	case gateway.IsAbsent(err):
+		if err := e.grace.Wait(cr.GetUID(), e.now()); err != nil {
+			return managed.ExternalObservation{}, err
+		}
 		if err := e.goneForGood(ctx); err != nil {
 			return managed.ExternalObservation{}, err
 		}

@@ -47,7 +47,7 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 	if now, err := e.hasNews(ctx, cr); now || err != nil {
 		return now, err
 	}
-	return e.namesOtherPlan(ctx, cr), nil
+	return e.namesOtherPlan(ctx, cr) || e.othersChanged(ctx, cr), nil
 }
 
 // hasNews tells whether a guard lets go for anything but a plan.
@@ -61,6 +61,8 @@ func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool
 	case e.attempt == nil && cr.Status.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonAmbiguousAttempt:
 		// The record was taken away, as was advised.
 		return true, nil
+	case e.baseline == nil && saysMistyped(cr):
+		return e.noLongerMistyped(ctx, cr)
 	case e.baseline == nil && conditions.RefusedAsTaken(&cr.Status.ConditionedStatus):
 		return e.outOfTheWay(ctx, cr)
 	case e.baseline == nil:
@@ -120,7 +122,7 @@ func (e *external) outOfTheWay(ctx context.Context, cr *v1alpha1.Subscription) (
 }
 
 // importable tells whether a Subscription that names one at the gateway, and was
-// refused it, would now be given it.
+// refused it, would now be given it or may create it.
 func (e *external) importable(ctx context.Context, cr *v1alpha1.Subscription) (bool, error) {
 	if !e.names(cr) || cr.Status.GetCondition(v1alpha1.TypeApplied).Reason != v1alpha1.ReasonImmutableField {
 		return false, nil
@@ -137,7 +139,9 @@ func (e *external) importable(ctx context.Context, cr *v1alpha1.Subscription) (b
 	}
 	s, _ := judgeImport(e.wish, id, listed)
 	if s == nil {
-		return false, nil
+		// An ID that has become free can be asked for.
+		there, err := e.there(ctx, id)
+		return err == nil && !there, err
 	}
 	theirs, err := e.heldByOther(ctx, cr, s)
 	return err == nil && !theirs, err

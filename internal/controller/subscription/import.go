@@ -161,6 +161,23 @@ func (e *external) checkAgain(ctx context.Context, cr *v1alpha1.Subscription, go
 	return nil
 }
 
+// restorePlan late-initialises the plan of an import again if its record is gone, and tells
+// whether it did. kubectl replace drops the filled field together with the record, and the spec
+// would then ask to take the plan, and so the limit, away.
+func (e *external) restorePlan(cr *v1alpha1.Subscription) bool {
+	p, id := &cr.Spec.ForProvider, cr.Status.AtProvider.SubscriptionPlanID
+	_, recorded := cr.GetAnnotations()[v1alpha1.AnnotationBaseline]
+	if recorded || !leavesStatus(e.baseline) || !e.policies.ShouldLateInitialize() || id == "" || namesPlan(*p) {
+		return false
+	}
+	p.SubscriptionPlanID = &id
+	return true
+}
+
+func namesPlan(p v1alpha1.SubscriptionParameters) bool {
+	return p.SubscriptionPlanID != nil || p.SubscriptionPlanIDRef != nil || p.SubscriptionPlanIDSelector != nil || p.SubscriptionPlanName != nil
+}
+
 // lateInitialize fills what a spec leaves open from the gateway, and returns the
 // names of the fields it filled. It never fills who the subscription belongs to,
 // and no plan where one is referred to.
@@ -173,7 +190,7 @@ func lateInitialize(cr *v1alpha1.Subscription, s *gateway.Subscription) []string
 			filled = append(filled, field)
 		}
 	}
-	if p.SubscriptionPlanIDRef == nil && p.SubscriptionPlanIDSelector == nil && p.SubscriptionPlanName == nil {
+	if !namesPlan(*p) {
 		fill(fieldSubscriptionPlanID, &p.SubscriptionPlanID, s.SubscriptionPlanID)
 	}
 	fill(fieldBillingCustomerID, &p.BillingCustomerID, s.BillingCustomerID)

@@ -581,7 +581,7 @@ func TestRecreate(t *testing.T) {
 			posts := w.count(http.MethodPost)
 			for range 3 {
 				cr, err = w.pass("s")
-				refused(t, cr, err, v1alpha1.ReasonConflict)
+				refused(t, cr, err, v1alpha1.ReasonRefused)
 			}
 			if w.count(http.MethodPost) != posts {
 				t.Error("it is created again without a pause")
@@ -666,12 +666,12 @@ func TestNamedWhileAttemptIsOpen(t *testing.T) {
 	for name, fault := range map[string]emulator.Fault{"Committed": emulator.Cut().After(), "Late": emulator.Cut()} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
-			theirs := w.byHand(byHandLike("x", "app", "other"))
 			w.add(subscription("s", application("app"), externalName("mine")))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, fault))
 			if _, err := w.pass("s"); err == nil {
 				t.Fatal("no error")
 			}
+			theirs := w.byHand(byHandLike("x", "app", "other"))
 			w.edit("s", externalName("other"))
 			_, _ = w.pass("s")
 			if name == "Late" {
@@ -692,10 +692,10 @@ func TestNamedWhileAttemptIsOpen(t *testing.T) {
 	}
 	t.Run("NothingCame", func(t *testing.T) {
 		w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
-		w.byHand(byHandLike("x", "app", "other"))
 		w.add(subscription("s", application("app"), externalName("mine")))
 		w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
 		_, _ = w.pass("s")
+		w.byHand(byHandLike("x", "app", "other"))
 		w.edit("s", externalName("other"))
 		w.wait(2 * time.Minute)
 		inForce(t, w.settle("s"))

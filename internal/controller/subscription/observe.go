@@ -62,6 +62,10 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (mana
 	if meta.WasDeleted(cr) {
 		return e.observeDeleted(ctx, cr)
 	}
+	if e.restorePlan(cr) {
+		// The runtime stores the spec, and that change brings the next reconcile.
+		return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true, ResourceLateInitialized: true}, nil
+	}
 	var err error
 	if e.wish, err = e.follow(ctx, cr, e.baseline, e.attempt); err != nil {
 		return managed.ExternalObservation{}, err
@@ -133,6 +137,11 @@ func (e *external) observeUndeployed(ctx context.Context, cr *v1alpha1.Subscript
 		}
 		if there && (!e.attemptOpen() || e.attempt.AskedID != id || !e.policies.ShouldCreate()) {
 			return e.observeNamed(ctx, cr, id)
+		}
+		if !there {
+			if err := e.refuseMistyped(ctx, cr, id); err != nil {
+				return managed.ExternalObservation{}, err
+			}
 		}
 	}
 	if !e.policies.ShouldCreate() {
@@ -339,8 +348,17 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 	case p != nil:
 		return managed.ExternalObservation{}, p
 	}
+	lagging := e.grace.Wait(cr.GetUID(), e.now())
+	if lagging != nil {
+		e.lookAs = e.lookAs.Closer()
+	}
 	got, err := e.readHeld(ctx, cr)
+	if err == nil {
+		e.grace.End(cr.GetUID())
+	}
 	switch {
+	case gateway.IsNotFound(err) && lagging != nil:
+		return managed.ExternalObservation{}, lagging
 	case e.moved != nil && gateway.IsNotFound(err) && e.attemptOpen() && e.policies.ShouldCreate():
 		return managed.ExternalObservation{}, e.recoverNamed(ctx, cr)
 	case e.moved != nil && (gateway.IsNotFound(err) || !e.policies.ShouldUpdate()):
@@ -404,7 +422,7 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 	if e.contests.Vanishes(cr.GetUID(), e.now()) {
 		c := conditions.Vanishes()
 		conditions.Set(cr, c)
-		return managed.ExternalObservation{}, kind.RefuseAtMost(problemf(v1alpha1.ReasonConflict, "%s", c.Message), contest.Pause)
+		return managed.ExternalObservation{}, kind.RefuseAtMost(problemf(v1alpha1.ReasonRefused, "%s", c.Message), contest.Pause)
 	}
 	if !e.policies.ShouldCreate() {
 		return e.absent(cr, "the subscription is gone from the gateway, and this object may not create it again: add Create to spec.managementPolicies, or delete this object"), nil

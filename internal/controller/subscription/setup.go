@@ -29,6 +29,7 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -36,6 +37,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -83,16 +85,19 @@ func newKind(c *controller, kube client.Reader) *kind.Kind[*v1alpha1.Subscriptio
 		Client: func(ctx context.Context, cr *v1alpha1.Subscription, env kind.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
 			return c.connect(ctx, cr, env)
 		},
-		Needs:   []schema.GroupVersionKind{v1alpha1.RestApiGroupVersionKind, v1alpha1.SubscriptionPlanGroupVersionKind},
-		Holds:   holds,
-		Secrets: secrets,
-		Causes:  func(ctx context.Context, cr *v1alpha1.Subscription) string { return causes(ctx, kube, cr) },
-		Guard:   c.guard,
+		Needs:    []schema.GroupVersionKind{v1alpha1.RestApiGroupVersionKind, v1alpha1.SubscriptionPlanGroupVersionKind},
+		Holds:    holds,
+		Occupies: occupies,
+		Awaits:   awaits,
+		Secrets:  secrets,
+		Causes:   func(ctx context.Context, cr *v1alpha1.Subscription) string { return causes(ctx, kube, cr) },
+		Guard:    c.guard,
 		Forget: func(uid types.UID) {
 			c.memories.forget(string(uid))
 			c.release(uid)
 			c.incumbents.Forget(uid)
 			c.contests.Forget(uid)
+			c.grace.End(uid)
 		},
 		Index: index,
 	}
@@ -236,7 +241,7 @@ func causes(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) 
 			}
 		}
 	}
-	id := value(p.ExternalRefID)
+	id := cmp.Or(value(p.ExternalRefID), meta.GetExternalName(cr))
 	if b, err := baselineFrom(cr); err == nil && b != nil {
 		id = b.ID
 	}

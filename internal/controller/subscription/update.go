@@ -40,7 +40,10 @@ func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		// Whatever the reason, it is known what is not in force.
 		conditions.Set(cr, conditions.Differs(d))
 	}
-	return managed.ExternalUpdate{}, e.conclude(cr, err, xpv2.Unavailable())
+	err = e.conclude(cr, err, xpv2.Unavailable())
+	// The guard compares the subscriptions on the API with those of this moment.
+	e.othersChanged(ctx, cr)
+	return managed.ExternalUpdate{}, err
 }
 
 func (e *external) apply(ctx context.Context, cr *v1alpha1.Subscription) error {
@@ -81,7 +84,11 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 			return e.putStatus(ctx, cr, err)
 		}
 		if !rotationAsked(cr) {
-			e.recorder.Event(cr, event.Warning("TokenLost", errors.New("the connection Secret no longer has the token that was generated; it is replaced by a new one")))
+			outcome := "it is replaced by a new one"
+			if e.gateway.Generation() == connection.GenerationLegacy {
+				outcome = "this gateway cannot replace it, so it stays valid until the subscription is revoked or deleted"
+			}
+			e.recorder.Event(cr, event.Warning("TokenLost", errors.New("the connection Secret no longer has the token that was generated; "+outcome)))
 		}
 	}
 	asked := e.asked(cr)

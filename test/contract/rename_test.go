@@ -1,0 +1,283 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package contract
+
+import (
+	"testing"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+)
+
+// blocked waits until an object is refused and has reached a blocked back-off that is longer
+// than any test waits.
+func (w *world) blocked(clock *steppedClock, o resource.Managed) {
+	w.t.Helper()
+	w.says(o, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse)
+	refusals := func() int {
+		return w.told(o, "CannotObserveExternalResource") + w.told(o, "CannotCreateExternalResource") + w.told(o, "CannotUpdateExternalResource")
+	}
+	for range 5 {
+		before := refusals()
+		clock.step(11 * time.Minute)
+		w.eventually("it is refused again", func() error {
+			if refusals() > before {
+				return nil
+			}
+			// A label enqueues the object, and does not reset its back-off.
+			edit(w, o, func(o resource.Managed) { o.SetLabels(map[string]string{"try": o.GetResourceVersion()}) })
+			return errNotYet
+		})
+	}
+}
+
+// A uniqueValue is a scenario in which one object waits for a value that something else has.
+type uniqueValue struct {
+	generation emulator.Generation
+	// arrange returns the object that waits, and a function that frees the value.
+	arrange func(w *world) (waiting resource.Managed, free func())
+}
+
+func (u uniqueValue) run(t *testing.T, pollInterval time.Duration) {
+	t.Helper()
+	in(t, u.generation, func(_ *testing.T, w *world) {
+		clock := &steppedClock{}
+		w.reconfigure(func(o *controller.Options) { o.Clock, o.Poll = clock, pollInterval })
+		waiting, free := u.arrange(w)
+		w.blocked(clock, waiting)
+		free()
+		w.ready(waiting)
+	})
+}
+
+func (w *world) createReady(objects ...resource.Managed) {
+	w.t.Helper()
+	for _, o := range objects {
+		w.create(o)
+	}
+	w.ready(objects...)
+}
+
+// An object that waits for a unique value follows as soon as another object frees it: here
+// neither a poll nor the end of a back-off comes in time.
+//
+// contract: A13
+func TestFollowsOurOwnFreeing(t *testing.T) {
+	renamedAPI := func(w *world) (old, renamed *gatewayv1alpha1.RestApi) {
+		old, renamed = w.api("shop"), w.api("shop")
+		renamed.Name = "shop-api"
+		w.createReady(old)
+		return old, renamed
+	}
+	sameToken := func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "one" }
+	for name, u := range map[string]uniqueValue{
+		"DisplayNameByDeletion": {arrange: func(w *world) (resource.Managed, func()) {
+			old, renamed := renamedAPI(w)
+			w.create(renamed)
+			return renamed, func() { w.delete(old) }
+		}},
+		"DisplayNameByEdit": {arrange: func(w *world) (resource.Managed, func()) {
+			old, other := w.api("shop"), w.api("other")
+			w.createReady(old, other)
+			edit(w, other, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "shop" })
+			return other, func() { edit(w, old, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Version = "v0.9" }) }
+		}},
+		"Handle": {arrange: func(w *world) (resource.Managed, func()) {
+			old, renamed := renamedAPI(w)
+			meta.SetExternalName(renamed, "shop")
+			w.create(renamed)
+			return renamed, func() { w.delete(old) }
+		}},
+		"PlanNameByDeletion": {arrange: func(w *world) (resource.Managed, func()) {
+			old, renamed := w.plan("gold", "Gold"), w.plan("gold-plan", "Gold")
+			w.createReady(old)
+			w.create(renamed)
+			return renamed, func() { w.delete(old) }
+		}},
+		"PlanNameByEdit": {arrange: func(w *world) (resource.Managed, func()) {
+			gold, silver := w.plan("gold", "Gold"), w.plan("silver", "Silver")
+			w.createReady(gold, silver)
+			edit(w, silver, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Gold" })
+			return silver, func() {
+				edit(w, gold, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Platinum" })
+			}
+		}},
+		"TokenByDeletion": {arrange: func(w *world) (resource.Managed, func()) {
+			old, renamed := w.subscribed("one"), w.subscription("one", "api")
+			renamed.Name = "renamed"
+			w.create(renamed)
+			return renamed, func() { w.delete(old) }
+		}},
+		"TokenByRotation": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
+			one, two := w.subscribed("one"), w.subscribed("two")
+			edit(w, two, sameToken)
+			w.create(w.secret("new", map[string]string{"token": "a-new-token"}))
+			return two, func() {
+				edit(w, one, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "new" })
+			}
+		}},
+		"ExternalRefID": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
+			asks := func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("shop") }
+			old := w.subscribed("one", asks)
+			w.gw.AddAPI("other")
+			renamed := w.subscription("two", "other", asks, sameToken)
+			w.create(renamed)
+			return renamed, func() { w.delete(old) }
+		}},
+		"ExternalName": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
+			pins := func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "shop") }
+			old, renamed := w.subscribed("one", pins), w.subscription("one", "api", pins)
+			renamed.Name = "renamed"
+			w.create(renamed)
+			return renamed, func() { w.delete(old) }
+		}},
+	} {
+		t.Run(name, func(t *testing.T) { u.run(t, time.Hour) })
+	}
+}
+
+// A unique value that somebody frees at the gateway is noticed by a poll.
+//
+// contract: A13
+func TestFollowsFreeingAtTheGateway(t *testing.T) {
+	byHand := func(w *world, application string) string {
+		w.gw.AddAPI("api")
+		s, _ := w.gw.AddSubscription(emulator.Subscription{ID: "by-hand", APIHandle: "api", ApplicationID: application}, "taken")
+		w.create(w.secret("taken", map[string]string{"token": "taken"}))
+		return s.ID
+	}
+	takenToken := func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "taken" }
+	for name, u := range map[string]uniqueValue{
+		"DisplayNameToCreate": {arrange: func(w *world) (resource.Managed, func()) {
+			w.gw.AddAPI("shop")
+			a := w.api("shop")
+			a.Name = "shop-api"
+			w.create(a)
+			return a, func() { w.gw.DeleteAPI("shop") }
+		}},
+		"DisplayNameToUpdate": {arrange: func(w *world) (resource.Managed, func()) {
+			w.gw.AddAPI("shop")
+			a := w.api("other")
+			w.createReady(a)
+			edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "shop" })
+			return a, func() { w.gw.DeleteAPI("shop") }
+		}},
+		"PlanNameToUpdate": {arrange: func(w *world) (resource.Managed, func()) {
+			gold, _ := w.gw.AddPlan("Gold")
+			p := w.plan("silver", "Silver")
+			w.createReady(p)
+			edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Gold" })
+			return p, func() { w.gw.DeletePlan(gold.ID) }
+		}},
+		"TokenToCreate": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
+			id := byHand(w, "stranger")
+			s := w.subscription("one", "api", takenToken)
+			w.create(s)
+			return s, func() { w.gw.SetSubscriptionToken(id, "another") }
+		}},
+		"TokenToUpdate": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
+			id := byHand(w, "stranger")
+			s := w.subscribed("one")
+			edit(w, s, takenToken)
+			return s, func() { w.gw.DeleteSubscription(id) }
+		}},
+		"ExternalName": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
+			id := byHand(w, "stranger")
+			s := w.subscription("one", "api", takenToken, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, id) })
+			w.create(s)
+			return s, func() { w.gw.DeleteSubscription(id) }
+		}},
+	} {
+		t.Run(name, func(t *testing.T) { u.run(t, poll) })
+	}
+}
+
+// A plan in use passes, with its ID, to the object that its owner was renamed to.
+//
+// contract: P5, A13
+func TestRenamedPlanInUse(t *testing.T) {
+	for name, tc := range map[string]struct{ pruneFirst, pinned bool }{"ApplyThenPrune": {}, "PruneThenApply": {pruneFirst: true}, "WithExternalName": {pinned: true}} {
+		t.Run(name, func(t *testing.T) {
+			inBoth(t, func(t *testing.T, w *world) {
+				clock := &steppedClock{}
+				w.reconfigure(func(o *controller.Options) { o.Clock, o.Poll = clock, time.Hour })
+				old := w.plan("gold", "Gold")
+				w.createReady(old)
+				id := externalName(old)
+				s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) {
+					s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
+				})
+				renamed := w.plan("gold-plan", "Gold")
+				renamed.Spec.ForProvider.BillingPlan = ptr("COMMERCIAL")
+				if tc.pinned {
+					meta.SetExternalName(renamed, id)
+				}
+
+				edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanIDRef.Name = "gold-plan" })
+				if tc.pruneFirst {
+					w.delete(old)
+					w.says(old, xpv2.TypeSynced, corev1.ConditionFalse, "in use by 1 subscription ")
+					w.create(renamed)
+				} else {
+					w.create(renamed)
+					w.blocked(clock, renamed)
+					w.delete(old)
+				}
+				w.gone(old)
+				w.ready(renamed, s)
+				if all := w.gw.Plans(); len(all) != 1 || all[0].ID != id || all[0].BillingPlan != "COMMERCIAL" || externalName(renamed) != id || w.only().SubscriptionPlanID != id {
+					t.Errorf("want plan %s with the new spec; got external-name %q and %+v", id, externalName(renamed), all)
+				}
+
+				w.delete(s, renamed)
+				w.gone(s, renamed)
+				if all := w.gw.Plans(); len(all) != 0 {
+					t.Errorf("left behind: %+v", all)
+				}
+			})
+		})
+	}
+}
+
+// A plan in use passes to no other namespace.
+//
+// contract: P5, A5
+func TestPlanInUseStaysInItsNamespace(t *testing.T) {
+	in(t, emulator.Legacy, func(t *testing.T, w *world) {
+		other := w.neighbour()
+		old := w.plan("gold", "Gold")
+		w.createReady(old)
+		w.subscribed("one", func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = ptr(externalName(old)) })
+		w.delete(old)
+		w.says(old, xpv2.TypeSynced, corev1.ConditionFalse, "in use by 1 subscription ")
+
+		stranger := other.plan("gold", "Gold")
+		stranger.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
+		other.create(stranger)
+		other.refused(stranger, gatewayv1alpha1.ReasonConflict)
+		if err := w.get(old); err != nil {
+			t.Errorf("the owner is gone: %v", err)
+		}
+	})
+}
