@@ -206,6 +206,7 @@ linters:
           allow:
             - github.com/crossplane-contrib/provider-apiplatform/apis
             - github.com/crossplane-contrib/provider-apiplatform/internal/function
+            - github.com/crossplane-contrib/provider-apiplatform/test/release
         nothing-imports-the-function:
           list-mode: lax
           files: [$all, "!**/internal/function/**", "!**/cmd/function-apiplatform/**"]

@@ -193,11 +193,11 @@ func TestHealth(t *testing.T) {
 	access := func(suspended bool, state string) map[string]any {
 		return map[string]any{
 			"apiVersion": "access.apiplatform.crossplane.io/v1alpha1", "kind": "APIAccess",
-			"metadata": map[string]any{"name": "web-shop", "generation": 2},
+			"metadata": map[string]any{"name": "web-shop", "generation": int64(2)},
 			"spec":     map[string]any{"suspended": suspended},
 			"status": map[string]any{"state": state, "conditions": []any{
-				map[string]any{"type": "Ready", "status": "True", "observedGeneration": 2},
-				map[string]any{"type": "Synced", "status": "True", "observedGeneration": 2},
+				map[string]any{"type": "Ready", "status": "True", "observedGeneration": int64(2)},
+				map[string]any{"type": "Synced", "status": "True", "observedGeneration": int64(2)},
 			}},
 		}
 	}
