@@ -84,6 +84,8 @@ type accessCase struct {
 	// HeldAPI is the RestApi that a deployed Subscription is to, if that is not the one
 	// that its spec refers to: a create that was not answered in time came to it.
 	HeldAPI *unstructured.Unstructured
+	// Plans are the SubscriptionPlans of the namespace, if needsPlanLookup.
+	Plans []*unstructured.Unstructured
 	// Observed are the composed resources that there are, by their composition names.
 	Observed map[string]*resource
 }
@@ -143,7 +145,8 @@ func judgeAccess(c accessCase) verdict {
 	v.NotReady = refused != nil || len(held) > 0 || more || c.Spec.Plan != t.Plan || c.Spec.ProductRef.Name != t.Product || c.Spec.API != "" && c.Spec.API != t.API
 	v.Waiting = accepted.Status != isTrue || !ready || more
 	v.Soon = ready && published.Status != isTrue
-	c.tell(&v, *t, secret, token == nil, sub, accepted, applied)
+	c.setStatus(&v, *t, secret, token != nil, sub, accepted, applied)
+	avoidInvalidNames(c.CompositeName, v.Composed)
 	return v
 }
 
@@ -171,10 +174,11 @@ func notAccepted(reason, message string) condition {
 // not to be had, it is what the Subscription has, and nil if there is none.
 func (c accessCase) target(sub *resource) (*target, condition) {
 	kept, atGateway := c.held(sub)
+	applied := c.appliedPlan(sub)
 	no := func(reason, format string, a ...any) (*target, condition) {
 		message := fmt.Sprintf(format, a...)
 		if kept != nil {
-			message += fmt.Sprintf("; until then this access keeps API %q and plan %q", kept.API, kept.Plan)
+			message += fmt.Sprintf("; until then this access keeps API %q and plan %q", kept.API, cmp.Or(applied.Name, kept.Plan))
 		}
 		return kept, notAccepted(reason, message)
 	}
@@ -220,11 +224,12 @@ func (c accessCase) target(sub *resource) (*target, condition) {
 	}
 
 	i := slices.IndexFunc(c.Product.Spec.Plans, func(p productPlan) bool { return p.Name == t.Plan })
+	keptPlanObject, keptPlan := planInUse(t.Plan, kept, applied)
 	switch {
 	case i >= 0:
 		t.PlanObject = planObject(name, c.Product.Spec.Plans[i])
-	case same && kept.Plan == t.Plan:
-		t.PlanObject = kept.PlanObject
+	case same && keptPlan:
+		t.PlanObject = keptPlanObject
 		withdrawn = append(withdrawn, fmt.Sprintf("plan %q (it offers %s)", t.Plan, list(planNames(c.Product.Spec))))
 	default:
 		return no(reasonPlanUnknown, "the APIProduct %q offers no plan %q; choose one of these in spec.plan: %s", name, t.Plan, list(planNames(c.Product.Spec)))
@@ -245,6 +250,15 @@ func (c accessCase) target(sub *resource) (*target, condition) {
 	}
 	accepted.Message = strings.Join(says, "; ")
 	return t, accepted
+}
+
+// planInUse returns the SubscriptionPlan of a name that the Subscription asks for or has at the
+// gateway. The latter lets a change that is not applied be taken back, also to a withdrawn plan.
+func planInUse(name string, asked *target, applied appliedPlan) (object string, ok bool) {
+	if asked != nil && asked.Plan == name {
+		return asked.PlanObject, true
+	}
+	return applied.Object, applied.Name == name && applied.Object != ""
 }
 
 // takesTokenAlong tells whether an access would bring a token of its own from the product that
@@ -480,7 +494,7 @@ func usageName(composite, product string) string {
 // published tells whether the team's Secret is there, and what happens if it is deleted.
 func published(secret string, own bool, sub *resource) condition {
 	p := condition{Type: TypeSecretPublished, Status: isFalse, Reason: reasonNotPublished}
-	again := "a new token is generated then, and the old one is no longer accepted"
+	again := "a new token then replaces the old one, except on a legacy gateway: there the old token stays valid until this access is suspended or deleted, and the Secret gets none"
 	if own {
 		again = "the token stays the same"
 	}
@@ -613,53 +627,4 @@ func configName(ref map[string]any) string {
 		return "the provider configuration"
 	}
 	return fmt.Sprintf("%s %q", cmp.Or(text(ref, "kind"), "ClusterProviderConfig"), text(ref, "name"))
-}
-
-// tell the status, and what just happened.
-func (c accessCase) tell(v *verdict, t target, secret string, generated bool, sub *resource, accepted, applied condition) {
-	token := "Own"
-	if generated {
-		token = "Generated"
-	}
-	s := map[string]any{"name": secret, "token": token}
-	v.Status = map[string]any{"api": t.API, "plan": t.Plan, "secret": s}
-
-	if generated && c.Status.Secret.UID != "" {
-		// Kept while no other one is known, or nobody would notice that it is another one.
-		s["uid"] = c.Status.Secret.UID
-	}
-
-	summary := fmt.Sprintf("%s on %s/%s", t.Plan, t.Product, t.API)
-	if sub != nil {
-		o := sub.Object.Object
-		subscription := map[string]any{"name": sub.Object.GetName()}
-		if id := text(o, "status", "atProvider", "id"); id != "" {
-			subscription["id"] = id
-		}
-		v.Status["subscription"] = subscription
-		state := text(o, "status", "atProvider", "status")
-		if state != "" {
-			v.Status["state"] = state
-		}
-		if sub.URL != "" {
-			v.Status["url"] = sub.URL
-		}
-		if uid := text(o, "status", "atProvider", "token", "uid"); generated && uid != "" {
-			s["uid"] = uid
-			if c.Status.Secret.UID != "" && c.Status.Secret.UID != uid {
-				v.Events = append(v.Events, event{Reason: "TokenReplaced", Message: fmt.Sprintf(
-					"Secret %q was written anew with a newly generated token, since it or the subscription was deleted, or another name was given for it. The old token is no longer accepted: whoever uses it has to take over the new one", secret)})
-			}
-		}
-		if applied.Status == isTrue {
-			summary += ", " + cmp.Or(state, "not known")
-		}
-	}
-	if applied.Status != isTrue {
-		summary += ": " + applied.Reason
-	}
-	if accepted.Status != isTrue {
-		summary += " (asked for something else: " + accepted.Reason + ")"
-	}
-	v.Status["summary"] = summary
 }

@@ -49,6 +49,7 @@ const (
 	requireProduct    = "product"
 	requireAccesses   = "accesses"
 	requireHeldAPI    = "held-api"
+	requirePlans      = "plans"
 	requirePlanPrefix = "plan-"
 )
 
@@ -176,6 +177,15 @@ func runAccess(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr m
 				c.HeldAPI = found[0]
 			}
 		}
+	}
+	if sub := c.Observed[nameSubscription]; needsPlanLookup(sub) {
+		require(rsp, requirePlans, &fnv1.ResourceSelector{
+			ApiVersion: v1alpha1.SchemeGroupVersion.String(),
+			Kind:       v1alpha1.SubscriptionPlanKind,
+			Namespace:  new(sub.Object.GetNamespace()),
+			Match:      &fnv1.ResourceSelector_MatchLabels{MatchLabels: &fnv1.MatchLabels{}},
+		})
+		c.Plans, _ = required(req, requirePlans)
 	}
 	return respond(req, rsp, judgeAccess(c))
 }

@@ -111,15 +111,8 @@ func judgeProduct(c productCase) verdict {
 		if text(forProvider, "planName") == "" {
 			forProvider["planName"] = object
 		}
-		kept := keepLimits(forProvider, c.Observed[name])
 		spec["forProvider"] = forProvider
-		one := v.compose(name, c.Observed[name], c.object(v1alpha1.SubscriptionPlanKind, object, spec), part{name: p.Name, object: object})
-		if len(kept) > 0 {
-			one.ready, one.reason = false, reasonImmutable
-			one.message = fmt.Sprintf("%s cannot be removed once the plan is at the gateway, which can change but not clear them; they stay as they were. Set others, or offer another plan", list(kept))
-			v.NotReady = true
-		}
-		plans = append(plans, one)
+		plans = append(plans, v.compose(name, c.Observed[name], c.object(v1alpha1.SubscriptionPlanKind, object, spec), part{name: p.Name, object: object}))
 	}
 	for _, name := range slices.Sorted(maps.Keys(withdrawn.apis)) {
 		r := c.Observed[name]
@@ -150,6 +143,9 @@ func judgeProduct(c productCase) verdict {
 	if c.Spec.Protected {
 		protected = condition{Type: TypeProtected, Status: isTrue, Reason: reasonAsked, Message: "spec.protected is true; set it to false to be able to delete this product"}
 		c.protect(&v, nameProtection, Group+"/"+Version, kindProduct, c.Name, protected.Message)
+		if !isReady(c.Observed[nameProtection]) {
+			protected = condition{Type: TypeProtected, Status: isUnknown, Reason: reasonPending, Message: "spec.protected is true, but the Usage that blocks the deletion of this product is not ready yet"}
+		}
 	}
 	v.Conditions = []condition{
 		summary(TypeAPIsReady, "API", apis),
@@ -164,6 +160,7 @@ func judgeProduct(c productCase) verdict {
 			readyOf(apis), count(len(apis), "API", "APIs"), readyOf(plans), count(len(plans), "plan", "plans")),
 	}
 	v.Waiting = readyOf(apis) < len(apis) || readyOf(plans) < len(plans) || withdrawn.any()
+	avoidInvalidNames(c.Name, v.Composed)
 	return v
 }
 
@@ -192,7 +189,7 @@ var inProductsTerms = strings.NewReplacer(
 	"choose another one with the annotation crossplane.io/external-name, or give this object another name", "give the API or the product another name",
 	"choose another spec.forProvider.planName", "give the plan another planName",
 	"set spec.adoptionPolicy to", "set its adoptionPolicy to",
-	"spec.forProvider.", "its forProvider.",
+	"spec.forProvider", "its forProvider",
 	"baseline of this object", "baseline of its RestApi",
 )
 
@@ -267,23 +264,6 @@ func (v *verdict) own(c productCase, one part) part {
 	one.ready, one.reason = false, reasonOwnPlan
 	one.message = fmt.Sprintf("SubscriptionPlan %q is composed by this product and would be deleted if that only referred to it, so it is kept as it was; give plan %q its forProvider back and drop subscriptionPlanRef. Other products can refer to it all the same", one.object, strings.TrimPrefix(name, prefixPlan))
 	return one
-}
-
-// keepLimits of a plan that cannot be cleared: the API server would refuse that, and
-// with it every other change. It returns the names of those that were to be cleared.
-func keepLimits(forProvider map[string]any, r *resource) []string {
-	if r == nil || !flag(r.Object.Object, "status", "deployed") {
-		return nil
-	}
-	is := fields(r.Object.Object, "spec", "forProvider")
-	var kept []string
-	for _, f := range []string{"throttleLimitCount", "throttleLimitUnit", "expiryTime"} {
-		if _, ok := forProvider[f]; !ok && is[f] != nil {
-			forProvider[f] = is[f]
-			kept = append(kept, f)
-		}
-	}
-	return kept
 }
 
 // apiReason is with which words Crossplane refuses to delete an API.

@@ -109,7 +109,9 @@ type tokenSecretRef struct {
 // An accessStatus is what an APIAccess said last, as far as that matters.
 type accessStatus struct {
 	Secret struct {
-		UID string `json:"uid,omitempty"`
+		Name  string `json:"name,omitempty"`
+		Token string `json:"token,omitempty"`
+		UID   string `json:"uid,omitempty"`
 	} `json:"secret"`
 }
 

@@ -178,8 +178,7 @@ func isReady(r *resource) bool {
 	if r == nil || r.Object.GetDeletionTimestamp() != nil {
 		return false
 	}
-	c, _ := conditionOf(r.Object, typeReady)
-	return c.Status == isTrue
+	return isTrueNow(r, typeReady)
 }
 
 // within tells whether all of what is desired is in what there is. There can be more:

@@ -254,6 +254,7 @@ func TestRender(t *testing.T) {
 			reason:      "A Subscription that is there is kept, although its product is gone.",
 			xr:          filepath.Join(examples, "access.yaml"),
 			composition: "apiaccess",
+			required:    []string{filepath.Join(testdata, "required-plan.yaml")},
 			observed:    filepath.Join(testdata, "observed-subscription.yaml"),
 		},
 		"claim": {

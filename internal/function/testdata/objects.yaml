@@ -59,7 +59,7 @@ subscription:
       status: ACTIVE
   status:
     deployed: true
-    atProvider: {id: 11111111-2222, status: ACTIVE, token: {uid: secret-1, key: token, resourceVersion: "7"}}
+    atProvider: {id: 11111111-2222, status: ACTIVE, subscriptionPlanId: plan-id-1, subscriptionPlanName: Bronze, token: {uid: secret-1, key: token, resourceVersion: "7"}}
     conditions:
     - {type: Ready, status: "True", reason: Available, observedGeneration: 2}
     - {type: Synced, status: "True", reason: ReconcileSuccess, observedGeneration: 2}
@@ -129,3 +129,14 @@ planGold:
     providerConfigRef: {kind: ClusterProviderConfig, name: default}
     forProvider: {planName: books.gold, throttleLimitCount: 10000, throttleLimitUnit: Hour}
   status: *deployed
+# Plans as an access looks them up.
+bronzeAtGateway:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: SubscriptionPlan
+  metadata: {name: books.bronze, namespace: shop, labels: {access.apiplatform.crossplane.io/product: books}}
+  status: {atProvider: {id: plan-id-1}}
+goldAtGateway:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: SubscriptionPlan
+  metadata: {name: books.gold, namespace: shop, labels: {access.apiplatform.crossplane.io/product: books}}
+  status: {atProvider: {id: plan-id-2}}

@@ -173,10 +173,13 @@ spec:
                 description: API that the access is to.
                 type: string
               plan:
-                description: Plan that the access is under, or about to be.
+                description: Plan that the subscription has at the gateway, which
+                  is not spec.plan while a change is pending or refused. Absent until
+                  the subscription exists.
                 type: string
               secret:
-                description: Secret with token, subscriptionId, apiId and url.
+                description: Secret with token, subscriptionId, apiId and url. A change
+                  of its name or token shows here once it is applied.
                 properties:
                   name:
                     type: string

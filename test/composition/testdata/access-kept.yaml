@@ -39,9 +39,11 @@ status:
     status: Unknown
     type: Applied
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: Secret "web-shop" does not have token, subscriptionId and apiId yet;
-      it is written once the gateway has the subscription, and again after it was
-      deleted; a new token is generated then, and the old one is no longer accepted
+    message: 'Secret "web-shop" does not have token, subscriptionId and apiId yet; it is
+      written once the gateway has the subscription, and again after it was
+      deleted; a new token then replaces the old one, except on a legacy gateway:
+      there the old token stays valid until this access is suspended or deleted,
+      and the Secret gets none'
     reason: NotPublished
     status: "False"
     type: SecretPublished

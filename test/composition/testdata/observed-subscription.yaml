@@ -24,6 +24,8 @@ spec:
     status: ACTIVE
 status:
   deployed: true
+  atProvider:
+    subscriptionPlanId: id-of-bronze
   conditions:
   - type: Ready
     status: "True"

@@ -28,9 +28,11 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" does not have token, subscriptionId and apiId yet;
+  - message: 'Secret "web-shop" does not have token, subscriptionId and apiId yet;
       it is written once the gateway has the subscription, and again after it was
-      deleted; a new token is generated then, and the old one is no longer accepted
+      deleted; a new token then replaces the old one, except on a legacy gateway:
+      there the old token stays valid until this access is suspended or deleted, and
+      the Secret gets none'
     reason: NotPublished
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -47,7 +49,6 @@ want:
         kind: APIAccess
         status:
           api: v2
-          plan: bronze
           secret:
             name: web-shop
             token: Generated
@@ -56,7 +57,7 @@ want:
           subscription:
             id: 11111111-2222
             name: web-shop-1a2b3c
-          summary: 'bronze on books/v2: Pending'
+          summary: 'books/v2: Pending (asked for bronze)'
     resources:
       subscription:
         ready: READY_FALSE

@@ -32,6 +32,9 @@ args:
     usage-of-books:
       is: usage
   required:
+    plans:
+    - is: bronzeAtGateway
+    - is: goldAtGateway
     product:
     - is: product
   xr: access
@@ -48,9 +51,10 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token is
-      generated then, and the old one is no longer accepted
+  - message: 'Secret "web-shop" has token, subscriptionId, apiId and, where the gateway''s
+      address is known, url. If it is deleted it is written again; a new token then
+      replaces the old one, except on a legacy gateway: there the old token stays
+      valid until this access is suspended or deleted, and the Secret gets none'
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -130,6 +134,11 @@ want:
     ttl: 60s
   requirements:
     resources:
+      plans:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: SubscriptionPlan
+        matchLabels: {}
+        namespace: shop
       product:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct

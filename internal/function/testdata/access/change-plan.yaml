@@ -31,9 +31,10 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token is
-      generated then, and the old one is no longer accepted
+  - message: 'Secret "web-shop" has token, subscriptionId, apiId and, where the gateway''s
+      address is known, url. If it is deleted it is written again; a new token then
+      replaces the old one, except on a legacy gateway: there the old token stays
+      valid until this access is suspended or deleted, and the Secret gets none'
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -50,7 +51,7 @@ want:
         kind: APIAccess
         status:
           api: v1
-          plan: gold
+          plan: bronze
           secret:
             name: web-shop
             token: Generated
@@ -59,7 +60,7 @@ want:
           subscription:
             id: 11111111-2222
             name: web-shop-1a2b3c
-          summary: 'gold on books/v1: Pending'
+          summary: 'bronze on books/v1: Pending (asked for gold)'
           url: https://gateway.example.org/books/v1
     resources:
       subscription:

@@ -50,6 +50,9 @@ args:
     usage-of-films:
       is: usage
   required:
+    plans:
+    - is: bronzeAtGateway
+    - is: goldAtGateway
     held-api:
     - is: apiV1
     product:
@@ -63,7 +66,7 @@ want:
   - message: the API cannot be changed from "v1" of product "books" once the subscription
       is at the gateway; set spec.api and spec.productRef back, or delete this object
       and create another one, which gets another token; until then this access keeps
-      API "v1" and plan "gold"
+      API "v1" and plan "bronze"
     reason: ImmutableField
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -74,9 +77,10 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token is
-      generated then, and the old one is no longer accepted
+  - message: 'Secret "web-shop" has token, subscriptionId, apiId and, where the gateway''s
+      address is known, url. If it is deleted it is written again; a new token then
+      replaces the old one, except on a legacy gateway: there the old token stays
+      valid until this access is suspended or deleted, and the Secret gets none'
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -94,7 +98,7 @@ want:
         kind: APIAccess
         status:
           api: v1
-          plan: gold
+          plan: bronze
           secret:
             name: web-shop
             token: Generated
@@ -103,7 +107,7 @@ want:
           subscription:
             id: 11111111-2222
             name: web-shop-1a2b3c
-          summary: 'gold on books/v1: Pending (asked for something else: ImmutableField)'
+          summary: 'bronze on books/v1: Pending (asked for something else: ImmutableField)'
           url: https://gateway.example.org/books/v1
     resources:
       subscription:
@@ -161,6 +165,11 @@ want:
         apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
         kind: RestApi
         matchName: books.v1
+        namespace: shop
+      plans:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: SubscriptionPlan
+        matchLabels: {}
         namespace: shop
       product:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1

@@ -43,16 +43,18 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
   - message: 'the subscription ID or the token that this access asks for is taken
-      at the gateway: choose another spec.externalRefId or another token.
-      If what is there ought to be this one''s, the platform team can have it adopted,
-      by the annotation crossplane.io/external-name of Subscription "web-shop-1a2b3c"'
+      at the gateway: choose another spec.externalRefId or another token. If what
+      is there ought to be this one''s, the platform team can have it adopted, by
+      the annotation crossplane.io/external-name of Subscription "web-shop-1a2b3c"'
     reason: AdoptionRefused
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" does not have token, subscriptionId and apiId yet;
+  - message: 'Secret "web-shop" does not have token, subscriptionId and apiId yet;
       it is written once the gateway has the subscription, and again after it was
-      deleted; a new token is generated then, and the old one is no longer accepted
+      deleted; a new token then replaces the old one, except on a legacy gateway:
+      there the old token stays valid until this access is suspended or deleted, and
+      the Secret gets none'
     reason: NotPublished
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -69,13 +71,12 @@ want:
         kind: APIAccess
         status:
           api: v1
-          plan: bronze
           secret:
             name: web-shop
             token: Generated
           subscription:
             name: web-shop-1a2b3c
-          summary: 'bronze on books/v1: AdoptionRefused'
+          summary: 'books/v1: AdoptionRefused (asked for bronze)'
     resources:
       subscription:
         ready: READY_FALSE

@@ -44,11 +44,10 @@ want:
         kind: APIAccess
         status:
           api: v1
-          plan: bronze
           secret:
             name: connection
             token: Own
-          summary: 'bronze on books/v1: Creating'
+          summary: 'books/v1: Creating (asked for bronze)'
     resources:
       subscription:
         ready: READY_FALSE

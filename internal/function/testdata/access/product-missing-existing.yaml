@@ -25,15 +25,16 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: not suspended yet, the token is still accepted; it is about to be changed; if that does not happen, the events of this
-      object say why
+  - message: not suspended yet, the token is still accepted; it is about to be changed;
+      if that does not happen, the events of this object say why
     reason: Pending
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token is
-      generated then, and the old one is no longer accepted
+  - message: 'Secret "web-shop" has token, subscriptionId, apiId and, where the gateway''s
+      address is known, url. If it is deleted it is written again; a new token then
+      replaces the old one, except on a legacy gateway: there the old token stays
+      valid until this access is suspended or deleted, and the Secret gets none'
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -48,14 +48,17 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: spec.secretName names Secret "database", which was not written by this object; name another one, or delete it if nobody uses it
+  - message: spec.secretName names Secret "database", which was not written by this
+      object; name another one, or delete it if nobody uses it
     reason: Refused
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "database" does not have token, subscriptionId and apiId yet;
+  - message: 'Secret "database" does not have token, subscriptionId and apiId yet;
       it is written once the gateway has the subscription, and again after it was
-      deleted; a new token is generated then, and the old one is no longer accepted
+      deleted; a new token then replaces the old one, except on a legacy gateway:
+      there the old token stays valid until this access is suspended or deleted, and
+      the Secret gets none'
     reason: NotPublished
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -72,13 +75,12 @@ want:
         kind: APIAccess
         status:
           api: v1
-          plan: bronze
           secret:
             name: database
             token: Generated
           subscription:
             name: web-shop-1a2b3c
-          summary: 'bronze on books/v1: Refused'
+          summary: 'books/v1: Refused (asked for bronze)'
     resources:
       subscription:
         ready: READY_FALSE

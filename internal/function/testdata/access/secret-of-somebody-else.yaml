@@ -37,6 +37,9 @@ args:
     usage-of-books:
       is: usage
   required:
+    plans:
+    - is: bronzeAtGateway
+    - is: goldAtGateway
     product:
     - is: product
   xr: access
@@ -47,14 +50,17 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: spec.secretName names Secret "database", which was not written by this object; name another one, or delete it if nobody uses it
+  - message: spec.secretName names Secret "database", which was not written by this
+      object; name another one, or delete it if nobody uses it
     reason: Refused
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "database" does not have token, subscriptionId and apiId yet;
+  - message: 'Secret "database" does not have token, subscriptionId and apiId yet;
       it is written once the gateway has the subscription, and again after it was
-      deleted; a new token is generated then, and the old one is no longer accepted
+      deleted; a new token then replaces the old one, except on a legacy gateway:
+      there the old token stays valid until this access is suspended or deleted, and
+      the Secret gets none'
     reason: NotPublished
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -133,6 +139,11 @@ want:
     ttl: 60s
   requirements:
     resources:
+      plans:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: SubscriptionPlan
+        matchLabels: {}
+        namespace: shop
       product:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct

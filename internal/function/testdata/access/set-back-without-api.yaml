@@ -46,6 +46,9 @@ args:
     usage-of-films:
       is: usage
   required:
+    plans:
+    - is: bronzeAtGateway
+    - is: goldAtGateway
     held-api: []
     product:
     - is: product
@@ -63,9 +66,10 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token is
-      generated then, and the old one is no longer accepted
+  - message: 'Secret "web-shop" has token, subscriptionId, apiId and, where the gateway''s
+      address is known, url. If it is deleted it is written again; a new token then
+      replaces the old one, except on a legacy gateway: there the old token stays
+      valid until this access is suspended or deleted, and the Secret gets none'
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -82,7 +86,7 @@ want:
         kind: APIAccess
         status:
           api: v1
-          plan: gold
+          plan: books.bronze
           secret:
             name: web-shop
             token: Generated
@@ -91,7 +95,7 @@ want:
           subscription:
             id: 11111111-2222
             name: web-shop-1a2b3c
-          summary: 'gold on books/v1: Pending'
+          summary: 'books.bronze on books/v1: Pending (asked for gold)'
           url: https://gateway.example.org/books/v1
     resources:
       subscription:
@@ -149,6 +153,11 @@ want:
         apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
         kind: RestApi
         matchName: books.v1
+        namespace: shop
+      plans:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: SubscriptionPlan
+        matchLabels: {}
         namespace: shop
       product:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1

@@ -62,13 +62,12 @@ want:
         kind: APIAccess
         status:
           api: v1
-          plan: bronze
           secret:
             name: web-shop
             token: Own
           subscription:
             name: web-shop-1a2b3c
-          summary: 'bronze on books/v1: TokenSecretMissing'
+          summary: 'books/v1: TokenSecretMissing (asked for bronze)'
     resources:
       subscription:
         ready: READY_FALSE

@@ -1,4 +1,4 @@
-reason: A limit that cannot be cleared stays, and that is said.
+reason: A limit that is removed from the product is removed from its SubscriptionPlan.
 args:
   change:
     spec:
@@ -26,11 +26,9 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: ApisReady
-  - message: 'plan "gold": ImmutableField: throttleLimitCount, throttleLimitUnit cannot
-      be removed once the plan is at the gateway, which can change but not clear them;
-      they stay as they were. Set others, or offer another plan'
-    reason: NotReady
-    status: STATUS_CONDITION_FALSE
+  - message: ""
+    reason: Ready
+    status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: PlansReady
   - message: ""
@@ -45,7 +43,6 @@ want:
     type: Protected
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
@@ -61,13 +58,10 @@ want:
           - name: bronze
             ready: true
             subscriptionPlan: books.bronze
-          - message: throttleLimitCount, throttleLimitUnit cannot be removed once
-              the plan is at the gateway, which can change but not clear them; they
-              stay as they were. Set others, or offer another plan
-            name: gold
-            ready: false
+          - name: gold
+            ready: true
             subscriptionPlan: books.gold
-          summary: 2 of 2 APIs, 1 of 2 plans ready
+          summary: 2 of 2 APIs, 2 of 2 plans ready
     resources:
       api-v1:
         ready: READY_TRUE
@@ -154,8 +148,6 @@ want:
           spec:
             forProvider:
               planName: books.gold
-              throttleLimitCount: 10000
-              throttleLimitUnit: Hour
             providerConfigRef:
               kind: ClusterProviderConfig
               name: default
@@ -193,4 +185,4 @@ want:
               instead
   meta:
     tag: a-tag
-    ttl: 60s
+    ttl: 600s

@@ -1,0 +1,173 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// Values of an APIAccess's status.secret.token.
+const (
+	tokenOwn       = "Own"
+	tokenGenerated = "Generated"
+)
+
+// An appliedPlan is the plan that a subscription has at the gateway.
+type appliedPlan struct {
+	// Name in the product. Empty if there is no subscription, or it has no plan.
+	Name string
+	// Object is the SubscriptionPlan's name, empty if the namespace has none for the plan.
+	Object string
+}
+
+// needsPlanLookup is true if a Subscription may have another plan at the gateway than in its spec.
+// Its status gives only the plan's ID, which the namespace's SubscriptionPlans resolve.
+func needsPlanLookup(sub *resource) bool {
+	return deployed(sub) && !isTrueNow(sub, TypeApplied)
+}
+
+// isTrueNow is true if a condition is True for the current generation of an object.
+func isTrueNow(r *resource, conditionType string) bool {
+	c, _ := conditionOf(r.Object, conditionType)
+	return c.Status == isTrue
+}
+
+// appliedPlan returns the plan at the gateway, whatever the access or its Subscription ask for.
+func (c accessCase) appliedPlan(sub *resource) appliedPlan {
+	asked, atGateway := c.held(sub)
+	switch {
+	case !atGateway:
+		return appliedPlan{}
+	case !needsPlanLookup(sub):
+		return appliedPlan{Name: asked.Plan, Object: asked.PlanObject}
+	}
+	observed := fields(sub.Object.Object, "status", "atProvider")
+	id := text(observed, "subscriptionPlanId")
+	i := slices.IndexFunc(c.Plans, func(p *unstructured.Unstructured) bool {
+		return id != "" && text(p.Object, "status", "atProvider", "id") == id
+	})
+	if i >= 0 {
+		return appliedPlan{Name: c.planName(*asked, c.Plans[i]), Object: c.Plans[i].GetName()}
+	}
+	// No SubscriptionPlan has the ID, as after a restore without status, or a change at the gateway.
+	name := text(observed, "subscriptionPlanName")
+	if c.hasProductOf(*asked) {
+		for _, p := range c.Product.Spec.Plans {
+			if name == cmp.Or(text(p.ForProvider, "planName"), planObject(asked.Product, p)) {
+				return appliedPlan{Name: p.Name}
+			}
+		}
+	}
+	return appliedPlan{Name: cmp.Or(name, id)}
+}
+
+// planName returns the name under which a product offers, or offered, a SubscriptionPlan.
+func (c accessCase) planName(asked target, plan *unstructured.Unstructured) string {
+	object := plan.GetName()
+	if object == asked.PlanObject {
+		return asked.Plan
+	}
+	if c.hasProductOf(asked) {
+		for _, p := range c.Product.Spec.Plans {
+			if planObject(asked.Product, p) == object {
+				return p.Name
+			}
+		}
+	}
+	if plan.GetLabels()[LabelProduct] == asked.Product {
+		return afterLastDot(object)
+	}
+	return object
+}
+
+// appliedSecret returns the Secret that consumers read, and the source of the token that the
+// gateway has. Until a change of either is applied, they stay what the status last said.
+func (c accessCase) appliedSecret(sub *resource, askedName string, askedOwn bool) (name, token string) {
+	source := map[bool]string{true: tokenOwn, false: tokenGenerated}
+	name, token = askedName, source[askedOwn]
+	if !deployed(sub) {
+		return name, token
+	}
+	spec := fields(sub.Object.Object, "spec")
+	name, token = text(spec, "writeConnectionSecretToRef", "name"), source[fields(spec, "forProvider", "subscriptionTokenSecretRef") != nil]
+	if !sub.Keys[keyToken] {
+		name = cmp.Or(c.Status.Secret.Name, name)
+	}
+	if !isTrueNow(sub, TypeTokenInForce) {
+		token = cmp.Or(c.Status.Secret.Token, token)
+	}
+	return name, token
+}
+
+// setStatus reports what is applied at the gateway, and records an event if the token was replaced.
+func (c accessCase) setStatus(v *verdict, t target, askedSecret string, askedOwn bool, sub *resource, accepted, applied condition) {
+	name, token := c.appliedSecret(sub, askedSecret, askedOwn)
+	secret := map[string]any{"name": name, "token": token}
+	v.Status = map[string]any{"api": t.API, "secret": secret}
+
+	generated := token == tokenGenerated
+	if generated && c.Status.Secret.UID != "" {
+		// Kept while no other one is known, or nobody would notice that it is another one.
+		secret["uid"] = c.Status.Secret.UID
+	}
+
+	summary := t.Product + "/" + t.API
+	plan := c.appliedPlan(sub).Name
+	if plan != "" {
+		v.Status["plan"] = plan
+		summary = plan + " on " + summary
+	}
+	if sub != nil {
+		o := sub.Object.Object
+		subscription := map[string]any{"name": sub.Object.GetName()}
+		if id := text(o, "status", "atProvider", "id"); id != "" {
+			subscription["id"] = id
+		}
+		v.Status["subscription"] = subscription
+		state := text(o, "status", "atProvider", "status")
+		if state != "" {
+			v.Status["state"] = state
+		}
+		if sub.URL != "" {
+			v.Status["url"] = sub.URL
+		}
+		if uid := text(o, "status", "atProvider", "token", "uid"); generated && uid != "" {
+			secret["uid"] = uid
+			if c.Status.Secret.UID != "" && c.Status.Secret.UID != uid {
+				v.Events = append(v.Events, event{Reason: "TokenReplaced", Message: fmt.Sprintf(
+					"Secret %q was written anew with a newly generated token, since it or the subscription was deleted, or another name was given for it. The old token is no longer accepted: whoever uses it has to take over the new one", askedSecret)})
+			}
+		}
+		if applied.Status == isTrue {
+			summary += ", " + cmp.Or(state, "not known")
+		}
+	}
+	if applied.Status != isTrue {
+		summary += ": " + applied.Reason
+	}
+	switch {
+	case accepted.Status != isTrue:
+		summary += " (asked for something else: " + accepted.Reason + ")"
+	case plan != t.Plan:
+		summary += " (asked for " + t.Plan + ")"
+	}
+	v.Status["summary"] = summary
+}

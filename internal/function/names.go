@@ -1,0 +1,37 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import "strings"
+
+// keptPrefixLength is how much of a composite resource's name Crossplane keeps in a name that it
+// generates.
+const keptPrefixLength = 50
+
+// avoidInvalidNames gives the composed resources that Crossplane names a prefix without dots, if it
+// would cut the composite's name. Where it cuts right after a dot, the result is not a valid name.
+// A resource that exists keeps its name.
+func avoidInvalidNames(composite string, composed map[string]desiredResource) {
+	if len(composite) <= keptPrefixLength || !strings.Contains(composite, ".") {
+		return
+	}
+	for _, r := range composed {
+		if metadata, ok := r.Object["metadata"].(map[string]any); ok && metadata["name"] == nil {
+			metadata["generateName"] = strings.ReplaceAll(composite, ".", "-") + "-"
+		}
+	}
+}
