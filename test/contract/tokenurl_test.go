@@ -29,6 +29,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"path/filepath"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -45,19 +46,19 @@ import (
 func trustAsPublic() error {
 	s := httptest.NewTLSServer(nil)
 	defer s.Close()
-	f, err := os.CreateTemp("", "public-ca-")
+	dir, err := os.MkdirTemp("", "public-ca-")
 	if err != nil {
 		return err
 	}
-	defer os.Remove(f.Name())
-	defer f.Close()
-	if err := pem.Encode(f, &pem.Block{Type: "CERTIFICATE", Bytes: s.Certificate().Raw}); err != nil {
+	defer func() { _ = os.RemoveAll(dir) }()
+	file := filepath.Join(dir, "ca.crt")
+	if err := os.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.Certificate().Raw}), 0o600); err != nil {
 		return err
 	}
 	// Child processes keep the machine's own.
 	const name = "SSL_CERT_FILE"
 	defer os.Setenv(name, os.Getenv(name)) //nolint:errcheck // The name is valid.
-	if err := os.Setenv(name, f.Name()); err != nil {
+	if err := os.Setenv(name, file); err != nil {
 		return err
 	}
 	_, err = x509.SystemCertPool()
