@@ -394,6 +394,19 @@ func TestSelfService(t *testing.T) {
 		w.gone(kept)
 	})
 
+	w.then("RemoveLimit", func(w *world) {
+		w.edit(product, `{"spec":{"plans":[{"name":"bronze"},{"name":"gold"}]}}`)
+		w.eventually("the gateway has cleared the limits", func() error {
+			for _, p := range w.gw.Plans() {
+				if strings.HasPrefix(p.PlanName, product.GetName()+".") && p.ThrottleLimitUnit != "" {
+					return fmt.Errorf("plan %s has one", p.PlanName)
+				}
+			}
+			return nil
+		})
+		w.tells(product, "PlansReady", "Ready", "")
+	})
+
 	// What is in force stays so while the gateway is down, and what is asked for meanwhile
 	// comes once it is back.
 	w.then("GatewayDown", func(w *world) {
