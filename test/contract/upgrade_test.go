@@ -309,6 +309,10 @@ func askedID(o *unstructured.Unstructured) string {
 // another, is known to status alone; and the Secret may be another one by now.
 func (w *world) mayPut(objects []unstructured.Unstructured, keepStatus bool) map[string]bool {
 	w.t.Helper()
+	if !w.inPlace {
+		// A legacy gateway keeps the token that a subscription was created with.
+		return nil
+	}
 	secrets := &corev1.SecretList{}
 	if err := w.kube.List(w.t.Context(), secrets, client.InNamespace(w.ns)); err != nil {
 		w.t.Fatal(err)

@@ -129,8 +129,9 @@ type SubscriptionParameters struct {
 	SubscriptionPlanName *string `json:"subscriptionPlanName,omitempty"`
 
 	// ApplicationID is the application that subscribes, as the gateway's other
-	// users know it. It is compared without surrounding white space. It cannot be
-	// changed once the subscription exists.
+	// users know it. It is compared without surrounding white space. Where an
+	// earlier policy identifies the application, the gateway admits its calls
+	// without a token. It cannot be changed once the subscription exists.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule="self.trim() == self",message="applicationId must not begin or end with white space, which the gateway would keep"

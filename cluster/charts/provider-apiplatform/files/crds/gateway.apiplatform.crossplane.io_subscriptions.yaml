@@ -135,8 +135,9 @@ spec:
                   applicationId:
                     description: |-
                       ApplicationID is the application that subscribes, as the gateway's other
-                      users know it. It is compared without surrounding white space. It cannot be
-                      changed once the subscription exists.
+                      users know it. It is compared without surrounding white space. Where an
+                      earlier policy identifies the application, the gateway admits its calls
+                      without a token. It cannot be changed once the subscription exists.
                     maxLength: 255
                     type: string
                     x-kubernetes-validations:
