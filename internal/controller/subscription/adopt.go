@@ -45,7 +45,7 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription) error {
 			return ambiguous
 		}
 		if found != nil {
-			return e.regain(ctx, cr, found)
+			return e.regain(cr, found)
 		}
 	}
 

@@ -43,7 +43,7 @@ func (e *external) Create(ctx context.Context, cr *v1alpha1.Subscription) (manag
 
 func (e *external) create(ctx context.Context, cr *v1alpha1.Subscription) error {
 	if e.recovered != nil {
-		return e.regain(ctx, cr, e.recovered)
+		return e.regain(cr, e.recovered)
 	}
 	sent, err := e.post(ctx, cr)
 	if err != nil && !sent {
@@ -54,7 +54,7 @@ func (e *external) create(ctx context.Context, cr *v1alpha1.Subscription) error 
 }
 
 // regain holds what an earlier create came to.
-func (e *external) regain(ctx context.Context, cr *v1alpha1.Subscription, s *gateway.Subscription) error {
+func (e *external) regain(cr *v1alpha1.Subscription, s *gateway.Subscription) error {
 	if e.at.Unconfirmed(e.baseline, s.GatewayID) {
 		return e.refuseGateway(cr, s.GatewayID)
 	}
