@@ -348,17 +348,8 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 	case p != nil:
 		return managed.ExternalObservation{}, p
 	}
-	lagging := e.grace.Wait(cr.GetUID(), e.now())
-	if lagging != nil {
-		e.lookAs = e.lookAs.Closer()
-	}
-	got, err := e.readHeld(ctx, cr)
-	if err == nil {
-		e.grace.End(cr.GetUID())
-	}
+	got, err := e.readWithGrace(ctx, cr)
 	switch {
-	case gateway.IsNotFound(err) && lagging != nil:
-		return managed.ExternalObservation{}, lagging
 	case e.moved != nil && gateway.IsNotFound(err) && e.attemptOpen() && e.policies.ShouldCreate():
 		return managed.ExternalObservation{}, e.recoverNamed(ctx, cr)
 	case e.moved != nil && (gateway.IsNotFound(err) || !e.policies.ShouldUpdate()):
@@ -385,6 +376,23 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 		e.claims.Release(cr.GetUID(), h)
 	}
 	return e.judge(ctx, cr, got)
+}
+
+// readWithGrace reads the owned subscription. During the grace period after a create, a 404 is
+// reported as a lagging read.
+func (e *external) readWithGrace(ctx context.Context, cr *v1alpha1.Subscription) (*gateway.Subscription, error) {
+	lagging := e.grace.Wait(cr.GetUID(), e.now())
+	if lagging != nil {
+		e.lookAs = e.lookAs.Closer()
+	}
+	got, err := e.readHeld(ctx, cr)
+	switch {
+	case err == nil:
+		e.grace.End(cr.GetUID())
+	case gateway.IsNotFound(err) && lagging != nil:
+		return nil, lagging
+	}
+	return got, err
 }
 
 // asRecorded tells whether a subscription is what the baseline records, and where.
