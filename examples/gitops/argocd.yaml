@@ -15,7 +15,7 @@ data:
   resource.customizations: |
     gateway.apiplatform.crossplane.io/*:
       health.lua: |
-        local health = {status = "Progressing", message = "was not looked at yet"}
+        local health = {status = "Progressing", message = "not reconciled yet"}
         local conditions = {}
         if obj.status ~= nil and obj.status.conditions ~= nil then
           for _, c in ipairs(obj.status.conditions) do
@@ -70,7 +70,7 @@ data:
         return health
     "*.apiplatform.crossplane.io/*APIAccess":
       health.lua: |
-        local health = {status = "Progressing", message = "was not looked at yet"}
+        local health = {status = "Progressing", message = "not reconciled yet"}
         if obj.status == nil or obj.status.conditions == nil then
           return health
         end
@@ -89,7 +89,7 @@ data:
         return health
     apiplatform.crossplane.io/*ProviderConfig:
       health.lua: |
-        local health = {status = "Progressing", message = "was not looked at yet"}
+        local health = {status = "Progressing", message = "not reconciled yet"}
         if obj.status ~= nil and obj.status.conditions ~= nil then
           for _, c in ipairs(obj.status.conditions) do
             if c.type == "Ready" and c.status == "True" then

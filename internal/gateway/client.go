@@ -145,8 +145,8 @@ type resource[T any] struct {
 	// list is the name of the list in the answer to a list call.
 	list string
 	id   func(*T) string
-	// reveals returns what an object shows about the gateway itself.
-	reveals func(*T) Outcome
+	// gatewayInfo returns what an object shows about the gateway itself.
+	gatewayInfo func(*T) Outcome
 }
 
 // payload is the body of a request.
@@ -167,7 +167,7 @@ func listAll[T any](ctx context.Context, c *Client, r resource[T], query url.Val
 	}
 	var revealed Outcome
 	for i := 0; i < len(out) && revealed.GatewayID == ""; i++ {
-		revealed = r.reveals(&out[i])
+		revealed = r.gatewayInfo(&out[i])
 	}
 	return out, answer.finish(nil, revealed)
 }
@@ -242,7 +242,7 @@ func object[T any](a *answer, r resource[T], must *string) (*T, error) {
 	case must != nil && id != *must:
 		return nil, a.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
 	}
-	return out, a.finish(nil, r.reveals(out))
+	return out, a.finish(nil, r.gatewayInfo(out))
 }
 
 // answer is a successful answer whose content is still to be judged.

@@ -215,8 +215,8 @@ func (w RestAPIWrite) secrets() []Secret { return nil }
 func restAPIs() resource[RestAPI] {
 	return resource[RestAPI]{
 		kind: KindRestAPI, path: "rest-apis", list: "apis",
-		id:      func(a *RestAPI) string { return a.Metadata.Name },
-		reveals: func(*RestAPI) Outcome { return Outcome{} },
+		id:          func(a *RestAPI) string { return a.Metadata.Name },
+		gatewayInfo: func(*RestAPI) Outcome { return Outcome{} },
 	}
 }
 

@@ -163,8 +163,8 @@ func (u SubscriptionUpdate) secrets() []Secret { return []Secret{u.SubscriptionT
 func subscriptions() resource[Subscription] {
 	return resource[Subscription]{
 		kind: KindSubscription, path: "subscriptions", list: "subscriptions",
-		id:      func(s *Subscription) string { return s.ID },
-		reveals: func(s *Subscription) Outcome { return Outcome{GatewayID: s.GatewayID, Generation: s.generation()} },
+		id:          func(s *Subscription) string { return s.ID },
+		gatewayInfo: func(s *Subscription) Outcome { return Outcome{GatewayID: s.GatewayID, Generation: s.generation()} },
 	}
 }
 

@@ -96,8 +96,8 @@ func (p SubscriptionPlanWrite) secrets() []Secret { return nil }
 func subscriptionPlans() resource[SubscriptionPlan] {
 	return resource[SubscriptionPlan]{
 		kind: KindSubscriptionPlan, path: "subscription-plans", list: "subscriptionPlans",
-		id:      func(p *SubscriptionPlan) string { return p.ID },
-		reveals: func(p *SubscriptionPlan) Outcome { return Outcome{GatewayID: p.GatewayID} },
+		id:          func(p *SubscriptionPlan) string { return p.ID },
+		gatewayInfo: func(p *SubscriptionPlan) Outcome { return Outcome{GatewayID: p.GatewayID} },
 	}
 }
 

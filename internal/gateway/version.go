@@ -96,7 +96,7 @@ func (c *Client) relocate(parent, ctx context.Context, from Endpoint, failure *E
 	return false
 }
 
-// probeAt reports whether the management API has its home at a location. The gateway's own
+// probeAt reports whether the management API is served at a location. The gateway's own
 // refusal proves that as well as a list does; a route that is marked deprecated is only an alias.
 func (c *Client) probeAt(parent, ctx context.Context, at Endpoint) (bool, *Error) {
 	r := restAPIs()

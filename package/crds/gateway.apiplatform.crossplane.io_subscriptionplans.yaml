@@ -81,8 +81,8 @@ spec:
                   it alone. IfUnique takes it over, unless another managed resource holds
                   it, and applies the spec to it. It has no effect once the plan is
                   deployed. A plan that was created here, but whose ID got lost with the
-                  gateway's answer, is found again whatever the policy. So is a plan in use
-                  taken over from a SubscriptionPlan in this namespace that is being deleted.
+                  gateway's answer, is found again whatever the policy. A plan that is in use is
+                  always adopted from a SubscriptionPlan in this namespace that is being deleted.
                 enum:
                 - Never
                 - IfUnique
@@ -286,6 +286,15 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              clearOnRemoval:
+                description: |-
+                  ClearOnRemoval names which of throttleLimitCount and expiryTime the spec has
+                  set, and so are cleared at the gateway when they are removed from the spec. A
+                  removed field stays here until the gateway has cleared it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               conditions:
                 description: Conditions of the resource.
                 items:
@@ -389,15 +398,6 @@ spec:
                   RefusedID is the ID of a plan that is recorded in an annotation, and that
                   another managed resource holds.
                 type: string
-              specified:
-                description: |-
-                  Specified names which of throttleLimitCount and expiryTime the spec has set.
-                  A field that is removed from the spec stays here until the gateway has
-                  cleared it.
-                items:
-                  type: string
-                type: array
-                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec

@@ -78,6 +78,14 @@ func restAPIChecks() []check {
 				t.Errorf("after PUT: -want, +got:\n%s", diff)
 			}
 		}},
+		{fact: "an empty main host beside a sandbox host is stored as it is", run: func(t *testing.T, g *gatewayUnderTest) {
+			hosts := obj{"main": "", "sandbox": "test.example.com"}
+			handle := g.api(t, with("vhosts", hosts))
+			if diff := cmp.Diff(any(hosts), field(g.get(t, "/rest-apis/"+handle), "spec.vhosts")); diff != "" {
+				t.Errorf("-want, +got:\n%s", diff)
+			}
+			g.want(t, http.StatusOK, http.MethodPut, "/rest-apis/"+handle, g.apiDoc(handle, with("vhosts", hosts)))
+		}},
 		{fact: "mixed schemes in a definition and equal virtual hosts are accepted", run: func(t *testing.T, g *gatewayUnderTest) {
 			g.api(t, with("upstreamDefinitions", []any{obj{"name": "a", "upstreams": []any{obj{"url": "http://a"}, obj{"url": "https://b"}}}}))
 			g.api(t, with("vhosts", obj{"main": "a.example.com", "sandbox": "a.example.com"}),

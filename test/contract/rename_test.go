@@ -17,6 +17,7 @@ limitations under the License.
 package contract
 
 import (
+	"net/http"
 	"testing"
 	"time"
 
@@ -258,6 +259,40 @@ func TestRenamedPlanInUse(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A rename changes nothing about how the fields that a spec leaves out are read.
+//
+// contract: P5, P2
+func TestRenamedPlanKeepsItsHistory(t *testing.T) {
+	rename := func(w *world, old *gatewayv1alpha1.SubscriptionPlan) emulator.Plan {
+		w.createReady(old)
+		w.gw.AddAPI("api")
+		w.gw.AddSubscription(emulator.Subscription{APIHandle: "api", SubscriptionPlanID: externalName(old)}, "token")
+		w.delete(old)
+		w.createReady(w.plan("gold-plan", "Gold"))
+		w.gone(old)
+		w.polled(externalName(old), 2)
+		return w.gw.Plans()[0]
+	}
+	t.Run("LimitRemovedInTheSameCommit", func(t *testing.T) {
+		in(t, emulator.InPlace, func(t *testing.T, w *world) {
+			if at := rename(w, w.limitedPlan(5, time.Now().Add(time.Hour))); at.ThrottleLimitCount != 0 || at.ExpiryTime != nil {
+				t.Errorf("want limit and expiry time cleared, got %+v", at)
+			}
+		})
+	})
+	t.Run("Imported", func(t *testing.T) {
+		in(t, emulator.InPlace, func(t *testing.T, w *world) {
+			made, _ := w.gw.AddPlan("Gold")
+			w.gw.Do(http.MethodPut, "/subscription-plans/"+made.ID, map[string]any{"status": "INACTIVE", "throttleLimitCount": 5, "throttleLimitUnit": "Min"})
+			old := w.plan("gold", "Gold")
+			meta.SetExternalName(old, made.ID)
+			if at := rename(w, old); at.Status != "INACTIVE" || at.ThrottleLimitCount != 5 {
+				t.Errorf("want the plan as it was imported, got %+v", at)
+			}
+		})
+	})
 }
 
 // A plan in use passes to no other namespace.

@@ -177,8 +177,8 @@ type SubscriptionPlanSpec struct {
 	// it alone. IfUnique takes it over, unless another managed resource holds
 	// it, and applies the spec to it. It has no effect once the plan is
 	// deployed. A plan that was created here, but whose ID got lost with the
-	// gateway's answer, is found again whatever the policy. So is a plan in use
-	// taken over from a SubscriptionPlan in this namespace that is being deleted.
+	// gateway's answer, is found again whatever the policy. A plan that is in use is
+	// always adopted from a SubscriptionPlan in this namespace that is being deleted.
 	// +optional
 	// +kubebuilder:default=Never
 	AdoptionPolicy SubscriptionPlanAdoptionPolicy `json:"adoptionPolicy,omitempty"`
@@ -206,12 +206,12 @@ type SubscriptionPlanStatus struct {
 	// +optional
 	CreateAttempt *CreateAttempt `json:"createAttempt,omitempty"`
 
-	// Specified names which of throttleLimitCount and expiryTime the spec has set.
-	// A field that is removed from the spec stays here until the gateway has
-	// cleared it.
+	// ClearOnRemoval names which of throttleLimitCount and expiryTime the spec has
+	// set, and so are cleared at the gateway when they are removed from the spec. A
+	// removed field stays here until the gateway has cleared it.
 	// +optional
 	// +listType=atomic
-	Specified []string `json:"specified,omitempty"`
+	ClearOnRemoval []string `json:"clearOnRemoval,omitempty"`
 
 	// AtProvider is what the gateway says about the plan.
 	// +optional

@@ -842,8 +842,8 @@ func (in *SubscriptionPlanStatus) DeepCopyInto(out *SubscriptionPlanStatus) {
 		*out = new(CreateAttempt)
 		(*in).DeepCopyInto(*out)
 	}
-	if in.Specified != nil {
-		in, out := &in.Specified, &out.Specified
+	if in.ClearOnRemoval != nil {
+		in, out := &in.ClearOnRemoval, &out.ClearOnRemoval
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}

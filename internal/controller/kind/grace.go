@@ -53,9 +53,9 @@ func (g *CreationGrace) End(uid types.UID) {
 	delete(g.created, uid)
 }
 
-// Wait returns the error to report in place of an absence during the grace period, and nil
+// Pending returns the error to report in place of an absence during the grace period, and nil
 // outside of it.
-func (g *CreationGrace) Wait(uid types.UID, now time.Time) error {
+func (g *CreationGrace) Pending(uid types.UID, now time.Time) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	created, ok := g.created[uid]

@@ -75,10 +75,11 @@ func updatePatch(read, changed client.Object) ([]byte, error) {
 	}
 	var p struct {
 		Metadata struct {
-			UID             types.UID          `json:"uid"`
-			ResourceVersion string             `json:"resourceVersion"`
-			Finalizers      []string           `json:"finalizers,omitempty"`
-			Annotations     map[string]*string `json:"annotations"`
+			UID             types.UID `json:"uid"`
+			ResourceVersion string    `json:"resourceVersion"`
+			// The first create stores the finalizer with this patch.
+			Finalizers  []string           `json:"finalizers,omitempty"`
+			Annotations map[string]*string `json:"annotations"`
 		} `json:"metadata"`
 		Spec json.RawMessage `json:"spec,omitempty"`
 	}

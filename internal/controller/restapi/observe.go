@@ -130,7 +130,7 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.RestApi) (*finding, er
 		// The ID is about to be recorded, and what was read for all may be older than it.
 		e.lookAs = e.lookAs.Closer()
 	}
-	lagging := e.memory.grace.Wait(mg.GetUID(), e.now())
+	lagging := e.memory.grace.Pending(mg.GetUID(), e.now())
 	if lagging != nil {
 		e.lookAs = e.lookAs.Closer()
 	}
@@ -410,7 +410,7 @@ func (e *external) prepareCreate(ctx context.Context, mg *v1alpha1.RestApi) (man
 func (e *external) prepareTake(ctx context.Context, mg *v1alpha1.RestApi) (managed.ExternalObservation, error) {
 	f := e.found
 	if !e.policies.ShouldUpdate() {
-		// The owner annotation would take an update, so the record alone has to do.
+		// Setting the owner annotation needs Update, so only the managed resource records ownership.
 		if err := e.hold(ctx, mg); err != nil {
 			return managed.ExternalObservation{}, err
 		}

@@ -63,7 +63,7 @@ func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription
 	}
 	switch {
 	case gateway.IsAbsent(err):
-		if err := e.grace.Wait(cr.GetUID(), e.now()); err != nil {
+		if err := e.grace.Pending(cr.GetUID(), e.now()); err != nil {
 			return managed.ExternalObservation{}, err
 		}
 		if err := e.goneForGood(ctx); err != nil {

@@ -47,7 +47,7 @@ func (c *controller) guard(ctx context.Context, cr *v1alpha1.Subscription, env k
 	if now, err := e.hasNews(ctx, cr); now || err != nil {
 		return now, err
 	}
-	return e.namesOtherPlan(ctx, cr) || e.othersChanged(ctx, cr), nil
+	return e.namesOtherPlan(ctx, cr) || e.tokenMayBeFree(ctx, cr), nil
 }
 
 // hasNews tells whether a guard lets go for anything but a plan.

@@ -92,7 +92,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 		b.Fields[fieldBillingSubscriptionID] = value(cr.Spec.ForProvider.BillingSubscriptionID)
 		b.Fields = present(b.Fields)
 		late = true
-	} else if e.wish.Plan.ID == "" && e.wish.Plan.Problem == nil && s.SubscriptionPlanID != "" {
+	} else if e.policies.ShouldUpdate() && e.wish.Plan.ID == "" && e.wish.Plan.Problem == nil && s.SubscriptionPlanID != "" {
 		e.recorder.Event(cr, event.Normal("PlanCleared", "The spec names no plan, so the plan the imported subscription has is taken away"))
 	}
 	// An import leaves a status that its spec does not mention as it is.

@@ -27,6 +27,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
+// mistypedPrefix begins the message, and tells it from the other one of its reason.
+const mistypedPrefix = "the gateway has no subscription with the ID"
+
 // refuseMistyped refuses to create a subscription under an external-name that was probably
 // meant to import one: no externalRefId asks for the ID, and the application has a subscription
 // on the API that no object owns. A create would give the application a second live token.
@@ -64,14 +67,16 @@ func (e *external) refuseMistyped(ctx context.Context, cr *v1alpha1.Subscription
 	if !unowned {
 		return nil
 	}
-	return problemf(v1alpha1.ReasonAdoptionRefused, "the gateway has no subscription with the ID %q, which the annotation crossplane.io/external-name names, but application %q has one on API %q that no object owns%s; "+
-		"correct the annotation to import that one, or set spec.forProvider.externalRefId to the same ID to create a second one", id, e.wish.ApplicationID, e.wish.APIID, hint)
+	application := "without an application"
+	if e.wish.ApplicationID != "" {
+		application = fmt.Sprintf("of application %q", e.wish.ApplicationID)
+	}
+	return problemf(v1alpha1.ReasonAdoptionRefused, mistypedPrefix+" %q, which the annotation crossplane.io/external-name names, but API %q has a subscription %s that no object owns%s; "+
+		"correct the annotation to import that one, or set spec.forProvider.externalRefId to the same ID to create a second one", id, e.wish.APIID, application, hint)
 }
 
-// saysMistyped tells that refusal from the other one of its reason, by adoptionPolicy Never.
 func saysMistyped(cr *v1alpha1.Subscription) bool {
-	c := cr.GetCondition(v1alpha1.TypeApplied)
-	return c.Reason == v1alpha1.ReasonAdoptionRefused && strings.HasPrefix(c.Message, "the gateway has no subscription")
+	return strings.HasPrefix(cr.GetCondition(v1alpha1.TypeApplied).Message, mistypedPrefix)
 }
 
 // noLongerMistyped tells whether the named subscription exists by now, or the unowned one is gone.

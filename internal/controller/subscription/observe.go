@@ -381,7 +381,7 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 // readWithGrace reads the owned subscription. During the grace period after a create, a 404 is
 // reported as a lagging read.
 func (e *external) readWithGrace(ctx context.Context, cr *v1alpha1.Subscription) (*gateway.Subscription, error) {
-	lagging := e.grace.Wait(cr.GetUID(), e.now())
+	lagging := e.grace.Pending(cr.GetUID(), e.now())
 	if lagging != nil {
 		e.lookAs = e.lookAs.Closer()
 	}

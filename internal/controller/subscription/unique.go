@@ -61,22 +61,24 @@ func awaits(cr *v1alpha1.Subscription) []string {
 	return []string{idKey(cmp.Or(meta.GetExternalName(cr), value(cr.Spec.ForProvider.ExternalRefID))), tokenKey(api)}
 }
 
-// othersChanged tells whether another subscription on the API was created, written or deleted
-// since the last call, while the gateway refuses the token of an update as taken. That may have
-// freed the token.
-func (e *external) othersChanged(ctx context.Context, cr *v1alpha1.Subscription) bool {
+// rememberOthers notes the state of the other subscriptions on the API while the gateway refuses
+// the token of an update as taken. One of them has the token.
+func (e *external) rememberOthers(ctx context.Context, cr *v1alpha1.Subscription) {
 	if e.baseline == nil || !cr.Status.Deployed || cr.GetCondition(v1alpha1.TypeApplied).Reason != v1alpha1.ReasonConflict {
-		return false
+		return
 	}
-	// A revocation may be queued behind this check.
+	// A revocation may be queued behind this list.
 	ctx, cancel := context.WithTimeout(ctx, listPatience)
 	defer cancel()
-	listed, err := e.listAPI(ctx, e.baseline.Fields[fieldAPIID])
-	if err != nil {
-		return false
+	if listed, err := e.listAPI(ctx, e.baseline.Fields[fieldAPIID]); err == nil {
+		others := obstacles{listed: slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return s.ID == e.baseline.ID })}
+		e.memory.inTheWay = others.key()
 	}
-	others := obstacles{listed: slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return s.ID == e.baseline.ID })}
-	was := e.memory.inTheWay
-	e.memory.inTheWay = others.key()
-	return e.memory.inTheWay != was
+}
+
+// tokenMayBeFree tells whether one of those was created, written or deleted since.
+func (e *external) tokenMayBeFree(ctx context.Context, cr *v1alpha1.Subscription) bool {
+	before := e.memory.inTheWay
+	e.rememberOthers(ctx, cr)
+	return e.memory.inTheWay != before
 }

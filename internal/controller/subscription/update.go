@@ -41,8 +41,7 @@ func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		conditions.Set(cr, conditions.Differs(d))
 	}
 	err = e.conclude(cr, err, xpv2.Unavailable())
-	// The guard compares the subscriptions on the API with those of this moment.
-	e.othersChanged(ctx, cr)
+	e.rememberOthers(ctx, cr)
 	return managed.ExternalUpdate{}, err
 }
 

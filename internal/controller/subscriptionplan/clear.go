@@ -50,7 +50,7 @@ func removed(wereSpecified []string, p v1alpha1.SubscriptionPlanParameters, got 
 	return slices.DeleteFunc(leftOver(p, got), func(f string) bool { return !slices.Contains(wereSpecified, f) })
 }
 
-// specified returns the next value of status.specified: the fields that the spec sets, and the
+// specified returns the next value of status.clearOnRemoval: the fields that the spec sets, and the
 // removed ones until the gateway has cleared them.
 func specified(before []string, p v1alpha1.SubscriptionPlanParameters, got *gateway.SubscriptionPlan) []string {
 	fields := removed(before, p, got)
@@ -76,7 +76,7 @@ func (e *external) toClear(mg *v1alpha1.SubscriptionPlan, got *gateway.Subscript
 	case mg.Status.AtProvider.Origin == v1alpha1.OriginCreated:
 		return leftOver(mg.Spec.ForProvider, got)
 	}
-	return removed(mg.Status.Specified, mg.Spec.ForProvider, got)
+	return removed(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, got)
 }
 
 // clear adds the clearing of fields to the update.

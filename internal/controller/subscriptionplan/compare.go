@@ -89,7 +89,7 @@ func compare(p v1alpha1.SubscriptionPlanParameters, got *gateway.SubscriptionPla
 }
 
 // compareLimits returns the fields of the limit and the expiry that the spec sets to other
-// values. Those that it leaves out are a matter of clear.go.
+// values. toClear handles those that the spec leaves out.
 func compareLimits(p v1alpha1.SubscriptionPlanParameters, got *gateway.SubscriptionPlan) (differs []string) {
 	if p.ThrottleLimitCount != nil && p.ThrottleLimitUnit != nil {
 		if got.ThrottleLimitCount == nil || *got.ThrottleLimitCount != *p.ThrottleLimitCount {

@@ -28,7 +28,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
@@ -48,8 +47,8 @@ type finding struct {
 	// pending is whether an earlier create, which was not answered, may still be carried out:
 	// whatever a later one is answered.
 	pending bool
-	// predecessor is the UID of the owner whose plan passes to this managed resource, or "".
-	predecessor types.UID
+	// predecessor is the owner whose plan passes to this managed resource, or nil.
+	predecessor *v1alpha1.SubscriptionPlan
 
 	// verdict on what is to be done, and answer to what is different.
 	verdict verdict
@@ -116,7 +115,7 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (*fi
 		return f, nil
 	}
 
-	lagging := e.memory.grace.Wait(mg.GetUID(), e.now())
+	lagging := e.memory.grace.Pending(mg.GetUID(), e.now())
 	if lagging != nil {
 		e.lookAs = e.lookAs.Closer()
 	}
@@ -155,7 +154,7 @@ func (e *external) find(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (*fi
 	}
 	s.sameName = f.got != nil && f.got.PlanName == s.name
 	s.found = f.how
-	s.adopt = s.adopt || f.predecessor != ""
+	s.adopt = s.adopt || f.predecessor != nil
 	f.verdict = decide(s)
 	return f, nil
 }
@@ -350,9 +349,10 @@ func (e *external) prepareTake(ctx context.Context, mg *v1alpha1.SubscriptionPla
 		return managed.ExternalObservation{}, err
 	}
 	switch {
-	case f.predecessor != "":
+	case f.predecessor != nil:
 		// The record comes before any update: the predecessor goes once it sees a new owner.
-		f.attempt, mg.Status.AtProvider.Origin = nil, v1alpha1.OriginAdopted
+		inherit(mg, f.predecessor)
+		f.attempt = nil
 		o, err := e.manage(ctx, mg)
 		f.verdict.action = manage
 		return o, err
@@ -500,7 +500,7 @@ func (e *external) compare(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (
 	}
 	conditions.Drop(&mg.Status.ConditionedStatus, v1alpha1.TypeDrifted)
 
-	mg.Status.Specified = specified(mg.Status.Specified, mg.Spec.ForProvider, f.got)
+	mg.Status.ClearOnRemoval = specified(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, f.got)
 	f.answer.clear(e.toClear(mg, f.got))
 	if differs := f.answer.differs; len(differs) > 0 {
 		if e.memory.contests.Lost(mg.GetUID(), mg.GetGeneration(), differs, e.now()) {

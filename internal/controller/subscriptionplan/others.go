@@ -22,7 +22,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -53,7 +52,7 @@ func (e *external) taken(ctx context.Context, mg *v1alpha1.SubscriptionPlan, f *
 
 // heldByOther tells whether another managed resource than the predecessor holds a plan, or is
 // about to.
-func (e *external) heldByOther(ctx context.Context, mg *v1alpha1.SubscriptionPlan, got *gateway.SubscriptionPlan, predecessor types.UID) (bool, error) {
+func (e *external) heldByOther(ctx context.Context, mg *v1alpha1.SubscriptionPlan, got *gateway.SubscriptionPlan, predecessor *v1alpha1.SubscriptionPlan) (bool, error) {
 	what := seen(got, e.at)
 	if e.memory.claims.Reserved(what, mg.GetUID(), e.now()) {
 		return true, nil
@@ -69,7 +68,7 @@ func (e *external) heldByOther(ctx context.Context, mg *v1alpha1.SubscriptionPla
 	var others []ownership.Holder
 	for i := range l.Items {
 		h, ok := holderOf(&l.Items[i], got)
-		if !ok || h.UID == mg.GetUID() || predecessor != "" && h.UID == predecessor || !h.Same(what) {
+		if !ok || h.UID == mg.GetUID() || predecessor != nil && h.UID == predecessor.GetUID() || !h.Same(what) {
 			continue
 		}
 		earned := h.BorneOut() || e.memory.incumbents.Of(h.Holding) == h.UID

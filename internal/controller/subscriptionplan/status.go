@@ -43,9 +43,9 @@ func refusal(err error) string {
 
 // settle sets the conditions of a plan that no update would change any further.
 func (e *external) settle(ctx context.Context, mg *v1alpha1.SubscriptionPlan, got *gateway.SubscriptionPlan) {
-	if fields := removed(mg.Status.Specified, mg.Spec.ForProvider, got); len(fields) > 0 {
+	if fields := removed(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, got); len(fields) > 0 {
 		message := fmt.Sprintf("spec.forProvider has no %s any more, but this gateway cannot clear a plan's limit or expiry time and still has %s; set a value again, or create another plan",
-			strings.Join(fields, " and "), values(fields, got))
+			strings.Join(fields, " and "), describeLimits(fields, got))
 		conditions.Set(mg, conditions.NotApplied(v1alpha1.ReasonLegacyGateway, message), xpv2.Unavailable().WithMessage(message))
 		return
 	}
@@ -56,7 +56,7 @@ func (e *external) settle(ctx context.Context, mg *v1alpha1.SubscriptionPlan, go
 func (e *external) notes(ctx context.Context, mg *v1alpha1.SubscriptionPlan, got *gateway.SubscriptionPlan) string {
 	var notes []string
 	if fields := leftOver(mg.Spec.ForProvider, got); len(fields) > 0 {
-		notes = append(notes, fmt.Sprintf("the gateway has %s, which the spec does not set", values(fields, got)))
+		notes = append(notes, fmt.Sprintf("the gateway has %s, which the spec does not set", describeLimits(fields, got)))
 	}
 	switch t := got.ExpiryTime; {
 	case t == nil:
@@ -71,8 +71,8 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.SubscriptionPlan, got
 	return strings.Join(notes, "; ")
 }
 
-// values describes the limit and the expiry time of a plan, as far as they are among the fields.
-func values(fields []string, got *gateway.SubscriptionPlan) string {
+// describeLimits describes the limit and the expiry time of a plan, as far as they are among the fields.
+func describeLimits(fields []string, got *gateway.SubscriptionPlan) string {
 	var all []string
 	if slices.Contains(fields, fieldLimit) {
 		all = append(all, fmt.Sprintf("a limit of %d per %s", *got.ThrottleLimitCount, got.ThrottleLimitUnit))

@@ -18,12 +18,12 @@ package subscriptionplan
 
 import (
 	"context"
+	"slices"
 	"strconv"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -47,37 +47,47 @@ func awaits(mg *v1alpha1.SubscriptionPlan) []string {
 	return []string{mg.Spec.ForProvider.PlanName}
 }
 
-// succeeds tells whether a managed resource may take over the plan of an owner that is
+// isSuccessor tells whether a managed resource may take over the plan of an owner that is
 // trying to delete it.
-func succeeds(mg, owner *v1alpha1.SubscriptionPlan, planName string) bool {
+func isSuccessor(mg, owner *v1alpha1.SubscriptionPlan, planName string) bool {
 	return !meta.WasDeleted(mg) && mg.Spec.ForProvider.PlanName == planName && mg.GetNamespace() == owner.GetNamespace() &&
 		meta.WasDeleted(owner) && managed.NewManagementPoliciesResolver(true, owner.GetManagementPolicies()).ShouldDelete()
 }
 
-// predecessor returns the UID of the owner whose plan passes to this managed resource, or "".
+// predecessor returns the owner whose plan passes to this managed resource, or nil.
 // When an object is renamed in Git, the old one waits for its subscriptions to leave the plan,
 // those wait for the new object, and the new object waits for the plan's name.
-func (e *external) predecessor(ctx context.Context, mg *v1alpha1.SubscriptionPlan, f *finding) (types.UID, error) {
+func (e *external) predecessor(ctx context.Context, mg *v1alpha1.SubscriptionPlan, f *finding) (*v1alpha1.SubscriptionPlan, error) {
 	if e.observesOnly() {
-		return "", nil
+		return nil, nil
 	}
 	owners := &v1alpha1.SubscriptionPlanList{}
 	if err := e.kube.List(ctx, owners, client.MatchingFields{indexHolds: f.got.ID}); err != nil {
-		return "", errors.Wrap(err, "cannot list the owners of a plan")
+		return nil, errors.Wrap(err, "cannot list the owners of a plan")
 	}
 	for i := range owners.Items {
 		owner := &owners.Items[i]
-		if !succeeds(mg, owner, f.got.PlanName) || owner.Status.AtProvider.ID != f.got.ID || owner.Status.AtProvider.Endpoint != e.at.Endpoint {
+		if !isSuccessor(mg, owner, f.got.PlanName) || owner.Status.AtProvider.ID != f.got.ID || owner.Status.AtProvider.Endpoint != e.at.Endpoint {
 			continue
 		}
 		if f.baseline != nil && f.baseline.ID == f.got.ID {
-			return owner.GetUID(), nil
+			return owner, nil
 		}
 		// An unused plan is about to be deleted, and its name to be free.
 		if n, err := e.subscriptionsOf(ctx, f.got.ID); err != nil || n == 0 {
-			return "", err
+			return nil, err
 		}
-		return owner.GetUID(), nil
+		return owner, nil
 	}
-	return "", nil
+	return nil, nil
+}
+
+// inherit what the predecessor knew of the plan, so that a rename changes neither how an absent
+// field is read nor which fields count as removed. A late-initialised field was in no manifest.
+func inherit(mg, predecessor *v1alpha1.SubscriptionPlan) {
+	mg.Status.AtProvider.Origin = predecessor.Status.AtProvider.Origin
+	mg.Status.ClearOnRemoval = slices.Clone(predecessor.Status.ClearOnRemoval)
+	if b, err := baselineFrom(predecessor); err == nil && b != nil {
+		mg.Status.ClearOnRemoval = slices.DeleteFunc(mg.Status.ClearOnRemoval, func(f string) bool { return slices.Contains(b.LateInitialized, f) })
+	}
 }

@@ -57,7 +57,7 @@ func (e *external) Update(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (m
 	if u := f.answer.update; u.ClearLimit && got.ThrottleLimitCount != nil || u.ClearExpiry && got.ExpiryTime != nil {
 		e.memory.ignored.record(mg, e.generation)
 	}
-	mg.Status.Specified = specified(mg.Status.Specified, mg.Spec.ForProvider, got)
+	mg.Status.ClearOnRemoval = specified(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, got)
 	e.settle(ctx, mg, got)
 	return managed.ExternalUpdate{}, nil
 }

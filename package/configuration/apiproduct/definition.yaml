@@ -589,8 +589,8 @@ spec:
                         it alone. IfUnique takes it over, unless another managed resource holds
                         it, and applies the spec to it. It has no effect once the plan is
                         deployed. A plan that was created here, but whose ID got lost with the
-                        gateway's answer, is found again whatever the policy. So is a plan in use
-                        taken over from a SubscriptionPlan in this namespace that is being deleted.
+                        gateway's answer, is found again whatever the policy. A plan that is in use is
+                        always adopted from a SubscriptionPlan in this namespace that is being deleted.
                       enum:
                       - Never
                       - IfUnique
