@@ -186,8 +186,10 @@ var planOfAPI = regexp.MustCompile(`spec\.forProvider\.subscriptionPlanRefs\[\d+
 // inProductsTerms puts what an API or plan says to those who edit it into what can be done
 // about it in an APIProduct.
 var inProductsTerms = strings.NewReplacer(
-	"choose another one with the annotation crossplane.io/external-name, or give this object another name", "give the API or the product another name",
+	"choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces", "give the API or the product another name",
+	", or set the annotation crossplane.io/external-name to that API's handle if this object is to replace or import it", "",
 	"choose another spec.forProvider.planName", "give the plan another planName",
+	"the SubscriptionPlan that this object replaces", "the SubscriptionPlan that it replaces",
 	"set spec.adoptionPolicy to", "set its adoptionPolicy to",
 	"spec.forProvider", "its forProvider",
 	"baseline of this object", "baseline of its RestApi",

@@ -111,13 +111,16 @@ func (c *Client) probeAt(parent, ctx context.Context, at Endpoint) (bool, *Error
 // probeQuery matches no API.
 func probeQuery() url.Values { return url.Values{"displayName": {"~"}} }
 
-// droppedBy110 returns the fields of a spec that gateway 1.1.0 would accept and not store.
+// droppedBy110 returns the fields of a spec that gateway 1.1.0 would accept and then drop or misread.
 func droppedBy110(s RestAPISpec) []FieldError {
 	var fields []FieldError
 	resilience := func(path string, r *Resilience) {
 		if r != nil && *r != (Resilience{}) {
 			fields = append(fields, FieldError{Field: path + ".resilience", Message: "remove it"})
 		}
+	}
+	if s.Vhosts != nil && strings.Contains(s.Vhosts.Main, ";") {
+		fields = append(fields, FieldError{Field: "spec.vhosts.main", Message: "name one host"})
 	}
 	resilience("spec", s.Resilience)
 	for i, op := range s.Operations {

@@ -108,18 +108,31 @@ func TestAcceptedAndNotServed(t *testing.T) {
 			Name: "pool", Upstreams: []gatewayv1alpha1.UpstreamTarget{{URL: "http://a.example.org"}, {URL: "HTTPS://b.example.org"}},
 		}}
 	}
-	t.Run("Gateway110ServesMixedSchemes", func(t *testing.T) {
+	t.Run("Gateway110", func(t *testing.T) {
 		t.Parallel()
 		w := newWorld(t, emulator.Options{Version: emulator.Version110})
 		a := w.api("shop")
 		mixSchemes(&a.Spec.ForProvider)
 		w.createReady(a)
+
+		// It would take a list of hosts for one host name.
+		edit(w, a, func(a *gatewayv1alpha1.RestApi) {
+			a.Spec.ForProvider.Vhosts = &gatewayv1alpha1.VirtualHosts{Main: "a.example.org;b.example.org"}
+		})
+		w.says(a, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "spec.forProvider.vhosts.main", "name one host")
 	})
 	for name, tc := range map[string]struct {
 		change func(*gatewayv1alpha1.RestApiParameters)
 		says   []string
 	}{
 		"MixedSchemes": {change: mixSchemes, says: []string{`"pool"`, "http and https"}},
+		"SandboxHostIsTheDefaultMainHost": {
+			change: func(p *gatewayv1alpha1.RestApiParameters) {
+				p.Upstream.Sandbox = &gatewayv1alpha1.Upstream{URL: ptr("http://test.example.org")}
+				p.Vhosts = &gatewayv1alpha1.VirtualHosts{Main: "_gateway_default_", Sandbox: ptr("*")}
+			},
+			says: []string{"vhosts.sandbox", `"*"`},
+		},
 		"SandboxHostIsAMainHost": {
 			change: func(p *gatewayv1alpha1.RestApiParameters) {
 				p.Upstream.Sandbox = &gatewayv1alpha1.Upstream{URL: ptr("http://test.example.org")}

@@ -178,6 +178,9 @@ func TestPlanLimitOverflows(t *testing.T) {
 			}
 			w.create(p)
 			refused()
+			if p.Status.CreateAttempt != nil {
+				t.Errorf("the refused create is still pending, which delays a deletion: %+v", p.Status.CreateAttempt)
+			}
 			limit(math.MaxInt32)
 			w.ready(p)
 			limit(math.MaxInt32 + 1)

@@ -138,6 +138,25 @@ func TestFollowsOurOwnFreeing(t *testing.T) {
 				edit(w, one, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "new" })
 			}
 		}},
+		"ImportByOrphaning": {arrange: func(w *world) (resource.Managed, func()) {
+			w.gw.AddAPI("api")
+			w.gw.AddSubscription(emulator.Subscription{ID: "there", APIHandle: "api", ApplicationID: "app-one", Status: "REVOKED"}, "token-of-one")
+			pins := func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "there") }
+			old, renamed := w.subscribed("one", pins), w.subscription("one", "api", pins)
+			renamed.Name = "renamed"
+			w.create(renamed)
+			w.t.Cleanup(func() {
+				if at := w.only(); at.ID != "there" || at.Status != "REVOKED" {
+					w.t.Errorf("want the import as it was, got %+v", at)
+				}
+			})
+			return renamed, func() {
+				edit(w, old, func(s *gatewayv1alpha1.Subscription) {
+					s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
+				})
+				w.delete(old)
+			}
+		}},
 		"ExternalRefID": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
 			asks := func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("shop") }
 			old := w.subscribed("one", asks)

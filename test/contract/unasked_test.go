@@ -179,6 +179,14 @@ func TestReplacedImportStaysAsItIs(t *testing.T) {
 			if at := w.only(); w.writes() != 0 || at.SubscriptionPlanID != gold.ID || at.Status != "INACTIVE" {
 				t.Errorf("%d writes, at the gateway %+v", w.writes(), at)
 			}
+
+			w.gw.SetSubscriptionStatus("there", "ACTIVE")
+			w.eventually("the suspension is still enforced", func() error {
+				if w.only().Status != "INACTIVE" {
+					return errNotYet
+				}
+				return nil
+			})
 		})
 	})
 }

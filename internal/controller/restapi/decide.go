@@ -218,7 +218,7 @@ func handleChanged(from, to string) string {
 // handleTaken says no more than that a handle is taken, and how to choose
 // another: who has it is nobody else's business.
 func handleTaken(handle string) string {
-	return "the handle \"" + handle + "\" is taken at the gateway; choose another one with the annotation crossplane.io/external-name, or give this object another name"
+	return "the handle \"" + handle + "\" is taken at the gateway; choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces"
 }
 
 func takeoverNeedsUpdate(handle string) string {
@@ -243,7 +243,7 @@ func anothersElsewhere(handle string) string {
 		"or confirm the new endpoint in its annotation apiplatform.crossplane.io/accept-gateway"
 }
 
-const nameTaken = "the gateway has another API with this displayName and version; change one of them"
+const nameTaken = "the gateway has another API with this displayName and version; change one of them, or set the annotation crossplane.io/external-name to that API's handle if this object is to replace or import it"
 
 // openToAll says so of an API that offers plans, and is called without a subscription all the
 // same: only a policy has the gateway look at tokens and limits.

@@ -17,6 +17,7 @@ limitations under the License.
 package restapi
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -37,7 +38,8 @@ func notServed(s gateway.RestAPISpec, servesMixedSchemes bool) string {
 		}
 	}
 	if v := s.Vhosts; v != nil && v.Sandbox != "" && s.Upstream.Sandbox != nil {
-		for host := range strings.SplitSeq(v.Main, ";") {
+		// Unless it is configured otherwise, the gateway's default main host is *.
+		for host := range strings.SplitSeq(cmp.Or(v.Main, "*"), ";") {
 			if strings.TrimSpace(host) == v.Sandbox {
 				return fmt.Sprintf("spec.forProvider.vhosts.sandbox is %q, which is also in vhosts.main; the gateway accepts that and does not serve the API; choose another sandbox host, or remove spec.forProvider.upstream.sandbox", v.Sandbox)
 			}

@@ -462,7 +462,11 @@ func (c *chaos) loseStatusOf(t *rapid.T) {
 // left as it is.
 func (c *chaos) strip(t *rapid.T) {
 	name := c.someone(t)
-	if cr := c.stored(name); cr.Status.Deployed && cr.Status.AtProvider.Origin != "" || vouchedAttempt(cr) != nil {
+	cr := c.stored(name)
+	if at := cr.Status.AtProvider; c.wanted[name].imported && at.SubscriptionPlanID != "" && !namesPlan(cr.Spec.ForProvider) {
+		t.Skip("this would be a kubectl replace, after which the plan is late-initialised again")
+	}
+	if cr.Status.Deployed && cr.Status.AtProvider.Origin != "" || vouchedAttempt(cr) != nil {
 		c.world.edit(name, func(cr *v1alpha1.Subscription) { cr.Annotations = nil })
 	}
 }

@@ -51,6 +51,9 @@ func tokenCondition(t token, legacy bool) xpv2.Condition {
 	case tokenUnknown:
 		return c(corev1.ConditionUnknown, reasonUnknown, "the gateway does not tell which token is in force, and it is not known which one was applied last")
 	case tokenUnmanaged:
+		if legacy {
+			return c(corev1.ConditionUnknown, reasonUnknown, "the token was set by somebody else and is not known here; it goes on working, and this gateway cannot replace it")
+		}
 	}
 	return c(corev1.ConditionUnknown, reasonUnknown, "the token was set by somebody else and is not known here; name a Secret in spec.forProvider.subscriptionTokenSecretRef, or a Secret to write to in spec.writeConnectionSecretToRef and ask for a new token with the annotation "+v1alpha1.AnnotationRotateToken)
 }

@@ -161,17 +161,17 @@ func (e *external) checkAgain(ctx context.Context, cr *v1alpha1.Subscription, go
 	return nil
 }
 
-// restorePlan late-initialises the plan of an import again if its record is gone, and tells
-// whether it did. kubectl replace drops the filled field together with the record, and the spec
-// would then ask to take the plan, and so the limit, away.
-func (e *external) restorePlan(cr *v1alpha1.Subscription) bool {
-	p, id := &cr.Spec.ForProvider, cr.Status.AtProvider.SubscriptionPlanID
+// lateInitializeAgain fills in the plan and the status of an import whose record is gone, and
+// tells whether it did. kubectl replace drops the filled fields together with the record. The
+// spec would then take the plan, and so the limit, away, and no longer enforce a revocation.
+func (e *external) lateInitializeAgain(cr *v1alpha1.Subscription) bool {
 	_, recorded := cr.GetAnnotations()[v1alpha1.AnnotationBaseline]
-	if recorded || !leavesStatus(e.baseline) || !e.policies.ShouldLateInitialize() || id == "" || namesPlan(*p) {
+	if recorded || !leavesStatus(e.baseline) || !e.policies.ShouldLateInitialize() {
 		return false
 	}
-	p.SubscriptionPlanID = &id
-	return true
+	at, status := cr.Status.AtProvider, cr.Spec.ForProvider.Status
+	filled := lateInitialize(cr, &gateway.Subscription{SubscriptionPlanID: at.SubscriptionPlanID, Status: at.Status})
+	return len(filled) > 0 || cr.Spec.ForProvider.Status != status
 }
 
 func namesPlan(p v1alpha1.SubscriptionParameters) bool {

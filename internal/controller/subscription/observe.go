@@ -62,7 +62,7 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (mana
 	if meta.WasDeleted(cr) {
 		return e.observeDeleted(ctx, cr)
 	}
-	if e.restorePlan(cr) {
+	if e.lateInitializeAgain(cr) {
 		// The runtime stores the spec, and that change brings the next reconcile.
 		return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true, ResourceLateInitialized: true}, nil
 	}

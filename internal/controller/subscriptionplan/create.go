@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"math"
 	"net/http"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -164,7 +165,8 @@ func (e *external) release(mg *v1alpha1.SubscriptionPlan) {
 
 // failed says why a write failed, and what that means for the next one.
 func (e *external) failed(ctx context.Context, mg *v1alpha1.SubscriptionPlan, err error, ready xpv2.Condition) error {
-	if !gateway.MayHaveBeenApplied(err) && !e.found.pending {
+	overflows := e.limitOverflows(ctx, mg.Spec.ForProvider, err)
+	if (overflows || !gateway.MayHaveBeenApplied(err)) && !e.found.pending {
 		refused(mg)
 		e.release(mg)
 	}
@@ -172,7 +174,7 @@ func (e *external) failed(ctx context.Context, mg *v1alpha1.SubscriptionPlan, er
 	switch r := gateway.ReasonOf(err); {
 	case r == gateway.ReasonInvalid, r == gateway.ReasonMissingDependency, r == gateway.ReasonUnsafeID:
 		message = refusal(err)
-	case e.limitOverflows(ctx, mg.Spec.ForProvider, err):
+	case overflows:
 		message = fmt.Sprintf("spec.forProvider.throttleLimitCount is %d, and the gateway fails to store it; on Postgres and SQL Server it can be at most %d, so lower it or choose a shorter throttleLimitUnit", *mg.Spec.ForProvider.ThrottleLimitCount, math.MaxInt32)
 	default:
 		conditions.Set(mg, conditions.Unknown(err))
@@ -190,10 +192,9 @@ func (e *external) limitOverflows(ctx context.Context, p v1alpha1.SubscriptionPl
 	if p.ThrottleLimitCount == nil || *p.ThrottleLimitCount <= math.MaxInt32 || failure == nil || !failure.Envelope || failure.HTTPStatus != http.StatusInternalServerError {
 		return false
 	}
-	if got := e.found.got; got != nil && got.ThrottleLimitCount != nil && *got.ThrottleLimitCount > math.MaxInt32 {
-		// This database has room for it.
-		return false
-	}
-	_, err = e.ListSubscriptionPlans(ctx)
-	return err == nil
+	listed, err := e.ListSubscriptionPlans(ctx)
+	// Any plan with such a limit, be it the result of this write, shows that the database has room.
+	return err == nil && !slices.ContainsFunc(listed, func(p gateway.SubscriptionPlan) bool {
+		return p.ThrottleLimitCount != nil && *p.ThrottleLimitCount > math.MaxInt32
+	})
 }

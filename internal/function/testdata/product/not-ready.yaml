@@ -9,7 +9,7 @@ args:
             reason: Unavailable
             status: "False"
             type: Ready
-          - message: the handle "books.v1" is taken at the gateway; choose another one with the annotation crossplane.io/external-name, or give this object another name
+          - message: the handle "books.v1" is taken at the gateway; choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces
             observedGeneration: 1
             reason: Conflict
             status: "False"
