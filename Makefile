@@ -91,7 +91,9 @@ generate: ## Generate deep copies, method sets and CRDs from apis/, and from tho
 ##@ Check it
 
 # Collecting less garbage makes tests cheaper, those with an API server by a fifth.
-TESTENV := GOGC=400
+# Property tests try the same cases in each run; RAPID_SEED=0 tries random ones.
+RAPID_SEED ?= 1
+TESTENV := GOGC=400 RAPID_SEED=$(RAPID_SEED)
 # The linter vets; go test would analyse all dependencies to do it again.
 GOTEST  := test -vet=off
 
