@@ -491,6 +491,7 @@ func unasked() map[string]string {
 	}
 	for _, kind := range []string{"restapis", "subscriptionplans", "subscriptions"} {
 		why["update "+kind+"/finalizers.gateway.apiplatform.crossplane.io"] = "asked about by OwnerReferencesPermissionEnforcement and by nobody else: TestOwnerReferences"
+		why["update "+kind+".gateway.apiplatform.crossplane.io"] = "a v0.1.0 image, pinned in the values or running during an upgrade, updates where later ones patch; it allows nothing that patch does not"
 	}
 	return why
 }

@@ -56,6 +56,7 @@ rules:
 - apiGroups: [apiplatform.crossplane.io]
   resources: [providerconfigusages]
   verbs: [create, update]
+# Only v0.1.0 needs update here; later versions patch.
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources: [restapis, subscriptionplans, subscriptions]
   verbs: [update, patch]
