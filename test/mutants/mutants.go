@@ -314,7 +314,7 @@ func mutants() []mutant {
 `, `	if e.found != nil {
 `),
 		in("subscriptionplan", "plan-refused-while-open", "S33", "create.go",
-			`!gateway.MayHaveBeenApplied(err) && !e.found.pending {`, `!gateway.MayHaveBeenApplied(err) {`),
+			`!gateway.MayHaveBeenApplied(err)) && !e.found.pending {`, `!gateway.MayHaveBeenApplied(err)) {`),
 		in("subscriptionplan", "plan-made-long-after", "P1", "holders.go",
 			`got != nil && record.Near(record.LastSent(mg, v), got.CreatedAt)`, `got != nil`),
 		in("subscriptionplan", "plan-looks-first", "P1", "others.go",
