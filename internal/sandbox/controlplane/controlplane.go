@@ -52,8 +52,11 @@ const (
 	// portTries is how often another port is tried when one turned out to be
 	// taken.
 	portTries = 8
-	// maxSocketPath is what every Unix accepts as the path of a socket.
-	maxSocketPath = 100
+	// etcdClientURL and etcdPeerURL are Unix sockets in the control plane's folder, where all its
+	// processes run: no port can be taken, and other users cannot connect. etcd 3.4, which
+	// conda-forge has, accepts only a name of the form host:port.
+	etcdClientURL = "unix://etcd.sock:0"
+	etcdPeerURL   = "unix://etcd-peer.sock:0"
 )
 
 // Options of a control plane. The zero value is what most callers want.
@@ -82,7 +85,6 @@ type Options struct {
 type ControlPlane struct {
 	dir       string
 	temporary bool
-	sockets   string
 	log       io.Writer
 	authority *authority
 	admin     *rest.Config
@@ -190,9 +192,6 @@ func (c *ControlPlane) Stop() {
 		if c.temporary {
 			_ = os.RemoveAll(c.dir)
 		}
-		if c.sockets != "" && c.sockets != c.dir {
-			_ = os.RemoveAll(c.sockets)
-		}
 	})
 }
 
@@ -221,14 +220,9 @@ func (c *ControlPlane) prepare() error {
 	if err != nil {
 		return errors.Wrap(err, "cannot make the path of the folder absolute")
 	}
-	c.dir, c.sockets = dir, dir
+	c.dir = dir
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return errors.Wrap(err, "cannot create the folder")
-	}
-	if len(c.path("etcd-peer.sock")) > maxSocketPath {
-		if c.sockets, err = os.MkdirTemp("/tmp", "apiplatform-"); err != nil {
-			return errors.Wrap(err, "cannot create a temporary folder for sockets")
-		}
 	}
 
 	if c.authority, err = newAuthority(); err != nil {
@@ -255,14 +249,10 @@ func (c *ControlPlane) prepare() error {
 	return nil
 }
 
-// startEtcd on sockets in the file system: no port that could be taken, and
-// nobody else on the machine can reach it.
 func (c *ControlPlane) startEtcd(ctx context.Context, binary string) (*process.Process, error) {
-	client := c.etcdURL()
-	peer := "unix://" + filepath.Join(c.sockets, "etcd-peer.sock")
-	for _, name := range []string{"etcd.sock", "etcd-peer.sock"} {
+	for _, url := range []string{etcdClientURL, etcdPeerURL} {
 		// Left behind when the last user of a kept folder was killed.
-		_ = os.Remove(filepath.Join(c.sockets, name))
+		_ = os.Remove(c.path(strings.TrimPrefix(url, "unix://")))
 	}
 	return process.Start(ctx, process.Options{
 		Name:    Etcd,
@@ -272,19 +262,17 @@ func (c *ControlPlane) startEtcd(ctx context.Context, binary string) (*process.P
 		Args: []string{
 			"--name=sandbox",
 			"--data-dir=" + c.path("etcd"),
-			"--listen-client-urls=" + client,
-			"--advertise-client-urls=" + client,
-			"--listen-peer-urls=" + peer,
-			"--initial-advertise-peer-urls=" + peer,
-			"--initial-cluster=sandbox=" + peer,
+			"--listen-client-urls=" + etcdClientURL,
+			"--advertise-client-urls=" + etcdClientURL,
+			"--listen-peer-urls=" + etcdPeerURL,
+			"--initial-advertise-peer-urls=" + etcdPeerURL,
+			"--initial-cluster=sandbox=" + etcdPeerURL,
 			// Losing data in a power cut is fine here, waiting for a disk is not.
 			"--unsafe-no-fsync",
 			"--log-level=warn",
 		},
 	})
 }
-
-func (c *ControlPlane) etcdURL() string { return "unix://" + filepath.Join(c.sockets, "etcd.sock") }
 
 // startAPIServer, on another port if the picked one was taken by somebody else
 // in the meantime.
@@ -325,7 +313,7 @@ func (c *ControlPlane) startAPIServer(ctx context.Context, o Options) error {
 
 func (c *ControlPlane) apiServerArgs(port int) []string {
 	return []string{
-		"--etcd-servers=" + c.etcdURL(),
+		"--etcd-servers=" + etcdClientURL,
 		"--bind-address=127.0.0.1",
 		"--advertise-address=127.0.0.1",
 		"--endpoint-reconciler-type=none",
