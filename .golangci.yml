@@ -206,6 +206,7 @@ linters:
           allow:
             - github.com/crossplane-contrib/provider-apiplatform/apis
             - github.com/crossplane-contrib/provider-apiplatform/internal/function
+            - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
             - github.com/crossplane-contrib/provider-apiplatform/test/release
         nothing-imports-the-function:
           list-mode: lax
@@ -233,6 +234,7 @@ linters:
             - "**/internal/metrics/**"
             - "**/internal/observation/**"
             - "**/internal/ownership/**"
+            - "**/internal/provider/**"
             - "!$test"
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/emulator
@@ -243,11 +245,12 @@ linters:
               desc: tests are imported by nothing
         the-control-plane-stands-alone:
           list-mode: lax
-          files: ["**/internal/sandbox/controlplane/**", "**/internal/sandbox/process/**"]
+          files: ["**/internal/sandbox/binaries/**", "**/internal/sandbox/controlplane/**", "**/internal/sandbox/process/**"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform
               desc: tests of every floor use the control plane, so it stands on none of them
           allow:
+            - github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries
             - github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process
         only-tests-import-tests:
           list-mode: lax

@@ -1,13 +1,11 @@
 #!/usr/bin/env bash
-# Builds one of the development tools under hack/tools/ and prints where its
-# binary is. The cache is keyed by the tool module's checksums, by its own source
-# if it has some, and by the Go version, so a changed pin builds anew and an
-# unchanged one costs nothing.
+# Prints the path of a development tool, and builds the tool first if it is not cached.
+# The cache key covers the tool's go.mod, go.sum and own source, and the Go version.
 #
 # usage: hack/tools/build.sh TOOL, one of those listed below
 #
-# KUBEBUILDER_ASSETS  a folder whose binaries are used as they are, if it has the one asked for
-# TOOLS_CACHE         where the built ones are kept (default: .cache/tools)
+# KUBEBUILDER_ASSETS  a folder of binaries that are used instead, if it has the tool
+# TOOLS_CACHE         the cache (default: provider-apiplatform/tools in the user's cache folder)
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -15,10 +13,9 @@ name=${1:?usage: build.sh TOOL}
 
 ldflags="-s -w"
 case "$name" in
-  etcd)                    module=etcd;          package=go.etcd.io/etcd/server/v3;                          usually="about 40 s" ;;
-  kube-apiserver)          module=kubernetes;    package=k8s.io/kubernetes/cmd/kube-apiserver;               usually="about 3 min" ;;
-  kube-controller-manager) module=kubernetes;    package=k8s.io/kubernetes/cmd/kube-controller-manager;      usually="about 1 min" ;;
-  kubectl)                 module=kubernetes;    package=k8s.io/kubernetes/cmd/kubectl;                      usually="about 30 s" ;;
+  # These come prebuilt where possible, by the code that an installed sandbox uses too.
+  etcd | kube-apiserver | kube-controller-manager | kubectl) exec go -C "$here/../.." run ./hack/binaries "$name" ;;
+
   golangci-lint)           module=golangci-lint; package=github.com/golangci/golangci-lint/v2/cmd/golangci-lint; usually="about 3 min" ;;
   crossplane-core)         module=crossplane-core; package=github.com/crossplane/crossplane/v2/cmd/crossplane;           usually="about 2 min" ;;
   promql)                  module=promql;        package=.;                                                      usually="about 30 s" ;;
@@ -35,23 +32,16 @@ if [[ -n "${KUBEBUILDER_ASSETS:-}" && -x "${KUBEBUILDER_ASSETS}/$name" ]]; then
   exit 0
 fi
 
-mkdir -p "${TOOLS_CACHE:-$here/../../.cache/tools}"
-cache=$(cd "${TOOLS_CACHE:-$here/../../.cache/tools}" && pwd)
+# The same folder as Go's os.UserCacheDir.
+if [[ $(uname) == Darwin ]]; then user_cache=$HOME/Library/Caches; else user_cache=${XDG_CACHE_HOME:-$HOME/.cache}; fi
+cache=${TOOLS_CACHE:-$user_cache/provider-apiplatform/tools}
+mkdir -p "$cache"
+cache=$(cd "$cache" && pwd)
 
 # A coverage or race setting meant for the product must not change a tool.
 unset GOFLAGS
 export GOWORK=off CGO_ENABLED=0
 cd "$here/$module"
-
-if [[ $module == kubernetes ]]; then
-  # An API server without a version refuses to start.
-  version=$(awk '$1 == "require" {sub(/^require /, "")} $1 == "k8s.io/kubernetes" {print $2; exit}' go.mod)
-  [[ $version == v* ]] || { echo "build.sh: no version of k8s.io/kubernetes in $PWD/go.mod" >&2; exit 1; }
-  IFS=. read -r major minor _ <<<"${version#v}"
-  for target in k8s.io/component-base/version k8s.io/client-go/pkg/version; do
-    ldflags+=" -X $target.gitVersion=$version -X $target.gitMajor=$major -X $target.gitMinor=$minor -X $target.gitTreeState=clean"
-  done
-fi
 
 if [[ $name == crossplane-core ]]; then
   # The RBAC manager has no flag for where it serves metrics; on one machine the usual
@@ -64,7 +54,7 @@ if [[ $name == crossplane-core ]]; then
 fi
 
 shopt -s nullglob
-key=$({ cat go.mod go.sum ./*.go; go env GOVERSION GOOS GOARCH; echo "$ldflags $package"; } | sha256sum | cut -c1-16)
+key=$({ cat go.mod go.sum ./*.go; go env GOVERSION GOOS GOARCH; echo "$ldflags $package"; } | { sha256sum 2>/dev/null || shasum -a 256; } | cut -c1-16)
 binary=$cache/$name-$key/$name
 if [[ ! -x $binary ]]; then
   # Test packages run side by side and ask for the same tool; one of them builds it.

@@ -23,54 +23,45 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries"
 )
 
-// Names of the binaries, as KUBEBUILDER_ASSETS and hack/tools know them.
-const (
-	Etcd              = "etcd"
-	APIServer         = "kube-apiserver"
-	ControllerManager = "kube-controller-manager"
-)
-
-// Binaries are the paths of what a control plane consists of.
+// Binaries are the paths of the control plane's servers.
 type Binaries struct {
 	Etcd              string
 	APIServer         string
 	ControllerManager string
 }
 
-// find fills in what is not given.
-func (b *Binaries) find(ctx context.Context) error {
-	for name, path := range map[string]*string{Etcd: &b.Etcd, APIServer: &b.APIServer, ControllerManager: &b.ControllerManager} {
-		if *path != "" {
-			continue
+// find fills in the paths that are needed and not given.
+func (b *Binaries) find(ctx context.Context, controllers bool) (err error) {
+	fill := func(path *string, name string) {
+		if err == nil && *path == "" {
+			*path, err = binaries.Find(ctx, name)
 		}
-		found, err := FindBinary(ctx, name)
-		if err != nil {
-			return err
-		}
-		*path = found
 	}
-	return nil
+	fill(&b.Etcd, binaries.Etcd)
+	fill(&b.APIServer, binaries.APIServer)
+	if controllers {
+		fill(&b.ControllerManager, binaries.ControllerManager)
+	}
+	return err
 }
 
-// FindBinary returns the path of a tool: the one in the folder that
-// KUBEBUILDER_ASSETS names, else the one that hack/tools/build.sh has built, or
-// builds now. Building says so on standard error, since it can take minutes.
+// FindBinary returns the path of a tool, and fetches or builds the tool if it is not cached.
+// All but etcd and Kubernetes are built by hack/tools/build.sh, and so need a clone.
 func FindBinary(ctx context.Context, name string) (string, error) {
-	if assets := os.Getenv("KUBEBUILDER_ASSETS"); assets != "" {
-		path := filepath.Join(assets, name)
-		if info, err := os.Stat(path); err == nil && //nolint:gosec // Whoever sets KUBEBUILDER_ASSETS decides what runs.
-			info.Mode().IsRegular() && info.Mode()&0o111 != 0 {
-			return path, nil
-		}
+	if slices.Contains(binaries.Names, name) {
+		return binaries.Find(ctx, name)
 	}
 	root, err := FindRoot()
 	if err != nil {
-		return "", errors.Wrapf(err, "cannot find %s: set KUBEBUILDER_ASSETS, or run inside a clone of the repository", name)
+		return "", errors.Wrapf(err, "cannot build %s outside a clone of the repository", name)
 	}
 	var stdout, stderr bytes.Buffer
 	cmd := exec.CommandContext(ctx, filepath.Join(root, "hack", "tools", "build.sh"), name) //nolint:gosec // The repository's own script.

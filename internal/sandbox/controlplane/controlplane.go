@@ -40,6 +40,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
 )
 
@@ -71,6 +72,10 @@ type Options struct {
 	// minute, so owner references to kinds installed later take that long to be
 	// acted upon.
 	CRDs []string
+	// NoControllers leaves out kube-controller-manager, which envtest's releases lack. Owned
+	// objects and deleted namespaces are then never removed.
+	NoControllers bool
+
 	// APIServerArgs are added to the arguments of the API server, for what a test wants
 	// to be different, such as an audit log.
 	APIServerArgs []string
@@ -103,7 +108,7 @@ func Start(ctx context.Context, o Options) (*ControlPlane, error) {
 		c.log = io.Discard
 	}
 	// Finding may build, which takes as long as it takes.
-	if err := o.Binaries.find(ctx); err != nil {
+	if err := o.Binaries.find(ctx, !o.NoControllers); err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
@@ -138,8 +143,10 @@ func (c *ControlPlane) start(ctx context.Context, o Options) error {
 			return err
 		}
 	}
-	if c.controllerManager, err = c.startControllerManager(ctx, o.Binaries.ControllerManager); err != nil {
-		return err
+	if !o.NoControllers {
+		if c.controllerManager, err = c.startControllerManager(ctx, o.Binaries.ControllerManager); err != nil {
+			return err
+		}
 	}
 	_, _ = fmt.Fprintf(c.log, "control plane ready at %s after %.1f s\n", c.url, time.Since(started).Seconds())
 	return nil
@@ -255,7 +262,7 @@ func (c *ControlPlane) startEtcd(ctx context.Context, binary string) (*process.P
 		_ = os.Remove(c.path(strings.TrimPrefix(url, "unix://")))
 	}
 	return process.Start(ctx, process.Options{
-		Name:    Etcd,
+		Name:    binaries.Etcd,
 		Path:    binary,
 		Dir:     c.dir,
 		LogPath: c.path("etcd.log"),
@@ -290,7 +297,7 @@ func (c *ControlPlane) startAPIServer(ctx context.Context, o Options) error {
 		c.admin = c.configFor(admin)
 
 		c.apiServer, err = process.Start(ctx, process.Options{
-			Name:    APIServer,
+			Name:    binaries.APIServer,
 			Path:    o.Binaries.APIServer,
 			Dir:     c.dir,
 			LogPath: c.path("kube-apiserver.log"),
@@ -391,7 +398,7 @@ func (c *ControlPlane) ready(ctx context.Context, client *http.Client) error {
 // owned objects would never go away, and roles made of others would grant nothing.
 func (c *ControlPlane) startControllerManager(ctx context.Context, binary string) (*process.Process, error) {
 	return process.Start(ctx, process.Options{
-		Name:    ControllerManager,
+		Name:    binaries.ControllerManager,
 		Path:    binary,
 		Dir:     c.dir,
 		LogPath: c.path("kube-controller-manager.log"),

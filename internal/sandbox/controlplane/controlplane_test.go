@@ -212,20 +212,3 @@ func TestStartFails(t *testing.T) {
 		t.Errorf("a failed start left %v", left)
 	}
 }
-
-func TestFindBinary(t *testing.T) {
-	assets := t.TempDir()
-	want := filepath.Join(assets, Etcd)
-	if err := os.WriteFile(want, []byte("#!/bin/sh\n"), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	t.Setenv("KUBEBUILDER_ASSETS", assets)
-	got, err := FindBinary(t.Context(), Etcd)
-	if err != nil || got != want {
-		t.Errorf("FindBinary(): want %s, got %s, %v", want, got, err)
-	}
-	t.Chdir("/")
-	if _, err := FindBinary(t.Context(), APIServer); err == nil || !strings.Contains(err.Error(), "KUBEBUILDER_ASSETS") {
-		t.Errorf("FindBinary(): want an error that says what to set, got: %v", err)
-	}
-}

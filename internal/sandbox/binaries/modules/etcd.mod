@@ -1,4 +1,4 @@
-module github.com/crossplane-contrib/provider-apiplatform/hack/tools/etcd
+module github.com/crossplane-contrib/provider-apiplatform/sandbox/etcd
 
 go 1.26.0
 

@@ -1,4 +1,4 @@
-module github.com/crossplane-contrib/provider-apiplatform/hack/tools/kubernetes
+module github.com/crossplane-contrib/provider-apiplatform/sandbox/kubernetes
 
 go 1.26.0
 
