@@ -5,8 +5,10 @@ SHELL := /usr/bin/env bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
 
-VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
+VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo devel)
 LDFLAGS := -s -w -X main.version=$(VERSION)
+# The compiler is faster when it collects less garbage.
+GOBUILD := GOGC=400 go build -ldflags '$(LDFLAGS)'
 TOOL    := hack/tools/build.sh
 ARGS    ?=
 CHART   := cluster/charts/provider-apiplatform
@@ -40,13 +42,13 @@ PAIRED  := ./test/chart ./test/bench ./test/docs ./test/composition
 ##@ Try it
 
 .PHONY: demo
-demo: build ## Start a control plane, a gateway emulator and the provider, and tell the story of a subscription. ARGS='--gateway-url …' tells it on a real gateway
-	@exec bin/sandbox demo $(ARGS)
+demo: bin/sandbox ## Run a subscription through its life on a local API server and an emulated gateway (ARGS='--gateway-url …' for a real one)
+	@exec bin/sandbox demo --log-dir _output/sandbox $(ARGS)
 
 .PHONY: sandbox
-sandbox: build ## The same, kept running until Ctrl-C, to play with. CORE=1 has Crossplane's core in it, which installs the provider and what is self-service
+sandbox: bin/sandbox ## Start the same and keep it running until Ctrl-C (CORE=1 adds Crossplane and self-service)
 	@$(if $(CORE),ARCHITECTURES=$$(go env GOARCH) VERSION='$(VERSION)' hack/xpkg.sh build _output/sandbox/packages)
-	@exec bin/sandbox sandbox $(if $(CORE),--core) $(ARGS)
+	@exec bin/sandbox sandbox --log-dir _output/sandbox $(if $(CORE),--core) $(ARGS)
 
 .PHONY: run
 run: ## Run the provider on this machine against the cluster of the current kubeconfig
@@ -57,13 +59,18 @@ run: ## Run the provider on this machine against the cluster of the current kube
 ##@ Build it
 
 .PHONY: tools
-tools: ## Build the tools that tests and the demo need (about 20 minutes on 2 cores, once)
+tools: ## Fetch or build the tools that the tests need
 	@for tool in etcd kube-apiserver kube-controller-manager kubectl promql gitops crane xpkg helm crossplane-core crossplane-cli; do $(TOOL) $$tool >/dev/null; done
 
 .PHONY: build
 build: ## Build static binaries of provider and sandbox into bin/
 	@mkdir -p bin
-	go build -ldflags '$(LDFLAGS)' -o bin/ ./cmd/...
+	$(GOBUILD) -o bin/ ./cmd/...
+
+.PHONY: bin/sandbox
+bin/sandbox:
+	@[[ -x $@ ]] || echo "building $@ (minutes the first time, while Go compiles the dependencies)"
+	@$(GOBUILD) -o $@ ./cmd/sandbox
 
 .PHONY: xpkg
 xpkg: ## Build the Crossplane packages into _output/xpkg, for amd64 and arm64, with an SBOM each; needs no container engine

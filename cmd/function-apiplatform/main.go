@@ -21,21 +21,22 @@ import (
 	"github.com/alecthomas/kong"
 	sdk "github.com/crossplane/function-sdk-go"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/function"
 )
 
-// version is set when a release is built.
-var version = "unknown"
+// version is set by the linker.
+var version string
 
 type options struct {
-	Network            string `help:"Network to listen on for calls of Crossplane." default:"tcp" env:"NETWORK"`
-	Address            string `help:"Address to listen on for calls of Crossplane." default:":9443" env:"ADDRESS"`
-	TLSServerCertsDir  string `help:"Folder with the server's certificate and key (tls.crt, tls.key), and the CA by which Crossplane is known (ca.crt). Crossplane mounts it." env:"TLS_SERVER_CERTS_DIR" placeholder:"DIR"`
-	Insecure           bool   `help:"Listen without TLS and take calls from everybody, to develop and to render; what is in --tls-server-certs-dir is not used." env:"INSECURE"`
-	MaxRecvMessageSize int    `help:"The largest request that is taken, in MB. A request holds an object and what it is composed of, and of a product that withdrew something all its accesses." default:"64" env:"MAX_RECV_MESSAGE_SIZE"`
-	MetricsBindAddress string `help:"Where metrics are served; 0 serves none." default:":8080" env:"METRICS_BIND_ADDRESS"`
+	Network            string `help:"Network to listen on for Crossplane's requests." default:"tcp" env:"NETWORK"`
+	Address            string `help:"Address to listen on for Crossplane's requests." default:":9443" env:"ADDRESS"`
+	TLSServerCertsDir  string `help:"Folder with the server's certificate and key (tls.crt, tls.key) and the CA that verifies Crossplane (ca.crt). Crossplane mounts it." env:"TLS_SERVER_CERTS_DIR" placeholder:"DIR"`
+	Insecure           bool   `help:"Listen without TLS or authentication, for development and crossplane render. Ignores --tls-server-certs-dir." env:"INSECURE"`
+	MaxRecvMessageSize int    `help:"Largest request to accept, in MB. A request holds a composite resource and its composed resources; after an API or plan is removed from a product, also all accesses to that product." default:"64" env:"MAX_RECV_MESSAGE_SIZE"`
+	MetricsBindAddress string `help:"Address that serves /metrics; 0 turns it off." default:":8080" env:"METRICS_BIND_ADDRESS"`
 
-	Version kong.VersionFlag `help:"Print the version."`
+	Version kong.VersionFlag `help:"Print the version and exit."`
 }
 
 func main() {
@@ -43,7 +44,7 @@ func main() {
 	k := kong.Parse(o,
 		kong.Name("function"),
 		kong.Description("A composition function for Crossplane that composes API products and accesses to them on WSO2 API Platform gateways."),
-		kong.Vars{"version": version},
+		kong.Vars{"version": buildinfo.Version(version)},
 	)
 	k.FatalIfErrorf(o.run())
 }

@@ -19,10 +19,9 @@ package main
 import (
 	"context"
 	"fmt"
+	"io/fs"
 	"net/http"
-	"os"
-	"os/exec"
-	"path/filepath"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -40,6 +39,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis"
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/examples"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
@@ -110,7 +110,7 @@ func newTale(box *sandbox.Sandbox) (*tale, error) {
 		Secrets:   []gateway.Secret{gateway.Secret(box.Gateway.Password)},
 		UserAgent: "provider-apiplatform-demo",
 	})
-	objects, err := readObjects(filepath.Join(box.Root, "examples", "quickstart"))
+	objects, err := readObjects(examples.Files, "quickstart")
 	if err != nil {
 		return nil, err
 	}
@@ -121,56 +121,56 @@ func newTale(box *sandbox.Sandbox) (*tale, error) {
 func (t *tale) steps() []step {
 	return []step{
 		{
-			name:   "Apply examples/quickstart: a ClusterProviderConfig, two plans, an API, a token, a subscription",
+			name:   "Apply the quickstart: a ClusterProviderConfig, two plans, an API, a token Secret and a Subscription",
 			do:     t.apply,
 			until:  t.allReady,
 			within: 2 * soon,
 			say:    t.whatTheGatewayHolds,
 		},
 		{
-			name:   "Upgrade the subscription from Bronze to Gold, in place",
+			name:   "Change the plan from Bronze to Gold",
 			skip:   t.inPlaceOnly,
 			do:     t.upgrade,
 			until:  t.planIs("Gold"),
 			within: soon,
-			say:    t.theSubscription("same ID, same token, another plan"),
+			say:    t.theSubscription("same ID, same token"),
 		},
 		{
-			name:   "Rotate the token: edit the Secret",
+			name:   "Rotate the token by editing its Secret",
 			skip:   t.inPlaceOnly,
 			do:     t.rotate,
 			until:  t.tokenRotated,
 			within: soon,
-			say:    t.aboutTokens("the old token is refused, the new one is let through"),
+			say:    t.aboutTokens("the old token is refused, the new token is accepted"),
 		},
 		{
-			name:   "Somebody switches the subscription off at the gateway, behind our back",
+			name:   "Cause drift: deactivate the subscription directly on the gateway",
 			do:     t.switchOff,
 			until:  t.statusIs(gateway.SubscriptionActive),
 			within: drift,
-			say:    t.theSubscription("set back"),
+			say:    t.theSubscription("the provider corrected the drift"),
 		},
 		{
-			name: "Try to give the subscription to another application, which no gateway can do",
+			name: "Try to change applicationId, which is immutable",
 			do:   t.illegalEdit,
 			say:  t.refused,
 		},
 		{
-			name:   "Delete the plan that is not used any more",
+			name:   "Delete the unused plan",
 			do:     t.deleteSparePlan,
 			until:  t.sparePlanGone,
 			within: soon,
 			say:    t.whatTheGatewayHolds,
 		},
 		{
-			name:   "Revoke the subscription by an edit that also asks for the plan that is gone",
+			name:   "Revoke the subscription, in an edit that also names the deleted plan",
 			do:     t.revokeWithoutPlan,
 			until:  t.revokedWithoutPlan,
 			within: soon,
 			say:    t.revoked,
 		},
 		{
-			name:   "Delete all of it",
+			name:   "Delete all objects",
 			do:     t.deleteAll,
 			until:  t.allGone,
 			within: 2 * soon,
@@ -270,7 +270,7 @@ func sentence(conditions []xpv2.Condition) string {
 // inPlaceOnly says why a step is left out on a legacy gateway.
 func (t *tale) inPlaceOnly() string {
 	if t.legacy {
-		return "this is a legacy gateway, which can change nothing of a subscription but its status"
+		return "gateways 1.1.0 and 1.2.0 cannot change a subscription's plan or token"
 	}
 	return ""
 }
@@ -358,7 +358,7 @@ func (t *tale) whatTheGatewayHolds(ctx context.Context) ([]string, error) {
 	for _, h := range held {
 		lines = append(lines, "gateway: "+h)
 	}
-	about, err := t.aboutTokens("a call with the token is let through")(ctx)
+	about, err := t.aboutTokens("the token is accepted")(ctx)
 	return append(lines, about...), err
 }
 
@@ -486,7 +486,7 @@ func (t *tale) illegalEdit(ctx context.Context) error {
 }
 
 func (t *tale) refused(ctx context.Context) ([]string, error) {
-	lines, err := t.theSubscription("untouched")(ctx)
+	lines, err := t.theSubscription("unchanged")(ctx)
 	return append([]string{"API server: " + t.refusal}, lines...), err
 }
 
@@ -561,9 +561,9 @@ func (t *tale) applied(ctx context.Context) (xpv2.Condition, error) {
 }
 
 func (t *tale) revoked(ctx context.Context) ([]string, error) {
-	remark := "the status went ahead, the token is refused"
+	remark := "revoked despite the missing plan; the token is refused"
 	if t.box.Emulator == nil {
-		remark = "the status went ahead; not checked on a real gateway: the token is refused"
+		remark = "revoked despite the missing plan; the token is not tried on a real gateway"
 	}
 	lines, err := t.theSubscription(remark)(ctx)
 	if err != nil {
@@ -603,13 +603,13 @@ func (t *tale) allGone(ctx context.Context) error {
 		return err
 	}
 	if len(held) > 0 {
-		return errors.Errorf("the gateway still holds: %s", strings.Join(held, "; "))
+		return errors.Errorf("the gateway still has: %s", strings.Join(held, "; "))
 	}
 	return nil
 }
 
 func (t *tale) nothingLeft(context.Context) ([]string, error) {
-	return []string{"gateway: no API, no plan and no subscription of ours is left"}, nil
+	return []string{"gateway: the demo's API, plans and subscription are gone"}, nil
 }
 
 // noStrangers makes sure that what is about to be created, changed and deleted
@@ -620,55 +620,20 @@ func (t *tale) noStrangers(ctx context.Context) error {
 		return errors.Wrap(err, "cannot read from the gateway")
 	}
 	if len(held) > 0 {
-		return errors.Errorf("the gateway at %s has things of these names already, and they are left alone: %s", t.box.Gateway.URL, strings.Join(held, "; "))
+		return errors.Errorf("the gateway at %s already has objects with the names that the sandbox uses; delete them or use another gateway: %s", t.box.Gateway.URL, strings.Join(held, "; "))
 	}
 	return nil
 }
 
-// invitation to play.
-func (t *tale) invitation() string {
-	return fmt.Sprintf(`
-The quickstart is applied. In another terminal:
-
-%s
-The latter is the gateway's management API (user %s).
-
-Three things to try:
-
-  kubectl get crossplane -o wide --all-namespaces
-  kubectl patch subscription.gateway.apiplatform.crossplane.io %s --type merge -p '{"spec":{"forProvider":{"subscriptionPlanIdRef":{"name":"%s"}}}}'
-  curl -s -u %s '%s/subscriptions?apiId=%s'
-
-Ctrl-C ends all of it.
-`, t.howToReachIt(), t.box.Gateway.Username, subscriptionRef, gold, t.curlUser(), t.gateway.Location(), apiName)
-}
-
-// howToReachIt with kubectl, and the gateway.
-func (t *tale) howToReachIt() string {
-	kubectl := ""
-	if _, err := exec.LookPath("kubectl"); err != nil {
-		kubectl = "  alias kubectl=$(hack/tools/build.sh kubectl)   # there is none here; building it takes half a minute\n"
-	}
-	return "  export KUBECONFIG=" + t.box.ControlPlane.Kubeconfig() + "\n" + kubectl + "  export GATEWAY=" + t.gateway.Location().String() + "\n"
-}
-
-// curlUser has the password only where it is no secret.
-func (t *tale) curlUser() string {
-	if t.box.Emulator != nil {
-		return t.box.Gateway.Username + ":" + t.box.Gateway.Password
-	}
-	return t.box.Gateway.Username
-}
-
 // readObjects from all YAML files in a folder, in the order of their names.
-func readObjects(dir string) ([]*unstructured.Unstructured, error) {
-	files, err := filepath.Glob(filepath.Join(dir, "*.yaml"))
+func readObjects(fsys fs.FS, dir string) ([]*unstructured.Unstructured, error) {
+	files, err := fs.Glob(fsys, path.Join(dir, "*.yaml"))
 	if err != nil {
 		return nil, errors.Wrapf(err, "cannot list %s", dir)
 	}
 	var objects []*unstructured.Unstructured
 	for _, file := range files {
-		content, err := os.ReadFile(file) //nolint:gosec // In the repository.
+		content, err := fs.ReadFile(fsys, file)
 		if err != nil {
 			return nil, errors.Wrap(err, "cannot read an example")
 		}

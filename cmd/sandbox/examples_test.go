@@ -74,7 +74,7 @@ func TestExamples(t *testing.T) {
 			continue
 		}
 		t.Run(dir.Name(), func(t *testing.T) {
-			objects, err := readObjects(filepath.Join(root, "examples", dir.Name()))
+			objects, err := readObjects(os.DirFS(root), "examples/"+dir.Name())
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -103,16 +103,16 @@ func TestUsages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	examples := filepath.Join(root, "examples")
+	examples := os.DirFS(filepath.Join(root, "examples"))
 	there := map[string]bool{}
-	created, err := readObjects(filepath.Join(examples, "quickstart"))
+	created, err := readObjects(examples, "quickstart")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, o := range created {
 		there[o.GetKind()+" "+o.GetName()] = true
 	}
-	objects, err := readObjects(filepath.Join(examples, "restapi", "crossplane"))
+	objects, err := readObjects(examples, "restapi/crossplane")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// The sandbox runs a control plane, a gateway and the provider on this machine,
-// to be watched (demo) or played with (sandbox).
+// The sandbox runs a control plane, a gateway and the provider on this machine, for a
+// scripted demo or to experiment with.
 package main
 
 import (
@@ -24,7 +24,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"path/filepath"
 	"syscall"
 	"time"
 
@@ -33,30 +32,36 @@ import (
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/provider"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 )
 
-// version is set when a release is built.
-var version = "unknown"
+// version is set by the linker.
+var version string
+
+// providerSubcommand makes this binary run as the provider, so that it needs no other file.
+const providerSubcommand = "provider"
 
 type commands struct {
-	Version kong.VersionFlag `help:"Print the version."`
+	Version kong.VersionFlag `help:"Print the version and exit."`
 
-	Demo    demoCommand    `cmd:"" help:"Tell the story of a subscription, from kubectl apply to kubectl delete."`
-	Sandbox sandboxCommand `cmd:"" help:"Start the same, and keep it running until Ctrl-C."`
+	Demo    demoCommand    `cmd:"" help:"Create, change, revoke and delete a subscription, and check each step on the gateway."`
+	Sandbox sandboxCommand `cmd:"" help:"Apply the quickstart and keep running until Ctrl-C, to experiment with kubectl."`
 }
 
 type options struct {
-	GatewayURL        string `help:"Management API of a real gateway to work on, instead of an emulated one." env:"GATEWAY_URL" placeholder:"URL"`
-	GatewayUser       string `help:"User of the real gateway." env:"GATEWAY_USER" default:"admin"`
-	GatewayPassword   string `help:"Password of the real gateway." env:"GATEWAY_PASSWORD" default:"admin"`
-	GatewayGeneration string `help:"Generation of the emulated gateway: ${enum}. A legacy one picks subscription IDs itself, and can change nothing of a subscription but its status." env:"GATEWAY_GENERATION" enum:"in-place,legacy" default:"in-place"`
-	Provider          string `help:"Binary of the provider. Default: the one beside this one, else it is built." placeholder:"PATH" type:"path"`
+	GatewayURL        string `help:"URL of a real gateway's management API, to use instead of the emulator." env:"GATEWAY_URL" placeholder:"URL"`
+	GatewayUser       string `help:"User name for the real gateway." env:"GATEWAY_USER" default:"admin"`
+	GatewayPassword   string `help:"Password for the real gateway." env:"GATEWAY_PASSWORD" default:"admin"`
+	GatewayGeneration string `help:"Gateway to emulate: ${enum}. Legacy behaves like the released gateways, which cannot change a subscription's plan or token." env:"GATEWAY_GENERATION" enum:"in-place,legacy" default:"in-place"`
+	Provider          string `help:"Provider binary to run. Default: the provider built into this binary." placeholder:"PATH" type:"path"`
+	LogDir            string `help:"Folder for logs. Default: provider-apiplatform/logs in your cache folder." placeholder:"DIR" type:"path"`
 }
 
-func (o options) start(ctx context.Context, out io.Writer, packages string) (*sandbox.Sandbox, error) {
-	so := sandbox.Options{Provider: o.Provider, Packages: packages, Generation: emulator.InPlace, Log: out}
+func (o options) start(ctx context.Context, out io.Writer, so sandbox.Options) (*sandbox.Sandbox, error) {
+	so.Provider, so.Generation, so.LogDir, so.Log = o.Provider, emulator.InPlace, o.LogDir, out
 	if o.GatewayGeneration == "legacy" {
 		so.Generation = emulator.Legacy
 	}
@@ -64,22 +69,13 @@ func (o options) start(ctx context.Context, out io.Writer, packages string) (*sa
 		so.Gateway = sandbox.Gateway{URL: o.GatewayURL, Username: o.GatewayUser, Password: o.GatewayPassword}
 	}
 	if so.Provider == "" {
-		so.Provider = besides("provider")
+		self, err := os.Executable()
+		if err != nil {
+			return nil, errors.Wrap(err, "cannot find this binary; name the provider's with --provider")
+		}
+		so.Provider, so.ProviderSubcommand = self, providerSubcommand
 	}
 	return sandbox.Start(ctx, so)
-}
-
-// besides returns the path of the binary beside this one, if there is one.
-func besides(name string) string {
-	self, err := os.Executable()
-	if err != nil {
-		return ""
-	}
-	path := filepath.Join(filepath.Dir(self), name)
-	if _, err := os.Stat(path); err != nil {
-		return ""
-	}
-	return path
 }
 
 type demoCommand struct {
@@ -89,7 +85,8 @@ type demoCommand struct {
 // Run the demo.
 func (d *demoCommand) Run(ctx context.Context, out io.Writer) error {
 	started := time.Now()
-	box, err := d.start(ctx, out, "")
+	// The demo needs no garbage collection, and so runs on envtest's binaries alone.
+	box, err := d.start(ctx, out, sandbox.Options{NoControllers: true})
 	if err != nil {
 		return err
 	}
@@ -105,7 +102,7 @@ func (d *demoCommand) Run(ctx context.Context, out io.Writer) error {
 	if err := n.tell(ctx, tale.steps()); err != nil {
 		if ctx.Err() == nil {
 			path, tail := box.ProviderLog(12)
-			_, _ = fmt.Fprintf(out, "\nThe provider's last lines (all of them are in %s):\n%s\n", path, tail)
+			_, _ = fmt.Fprintf(out, "\nThe end of the provider's log (%s):\n%s\n", path, tail)
 		}
 		if cleanup := tale.cleanUp(ctx, n); cleanup != nil {
 			err = errors.Join(err, cleanup)
@@ -116,21 +113,21 @@ func (d *demoCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	_, _ = fmt.Fprintf(out, "\nAll of it came true. It took %.1f s, and the provider has %d MiB of memory resident.\n", time.Since(started).Seconds(), memory>>20)
+	_, _ = fmt.Fprintf(out, "\nThe demo passed in %.1f s. The provider uses %d MiB of memory.\n", time.Since(started).Seconds(), memory>>20)
 	return nil
 }
 
 type sandboxCommand struct {
 	options `embed:""`
 
-	Core     bool   `help:"Start Crossplane's core too, and have it install the packages of this project: the provider, the function and the configuration."`
-	Packages string `help:"Folder with the packages, as hack/xpkg.sh build writes them." default:"_output/sandbox/packages" placeholder:"DIR"`
+	Core     bool   `help:"Also start Crossplane, and install the provider, function and configuration as packages. Needs Linux and a clone of the repository: use make sandbox CORE=1."`
+	Packages string `help:"Folder with the packages for --core, as written by hack/xpkg.sh build." default:"_output/sandbox/packages" placeholder:"DIR"`
 }
 
 // A story is what a sandbox begins with.
 type story interface {
 	steps() []step
-	invitation() string
+	invitation(ctx context.Context) string
 	noStrangers(ctx context.Context) error
 	cleanUp(ctx context.Context, n *narrator) error
 }
@@ -141,7 +138,7 @@ func (s *sandboxCommand) Run(ctx context.Context, out io.Writer) error {
 	if s.Core {
 		packages = s.Packages
 	}
-	box, err := s.start(ctx, out, packages)
+	box, err := s.start(ctx, out, sandbox.Options{Packages: packages})
 	if err != nil {
 		return err
 	}
@@ -157,13 +154,13 @@ func (s *sandboxCommand) Run(ctx context.Context, out io.Writer) error {
 	if err := n.tell(ctx, chapters); err != nil {
 		return errors.Join(err, tale.cleanUp(ctx, n))
 	}
-	_, _ = fmt.Fprint(out, tale.invitation())
+	_, _ = fmt.Fprint(out, tale.invitation(ctx))
 	ticker := time.NewTicker(time.Second)
 	defer ticker.Stop()
 	for {
 		select {
 		case <-ctx.Done():
-			_, _ = fmt.Fprintln(out, "\nEnding all of it.")
+			_, _ = fmt.Fprintln(out, "\nStopping the sandbox.")
 			return tale.cleanUp(ctx, n)
 		case <-ticker.C:
 			if err := box.Failed(); err != nil {
@@ -191,6 +188,10 @@ func (s *sandboxCommand) story(box *sandbox.Sandbox) (story, []step, error) {
 }
 
 func main() {
+	if len(os.Args) > 1 && os.Args[1] == providerSubcommand {
+		provider.Main(buildinfo.Version(version), os.Args[2:])
+		return
+	}
 	os.Exit(run())
 }
 
@@ -206,15 +207,15 @@ func run() int {
 	var c commands
 	k := kong.Parse(&c,
 		kong.Name("sandbox"),
-		kong.Description("Runs a control plane, a gateway and the provider on this machine. Needs no container runtime and no cluster."),
-		kong.Vars{"version": version},
+		kong.Description("Runs a Kubernetes API server, an emulated gateway and the provider on this machine, without containers. The first run fetches or builds etcd and Kubernetes, unless KUBEBUILDER_ASSETS names a folder that has them."),
+		kong.Vars{"version": buildinfo.Version(version)},
 		kong.UsageOnError(),
 		kong.BindTo(ctx, (*context.Context)(nil)),
 		kong.BindTo(os.Stdout, (*io.Writer)(nil)),
 	)
 	if err := k.Run(); err != nil {
 		if ctx.Err() != nil && errors.Is(err, context.Canceled) {
-			_, _ = fmt.Fprintln(os.Stderr, "\nsandbox: interrupted; all that was started has ended")
+			_, _ = fmt.Fprintln(os.Stderr, "\nsandbox: interrupted; all processes have stopped")
 			return 130
 		}
 		_, _ = fmt.Fprintf(os.Stderr, "\nsandbox: %v\n", err)

@@ -19,7 +19,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"path/filepath"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -28,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/examples"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 )
 
@@ -60,7 +60,7 @@ func newSelfService(box *sandbox.Sandbox) (*selfService, error) {
 		}
 	}
 	t.quickstart = gateway
-	objects, err := readObjects(filepath.Join(box.Root, "examples", "access"))
+	objects, err := readObjects(examples.Files, "access")
 	if err != nil {
 		return nil, err
 	}
@@ -95,13 +95,13 @@ func composedNames(product *unstructured.Unstructured, field string) []string {
 func (s *selfService) steps() []step {
 	return []step{
 		{
-			name:   "The platform team says how the gateway is reached, and offers a product: examples/quickstart/1-gateway.yaml, examples/access/product.yaml",
+			name:   "The platform team connects the gateway and offers a product: examples/quickstart/1-gateway.yaml, examples/access/product.yaml",
 			do:     func(ctx context.Context) error { return errors.Join(s.apply(ctx), s.applyOne(ctx, s.product)) },
 			until:  func(ctx context.Context) error { return s.ready(ctx, s.product) },
 			within: 4 * soon,
 		},
 		{
-			name: "A team asks for access: examples/access/access.yaml",
+			name: "A product team requests access: examples/access/access.yaml",
 			do: func(ctx context.Context) error {
 				s.asked = time.Now()
 				return s.applyOne(ctx, s.access)
@@ -143,15 +143,15 @@ func (s *selfService) whatTheTeamHas(ctx context.Context) ([]string, error) {
 		return nil, err
 	}
 	return []string{
-		fmt.Sprintf("Secret %s was there after %.1f s, with a token and the ID of the subscription", accessName, took.Seconds()),
-		fmt.Sprintf("at the gateway: subscription %s, %s", sub.ID, sub.Status),
+		fmt.Sprintf("Secret %s was written after %.1f s, with the token and the subscription ID", accessName, took.Seconds()),
+		fmt.Sprintf("gateway: subscription %s, %s", sub.ID, sub.Status),
 	}, nil
 }
 
 // invitation to play.
-func (s *selfService) invitation() string {
+func (s *selfService) invitation(ctx context.Context) string {
 	return fmt.Sprintf(`
-Crossplane runs, with the provider, the function and the configuration of this project. In another terminal:
+Crossplane is running, with the provider, function and configuration installed. In another terminal, run:
 
 %s
 The gateway's management API is at %s (user %s).
@@ -173,6 +173,6 @@ As the platform team:
   kubectl delete apiproduct %[5]s        # refused while a team has access
   curl -s -u %[6]s '%[2]s/subscriptions'
 
-More in docs/access.md and docs/self-service.md. Ctrl-C ends all of it.
-`, s.howToReachIt(), s.gateway.Location(), s.box.Gateway.Username, accessName, productName, s.curlUser())
+docs/self-service.md explains these objects. Ctrl-C stops the sandbox.
+`, s.shellSetup(ctx), s.gateway.Location(), s.box.Gateway.Username, accessName, productName, s.curlUser())
 }

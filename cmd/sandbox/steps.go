@@ -68,7 +68,7 @@ func (n *narrator) play(ctx context.Context, s step) error {
 	n.printf("\n%d. %s\n", n.told, s.name)
 	if s.skip != nil {
 		if why := s.skip(); why != "" {
-			n.printf("   left out: %s\n", why)
+			n.printf("   skipped: %s\n", why)
 			return nil
 		}
 	}
@@ -112,7 +112,7 @@ func (n *narrator) wait(ctx context.Context, s step) error {
 			return nil
 		}
 		if late {
-			return errors.Errorf("did not come true within %s: %v", s.within, err)
+			return errors.Errorf("timed out after %s: %v", s.within, err)
 		}
 		if n.failed != nil {
 			if broken := n.failed(); broken != nil {

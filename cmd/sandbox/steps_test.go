@@ -71,7 +71,7 @@ func TestTell(t *testing.T) {
 				{name: "One", skip: func() string { return "not today" }, do: fails},
 				{name: "Two", skip: func() string { return "" }},
 			},
-			want: want{out: "\n1. One\n   left out: not today\n\n2. Two\n   (? s)\n"},
+			want: want{out: "\n1. One\n   skipped: not today\n\n2. Two\n   (? s)\n"},
 		},
 		"DoFails": {
 			reason: "A step that cannot be done ends the story.",
@@ -86,7 +86,7 @@ func TestTell(t *testing.T) {
 		"NotInTime": {
 			reason: "A step that does not come true in time ends the story, and says what is missing.",
 			steps:  []step{{name: "One", until: fails, within: time.Millisecond}},
-			want:   want{out: "\n1. One\n", err: "step 1 (One): did not come true within 1ms: boom"},
+			want:   want{out: "\n1. One\n", err: "step 1 (One): timed out after 1ms: boom"},
 		},
 		"Broken": {
 			reason: "Nobody waits for what can no longer come true.",

@@ -361,8 +361,14 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 	}
 
 	gated, err := mayWatchCRDs(ctx, mgr.GetClient())
-	if err != nil || !gated {
+	if err != nil {
 		return ko, changes, err
+	}
+	if !gated {
+		return ko, changes, requireCRDs(mgr.GetRESTMapper(), o.Packaged)
+	}
+	if err := mgr.Add(unledRunnable(func(ctx context.Context) error { return reportMissingCRDs(ctx, mgr.GetCache(), o.Logger, o.Packaged) })); err != nil {
+		return ko, changes, errors.Wrap(err, "cannot report missing CRDs")
 	}
 	ko.Gate = new(gate.Gate[schema.GroupVersionKind])
 	return ko, changes, errors.Wrap(openGate(mgr, ko.Gate), "cannot wait for CRDs")

@@ -43,6 +43,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	manifests "github.com/crossplane-contrib/provider-apiplatform/package"
 )
 
 const (
@@ -75,8 +76,14 @@ type Options struct {
 	Gateway Gateway
 	// Generation of the emulated gateway. Default: InPlace.
 	Generation emulator.Generation
-	// Provider is the path of the provider's binary. It is built if not given.
+	// Provider is the path of the provider's binary. Default: built from the clone.
 	Provider string
+
+	// ProviderSubcommand is the first argument, if Provider does more than run the provider.
+	ProviderSubcommand string
+
+	// NoControllers leaves out Kubernetes' garbage collector and namespace controller.
+	NoControllers bool
 	// ProviderArgs are added to the provider's arguments.
 	ProviderArgs []string
 	// Packages is a folder with the packages of this project. With it, Crossplane's core
@@ -84,7 +91,7 @@ type Options struct {
 	// the provider is the one of its package. Default: the provider runs by itself.
 	Packages string
 	// LogDir is where the provider's output goes, and stays. Default:
-	// _output/sandbox in the repository.
+	// provider-apiplatform/logs in the user's cache folder.
 	LogDir string
 	// Log is told in short lines what happens. Default: nobody.
 	Log io.Writer
@@ -100,7 +107,7 @@ type Sandbox struct {
 	Emulator *emulator.Server
 	// Crossplane that installed the provider. Nil if the provider runs by itself.
 	Crossplane *crossplane.Crossplane
-	// Root of the repository.
+	// Root of the clone that the working directory is in. Empty outside a clone.
 	Root string
 
 	dir      string
@@ -123,22 +130,33 @@ func (s *Sandbox) start(ctx context.Context, o Options) (err error) {
 	if o.Log == nil {
 		o.Log = io.Discard
 	}
-	if s.Root, err = controlplane.FindRoot(); err != nil {
-		return err
+	if s.Root, err = controlplane.FindRoot(); err != nil && (o.Packages != "" || o.Provider == "") {
+		return errors.Wrap(err, "Crossplane and the provider's packages are built from a clone of the repository; run make sandbox CORE=1 there")
+	}
+	if o.LogDir == "" {
+		cache, err := os.UserCacheDir()
+		if err != nil {
+			cache = os.TempDir()
+		}
+		o.LogDir = filepath.Join(cache, "provider-apiplatform", "logs")
 	}
 	if s.dir, err = os.MkdirTemp("", "apiplatform-"); err != nil {
 		return errors.Wrap(err, "cannot create a temporary folder")
 	}
-	crds := filepath.Join(s.Root, "package", "crds")
+	crds := filepath.Join(s.dir, "crds")
 	if o.Packages != "" {
-		if crds, err = crossplane.CRDs(ctx); err != nil {
-			return err
-		}
+		crds, err = crossplane.CRDs(ctx)
+	} else {
+		err = os.CopyFS(s.dir, manifests.CRDs)
+	}
+	if err != nil {
+		return errors.Wrap(err, "cannot prepare the CRDs")
 	}
 	if s.ControlPlane, err = controlplane.Start(ctx, controlplane.Options{
-		Dir:  filepath.Join(s.dir, "control-plane"),
-		CRDs: []string{crds},
-		Log:  o.Log,
+		Dir:           filepath.Join(s.dir, "control-plane"),
+		CRDs:          []string{crds},
+		NoControllers: o.NoControllers,
+		Log:           o.Log,
 	}); err != nil {
 		return err
 	}
@@ -162,7 +180,7 @@ func (s *Sandbox) startCrossplane(ctx context.Context, o Options) (err error) {
 	s.Crossplane, err = crossplane.Start(ctx, crossplane.Options{
 		ControlPlane: s.ControlPlane,
 		Dir:          filepath.Join(s.dir, "crossplane"),
-		LogDir:       s.logDir(o),
+		LogDir:       o.LogDir,
 		ProviderArgs: append(providerArgs(), o.ProviderArgs...),
 		Log:          o.Log,
 	})
@@ -183,14 +201,6 @@ func providerArgs() []string {
 		"--poll=2s",
 		"--min-poll=1s",
 	}
-}
-
-// logDir is where logs go.
-func (s *Sandbox) logDir(o Options) string {
-	if o.LogDir != "" {
-		return o.LogDir
-	}
-	return filepath.Join(s.Root, "_output", "sandbox")
 }
 
 // createNamespace that an installation of Crossplane would have created.
@@ -232,11 +242,10 @@ func (s *Sandbox) startProvider(ctx context.Context, o Options) error {
 			return errors.Wrapf(err, "cannot build the provider: %s", out)
 		}
 	}
-	logs := s.logDir(o)
-	if err := os.MkdirAll(logs, 0o750); err != nil {
+	if err := os.MkdirAll(o.LogDir, 0o750); err != nil {
 		return errors.Wrap(err, "cannot create the folder for logs")
 	}
-	log := filepath.Join(logs, "provider.log")
+	log := filepath.Join(o.LogDir, "provider.log")
 	if err := os.Remove(log); err != nil && !os.IsNotExist(err) {
 		return errors.Wrap(err, "cannot remove the log of the last run")
 	}
@@ -245,13 +254,17 @@ func (s *Sandbox) startProvider(ctx context.Context, o Options) error {
 		return err
 	}
 	health := net.JoinHostPort("127.0.0.1", strconv.Itoa(port))
+	args := slices.Concat(providerArgs(), []string{"--health-probe-bind-address=" + health, "--metrics-bind-address=0"}, o.ProviderArgs)
+	if o.ProviderSubcommand != "" {
+		args = slices.Insert(args, 0, o.ProviderSubcommand)
+	}
 	s.provider, err = process.Start(ctx, process.Options{
 		Name:    "the provider",
 		Path:    binary,
 		Dir:     s.dir,
 		Env:     []string{"KUBECONFIG=" + s.ControlPlane.Kubeconfig()},
 		LogPath: log,
-		Args:    slices.Concat(providerArgs(), []string{"--health-probe-bind-address=" + health, "--metrics-bind-address=0"}, o.ProviderArgs),
+		Args:    args,
 	})
 	if err != nil {
 		return err
@@ -259,7 +272,7 @@ func (s *Sandbox) startProvider(ctx context.Context, o Options) error {
 	if err := s.waitReady(ctx, "http://"+health+"/readyz"); err != nil {
 		return err
 	}
-	_, _ = fmt.Fprintf(o.Log, "provider ready after %.1f s, its output is in %s\n", time.Since(started).Seconds(), s.relative(log))
+	_, _ = fmt.Fprintf(o.Log, "provider ready after %.1f s, its log is in %s\n", time.Since(started).Seconds(), s.relative(log))
 	return nil
 }
 

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package main
+package provider
 
 import (
 	"strings"
@@ -24,8 +24,7 @@ import (
 	"github.com/alecthomas/kong"
 )
 
-// A poll is 30 s, and nothing is left alone for more than an hour, unless somebody
-// says so: docs/promises.md counts in polls.
+// The specification states its time limits in these two intervals.
 func TestDefaults(t *testing.T) {
 	o := &options{}
 	k, err := kong.New(o, kong.Vars{"version": "test"})

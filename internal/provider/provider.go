@@ -1,0 +1,185 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package provider is the provider's command line. Both cmd/provider and the sandbox run it.
+package provider
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"regexp"
+	"runtime/debug"
+	"time"
+
+	"github.com/alecthomas/kong"
+	"github.com/crossplane/crossplane-runtime/v2/apis/changelogs/proto/v1alpha1"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	_ "golang.org/x/crypto/x509roots/fallback" // The CAs that are trusted where the system has none, as in the package's image.
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
+	"k8s.io/klog/v2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/log/zap"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
+	manifests "github.com/crossplane-contrib/provider-apiplatform/package"
+)
+
+type options struct {
+	Poll                     time.Duration `help:"How often each gateway is checked for drift. One list request for each kind serves all managed resources of a configuration." default:"30s" env:"POLL"`
+	Resync                   time.Duration `help:"How often, roughly, an unchanged managed resource is reconciled. Also the upper limit of the annotation crossplane.io/poll-interval." default:"1h" env:"RESYNC"`
+	MinPoll                  time.Duration `help:"Lower limit of the annotation crossplane.io/poll-interval." default:"10s" env:"MIN_POLL"`
+	MaxReconcileRate         int           `help:"Limit on background reconciles per second. Requests to the API server are limited to five times this rate." default:"100" env:"MAX_RECONCILE_RATE"`
+	WatchNamespaces          []string      `help:"Reconcile only the managed resources in these namespaces, separated by commas. Ownership is still checked across all namespaces. Default: all." env:"WATCH_NAMESPACES" placeholder:"NAMESPACE"`
+	ClusterID                string        `help:"Name of this cluster in the owner annotation of APIs on a gateway: letters, digits, dots, hyphens and underscores. Keep it when you move objects to another cluster. Default: the UID of the namespace kube-system or, when Crossplane installed the provider, of the ConfigMap kube-system/extension-apiserver-authentication." env:"CLUSTER_ID" placeholder:"ID"`
+	LeaderElection           bool          `help:"Elect a leader, so that only one replica reconciles at a time." env:"LEADER_ELECTION"`
+	LeaderElectionNamespace  string        `help:"Namespace of the Lease for leader election. Default: the provider's namespace." env:"LEADER_ELECTION_NAMESPACE" placeholder:"NAMESPACE"`
+	LeaderElectionID         string        `help:"Name of the Lease for leader election. Separate installations in one namespace need different names. Default: crossplane-leader-election-provider-apiplatform." name:"leader-election-id" env:"LEADER_ELECTION_ID" placeholder:"NAME"`
+	MetricsBindAddress       string        `help:"Address that serves /metrics; 0 turns it off." default:":8080" env:"METRICS_BIND_ADDRESS"`
+	HealthProbeBindAddress   string        `help:"Address that serves /healthz and /readyz; 0 turns it off." default:":8081" env:"HEALTH_PROBE_BIND_ADDRESS"`
+	PprofBindAddress         string        `help:"Address that serves /debug/pprof, without authentication; 0 turns it off." default:"0" env:"PPROF_BIND_ADDRESS"`
+	Debug                    bool          `help:"Write debug logs." env:"DEBUG"`
+	EnableManagementPolicies bool          `help:"Honour spec.managementPolicies. On by default." default:"true" negatable:"" env:"ENABLE_MANAGEMENT_POLICIES"`
+	EnableChangelogs         bool          `help:"Send every change made on a gateway to Crossplane's change log service." env:"ENABLE_CHANGELOGS"`
+	ChangelogsSocketPath     string        `help:"Socket of the change log service." default:"/var/run/changelogs/changelogs.sock" env:"CHANGELOGS_SOCKET_PATH"`
+
+	ProviderName string `help:"Name of the Provider object. Crossplane sets it." hidden:"" env:"PROVIDER_NAME"`
+
+	PrintCRDs bool             `help:"Print the provider's CRDs and exit. Install them with: provider --print-crds | kubectl apply --server-side -f -" name:"print-crds"`
+	Version   kong.VersionFlag `help:"Print the version and exit."`
+}
+
+// clusterID excludes the slash, which separates the parts of the owner annotation.
+var clusterID = regexp.MustCompile(`^[A-Za-z0-9._-]{1,253}$`)
+
+// Validate the options.
+func (o *options) Validate() error {
+	switch {
+	case o.Poll < time.Second:
+		return errors.New("--poll must be 1s or more")
+	case o.MinPoll < time.Second:
+		return errors.New("--min-poll must be 1s or more")
+	case o.Resync < o.Poll:
+		return errors.New("--resync must not be shorter than --poll")
+	case o.MaxReconcileRate < 1:
+		return errors.New("--max-reconcile-rate must be 1 or more")
+	case o.ClusterID != "" && !clusterID.MatchString(o.ClusterID):
+		return errors.New("--cluster-id must be letters, digits, dots, hyphens and underscores, 253 at most")
+	}
+	return nil
+}
+
+// Main runs the provider with the given arguments, and exits the process if that fails.
+func Main(version string, args []string) {
+	o := &options{}
+	k := kong.Must(o,
+		kong.Name("provider"),
+		kong.Description("A Crossplane provider that manages APIs, plans and subscriptions on WSO2 API Platform gateways. It finds its cluster as kubectl does."),
+		kong.Vars{"version": version},
+	)
+	_, err := k.Parse(args)
+	k.FatalIfErrorf(err)
+	if o.PrintCRDs {
+		k.FatalIfErrorf(printCRDs(os.Stdout))
+		return
+	}
+	k.FatalIfErrorf(o.run(ctrl.SetupSignalHandler(), version))
+}
+
+// printCRDs writes one YAML stream: each file begins with a document separator.
+func printCRDs(w io.Writer) error {
+	return fs.WalkDir(manifests.CRDs, ".", func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		crd, err := manifests.CRDs.ReadFile(path)
+		if err != nil {
+			return err
+		}
+		_, err = w.Write(crd)
+		return err
+	})
+}
+
+// gcPercent applies unless GOGC is set. Most of the heap is caches that stay, so collecting more
+// often than Go's default of 100 saves much memory for little CPU.
+const gcPercent = 40
+
+func (o *options) run(ctx context.Context, version string) error {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(gcPercent)
+	}
+	log := zap.New(zap.UseDevMode(o.Debug))
+	ctrl.SetLogger(log)
+	klog.SetLogger(log)
+	log.Info("Starting provider-apiplatform", "version", version)
+
+	changes, closeChanges, err := o.changeLogger(version)
+	if err != nil {
+		return err
+	}
+	defer closeChanges()
+
+	cfg, err := ctrl.GetConfig()
+	if err != nil {
+		return errors.Wrap(err, "cannot find a Kubernetes cluster: set KUBECONFIG, or run the provider in a pod")
+	}
+	mgr, err := controller.NewManager(ctx, cfg, controller.Options{
+		Poll:                    o.Poll,
+		Resync:                  o.Resync,
+		MinPoll:                 o.MinPoll,
+		MaxReconcileRate:        o.MaxReconcileRate,
+		WatchNamespaces:         o.WatchNamespaces,
+		ClusterID:               o.ClusterID,
+		Packaged:                o.ProviderName != "",
+		LeaderElection:          o.LeaderElection,
+		LeaderElectionNamespace: o.LeaderElectionNamespace,
+		LeaderElectionID:        o.LeaderElectionID,
+		MetricsBindAddress:      o.MetricsBindAddress,
+		HealthProbeBindAddress:  o.HealthProbeBindAddress,
+		PprofBindAddress:        o.PprofBindAddress,
+		ManagementPolicies:      o.EnableManagementPolicies,
+		ChangeLogger:            changes,
+		Version:                 version,
+		Logger:                  log,
+	})
+	if err != nil {
+		return err
+	}
+	return errors.Wrap(mgr.Start(ctx), "the manager ended")
+}
+
+// changeLogger connects to the change log service, if that is asked for.
+func (o *options) changeLogger(version string) (managed.ChangeLogger, func(), error) {
+	if !o.EnableChangelogs {
+		return nil, func() {}, nil
+	}
+	// The service runs beside the provider, behind a socket of the same pod.
+	conn, err := grpc.NewClient("unix://"+o.ChangelogsSocketPath, grpc.WithTransportCredentials(insecure.NewCredentials()))
+	if err != nil {
+		return nil, nil, errors.Wrap(err, "cannot connect to the change log service")
+	}
+	closeConn := func() {
+		if err := conn.Close(); err != nil {
+			fmt.Fprintln(os.Stderr, "cannot close the connection to the change log service:", err)
+		}
+	}
+	return managed.NewGRPCChangeLogger(v1alpha1.NewChangeLogServiceClient(conn), managed.WithProviderVersion("provider-apiplatform:"+version)), closeConn, nil
+}
