@@ -1,0 +1,211 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package install
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	rbacclient "k8s.io/client-go/kubernetes/typed/rbac/v1"
+	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+)
+
+const (
+	module  = "github.com/crossplane-contrib/provider-apiplatform"
+	version = "v0.99.0"
+)
+
+func TestInstalled(t *testing.T) {
+	for name, install := range map[string]func(t *testing.T, root, bin string){"GoInstall": goInstall, "Archive": unpackArchive} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			root, err := controlplane.FindRoot()
+			must(t, err)
+			bin := t.TempDir()
+			install(t, root, bin)
+			provider, sandbox := filepath.Join(bin, "provider"), filepath.Join(bin, "sandbox")
+
+			for _, binary := range []string{provider, sandbox} {
+				if got := run(t, bin, nil, binary, "--version"); got != version {
+					t.Errorf("%s --version: want %s, got %s", binary, version, got)
+				}
+			}
+			t.Run("ProviderGetsItsCRDs", func(t *testing.T) { providerGetsItsCRDs(t, provider) })
+			must(t, os.Remove(provider))
+			t.Run("DemoRunsAlone", func(t *testing.T) { demoRunsAlone(t, sandbox) })
+		})
+	}
+}
+
+// goInstall publishes the work tree as a tag of a local git repository, and installs from there.
+func goInstall(t *testing.T, root, bin string) {
+	t.Helper()
+	repository := t.TempDir()
+	for file := range strings.SplitSeq(run(t, root, os.Environ(), "git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"), "\x00") {
+		content, err := os.ReadFile(filepath.Join(root, file))
+		if file == "" || errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		must(t, err)
+		must(t, os.MkdirAll(filepath.Dir(filepath.Join(repository, file)), 0o700))
+		must(t, os.WriteFile(filepath.Join(repository, file), content, 0o600))
+	}
+	config := filepath.Join(t.TempDir(), "gitconfig")
+	must(t, os.WriteFile(config, []byte("[user]\nname = test\nemail = test@example.org\n[url \"file://"+repository+"\"]\ninsteadOf = https://"+module+"\n"), 0o600))
+	goEnv := func(name string) string { return run(t, root, os.Environ(), "go", "env", name) }
+	env := append(os.Environ(), "GIT_CONFIG_GLOBAL="+config, "GIT_CONFIG_NOSYSTEM=1", "GOBIN="+bin, "GOPRIVATE="+module, "GONOPROXY="+module, "GOSUMDB=off",
+		// A module cache of its own keeps the invented version out of the user's, which serves the dependencies.
+		"GOMODCACHE="+t.TempDir(), "GOPROXY=file://"+goEnv("GOMODCACHE")+"/cache/download,"+goEnv("GOPROXY"), "GOFLAGS=-modcacherw "+goEnv("GOFLAGS"))
+	run(t, repository, env, "sh", "-ec", "git init -q; git add -A; git commit -qm test; git tag "+version)
+	// The go that runs this test may be a downloaded toolchain, which the new cache lacks.
+	run(t, t.TempDir(), env, filepath.Join(goEnv("GOROOT"), "bin", "go"), "install", "-ldflags=-s -w", module+"/cmd/provider@"+version, module+"/cmd/sandbox@"+version)
+}
+
+func unpackArchive(t *testing.T, root, bin string) {
+	t.Helper()
+	out := t.TempDir()
+	run(t, root, append(os.Environ(), "VERSION="+version, "PLATFORMS="+runtime.GOOS+"/"+runtime.GOARCH), "hack/release.sh", "archives", out)
+	run(t, bin, os.Environ(), "tar", "-xzf", filepath.Join(out, "provider-apiplatform_"+version+"_"+runtime.GOOS+"_"+runtime.GOARCH+".tar.gz"))
+}
+
+// The demo needs no Go, and only the two servers that envtest's releases have.
+func demoRunsAlone(t *testing.T, sandbox string) {
+	t.Helper()
+	assets, empty := t.TempDir(), t.TempDir()
+	for _, name := range []string{binaries.Etcd, binaries.APIServer} {
+		path, err := binaries.Find(t.Context(), name)
+		must(t, err)
+		must(t, os.Symlink(path, filepath.Join(assets, name)))
+	}
+	out := run(t, empty, []string{"HOME=" + t.TempDir(), "PATH=/bin", "KUBEBUILDER_ASSETS=" + assets}, sandbox, "demo")
+	if !strings.Contains(out, "The demo passed") {
+		t.Errorf("the demo did not reach its end:\n%s", out)
+	}
+	if left, _ := os.ReadDir(empty); len(left) > 0 {
+		t.Errorf("the demo left %v in the working directory", left)
+	}
+}
+
+func providerGetsItsCRDs(t *testing.T, provider string) {
+	t.Helper()
+	const crd, remedy = "subscriptions.gateway.apiplatform.crossplane.io", "provider --print-crds | kubectl apply --server-side -f -"
+
+	plane, err := controlplane.Start(t.Context(), controlplane.Options{NoControllers: true})
+	must(t, err)
+	t.Cleanup(plane.Stop)
+	start := func(kubeconfig string) *process.Process {
+		dir := t.TempDir()
+		p, err := process.Start(t.Context(), process.Options{
+			Name: "provider", Path: provider, Dir: dir, LogPath: filepath.Join(dir, "log"), Env: []string{"KUBECONFIG=" + kubeconfig},
+			Args: []string{"--metrics-bind-address=0", "--health-probe-bind-address=0", "--cluster-id=test"},
+		})
+		must(t, err)
+		t.Cleanup(func() { p.Stop(0) })
+		return p
+	}
+
+	logs(t, start(mayNotWatchCRDs(t, plane)), "cannot wait", crd, remedy)
+
+	p := start(plane.Kubeconfig())
+	logs(t, p, version, "Waiting for CRDs", crd, remedy)
+	kubectl, err := binaries.Find(t.Context(), binaries.Kubectl)
+	must(t, err)
+	path := filepath.Dir(provider) + ":" + filepath.Dir(kubectl)
+	run(t, t.TempDir(), []string{"HOME=" + t.TempDir(), "PATH=" + path, "KUBECONFIG=" + plane.Kubeconfig()}, "sh", "-c", remedy)
+	logs(t, p, "All CRDs are installed", "Starting workers")
+}
+
+// mayNotWatchCRDs returns the kubeconfig of a user with rights on the provider's configurations only.
+func mayNotWatchCRDs(t *testing.T, plane *controlplane.ControlPlane) string {
+	t.Helper()
+	const user = "limited"
+	rbac, err := rbacclient.NewForConfig(plane.RESTConfig())
+	must(t, err)
+	name := metav1.ObjectMeta{Name: user}
+	_, err = rbac.ClusterRoles().Create(t.Context(), &rbacv1.ClusterRole{
+		ObjectMeta: name,
+		Rules:      []rbacv1.PolicyRule{{APIGroups: []string{"apiplatform.crossplane.io"}, Resources: []string{"*"}, Verbs: []string{"*"}}},
+	}, metav1.CreateOptions{})
+	must(t, err)
+	_, err = rbac.ClusterRoleBindings().Create(t.Context(), &rbacv1.ClusterRoleBinding{
+		ObjectMeta: name,
+		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: user},
+		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: user}},
+	}, metav1.CreateOptions{})
+	must(t, err)
+
+	config, err := clientcmd.LoadFromFile(plane.Kubeconfig())
+	must(t, err)
+	for _, auth := range config.AuthInfos {
+		auth.Impersonate = user
+	}
+	file := filepath.Join(t.TempDir(), "kubeconfig")
+	must(t, clientcmd.WriteToFile(*config, file))
+	return file
+}
+
+// logs waits until the log of a process has all the texts.
+func logs(t *testing.T, p *process.Process, texts ...string) {
+	t.Helper()
+	deadline := time.After(time.Minute)
+	for _, text := range texts {
+		for {
+			log, err := os.ReadFile(p.LogPath())
+			must(t, err)
+			if strings.Contains(string(log), text) {
+				break
+			}
+			select {
+			case <-deadline:
+				t.Fatalf("want %q in the log:\n%s", text, log)
+			case <-time.After(50 * time.Millisecond):
+			}
+		}
+	}
+}
+
+func run(t *testing.T, dir string, env []string, name string, args ...string) string {
+	t.Helper()
+	var stderr strings.Builder
+	cmd := exec.CommandContext(t.Context(), name, args...)
+	cmd.Dir, cmd.Env, cmd.Stderr = dir, env, &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s%s", cmd, err, out, &stderr)
+	}
+	return strings.TrimSpace(string(out))
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
