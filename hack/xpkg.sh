@@ -1,84 +1,82 @@
 #!/usr/bin/env bash
-# Builds the Crossplane packages of this repository, without a container engine, or
-# pushes what was built. The same commit gives the same bytes, built by the same Go.
+# Builds the three Crossplane packages without a container engine, or pushes them.
+# The same commit and the same Go version give the same bytes.
 #
 # usage: hack/xpkg.sh build FOLDER
-#        hack/xpkg.sh push FOLDER REGISTRY     (REGISTRY is a host and an organisation)
+#        hack/xpkg.sh push FOLDER REGISTRY     (REGISTRY is host/owner)
 #
-# VERSION            of the packages, and the tag they are pushed under (default: from git)
-# REVISION           the commit they are built from                     (default: from git)
-# ARCHITECTURES      that they run on, separated by spaces              (default: amd64 arm64)
-# SOURCE_DATE_EPOCH  the time that everything in them has               (default: that of the commit)
+# VERSION            version and tag of the packages         (default: git describe)
+# REVISION           commit recorded in the packages         (default: HEAD)
+# ARCHITECTURES      CPU architectures, separated by spaces  (default: amd64 arm64)
+# SOURCE_DATE_EPOCH  timestamp of every file in the packages (default: the commit's time)
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-read -ra architectures <<<"${ARCHITECTURES:-amd64 arm64}"
 
-# A setting meant for the machine that builds must not change what is built.
+# The user's Go settings must not change the binaries.
 unset GOFLAGS GOEXPERIMENT GOFIPS140
 export GOWORK=off
-runs=(GOOS=linux CGO_ENABLED=0 GOAMD64=v1 GOARM64=v8.0)
 
-# package META [COMMAND] [-- OPTIONS]: the package that META describes, which runs
-# COMMAND on each architecture. One that is not there is not built.
-package() {
-  local meta=$1 command= arch
-  shift
-  [[ -e $meta ]] || return 0
-  if [[ ${1:---} != -- ]]; then command=$1; shift; fi
-  [[ ${1:-} != -- ]] || shift
-  if [[ -z $command ]]; then
-    "$xpkg" build --meta "$meta" "$@" "${described[@]}"
-    return
-  fi
-  for arch in "${architectures[@]}"; do
-    env "${runs[@]}" GOARCH="$arch" go build -buildvcs=false -trimpath -ldflags "-s -w -X main.version=$VERSION" -o "$binaries/${command##*/}" "$command"
-    "$xpkg" build --meta "$meta" --binary "$binaries/${command##*/}" "$@" "${described[@]}"
-  done
-}
-
-build() {
+# prepare sets the variables that the build functions use.
+prepare() {
   : "${VERSION:=$(git describe --tags --always --dirty)}"
   : "${REVISION:=$(git rev-parse HEAD)}"
   : "${SOURCE_DATE_EPOCH:=$(git log -1 --format=%ct)}"
   export SOURCE_DATE_EPOCH
-  mkdir -p "$1"
-  rm -f "$1"/*.xpkg "$1"/*.spdx.json
-  local described=(--version "$VERSION" --revision "$REVISION" --out "$1")
-  binaries=$(mktemp -d)
-  trap 'rm -rf "$binaries"' EXIT
-
-  package package/crossplane.yaml ./cmd/provider -- --objects package/crds \
-    --examples examples/quickstart --examples examples/providerconfig --examples examples/restapi \
-    --examples examples/subscription --examples examples/subscriptionplan
-  package package/function/crossplane.yaml ./cmd/function-apiplatform -- --objects package/function
-  package package/configuration/crossplane.yaml -- --objects package/configuration --examples examples/access
+  xpkg=$(hack/tools/build.sh xpkg)
+  tmp=$(mktemp -d)
+  trap 'rm -rf "$tmp"' EXIT
 }
 
-push() {
-  : "${VERSION:=$(git describe --tags --always --dirty)}"
-  local file name arch names=() files
-  for file in "$1"/*.xpkg; do
-    [[ -e $file ]] || { echo "xpkg.sh: there is nothing to push in $1; build it first" >&2; exit 1; }
-    name=$(basename "$file" .xpkg)
-    for arch in "${architectures[@]}"; do name=${name%-"$arch"}; done
-    [[ " ${names[*]} " == *" $name "* ]] || names+=("$name")
+# compile OS/ARCH COMMAND... builds static binaries into $tmp/OS/ARCH.
+# Go does not link a binary again if it is already there.
+compile() {
+  GOOS=${1%/*} GOARCH=${1#*/} CGO_ENABLED=0 GOAMD64=v1 GOARM64=v8.0 \
+    go build -buildvcs=false -trimpath -ldflags "-s -w -X main.version=$VERSION" -o "$tmp/$1/" "${@:2}"
+}
+
+# build_packages FOLDER CONFIGURATION writes the packages and their SBOMs to FOLDER.
+# CONFIGURATION is the folder with the sources of the configuration package.
+build_packages() {
+  local arch build=("$xpkg" build --version "$VERSION" --revision "$REVISION" --out "$1")
+  mkdir -p "$1"
+  rm -f "$1"/*.xpkg "$1"/*.spdx.json
+  for arch in ${ARCHITECTURES:-amd64 arm64}; do
+    compile "linux/$arch" ./cmd/provider ./cmd/function-apiplatform
+    "${build[@]}" --meta package/crossplane.yaml --binary "$tmp/linux/$arch/provider" --objects package/crds \
+      --examples examples/quickstart --examples examples/providerconfig --examples examples/restapi \
+      --examples examples/subscription --examples examples/subscriptionplan
+    "${build[@]}" --meta package/function/crossplane.yaml --binary "$tmp/linux/$arch/function-apiplatform" --objects package/function
   done
-  for name in "${names[@]}"; do
-    files=()
-    for file in "$1/$name.xpkg" "${architectures[@]/#/$1/$name-}"; do
-      file=${file%.xpkg}.xpkg
-      [[ ! -e $file ]] || files+=("$file")
-    done
+  "${build[@]}" --meta "$2/crossplane.yaml" --objects "$2" --examples examples/access
+}
+
+# push_packages FOLDER REGISTRY pushes each package with all its architectures under one tag.
+# The configuration goes last, so that it is never in the registry without its dependencies.
+push_packages() {
+  local name files
+  for name in {provider,function,configuration}-apiplatform; do
+    files=("$1/$name"*.xpkg)
+    [[ -e ${files[0]} ]] || { echo "xpkg.sh: there is no package $name in $1; build it first" >&2; exit 1; }
     "$xpkg" push "$2/$name:$VERSION" "${files[@]}"
   done
 }
 
+# hack/release.sh sources this file for the functions above.
+[[ ${BASH_SOURCE[0]} == "$0" ]] || return 0
+
 usage="usage: xpkg.sh build FOLDER | push FOLDER REGISTRY"
 case "${1:-}" in
-  build) : "${2:?$usage}" ;;
-  push) : "${2:?$usage}" "${3:?$usage}" ;;
+  build)
+    : "${2:?$usage}"
+    prepare
+    build_packages "$2" package/configuration
+    ;;
+  push)
+    : "${2:?$usage}" "${3:?$usage}"
+    : "${VERSION:=$(git describe --tags --always --dirty)}"
+    xpkg=$(hack/tools/build.sh xpkg)
+    push_packages "$2" "$3"
+    ;;
   *) echo "$usage" >&2; exit 2 ;;
 esac
-xpkg=$(hack/tools/build.sh xpkg)
-"$@"

@@ -2,7 +2,7 @@ apiVersion: v2
 name: provider-apiplatform
 description: Declares APIs, plans and subscriptions on WSO2 API Platform gateways as Kubernetes objects, without Crossplane's package manager.
 type: application
-# Both are set when a release is packaged; see docs/install.md.
+# make release sets both versions in the chart that it publishes.
 version: 0.1.0-dev
 appVersion: 0.1.0-dev
 kubeVersion: ">=1.29.0-0"

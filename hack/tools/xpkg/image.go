@@ -95,10 +95,8 @@ func packageImage(c *contents, r *runtime) (v1.Image, error) {
 	}
 
 	if r != nil {
-		files := map[string]file{r.name: {0o755, r.binary}}
-		for name, text := range r.licenses {
-			files[name] = file{0o644, text}
-		}
+		files := map[string]file{}
+		r.addTo(files)
 		if _, err := add("runtime", files); err != nil {
 			return nil, fmt.Errorf("cannot add the runtime: %w", err)
 		}
@@ -124,8 +122,17 @@ func packageImage(c *contents, r *runtime) (v1.Image, error) {
 	return mutate.ConfigFile(img, cfg)
 }
 
-// layer packs files, which belong to root and are all of one time.
+// layer packs files as an image layer.
 func layer(files map[string]file, modified time.Time) (v1.Layer, error) {
+	packed, err := pack(files, modified)
+	if err != nil {
+		return nil, err
+	}
+	return tarball.LayerFromOpener(func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(packed)), nil })
+}
+
+// pack returns a tar.gz of files, sorted by name, owned by root and with one timestamp.
+func pack(files map[string]file, modified time.Time) ([]byte, error) {
 	var packed bytes.Buffer
 	z := gzip.NewWriter(&packed)
 	w := tar.NewWriter(z)
@@ -148,7 +155,7 @@ func layer(files map[string]file, modified time.Time) (v1.Layer, error) {
 	if err := z.Close(); err != nil {
 		return nil, err
 	}
-	return tarball.LayerFromOpener(func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(packed.Bytes())), nil })
+	return packed.Bytes(), nil
 }
 
 func addFolders(w *tar.Writer, dir string, there map[string]bool, modified time.Time) error {

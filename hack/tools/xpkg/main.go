@@ -15,11 +15,12 @@ limitations under the License.
 */
 
 // Command xpkg builds Crossplane packages with an embedded runtime, and pushes them.
-// The bytes of a package depend on nothing but what goes into it: no clock, no
-// user, no path of this machine.
+// It also packs release archives. The output depends only on the input files: not on
+// the clock, the user or any path of this machine.
 //
 //	xpkg build --meta crossplane.yaml [--objects DIR] [--examples DIR] [--binary FILE] --out DIR
 //	xpkg push REGISTRY/REPOSITORY:TAG FILE.xpkg…
+//	xpkg archive --meta crossplane.yaml --out DIR BINARY…
 //
 // crossplane xpkg build takes the runtime's image as it is; making it without a
 // container engine, and so that two builds give one digest, is what this is for.
@@ -52,6 +53,8 @@ func run(ctx context.Context, args []string) error {
 		switch args[0] {
 		case "build":
 			return build(ctx, args[1:])
+		case "archive":
+			return archive(ctx, args[1:])
 		case "push":
 			if len(args) < 3 {
 				break
@@ -59,7 +62,7 @@ func run(ctx context.Context, args []string) error {
 			return push(ctx, args[1], args[2:])
 		}
 	}
-	return errors.New("usage: xpkg build --meta FILE … | xpkg push REGISTRY/REPOSITORY:TAG FILE…")
+	return errors.New("usage: xpkg build --meta FILE … | xpkg push REGISTRY/REPOSITORY:TAG FILE… | xpkg archive --meta FILE … BINARY…")
 }
 
 // build writes a package, and beside it what its binary consists of.
@@ -110,7 +113,7 @@ func build(ctx context.Context, args []string) error {
 	if r == nil {
 		return nil
 	}
-	return writeSBOM(c, r, filepath.Join(out, file+".spdx.json"))
+	return writeSBOM(c, r, inImage, filepath.Join(out, file+".spdx.json"))
 }
 
 func appendTo(values *[]string) func(string) error {

@@ -33,11 +33,11 @@ import (
 	"runtime/debug"
 )
 
-// runtime is what runs when a package is installed.
+// runtime is a Go binary that goes into a package or a release archive.
 type runtime struct {
-	name, arch string
-	binary     []byte
-	build      *debug.BuildInfo
+	name, os, arch string
+	binary         []byte
+	build          *debug.BuildInfo
 
 	// licenses are the texts under which the binary and what it is made of may be
 	// handed on, by path in the image. That of Go itself is the one of the
@@ -48,14 +48,14 @@ type runtime struct {
 // licenseFile is how a license, or a notice that has to go with it, is called.
 var licenseFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice)([-._].*)?$`)
 
-// readRuntime reads a binary, and the licenses of the modules that it is made of from
-// where the go command has them. It must be called in the module of the binary.
+// readRuntime is readBinary for a package, which needs a static Linux binary.
 func readRuntime(ctx context.Context, binary, license string) (*runtime, error) {
-	b, err := os.ReadFile(binary)
+	in, err := os.Open(binary)
 	if err != nil {
 		return nil, err
 	}
-	f, err := elf.NewFile(bytes.NewReader(b))
+	defer in.Close()
+	f, err := elf.NewFile(in)
 	if err != nil {
 		return nil, fmt.Errorf("%s is no binary for Linux: %w; build it with GOOS=linux", binary, err)
 	}
@@ -64,13 +64,26 @@ func readRuntime(ctx context.Context, binary, license string) (*runtime, error) 
 			return nil, fmt.Errorf("%s is linked dynamically, and in the image there is nothing to link it with; build it with CGO_ENABLED=0", binary)
 		}
 	}
+	return readBinary(ctx, binary, license)
+}
+
+// readBinary reads a binary, and the licenses of its modules from the module cache.
+// The working directory must be in the binary's module.
+func readBinary(ctx context.Context, binary, license string) (*runtime, error) {
+	b, err := os.ReadFile(binary)
+	if err != nil {
+		return nil, err
+	}
 	info, err := buildinfo.Read(bytes.NewReader(b))
 	if err != nil {
 		return nil, fmt.Errorf("cannot find out what %s is made of: %w", binary, err)
 	}
 	r := &runtime{name: filepath.Base(binary), binary: b, build: info, licenses: map[string][]byte{}}
 	for _, s := range info.Settings {
-		if s.Key == "GOARCH" {
+		switch s.Key {
+		case "GOOS":
+			r.os = s.Value
+		case "GOARCH":
 			r.arch = s.Value
 		}
 	}
@@ -78,6 +91,14 @@ func readRuntime(ctx context.Context, binary, license string) (*runtime, error) 
 		return nil, err
 	}
 	return r, r.readLicenses(ctx)
+}
+
+// addTo adds the binary and its licenses to the files of a layer or an archive.
+func (r *runtime) addTo(files map[string]file) {
+	files[r.name] = file{0o755, r.binary}
+	for name, text := range r.licenses {
+		files[name] = file{0o644, text}
+	}
 }
 
 func (r *runtime) readLicenses(ctx context.Context) error {

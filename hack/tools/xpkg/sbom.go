@@ -39,12 +39,25 @@ const (
 	theRuntime = common.ElementID("Runtime")
 )
 
+// A shipment is the form in which a binary is distributed.
+type shipment struct {
+	// suffix keeps the SBOMs of one binary in different forms apart.
+	suffix string
+	// licenses says where the license texts are.
+	licenses string
+}
+
+var (
+	inImage   = shipment{licenses: "in the image, in /licenses/"}
+	inArchive = shipment{suffix: "-archive", licenses: "in the archive, in licenses/"}
+)
+
 // notInID is what an SPDX identifier cannot have in it.
 var notInID = regexp.MustCompile(`[^A-Za-z0-9.-]+`)
 
 // writeSBOM writes what a runtime is made of: the modules that the go command linked
 // into the binary, and its standard library.
-func writeSBOM(c *contents, r *runtime, path string) error {
+func writeSBOM(c *contents, r *runtime, in shipment, path string) error {
 	sum := sha256.Sum256(r.binary)
 	digest := hex.EncodeToString(sum[:])
 	location := unknown
@@ -55,9 +68,9 @@ func writeSBOM(c *contents, r *runtime, path string) error {
 		SPDXVersion:    spdx.Version,
 		DataLicense:    spdx.DataLicense,
 		SPDXIdentifier: document,
-		DocumentName:   c.name + "-" + c.version + "-linux-" + r.arch,
+		DocumentName:   c.name + "-" + c.version + "-" + r.os + "-" + r.arch + in.suffix,
 		// As unique as the binary, and the same whenever that is.
-		DocumentNamespace: c.source + "/spdx/" + url.PathEscape(c.name+"-"+c.version) + "-" + r.arch + "-" + digest,
+		DocumentNamespace: c.source + "/spdx/" + url.PathEscape(c.name+"-"+c.version) + "-" + r.arch + "-" + digest + in.suffix,
 		CreationInfo: &spdx.CreationInfo{
 			Creators: []common.Creator{{CreatorType: "Tool", Creator: "provider-apiplatform-xpkg"}},
 			Created:  c.created.Format(time.RFC3339),
@@ -104,7 +117,7 @@ func writeSBOM(c *contents, r *runtime, path string) error {
 		if m.Sum != "" {
 			// Not the checksum of an archive, so it is none to SPDX.
 			p.PackageSourceInfo = "checksum in go.sum: " + m.Sum
-			p.PackageLicenseComments = "the texts are in the image, in /licenses/" + m.Path + "@" + m.Version
+			p.PackageLicenseComments = "the texts are " + in.licenses + m.Path + "@" + m.Version
 		}
 		doc.Packages = append(doc.Packages, p)
 		doc.Relationships = append(doc.Relationships, &spdx.Relationship{

@@ -1,0 +1,120 @@
+#!/usr/bin/env bash
+# Builds a release and publishes it.
+#
+# usage: hack/release.sh archives FOLDER           binary archives, their SBOMs and checksums.txt
+#        hack/release.sh build FOLDER REGISTRY     also the chart and the packages, pointing at REGISTRY
+#        hack/release.sh publish FOLDER REGISTRY   build, then push the packages and the chart
+#
+# The files in FOLDER are the release assets; the packages are in FOLDER/packages.
+# REGISTRY is host/owner. To authenticate, run `docker login` first.
+#
+# VERSION        vX.Y.Z or vX.Y.Z-pre (archives accepts any version, and defaults to git describe)
+# PLATFORMS      of the archives (default: linux/amd64 linux/arm64 darwin/amd64 darwin/arm64)
+# ARCHITECTURES  of the packages (default: the architectures in PLATFORMS)
+#
+# REVISION and SOURCE_DATE_EPOCH work as in hack/xpkg.sh.
+set -euo pipefail
+
+fail() { echo "release.sh: $*" >&2; exit 2; }
+
+case "${1:-}:$#" in
+  archives:2 | build:3 | publish:3) command=$1 out=${2:?FOLDER is empty} registry=${3:-} ;;
+  *) fail "usage: release.sh archives FOLDER | build FOLDER REGISTRY | publish FOLDER REGISTRY" ;;
+esac
+[[ $out == /* ]] || out=$PWD/$out
+: "${PLATFORMS:=linux/amd64 linux/arm64 darwin/amd64 darwin/arm64}"
+: "${ARCHITECTURES:=$(tr -s ' ' '\n' <<<"$PLATFORMS" | cut -d/ -f2 | sort -u)}"
+
+# shellcheck source=hack/xpkg.sh
+source "$(dirname "${BASH_SOURCE[0]}")/xpkg.sh"
+
+# The registry that the sources and the examples name.
+upstream=xpkg.crossplane.io/crossplane-contrib
+
+# check_arguments refuses a version or a registry that Helm or Crossplane would refuse later.
+check_arguments() {
+  local example="For example: make release VERSION=v0.2.0 REGISTRY=ghcr.io/acme"
+  local number='(0|[1-9][0-9]*)' word='[[:lower:][:digit:]]+'
+  local part="($number|[0-9]*[A-Za-z-][0-9A-Za-z-]*)"
+  local version="^v$number\.$number\.$number(-$part(\.$part)*)?$"
+  local repository="^$word(-+$word)*(\.$word(-+$word)*)+(:[0-9]+)?(/$word(([._]|__|-+)$word)*)+$"
+  [[ ${VERSION:-} =~ $version ]] ||
+    fail "VERSION must be vX.Y.Z or a pre-release such as vX.Y.Z-rc.1, but is '${VERSION:-}'. $example"
+  [[ $registry =~ $repository ]] ||
+    fail "REGISTRY must be host/owner in lower case, with a dot in the host, but is '$registry'. $example"
+}
+
+# assets lists the files that this script writes to the current folder, except checksums.txt.
+assets() {
+  local file
+  for file in *-apiplatform_*.tar.gz *-apiplatform_*.spdx.json provider-apiplatform-*.tgz; do
+    [[ ! -e $file ]] || echo "$file"
+  done
+}
+
+build_archives() {
+  local platform
+  for platform in $PLATFORMS; do
+    compile "$platform" ./cmd/provider ./cmd/sandbox
+    "$xpkg" archive --meta package/crossplane.yaml --version "$VERSION" --revision "$REVISION" --out "$out" \
+      "$tmp/$platform/provider" "$tmp/$platform/sandbox"
+  done
+}
+
+# edit SCRIPT FILE... edits files in place. GNU and BSD sed disagree about -i.
+edit() {
+  local file
+  for file in "${@:2}"; do
+    sed "$1" "$file" >"$tmp/edited"
+    cat "$tmp/edited" >"$file"
+  done
+}
+
+# build_for_registry builds the packages and the chart from copies that point at the registry.
+build_for_registry() {
+  local public=$registry function_name sbom name
+  # xpkg.crossplane.io is a front for ghcr.io. Crossplane matches dependencies by name, so a
+  # Provider installed from the examples satisfies the configuration only under this name.
+  [[ $registry != ghcr.io/crossplane-contrib ]] || public=$upstream
+
+  # Crossplane names a dependency after its repository path, shortened to a DNS label.
+  function_name=$(cut -c1-63 <<<"${public#*/}/function-apiplatform" | sed 's|[./]|-|g; s|_||g; s|-*$||')
+  cp -R package/configuration "$tmp/configuration"
+  edit "s|$upstream/|$public/|; /^  dependsOn:/,\$ s|version: .*|version: \">=$VERSION\"|" "$tmp/configuration/crossplane.yaml"
+  edit "s|name: crossplane-contrib-function-apiplatform\$|name: $function_name|" "$tmp"/configuration/*/composition.yaml
+  build_packages "$out/packages" "$tmp/configuration"
+  for sbom in "$out"/packages/*.spdx.json; do
+    name=$(basename "$sbom" .spdx.json)
+    mv "$sbom" "$out/${name%-*}_${VERSION}_linux_${name##*-}.xpkg.spdx.json"
+  done
+
+  cp -R cluster/charts/provider-apiplatform "$tmp/chart"
+  edit "s|$upstream/|$public/|" "$tmp/chart/values.yaml" "$tmp/chart/README.md"
+  "$helm" package "$tmp/chart" --version "${VERSION#v}" --app-version "${VERSION#v}" --destination "$out"
+}
+
+write_checksums() {
+  local sum=(sha256sum)
+  command -v sha256sum >/dev/null || sum=(shasum -a 256)
+  (cd "$out" && assets | LC_ALL=C sort | xargs "${sum[@]}" >checksums.txt)
+}
+
+publish() {
+  # A registry on this machine has no TLS. The xpkg tool detects that; Helm needs a flag.
+  local plain_http=false
+  [[ $registry != 127.0.0.1[:/]* ]] || plain_http=true
+  push_packages "$out/packages" "$registry"
+  "$helm" push "$out/provider-apiplatform-${VERSION#v}.tgz" "oci://$registry/charts" --plain-http="$plain_http"
+}
+
+if [[ $command != archives ]]; then
+  check_arguments
+  helm=$(hack/tools/build.sh helm)
+fi
+prepare
+mkdir -p "$out"
+(cd "$out" && assets | xargs rm -f checksums.txt)
+build_archives
+[[ $command == archives ]] || build_for_registry
+write_checksums
+[[ $command != publish ]] || publish
