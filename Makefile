@@ -81,6 +81,11 @@ xpkg-push: xpkg ## Build them and push them as VERSION=v… to REGISTRY=host/org
 	@[[ -n "$(REGISTRY)" ]] || { echo "say where to push to: make xpkg-push REGISTRY=registry.example.org/platform VERSION=v0.1.0" >&2; exit 1; }
 	@VERSION='$(VERSION)' hack/xpkg.sh push _output/xpkg '$(REGISTRY)'
 
+# A release needs an explicit VERSION: the default from git describe can look like a pre-release.
+.PHONY: release
+release: ## Publish the packages and the chart as VERSION=vX.Y.Z to REGISTRY=host/owner, and write archives, SBOMs and checksums to _output/release
+	@VERSION='$(if $(filter file,$(origin VERSION)),,$(VERSION))' hack/release.sh publish _output/release '$(REGISTRY)'
+
 .PHONY: generate
 generate: ## Generate deep copies, method sets and CRDs from apis/, and from those what docs, chart and configuration have of them
 	@rm -rf .cache/crds && mkdir -p .cache/crds
@@ -152,7 +157,9 @@ fuzz: ## Feed each fuzz target for FUZZTIME=30s; what breaks one is kept in its 
 	done
 
 .PHONY: lint
-lint: ## Run golangci-lint (built on first use: about 3 minutes on 2 cores)
+lint: ## Run actionlint and golangci-lint (built on first use: about 3 minutes on 2 cores)
+	@# Without the optional external linters, so that the result is the same on every machine.
+	@linter=$$($(TOOL) actionlint) && set -x && "$$linter" -shellcheck= -pyflakes= .github/workflows/*.yml
 	@linter=$$($(TOOL) golangci-lint) && set -x && "$$linter" run $(ARGS)
 
 .PHONY: check-diff

@@ -4,6 +4,8 @@ on:
   push:
     branches: [main, "release-*"]
   pull_request:
+  # release.yml runs these checks before it publishes.
+  workflow_call:
 
 permissions:
   contents: read
@@ -28,7 +30,7 @@ jobs:
         cache-dependency-path: "**/go.sum"
     - uses: actions/cache@v4
       with:
-        path: .cache/tools
+        path: ~/.cache/provider-apiplatform/tools
         key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('hack/tools/**') }}
-    # The one script that everybody runs, here and at home.
+    # Contributors run the same script locally.
     - run: .ci/run

@@ -24,6 +24,7 @@ case "$name" in
   crane)                   module=crane;         package=github.com/google/go-containerregistry/cmd/crane;       usually="about 20 s" ;;
   xpkg)                    module=xpkg;          package=.;                                                      usually="about 20 s" ;;
   helm)                    module=helm;          package=helm.sh/helm/v4/cmd/helm;                           usually="about 2 min" ;;
+  actionlint)              module=actionlint;    package=github.com/rhysd/actionlint/cmd/actionlint;             usually="about 20 s" ;;
   *) echo "build.sh: no tool named $name under hack/tools" >&2; exit 2 ;;
 esac
 
