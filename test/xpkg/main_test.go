@@ -14,9 +14,13 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package xpkg checks the Crossplane packages that make xpkg builds: what is in them,
-// that the same source gives the same bytes, and that a registry gives back what was
-// pushed. It reads them with nothing of what built them.
+// Package xpkg checks the Crossplane packages and the release assets: their contents,
+// that the same source gives the same bytes, and that a registry returns what was
+// pushed. It reads them without the libraries that built them.
+//
+// The real programs are built for this machine's architecture only, because another
+// platform means compiling every dependency again. Stub programs without dependencies
+// go through the same scripts for the other platforms.
 package xpkg
 
 import (
@@ -34,6 +38,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -54,13 +60,24 @@ var (
 	// root of the repository.
 	root string
 
-	// built is the folder with the packages, builtElsewhere that with those which
-	// were built in a copy of the repository in another folder.
-	built, builtElsewhere string
+	// stubs is a copy of the repository in which every program is a stub.
+	stubs string
+
+	// built has the real packages, and builtStubs those with the stub programs.
+	built, builtStubs output
 
 	// images that were read, by path.
 	images = map[string]*image{}
 )
+
+// An output is a folder of packages.
+type output struct {
+	dir           string
+	architectures []string
+}
+
+// outputs returns the real packages and the stubs, by name.
+func outputs() map[string]output { return map[string]output{"Real": built, "Stubs": builtStubs} }
 
 func TestMain(m *testing.M) {
 	code, err := run(m)
@@ -87,36 +104,79 @@ func run(m *testing.M) (int, error) {
 		}
 	}()
 
-	built, builtElsewhere = filepath.Join(tmp, "built"), filepath.Join(tmp, "elsewhere", "built")
+	built = output{filepath.Join(tmp, "built"), []string{runtime.GOARCH}}
 	if err := build(ctx, root, built); err != nil {
 		return 0, err
 	}
-	another := filepath.Join(tmp, "another", "checkout")
-	if err := copySource(root, another); err != nil {
+	stubs = filepath.Join(tmp, "stubs")
+	if err := writeStubs(stubs); err != nil {
 		return 0, err
 	}
-	if err := build(ctx, another, builtElsewhere); err != nil {
+	builtStubs = output{filepath.Join(tmp, "built-stubs"), []string{"amd64", "arm64"}}
+	// Without ARCHITECTURES, to test the default.
+	if err := build(ctx, stubs, output{dir: builtStubs.dir}); err != nil {
 		return 0, err
 	}
 	return m.Run(), nil
 }
 
-// build the packages of a checkout, as make xpkg does.
-func build(ctx context.Context, checkout, out string) error {
-	cmd := exec.CommandContext(ctx, filepath.Join(checkout, "hack", "xpkg.sh"), "build", out)
+// command runs a program in a checkout, with a fixed version, revision and time.
+func command(ctx context.Context, checkout, program string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, program, args...)
+	cmd.Dir = checkout
 	cmd.Env = append(os.Environ(), "VERSION="+version, "REVISION="+revision, fmt.Sprintf("SOURCE_DATE_EPOCH=%d", sourceDate.Unix()),
-		"TOOLS_CACHE="+filepath.Join(root, ".cache", "tools"))
-	if output, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("cannot build the packages of %s: %w\n%s", checkout, err, output)
+		"ARCHITECTURES=", "PLATFORMS=", "REGISTRY=", "MAKEFLAGS=")
+	return cmd
+}
+
+// build the packages of a checkout, as make xpkg does.
+func build(ctx context.Context, checkout string, out output) error {
+	cmd := command(ctx, checkout, "hack/xpkg.sh", "build", out.dir)
+	cmd.Env = append(cmd.Env, "ARCHITECTURES="+strings.Join(out.architectures, " "))
+	if said, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("cannot build the packages of %s: %w\n%s", checkout, err, said)
 	}
 	return nil
 }
 
-// copySource copies what packages are made of. The copies are younger, and nobody
-// else may read them.
-func copySource(from, to string) error {
-	source := os.DirFS(from)
-	for _, name := range []string{"LICENSE", "apis", "cmd", "examples", "go.mod", "go.sum", "hack", "internal", "package"} {
+// writeStubs writes a checkout with the real scripts and manifests, whose programs
+// only print their version.
+func writeStubs(dir string) error {
+	if err := copyFiles(dir, "LICENSE", "Makefile", "cluster", "examples", "hack", "package"); err != nil {
+		return err
+	}
+	errs := []error{writeFile(filepath.Join(dir, "go.mod"), []byte("module example.org/stubs\n\ngo 1.26.0\n"), 0o600)}
+	for _, name := range []string{"provider", "function-apiplatform", "sandbox"} {
+		source := fmt.Appendf(nil, "package main\n\nvar version string\n\nfunc main() { println(%q, version) }\n", name)
+		errs = append(errs, writeFile(filepath.Join(dir, "cmd", name, "main.go"), source, 0o600))
+	}
+	return errors.Join(errs...)
+}
+
+// copySource copies the repository without hidden files, build output, docs and tests.
+func copySource(to string) error {
+	entries, err := os.ReadDir(root)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, e := range entries {
+		if !strings.HasPrefix(e.Name(), ".") && !slices.Contains([]string{"bin", "_output", "docs", "test"}, e.Name()) {
+			names = append(names, e.Name())
+		}
+	}
+	return copyFiles(to, names...)
+}
+
+func writeFile(path string, content []byte, mode fs.FileMode) error {
+	return errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, content, mode))
+}
+
+// copyFiles copies files and folders of the repository. The copies have new timestamps
+// and only their owner can read them.
+func copyFiles(to string, names ...string) error {
+	source := os.DirFS(root)
+	for _, name := range names {
 		err := fs.WalkDir(source, name, func(path string, entry fs.DirEntry, err error) error {
 			if err != nil {
 				return err
@@ -133,7 +193,7 @@ func copySource(from, to string) error {
 			if err != nil {
 				return err
 			}
-			return errors.Join(os.MkdirAll(filepath.Dir(target), 0o700), os.WriteFile(target, content, info.Mode().Perm()&0o700))
+			return writeFile(target, content, info.Mode().Perm()&0o700)
 		})
 		if err != nil {
 			return err

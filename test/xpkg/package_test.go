@@ -25,6 +25,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"io/fs"
 	"maps"
 	"os"
 	"os/exec"
@@ -49,50 +50,79 @@ type pkg struct {
 	runs bool
 }
 
-// packages are those that there are, by name.
-func packages(t *testing.T) map[string]pkg {
-	t.Helper()
-	all := map[string]pkg{
-		"provider-apiplatform":      {"package/crossplane.yaml", true},
-		"function-apiplatform":      {"package/function/crossplane.yaml", true},
-		"configuration-apiplatform": {"package/configuration/crossplane.yaml", false},
+// packages of this repository, by name.
+var packages = map[string]pkg{
+	"provider-apiplatform":      {"package/crossplane.yaml", true},
+	"function-apiplatform":      {"package/function/crossplane.yaml", true},
+	"configuration-apiplatform": {"package/configuration/crossplane.yaml", false},
+}
+
+// A packageFile is one package for one architecture.
+type packageFile struct {
+	pkg
+	name, arch, path string
+}
+
+// files that the folder must have.
+func (o output) files() []packageFile {
+	var files []packageFile
+	for name, p := range packages {
+		if !p.runs {
+			files = append(files, packageFile{p, name, "amd64", filepath.Join(o.dir, name+".xpkg")})
+			continue
+		}
+		for _, arch := range o.architectures {
+			files = append(files, packageFile{p, name, arch, filepath.Join(o.dir, name+"-"+arch+".xpkg")})
+		}
 	}
-	maps.DeleteFunc(all, func(_ string, p pkg) bool {
-		_, err := os.Stat(filepath.Join(root, p.meta))
-		return os.IsNotExist(err)
-	})
+	return files
+}
+
+// allFiles returns the files of all outputs, by a name for a subtest.
+func allFiles() map[string]packageFile {
+	all := map[string]packageFile{}
+	for kind, o := range outputs() {
+		for _, f := range o.files() {
+			all[kind+"/"+filepath.Base(f.path)] = f
+		}
+	}
 	return all
 }
 
-// files of a package, with the architecture of each.
-func (p pkg) files(name string) map[string]string {
-	if !p.runs {
-		return map[string]string{name + ".xpkg": "amd64"}
-	}
-	return map[string]string{name + "-amd64.xpkg": "amd64", name + "-arm64.xpkg": "arm64"}
+// realProvider reads the provider's package.
+func realProvider(t *testing.T) *image {
+	t.Helper()
+	return readImage(t, filepath.Join(built.dir, "provider-apiplatform-"+runtime.GOARCH+".xpkg"))
 }
 
 // TestFiles has each package be there, for each architecture, and nothing else.
 func TestFiles(t *testing.T) {
-	var want []string
-	for name, p := range packages(t) {
-		for file := range p.files(name) {
-			want = append(want, file)
-			if p.runs {
-				want = append(want, strings.TrimSuffix(file, ".xpkg")+".spdx.json")
+	for kind, o := range outputs() {
+		var want []string
+		for _, f := range o.files() {
+			want = append(want, filepath.Base(f.path))
+			if f.runs {
+				want = append(want, f.name+"-"+f.arch+".spdx.json")
 			}
 		}
-	}
-	slices.Sort(want)
-	if diff := cmp.Diff(want, fileNames(t, built)); diff != "" {
-		t.Errorf("what is built (-want, +got):\n%s", diff)
+		slices.Sort(want)
+		if diff := cmp.Diff(want, fileNames(t, o.dir)); diff != "" {
+			t.Errorf("%s: what is built (-want, +got):\n%s", kind, diff)
+		}
 	}
 }
 
 // TestReproducible has the same source give the same bytes, wherever and by whomever
 // they are built.
 func TestReproducible(t *testing.T) {
-	if diff := cmp.Diff(digests(t, built), digests(t, builtElsewhere)); diff != "" {
+	checkout, elsewhere := t.TempDir(), output{t.TempDir(), built.architectures}
+	if err := copySource(checkout); err != nil {
+		t.Fatal(err)
+	}
+	if err := build(t.Context(), checkout, elsewhere); err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(digests(t, built.dir), digests(t, elsewhere.dir)); diff != "" {
 		t.Errorf("digests of the same source (-in the checkout, +in a copy elsewhere):\n%s", diff)
 	}
 }
@@ -110,64 +140,74 @@ func fileNames(t *testing.T, dir string) []string {
 	return names
 }
 
+// digests of all files under a folder, by relative path.
 func digests(t *testing.T, dir string) map[string]string {
 	t.Helper()
 	digests := map[string]string{}
-	for _, name := range fileNames(t, dir) {
-		content, err := os.ReadFile(filepath.Join(dir, name))
-		if err != nil {
-			t.Fatal(err)
+	err := fs.WalkDir(os.DirFS(dir), ".", func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			digests[path] = digest(readFile(t, dir, path))
 		}
-		digests[name] = digest(content)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 	return digests
 }
 
+func readFile(t *testing.T, path ...string) []byte {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(path...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return content
+}
+
 // TestImage looks at what all packages have in common, whatever is in them.
 func TestImage(t *testing.T) {
-	for name, p := range packages(t) {
-		meta := readMeta(t, filepath.Join(root, p.meta))
-		for file, arch := range p.files(name) {
-			t.Run(file, func(t *testing.T) {
-				img := readImage(t, filepath.Join(built, file))
-				if img.config.OS != "linux" || img.config.Architecture != arch || !img.config.Created.Equal(sourceDate) {
-					t.Errorf("it is for %s/%s, of %s", img.config.OS, img.config.Architecture, img.config.Created)
-				}
-				labels := maps.Clone(img.config.Config.Labels)
-				maps.DeleteFunc(labels, func(k, _ string) bool { return strings.HasPrefix(k, "io.crossplane.xpkg:") })
-				title, ok := meta.GetAnnotations()["friendly-name.meta.crossplane.io"]
-				if !ok {
-					title = meta.GetName()
-				}
-				if diff := cmp.Diff(map[string]string{
-					"org.opencontainers.image.title":       title,
-					"org.opencontainers.image.description": strings.TrimSpace(meta.GetAnnotations()["meta.crossplane.io/description"]),
-					"org.opencontainers.image.source":      "https://github.com/crossplane-contrib/provider-apiplatform",
-					"org.opencontainers.image.licenses":    "Apache-2.0",
-					"org.opencontainers.image.version":     version,
-					"org.opencontainers.image.revision":    revision,
-					"org.opencontainers.image.created":     "2026-02-03T04:05:06Z",
-				}, labels); diff != "" {
-					t.Errorf("labels (-want, +got):\n%s", diff)
-				}
+	for name, p := range allFiles() {
+		t.Run(name, func(t *testing.T) {
+			meta := readMeta(t, filepath.Join(root, p.meta))
+			img := readImage(t, p.path)
+			if img.config.OS != "linux" || img.config.Architecture != p.arch || !img.config.Created.Equal(sourceDate) {
+				t.Errorf("it is for %s/%s, of %s", img.config.OS, img.config.Architecture, img.config.Created)
+			}
+			labels := maps.Clone(img.config.Config.Labels)
+			maps.DeleteFunc(labels, func(k, _ string) bool { return strings.HasPrefix(k, "io.crossplane.xpkg:") })
+			title, ok := meta.GetAnnotations()["friendly-name.meta.crossplane.io"]
+			if !ok {
+				title = meta.GetName()
+			}
+			if diff := cmp.Diff(map[string]string{
+				"org.opencontainers.image.title":       title,
+				"org.opencontainers.image.description": strings.TrimSpace(meta.GetAnnotations()["meta.crossplane.io/description"]),
+				"org.opencontainers.image.source":      "https://github.com/crossplane-contrib/provider-apiplatform",
+				"org.opencontainers.image.licenses":    "Apache-2.0",
+				"org.opencontainers.image.version":     version,
+				"org.opencontainers.image.revision":    revision,
+				"org.opencontainers.image.created":     "2026-02-03T04:05:06Z",
+			}, labels); diff != "" {
+				t.Errorf("labels (-want, +got):\n%s", diff)
+			}
 
-				for name, e := range img.files() {
-					if h := e.header; h.Uid != 0 || h.Gid != 0 || h.Uname != "" || h.Gname != "" || !h.ModTime.Equal(sourceDate) || h.Mode&0o022 != 0 {
-						t.Errorf("%s belongs to %d:%d (%q, %q), is of %s and has mode %o", name, h.Uid, h.Gid, h.Uname, h.Gname, h.ModTime, h.Mode)
-					}
+			for name, e := range img.files() {
+				if h := e.header; h.Uid != 0 || h.Gid != 0 || h.Uname != "" || h.Gname != "" || !h.ModTime.Equal(sourceDate) || h.Mode&0o022 != 0 {
+					t.Errorf("%s belongs to %d:%d (%q, %q), is of %s and has mode %o", name, h.Uid, h.Gid, h.Uname, h.Gname, h.ModTime, h.Mode)
 				}
-				base, err := img.labelled("base")
-				if err != nil {
-					t.Fatal(err)
-				}
-				if len(base.entries) != 1 || base.entries[0].header.Name != "package.yaml" {
-					t.Errorf("the layer that Crossplane reads has %d files, the first is %s; want package.yaml alone", len(base.entries), base.entries[0].header.Name)
-				}
-				if got := documents(t, base.entries[0].content)[0]; !cmp.Equal(meta.Object, got.Object) {
-					t.Errorf("package.yaml starts with what %s does not say:\n%s", p.meta, cmp.Diff(meta.Object, got.Object))
-				}
-			})
-		}
+			}
+			base, err := img.labelled("base")
+			if err != nil {
+				t.Fatal(err)
+			}
+			if len(base.entries) != 1 || base.entries[0].header.Name != "package.yaml" {
+				t.Errorf("the layer that Crossplane reads has %d files, the first is %s; want package.yaml alone", len(base.entries), base.entries[0].header.Name)
+			}
+			if got := documents(t, base.entries[0].content)[0]; !cmp.Equal(meta.Object, got.Object) {
+				t.Errorf("package.yaml starts with what %s does not say:\n%s", p.meta, cmp.Diff(meta.Object, got.Object))
+			}
+		})
 	}
 }
 
@@ -175,64 +215,62 @@ func TestImage(t *testing.T) {
 // and the licenses that must go with it.
 func TestRuntime(t *testing.T) {
 	machines := map[string]elf.Machine{"amd64": elf.EM_X86_64, "arm64": elf.EM_AARCH64}
-	for name, p := range packages(t) {
+	for name, p := range allFiles() {
 		if !p.runs {
 			continue
 		}
-		for arch, machine := range machines {
-			t.Run(name+"-"+arch, func(t *testing.T) {
-				img := readImage(t, filepath.Join(built, name+"-"+arch+".xpkg"))
-				c := img.config.Config
-				if c.User != "65532:65532" || len(c.Entrypoint) != 1 || len(c.Cmd) > 0 || len(c.Env) > 0 {
-					t.Fatalf("it runs %q %q as %q with %q", c.Entrypoint, c.Cmd, c.User, c.Env)
-				}
-				program := strings.TrimPrefix(c.Entrypoint[0], "/")
-				files := img.files()
-				binary := files[program].content
-				for _, e := range img.layers[0].entries {
-					switch name := e.header.Name; {
-					case name == program:
-						if e.header.Mode != 0o755 {
-							t.Errorf("%s has mode %o", name, e.header.Mode)
-						}
-					case name == "LICENSE", strings.HasPrefix(name, "licenses/"):
-						if e.header.Typeflag == tar.TypeReg && e.header.Mode != 0o644 {
-							t.Errorf("%s has mode %o", name, e.header.Mode)
-						}
-					default:
-						t.Errorf("there is a %s, want only %s and licenses", name, program)
+		t.Run(name, func(t *testing.T) {
+			img := readImage(t, p.path)
+			c := img.config.Config
+			if c.User != "65532:65532" || len(c.Entrypoint) != 1 || len(c.Cmd) > 0 || len(c.Env) > 0 {
+				t.Fatalf("it runs %q %q as %q with %q", c.Entrypoint, c.Cmd, c.User, c.Env)
+			}
+			program := strings.TrimPrefix(c.Entrypoint[0], "/")
+			files := img.files()
+			binary := files[program].content
+			for _, e := range img.layers[0].entries {
+				switch name := e.header.Name; {
+				case name == program:
+					if e.header.Mode != 0o755 {
+						t.Errorf("%s has mode %o", name, e.header.Mode)
 					}
-				}
-
-				f, err := elf.NewFile(bytes.NewReader(binary))
-				if err != nil {
-					t.Fatal(err)
-				}
-				if f.Machine != machine {
-					t.Errorf("%s is for %s", program, f.Machine)
-				}
-				if libs, err := f.ImportedLibraries(); err != nil || len(libs) > 0 || f.Section(".interp") != nil {
-					t.Errorf("%s is not static: it needs %v (%v)", program, libs, err)
-				}
-
-				info, err := buildinfo.Read(bytes.NewReader(binary))
-				if err != nil {
-					t.Fatal(err)
-				}
-				for _, m := range info.Deps {
-					dir := "licenses/" + m.Path + "@" + m.Version + "/"
-					if !slices.ContainsFunc(slices.Collect(maps.Keys(files)), func(name string) bool { return strings.HasPrefix(name, dir) && name != dir }) {
-						t.Errorf("there is no license of %s in %s", m.Path, dir)
+				case name == "LICENSE", strings.HasPrefix(name, "licenses/"):
+					if e.header.Typeflag == tar.TypeReg && e.header.Mode != 0o644 {
+						t.Errorf("%s has mode %o", name, e.header.Mode)
 					}
+				default:
+					t.Errorf("there is a %s, want only %s and licenses", name, program)
 				}
-			})
-		}
+			}
+
+			f, err := elf.NewFile(bytes.NewReader(binary))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if f.Machine != machines[p.arch] {
+				t.Errorf("%s is for %s", program, f.Machine)
+			}
+			if libs, err := f.ImportedLibraries(); err != nil || len(libs) > 0 || f.Section(".interp") != nil {
+				t.Errorf("%s is not static: it needs %v (%v)", program, libs, err)
+			}
+
+			info, err := buildinfo.Read(bytes.NewReader(binary))
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, m := range info.Deps {
+				dir := "licenses/" + m.Path + "@" + m.Version + "/"
+				if !slices.ContainsFunc(slices.Collect(maps.Keys(files)), func(name string) bool { return strings.HasPrefix(name, dir) && name != dir }) {
+					t.Errorf("there is no license of %s in %s", m.Path, dir)
+				}
+			}
+		})
 	}
 }
 
 // TestRuntimeRuns runs the provider as it is in the package, with nothing around it.
 func TestRuntimeRuns(t *testing.T) {
-	img := readImage(t, filepath.Join(built, "provider-apiplatform-"+runtime.GOARCH+".xpkg"))
+	img := realProvider(t)
 	program := filepath.Join(t.TempDir(), "provider")
 	if err := os.WriteFile(program, img.files()["provider"].content, 0o700); err != nil {
 		t.Fatal(err)
@@ -247,7 +285,7 @@ func TestRuntimeRuns(t *testing.T) {
 
 // TestRootCAs has the provider bring the CAs that the image has none of.
 func TestRootCAs(t *testing.T) {
-	info, err := buildinfo.Read(bytes.NewReader(readImage(t, filepath.Join(built, "provider-apiplatform-amd64.xpkg")).files()["provider"].content))
+	info, err := buildinfo.Read(bytes.NewReader(realProvider(t).files()["provider"].content))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -259,7 +297,7 @@ func TestRootCAs(t *testing.T) {
 // TestProvider has the package install the kinds that are generated, and show how
 // each is used.
 func TestProvider(t *testing.T) {
-	img := readImage(t, filepath.Join(built, "provider-apiplatform-amd64.xpkg"))
+	img := realProvider(t)
 	base, err := img.labelled("base")
 	if err != nil {
 		t.Fatal(err)

@@ -22,9 +22,7 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -62,23 +60,27 @@ type manifest struct {
 // TestPush pushes the packages to a registry, and reads from it what Crossplane and a
 // kubelet read.
 func TestPush(t *testing.T) {
+	for kind, o := range outputs() {
+		t.Run(kind, func(t *testing.T) { testPush(t, o) })
+	}
+}
+
+func testPush(t *testing.T, o output) {
 	registry := startRegistry(t)
-	push := exec.CommandContext(t.Context(), filepath.Join(root, "hack", "xpkg.sh"), "push", built, registry+"/acme")
-	push.Env = append(os.Environ(), "VERSION="+version)
-	out, err := push.CombinedOutput()
+	out, err := command(t.Context(), root, "hack/xpkg.sh", "push", o.dir, registry+"/acme").CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 
-	for name, p := range packages(t) {
+	for name, p := range packages {
 		t.Run(name, func(t *testing.T) {
 			repository := "http://" + registry + "/v2/acme/" + name
 			raw, m := fetchManifest(t, repository, version)
 			if said := registry + "/acme/" + name + ":" + version + "@" + digest(raw); !strings.Contains(string(out), said) {
 				t.Errorf("xpkg.sh push does not say that it pushed %s:\n%s", said, out)
 			}
-			images := map[string]string{"amd64": version}
-			if p.runs {
+			images := map[string]string{"amd64": version, o.architectures[0]: version}
+			if p.runs && len(o.architectures) > 1 {
 				if m.MediaType != ociIndex {
 					t.Errorf("the tag is of a %s, want an index", m.MediaType)
 				}
@@ -93,9 +95,10 @@ func TestPush(t *testing.T) {
 					t.Errorf("there are images for %v, want two", images)
 				}
 			}
-			annotations := m.Annotations
-			for file, arch := range p.files(name) {
-				checkPushed(t, repository, images[arch], readImage(t, filepath.Join(built, file)), annotations)
+			for _, f := range o.files() {
+				if f.name == name {
+					checkPushed(t, repository, images[f.arch], readImage(t, f.path), m.Annotations)
+				}
 			}
 		})
 	}

@@ -21,8 +21,6 @@ import (
 	"debug/buildinfo"
 	"encoding/json"
 	"net/url"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -88,60 +86,59 @@ var (
 // TestSBOM has a valid SPDX document beside each package in which something runs, which
 // names each module that is in it, and nothing else.
 func TestSBOM(t *testing.T) {
-	for name, p := range packages(t) {
+	for name, p := range allFiles() {
 		if !p.runs {
 			continue
 		}
-		for file := range p.files(name) {
-			t.Run(file, func(t *testing.T) {
-				img := readImage(t, filepath.Join(built, file))
-				program := strings.TrimPrefix(img.config.Config.Entrypoint[0], "/")
-				binary := img.files()[program].content
-				info, err := buildinfo.Read(bytes.NewReader(binary))
-				if err != nil {
-					t.Fatal(err)
-				}
-				content, err := os.ReadFile(filepath.Join(built, strings.TrimSuffix(file, ".xpkg")+".spdx.json"))
-				if err != nil {
-					t.Fatal(err)
-				}
-				doc := &spdxDocument{}
-				d := json.NewDecoder(bytes.NewReader(content))
-				d.DisallowUnknownFields()
-				if err := d.Decode(doc); err != nil {
-					t.Fatal(err)
-				}
-				validateSPDX(t, doc)
+		t.Run(name, func(t *testing.T) {
+			img := readImage(t, p.path)
+			program := strings.TrimPrefix(img.config.Config.Entrypoint[0], "/")
+			checkSBOM(t, strings.TrimSuffix(p.path, ".xpkg")+".spdx.json", p.name, program, img.files()[program].content)
+		})
+	}
+}
 
-				main := doc.Packages[0]
-				if main.Name != name || main.VersionInfo != version || main.PackageFileName != program || main.LicenseDeclared != "Apache-2.0" ||
-					main.DownloadLocation != "git+https://github.com/crossplane-contrib/provider-apiplatform@"+revision {
-					t.Errorf("it is about %+v", main)
-				}
-				if len(main.Checksums) != 1 || main.Checksums[0].Algorithm != "SHA256" || "sha256:"+main.Checksums[0].ChecksumValue != digest(binary) {
-					t.Errorf("it is about what has the checksums %v, but the binary in the package has %s", main.Checksums, digest(binary))
-				}
-				want := []string{"stdlib " + strings.TrimPrefix(info.GoVersion, "go")}
-				for _, m := range info.Deps {
-					if m.Replace != nil {
-						m = m.Replace
-					}
-					want = append(want, m.Path+" "+m.Version)
-				}
-				var got []string
-				for _, p := range doc.Packages[1:] {
-					got = append(got, p.Name+" "+p.VersionInfo)
-					if !slices.Contains(doc.Relationships, spdxRelationship{main.SPDXID, p.SPDXID, "DEPENDS_ON"}) {
-						t.Errorf("nothing depends on %s", p.Name)
-					}
-				}
-				slices.Sort(want)
-				slices.Sort(got)
-				if diff := cmp.Diff(want, got); diff != "" {
-					t.Errorf("modules (-in the binary, +in the document):\n%s", diff)
-				}
-			})
+// checkSBOM checks that a file is a valid SBOM of a binary.
+func checkSBOM(t *testing.T, path, name, program string, binary []byte) {
+	t.Helper()
+	info, err := buildinfo.Read(bytes.NewReader(binary))
+	if err != nil {
+		t.Fatal(err)
+	}
+	doc := &spdxDocument{}
+	d := json.NewDecoder(bytes.NewReader(readFile(t, path)))
+	d.DisallowUnknownFields()
+	if err := d.Decode(doc); err != nil {
+		t.Fatal(err)
+	}
+	validateSPDX(t, doc)
+
+	main := doc.Packages[0]
+	if main.Name != name || main.VersionInfo != version || main.PackageFileName != program || main.LicenseDeclared != "Apache-2.0" ||
+		main.DownloadLocation != "git+https://github.com/crossplane-contrib/provider-apiplatform@"+revision {
+		t.Errorf("it is about %+v", main)
+	}
+	if len(main.Checksums) != 1 || main.Checksums[0].Algorithm != "SHA256" || "sha256:"+main.Checksums[0].ChecksumValue != digest(binary) {
+		t.Errorf("it is about what has the checksums %v, but the binary has %s", main.Checksums, digest(binary))
+	}
+	want := []string{"stdlib " + strings.TrimPrefix(info.GoVersion, "go")}
+	for _, m := range info.Deps {
+		if m.Replace != nil {
+			m = m.Replace
 		}
+		want = append(want, m.Path+" "+m.Version)
+	}
+	var got []string
+	for _, p := range doc.Packages[1:] {
+		got = append(got, p.Name+" "+p.VersionInfo)
+		if !slices.Contains(doc.Relationships, spdxRelationship{main.SPDXID, p.SPDXID, "DEPENDS_ON"}) {
+			t.Errorf("nothing depends on %s", p.Name)
+		}
+	}
+	slices.Sort(want)
+	slices.Sort(got)
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("modules (-in the binary, +in the document):\n%s", diff)
 	}
 }
 
