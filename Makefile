@@ -51,7 +51,7 @@ sandbox: bin/sandbox ## Start the same and keep it running until Ctrl-C (CORE=1 
 	@exec bin/sandbox sandbox --log-dir _output/sandbox $(if $(CORE),--core) $(ARGS)
 
 .PHONY: run
-run: ## Run the provider on this machine against the cluster of the current kubeconfig
+run: ## Run the provider on this machine, against the cluster of the current kubeconfig
 	@command -v kubectl >/dev/null || { echo "make run installs the CRDs with kubectl, which is not here" >&2; exit 1; }
 	kubectl apply --server-side --force-conflicts -f package/crds
 	go run -ldflags '$(LDFLAGS)' ./cmd/provider --debug $(ARGS)
@@ -63,7 +63,7 @@ tools: ## Fetch or build the tools that the tests need
 	@for tool in etcd kube-apiserver kube-controller-manager kubectl promql gitops crane xpkg helm crossplane-core crossplane-cli; do $(TOOL) $$tool >/dev/null; done
 
 .PHONY: build
-build: ## Build static binaries of provider and sandbox into bin/
+build: ## Build the provider, the function and the sandbox into bin/
 	@mkdir -p bin
 	$(GOBUILD) -o bin/ ./cmd/...
 
@@ -73,11 +73,11 @@ bin/sandbox:
 	@$(GOBUILD) -o $@ ./cmd/sandbox
 
 .PHONY: xpkg
-xpkg: ## Build the Crossplane packages into _output/xpkg, for amd64 and arm64, with an SBOM each; needs no container engine
+xpkg: ## Build the Crossplane packages and their SBOMs into _output/xpkg, for amd64 and arm64
 	@VERSION='$(VERSION)' hack/xpkg.sh build _output/xpkg
 
 .PHONY: xpkg-push
-xpkg-push: xpkg ## Build them and push them as VERSION=v… to REGISTRY=host/organisation
+xpkg-push: xpkg ## Build the packages and push them as VERSION=v… to REGISTRY=host/organisation
 	@[[ -n "$(REGISTRY)" ]] || { echo "say where to push to: make xpkg-push REGISTRY=registry.example.org/platform VERSION=v0.1.0" >&2; exit 1; }
 	@VERSION='$(VERSION)' hack/xpkg.sh push _output/xpkg '$(REGISTRY)'
 
@@ -87,7 +87,7 @@ release: ## Publish the packages and the chart as VERSION=vX.Y.Z to REGISTRY=hos
 	@VERSION='$(if $(filter file,$(origin VERSION)),,$(VERSION))' hack/release.sh publish _output/release '$(REGISTRY)'
 
 .PHONY: generate
-generate: ## Generate deep copies, method sets and CRDs from apis/, and from those what docs, chart and configuration have of them
+generate: ## Generate code, CRDs, XRDs, the reference and the chart's files from apis/
 	@rm -rf .cache/crds && mkdir -p .cache/crds
 	go tool controller-gen object:headerFile=hack/boilerplate.go.txt paths=./apis/...
 	go tool controller-gen crd:crdVersions=v1 paths=./apis/... output:crd:artifacts:config=.cache/crds
@@ -118,7 +118,7 @@ test-fast: ## Run the unit and scenario tests: no API server, race detector or t
 	@packages=$$($(FAST)); $(TESTENV) go $(GOTEST) -short -count=1 -timeout 5m $(TESTFLAGS) $$packages
 
 .PHONY: test
-test: tools ## Run all tests (TESTFLAGS='-run …' for some of them)
+test: tools ## Run all tests (TESTFLAGS='-run …' selects some)
 	@status=0; export $(TESTENV); \
 	echo "==> tests of what runs concurrently, $(if $(RACE),with the race detector,without the race detector: it needs cgo and a C compiler)"; \
 	$(if $(RACE),CGO_ENABLED=1) go $(GOTEST) $(RACE) -timeout 20m $(TESTFLAGS) $$(go list $(RACED)) || status=1; \
@@ -133,15 +133,15 @@ test: tools ## Run all tests (TESTFLAGS='-run …' for some of them)
 	exit $$status
 
 .PHONY: test-long
-test-long: tools ## Kill the provider, and answer it wrongly, at every write it makes, where make test tries a sample (about 20 minutes on 2 cores)
+test-long: tools ## Run the crash tests at every write of the provider; make test runs a sample
 	$(TESTENV) CRASH_ALL=1 go $(GOTEST) -count=1 -v -timeout 4h $(TESTFLAGS) ./test/crash
 
 .PHONY: bench
-bench: tools ## Measure the provider with N=1000 subscriptions beside two references (about 20 minutes; BENCH_STRICT=1 fails where a goal is missed; see docs/benchmarks.md)
+bench: tools ## Benchmark the provider with N=1000 subscriptions (BENCH_STRICT=1 fails on a missed goal; see docs/performance.md)
 	go run ./test/bench -n $(N) $(ARGS)
 
 .PHONY: mutants
-mutants: ## Disable one guard of the provider at a time, and see that a test notices which promise that breaks (about 30 minutes; ARGS='status-first …' for some, ARGS=--check only checks that they apply)
+mutants: ## Disable one guard at a time and check that a test fails (ARGS='status-first …' selects some; ARGS=--check only checks that they apply)
 	go run ./test/mutants $(ARGS)
 
 .PHONY: conformance
@@ -150,14 +150,14 @@ conformance: ## Run the conformance suite against a gateway: GATEWAY_URL=… GAT
 	go $(GOTEST) -count=1 -v -timeout 15m $(TESTFLAGS) ./test/conformance/...
 
 .PHONY: fuzz
-fuzz: ## Feed each fuzz target for FUZZTIME=30s; what breaks one is kept in its testdata/fuzz, and is from then on part of its tests
+fuzz: ## Run each fuzz target for FUZZTIME=30s; a failing input is saved in testdata/fuzz
 	@grep -rE --include='*_test.go' '^func Fuzz' internal apis cmd test | sed -E 's|^(.*)/[^/]*:func ([A-Za-z0-9_]+).*|\1 \2|' | while read -r package target; do \
 	  echo "==> $$target in $$package"; \
 	  $(TESTENV) go $(GOTEST) -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10s "./$$package" </dev/null; \
 	done
 
 .PHONY: lint
-lint: ## Run actionlint and golangci-lint (built on first use: about 3 minutes on 2 cores)
+lint: ## Run actionlint and golangci-lint
 	@# Without the optional external linters, so that the result is the same on every machine.
 	@linter=$$($(TOOL) actionlint) && set -x && "$$linter" -shellcheck= -pyflakes= .github/workflows/*.yml
 	@linter=$$($(TOOL) golangci-lint) && set -x && "$$linter" run $(ARGS)
@@ -172,9 +172,9 @@ check-diff: generate ## Generate, and fail if that changes anything
 	fi
 
 .PHONY: reviewable
-reviewable: generate lint test ## What to run before asking for a review
+reviewable: generate lint test ## Generate, lint and test, before you ask for a review
 
-##@ Rest
+##@ Other
 
 .PHONY: freeze-release
 freeze-release: tools ## Record what this commit stores and accepts as RELEASE=v…, for the upgrade tests of later commits
@@ -183,7 +183,7 @@ freeze-release: tools ## Record what this commit stores and accepts as RELEASE=v
 	FREEZE_RELEASE='$(RELEASE)' go $(GOTEST) -p 1 -count=1 -run '^(TestReleased|TestUpgrade$$)' $$(grep -rl --include='*_test.go' -E '^func Test(Released|Upgrade\()' cmd internal test | xargs dirname | sort -u | sed 's|^|./|')
 
 .PHONY: clean
-clean: ## Remove what was built (the tools stay: remove .cache for those)
+clean: ## Remove build output, but not the cached tools
 	rm -rf bin _output .cache/crds
 	go clean -testcache
 

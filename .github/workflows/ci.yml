@@ -31,6 +31,6 @@ jobs:
     - uses: actions/cache@v4
       with:
         path: ~/.cache/provider-apiplatform/tools
-        key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('hack/tools/**') }}
+        key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('hack/tools/**', 'internal/sandbox/binaries/**') }}
     # Contributors run the same script locally.
     - run: .ci/run
