@@ -1,6 +1,9 @@
-# The same with a token of the team's own, and an ID that the team chooses. Editing
-# Secret mobile-app-token rotates the token; Secret mobile-app-access repeats it, with
-# subscription ID and URL beside it. The product has to allow that first:
+# An APIAccess with the team's own token and a requested subscription ID. The Secret
+# mobile-app-access receives a copy of the token, with the subscription ID and the URL.
+# Editing the Secret mobile-app-token rotates the token. Gateways 1.1.0 and 1.2.0 assign
+# their own ID and cannot rotate tokens.
+#
+# The product must allow own tokens first:
 #   kubectl patch apiproduct books --type merge -p '{"spec":{"ownTokens":"Allow"}}'
 apiVersion: v1
 kind: Secret

@@ -1,5 +1,6 @@
-# What a product team asks for. It gets Secret web-shop: token, subscriptionId, apiId
-# and, where the configuration of the gateway has spec.gateway.invocationURL, url.
+# A team's request for access to an API. The team receives a Secret named after the
+# APIAccess, with the keys token, subscriptionId, apiId and, if the provider config sets
+# spec.gateway.invocationURL, url. See docs/self-service.md#request-access.
 apiVersion: access.apiplatform.crossplane.io/v1alpha1
 kind: APIAccess
 metadata:

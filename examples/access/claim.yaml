@@ -1,5 +1,5 @@
-# The same as a claim, for teams that still use claims. The product is looked for, and
-# the Secret is written, in the claim's namespace.
+# An APIAccess as a claim. The product must be in the claim's namespace, and the Secret is
+# written there.
 apiVersion: legacy.apiplatform.crossplane.io/v1alpha1
 kind: APIAccess
 metadata:

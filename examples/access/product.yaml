@@ -1,16 +1,17 @@
-# What the platform team offers: two versions of an API, under two plans.
+# A platform team's product: two versions of an API and two plans.
+# See docs/self-service.md#offer-a-product.
 apiVersion: access.apiplatform.crossplane.io/v1alpha1
 kind: APIProduct
 metadata:
   namespace: default
   name: books
 spec:
-  # The gateway. Left out, it is the ClusterProviderConfig called default.
+  # Optional. Defaults to the ClusterProviderConfig named default.
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default
   apis:
-  # The API's handle at the gateway is books.v1.
+  # The API's handle on the gateway is books.v1.
   - name: v1
     forProvider:
       displayName: Book shelf
@@ -19,7 +20,7 @@ spec:
       upstream:
         main:
           url: http://books.example.org:8080
-      # Without this policy the gateway lets everybody call the API, with or without a token.
+      # Without this policy, anyone can call the API without a token.
       policies:
       - name: subscription-validation
         version: v1
@@ -45,7 +46,7 @@ spec:
       - method: POST
         path: /books
   plans:
-  # The plan's name at the gateway is books.bronze.
+  # The plan's name on the gateway is books.bronze.
   - name: bronze
     forProvider:
       throttleLimitCount: 100

@@ -1,6 +1,6 @@
-# What a team needs for the access web-shop, be it a composite resource or a claim: to see what
-# is offered, to ask for access, to edit its own one, and to read the Secret that it gets. Each
-# access needs a Role of its own, with its name for web-shop.
+# Permissions for the team that owns the APIAccess web-shop, as a composite resource or a
+# claim. The team can list products, request access, edit its own APIAccess and read its
+# Secret. Create one Role per APIAccess, and replace web-shop with its name.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -21,7 +21,7 @@ rules:
   resources: [secrets]
   resourceNames: [web-shop]
   verbs: [get]
-# For kubectl describe. These are the events of all in the namespace.
+# For kubectl describe. This shows the events of every object in the namespace.
 - apiGroups: [""]
   resources: [events]
   verbs: [list]

@@ -1,5 +1,5 @@
-# Plans are the gateway's, and can be offered by several products: here the
-# SubscriptionPlan silver is made once, by itself.
+# To offer one plan in several products, create a standalone SubscriptionPlan and refer to
+# it from each product.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:
@@ -17,7 +17,7 @@ metadata:
   namespace: default
   name: authors
 spec:
-  # Nobody deletes this product by mistake, also while no access uses it.
+  # Blocks deletion of the product, even when no APIAccess uses it.
   protected: true
   apis:
   - name: v1
@@ -28,7 +28,7 @@ spec:
       upstream:
         main:
           url: http://authors.example.org:8080
-      # Without this policy the gateway lets everybody call the API, with or without a token.
+      # Without this policy, anyone can call the API without a token.
       policies:
       - name: subscription-validation
         version: v1

@@ -1,5 +1,5 @@
-# For Velero: a backup every night of all that belongs to APIs, plans and subscriptions,
-# and how to restore it with status, which Velero leaves out otherwise.
+# A nightly Velero backup of APIs, plans and subscriptions, and a Restore that includes
+# their status, which Velero omits by default. See docs/operations.md#backup-and-restore.
 apiVersion: velero.io/v1
 kind: Schedule
 metadata:
@@ -9,7 +9,7 @@ spec:
   schedule: 0 3 * * *
   template:
     includedNamespaces: [default, crossplane-system]
-    # Cluster-scoped kinds come along since they are named.
+    # Needed for the cluster-scoped kinds in the list below.
     includeClusterResources: true
     includedResources:
     - namespaces
@@ -21,8 +21,8 @@ spec:
     - subscriptionplans.gateway.apiplatform.crossplane.io
     - subscriptions.gateway.apiplatform.crossplane.io
 ---
-# Install the CRDs first, and start the provider last: with --cluster-id of the lost
-# cluster if this is another one.
+# Install the CRDs before the restore, and start the provider after it. In a new cluster,
+# start the provider with the old cluster's --cluster-id.
 apiVersion: velero.io/v1
 kind: Restore
 metadata:

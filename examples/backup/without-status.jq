@@ -1,6 +1,6 @@
-# What kubectl get -o json prints, as it can be created again: without what the API
-# server fills in, and without status. Annotations stay: they say what is held at
-# the gateway.
+# Turns the output of kubectl get -o json into manifests that you can create again.
+# Removes status and the metadata that the cluster sets. Keeps annotations, because they
+# record which gateway objects each resource owns.
 #
 #   kubectl get gwsub -o json | jq -f examples/backup/without-status.jq > backup.json
 def bare:

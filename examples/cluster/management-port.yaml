@@ -1,9 +1,10 @@
-# The gateway's management port speaks plain HTTP. This keeps everything but the
-# provider from it, where gateway and provider are in one cluster and its network
-# plugin enforces policies. It does not keep anybody from listening on the network.
+# Allows only the provider to reach the gateway's management port, which uses plain HTTP.
+# Gateway and provider must share a cluster whose network plugin enforces NetworkPolicies.
+# The traffic stays unencrypted. See docs/security.md#the-management-port.
 #
-# The pod label and the ports are those of the gateway's Helm chart. Put in your gateway's
-# namespace. The first peer is the provider as Crossplane installs it, the second as Helm does.
+# The pod label and the ports match the gateway's Helm chart. Set the namespace to your
+# gateway's. The first peer is a provider installed by Crossplane, and the second is a
+# provider installed by Helm.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -30,13 +31,13 @@ spec:
           app.kubernetes.io/name: provider-apiplatform
     ports:
     - port: 9090
-  # The router and other parts of the gateway ask for their configuration here.
+  # The router and other gateway components fetch their configuration on these ports.
   - from:
     - podSelector: {}
     ports:
     - port: 18000
     - port: 18001
-  # The gateway's metrics. Put in the namespace of your Prometheus.
+  # The gateway's metrics. Replace monitoring with the namespace of your Prometheus.
   - from:
     - namespaceSelector:
         matchLabels:

@@ -1,8 +1,7 @@
-# Beside what Crossplane grants a provider that it installs: reading namespaces, so that
-# spec.allowedNamespaces of a ClusterProviderConfig can select by their labels. Without
-# it such a configuration admits no namespace, and all else works. The provider's
-# ServiceAccount has another name with each version; this is for all of those that
-# Crossplane runs packages as.
+# Lets a provider that Crossplane installed read namespaces. Only spec.allowedNamespaces
+# of a ClusterProviderConfig needs this permission. Without it, a config that sets the
+# field allows no namespace. The binding covers all ServiceAccounts in crossplane-system,
+# because the name of the provider's ServiceAccount changes with each version.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,5 +1,6 @@
-# What a provider has to be allowed to do that you run yourself. Crossplane grants its
-# share of this to a package, and the Helm chart grants the same.
+# Permissions for a provider that you deploy yourself. The Helm chart grants the same
+# permissions, and Crossplane grants its own set to a provider package.
+# See docs/security.md#permissions.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -26,29 +27,30 @@ rules:
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources: [restapis/status, subscriptionplans/status, subscriptions/status]
   verbs: [update, patch]
-# Nothing is written there. Where the API server has OwnerReferencesPermissionEnforcement,
-# as OpenShift's has, it is what it takes to create what they own.
+# Needed to create owned objects if the API server enables
+# OwnerReferencesPermissionEnforcement, as OpenShift does. The provider never writes to
+# these subresources.
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources: [restapis/finalizers, subscriptionplans/finalizers, subscriptions/finalizers]
   verbs: [update]
-# Tokens and credentials are read, connection Secrets are written. All are watched
-# by their metadata alone.
+# The provider reads tokens and credentials, and writes connection Secrets. It watches
+# only the metadata of Secrets.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [get, list, watch, create, patch]
-# CA certificates; the labels of namespaces; the UID of kube-system, which names
-# the cluster unless --cluster-id does.
+# For CA certificates, namespace labels and the UID of kube-system, which is the cluster
+# ID unless --cluster-id is set.
 - apiGroups: [""]
   resources: [configmaps, namespaces]
   verbs: [get, list, watch]
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
-# Optional: without it all CRDs must be there when the provider starts.
+# Optional. Without this rule, all CRDs must exist when the provider starts.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   verbs: [get, list, watch]
-# With --leader-election.
+# Needed only with --leader-election.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [get, create, update]

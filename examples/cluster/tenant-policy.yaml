@@ -1,7 +1,7 @@
-# What teams may not write that have edit rights on the gateway kinds in a namespace of
-# their own, and share a gateway with teams that they do not trust. RBAC cannot say it,
-# since all of it is in fields and annotations of their own objects. It is for namespaces
-# with the label below. Needs Kubernetes 1.30.
+# Restricts tenants who share a gateway and can edit managed resources in their own
+# namespace. RBAC cannot restrict single fields and annotations, so this admission policy
+# does. It applies to namespaces with the label gateway-tenant: "true", and needs
+# Kubernetes 1.30 or later. See docs/security.md#tenants.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -15,15 +15,15 @@ spec:
       operations: [CREATE, UPDATE]
       resources: [restapis, subscriptionplans, subscriptions]
   matchConditions:
-  # The provider and Crossplane themselves, and Kubernetes' controllers. Put in the
-  # namespace that they are in, which no tenant may have a service account of.
+  # Exempts the provider, Crossplane and the Kubernetes controllers. Adjust the namespaces
+  # to your cluster. Tenants must have no ServiceAccount in them.
   - name: is-a-tenant
     expression: >-
       !request.userInfo.username.startsWith('system:serviceaccount:crossplane-system:') &&
       !request.userInfo.username.startsWith('system:serviceaccount:kube-system:') &&
       !('system:nodes' in request.userInfo.groups)
   variables:
-  # What says that an object has something at the gateway, or asked for it.
+  # Annotations that record ownership of a gateway object, or a pending create.
   - name: records
     expression: >-
       ['crossplane.io/external-name', 'crossplane.io/external-create-pending',
@@ -35,13 +35,14 @@ spec:
   - name: written
     expression: "variables.records.filter(r, r in variables.annotations && !(r in variables.oldAnnotations && variables.oldAnnotations[r] == variables.annotations[r]))"
   validations:
-  # What is at the gateway without an object, or another cluster's. A Subscription that says
-  # nothing has IfUnique, which on a legacy gateway is a guess.
+  # Adoption could take over an unmanaged gateway object or another cluster's. A
+  # Subscription defaults to IfUnique, which on gateways 1.1.0 and 1.2.0 adopts without
+  # verifying the token.
   - expression: "!has(object.spec.adoptionPolicy) || object.spec.adoptionPolicy in ['Never', 'IfProven']"
     messageExpression: "'spec.adoptionPolicy ' + object.spec.adoptionPolicy + ' is not for tenants, since it can take over what others made at the gateway: set IfProven or Never'"
   - expression: "variables.written.size() == 0"
     messageExpression: "'the annotation ' + variables.written[0] + ' is not for tenants: it can import what others made at the gateway'"
-  # What stays at the gateway when the object is gone is access that nobody sees any more.
+  # A subscription that outlives its Subscription is access that nobody tracks.
   - expression: "!has(object.spec.managementPolicies) || object.spec.managementPolicies == ['*']"
     message: "spec.managementPolicies are not for tenants: what they leave at the gateway has nobody to revoke it"
   - expression: "oldObject == null || oldObject.metadata.?finalizers.orValue([]).all(f, f in object.metadata.?finalizers.orValue([]))"

@@ -1,4 +1,4 @@
-# An APIAccess that chooses the Composition of patch-and-transform.yaml.
+# An APIAccess that selects the Composition in patch-and-transform.yaml.
 apiVersion: access.apiplatform.crossplane.io/v1alpha1
 kind: APIAccess
 metadata:

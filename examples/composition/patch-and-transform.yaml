@@ -1,19 +1,19 @@
-# An APIAccess composed by function-patch-and-transform, for teams that prefer YAML to a
-# function of ours. Install that function beside the configuration, and have an APIAccess
-# choose this Composition (access.yaml).
+# Composes an APIAccess with function-patch-and-transform instead of this project's
+# function. Install function-patch-and-transform next to the configuration, then select
+# this Composition in an APIAccess (access.yaml). See docs/compositions.md.
 #
-# What this cannot do, and the configuration's own Composition does: look whether the
-# product has the API and the plan (a wrong name shows only as ApiMissing or PlanMissing
-# of the Subscription, and spec.api must be given), keep the plan of an access when another
-# one is asked for that is not offered, tell of a plan that is there under
-# subscriptionPlanRef, fill in the status, have conditions that say who has to do what, and
-# see whether the product allows tokens of a team's own: all are generated.
-#
-# Nor does it keep what cannot change once the subscription is at the gateway. Do not edit
-# productRef, application, externalRefId and the billing IDs then, nor remove them or add
-# others: the Subscription says ImmutableField until that is set back. With another
-# productRef the old product is no longer kept from being deleted, although the
-# subscription is on its API still.
+# Limits compared with the default Composition:
+# - spec.api is required.
+# - API and plan are not checked against the product. A wrong name shows only as
+#   ApiMissing or PlanMissing on the Subscription.
+# - An APIAccess does not keep its plan when it requests a plan that is not offered.
+# - Plans that a product offers through subscriptionPlanRef are not supported.
+# - The APIAccess gets no status fields and no explanatory conditions.
+# - Tokens are always generated, even if the product allows own tokens.
+# - Immutable fields are not protected. Once the subscription exists, do not change, add
+#   or remove productRef, application, externalRefId or the billing IDs. The Subscription
+#   reports ImmutableField until you revert the edit. A changed productRef also lets the
+#   old product be deleted while the subscription still uses its API.
 apiVersion: apiextensions.crossplane.io/v1
 kind: Composition
 metadata:
@@ -37,10 +37,10 @@ spec:
           kind: Subscription
           spec:
             providerConfigRef:
-              # That of the products for which this Composition is used.
+              # Must match the provider config of the products that use this Composition.
               kind: ClusterProviderConfig
               name: default
-            # Who may ask for an access shall not come by what somebody else has.
+            # Keeps a requester from adopting another team's subscription.
             adoptionPolicy: Never
             forProvider:
               status: ACTIVE
@@ -100,16 +100,16 @@ spec:
         - type: FromCompositeFieldPath
           fromFieldPath: metadata.annotations[gateway.apiplatform.crossplane.io/rotate-token]
           toFieldPath: metadata.annotations[gateway.apiplatform.crossplane.io/rotate-token]
-        # The later patch wins where there is a name.
+        # The second patch overrides the first if spec.secretName is set.
         - type: FromCompositeFieldPath
           fromFieldPath: metadata.name
           toFieldPath: spec.writeConnectionSecretToRef.name
         - type: FromCompositeFieldPath
           fromFieldPath: spec.secretName
           toFieldPath: spec.writeConnectionSecretToRef.name
-      # Keeps the product from being deleted while the subscription is there: the gateway
-      # deletes subscriptions together with their API. By the Subscription, since a Usage by
-      # the APIAccess itself would wait for it in a foreground deletion, and be waited for.
+      # Blocks deletion of the product while the Subscription exists, because the gateway
+      # deletes an API's subscriptions with the API. "by" names the Subscription: with the
+      # APIAccess there, a foreground deletion would deadlock.
       - name: usage
         base:
           apiVersion: protection.crossplane.io/v1beta1

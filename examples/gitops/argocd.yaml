@@ -1,8 +1,9 @@
-# For Argo CD: health checks for the provider's kinds, and an Application.
+# Argo CD health checks for the provider's kinds, and an example Application.
+# See docs/operations.md#gitops.
 #
-# Argo CD's built-in check for *.crossplane.io reads only Ready and Synced. These also
-# wait for an edit to be reconciled and for a revocation to reach the gateway, and tell
-# errors that need a person from those that pass.
+# Argo CD's built-in check for *.crossplane.io reads only Ready and Synced. These checks
+# also wait until an edit is reconciled and a revocation reaches the gateway. They
+# distinguish errors that need your action from temporary errors.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -115,12 +116,12 @@ spec:
   destination:
     server: https://kubernetes.default.svc
     namespace: default
-  # Ignore no path under /spec: an edit to it in Git, such as a revocation, would never
-  # be applied. Fields that an import fills in are no difference to begin with.
+  # Do not ignore differences under /spec: an edit in Git, such as a revocation, would
+  # never be applied. Fields that an import fills in do not count as differences.
   syncPolicy:
     automated:
       selfHeal: true
-      # An object that leaves Git is not deleted, and so nothing at the gateway.
+      # Removing a manifest from Git deletes neither the resource nor its gateway object.
       prune: false
     syncOptions:
     - ServerSideApply=true

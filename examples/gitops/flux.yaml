@@ -1,6 +1,7 @@
-# For Flux 2.5 or later: wait until all is in force at the gateway, and fail at once for
-# what a person has to mend. What passes by itself (an API, a plan or a Secret that is
-# not there yet, a gateway that does not answer) is waited for until the timeout.
+# Health checks for Flux 2.5 or later. Flux waits until every resource is applied on the
+# gateway, and fails at once on an error that needs your action. For temporary errors,
+# such as a missing API, plan or Secret or an unreachable gateway, Flux waits until the
+# timeout. See docs/operations.md#gitops.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -13,13 +14,14 @@ spec:
     kind: GitRepository
     name: apis
   path: ./production
-  # An object that leaves Git is not deleted, and so nothing at the gateway.
+  # Removing a manifest from Git deletes neither the resource nor its gateway object.
   prune: false
   wait: true
   healthCheckExprs:
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: Subscription
-    # The last clause of both: revoked in Git, and still ACTIVE at the gateway.
+    # The last clause of each expression detects a subscription that is revoked in Git but
+    # still ACTIVE on the gateway.
     failed: >-
       status.conditions.exists(c, c.type == 'Applied' && c.status == 'False' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&

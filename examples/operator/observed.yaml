@@ -1,8 +1,10 @@
-# What the gateway's own operator put at the gateway, observed: nothing is written
-# there. Once Drifted is False, remove managementPolicies, and it is managed from then
-# on. See docs/from-gateway-operator.md for the order.
+# Observes a plan, an API and a subscription that the gateway's own operator created. The
+# provider writes nothing to the gateway. Once the Drifted condition is False, remove
+# managementPolicies to start managing them. Follow the steps in
+# docs/from-gateway-operator.md.
 #
-# The token as consumers have it: that which the operator's subscriptionToken names.
+# This Secret must contain the token that consumers already use, from the
+# subscriptionToken field of the operator's object.
 apiVersion: v1
 kind: Secret
 metadata:

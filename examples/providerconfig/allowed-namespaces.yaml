@@ -1,6 +1,6 @@
-# A cluster-wide configuration for some namespaces only: those with this label. No template
-# expression of these teams gets to the gateway, which has its environment and its secrets
-# to give for one.
+# A ClusterProviderConfig that only namespaces with a label may use. It also denies
+# template expressions, which would let those namespaces read the gateway's environment
+# variables and secrets.
 #
 #   kubectl label namespace default gateway.example.org/tier=production
 apiVersion: v1

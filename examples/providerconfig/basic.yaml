@@ -1,6 +1,6 @@
-# User and password. The gateway's management port speaks plain HTTP: use this
-# where the network between cluster and gateway is trusted, else put a proxy
-# with TLS before it (tls-*.yaml).
+# Basic authentication. The gateway's management port uses plain HTTP. If you do not trust
+# the network between cluster and gateway, put a TLS proxy in front of the gateway
+# (tls-*.yaml). See docs/connect.md#authentication.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -14,13 +14,12 @@ kind: ClusterProviderConfig
 metadata:
   name: basic
 spec:
-  # Without a path, the provider finds the management path of gateway 1.1.0 or later.
+  # No path is needed for gateway 1.1.0 or later.
   endpoint: http://gateway.example.org:9090
   credentials:
     source: Basic
     basic:
-      # A user with the role admin: the gateway lets nobody else manage plans and
-      # subscriptions.
+      # The user needs the admin role to manage plans and subscriptions.
       username: admin
       passwordSecretRef:
         namespace: crossplane-system

@@ -1,5 +1,5 @@
-# A token that somebody else obtains and renews, for example an external secret
-# store. A new token in the Secret is in use within seconds.
+# A bearer token that another system, such as an external secret store, obtains and
+# renews. The provider uses a new token within seconds of a change to the Secret.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,4 +1,4 @@
-# What can be said about the gateway itself. All of it is optional.
+# Optional settings that describe the gateway.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -12,17 +12,17 @@ kind: ClusterProviderConfig
 metadata:
   name: gateway-settings
 spec:
-  # A path of its own, for a reverse proxy.
+  # An explicit path. If a reverse proxy adds a prefix, put the prefix before /api.
   endpoint: http://gateway.example.org:9090/api/management/v1
   gateway:
-    # Auto (the default) learns it from any subscription that is read.
-    # Legacy gateways choose the ID of a subscription themselves, and can change
-    # nothing of it but its status; InPlace ones take the ID that is asked for,
-    # and change plan and token in place.
+    # Auto, the default, detects the generation from any subscription. Legacy gateways
+    # (1.1.0 and 1.2.0) assign subscription IDs and can change only the status. InPlace
+    # gateways (not yet released) accept a requested ID and can also change plan and
+    # token. See docs/connect.md#gateway-versions.
     generation: Legacy
-    # Where consumers call the APIs. Handed out as key url of connection Secrets.
+    # The URL that consumers call. Copied to the key url of connection Secrets.
     invocationURL: https://api.example.org
-  # Of one request, 1s to 1m; 30s if absent.
+  # Timeout for one request, from 1s to 1m. Defaults to 30s.
   timeout: 10s
   credentials:
     source: Basic

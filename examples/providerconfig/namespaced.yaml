@@ -1,6 +1,5 @@
-# A configuration that only managed resources of its own namespace can use. Its
-# references have no namespace: it reads Secrets of its own namespace only.
-# Managed resources name it in their spec:
+# A ProviderConfig serves only the managed resources in its own namespace, and reads only
+# Secrets in that namespace. Refer to it in a managed resource's spec:
 #
 #   providerConfigRef:
 #     kind: ProviderConfig

@@ -1,5 +1,5 @@
-# No credentials: for a gateway that authenticates nobody, or whose proxy knows
-# the provider by its client certificate (tls-client-certificate.yaml).
+# No credentials. Use this if the gateway has authentication turned off, or if its proxy
+# authenticates the provider by client certificate (tls-client-certificate.yaml).
 apiVersion: apiplatform.crossplane.io/v1alpha1
 kind: ClusterProviderConfig
 metadata:

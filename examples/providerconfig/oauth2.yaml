@@ -1,5 +1,5 @@
-# Tokens that the provider obtains itself, by the OAuth2 client credentials grant,
-# and renews before they end.
+# The provider obtains tokens with the OAuth2 client credentials grant, and renews them
+# before they expire.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,5 +1,5 @@
-# Trust a private CA whose certificate is written out here. Several certificates
-# may follow one another.
+# Trust a private CA whose certificate is given inline. The bundle may contain several
+# certificates. See docs/connect.md#tls.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -15,7 +15,7 @@ metadata:
 spec:
   endpoint: https://gateway.example.org
   tls:
-    # They replace the system's.
+    # These certificates replace the system's CAs.
     caBundle: |
       -----BEGIN CERTIFICATE-----
       MIIBoDCCAUWgAwIBAgIUSq0tH6q1sEYv72jpIjJEsAzdxnowCgYIKoZIzj0EAwIw

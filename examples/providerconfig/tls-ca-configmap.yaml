@@ -1,5 +1,5 @@
-# Trust a private CA whose certificate is in a ConfigMap, such as one that
-# trust-manager distributes. A renewed certificate is in effect within seconds.
+# Trust a private CA whose certificate is in a ConfigMap, for example from trust-manager.
+# The provider uses a renewed certificate within seconds.
 #
 #   kubectl -n crossplane-system create configmap gateway-ca --from-file=ca.crt
 apiVersion: v1
@@ -17,7 +17,7 @@ metadata:
 spec:
   endpoint: https://gateway.example.org
   tls:
-    # Its certificates replace the system's.
+    # These certificates replace the system's CAs.
     caConfigMapRef:
       namespace: crossplane-system
       name: gateway-ca

@@ -1,6 +1,6 @@
-# Present a client certificate to the proxy before the gateway (mutual TLS). The
-# Secret is of type kubernetes.io/tls, as cert-manager writes it; a renewed
-# certificate is in use within seconds.
+# Mutual TLS: present a client certificate to the proxy in front of the gateway. The
+# Secret has the type kubernetes.io/tls, which cert-manager writes. The provider uses a
+# renewed certificate within seconds.
 #
 #   kubectl -n crossplane-system create secret tls gateway-client --cert=tls.crt --key=tls.key
 #   kubectl -n crossplane-system create secret generic gateway-ca --from-file=ca.crt

@@ -1,5 +1,5 @@
-# Accept any certificate. Whoever is on the path can pose as the gateway and gets
-# the credentials: for experiments only.
+# Skip certificate verification. Use this only for experiments: anyone on the network path
+# can impersonate the gateway and read the credentials.
 apiVersion: v1
 kind: Secret
 metadata:

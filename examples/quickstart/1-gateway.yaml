@@ -1,5 +1,5 @@
-# How the provider reaches a gateway. Managed resources that name no
-# configuration use the one called default.
+# The gateway's endpoint and credentials. Managed resources that do not set
+# providerConfigRef use the ClusterProviderConfig named default.
 apiVersion: v1
 kind: Secret
 metadata:

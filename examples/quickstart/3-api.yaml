@@ -13,7 +13,7 @@ spec:
         url: http://books.example.org:8080
     # Subscriptions to this API may use these plans.
     subscriptionPlans: [Bronze, Gold]
-    # Without this policy the gateway lets everybody call the API, with or without a token.
+    # Without this policy, anyone can call the API without a token.
     policies:
     - name: subscription-validation
       version: v1

@@ -1,4 +1,5 @@
-# The token that consumers send. Edit it, and the token is rotated.
+# The token that API consumers send. Editing it rotates the token, except on gateways
+# 1.1.0 and 1.2.0, where the old token stays valid.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -14,7 +15,7 @@ metadata:
   name: web-shop
 spec:
   forProvider:
-    # The ID it shall have at the gateway. A legacy gateway picks its own.
+    # The requested subscription ID. Gateways 1.1.0 and 1.2.0 assign their own.
     externalRefId: books-web-shop
     apiIdRef:
       name: books-v1

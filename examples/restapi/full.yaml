@@ -1,12 +1,13 @@
-# What an API can have. The spec is the whole API: what is left out is not there.
+# An API that shows the optional fields. The spec defines the whole API: the provider
+# removes settings that the spec omits. Gateway 1.1.0 does not support resilience, match,
+# or several hosts in vhosts.main. See docs/reference.md#restapi.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:
   namespace: default
   name: reading-list
   annotations:
-    # The handle at the gateway, if it shall be another than the name. It cannot
-    # be changed later.
+    # The API's handle on the gateway. Defaults to metadata.name. Cannot be changed later.
     crossplane.io/external-name: reading-list-v1
 spec:
   providerConfigRef:
@@ -15,15 +16,15 @@ spec:
   forProvider:
     displayName: Reading List
     version: v1.0
-    # $version stands for the version.
+    # The gateway replaces $version with the version.
     context: /reading-list/$version
     upstreamDefinitions:
     - name: books
       basePath: /api/v2
       timeout:
         connect: 5s
-      # Weights count only where a policy picks this definition. upstream.main.ref
-      # below sends everything to the first URL.
+      # Weights apply only when a policy selects this definition. upstream.main.ref below
+      # sends all requests to the first URL.
       upstreams:
       - url: http://books-1.example.org:5000
         weight: 80
@@ -37,16 +38,16 @@ spec:
         url: http://sandbox.example.org:5000
     vhosts:
       main: api.example.org;*.example.com
-      # Left out, the sandbox upstream is served under sandbox-*.
+      # If unset, the gateway serves the sandbox upstream on sandbox-*.
       sandbox: sandbox.example.org
-    # Subscriptions may use these plans and no others: one by its name at the
-    # gateway, one managed here.
+    # Subscriptions may use only these plans: Community by its name on the gateway, and
+    # gold by reference to a SubscriptionPlan.
     subscriptionPlans: [Community]
     subscriptionPlanRefs:
     - name: gold
-    # Policies act in their order. Which there are depends on the gateway's image.
+    # Policies run in list order. The gateway's image determines which policies exist.
     policies:
-    # Has the gateway check tokens and limits. Without it everybody may call the API.
+    # Checks tokens and rate limits. Without this policy, anyone can call the API.
     - name: subscription-validation
       version: v1
     - name: set-headers
@@ -85,8 +86,8 @@ spec:
           value: importer-.*
           type: RegularExpression
     deploymentState: deployed
-    # Labels and annotations of the API at the gateway; those of this object are
-    # not sent.
+    # Labels and annotations for the API on the gateway. The provider does not send those
+    # in metadata.
     labels:
       team: books
     annotations:

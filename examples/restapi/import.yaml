@@ -1,6 +1,6 @@
-# Watch an API that was made by hand, and change nothing. The condition Drifted
-# names the fields in which the spec differs. Once it is False, remove
-# managementPolicies, and the API is managed from then on.
+# Observe an existing API without changing it. The Drifted condition lists the fields in
+# which the spec differs from the gateway. Once Drifted is False, remove
+# managementPolicies to start managing the API. See docs/resources.md#import.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:

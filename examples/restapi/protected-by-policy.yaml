@@ -1,6 +1,6 @@
-# Without Crossplane's Usage, an API server of 1.30 or later can refuse to delete
-# APIs that have a label. Deleting an API also deletes its subscriptions and keys
-# at the gateway.
+# Deleting an API also deletes its subscriptions and API keys on the gateway. This
+# admission policy blocks deletion of labeled RestApis. It needs Kubernetes 1.30 or later,
+# and works without Crossplane.
 #
 #   kubectl label gwapi books-v1 apiplatform.example.org/protected=
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,4 +1,4 @@
-# The smallest API. Its handle at the gateway is the object's name.
+# A minimal API. Its handle, the unique name on the gateway, is metadata.name.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:

@@ -1,5 +1,6 @@
-# Replace whatever the gateway has under this handle, another cluster's API too.
-# What another RestApi of this cluster holds is never taken over.
+# Adopt and replace an existing API with this handle, even if another cluster owns it. The
+# provider never adopts an API that another RestApi in this cluster owns.
+# See docs/resources.md#adoption.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:

@@ -1,6 +1,6 @@
-# Values that must not stand in the spec: the gateway evaluates the template
-# expressions from its own secrets and environment. After a change of such a
-# secret at the gateway the API must be written again there to use it.
+# Template expressions keep values out of the manifest. The gateway fills them in from its
+# own secrets and environment variables. A changed gateway secret takes effect only when
+# the API is next updated.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:

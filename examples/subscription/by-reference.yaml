@@ -1,9 +1,9 @@
-# A subscription whose API and plan are managed here too. References are followed
-# all the time: name another plan, and the subscription gets it in place; remove
-# subscriptionPlanIdRef, and it has no plan, hence no limit.
+# A subscription that refers to a RestApi and a SubscriptionPlan. Change
+# subscriptionPlanIdRef to change the plan, or remove it to remove the rate limit.
+# Gateways 1.1.0 and 1.2.0 cannot change the plan of an existing subscription.
 #
-# Like the other files here it builds on examples/quickstart: the configuration
-# default, the API books-v1 and the plans bronze and gold.
+# The examples in this folder need examples/quickstart: the provider config default, the
+# API books-v1, and the plans bronze and gold.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,6 +1,6 @@
-# A subscription whose API and plan are managed elsewhere, and named as the gateway
-# names them: the API by its handle, the plan by its name. A plan can also be
-# given by the gateway's ID of it, in subscriptionPlanId.
+# A subscription to an API and a plan that are managed elsewhere. It gives the API's
+# handle and the plan's name on the gateway. To give the plan's ID instead, use
+# subscriptionPlanId.
 apiVersion: v1
 kind: Secret
 metadata:

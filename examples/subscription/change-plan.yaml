@@ -1,5 +1,6 @@
-# Move a subscription (by-reference.yaml) from one plan to another. It keeps its ID
-# and its token. A legacy gateway cannot: the object then says LegacyGateway.
+# Move the subscription in by-reference.yaml to another plan. Its ID and token stay the
+# same. Gateways 1.1.0 and 1.2.0 cannot change the plan, and the Applied condition then
+# reports LegacyGateway. See docs/resources.md#change-the-plan.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

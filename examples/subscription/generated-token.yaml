@@ -1,13 +1,13 @@
-# A token that the provider generates. It is stored in the connection Secret before
-# the gateway learns of it:
+# The provider generates a token and stores it in the connection Secret before it sends
+# the token to the gateway. To read the token:
 #
 #   kubectl -n default get secret reports-connection -o jsonpath='{.data.token}' | base64 -d
 #
-# Beside token there are subscriptionId and apiId, and url where the configuration
-# has spec.gateway.invocationURL.
+# The Secret also has the keys subscriptionId, apiId and, if the provider config sets
+# spec.gateway.invocationURL, url.
 #
-# No externalRefId is given: on a gateway that takes the caller's IDs, the ID is the
-# UID of this object.
+# Without externalRefId, the provider requests this resource's UID as the subscription ID.
+# Gateways 1.1.0 and 1.2.0 assign their own ID.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

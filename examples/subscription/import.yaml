@@ -1,19 +1,19 @@
-# Manage a subscription that exists already. The annotation names its ID at the
-# gateway. It is held only if the gateway lists it under this API and for this
-# application, so both must be given as they are there. Plan, status and billing
-# IDs that are left out are filled in from the gateway, once.
+# Import an existing subscription. The external-name annotation is its ID on the gateway.
+# apiId and applicationId must match the existing subscription. The provider fills in an
+# unset plan, status and billing IDs once. See docs/resources.md#import.
 #
-# To try it, create one by hand:
+# To try the import, create a subscription by hand. On gateways 1.1.0 and 1.2.0, copy the
+# id from the response into the annotation.
 #
 #   curl -u admin:admin http://localhost:9090/api/management/v1/subscriptions \
 #     -H 'Content-Type: application/json' -d '{
 #       "externalRefId": "made-by-hand", "apiId": "books-v1", "applicationId": "handmade",
 #       "subscriptionToken": "a-token-of-its-own", "status": "INACTIVE"}'
 #
-# The token cannot be read back from the gateway: it stays what it is, and the
-# connection Secret has none, until a new one is asked for by the annotation
-# rotate-token (rotate-generated-token.yaml). With subscriptionTokenSecretRef it
-# becomes what that Secret holds, at once.
+# The gateway never returns a token, so the existing token stays valid and the connection
+# Secret has none. To replace the token, set the rotate-token annotation
+# (rotate-generated-token.yaml) or subscriptionTokenSecretRef. Gateways 1.1.0 and 1.2.0
+# cannot replace a token.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

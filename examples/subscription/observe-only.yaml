@@ -1,10 +1,12 @@
-# Watch a subscription that somebody else manages, without ever writing to the
-# gateway: its state is in status.atProvider, and if it differs from what is given
-# here the condition Drifted says in what. Deleting this object leaves it there.
+# Observe a subscription without writing to the gateway. status.atProvider shows its
+# state, and the Drifted condition lists differences from the spec. Deleting this resource
+# leaves the subscription on the gateway. See docs/resources.md#observe-only.
 #
-# Use this under a control plane, which removes plans and subscriptions that it
-# does not know. To try it, create a subscription by hand as for import.yaml, with
-# the ID watched-by-hand, the application watched and another token.
+# Use this mode if the gateway is connected to a WSO2 control plane, which deletes plans
+# and subscriptions that it does not know.
+#
+# To try it, create a subscription by hand as in import.yaml, with the ID watched-by-hand,
+# the application watched and a different token.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

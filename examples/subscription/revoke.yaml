@@ -1,7 +1,6 @@
-# Take access away (by-value.yaml) without forgetting the subscription: REVOKED, or
-# INACTIVE for a pause. The gateway treats both alike and lets both become ACTIVE
-# again. A change of status goes out even while the plan or the token of the same
-# edit cannot be applied.
+# Block the subscription in by-value.yaml without deleting it. The gateway treats REVOKED
+# and INACTIVE alike, and both can return to ACTIVE. The provider applies a status change
+# even while a plan or token change is failing. See docs/resources.md#revoke-access.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

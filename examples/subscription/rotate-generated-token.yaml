@@ -1,7 +1,7 @@
-# Rotate a token that the provider generated (generated-token.yaml): any new value
-# of this annotation asks for one rotation. The connection Secret has the new
-# token as soon as the gateway has accepted it. A legacy gateway cannot change a
-# token: there the old one stays valid.
+# Rotate the generated token of generated-token.yaml. Each new value of the annotation
+# triggers one rotation. The connection Secret gets the new token once the gateway accepts
+# it. Gateways 1.1.0 and 1.2.0 cannot rotate a token, so the old token stays valid there.
+# See docs/resources.md#rotate-a-token.
 #
 #   kubectl annotate gwsub reports --overwrite gateway.apiplatform.crossplane.io/rotate-token="$(date +%s)"
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1

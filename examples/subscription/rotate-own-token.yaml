@@ -1,7 +1,7 @@
-# Rotate a token that is yours (by-reference.yaml): edit its Secret. Within seconds
-# the gateway accepts the new token and refuses the old one; until then it is the
-# other way round, and there is no moment at which both are accepted. A legacy
-# gateway cannot change a token: there the old one stays valid.
+# Rotate your own token (by-reference.yaml) by editing its Secret. Within seconds, the
+# gateway switches from the old token to the new one. It never accepts both. Gateways
+# 1.1.0 and 1.2.0 cannot rotate a token, so the old token stays valid there.
+# See docs/resources.md#rotate-a-token.
 apiVersion: v1
 kind: Secret
 metadata:

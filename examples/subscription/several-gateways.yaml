@@ -1,5 +1,6 @@
-# The same API and subscription on two gateways, each named by a configuration of
-# its own. IDs are unique per gateway, so both may have the same.
+# The same API and subscription on two gateways, with one provider config for each. IDs
+# are unique per gateway, so both gateways can use the same IDs.
+# See docs/connect.md#several-gateways.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -45,7 +46,7 @@ metadata:
   namespace: default
   name: weather-eu
   annotations:
-    # The handle of the API at the gateway, where it shall not be this object's name.
+    # The API's handle on the gateway. Defaults to metadata.name.
     crossplane.io/external-name: weather-v1
 spec:
   providerConfigRef:

@@ -1,5 +1,5 @@
-# Take over the plan of this name if the gateway has one already and no other
-# object holds it, and apply the spec to it.
+# If the gateway already has a plan with this name, adopt the plan and apply this spec.
+# The provider never adopts a plan that another SubscriptionPlan owns.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:

@@ -1,4 +1,5 @@
-# What a plan can have. See docs/gateway.md for how the gateway counts calls.
+# A plan with every field set. docs/reference.md#subscriptionplan explains how the gateway
+# counts requests.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:
@@ -14,7 +15,7 @@ spec:
     throttleLimitCount: 10000
     throttleLimitUnit: Hour
     stopOnQuotaReach: true
-    # The gateway stores this and does not enforce it.
+    # The gateway stores this time but does not enforce it.
     expiryTime: "2030-12-31T23:59:59Z"
-    # INACTIVE keeps new subscriptions out; existing ones go on.
+    # INACTIVE rejects new subscriptions. Existing subscriptions keep working.
     status: ACTIVE

@@ -1,5 +1,5 @@
-# Manage a plan that is named by its ID at the gateway. What the spec leaves out
-# is filled in from there, once; planName must be the name it has.
+# Import an existing plan by its ID on the gateway. planName must match the plan's name.
+# The provider fills in unset fields from the gateway once.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:

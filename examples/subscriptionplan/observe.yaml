@@ -1,4 +1,4 @@
-# Watch a plan that is managed elsewhere, by its name.
+# Observe a plan that is managed elsewhere. The provider finds the plan by its name.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:

@@ -1,4 +1,4 @@
-# A plan without a limit. Only its name is needed.
+# A plan without a rate limit. Only planName is required.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
 metadata:

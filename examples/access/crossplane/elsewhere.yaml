@@ -1,6 +1,6 @@
-# Access to a product's API from another namespace: a Subscription, and a Usage that has
-# Crossplane refuse to delete the API as long as it is there. Nothing else would: a product
-# counts who uses it in its own namespace only.
+# Access to a product's API from another namespace. A product tracks only the
+# Subscriptions in its own namespace, so add a Usage: Crossplane then refuses to delete
+# the API while this Subscription exists.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

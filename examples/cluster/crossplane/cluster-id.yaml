@@ -1,5 +1,6 @@
-# Names the cluster, for the marks that the provider leaves on APIs at a gateway. The
-# Provider names this in spec.runtimeConfigRef.
+# Sets the cluster ID, which the provider writes into the owner annotation of each API on
+# a gateway. Refer to this config in the Provider's spec.runtimeConfigRef.
+# See docs/install.md#set-the-cluster-id.
 apiVersion: pkg.crossplane.io/v1beta1
 kind: DeploymentRuntimeConfig
 metadata:

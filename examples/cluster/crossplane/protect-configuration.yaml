@@ -1,6 +1,6 @@
-# Deleting the Configuration for self-service deletes the definitions of APIProduct and
-# APIAccess, and with them the accesses of all teams. This has Crossplane refuse that until
-# the ClusterUsage is deleted.
+# Blocks deletion of the self-service Configuration while this ClusterUsage exists.
+# Deleting the Configuration would delete the APIProduct and APIAccess definitions, and
+# with them every team's access.
 apiVersion: protection.crossplane.io/v1beta1
 kind: ClusterUsage
 metadata:

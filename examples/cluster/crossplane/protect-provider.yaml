@@ -1,7 +1,6 @@
-# Deleting a Provider deletes its CRDs and all objects of its kinds, and leaves nobody who
-# would see them off: they stay, and it cannot be installed again beside them, until their
-# finalizers are removed by hand. This has Crossplane refuse to delete the Provider until
-# the ClusterUsage is deleted.
+# Blocks deletion of the Provider while this ClusterUsage exists. Deleting the Provider
+# would delete its CRDs and resources with no controller left to finalize them. The
+# resources would stay, and block a reinstall, until you remove their finalizers by hand.
 apiVersion: protection.crossplane.io/v1beta1
 kind: ClusterUsage
 metadata:

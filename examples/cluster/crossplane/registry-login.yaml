@@ -1,5 +1,5 @@
-# For a registry that asks who pulls: a Secret of the type kubernetes.io/dockerconfigjson in
-# Crossplane's own namespace, for all that is taken from there.
+# Credentials for all packages from a private registry. Create the Secret, of type
+# kubernetes.io/dockerconfigjson, in Crossplane's namespace.
 apiVersion: pkg.crossplane.io/v1beta1
 kind: ImageConfig
 metadata:

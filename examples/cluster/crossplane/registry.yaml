@@ -1,6 +1,7 @@
-# Packages in a registry of your own, as `make xpkg-push REGISTRY=registry.example.org/platform
-# VERSION=v0.1.0` puts them there: has Crossplane take these three from it, also where another one
-# depends on them, and everything else from where it was.
+# Makes Crossplane pull this project's three packages from your own registry, also when
+# they are dependencies. Other packages are not affected. Push them first:
+#
+#   make xpkg-push REGISTRY=registry.example.org/platform VERSION=v0.1.0
 apiVersion: pkg.crossplane.io/v1beta1
 kind: ImageConfig
 metadata:

@@ -1,6 +1,6 @@
-# A provider that does not run, and does nothing at a gateway: for the time in which it is
-# uninstalled from under its objects. A configuration that it has already gets replicas: 0
-# in place of this.
+# Stops the provider, so that you can uninstall it without changing anything on a gateway.
+# If the Provider already has a DeploymentRuntimeConfig, set replicas to 0 there instead.
+# See docs/install.md#uninstall.
 #
 #   kubectl patch provider.pkg.crossplane.io NAME --type merge -p '{"spec":{"runtimeConfigRef":{"name":"stopped"}}}'
 apiVersion: pkg.crossplane.io/v1beta1

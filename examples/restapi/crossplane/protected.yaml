@@ -1,5 +1,6 @@
-# Deleting an API also deletes its subscriptions and keys at the gateway. A Usage
-# of Crossplane refuses to delete it as long as the subscription is there.
+# Deleting an API also deletes its subscriptions and API keys on the gateway. This
+# Crossplane Usage blocks deletion of the API while the Subscription exists.
+# See docs/resources.md#protect-an-api.
 apiVersion: protection.crossplane.io/v1beta1
 kind: Usage
 metadata:
@@ -17,7 +18,7 @@ spec:
     resourceRef:
       name: web-shop
 ---
-# Or never, until this Usage is deleted.
+# Alternatively, block deletion of the API until this Usage is deleted.
 apiVersion: protection.crossplane.io/v1beta1
 kind: Usage
 metadata:
