@@ -1,5 +1,5 @@
-# What Crossplane, and who looks for a provider, is told of this one. The kinds that it
-# installs are in package/crds; hack/xpkg.sh makes a package of both.
+# Metadata of the provider package. hack/xpkg.sh builds the package from this file and
+# the CRDs in package/crds.
 apiVersion: meta.pkg.crossplane.io/v1
 kind: Provider
 metadata:
@@ -17,27 +17,29 @@ metadata:
     # An SVG image: a gate with a road through it.
     meta.crossplane.io/iconURI: data:image/svg+xml;base64,PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA0OCA0OCI+PHRpdGxlPnByb3ZpZGVyLWFwaXBsYXRmb3JtPC90aXRsZT48cmVjdCB3aWR0aD0iNDgiIGhlaWdodD0iNDgiIHJ4PSIxMCIgZmlsbD0iIzM1MzA0ZSIvPjxwYXRoIGQ9Ik0xMSAzN1YyM2ExMyAxMyAwIDAgMSAyNiAwdjE0IiBmaWxsPSJub25lIiBzdHJva2U9IiNmZmYiIHN0cm9rZS13aWR0aD0iNCIgc3Ryb2tlLWxpbmVjYXA9InJvdW5kIi8+PHBhdGggZD0iTTE4IDM3VjI1bTEyIDEyVjI1IiBzdHJva2U9IiNmMmIyMzQiIHN0cm9rZS13aWR0aD0iNCIgc3Ryb2tlLWxpbmVjYXA9InJvdW5kIi8+PHBhdGggZD0iTTggMzdoMzIiIHN0cm9rZT0iI2ZmZiIgc3Ryb2tlLXdpZHRoPSI0IiBzdHJva2UtbGluZWNhcD0icm91bmQiLz48Y2lyY2xlIGN4PSIyNCIgY3k9IjIyIiByPSIzIiBmaWxsPSIjNTFjOWMyIi8+PC9zdmc+
     meta.crossplane.io/readme: |
-      Declares APIs, subscription plans and subscriptions on one or more
-      [WSO2 API Platform](https://github.com/wso2/api-platform) gateways, alone or in compositions. All managed
-      resources are namespaced.
+      Manages APIs, subscription plans and subscriptions on one or more
+      [WSO2 API Platform](https://github.com/wso2/api-platform) gateways. Use the managed resources directly or in
+      compositions. All of them are namespaced.
 
-      | kind | at the gateway |
+      | kind | purpose |
       |---|---|
-      | `RestApi` | an API: context, operations, upstreams, policies, plans it offers |
-      | `SubscriptionPlan` | a rate limit for the subscriptions that use it |
-      | `Subscription` | an application's access to an API: ID, plan, token, status |
-      | `ClusterProviderConfig`, `ProviderConfig` | nothing: how to reach a gateway |
+      | `RestApi` | An API with its base path, operations, backends, policies and offered plans. |
+      | `SubscriptionPlan` | A rate limit for the subscriptions that use the plan. |
+      | `Subscription` | An application's access to an API, with a plan, a token and a status. |
+      | `ClusterProviderConfig`, `ProviderConfig` | The endpoint and credentials of a gateway. |
 
-      A subscription's plan, token and status are changed in place, a token is rotated by editing a Secret, and
-      nothing that an object does not hold is ever changed or deleted. Conditions say what is in force, and why
-      something is not.
+      The provider corrects drift, and changes or deletes only the gateway objects that its resources own. Conditions
+      report whether a spec is applied and, if not, why.
 
-      A ClusterProviderConfig with `allowedNamespaces` needs a provider that may read namespaces, which Crossplane
-      grants to none. Apply
-      [namespaces.yaml](https://github.com/crossplane-contrib/provider-apiplatform/blob/main/examples/cluster/namespaces.yaml)
-      for that.
+      The released gateways, 1.1.0 and 1.2.0, can suspend and revoke a subscription, but cannot change its plan or
+      token. On later gateway versions, which are not released yet, the provider changes the plan in place and
+      rotates the token when you edit its Secret.
+
+      To use `allowedNamespaces` in a ClusterProviderConfig, the provider needs permission to read namespaces.
+      Crossplane does not grant that permission, so apply
+      [namespaces.yaml](https://github.com/crossplane-contrib/provider-apiplatform/blob/main/examples/cluster/namespaces.yaml).
 spec:
-  # The first with namespaced managed resources.
+  # The first Crossplane version with namespaced managed resources.
   crossplane:
     version: ">=v2.0.0"
   # A kind that is not activated has no CRD. Its controller starts once it has one.

@@ -7,11 +7,11 @@ metadata:
     meta.crossplane.io/source: github.com/crossplane-contrib/provider-apiplatform
     meta.crossplane.io/license: Apache-2.0
     meta.crossplane.io/description: |
-      API products and self-service access to them on WSO2 API Platform gateways.
+      Self-service access to APIs on WSO2 API Platform gateways.
     meta.crossplane.io/readme: |
-      A platform team offers APIs and plans as an APIProduct. Product teams ask for an
-      APIAccess, and get one Secret with token, subscription ID and URL. Teams that still
-      use claims have the same as a claim.
+      A platform team offers APIs and plans as an APIProduct. An application team requests
+      access with an APIAccess and receives a Secret with the token, the subscription ID and
+      the gateway's URL. APIAccess is also available as a claim, with the same fields.
 spec:
   crossplane:
     version: ">=v2.0.0"
