@@ -94,8 +94,8 @@ generate: ## Generate code, CRDs, XRDs, the reference and the chart's files from
 	go tool angryjet generate-methodsets --header-file=hack/boilerplate.go.txt ./apis/...
 	@# Only now, so that a failure leaves the old ones and a kind that is gone leaves none.
 	@mkdir -p package && rm -rf package/crds && mv .cache/crds package/crds
-	go run ./hack/reference package/crds docs/reference.md
 	go run ./hack/configuration
+	go run ./hack/reference package/crds package/configuration docs/reference.md
 	@# What the chart has of others; Helm reads nothing outside of a chart.
 	@rm -rf $(CHART)/files && mkdir -p $(CHART)/files/crds $(CHART)/files/monitoring
 	@cp package/crds/*.yaml $(CHART)/files/crds/ && cp cluster/monitoring/* $(CHART)/files/monitoring/

@@ -24,21 +24,21 @@ import (
 
 // ClusterBasicCredentials are a user and a password.
 type ClusterBasicCredentials struct {
-	// Username known to the gateway. It may not contain a colon.
+	// Name of a gateway user. Must not contain a colon.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[^:\x00-\x1f\x7f]+$')`,message="username must not hold a colon or control characters"
 	Username string `json:"username"`
 
-	// PasswordSecretRef names the key of a Secret that holds the password.
-	// A byte order mark and surrounding white space are removed.
+	// Secret key that contains the password. The provider removes a byte order mark
+	// and surrounding white space.
 	PasswordSecretRef NamespacedSecretKeyReference `json:"passwordSecretRef"`
 }
 
 // ClusterBearerTokenCredentials are a token sent as it is.
 type ClusterBearerTokenCredentials struct {
-	// SecretRef names the key of a Secret that holds the token. A byte order mark
-	// and surrounding white space are removed.
+	// Secret key that contains the bearer token. The provider removes a byte order
+	// mark and surrounding white space.
 	SecretRef NamespacedSecretKeyReference `json:"secretRef"`
 }
 
@@ -46,84 +46,97 @@ type ClusterBearerTokenCredentials struct {
 type ClusterOAuth2Credentials struct {
 	OAuth2Settings `json:",inline"`
 
-	// ClientSecretRef names the key of a Secret that holds the client secret.
-	// A byte order mark and surrounding white space are removed.
+	// Secret key that contains the client secret. The provider removes a byte order
+	// mark and surrounding white space.
 	ClientSecretRef NamespacedSecretKeyReference `json:"clientSecretRef"`
 }
 
-// ClusterCredentials say how to authenticate. Exactly the block that belongs to
-// the source is given.
+// ClusterCredentials configure authentication with a gateway. Only the block that
+// matches the source may be set.
 // +kubebuilder:validation:XValidation:rule="(self.source == 'Basic') == has(self.basic)",message="basic must be given with source Basic, and with no other source"
 // +kubebuilder:validation:XValidation:rule="(self.source == 'BearerToken') == has(self.bearerToken)",message="bearerToken must be given with source BearerToken, and with no other source"
 // +kubebuilder:validation:XValidation:rule="(self.source == 'OAuth2ClientCredentials') == has(self.oauth2)",message="oauth2 must be given with source OAuth2ClientCredentials, and with no other source"
 type ClusterCredentials struct {
-	// Source is the way to authenticate.
+	// Authentication method. Basic requires basic, BearerToken requires bearerToken,
+	// and OAuth2ClientCredentials requires oauth2. None sends no credentials.
 	Source CredentialsSource `json:"source"`
 
-	// Basic credentials, with source Basic.
+	// User name and password for HTTP basic authentication. Set only with source
+	// Basic.
 	// +optional
 	Basic *ClusterBasicCredentials `json:"basic,omitempty"`
 
-	// BearerToken credentials, with source BearerToken.
+	// Bearer token that you obtain and renew yourself. Set only with source
+	// BearerToken.
 	// +optional
 	BearerToken *ClusterBearerTokenCredentials `json:"bearerToken,omitempty"`
 
-	// OAuth2 credentials, with source OAuth2ClientCredentials.
+	// OAuth2 client with which the provider obtains and renews tokens, using the
+	// client credentials grant. Set only with source OAuth2ClientCredentials.
 	// +optional
 	OAuth2 *ClusterOAuth2Credentials `json:"oauth2,omitempty"`
 }
 
-// ClusterTLSSettings say whom to trust and how to prove who we are.
+// ClusterTLSSettings configure the trusted CAs and the client certificate.
 // +kubebuilder:validation:XValidation:rule="[has(self.caBundle), has(self.caSecretRef), has(self.caConfigMapRef)].filter(x, x).size() <= 1",message="at most one of caBundle, caSecretRef and caConfigMapRef may be given"
 type ClusterTLSSettings struct {
-	// CABundle holds the certificates to trust, in PEM. For the gateway they
-	// replace the system's; for an OAuth2 token URL elsewhere they add to them.
+	// CA certificates to trust, in PEM format. For connections to the gateway, they
+	// replace the system's CAs. For an OAuth2 token URL on another host or port, they
+	// are added to the system's CAs.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1048576
 	// +kubebuilder:validation:MinLength=1
 	CABundle *string `json:"caBundle,omitempty"`
 
-	// CASecretRef names the key of a Secret that holds the certificates to trust.
+	// Secret key that contains the CA certificates to trust, in PEM format. An
+	// alternative to caBundle, with the same effect.
 	// +optional
 	CASecretRef *NamespacedSecretKeyReference `json:"caSecretRef,omitempty"`
 
-	// CAConfigMapRef names the key of a ConfigMap that holds the certificates to
-	// trust.
+	// ConfigMap key that contains the CA certificates to trust, in PEM format. An
+	// alternative to caBundle, with the same effect.
 	// +optional
 	CAConfigMapRef *NamespacedConfigMapKeyReference `json:"caConfigMapRef,omitempty"`
 
-	// ClientCertSecretRef names a Secret of type kubernetes.io/tls that holds the
-	// certificate and key to present.
+	// Secret of type kubernetes.io/tls that contains the client certificate (tls.crt)
+	// and private key (tls.key) for mutual TLS. If unset, the provider presents no
+	// certificate.
 	// +optional
 	ClientCertSecretRef *NamespacedSecretReference `json:"clientCertSecretRef,omitempty"`
 
-	// InsecureSkipVerify accepts any certificate from the gateway's host and port;
-	// an OAuth2 token URL elsewhere is still verified. Anyone on the path can then
-	// read the credentials: for experiments only.
+	// If true, the provider accepts any certificate from the gateway's host and port.
+	// Anyone on the network path can then read the credentials, so use this only for
+	// experiments. An OAuth2 token URL on another host or port is still verified.
+	// Defaults to false.
 	// +optional
 	InsecureSkipVerify bool `json:"insecureSkipVerify,omitempty"`
 }
 
-// A ClusterProviderConfigSpec says how to reach a gateway, and who may.
+// A ClusterProviderConfigSpec configures the connection to a gateway and the
+// namespaces that may use it.
 // +kubebuilder:validation:XValidation:rule="!self.endpoint.contains('@')",fieldPath=".endpoint",reason=FieldValueForbidden,message="endpoint must not hold a user or password; give them in spec.credentials"
 type ClusterProviderConfigSpec struct {
 	ConnectionSettings `json:",inline"`
 
-	// Credentials for the gateway.
+	// Credentials for the gateway's management API. The provider picks up changes to
+	// the referenced Secrets without a restart.
 	Credentials ClusterCredentials `json:"credentials"`
 
-	// TLS settings for https endpoints.
+	// TLS settings for an https endpoint. If unset, the provider trusts the system's
+	// CAs.
 	// +optional
 	TLS *ClusterTLSSettings `json:"tls,omitempty"`
 
-	// AllowedNamespaces selects, by the labels of the Namespace, whose managed
-	// resources may use this configuration. Absent or empty, all may.
+	// Label selector for the namespaces whose managed resources may use this
+	// ClusterProviderConfig. If unset or empty, all namespaces may use it. A selector
+	// requires that the provider has permission to read namespaces.
 	// +optional
 	AllowedNamespaces *metav1.LabelSelector `json:"allowedNamespaces,omitempty"`
 }
 
-// A ClusterProviderConfig says how managed resources of any namespace reach a
-// gateway. The one named default is used by managed resources that name none.
+// A ClusterProviderConfig connects managed resources in any namespace to a
+// gateway. Managed resources that do not set spec.providerConfigRef use the
+// ClusterProviderConfig named default.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -137,8 +150,10 @@ type ClusterProviderConfig struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	Spec   ClusterProviderConfigSpec `json:"spec"`
-	Status ProviderConfigStatus      `json:"status,omitempty"`
+	// Settings for the connection to the gateway, and the namespaces that may use it.
+	Spec ClusterProviderConfigSpec `json:"spec"`
+	// Observed state of the connection to the gateway.
+	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
 // +kubebuilder:object:root=true

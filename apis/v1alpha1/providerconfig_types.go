@@ -67,22 +67,27 @@ const (
 
 // GatewaySettings describe the gateway behind the endpoint.
 type GatewaySettings struct {
-	// Generation of the gateway. With Auto the provider learns it from every answer
-	// with a subscription in it, and notices an upgrade. Any other value overrides that.
+	// Which subscription features the gateway has. Legacy gateways (1.1.0 and 1.2.0)
+	// assign subscription IDs themselves and can change only a subscription's status.
+	// InPlace gateways (not yet released) accept a requested ID and can also change
+	// the plan and the token. With Auto, the provider detects the generation from
+	// every response that contains a subscription, so it notices an upgrade. Legacy
+	// and InPlace override the detection.
 	// +optional
 	// +kubebuilder:default=Auto
 	Generation GatewayGeneration `json:"generation,omitempty"`
 
-	// InvocationURL is the base URL under which consumers call APIs on this
-	// gateway, for example https://api.example.org. It is handed out as key `url`
-	// of a subscription's connection secret, and used for nothing else.
+	// Base URL at which consumers call APIs on this gateway, for example
+	// https://api.example.org. The provider only copies it to the key `url` of each
+	// Subscription's connection Secret. If unset, the Secrets have no `url`.
 	// +optional
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[hH][tT][tT][pP][sS]?://[^@?#\\\\s]+$')",reason=FieldValueForbidden,message="invocationURL must be a URL such as https://api.example.org, without user, password, query, fragment and white space"
 	InvocationURL string `json:"invocationURL,omitempty"`
 }
 
-// A TemplateExpressionsPolicy says what becomes of RestApis with template expressions.
+// A TemplateExpressionsPolicy decides whether RestApis may contain template
+// expressions.
 // +kubebuilder:validation:Enum=Allow;Deny
 type TemplateExpressionsPolicy string
 
@@ -114,7 +119,7 @@ type SecretKeyReference struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 
-	// Key in the Secret.
+	// Key of the Secret that contains the value.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key"`
@@ -138,7 +143,7 @@ type ConfigMapKeyReference struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 
-	// Key in the ConfigMap.
+	// Key of the ConfigMap that contains the value.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key"`
@@ -173,52 +178,59 @@ type NamespacedSecretReference struct {
 	Namespace string `json:"namespace"`
 }
 
-// ConnectionSettings are what both kinds of configuration have in common and
-// what needs no reference.
+// ConnectionSettings are the fields that ProviderConfig and ClusterProviderConfig
+// share.
 type ConnectionSettings struct {
-	// Endpoint is the URL of the gateway's management API, for example
-	// https://gateway.example.org:9090. It needs no path: the provider finds that of
-	// gateway 1.1.0 or later by itself. Behind a proxy's prefix, give the prefix followed
-	// by /api/management/v1. User, password, query and fragment are not allowed in it.
+	// URL of the gateway's management API, for example
+	// https://gateway.example.org:9090. No path is needed: the provider detects the
+	// path on gateway 1.1.0 and later. If a proxy adds a path prefix, give the prefix
+	// followed by /api/management/v1. The URL must not contain a user, password, query
+	// or fragment. If you change the endpoint to another gateway, the provider
+	// recreates existing resources there only after you set the annotation
+	// apiplatform.crossplane.io/accept-gateway to the new endpoint.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[hH][tT][tT][pP][sS]?://')",reason=FieldValueForbidden,message="endpoint must begin with http:// or https://, for example https://gateway.example.org:9090"
 	// +kubebuilder:validation:XValidation:rule="!self.matches('[?#\\\\s]')",reason=FieldValueForbidden,message="endpoint must not hold a query, a fragment or white space"
 	Endpoint string `json:"endpoint"`
 
-	// Gateway describes what is behind the endpoint.
+	// Optional facts about the gateway: its generation and the URL that consumers
+	// call.
 	// +optional
 	Gateway *GatewaySettings `json:"gateway,omitempty"`
 
-	// Timeout of one request, 30s if absent.
+	// Timeout for one request to the gateway, as a duration from 1s to 1m. Defaults to
+	// 30s.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1s') && duration(self) <= duration('1m')",message="timeout must be a duration between 1s and 1m, for example 30s"
 	Timeout *metav1.Duration `json:"timeout,omitempty"`
 
-	// TemplateExpressions says whether RestApis may have template expressions such as
-	// {{ env "NAME" }} and {{ secret "name" }}, Allow if absent. The gateway replaces them by
-	// parts of its own environment and by any of its secrets, whoever wrote the API. With Deny
-	// a RestApi that has one is not written, and says so; what is at the gateway already stays
-	// as it is.
+	// Whether RestApis may contain template expressions such as {{ env "NAME" }} and
+	// {{ secret "name" }}. Defaults to Allow. Expressions let the author of any
+	// RestApi read the gateway's environment variables and all of its secrets. With
+	// Deny, the provider does not create or update a RestApi that contains an
+	// expression, and reports the reason in its conditions. APIs that are already on
+	// the gateway stay unchanged.
 	// +optional
 	TemplateExpressions TemplateExpressionsPolicy `json:"templateExpressions,omitempty"`
 }
 
-// OAuth2Settings are the parts of an OAuth2 client that are no secret.
+// OAuth2Settings are the non-secret settings of an OAuth2 client.
 type OAuth2Settings struct {
-	// TokenURL of the authorization server.
+	// URL of the authorization server's token endpoint, for example
+	// https://login.example.org/oauth2/token.
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[hH][tT][tT][pP][sS]?://[^@?#\\\\s]+$')",reason=FieldValueForbidden,message="tokenURL must be a URL such as https://login.example.org/oauth2/token, without user, password, query, fragment and white space"
 	TokenURL string `json:"tokenURL"`
 
-	// ClientID registered with the authorization server.
+	// Client ID registered with the authorization server.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	ClientID string `json:"clientID"`
 
-	// Scopes to ask for.
+	// Scopes to request. If unset, the token request names no scope.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
@@ -228,21 +240,21 @@ type OAuth2Settings struct {
 
 // BasicCredentials are a user and a password.
 type BasicCredentials struct {
-	// Username known to the gateway. It may not contain a colon.
+	// Name of a gateway user. Must not contain a colon.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[^:\x00-\x1f\x7f]+$')`,message="username must not hold a colon or control characters"
 	Username string `json:"username"`
 
-	// PasswordSecretRef names the key of a Secret that holds the password.
-	// A byte order mark and surrounding white space are removed.
+	// Secret key that contains the password. The provider removes a byte order mark
+	// and surrounding white space.
 	PasswordSecretRef SecretKeyReference `json:"passwordSecretRef"`
 }
 
 // BearerTokenCredentials are a token sent as it is.
 type BearerTokenCredentials struct {
-	// SecretRef names the key of a Secret that holds the token. A byte order mark
-	// and surrounding white space are removed.
+	// Secret key that contains the bearer token. The provider removes a byte order
+	// mark and surrounding white space.
 	SecretRef SecretKeyReference `json:"secretRef"`
 }
 
@@ -250,89 +262,102 @@ type BearerTokenCredentials struct {
 type OAuth2Credentials struct {
 	OAuth2Settings `json:",inline"`
 
-	// ClientSecretRef names the key of a Secret that holds the client secret.
-	// A byte order mark and surrounding white space are removed.
+	// Secret key that contains the client secret. The provider removes a byte order
+	// mark and surrounding white space.
 	ClientSecretRef SecretKeyReference `json:"clientSecretRef"`
 }
 
-// Credentials say how to authenticate. Exactly the block that belongs to the
-// source is given.
+// Credentials configure authentication with a gateway. Only the block that matches
+// the source may be set.
 // +kubebuilder:validation:XValidation:rule="(self.source == 'Basic') == has(self.basic)",message="basic must be given with source Basic, and with no other source"
 // +kubebuilder:validation:XValidation:rule="(self.source == 'BearerToken') == has(self.bearerToken)",message="bearerToken must be given with source BearerToken, and with no other source"
 // +kubebuilder:validation:XValidation:rule="(self.source == 'OAuth2ClientCredentials') == has(self.oauth2)",message="oauth2 must be given with source OAuth2ClientCredentials, and with no other source"
 type Credentials struct {
-	// Source is the way to authenticate.
+	// Authentication method. Basic requires basic, BearerToken requires bearerToken,
+	// and OAuth2ClientCredentials requires oauth2. None sends no credentials.
 	Source CredentialsSource `json:"source"`
 
-	// Basic credentials, with source Basic.
+	// User name and password for HTTP basic authentication. Set only with source
+	// Basic.
 	// +optional
 	Basic *BasicCredentials `json:"basic,omitempty"`
 
-	// BearerToken credentials, with source BearerToken.
+	// Bearer token that you obtain and renew yourself. Set only with source
+	// BearerToken.
 	// +optional
 	BearerToken *BearerTokenCredentials `json:"bearerToken,omitempty"`
 
-	// OAuth2 credentials, with source OAuth2ClientCredentials.
+	// OAuth2 client with which the provider obtains and renews tokens, using the
+	// client credentials grant. Set only with source OAuth2ClientCredentials.
 	// +optional
 	OAuth2 *OAuth2Credentials `json:"oauth2,omitempty"`
 }
 
-// TLSSettings say whom to trust and how to prove who we are.
+// TLSSettings configure the trusted CAs and the client certificate.
 // +kubebuilder:validation:XValidation:rule="[has(self.caBundle), has(self.caSecretRef), has(self.caConfigMapRef)].filter(x, x).size() <= 1",message="at most one of caBundle, caSecretRef and caConfigMapRef may be given"
 type TLSSettings struct {
-	// CABundle holds the certificates to trust, in PEM. For the gateway they
-	// replace the system's; for an OAuth2 token URL elsewhere they add to them.
+	// CA certificates to trust, in PEM format. For connections to the gateway, they
+	// replace the system's CAs. For an OAuth2 token URL on another host or port, they
+	// are added to the system's CAs.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1048576
 	// +kubebuilder:validation:MinLength=1
 	CABundle *string `json:"caBundle,omitempty"`
 
-	// CASecretRef names the key of a Secret that holds the certificates to trust.
+	// Secret key that contains the CA certificates to trust, in PEM format. An
+	// alternative to caBundle, with the same effect.
 	// +optional
 	CASecretRef *SecretKeyReference `json:"caSecretRef,omitempty"`
 
-	// CAConfigMapRef names the key of a ConfigMap that holds the certificates to
-	// trust.
+	// ConfigMap key that contains the CA certificates to trust, in PEM format. An
+	// alternative to caBundle, with the same effect.
 	// +optional
 	CAConfigMapRef *ConfigMapKeyReference `json:"caConfigMapRef,omitempty"`
 
-	// ClientCertSecretRef names a Secret of type kubernetes.io/tls that holds the
-	// certificate and key to present.
+	// Secret of type kubernetes.io/tls that contains the client certificate (tls.crt)
+	// and private key (tls.key) for mutual TLS. If unset, the provider presents no
+	// certificate.
 	// +optional
 	ClientCertSecretRef *SecretReference `json:"clientCertSecretRef,omitempty"`
 
-	// InsecureSkipVerify accepts any certificate from the gateway's host and port;
-	// an OAuth2 token URL elsewhere is still verified. Anyone on the path can then
-	// read the credentials: for experiments only.
+	// If true, the provider accepts any certificate from the gateway's host and port.
+	// Anyone on the network path can then read the credentials, so use this only for
+	// experiments. An OAuth2 token URL on another host or port is still verified.
+	// Defaults to false.
 	// +optional
 	InsecureSkipVerify bool `json:"insecureSkipVerify,omitempty"`
 }
 
-// A ProviderConfigSpec says how to reach a gateway.
+// A ProviderConfigSpec configures the connection to a gateway.
 // +kubebuilder:validation:XValidation:rule="!self.endpoint.contains('@')",fieldPath=".endpoint",reason=FieldValueForbidden,message="endpoint must not hold a user or password; give them in spec.credentials"
 type ProviderConfigSpec struct {
 	ConnectionSettings `json:",inline"`
 
-	// Credentials for the gateway.
+	// Credentials for the gateway's management API. The provider picks up changes to
+	// the referenced Secrets without a restart.
 	Credentials Credentials `json:"credentials"`
 
-	// TLS settings for https endpoints.
+	// TLS settings for an https endpoint. If unset, the provider trusts the system's
+	// CAs.
 	// +optional
 	TLS *TLSSettings `json:"tls,omitempty"`
 }
 
-// GatewayStatus is what is known of the gateway behind the endpoint.
+// GatewayStatus is the observed state of a gateway.
 type GatewayStatus struct {
-	// ID by which the gateway names itself.
+	// ID that the gateway reports for itself. Unset until the provider has read a plan
+	// or a subscription from the gateway.
 	// +optional
 	ID string `json:"id,omitempty"`
 
-	// Generation that was declared or learnt; empty while unknown.
+	// Generation of the gateway, Legacy or InPlace, as set in spec.gateway.generation
+	// or as detected. Unset while the generation is unknown.
 	// +optional
 	Generation GatewayGeneration `json:"generation,omitempty"`
 
-	// LastSeen is when the gateway last answered: to within an hour, and exactly where a
-	// provider that runs saw it go.
+	// Time of the gateway's last response. While the gateway is reachable, the value
+	// can be up to an hour old. If the running provider loses contact with the
+	// gateway, it records the exact time of the last response.
 	// +optional
 	LastSeen *metav1.Time `json:"lastSeen,omitempty"`
 }
@@ -341,13 +366,13 @@ type GatewayStatus struct {
 type ProviderConfigStatus struct {
 	xpv2.ProviderConfigStatus `json:",inline"`
 
-	// Gateway is what is known of the gateway.
+	// Facts that the provider has observed about the gateway.
 	// +optional
 	Gateway *GatewayStatus `json:"gateway,omitempty"`
 }
 
-// A ProviderConfig says how managed resources of its own namespace reach a
-// gateway. It reads Secrets and ConfigMaps of that namespace only.
+// A ProviderConfig connects the managed resources in its own namespace to a
+// gateway. It can refer only to Secrets and ConfigMaps in that namespace.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -361,7 +386,9 @@ type ProviderConfig struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	Spec   ProviderConfigSpec   `json:"spec"`
+	// Settings for the connection to the gateway.
+	Spec ProviderConfigSpec `json:"spec"`
+	// Observed state of the connection to the gateway.
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
@@ -376,8 +403,9 @@ type ProviderConfigList struct {
 
 // +kubebuilder:object:root=true
 
-// A ProviderConfigUsage records that a managed resource uses a ProviderConfig or
-// a ClusterProviderConfig. The provider writes it; it has no effect.
+// A ProviderConfigUsage records that a managed resource uses a ProviderConfig or a
+// ClusterProviderConfig. The provider creates these objects for information only.
+// They do not affect its behavior.
 //
 // +kubebuilder:resource:scope=Namespaced,categories={crossplane,provider,apiplatform}
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"

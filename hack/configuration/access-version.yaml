@@ -24,38 +24,45 @@ additionalPrinterColumns:
 schema:
   openAPIV3Schema:
     type: object
-    description: |-
-      An APIAccess is an application's access to an API of a product under one of its
-      plans. What its consumers need is in one Secret: token, subscriptionId, apiId and,
-      where it is known, url.
+    description: >-
+      An APIAccess gives an application access to one API of an APIProduct, under
+      one of the product's plans. It produces a Secret with the keys token,
+      subscriptionId, apiId and, if the provider config sets gateway.invocationURL,
+      url.
     required: [spec]
     properties:
       spec:
         type: object
-        description: Which access is asked for.
+        description: The access that the application requests.
         required: [productRef, plan, application]
         x-kubernetes-validations:
         - rule: "!has(self.tokenSecretRef) || !has(self.secretName) || self.tokenSecretRef.name != self.secretName"
           message: "secretName must not be the Secret that tokenSecretRef names: token, subscription ID and URL are written to it"
         properties:
           productRef:
-            description: ProductRef names the APIProduct, in this namespace.
+            description: >-
+              The APIProduct to access, in the same namespace. Cannot be changed once the
+              subscription exists.
             type: object
             required: [name]
             properties:
               name:
+                description: Name of the APIProduct.
                 type: string
                 minLength: 1
                 maxLength: 63
           api:
-            description: |-
-              API is the name of an API of the product. It can be left out if the product
-              has only one. It cannot be changed once the subscription exists.
+            description: >-
+              Name of an API in the product's spec.apis. May be unset if the product has
+              only one API. Cannot be changed once the subscription exists.
             type: string
             minLength: 1
             maxLength: 63
           plan:
-            description: Plan is the name of one of the product's plans. It can be changed.
+            description: >-
+              Name of a plan in the product's spec.plans. Changing this field changes the
+              subscription's plan, except on gateways 1.1.0 and 1.2.0, which keep the old
+              plan.
             type: string
             minLength: 1
             maxLength: 63
@@ -68,57 +75,79 @@ schema:
           billingSubscriptionId:
             $schemaOf: {kind: Subscription, path: [spec, forProvider, billingSubscriptionId]}
           tokenSecretRef:
-            $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "TokenSecretRef names a Secret of this namespace with a token of your own. Editing that Secret rotates the token. Without it a token is generated."}}
+            $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "Secret that contains a token of your own. The product must set spec.ownTokens to Allow. Editing the Secret rotates the token, except on gateways 1.1.0 and 1.2.0, where the old token stays valid. If unset, the provider generates a token."}}
           secretName:
-            description: |-
-              SecretName is the Secret of this namespace that token, subscriptionId, apiId
-              and url are written to. One that somebody else wrote is refused, and nothing
-              is told of it. Left out, it has the name of this object. With a generated token, another name means another token.
+            description: >-
+              Name of the Secret, in the same namespace, that receives token,
+              subscriptionId, apiId and url. Defaults to the name of the APIAccess. An
+              existing Secret that was not written for this APIAccess is rejected, and its
+              content is not revealed. Changing the name replaces a generated token.
+              Gateways 1.1.0 and 1.2.0 cannot replace a token, so there the old token stays
+              valid and the new Secret has no token.
             type: string
             minLength: 1
             maxLength: 253
             pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
           suspended:
-            description: |-
-              Suspended true has the gateway refuse calls, until it is false again. That goes
-              out even while something else that is asked for cannot be had.
+            description: >-
+              If true, the gateway rejects calls under this subscription until you set the
+              field to false. A suspension is applied even while other changes to the
+              APIAccess are failing. Works on every gateway version. Defaults to false.
             type: boolean
       status:
+        description: Observed state of the access.
         type: object
         properties:
           summary:
-            description: Summary says in a few words what there is, and what is wrong.
+            description: >-
+              One-line summary of the plan, the API and the state, with the reason for any
+              problem.
             type: string
           api:
-            description: API that the access is to.
+            description: Name of the product's API that the subscription is for.
             type: string
           plan:
-            description: Plan that the subscription has at the gateway, which is not spec.plan while a change is pending or refused. Absent until the subscription exists.
+            description: >-
+              Name of the plan that the subscription has on the gateway. Differs from
+              spec.plan while a plan change is pending or rejected. Unset until the
+              subscription exists.
             type: string
           state:
-            description: State of the subscription at the gateway. Calls get through only while it is ACTIVE.
+            description: >-
+              Status of the subscription on the gateway. The gateway accepts calls only
+              while the status is ACTIVE.
             type: string
           url:
-            description: URL under which the gateway takes calls, where it is known.
+            description: >-
+              Base URL at which consumers call the gateway. Set only if the provider config
+              sets gateway.invocationURL.
             type: string
           subscription:
-            description: Subscription that stands behind this access.
+            description: The Subscription that this APIAccess composes.
             type: object
             properties:
               name:
+                description: Name of the Subscription.
                 type: string
               id:
-                description: ID at the gateway.
+                description: ID of the subscription on the gateway.
                 type: string
           secret:
-            description: Secret with token, subscriptionId, apiId and url. A change of its name or token shows here once it is applied.
+            description: >-
+              The Secret that contains token, subscriptionId, apiId and url. A new Secret
+              name or token source appears here only after it is applied.
             type: object
             properties:
               name:
+                description: Name of the Secret.
                 type: string
               token:
-                description: Token is Own if it comes from tokenSecretRef, else Generated.
+                description: >-
+                  Source of the token, not the token itself. Own means spec.tokenSecretRef, and
+                  Generated means that the provider generated the token.
                 type: string
               uid:
-                description: UID of the Secret whose generated token is in force.
+                description: >-
+                  UID of the Secret whose generated token the gateway accepts. Unset if the
+                  token comes from spec.tokenSecretRef.
                 type: string

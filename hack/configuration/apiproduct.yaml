@@ -28,20 +28,21 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: |-
-          An APIProduct is one or more APIs on a gateway, and the plans under which
-          teams can have access to them.
+        description: >-
+          An APIProduct offers one or more APIs on a gateway under a set of plans. Teams
+          request access to the product with an APIAccess.
         required: [spec]
         properties:
           spec:
             type: object
-            description: What the product consists of.
+            description: The APIs and plans that the product offers.
             required: [apis, plans]
             properties:
               providerConfigRef:
-                description: |-
-                  ProviderConfigRef names the configuration of the gateway that all of the
-                  product, and all accesses to it, are on.
+                description: >-
+                  Provider config of the gateway for the product's APIs, plans and
+                  subscriptions. Changing the reference does not move existing APIs, plans or
+                  subscriptions to another gateway.
                 type: object
                 default:
                   kind: ClusterProviderConfig
@@ -49,16 +50,21 @@ spec:
                 required: [kind, name]
                 properties:
                   kind:
+                    description: >-
+                      Kind of the provider config. A ProviderConfig must be in the product's
+                      namespace.
                     type: string
                     enum: [ClusterProviderConfig, ProviderConfig]
                   name:
+                    description: Name of the provider config.
                     type: string
                     minLength: 1
                     maxLength: 253
               apis:
-                description: |-
-                  APIs of the product. An API that is taken away while an access uses it is
-                  kept until none does.
+                description: >-
+                  APIs of the product. Each entry becomes a RestApi that offers all of the
+                  product's plans. An API that you remove from the list stays on the gateway
+                  until no Subscription in this namespace uses it.
                 type: array
                 minItems: 1
                 maxItems: 16
@@ -69,9 +75,11 @@ spec:
                   required: [name, forProvider]
                   properties:
                     name:
-                      description: |-
-                        Name of the API in this product. The RestApi, and with it the API's
-                        handle at the gateway, is called product.name, for ever.
+                      description: >-
+                        Name of the API within the product, which an APIAccess gives in spec.api. The
+                        RestApi's name and the API's handle on the gateway are the product's name, a
+                        dot and this name, for example books.v1. Changing the name removes the API and
+                        adds a new one.
                       type: string
                       minLength: 1
                       maxLength: 63
@@ -81,9 +89,10 @@ spec:
                     forProvider:
                       $schemaOf: {kind: RestApi, path: [spec, forProvider], drop: [subscriptionPlans, subscriptionPlanRefs]}
               plans:
-                description: |-
-                  Plans that accesses to any API of the product can be under. A plan that is
-                  taken away gets no new accesses, and is kept until no access uses it.
+                description: >-
+                  Plans that an APIAccess can choose, for any API of the product. A plan that
+                  you remove from the list accepts no new APIAccess, and stays until no
+                  Subscription in this namespace uses it.
                 type: array
                 minItems: 1
                 maxItems: 50
@@ -97,83 +106,99 @@ spec:
                     message: a plan with subscriptionPlanRef is defined by the SubscriptionPlan of that name; give neither forProvider nor adoptionPolicy
                   properties:
                     name:
-                      description: Name of the plan in this product, by which accesses choose it.
+                      description: >-
+                        Name of the plan within the product, which an APIAccess gives in spec.plan.
+                        Changing the name removes the plan and adds a new one.
                       type: string
                       minLength: 1
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     subscriptionPlanRef:
-                      description: |-
-                        SubscriptionPlanRef names a SubscriptionPlan of this namespace that is
-                        there already, so that several products can offer the same plan.
+                      description: >-
+                        Existing SubscriptionPlan in the same namespace to offer, so that several
+                        products can share a plan. If unset, the product composes its own
+                        SubscriptionPlan from forProvider.
                       type: object
                       required: [name]
                       properties:
                         name:
+                          description: Name of the SubscriptionPlan.
                           type: string
                           minLength: 1
                           maxLength: 253
                     adoptionPolicy:
                       $schemaOf: {kind: SubscriptionPlan, path: [spec, adoptionPolicy], without: [default]}
                     forProvider:
-                      $schemaOf: {kind: SubscriptionPlan, path: [spec, forProvider], optional: [planName], describe: {planName: "PlanName is the plan's name at the gateway, unique there. Left out, it is product.name."}}
+                      $schemaOf: {kind: SubscriptionPlan, path: [spec, forProvider], optional: [planName], describe: {planName: "Name of the plan, unique on the gateway. Defaults to the product's name, a dot and the plan's name within the product, for example books.gold."}}
               ownTokens:
-                description: |-
-                  OwnTokens says whether accesses may have tokens of their owners' own, by
-                  spec.tokenSecretRef. Whoever may create an access then reads any Secret of
-                  this namespace by one. Accesses that have such a token keep it for as long
-                  as their Subscription is there.
+                description: >-
+                  Whether an APIAccess may supply its own token in spec.tokenSecretRef. With
+                  Allow, anyone who can create an APIAccess can read any Secret in this
+                  namespace by naming it as the token. After a change to Deny, an APIAccess that
+                  already uses its own token keeps it as long as its Subscription exists.
                 type: string
                 enum: [Deny, Allow]
                 default: Deny
               protected:
-                description: |-
-                  Protected true keeps this product from being deleted, also while no access
-                  uses it. While one does, it cannot be deleted in any case.
+                description: >-
+                  If true, the product cannot be deleted, even when no APIAccess uses it.
+                  Regardless of this field, deletion is refused while an APIAccess uses the
+                  product. Defaults to false.
                 type: boolean
           status:
+            description: Observed state of the product.
             type: object
             properties:
               summary:
-                description: Summary says how many APIs and plans are ready.
+                description: >-
+                  Number of APIs and plans that are ready, for example "2 of 2 APIs, 1 of 2
+                  plans ready".
                 type: string
               apis:
-                description: APIs, and why they are not ready.
+                description: State of each API of the product.
                 type: array
                 items:
                   type: object
                   required: [name, ready]
                   properties:
                     name:
+                      description: Name of the API within the product.
                       type: string
                     ready:
+                      description: Whether the API is ready.
                       type: boolean
                     restApi:
-                      description: RestApi that the API is, which is also its handle at the gateway.
+                      description: Name of the composed RestApi, which is also the API's handle on the gateway.
                       type: string
                     message:
-                      description: Message says what is wrong.
+                      description: Reason why the API is not ready, or a warning about a ready API.
                       type: string
                     withdrawn:
-                      description: Withdrawn is true of an API that is no longer in the spec, and kept.
+                      description: >-
+                        True if the API was removed from spec.apis but is kept because it may still be
+                        in use.
                       type: boolean
               plans:
-                description: Plans, and why they are not ready.
+                description: State of each plan of the product.
                 type: array
                 items:
                   type: object
                   required: [name, ready]
                   properties:
                     name:
+                      description: Name of the plan within the product.
                       type: string
                     ready:
+                      description: Whether the plan is ready.
                       type: boolean
                     subscriptionPlan:
-                      description: SubscriptionPlan that the plan is.
+                      description: Name of the composed or referenced SubscriptionPlan.
                       type: string
                     message:
-                      description: Message says what is wrong.
+                      description: Reason why the plan is not ready, or a warning about a ready plan.
                       type: string
                     withdrawn:
-                      description: Withdrawn is true of a plan that is no longer in the spec, and kept.
+                      description: >-
+                        True if the plan was removed from spec.plans but is kept because it may still
+                        be in use.
                       type: boolean

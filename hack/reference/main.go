@@ -14,17 +14,20 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Reference writes docs/reference.md from the custom resource definitions: each
-// field with its type, its default, what it must be, and what it means.
+// Reference writes docs/reference.md from the CRDs and the XRDs: each field with its
+// type, default, validation and description.
 //
-// usage: reference FOLDER-OF-CRDS FILE
+// usage: reference FOLDER-OF-CRDS FOLDER-OF-CONFIGURATION FILE
 package main
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -34,99 +37,167 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// order in which people look for the kinds. Others follow by name.
-var order = []string{"Subscription", "SubscriptionPlan", "RestApi", "ClusterProviderConfig", "ProviderConfig"}
+// order of the kinds on the page. Others follow by file name.
+var order = []string{"RestApi", "SubscriptionPlan", "Subscription", "ProviderConfig", "ClusterProviderConfig", "APIProduct", "APIAccess"}
 
-const preface = `# Reference
+const preface = "# Reference\n\n" +
+	"This page lists the fields of every kind. For examples, see [APIs, plans and subscriptions](resources.md) and [Self-service](self-service.md).\n\n" +
+	"The Kubernetes API server fills in the values in the *default* column. It rejects a manifest that breaks a rule in the *validation* column. " +
+	"A *required* field is required only if its parent is set. `list[].field` means a field of each item in a list. " +
+	"[Gateway versions](connect.md#gateway-versions) explains the limits of the released gateways, 1.1.0 and 1.2.0.\n\n" +
+	"`make generate` writes this page from the [CRDs](../package/crds) and the [XRDs](../package/configuration). " +
+	"To change a description, edit its source in [apis](../apis) or [hack/configuration](../hack/configuration).\n"
 
-Every field of every kind. This page is generated from the [CRDs](../package/crds) by ` + "`make generate`" + `; to change it, change the comments in [apis](../apis).
+// embedded maps the fields of a composite kind that reuse spec.forProvider of a managed
+// resource to that resource's kind. The page links there and lists only the differences.
+var embedded = map[string]map[string]string{
+	"APIProduct": {"spec.apis[].forProvider": "RestApi", "spec.plans[].forProvider": "SubscriptionPlan"},
+}
 
-A field of a list is written ` + "`list[].field`" + `. A *default* is filled in by the API server. What is under *must be* is checked by the API server too, so an
-object that does not fit is refused and nothing happens at a gateway. Conditions are explained in [conditions.md](conditions.md), how to use the fields in the
-[tasks](README.md#tasks).
-`
+// inherited describes the fields that managed resources inherit from Crossplane. Their
+// descriptions in the CRDs are Crossplane's, and do not say what this provider does.
+var inherited = map[string]string{
+	"spec.managementPolicies": "Actions that the provider may take on the gateway. `*` allows all of them. " +
+		"With only `Observe`, the provider [never writes to the gateway](resources.md#observe-only). " +
+		"Without `Delete`, [deleting the resource](resources.md#deletion) leaves its object on the gateway.",
+	"spec.providerConfigRef":      "Provider config of the gateway to use.",
+	"spec.providerConfigRef.kind": "`ClusterProviderConfig`, or `ProviderConfig` for a config in the same namespace.",
+	"spec.providerConfigRef.name": "Name of the provider config.",
+	"spec.writeConnectionSecretToRef": "Connection Secret to write, in the same namespace. " +
+		"A Subscription writes the keys `token`, `subscriptionId`, `apiId` and, if the provider config sets `gateway.invocationURL`, `url`. " +
+		"RestApi and SubscriptionPlan ignore this field.",
+}
 
 func main() {
-	if len(os.Args) != 3 {
-		fmt.Fprintln(os.Stderr, "usage: reference FOLDER-OF-CRDS FILE")
+	if len(os.Args) != 4 {
+		fmt.Fprintln(os.Stderr, "usage: reference FOLDER-OF-CRDS FOLDER-OF-CONFIGURATION FILE")
 		os.Exit(2)
 	}
-	if err := run(os.Args[1], os.Args[2]); err != nil {
+	if err := run(os.Args[1], os.Args[2], os.Args[3]); err != nil {
 		fmt.Fprintf(os.Stderr, "reference: %v\n", err)
 		os.Exit(1)
 	}
 }
 
-func run(folder, file string) error {
-	crds, err := read(folder)
+func run(crds, configuration, file string) error {
+	kinds, err := read(crds, configuration)
 	if err != nil {
 		return err
 	}
-	page, err := render(crds)
+	page, err := render(kinds)
 	if err != nil {
 		return err
 	}
 	return errors.Wrap(os.WriteFile(file, page, 0o644), "cannot write the reference") //nolint:gosec // A page that everybody may read.
 }
 
-// read all custom resource definitions in a folder, those first that people look for.
-func read(folder string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
-	files, err := filepath.Glob(filepath.Join(folder, "*.yaml"))
-	if err != nil {
-		return nil, errors.Wrapf(err, "cannot list %s", folder)
-	}
-	if len(files) == 0 {
-		return nil, errors.Errorf("there are no CRDs in %s; run make generate", folder)
-	}
-	crds := make([]*apiextensionsv1.CustomResourceDefinition, 0, len(files))
-	for _, f := range files {
-		content, err := os.ReadFile(f) //nolint:gosec // In the folder that was named.
+// A definition is a CRD or an XRD. The two share the fields that the page needs.
+type definition struct {
+	Kind string `json:"kind"`
+	Spec struct {
+		apiextensionsv1.CustomResourceDefinitionSpec `json:",inline"`
+
+		ClaimNames *apiextensionsv1.CustomResourceDefinitionNames `json:"claimNames"`
+	} `json:"spec"`
+}
+
+// A kind is one section of the page.
+type kind struct {
+	name, apiVersion, scope string
+	shortNames              []string
+	managed, composite      bool
+	// claimAPIVersion is set if a claim has the same kind and fields.
+	claimAPIVersion string
+	schema          *apiextensionsv1.JSONSchemaProps
+}
+
+// read the kinds that the CRDs and the configuration's XRDs define, in the order of the page.
+func read(crds, configuration string) ([]*kind, error) {
+	var definitions []definition
+	for _, pattern := range []string{filepath.Join(crds, "*.yaml"), filepath.Join(configuration, "*", "definition.yaml")} {
+		files, err := filepath.Glob(pattern)
 		if err != nil {
-			return nil, errors.Wrap(err, "cannot read a CRD")
+			return nil, errors.Wrapf(err, "cannot list %s", pattern)
 		}
-		crd := &apiextensionsv1.CustomResourceDefinition{}
-		if err := yaml.UnmarshalStrict(content, crd); err != nil {
-			return nil, errors.Wrapf(err, "cannot parse %s", f)
+		if len(files) == 0 {
+			return nil, errors.Errorf("no file matches %s; run make generate", pattern)
 		}
-		crds = append(crds, crd)
+		for _, f := range files {
+			content, err := os.ReadFile(f) //nolint:gosec // In a folder that was named.
+			if err != nil {
+				return nil, errors.Wrap(err, "cannot read a definition")
+			}
+			d := definition{}
+			if err := yaml.Unmarshal(content, &d); err != nil {
+				return nil, errors.Wrapf(err, "cannot parse %s", f)
+			}
+			definitions = append(definitions, d)
+		}
 	}
-	place := func(c *apiextensionsv1.CustomResourceDefinition) int {
-		if i := slices.Index(order, c.Spec.Names.Kind); i >= 0 {
+	return kindsOf(definitions)
+}
+
+// kindsOf returns the kinds of the definitions. A claim gets no section of its own, so it
+// must have the same fields as the composite kind of its name.
+func kindsOf(definitions []definition) ([]*kind, error) {
+	var kinds, claims []*kind
+	for _, d := range definitions {
+		names := d.Spec.Names
+		for _, v := range d.Spec.Versions {
+			if v.Schema == nil || v.Schema.OpenAPIV3Schema == nil {
+				return nil, errors.Errorf("version %s of %s has no schema", v.Name, names.Kind)
+			}
+			k := &kind{
+				name: names.Kind, apiVersion: d.Spec.Group + "/" + v.Name, scope: string(d.Spec.Scope), shortNames: names.ShortNames,
+				managed: slices.Contains(names.Categories, "managed"), composite: d.Kind == "CompositeResourceDefinition",
+				schema: v.Schema.OpenAPIV3Schema,
+			}
+			if d.Spec.ClaimNames != nil {
+				k.name = d.Spec.ClaimNames.Kind
+				claims = append(claims, k)
+				continue
+			}
+			kinds = append(kinds, k)
+		}
+	}
+	for _, claim := range claims {
+		k := find(kinds, claim.name)
+		if k == nil || !reflect.DeepEqual(k.schema, claim.schema) {
+			return nil, errors.Errorf("no composite kind has the name and the fields of the claim %s", claim.name)
+		}
+		k.claimAPIVersion = claim.apiVersion
+	}
+	place := func(k *kind) int {
+		if i := slices.Index(order, k.name); i >= 0 {
 			return i
 		}
 		return len(order)
 	}
-	slices.SortStableFunc(crds, func(a, b *apiextensionsv1.CustomResourceDefinition) int { return place(a) - place(b) })
-	return crds, nil
+	slices.SortStableFunc(kinds, func(a, b *kind) int { return place(a) - place(b) })
+	return kinds, nil
 }
 
+func find(kinds []*kind, name string) *kind {
+	if i := slices.IndexFunc(kinds, func(k *kind) bool { return k.name == name }); i >= 0 {
+		return kinds[i]
+	}
+	return nil
+}
+
+// link to the section of a kind.
+func link(name string) string { return fmt.Sprintf("[%s](#%s)", name, strings.ToLower(name)) }
+
 // render the page.
-func render(crds []*apiextensionsv1.CustomResourceDefinition) ([]byte, error) {
+func render(kinds []*kind) ([]byte, error) {
 	var b bytes.Buffer
 	b.WriteString(preface)
-	b.WriteString("\n| kind | short name | group and version | lives in |\n|---|---|---|---|\n")
-	for _, c := range crds {
-		names := c.Spec.Names
-		short := "–"
-		if len(names.ShortNames) > 0 {
-			short = code(strings.Join(names.ShortNames, ", "))
-		}
-		where := "a namespace"
-		if c.Spec.Scope == apiextensionsv1.ClusterScoped {
-			where = "the cluster"
-		}
-		for _, v := range c.Spec.Versions {
-			fmt.Fprintf(&b, "| [%s](#%s) | %s | `%s/%s` | %s |\n", names.Kind, strings.ToLower(names.Kind), short, c.Spec.Group, v.Name, where)
-		}
+	b.WriteString("\n| kind | short name | apiVersion | scope |\n|---|---|---|---|\n")
+	for _, k := range kinds {
+		fmt.Fprintf(&b, "| %s | %s | `%s` | %s |\n", link(k.name), cmp.Or(codes(k.shortNames), "none"), k.apiVersion, k.scope)
 	}
-	for _, c := range crds {
-		for _, v := range c.Spec.Versions {
-			if v.Schema == nil || v.Schema.OpenAPIV3Schema == nil {
-				return nil, errors.Errorf("version %s of %s has no schema", v.Name, c.Name)
-			}
-			if err := section(&b, c, v.Schema.OpenAPIV3Schema); err != nil {
-				return nil, errors.Wrapf(err, "cannot describe %s", c.Name)
-			}
+	for _, k := range kinds {
+		if err := section(&b, k, kinds); err != nil {
+			return nil, errors.Wrapf(err, "cannot describe %s", k.name)
 		}
 	}
 	return b.Bytes(), nil
@@ -138,12 +209,17 @@ type row struct {
 }
 
 // section about one kind.
-func section(b *bytes.Buffer, c *apiextensionsv1.CustomResourceDefinition, root *apiextensionsv1.JSONSchemaProps) error {
-	kind := c.Spec.Names.Kind
-	fmt.Fprintf(b, "\n## %s\n\n%s\n", kind, prose(root.Description))
-	// A rule of the whole object that is about one field belongs to that.
+func section(b *bytes.Buffer, k *kind, kinds []*kind) error {
+	fmt.Fprintf(b, "\n## %s\n\n%s\n", k.name, prose(k.schema.Description))
+	if k.composite {
+		fmt.Fprintf(b, "\n%s is a composite resource of the [self-service configuration](self-service.md#install). Crossplane adds its standard fields, such as `spec.crossplane` and `status.conditions`.\n", k.name)
+	}
+	if k.claimAPIVersion != "" {
+		fmt.Fprintf(b, "\nThe claim, kind `%s` in `%s`, has the same fields as the tables below.\n", k.name, k.claimAPIVersion)
+	}
+	// A rule on the whole object that names a field is shown in that field's row.
 	rules, general := map[string][]string{}, []string(nil)
-	for _, r := range root.XValidations {
+	for _, r := range k.schema.XValidations {
 		if r.FieldPath == "" {
 			general = append(general, prose(r.Message))
 			continue
@@ -157,20 +233,15 @@ func section(b *bytes.Buffer, c *apiextensionsv1.CustomResourceDefinition, root 
 	for _, g := range general {
 		fmt.Fprintf(b, "- %s\n", g)
 	}
-	parts := make([]string, 0, len(root.Properties))
-	for name := range root.Properties {
-		if name != "apiVersion" && name != "kind" && name != "metadata" {
-			parts = append(parts, name)
+	for _, part := range slices.Sorted(maps.Keys(k.schema.Properties)) {
+		if part == "apiVersion" || part == "kind" || part == "metadata" {
+			continue
 		}
-	}
-	slices.Sort(parts)
-	for _, part := range parts {
-		p := root.Properties[part]
-		rows, err := fields(part, &p, slices.Contains(root.Required, part))
+		rows, err := table(k, part, kinds)
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(b, "\n### %s: %s\n\n| field | type | default | must be | meaning |\n|---|---|---|---|---|\n", kind, part)
+		fmt.Fprintf(b, "\n### %s: %s\n\n| field | type | default | validation | description |\n|---|---|---|---|---|\n", k.name, part)
 		for _, r := range rows {
 			said := append([]string{}, rules[r.path]...)
 			if r.limits != "" {
@@ -184,6 +255,66 @@ func section(b *bytes.Buffer, c *apiextensionsv1.CustomResourceDefinition, root 
 		return errors.Errorf("a rule is about %s, which is no field", path)
 	}
 	return nil
+}
+
+// table returns the rows for a top-level field of a kind, such as spec.
+func table(k *kind, part string, kinds []*kind) ([]row, error) {
+	p := k.schema.Properties[part]
+	rows, err := fields(part, &p, slices.Contains(k.schema.Required, part))
+	if err != nil {
+		return nil, err
+	}
+	for i, r := range rows {
+		if text, ok := inherited[r.path]; ok && k.managed {
+			rows[i].meaning = text
+		}
+	}
+	for path, name := range embedded[k.name] {
+		if !strings.HasPrefix(path, part+".") {
+			continue
+		}
+		source := find(kinds, name)
+		if source == nil {
+			return nil, errors.Errorf("%s embeds the unknown kind %s", path, name)
+		}
+		if rows, err = collapse(rows, path, source); err != nil {
+			return nil, err
+		}
+	}
+	return rows, nil
+}
+
+// collapse replaces the rows below a path with a link to the kind whose spec.forProvider they
+// repeat. Rows that differ from that kind's stay, and the link names the fields that are missing.
+func collapse(rows []row, path string, source *kind) ([]row, error) {
+	at := slices.IndexFunc(rows, func(r row) bool { return r.path == path })
+	if at < 0 {
+		return nil, errors.Errorf("there is no field %s that embeds %s", path, source.name)
+	}
+	forProvider := source.schema.Properties["spec"].Properties["forProvider"]
+	originals, err := fields(path, &forProvider, false)
+	if err != nil {
+		return nil, err
+	}
+	originals = originals[1:]
+
+	var missing []string
+	for _, name := range slices.Sorted(maps.Keys(forProvider.Properties)) {
+		if !slices.ContainsFunc(rows, func(r row) bool { return r.path == path+"."+name }) {
+			missing = append(missing, name)
+		}
+	}
+	rows = slices.DeleteFunc(rows, func(r row) bool { return slices.Contains(originals, r) })
+
+	text := "The same fields as `spec.forProvider` of a " + link(source.name)
+	if len(missing) > 0 {
+		text += ", without " + codes(missing)
+	}
+	if at+1 < len(rows) && strings.HasPrefix(rows[at+1].path, path+".") {
+		text += ". Only the fields that differ are listed here"
+	}
+	rows[at].meaning = text + "."
+	return rows, nil
 }
 
 // fields below and including a path, depth first.
@@ -201,15 +332,10 @@ func fields(path string, s *apiextensionsv1.JSONSchemaProps, required bool) ([]r
 	}
 	rows := []row{{path: path, kind: typeOf(s), preset: preset, limits: limits(s, element, required), meaning: meaning(s, element)}}
 	if isConditions(path, element) {
-		rows[0].meaning = "See [conditions.md](conditions.md)."
+		rows[0].meaning = "Current conditions of the resource. See [Conditions](troubleshooting.md#conditions)."
 		return rows, nil
 	}
-	names := make([]string, 0, len(element.Properties))
-	for name := range element.Properties {
-		names = append(names, name)
-	}
-	slices.Sort(names)
-	for _, name := range names {
+	for _, name := range slices.Sorted(maps.Keys(element.Properties)) {
 		p := element.Properties[name]
 		below, err := fields(path+suffix+"."+name, &p, slices.Contains(element.Required, name))
 		if err != nil {
@@ -220,8 +346,7 @@ func fields(path string, s *apiextensionsv1.JSONSchemaProps, required bool) ([]r
 	return rows, nil
 }
 
-// isConditions tells whether a list is that of Kubernetes' conditions, which has a page of
-// its own.
+// isConditions reports whether a list holds Kubernetes conditions, which another page explains.
 func isConditions(path string, element *apiextensionsv1.JSONSchemaProps) bool {
 	_, reason := element.Properties["reason"]
 	_, message := element.Properties["message"]
@@ -235,7 +360,7 @@ func typeOf(s *apiextensionsv1.JSONSchemaProps) string {
 	case s.Type == "object" && s.AdditionalProperties != nil && s.AdditionalProperties.Schema != nil:
 		return "map of " + typeOf(s.AdditionalProperties.Schema)
 	case s.Type == "" || s.XPreserveUnknownFields != nil && *s.XPreserveUnknownFields && len(s.Properties) == 0:
-		return "anything"
+		return "any"
 	case s.Format == "date-time":
 		return "time"
 	default:
@@ -243,11 +368,11 @@ func typeOf(s *apiextensionsv1.JSONSchemaProps) string {
 	}
 }
 
-// limits says what a field must be, in the words of its rules where it has some.
+// limits lists the validation of a field. CEL rules are shown by their messages.
 func limits(s, element *apiextensionsv1.JSONSchemaProps, required bool) string {
 	var said []string
 	if required {
-		said = append(said, "given")
+		said = append(said, "required")
 	}
 	of := []*apiextensionsv1.JSONSchemaProps{s}
 	if element != s {
@@ -257,11 +382,11 @@ func limits(s, element *apiextensionsv1.JSONSchemaProps, required bool) string {
 		if len(p.Enum) > 0 {
 			values := make([]string, 0, len(p.Enum))
 			for _, v := range p.Enum {
-				values = append(values, code(strings.Trim(string(v.Raw), `"`)))
+				values = append(values, strings.Trim(string(v.Raw), `"`))
 			}
-			said = append(said, "one of "+strings.Join(values, ", "))
+			said = append(said, "one of "+codes(values))
 		}
-		said = append(said, between(p.MinLength, p.MaxLength, "characters"), between(p.MinItems, p.MaxItems, "elements"))
+		said = append(said, between(p.MinLength, p.MaxLength, "characters"), between(p.MinItems, p.MaxItems, "items"), between(p.MinProperties, p.MaxProperties, "entries"))
 		if p.Minimum != nil {
 			said = append(said, "at least "+number(*p.Minimum))
 		}
@@ -269,7 +394,7 @@ func limits(s, element *apiextensionsv1.JSONSchemaProps, required bool) string {
 			said = append(said, "at most "+number(*p.Maximum))
 		}
 		if p.Pattern != "" && len(p.XValidations) == 0 {
-			said = append(said, "of the form "+code(p.Pattern))
+			said = append(said, "matches "+code(p.Pattern))
 		}
 		for _, v := range p.XValidations {
 			said = append(said, prose(v.Message))
@@ -310,3 +435,12 @@ func prose(s string) string {
 
 // code on one line, within a table.
 func code(s string) string { return "`" + strings.ReplaceAll(s, "|", `\|`) + "`" }
+
+// codes is a comma-separated list of code spans.
+func codes(values []string) string {
+	spans := make([]string, 0, len(values))
+	for _, v := range values {
+		spans = append(spans, code(v))
+	}
+	return strings.Join(spans, ", ")
+}

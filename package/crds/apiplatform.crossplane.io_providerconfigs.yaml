@@ -41,8 +41,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A ProviderConfig says how managed resources of its own namespace reach a
-          gateway. It reads Secrets and ConfigMaps of that namespace only.
+          A ProviderConfig connects the managed resources in its own namespace to a
+          gateway. It can refer only to Secrets and ConfigMaps in that namespace.
         properties:
           apiVersion:
             description: |-
@@ -62,21 +62,25 @@ spec:
           metadata:
             type: object
           spec:
-            description: A ProviderConfigSpec says how to reach a gateway.
+            description: Settings for the connection to the gateway.
             properties:
               credentials:
-                description: Credentials for the gateway.
+                description: |-
+                  Credentials for the gateway's management API. The provider picks up changes to
+                  the referenced Secrets without a restart.
                 properties:
                   basic:
-                    description: Basic credentials, with source Basic.
+                    description: |-
+                      User name and password for HTTP basic authentication. Set only with source
+                      Basic.
                     properties:
                       passwordSecretRef:
                         description: |-
-                          PasswordSecretRef names the key of a Secret that holds the password.
-                          A byte order mark and surrounding white space are removed.
+                          Secret key that contains the password. The provider removes a byte order mark
+                          and surrounding white space.
                         properties:
                           key:
-                            description: Key in the Secret.
+                            description: Key of the Secret that contains the value.
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -90,8 +94,7 @@ spec:
                         - name
                         type: object
                       username:
-                        description: Username known to the gateway. It may not contain
-                          a colon.
+                        description: Name of a gateway user. Must not contain a colon.
                         maxLength: 255
                         minLength: 1
                         type: string
@@ -103,15 +106,17 @@ spec:
                     - username
                     type: object
                   bearerToken:
-                    description: BearerToken credentials, with source BearerToken.
+                    description: |-
+                      Bearer token that you obtain and renew yourself. Set only with source
+                      BearerToken.
                     properties:
                       secretRef:
                         description: |-
-                          SecretRef names the key of a Secret that holds the token. A byte order mark
-                          and surrounding white space are removed.
+                          Secret key that contains the bearer token. The provider removes a byte order
+                          mark and surrounding white space.
                         properties:
                           key:
-                            description: Key in the Secret.
+                            description: Key of the Secret that contains the value.
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -128,20 +133,22 @@ spec:
                     - secretRef
                     type: object
                   oauth2:
-                    description: OAuth2 credentials, with source OAuth2ClientCredentials.
+                    description: |-
+                      OAuth2 client with which the provider obtains and renews tokens, using the
+                      client credentials grant. Set only with source OAuth2ClientCredentials.
                     properties:
                       clientID:
-                        description: ClientID registered with the authorization server.
+                        description: Client ID registered with the authorization server.
                         maxLength: 255
                         minLength: 1
                         type: string
                       clientSecretRef:
                         description: |-
-                          ClientSecretRef names the key of a Secret that holds the client secret.
-                          A byte order mark and surrounding white space are removed.
+                          Secret key that contains the client secret. The provider removes a byte order
+                          mark and surrounding white space.
                         properties:
                           key:
-                            description: Key in the Secret.
+                            description: Key of the Secret that contains the value.
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -155,7 +162,8 @@ spec:
                         - name
                         type: object
                       scopes:
-                        description: Scopes to ask for.
+                        description: Scopes to request. If unset, the token request
+                          names no scope.
                         items:
                           maxLength: 255
                           type: string
@@ -163,7 +171,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: set
                       tokenURL:
-                        description: TokenURL of the authorization server.
+                        description: |-
+                          URL of the authorization server's token endpoint, for example
+                          https://login.example.org/oauth2/token.
                         maxLength: 2048
                         type: string
                         x-kubernetes-validations:
@@ -177,7 +187,9 @@ spec:
                     - tokenURL
                     type: object
                   source:
-                    description: Source is the way to authenticate.
+                    description: |-
+                      Authentication method. Basic requires basic, BearerToken requires bearerToken,
+                      and OAuth2ClientCredentials requires oauth2. None sends no credentials.
                     enum:
                     - Basic
                     - BearerToken
@@ -199,10 +211,13 @@ spec:
                   rule: (self.source == 'OAuth2ClientCredentials') == has(self.oauth2)
               endpoint:
                 description: |-
-                  Endpoint is the URL of the gateway's management API, for example
-                  https://gateway.example.org:9090. It needs no path: the provider finds that of
-                  gateway 1.1.0 or later by itself. Behind a proxy's prefix, give the prefix followed
-                  by /api/management/v1. User, password, query and fragment are not allowed in it.
+                  URL of the gateway's management API, for example
+                  https://gateway.example.org:9090. No path is needed: the provider detects the
+                  path on gateway 1.1.0 and later. If a proxy adds a path prefix, give the prefix
+                  followed by /api/management/v1. The URL must not contain a user, password, query
+                  or fragment. If you change the endpoint to another gateway, the provider
+                  recreates existing resources there only after you set the annotation
+                  apiplatform.crossplane.io/accept-gateway to the new endpoint.
                 maxLength: 2048
                 minLength: 1
                 type: string
@@ -215,13 +230,19 @@ spec:
                   reason: FieldValueForbidden
                   rule: '!self.matches(''[?#\\s]'')'
               gateway:
-                description: Gateway describes what is behind the endpoint.
+                description: |-
+                  Optional facts about the gateway: its generation and the URL that consumers
+                  call.
                 properties:
                   generation:
                     default: Auto
                     description: |-
-                      Generation of the gateway. With Auto the provider learns it from every answer
-                      with a subscription in it, and notices an upgrade. Any other value overrides that.
+                      Which subscription features the gateway has. Legacy gateways (1.1.0 and 1.2.0)
+                      assign subscription IDs themselves and can change only a subscription's status.
+                      InPlace gateways (not yet released) accept a requested ID and can also change
+                      the plan and the token. With Auto, the provider detects the generation from
+                      every response that contains a subscription, so it notices an upgrade. Legacy
+                      and InPlace override the detection.
                     enum:
                     - Auto
                     - Legacy
@@ -229,9 +250,9 @@ spec:
                     type: string
                   invocationURL:
                     description: |-
-                      InvocationURL is the base URL under which consumers call APIs on this
-                      gateway, for example https://api.example.org. It is handed out as key `url`
-                      of a subscription's connection secret, and used for nothing else.
+                      Base URL at which consumers call APIs on this gateway, for example
+                      https://api.example.org. The provider only copies it to the key `url` of each
+                      Subscription's connection Secret. If unset, the Secrets have no `url`.
                     maxLength: 2048
                     type: string
                     x-kubernetes-validations:
@@ -242,17 +263,20 @@ spec:
                 type: object
               templateExpressions:
                 description: |-
-                  TemplateExpressions says whether RestApis may have template expressions such as
-                  {{ env "NAME" }} and {{ secret "name" }}, Allow if absent. The gateway replaces them by
-                  parts of its own environment and by any of its secrets, whoever wrote the API. With Deny
-                  a RestApi that has one is not written, and says so; what is at the gateway already stays
-                  as it is.
+                  Whether RestApis may contain template expressions such as {{ env "NAME" }} and
+                  {{ secret "name" }}. Defaults to Allow. Expressions let the author of any
+                  RestApi read the gateway's environment variables and all of its secrets. With
+                  Deny, the provider does not create or update a RestApi that contains an
+                  expression, and reports the reason in its conditions. APIs that are already on
+                  the gateway stay unchanged.
                 enum:
                 - Allow
                 - Deny
                 type: string
               timeout:
-                description: Timeout of one request, 30s if absent.
+                description: |-
+                  Timeout for one request to the gateway, as a duration from 1s to 1m. Defaults to
+                  30s.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -261,22 +285,25 @@ spec:
                   rule: self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self)
                     >= duration('1s') && duration(self) <= duration('1m')
               tls:
-                description: TLS settings for https endpoints.
+                description: |-
+                  TLS settings for an https endpoint. If unset, the provider trusts the system's
+                  CAs.
                 properties:
                   caBundle:
                     description: |-
-                      CABundle holds the certificates to trust, in PEM. For the gateway they
-                      replace the system's; for an OAuth2 token URL elsewhere they add to them.
+                      CA certificates to trust, in PEM format. For connections to the gateway, they
+                      replace the system's CAs. For an OAuth2 token URL on another host or port, they
+                      are added to the system's CAs.
                     maxLength: 1048576
                     minLength: 1
                     type: string
                   caConfigMapRef:
                     description: |-
-                      CAConfigMapRef names the key of a ConfigMap that holds the certificates to
-                      trust.
+                      ConfigMap key that contains the CA certificates to trust, in PEM format. An
+                      alternative to caBundle, with the same effect.
                     properties:
                       key:
-                        description: Key in the ConfigMap.
+                        description: Key of the ConfigMap that contains the value.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -290,11 +317,12 @@ spec:
                     - name
                     type: object
                   caSecretRef:
-                    description: CASecretRef names the key of a Secret that holds
-                      the certificates to trust.
+                    description: |-
+                      Secret key that contains the CA certificates to trust, in PEM format. An
+                      alternative to caBundle, with the same effect.
                     properties:
                       key:
-                        description: Key in the Secret.
+                        description: Key of the Secret that contains the value.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -309,8 +337,9 @@ spec:
                     type: object
                   clientCertSecretRef:
                     description: |-
-                      ClientCertSecretRef names a Secret of type kubernetes.io/tls that holds the
-                      certificate and key to present.
+                      Secret of type kubernetes.io/tls that contains the client certificate (tls.crt)
+                      and private key (tls.key) for mutual TLS. If unset, the provider presents no
+                      certificate.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -322,9 +351,10 @@ spec:
                     type: object
                   insecureSkipVerify:
                     description: |-
-                      InsecureSkipVerify accepts any certificate from the gateway's host and port;
-                      an OAuth2 token URL elsewhere is still verified. Anyone on the path can then
-                      read the credentials: for experiments only.
+                      If true, the provider accepts any certificate from the gateway's host and port.
+                      Anyone on the network path can then read the credentials, so use this only for
+                      experiments. An OAuth2 token URL on another host or port is still verified.
+                      Defaults to false.
                     type: boolean
                 type: object
                 x-kubernetes-validations:
@@ -342,7 +372,7 @@ spec:
               reason: FieldValueForbidden
               rule: '!self.endpoint.contains(''@'')'
           status:
-            description: A ProviderConfigStatus shows whether the gateway can be used.
+            description: Observed state of the connection to the gateway.
             properties:
               conditions:
                 description: Conditions of the resource.
@@ -391,23 +421,27 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               gateway:
-                description: Gateway is what is known of the gateway.
+                description: Facts that the provider has observed about the gateway.
                 properties:
                   generation:
-                    description: Generation that was declared or learnt; empty while
-                      unknown.
+                    description: |-
+                      Generation of the gateway, Legacy or InPlace, as set in spec.gateway.generation
+                      or as detected. Unset while the generation is unknown.
                     enum:
                     - Auto
                     - Legacy
                     - InPlace
                     type: string
                   id:
-                    description: ID by which the gateway names itself.
+                    description: |-
+                      ID that the gateway reports for itself. Unset until the provider has read a plan
+                      or a subscription from the gateway.
                     type: string
                   lastSeen:
                     description: |-
-                      LastSeen is when the gateway last answered: to within an hour, and exactly where a
-                      provider that runs saw it go.
+                      Time of the gateway's last response. While the gateway is reachable, the value
+                      can be up to an hour old. If the running provider loses contact with the
+                      gateway, it records the exact time of the last response.
                     format: date-time
                     type: string
                 type: object

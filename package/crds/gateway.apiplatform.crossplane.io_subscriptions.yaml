@@ -46,8 +46,10 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Subscription is an application's access to an API, under a plan and with a
-          token.
+          A Subscription gives an application access to an API, with a token and an
+          optional plan. The gateway enforces subscriptions only on APIs that have the
+          policy subscription-validation. Gateways 1.1.0 and 1.2.0 can change the status
+          of an existing subscription, but not its plan or token.
         properties:
           apiVersion:
             description: |-
@@ -67,32 +69,35 @@ spec:
           metadata:
             type: object
           spec:
-            description: A SubscriptionSpec is what a user asks for.
+            description: Desired state of the subscription.
             properties:
               adoptionPolicy:
                 default: IfUnique
                 description: |-
-                  AdoptionPolicy says what happens when the gateway refuses to create the
-                  subscription since one with this ID or token exists. IfUnique, the default,
-                  adopts the one with the asked-for ID, or else the only one the application has
-                  on the API; an in-place gateway must then also accept the token for it, which
-                  proves that it is the same. IfProven does not take the latter on a legacy
-                  gateway, which gives no such proof, unless it is the only one on the API at
-                  all. Never adopts nothing; use it where several clusters share a gateway. What
-                  this object itself created and lost sight of is always found again. It has no
-                  effect once the subscription is held.
+                  What to do if the gateway rejects the create because the ID or the token is
+                  already in use. IfUnique, the default, adopts the application's subscription to
+                  this API that has the requested ID or, failing that, the application's only
+                  subscription to this API. On an in-place gateway (not yet released), the second
+                  case requires that externalRefId is unset and that the gateway accepts the token
+                  for that subscription. Gateways 1.1.0 and 1.2.0 cannot verify the token, so on
+                  them IfProven limits the second case to an API with exactly one subscription;
+                  otherwise IfProven equals IfUnique. Never adopts nothing. Use Never if several
+                  clusters share a gateway. No policy adopts a subscription that another
+                  Subscription in this cluster owns. Under every policy, a Subscription recovers a
+                  subscription that it created itself. The field has no effect once
+                  status.deployed is true.
                 enum:
                 - IfUnique
                 - IfProven
                 - Never
                 type: string
               forProvider:
-                description: ForProvider is the subscription at the gateway.
+                description: Desired settings of the subscription on the gateway.
                 properties:
                   apiId:
                     description: |-
-                      APIID is the handle of the API that is subscribed to. It cannot be changed
-                      once the subscription exists.
+                      Handle of the API to subscribe to, which is the API's unique name on the
+                      gateway. Cannot be changed once the subscription exists.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -101,10 +106,12 @@ spec:
                         and slashes
                       rule: '!self.matches(''[\\s\\v\\p{Z}\\x{85}/]'')'
                   apiIdRef:
-                    description: APIIDRef names the RestApi that is subscribed to.
+                    description: |-
+                      Reference to the RestApi to subscribe to, which must be on the same gateway.
+                      Once the subscription exists, the reference must keep resolving to the same API.
                     properties:
                       name:
-                        description: Name of the managed resource.
+                        description: Name of the managed resource, in the same namespace.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -112,18 +119,22 @@ spec:
                     - name
                     type: object
                   apiIdSelector:
-                    description: APIIDSelector selects the RestApi that is subscribed
-                      to.
+                    description: |-
+                      Selector for the RestApi to subscribe to, in the same namespace. If several
+                      RestApis match, the provider selects the first by name and keeps it as long as
+                      it matches. Once the subscription exists, the selector must keep resolving to
+                      the same API.
                     properties:
                       matchControllerRef:
                         description: |-
-                          MatchControllerRef selects only objects that have the same controller as the
-                          selecting one: composed resources of one composite resource.
+                          If true, the selected resource must have the same controller reference as this
+                          resource, which means that one composite resource composes both. Defaults to
+                          false.
                         type: boolean
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: MatchLabels selects by labels.
+                        description: Labels that the selected resource must have.
                         maxProperties: 16
                         type: object
                     type: object
@@ -134,10 +145,11 @@ spec:
                         has(self.matchControllerRef) && self.matchControllerRef
                   applicationId:
                     description: |-
-                      ApplicationID is the application that subscribes, as the gateway's other
-                      users know it. It is compared without surrounding white space. Where an
-                      earlier policy identifies the application, the gateway admits its calls
-                      without a token. It cannot be changed once the subscription exists.
+                      ID of the subscribing application, as other clients of the gateway know it. The
+                      provider ignores surrounding white space when it compares IDs. If a policy that
+                      runs before subscription-validation identifies the application by this ID, the
+                      gateway accepts its calls without a token. Cannot be changed once the
+                      subscription exists.
                     maxLength: 255
                     type: string
                     x-kubernetes-validations:
@@ -146,8 +158,8 @@ spec:
                       rule: self.trim() == self
                   billingCustomerId:
                     description: |-
-                      BillingCustomerID is a billing system's ID of the customer. It cannot be
-                      changed once the subscription exists.
+                      ID of the customer in your billing system. Cannot be changed once the
+                      subscription exists.
                     maxLength: 255
                     type: string
                     x-kubernetes-validations:
@@ -156,8 +168,8 @@ spec:
                       rule: self.trim() == self
                   billingSubscriptionId:
                     description: |-
-                      BillingSubscriptionID is a billing system's ID of the subscription. It cannot
-                      be changed once the subscription exists.
+                      ID of the subscription in your billing system. Cannot be changed once the
+                      subscription exists.
                     maxLength: 255
                     type: string
                     x-kubernetes-validations:
@@ -166,9 +178,10 @@ spec:
                       rule: self.trim() == self
                   externalRefId:
                     description: |-
-                      ExternalRefID is the ID the subscription shall have at the gateway. It must be
-                      unique there, across all APIs. Without it the UID of this object is asked
-                      for. A legacy gateway ignores it and chooses an ID itself. It cannot be
+                      ID to request for the subscription. Must be unique across all APIs on the
+                      gateway. If unset, the provider requests the Subscription's
+                      crossplane.io/external-name annotation or, without that, the Subscription's UID.
+                      Gateways 1.1.0 and 1.2.0 ignore the request and assign their own ID. Cannot be
                       changed once the subscription exists.
                     maxLength: 64
                     minLength: 1
@@ -179,10 +192,11 @@ spec:
                       rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]*$')
                   status:
                     description: |-
-                      Status of the subscription. Only an ACTIVE one lets calls through. Absent, it
-                      is ACTIVE for a subscription that was created here, and left as it is for one
-                      that was imported. A change of status is sent even while a changed plan or
-                      token cannot be applied.
+                      Whether the gateway accepts calls under this subscription. ACTIVE allows calls.
+                      INACTIVE and REVOKED both block calls, and both can be changed back to ACTIVE.
+                      If unset, an imported subscription keeps its status and any other subscription
+                      is ACTIVE. Every gateway version can change the status. The provider applies a
+                      status change even while a plan or token change is failing.
                     enum:
                     - ACTIVE
                     - INACTIVE
@@ -190,9 +204,10 @@ spec:
                     type: string
                   subscriptionPlanId:
                     description: |-
-                      SubscriptionPlanID is the gateway's ID of the plan. The plan must exist, be
-                      ACTIVE, and be one of the API's plans where the API names any. Without any
-                      plan there is no limit.
+                      ID of the plan on the gateway. The plan must exist and be ACTIVE. If the API
+                      lists plans, the plan must be one of them. A subscription that sets none of the
+                      four plan fields has no rate limit. Gateways 1.1.0 and 1.2.0 cannot change the
+                      plan of an existing subscription.
                     maxLength: 128
                     minLength: 1
                     type: string
@@ -202,11 +217,13 @@ spec:
                       rule: '!self.matches(''[\\s\\v\\p{Z}\\x{85}]'')'
                   subscriptionPlanIdRef:
                     description: |-
-                      SubscriptionPlanIDRef names the SubscriptionPlan. Changing it changes the
-                      plan; removing it removes the plan.
+                      Reference to the SubscriptionPlan to use, which must be on the same gateway.
+                      Changing the reference changes the subscription's plan, and removing it removes
+                      the plan. Gateways 1.1.0 and 1.2.0 cannot change or remove the plan of an
+                      existing subscription.
                     properties:
                       name:
-                        description: Name of the managed resource.
+                        description: Name of the managed resource, in the same namespace.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -214,17 +231,22 @@ spec:
                     - name
                     type: object
                   subscriptionPlanIdSelector:
-                    description: SubscriptionPlanIDSelector selects the SubscriptionPlan.
+                    description: |-
+                      Selector for the SubscriptionPlan to use, in the same namespace. If several
+                      plans match, the provider selects the first by name and keeps it as long as it
+                      matches. Gateways 1.1.0 and 1.2.0 cannot change the plan of an existing
+                      subscription.
                     properties:
                       matchControllerRef:
                         description: |-
-                          MatchControllerRef selects only objects that have the same controller as the
-                          selecting one: composed resources of one composite resource.
+                          If true, the selected resource must have the same controller reference as this
+                          resource, which means that one composite resource composes both. Defaults to
+                          false.
                         type: boolean
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: MatchLabels selects by labels.
+                        description: Labels that the selected resource must have.
                         maxProperties: 16
                         type: object
                     type: object
@@ -235,8 +257,9 @@ spec:
                         has(self.matchControllerRef) && self.matchControllerRef
                   subscriptionPlanName:
                     description: |-
-                      SubscriptionPlanName is the name a plan has at the gateway, for plans that
-                      are not managed here.
+                      Name of the plan on the gateway. Use this field for a plan that has no
+                      SubscriptionPlan in this namespace. Gateways 1.1.0 and 1.2.0 cannot change the
+                      plan of an existing subscription.
                     maxLength: 255
                     minLength: 1
                     type: string
@@ -246,13 +269,15 @@ spec:
                       rule: self.trim() == self
                   subscriptionTokenSecretRef:
                     description: |-
-                      SubscriptionTokenSecretRef names the Secret that holds the token consumers
-                      send. Editing the Secret rotates the token. Surrounding white space is
-                      trimmed, as the gateway does. Without it a token is generated and written to
-                      the Secret that writeConnectionSecretToRef names.
+                      Secret that contains the token that API consumers send. White space around the
+                      token is ignored. Editing the Secret rotates the token, except on gateways 1.1.0
+                      and 1.2.0, where the old token stays valid. If unset, the provider generates a
+                      token and writes it to the Secret named in spec.writeConnectionSecretToRef. If
+                      unset on an imported subscription, the subscription keeps its token.
                     properties:
                       key:
-                        description: Key in the Secret, `token` if absent.
+                        description: Key of the Secret that contains the token. Defaults
+                          to `token`.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -261,7 +286,7 @@ spec:
                             hyphens, underscores and dots'
                           rule: self.matches('^[-._a-zA-Z0-9]+$')
                       name:
-                        description: Name of the Secret.
+                        description: Name of the Secret, in the same namespace.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -352,80 +377,85 @@ spec:
                 || (has(self.managementPolicies) && !('*' in self.managementPolicies)
                 && !('Create' in self.managementPolicies))
           status:
-            description: A SubscriptionStatus is what is known of a subscription.
+            description: Observed state of the subscription.
             properties:
               atProvider:
-                description: AtProvider is the subscription as the gateway reports
-                  it.
+                description: State of the subscription as observed on the gateway.
                 properties:
                   apiId:
-                    description: 'APIID is the handle of the API: as written, or what
-                      a reference led to.'
+                    description: |-
+                      Handle of the subscribed API, taken from spec.forProvider.apiId or resolved from
+                      the reference or selector.
                     type: string
                   apiInternalId:
-                    description: APIInternalID is the gateway's own ID of the API.
+                    description: Internal ID that the gateway assigned to the API.
                     type: string
                   applicationId:
-                    description: ApplicationID that subscribes.
+                    description: Application ID of the subscription on the gateway.
                     type: string
                   billingCustomerId:
-                    description: BillingCustomerID the gateway reports.
+                    description: Billing customer ID of the subscription on the gateway.
                     type: string
                   billingSubscriptionId:
-                    description: BillingSubscriptionID the gateway reports.
+                    description: Billing subscription ID of the subscription on the
+                      gateway.
                     type: string
                   createdAt:
-                    description: CreatedAt is when the gateway says it was created.
+                    description: Time when the subscription was created on the gateway.
                     format: date-time
                     type: string
                   creationStamp:
                     description: |-
-                      CreationStamp is createdAt to the microsecond. It tells this subscription from any
-                      other one, and whoever knows it has seen it.
+                      Creation time with microsecond precision. The provider uses it to distinguish
+                      this subscription from any other, and as proof that this resource has observed
+                      the subscription.
                     format: date-time
                     type: string
                   endpoint:
-                    description: Endpoint of the management API this was read from.
+                    description: Management API endpoint of the gateway that has the
+                      subscription.
                     type: string
                   externalRefId:
-                    description: ExternalRefID the gateway reports; legacy gateways
-                      report none.
+                    description: |-
+                      External reference ID that the gateway reports. Gateways 1.1.0 and 1.2.0 report
+                      none.
                     type: string
                   gatewayId:
-                    description: GatewayID by which the gateway names itself.
+                    description: ID that the gateway reports for itself.
                     type: string
                   handledRotation:
                     description: |-
-                      HandledRotation is the value of the annotation rotate-token that was last
-                      acted on.
+                      Last value of the annotation gateway.apiplatform.crossplane.io/rotate-token that
+                      the provider handled.
                     type: string
                   id:
-                    description: ID at the gateway.
+                    description: ID of the subscription on the gateway.
                     type: string
                   ignoredUpdate:
                     description: |-
-                      IgnoredUpdate is the change of plan or token that a legacy gateway accepted last,
-                      and did not carry out. It is not sent again.
+                      Last plan or token change that the gateway acknowledged but did not apply, as
+                      gateways 1.1.0 and 1.2.0 do. The provider does not send this change again.
                     properties:
                       observedGeneration:
-                        description: ObservedGeneration is the generation of the spec
-                          that asked for it.
+                        description: Value of metadata.generation when the change
+                          was sent.
                         format: int64
                         type: integer
                       subscriptionPlanId:
-                        description: SubscriptionPlanID that was sent, empty for no
+                        description: Plan ID that the provider sent. Empty means no
                           plan.
                         type: string
                       token:
                         description: |-
-                          Token is the version of the Secret whose token was sent, if that was another one
-                          than before.
+                          Version of the Secret whose token the provider sent. Set only if the token had
+                          changed.
                         properties:
                           key:
-                            description: Key in the Secret.
+                            description: Key of the Secret that contained the token.
                             type: string
                           resourceVersion:
-                            description: ResourceVersion of the Secret.
+                            description: Resource version of the Secret when the provider
+                              read the token.
                             type: string
                           uid:
                             description: UID of the Secret.
@@ -433,29 +463,36 @@ spec:
                         type: object
                     type: object
                   origin:
-                    description: Origin tells whether it was created, adopted or imported.
+                    description: |-
+                      How this resource came to own the subscription: Created, Adopted (under
+                      spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+                      annotation).
                     type: string
                   status:
-                    description: Status in force, as the gateway spells it.
+                    description: Status of the subscription, exactly as the gateway
+                      reports it.
                     type: string
                   subscriptionPlanId:
-                    description: SubscriptionPlanID is the gateway's ID of the plan
-                      in force.
+                    description: |-
+                      ID of the subscription's plan on the gateway. Unset if the subscription has no
+                      plan.
                     type: string
                   subscriptionPlanName:
-                    description: SubscriptionPlanName is the name of the plan in force,
-                      where it is known.
+                    description: |-
+                      Name of the subscription's plan on the gateway. Set only if the plan has a
+                      SubscriptionPlan in this namespace or the spec gives the plan by name.
                     type: string
                   token:
                     description: |-
-                      Token is the version of the Secret whose token was last applied. The token
-                      itself is kept nowhere, nor is a hash of it.
+                      Version of the Secret whose token the provider last applied. Status never
+                      contains the token or a hash of it.
                     properties:
                       key:
-                        description: Key in the Secret.
+                        description: Key of the Secret that contained the token.
                         type: string
                       resourceVersion:
-                        description: ResourceVersion of the Secret.
+                        description: Resource version of the Secret when the provider
+                          read the token.
                         type: string
                       uid:
                         description: UID of the Secret.
@@ -463,8 +500,9 @@ spec:
                     type: object
                   updatedAt:
                     description: |-
-                      UpdatedAt is the change stamp last seen at the gateway. It stays as it is
-                      while a write that may have replaced the token is yet to be answered.
+                      Last update time of the subscription that the provider observed on the gateway.
+                      The value does not advance while the outcome of an update that may have replaced
+                      the token is unknown.
                     format: date-time
                     type: string
                 type: object
@@ -516,37 +554,45 @@ spec:
                 x-kubernetes-list-type: map
               connectionSecretName:
                 description: |-
-                  ConnectionSecretName is the name of the connection Secret that this object wrote. Should
-                  that be deleted, no other Subscription gets the name while this one is deployed and asks for it.
+                  Name of the connection Secret that this resource wrote. If the Secret is
+                  deleted, the name stays reserved for this Subscription as long as it is deployed
+                  and spec.writeConnectionSecretToRef names the Secret.
                 type: string
               createAttempt:
                 description: |-
-                  CreateAttempt vouches for the annotation create-attempt as long as a create is not
-                  answered.
+                  Record of a pending create request, for the provider's own use. Present until
+                  the outcome of the request is known. It confirms the create-attempt annotation,
+                  which users can edit.
                 properties:
                   apiId:
                     description: |-
-                      APIID and ApplicationID that are asked for. They are there where the gateway may
-                      choose another ID, so that these tell what was created.
+                      Handle of the API in the create request for a subscription. Set if the gateway
+                      may assign its own ID. The provider then finds the new subscription by API and
+                      application.
                     type: string
                   applicationId:
+                    description: |-
+                      Application ID in the create request for a subscription. Set together with
+                      apiId.
                     type: string
                   endpoint:
-                    description: Endpoint that is asked.
+                    description: Endpoint of the gateway that the create request is
+                      sent to.
                     type: string
                   id:
-                    description: ID, or name if that is what is unique, that is asked
-                      for, if nothing had it before.
+                    description: |-
+                      Requested ID, or the requested name if the gateway identifies the object by
+                      name. Set only if the ID or name was free before the request.
                     type: string
                   record:
                     description: |-
-                      Record is the annotation create-attempt, so that it is known what was asked for should
-                      somebody take that away before it is answered.
+                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
+                      provider uses the copy if the annotation is removed while the create is pending.
                     type: string
                   time:
                     description: |-
-                      Time at which the create was about to be sent, for the last time. What was created
-                      at any other time was not created by it.
+                      Time just before the create request was last sent. The provider accepts only an
+                      object created within ten minutes of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
@@ -554,8 +600,9 @@ spec:
                 type: object
               deployed:
                 description: |-
-                  Deployed is true once the subscription is held at the gateway. From then on
-                  externalRefId, apiId, applicationId and the billing IDs cannot be changed.
+                  True once the subscription exists on the gateway and this resource owns it. From
+                  then on, externalRefId, the API, applicationId and the billing IDs cannot be
+                  changed.
                 type: boolean
               lastHandledReconcileAt:
                 description: |-
@@ -573,8 +620,8 @@ spec:
                 type: integer
               refusedId:
                 description: |-
-                  RefusedID is the ID of a subscription that is recorded in an annotation, and that
-                  another managed resource holds.
+                  ID of a subscription that this resource's annotations name but another
+                  Subscription owns.
                 type: string
             type: object
         required:

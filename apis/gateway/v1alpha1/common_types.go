@@ -89,57 +89,63 @@ const (
 	OriginImported Origin = "Imported"
 )
 
-// A CreateAttempt is what status says of a create, from before it is sent until what it
-// created was seen. Users can write the annotation that records what is asked for, but
-// not status: a record that it does not vouch for counts for nothing against others.
+// A CreateAttempt records a pending create in status, from before the request is
+// sent until the provider observes its result. Users can edit the create-attempt
+// annotation but not status, so an annotation that status does not confirm gives
+// no priority over other resources.
 type CreateAttempt struct {
-	// Endpoint that is asked.
+	// Endpoint of the gateway that the create request is sent to.
 	Endpoint string `json:"endpoint"`
 
-	// Record is the annotation create-attempt, so that it is known what was asked for should
-	// somebody take that away before it is answered.
+	// Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
+	// provider uses the copy if the annotation is removed while the create is pending.
 	// +optional
 	Record string `json:"record,omitempty"`
 
-	// ID, or name if that is what is unique, that is asked for, if nothing had it before.
+	// Requested ID, or the requested name if the gateway identifies the object by
+	// name. Set only if the ID or name was free before the request.
 	// +optional
 	ID string `json:"id,omitempty"`
 
-	// APIID and ApplicationID that are asked for. They are there where the gateway may
-	// choose another ID, so that these tell what was created.
+	// Handle of the API in the create request for a subscription. Set if the gateway
+	// may assign its own ID. The provider then finds the new subscription by API and
+	// application.
 	// +optional
 	APIID string `json:"apiId,omitempty"`
+	// Application ID in the create request for a subscription. Set together with
+	// apiId.
 	// +optional
 	ApplicationID string `json:"applicationId,omitempty"`
 
-	// Time at which the create was about to be sent, for the last time. What was created
-	// at any other time was not created by it.
+	// Time just before the create request was last sent. The provider accepts only an
+	// object created within ten minutes of this time as the result of the request.
 	// +optional
 	Time *metav1.Time `json:"time,omitempty"`
 }
 
-// A Reference names a managed resource in the same namespace. It is followed on
-// every reconcile: when the object it names is replaced, or the name changes,
-// what it leads to changes too.
+// A Reference names a managed resource in the same namespace. The provider
+// resolves the reference on every reconcile, so it follows a changed name or a
+// replaced resource.
 type Reference struct {
-	// Name of the managed resource.
+	// Name of the managed resource, in the same namespace.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 }
 
-// A Selector chooses a managed resource in the same namespace. Of several that
-// match, the one with the lowest name is chosen. A choice is kept for as long as
-// the chosen object exists and matches.
+// A Selector selects a managed resource in the same namespace. If several
+// resources match, the provider selects the first by name. The selection stays as
+// long as the selected resource exists and matches.
 // +kubebuilder:validation:XValidation:rule="has(self.matchLabels) && size(self.matchLabels) > 0 || has(self.matchControllerRef) && self.matchControllerRef",message="a selector must give matchLabels or set matchControllerRef; an empty one would match everything"
 type Selector struct {
-	// MatchLabels selects by labels.
+	// Labels that the selected resource must have.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=16
 	MatchLabels map[string]string `json:"matchLabels,omitempty"`
 
-	// MatchControllerRef selects only objects that have the same controller as the
-	// selecting one: composed resources of one composite resource.
+	// If true, the selected resource must have the same controller reference as this
+	// resource, which means that one composite resource composes both. Defaults to
+	// false.
 	// +optional
 	MatchControllerRef *bool `json:"matchControllerRef,omitempty"`
 }

@@ -24,8 +24,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// A RestApiAdoptionPolicy says what happens when the gateway already has an API
-// under the handle asked for.
+// A RestApiAdoptionPolicy decides what happens when the gateway already has an API
+// with the requested handle.
 // +kubebuilder:validation:Enum=Never;Takeover
 type RestApiAdoptionPolicy string //nolint:revive // Named as the gateway names it.
 
@@ -65,64 +65,66 @@ type PathMatchType string
 // +kubebuilder:validation:Enum=Exact;RegularExpression
 type HeaderMatchType string
 
-// A TimeoutDuration is a number and one unit, for example 500ms, 15s, 1.5m or
-// 1h; or a template expression.
+// A TimeoutDuration is a number followed by one unit (ms, s, m or h), for example
+// 500ms or 1.5m, or a template expression.
 // +kubebuilder:validation:MaxLength=256
 // +kubebuilder:validation:Pattern=`^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$`
 type TimeoutDuration string
 
-// A PlanName is the name of a subscription plan at the gateway.
+// A PlanName is the name of a subscription plan on the gateway.
 // +kubebuilder:validation:MinLength=1
 // +kubebuilder:validation:MaxLength=255
 type PlanName string
 
-// An Upstream is where requests go: a URL, or an upstream definition.
+// An Upstream is a backend, given as a URL or as the name of an upstream
+// definition.
 // +kubebuilder:validation:XValidation:rule="has(self.url) != has(self.ref)",message="exactly one of url and ref must be given"
 type Upstream struct {
 	// URL of the backend, http or https, with an optional base path, for example
-	// http://books.default.svc:8080/v2. It may hold template expressions, which
-	// the gateway evaluates.
+	// http://books.default.svc:8080/v2. May contain template expressions, which the
+	// gateway evaluates. Set either url or ref.
 	// +optional
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([hH][tT][tT][pP][sS]?://[^\s/?#]+\S*|.*\{\{.+\}\}.*)$')`,message="url must begin with http:// or https:// and name a host, for example http://books.example.org:8080"
 	URL *string `json:"url,omitempty"`
 
-	// Ref is the name of one of upstreamDefinitions.
+	// Name of an entry in upstreamDefinitions. All requests go to the first URL of
+	// that entry. Set either url or ref.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=100
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z0-9\-_]+$`
 	Ref *string `json:"ref,omitempty"`
 
-	// HostRewrite says what happens to the Host header. With auto it becomes the
-	// backend's host name, with manual it is left alone. Left out, the gateway
-	// takes auto.
+	// How the gateway treats the Host header: auto replaces the header with the
+	// backend's host name, and manual leaves it unchanged. If unset, the gateway uses
+	// auto.
 	// +optional
 	HostRewrite *HostRewrite `json:"hostRewrite,omitempty"`
 }
 
 // RestApiUpstreams are the backends of an API.
 type RestApiUpstreams struct { //nolint:revive // Named as the gateway names it.
-	// Main is the backend of production traffic.
+	// Backend for production traffic.
 	Main Upstream `json:"main"`
 
-	// Sandbox is the backend of sandbox traffic. Without it there is none.
+	// Backend for sandbox traffic. If unset, the API has no sandbox backend.
 	// +optional
 	Sandbox *Upstream `json:"sandbox,omitempty"`
 }
 
-// An UpstreamTarget is one address of an upstream definition.
+// An UpstreamTarget is one address of a backend.
 type UpstreamTarget struct {
-	// URL of the backend, http or https, host and port only: the base path is
-	// given by basePath of the definition. It may hold template expressions.
+	// URL of the backend, http or https, with host and port but no path. Put the path
+	// in the definition's basePath. May contain template expressions.
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^([hH][tT][tT][pP][sS]?://[^\s/?#]+/?|.*\{\{.+\}\}.*)$`
 	URL string `json:"url"`
 
-	// Weight of this target among the others, 0 to 100. It counts only where a
-	// policy picks the upstream definition, and a target of weight 0 still gets
-	// requests. An upstream that names the definition in ref sends all requests to
-	// the first target.
+	// Share of requests for this URL relative to the other URLs, from 0 to 100.
+	// Weights apply only when a policy selects the upstream definition, and a URL with
+	// weight 0 still receives requests. upstream.main.ref and upstream.sandbox.ref
+	// ignore weights and send all requests to the first URL.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
@@ -131,33 +133,36 @@ type UpstreamTarget struct {
 
 // An UpstreamTimeout limits how long a backend may take.
 type UpstreamTimeout struct {
-	// Connect is how long a connection may take to be made, for example 5s. It
-	// must be more than zero. Left out, the gateway's own limit holds.
+	// Maximum time to open a connection to the backend, as a number with the unit ms,
+	// s, m or h, for example 5s. Must be greater than zero. If unset, the gateway's
+	// default applies.
 	// +optional
 	Connect *TimeoutDuration `json:"connect,omitempty"`
 }
 
-// An UpstreamDefinition is a backend that upstreams and policies refer to by
-// name.
+// An UpstreamDefinition is a named backend that upstreams and policies can refer
+// to.
 type UpstreamDefinition struct {
-	// Name of the definition: letters, digits, hyphens and underscores.
+	// Name by which upstreams and policies refer to this backend. May contain letters,
+	// digits, hyphens and underscores.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=100
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z0-9\-_]+$`
 	Name string `json:"name"`
 
-	// BasePath is put before the path of every request, for example /api/v2. It
-	// starts with a slash and does not end with one. Left out, it is the root.
+	// Prefix that the gateway adds to the path of every request to this backend, for
+	// example /api/v2. Must start with a slash and must not end with one. If unset, no
+	// prefix is added.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^(/[a-zA-Z0-9\-._~!$&'()*+,;=:@%/]*[^/]|.*\{\{.+\}\}.*)$`
 	BasePath *string `json:"basePath,omitempty"`
 
-	// Timeout limits how long this backend may take.
+	// Timeouts for this backend. If unset, the gateway's defaults apply.
 	// +optional
 	Timeout *UpstreamTimeout `json:"timeout,omitempty"`
 
-	// Upstreams are the addresses of this backend, all http or all https.
+	// Addresses of this backend. The URLs must be all http or all https.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=atomic
@@ -166,18 +171,18 @@ type UpstreamDefinition struct {
 
 // VirtualHosts are the host names under which an API is served.
 type VirtualHosts struct {
-	// Main is one or more host names for production traffic, separated by
-	// semicolons, for example api.example.com;*.example.org. The first one is the
-	// primary one; * stands for any, and _gateway_default_ alone for the
-	// gateway's default host.
+	// Host names for production traffic, separated by semicolons, for example
+	// api.example.com;*.example.org. The first name is the primary host, and * is a
+	// wildcard. The value _gateway_default_, used alone, means the gateway's default
+	// host. Gateway 1.1.0 supports only one host name.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$`
 	Main string `json:"main"`
 
-	// Sandbox is the host name under which upstream.sandbox is served. It must
-	// differ from those in main. Left out or _gateway_default_, it is the gateway's
-	// default, usually sandbox-*.
+	// Host name for traffic to upstream.sandbox. Must differ from every host name in
+	// main. If unset or _gateway_default_, the gateway uses its default sandbox host,
+	// usually sandbox-*.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
@@ -187,42 +192,44 @@ type VirtualHosts struct {
 
 // A Resilience limits how long a request may take.
 type Resilience struct {
-	// Timeout is how long the whole request may take, for example 15s; 0s means
-	// no limit. Left out, the gateway's own limit holds.
+	// Maximum duration of a whole request, as a number with the unit ms, s, m or h,
+	// for example 15s. 0s means no limit. If unset, the gateway's default applies.
 	// +optional
 	Timeout *TimeoutDuration `json:"timeout,omitempty"`
 
-	// IdleTimeout is how long a request may be without traffic, for example 30s;
-	// 0s means no limit. Left out, the gateway's own limit holds.
+	// Maximum time that a request may go without traffic, as a number with the unit
+	// ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
+	// default applies.
 	// +optional
 	IdleTimeout *TimeoutDuration `json:"idleTimeout,omitempty"`
 }
 
-// A Policy acts on requests or responses.
+// A Policy is a processing step that the gateway applies to requests or responses.
 type Policy struct {
-	// Name of a policy that the gateway's image has, for example set-headers.
+	// Name of the policy, for example set-headers. The gateway's image must include
+	// the policy.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	Name string `json:"name"`
 
-	// Version of the policy, the major version alone, for example v1. Left out,
-	// the gateway takes the latest one its image has.
+	// Major version of the policy, for example v1. If unset, the gateway uses the
+	// latest version in its image.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^v\d+$`
 	Version *string `json:"version,omitempty"`
 
-	// ExecutionCondition is an expression that says for which requests the policy
-	// acts, for example request.metadata[authenticated] != true. Left out, it
-	// acts on all.
+	// Expression that selects the requests the policy applies to, for example
+	// request.metadata[authenticated] != true. If unset, the policy applies to all
+	// requests.
 	// +optional
 	// +kubebuilder:validation:MaxLength=4096
 	ExecutionCondition *string `json:"executionCondition,omitempty"`
 
-	// Params of the policy. What is allowed depends on the policy; the gateway
-	// checks it and its complaint is shown in the condition Applied. Texts may
-	// hold template expressions such as {{ secret "name" }}, which keep secrets
-	// out of this object, unless the configuration denies them.
+	// Parameters of the policy. Each policy defines its own. The gateway validates
+	// them, and its errors appear in the Applied condition. To keep secrets out of the
+	// manifest, use template expressions such as {{ secret "name" }} in strings,
+	// unless the provider config sets templateExpressions to Deny.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Params *runtime.RawExtension `json:"params,omitempty"`
@@ -230,91 +237,93 @@ type Policy struct {
 
 // A PathMatch says which paths an operation matches.
 type PathMatch struct {
-	// Value of the path, with optional parameters, for example /books/{id}.
+	// Path to match, with optional parameters, for example /books/{id}.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$`
 	Value string `json:"value"`
 
-	// Type of the match: the path itself, or everything below it. Left out, the
-	// gateway takes Exact.
+	// Exact matches only the path itself. PathPrefix also matches every path below it.
+	// If unset, the gateway uses Exact.
 	// +optional
 	Type *PathMatchType `json:"type,omitempty"`
 }
 
-// A HeaderMatch says which value of a header an operation matches.
+// A HeaderMatch is a header that a request must have to match an operation.
 type HeaderMatch struct {
-	// Name of the header, in any letter case.
+	// Name of the header. Case-insensitive.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:Pattern="^[a-zA-Z0-9!#$%&'*+\\-.^_`|~]+$"
 	Name string `json:"name"`
 
-	// Value of the header, or a regular expression for it.
+	// Value that the header must have, or a regular expression if type is
+	// RegularExpression.
 	// +kubebuilder:validation:MaxLength=4096
 	Value string `json:"value"`
 
-	// Type of the match. Left out, the gateway takes Exact.
+	// Whether value is an exact string or a regular expression. If unset, the gateway
+	// uses Exact.
 	// +optional
 	Type *HeaderMatchType `json:"type,omitempty"`
 }
 
 // An OperationMatch says which requests an operation is about, headers included.
 type OperationMatch struct {
-	// Method of the requests.
+	// HTTP method to match.
 	Method HTTPMethod `json:"method"`
 
-	// Path of the requests.
+	// Request path to match.
 	Path PathMatch `json:"path"`
 
-	// Headers that the requests must all have.
+	// Headers to match. A request must match all of them. If unset, headers are not
+	// checked.
 	// +optional
 	// +kubebuilder:validation:MaxItems=32
 	// +listType=atomic
 	Headers []HeaderMatch `json:"headers,omitempty"`
 }
 
-// An Operation is a route of an API.
+// An Operation is one route of an API.
 // +kubebuilder:validation:XValidation:rule="has(self.match) ? !has(self.method) && !has(self.path) : has(self.method) && has(self.path)",message="an operation is given either by method and path, or by match"
 type Operation struct {
-	// Method of the requests.
+	// HTTP method of the operation. Set either method and path, or match.
 	// +optional
 	Method *HTTPMethod `json:"method,omitempty"`
 
-	// Path of the requests below the context, with optional parameters, for
-	// example /books/{id}.
+	// Path of the operation relative to the API's context, with optional parameters,
+	// for example /books/{id}. Set either method and path, or match.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$`
 	Path *string `json:"path,omitempty"`
 
-	// Match is the long form of method and path: it can also match a path's
-	// beginning, and headers.
+	// Alternative to method and path that can also match a path prefix and headers.
+	// Gateway 1.1.0 does not support this field.
 	// +optional
 	Match *OperationMatch `json:"match,omitempty"`
 
-	// Policies of this operation, beside those of the API, in their order.
+	// Policies for this operation, applied in list order, in addition to the API's
+	// policies.
 	// +optional
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=atomic
 	Policies []Policy `json:"policies,omitempty"`
 
-	// Resilience of this operation, instead of that of the API.
+	// Timeouts for this operation. If unset, the API's resilience applies. Gateway
+	// 1.1.0 does not support this field.
 	// +optional
 	Resilience *Resilience `json:"resilience,omitempty"`
 }
 
-// RestApiParameters are what is asked of the gateway. They are the whole API:
-// what is left out is not there, also when an existing API is taken over.
-//
-// Texts may hold template expressions such as {{ secret "name" }} or
-// {{ env "NAME" }}, which the gateway evaluates, unless the configuration denies them.
+// RestApiParameters are the complete definition of an API on the gateway.
 // +kubebuilder:validation:XValidation:rule="!has(self.upstream.main.ref) || (has(self.upstreamDefinitions) && self.upstreamDefinitions.exists(d, d.name == self.upstream.main.ref))",message="upstream.main.ref must be the name of one of upstreamDefinitions"
 // +kubebuilder:validation:XValidation:rule="!has(self.upstream.sandbox) || !has(self.upstream.sandbox.ref) || (has(self.upstreamDefinitions) && self.upstreamDefinitions.exists(d, d.name == self.upstream.sandbox.ref))",message="upstream.sandbox.ref must be the name of one of upstreamDefinitions"
 type RestApiParameters struct { //nolint:revive // Named as the gateway names it.
-	// DisplayName of the API: letters, digits, spaces, hyphens, underscores and
-	// dots, at most 100. Together with version it is unique on the gateway.
+	// Display name of the API: at most 100 letters, digits, spaces, hyphens,
+	// underscores and dots. The combination of displayName and version must be unique
+	// on the gateway.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')`,message="displayName must be 1 to 100 letters, digits, spaces, hyphens, underscores and dots"
@@ -326,80 +335,84 @@ type RestApiParameters struct { //nolint:revive // Named as the gateway names it
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')`,message="version must look like v1, v1.0 or 1.0.1"
 	Version string `json:"version"`
 
-	// Context is the path under which all operations are served, for example
-	// /books or /books/$version, where $version stands for the version. It starts
-	// with a slash and does not end with one, at most 200 characters. The gateway
-	// does not mind two APIs with the same context; which of them answers is then
-	// not defined.
+	// Base path of all operations, for example /books or /books/$version. The gateway
+	// replaces $version with the API's version. The path has at most 200 characters,
+	// starts with a slash and, unless it is the root, does not end with one. The
+	// gateway accepts two APIs with the same context, and it is then undefined which
+	// API serves a request.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')`,message="context must begin with a slash, not end with one unless it is the root, and have at most 200 characters, for example /books"
 	Context string `json:"context"`
 
-	// UpstreamDefinitions are backends that upstream and policies refer to by
-	// name.
+	// Named backends that upstream and policies can refer to.
 	// +optional
 	// +kubebuilder:validation:MaxItems=100
 	// +listType=map
 	// +listMapKey=name
 	UpstreamDefinitions []UpstreamDefinition `json:"upstreamDefinitions,omitempty"`
 
-	// Upstream is where requests go.
+	// Backends that the gateway forwards requests to.
 	Upstream RestApiUpstreams `json:"upstream"`
 
-	// Vhosts are the host names under which the API is served. Left out, it is
-	// served under the gateway's default host names.
+	// Host names that the API is served on. If unset, the gateway uses its default
+	// host names.
 	// +optional
 	Vhosts *VirtualHosts `json:"vhosts,omitempty"`
 
-	// SubscriptionPlans are the names of the plans that subscriptions to this API
-	// may use; with subscriptionPlanRefs they make one list. An empty list allows
-	// every plan. The gateway does not check that a plan of the name exists.
+	// Plans that subscriptions to this API may use, by their names on the gateway. The
+	// provider merges this list with subscriptionPlanRefs. If both lists are empty,
+	// every plan is allowed. The gateway does not check that the named plans exist.
 	// +optional
 	// +kubebuilder:validation:MaxItems=100
 	// +listType=set
 	SubscriptionPlans []PlanName `json:"subscriptionPlans,omitempty"`
 
-	// SubscriptionPlanRefs name SubscriptionPlans that subscriptions to this API
-	// may use. The API is not created before all of them are deployed, since with
-	// fewer names it could allow more plans than it should.
+	// SubscriptionPlans in the same namespace that subscriptions to this API may use.
+	// The provider creates the API only after all of these plans exist on the gateway,
+	// because an API with an empty plan list would allow every plan.
 	// +optional
 	// +kubebuilder:validation:MaxItems=100
 	// +listType=atomic
 	SubscriptionPlanRefs []Reference `json:"subscriptionPlanRefs,omitempty"`
 
-	// Policies that act on all operations, in their order.
+	// Policies for all operations, applied in list order. The gateway checks
+	// subscription tokens and rate limits only if the API or the operation has the
+	// policy subscription-validation.
 	// +optional
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=atomic
 	Policies []Policy `json:"policies,omitempty"`
 
-	// Resilience of all operations that have none of their own.
+	// Timeouts for operations that do not set their own. If unset, the gateway's
+	// defaults apply. Gateway 1.1.0 does not support this field.
 	// +optional
 	Resilience *Resilience `json:"resilience,omitempty"`
 
-	// Operations are the routes of the API, in their order.
+	// Routes of the API. The provider preserves their order.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=2000
 	// +listType=atomic
 	Operations []Operation `json:"operations"`
 
-	// DeploymentState undeployed takes the API off the router but keeps it, its
-	// subscriptions and its keys. Left out, it is deployed.
+	// Whether the gateway serves the API. With undeployed, the gateway stops routing
+	// requests but keeps the API, its subscriptions and its API keys. If unset, the
+	// API is deployed.
 	// +optional
 	DeploymentState *DeploymentState `json:"deploymentState,omitempty"`
 
-	// Labels of the API at the gateway. Labels of this object are not sent.
+	// Labels to set on the API on the gateway. The provider does not send
+	// metadata.labels.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=64
 	// +kubebuilder:validation:XValidation:rule="self.all(k, k != '' && !k.matches('[ \\t\\n\\f\\r]'))",message="a label's key must not be empty or contain white space"
 	Labels map[string]string `json:"labels,omitempty"`
 
-	// Annotations of the API at the gateway. Annotations of this object are not
-	// sent. Two keys are refused: apiplatform.crossplane.io/owner, in which the
-	// provider marks what it owns, and
-	// gateway.api-platform.wso2.com/artifact-id, with which a create could
-	// overwrite another API.
+	// Annotations to set on the API on the gateway. The provider does not send
+	// metadata.annotations. Two keys are rejected: apiplatform.crossplane.io/owner, in
+	// which the provider records the API's owner, and
+	// gateway.api-platform.wso2.com/artifact-id, which could make a create overwrite
+	// another API.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=64
 	// +kubebuilder:validation:XValidation:rule="!('apiplatform.crossplane.io/owner' in self)",message="the annotation apiplatform.crossplane.io/owner is set by the provider"
@@ -407,93 +420,103 @@ type RestApiParameters struct { //nolint:revive // Named as the gateway names it
 	Annotations map[string]string `json:"annotations,omitempty"`
 }
 
-// RestApiObservation is what the gateway says about the API.
+// RestApiObservation is the state of an API as observed on the gateway.
 type RestApiObservation struct { //nolint:revive // Named as the gateway names it.
-	// ID is the handle of the API.
+	// Handle of the API, which is its unique name on the gateway.
 	// +optional
 	ID string `json:"id,omitempty"`
-	// DisplayName at the gateway.
+	// Display name of the API on the gateway.
 	// +optional
 	DisplayName string `json:"displayName,omitempty"`
-	// Version at the gateway.
+	// Version of the API on the gateway.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// Context at the gateway, with $version replaced.
+	// Base path of the API on the gateway, with $version replaced by the version.
 	// +optional
 	Context string `json:"context,omitempty"`
-	// State is deployed or undeployed. It is what the gateway was asked for; it
-	// reaches the router some seconds later.
+	// Deployment state that the gateway has stored: deployed or undeployed. The
+	// gateway's routers apply a change a few seconds later.
 	// +optional
 	State string `json:"state,omitempty"`
-	// SubscriptionPlans are the names of the plans the gateway has for this API.
+	// Names of the plans that the API offers on the gateway.
 	// +optional
 	// +listType=atomic
 	SubscriptionPlans []string `json:"subscriptionPlans,omitempty"`
-	// GatewayID is how the gateway calls itself, where that is known.
+	// ID that the gateway reports for itself. Unset until the provider has read a plan
+	// or a subscription from the gateway.
 	// +optional
 	GatewayID string `json:"gatewayId,omitempty"`
-	// Endpoint of the gateway that holds the API.
+	// Management API endpoint of the gateway that has the API.
 	// +optional
 	Endpoint string `json:"endpoint,omitempty"`
-	// CreatedAt is when the API was created at the gateway.
+	// Time when the API was created on the gateway.
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
-	// CreationStamp is createdAt to the microsecond. It tells this API from any other that
-	// has its handle, be it before or after, or at another gateway.
+	// Creation time with microsecond precision. The provider uses it to distinguish
+	// this API from an earlier or later API with the same handle, and from an API on
+	// another gateway.
 	// +optional
 	CreationStamp *metav1.MicroTime `json:"creationStamp,omitempty"`
-	// UpdatedAt is when anybody last wrote the API at the gateway.
+	// Time when any client last updated the API on the gateway.
 	// +optional
 	UpdatedAt *metav1.Time `json:"updatedAt,omitempty"`
-	// DeployedAt is when the API was last deployed.
+	// Time when the gateway last deployed the API.
 	// +optional
 	DeployedAt *metav1.Time `json:"deployedAt,omitempty"`
-	// Origin tells whether the API was created here, adopted, or imported.
+	// How this resource came to own the API: Created, Adopted (under
+	// spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+	// annotation).
 	// +optional
 	Origin Origin `json:"origin,omitempty"`
 }
 
-// A RestApiSpec is what a RestApi should be.
+// A RestApiSpec is the desired state of a RestApi.
 // +kubebuilder:validation:XValidation:rule="!has(self.providerConfigRef) || self.providerConfigRef.kind in ['ProviderConfig', 'ClusterProviderConfig']",message="providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig"
 type RestApiSpec struct { //nolint:revive // Named as the gateway names it.
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// AdoptionPolicy says what happens when the gateway already has an API under
-	// this handle. Never reports a conflict and leaves it alone, except that an
-	// API without an owner is taken over if the annotation
-	// crossplane.io/external-name was set to its handle. Takeover takes it over
-	// whoever owns it, and replaces its specification by this one. An API that
-	// was created here is found again whatever the policy.
+	// What to do if the gateway already has an API with this handle. Never, the
+	// default, reports a conflict and leaves the API unchanged. Never still imports an
+	// API that has no owner annotation if you set crossplane.io/external-name to its
+	// handle. Takeover adopts the API, even from another cluster, and replaces its
+	// definition. No policy adopts an API that another RestApi in this cluster owns.
+	// Under every policy, a RestApi recovers an API that it created itself.
 	// +optional
 	// +kubebuilder:default=Never
 	AdoptionPolicy RestApiAdoptionPolicy `json:"adoptionPolicy,omitempty"`
 
-	// ForProvider is what is asked of the gateway.
+	// Complete definition of the API on the gateway. Every field can be changed. An
+	// update replaces the whole API, so settings that are missing here are removed,
+	// also from an adopted API. Strings may contain template expressions such as
+	// {{ secret "name" }} or {{ env "NAME" }}, which the gateway evaluates, unless the
+	// provider config sets templateExpressions to Deny.
 	ForProvider RestApiParameters `json:"forProvider"`
 }
 
-// A RestApiStatus is what a RestApi is.
+// A RestApiStatus is the observed state of a RestApi.
 type RestApiStatus struct { //nolint:revive // Named as the gateway names it.
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// Deployed is true once the API is at the gateway and held by this managed
-	// resource.
+	// True once the API exists on the gateway and this resource owns it.
+	// atProvider.state shows whether the gateway serves the API.
 	// +optional
 	Deployed bool `json:"deployed,omitempty"`
 
-	// AtProvider is what the gateway says about the API.
+	// State of the API as observed on the gateway.
 	// +optional
 	AtProvider RestApiObservation `json:"atProvider,omitempty"`
 
-	// CreateAttempt vouches for the annotation create-attempt as long as a create is not
-	// answered.
+	// Record of a pending create request, for the provider's own use. Present until
+	// the outcome of the request is known. It confirms the create-attempt annotation,
+	// which users can edit.
 	// +optional
 	CreateAttempt *CreateAttempt `json:"createAttempt,omitempty"`
 }
 
-// A RestApi is an HTTP API that the gateway serves. Its handle there is the
-// annotation crossplane.io/external-name or else its name, and cannot be
-// changed. Deleting it also deletes its subscriptions and keys at the gateway.
+// A RestApi is an HTTP API that a gateway serves. The API's handle, its unique
+// name on the gateway, is the crossplane.io/external-name annotation or, if that
+// is unset, metadata.name. The handle cannot be changed. Deleting a RestApi also
+// deletes the API's subscriptions and API keys on the gateway.
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status
@@ -510,7 +533,9 @@ type RestApi struct { //nolint:revive // The kind's name is the type's name.
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	Spec   RestApiSpec   `json:"spec"`
+	// Desired state of the API.
+	Spec RestApiSpec `json:"spec"`
+	// Observed state of the API.
 	Status RestApiStatus `json:"status,omitempty"`
 }
 

@@ -23,8 +23,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// A SubscriptionAdoptionPolicy says when a subscription that exists already is
-// taken over instead of reporting a conflict.
+// A SubscriptionAdoptionPolicy decides when the provider adopts an existing
+// subscription instead of reporting a conflict.
 // +kubebuilder:validation:Enum=IfUnique;IfProven;Never
 type SubscriptionAdoptionPolicy string
 
@@ -55,16 +55,16 @@ const (
 // and the key of a connection Secret that holds the token.
 const DefaultTokenKey = "token"
 
-// A TokenSecretReference names the key of a Secret, in the namespace of the
-// Subscription, that holds its token.
+// A TokenSecretReference names the key of a Secret that contains a subscription's
+// token. The Secret is in the namespace of the Subscription.
 type TokenSecretReference struct {
-	// Name of the Secret.
+	// Name of the Secret, in the same namespace.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')",message="name must be the name of a Secret: lower-case letters, digits, hyphens and dots"
 	Name string `json:"name"`
 
-	// Key in the Secret, `token` if absent.
+	// Key of the Secret that contains the token. Defaults to `token`.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -72,13 +72,15 @@ type TokenSecretReference struct {
 	Key string `json:"key,omitempty"`
 }
 
-// SubscriptionParameters are what a subscription is at the gateway.
+// SubscriptionParameters are the desired settings of a subscription on the
+// gateway.
 // +kubebuilder:validation:XValidation:rule="[has(self.apiId), has(self.apiIdRef), has(self.apiIdSelector)].filter(x, x).size() == 1",message="exactly one of apiId, apiIdRef and apiIdSelector must be given"
 // +kubebuilder:validation:XValidation:rule="[has(self.subscriptionPlanId), has(self.subscriptionPlanIdRef), has(self.subscriptionPlanIdSelector), has(self.subscriptionPlanName)].filter(x, x).size() <= 1",message="at most one of subscriptionPlanId, subscriptionPlanIdRef, subscriptionPlanIdSelector and subscriptionPlanName may be given"
 type SubscriptionParameters struct {
-	// ExternalRefID is the ID the subscription shall have at the gateway. It must be
-	// unique there, across all APIs. Without it the UID of this object is asked
-	// for. A legacy gateway ignores it and chooses an ID itself. It cannot be
+	// ID to request for the subscription. Must be unique across all APIs on the
+	// gateway. If unset, the provider requests the Subscription's
+	// crossplane.io/external-name annotation or, without that, the Subscription's UID.
+	// Gateways 1.1.0 and 1.2.0 ignore the request and assign their own ID. Cannot be
 	// changed once the subscription exists.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
@@ -86,255 +88,287 @@ type SubscriptionParameters struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[A-Za-z0-9][A-Za-z0-9._-]*$')",message="externalRefId must be 1 to 64 letters, digits, dots, underscores and hyphens, and begin with a letter or digit"
 	ExternalRefID *string `json:"externalRefId,omitempty"`
 
-	// APIID is the handle of the API that is subscribed to. It cannot be changed
-	// once the subscription exists.
+	// Handle of the API to subscribe to, which is the API's unique name on the
+	// gateway. Cannot be changed once the subscription exists.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="!self.matches('[\\\\s\\\\v\\\\p{Z}\\\\x{85}/]')",message="apiId must be the handle of an API, without white space and slashes"
 	APIID *string `json:"apiId,omitempty"`
 
-	// APIIDRef names the RestApi that is subscribed to.
+	// Reference to the RestApi to subscribe to, which must be on the same gateway.
+	// Once the subscription exists, the reference must keep resolving to the same API.
 	// +optional
 	APIIDRef *Reference `json:"apiIdRef,omitempty"`
 
-	// APIIDSelector selects the RestApi that is subscribed to.
+	// Selector for the RestApi to subscribe to, in the same namespace. If several
+	// RestApis match, the provider selects the first by name and keeps it as long as
+	// it matches. Once the subscription exists, the selector must keep resolving to
+	// the same API.
 	// +optional
 	APIIDSelector *Selector `json:"apiIdSelector,omitempty"`
 
-	// SubscriptionPlanID is the gateway's ID of the plan. The plan must exist, be
-	// ACTIVE, and be one of the API's plans where the API names any. Without any
-	// plan there is no limit.
+	// ID of the plan on the gateway. The plan must exist and be ACTIVE. If the API
+	// lists plans, the plan must be one of them. A subscription that sets none of the
+	// four plan fields has no rate limit. Gateways 1.1.0 and 1.2.0 cannot change the
+	// plan of an existing subscription.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:XValidation:rule="!self.matches('[\\\\s\\\\v\\\\p{Z}\\\\x{85}]')",message="subscriptionPlanId must be the ID of a plan at the gateway, without white space; to name a plan use subscriptionPlanName"
 	SubscriptionPlanID *string `json:"subscriptionPlanId,omitempty"`
 
-	// SubscriptionPlanIDRef names the SubscriptionPlan. Changing it changes the
-	// plan; removing it removes the plan.
+	// Reference to the SubscriptionPlan to use, which must be on the same gateway.
+	// Changing the reference changes the subscription's plan, and removing it removes
+	// the plan. Gateways 1.1.0 and 1.2.0 cannot change or remove the plan of an
+	// existing subscription.
 	// +optional
 	SubscriptionPlanIDRef *Reference `json:"subscriptionPlanIdRef,omitempty"`
 
-	// SubscriptionPlanIDSelector selects the SubscriptionPlan.
+	// Selector for the SubscriptionPlan to use, in the same namespace. If several
+	// plans match, the provider selects the first by name and keeps it as long as it
+	// matches. Gateways 1.1.0 and 1.2.0 cannot change the plan of an existing
+	// subscription.
 	// +optional
 	SubscriptionPlanIDSelector *Selector `json:"subscriptionPlanIdSelector,omitempty"`
 
-	// SubscriptionPlanName is the name a plan has at the gateway, for plans that
-	// are not managed here.
+	// Name of the plan on the gateway. Use this field for a plan that has no
+	// SubscriptionPlan in this namespace. Gateways 1.1.0 and 1.2.0 cannot change the
+	// plan of an existing subscription.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule="self.trim() == self",message="subscriptionPlanName must not begin or end with white space, which the gateway would keep"
 	SubscriptionPlanName *string `json:"subscriptionPlanName,omitempty"`
 
-	// ApplicationID is the application that subscribes, as the gateway's other
-	// users know it. It is compared without surrounding white space. Where an
-	// earlier policy identifies the application, the gateway admits its calls
-	// without a token. It cannot be changed once the subscription exists.
+	// ID of the subscribing application, as other clients of the gateway know it. The
+	// provider ignores surrounding white space when it compares IDs. If a policy that
+	// runs before subscription-validation identifies the application by this ID, the
+	// gateway accepts its calls without a token. Cannot be changed once the
+	// subscription exists.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule="self.trim() == self",message="applicationId must not begin or end with white space, which the gateway would keep"
 	ApplicationID *string `json:"applicationId,omitempty"`
 
-	// BillingCustomerID is a billing system's ID of the customer. It cannot be
-	// changed once the subscription exists.
+	// ID of the customer in your billing system. Cannot be changed once the
+	// subscription exists.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule="self.trim() == self",message="billingCustomerId must not begin or end with white space, which the gateway would keep"
 	BillingCustomerID *string `json:"billingCustomerId,omitempty"`
 
-	// BillingSubscriptionID is a billing system's ID of the subscription. It cannot
-	// be changed once the subscription exists.
+	// ID of the subscription in your billing system. Cannot be changed once the
+	// subscription exists.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule="self.trim() == self",message="billingSubscriptionId must not begin or end with white space, which the gateway would keep"
 	BillingSubscriptionID *string `json:"billingSubscriptionId,omitempty"`
 
-	// Status of the subscription. Only an ACTIVE one lets calls through. Absent, it
-	// is ACTIVE for a subscription that was created here, and left as it is for one
-	// that was imported. A change of status is sent even while a changed plan or
-	// token cannot be applied.
+	// Whether the gateway accepts calls under this subscription. ACTIVE allows calls.
+	// INACTIVE and REVOKED both block calls, and both can be changed back to ACTIVE.
+	// If unset, an imported subscription keeps its status and any other subscription
+	// is ACTIVE. Every gateway version can change the status. The provider applies a
+	// status change even while a plan or token change is failing.
 	// +optional
 	Status *SubscriptionStatusValue `json:"status,omitempty"`
 
-	// SubscriptionTokenSecretRef names the Secret that holds the token consumers
-	// send. Editing the Secret rotates the token. Surrounding white space is
-	// trimmed, as the gateway does. Without it a token is generated and written to
-	// the Secret that writeConnectionSecretToRef names.
+	// Secret that contains the token that API consumers send. White space around the
+	// token is ignored. Editing the Secret rotates the token, except on gateways 1.1.0
+	// and 1.2.0, where the old token stays valid. If unset, the provider generates a
+	// token and writes it to the Secret named in spec.writeConnectionSecretToRef. If
+	// unset on an imported subscription, the subscription keeps its token.
 	// +optional
 	SubscriptionTokenSecretRef *TokenSecretReference `json:"subscriptionTokenSecretRef,omitempty"`
 }
 
-// A TokenVersion names the version of a Secret that held a token.
+// A TokenVersion identifies the version of a Secret that contained a token.
 type TokenVersion struct {
 	// UID of the Secret.
 	// +optional
 	UID string `json:"uid,omitempty"`
 
-	// Key in the Secret.
+	// Key of the Secret that contained the token.
 	// +optional
 	Key string `json:"key,omitempty"`
 
-	// ResourceVersion of the Secret.
+	// Resource version of the Secret when the provider read the token.
 	// +optional
 	ResourceVersion string `json:"resourceVersion,omitempty"`
 }
 
-// A SubscriptionObservation is a subscription as the gateway reports it.
+// A SubscriptionObservation is the state of a subscription as observed on the
+// gateway.
 type SubscriptionObservation struct {
-	// ID at the gateway.
+	// ID of the subscription on the gateway.
 	// +optional
 	ID string `json:"id,omitempty"`
 
-	// ExternalRefID the gateway reports; legacy gateways report none.
+	// External reference ID that the gateway reports. Gateways 1.1.0 and 1.2.0 report
+	// none.
 	// +optional
 	ExternalRefID string `json:"externalRefId,omitempty"`
 
-	// APIID is the handle of the API: as written, or what a reference led to.
+	// Handle of the subscribed API, taken from spec.forProvider.apiId or resolved from
+	// the reference or selector.
 	// +optional
 	APIID string `json:"apiId,omitempty"`
 
-	// APIInternalID is the gateway's own ID of the API.
+	// Internal ID that the gateway assigned to the API.
 	// +optional
 	APIInternalID string `json:"apiInternalId,omitempty"`
 
-	// SubscriptionPlanID is the gateway's ID of the plan in force.
+	// ID of the subscription's plan on the gateway. Unset if the subscription has no
+	// plan.
 	// +optional
 	SubscriptionPlanID string `json:"subscriptionPlanId,omitempty"`
 
-	// SubscriptionPlanName is the name of the plan in force, where it is known.
+	// Name of the subscription's plan on the gateway. Set only if the plan has a
+	// SubscriptionPlan in this namespace or the spec gives the plan by name.
 	// +optional
 	SubscriptionPlanName string `json:"subscriptionPlanName,omitempty"`
 
-	// ApplicationID that subscribes.
+	// Application ID of the subscription on the gateway.
 	// +optional
 	ApplicationID string `json:"applicationId,omitempty"`
 
-	// BillingCustomerID the gateway reports.
+	// Billing customer ID of the subscription on the gateway.
 	// +optional
 	BillingCustomerID string `json:"billingCustomerId,omitempty"`
 
-	// BillingSubscriptionID the gateway reports.
+	// Billing subscription ID of the subscription on the gateway.
 	// +optional
 	BillingSubscriptionID string `json:"billingSubscriptionId,omitempty"`
 
-	// Status in force, as the gateway spells it.
+	// Status of the subscription, exactly as the gateway reports it.
 	// +optional
 	Status string `json:"status,omitempty"`
 
-	// GatewayID by which the gateway names itself.
+	// ID that the gateway reports for itself.
 	// +optional
 	GatewayID string `json:"gatewayId,omitempty"`
 
-	// Endpoint of the management API this was read from.
+	// Management API endpoint of the gateway that has the subscription.
 	// +optional
 	Endpoint string `json:"endpoint,omitempty"`
 
-	// CreatedAt is when the gateway says it was created.
+	// Time when the subscription was created on the gateway.
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
 
-	// CreationStamp is createdAt to the microsecond. It tells this subscription from any
-	// other one, and whoever knows it has seen it.
+	// Creation time with microsecond precision. The provider uses it to distinguish
+	// this subscription from any other, and as proof that this resource has observed
+	// the subscription.
 	// +optional
 	CreationStamp *metav1.MicroTime `json:"creationStamp,omitempty"`
 
-	// UpdatedAt is the change stamp last seen at the gateway. It stays as it is
-	// while a write that may have replaced the token is yet to be answered.
+	// Last update time of the subscription that the provider observed on the gateway.
+	// The value does not advance while the outcome of an update that may have replaced
+	// the token is unknown.
 	// +optional
 	UpdatedAt *metav1.MicroTime `json:"updatedAt,omitempty"`
 
-	// Origin tells whether it was created, adopted or imported.
+	// How this resource came to own the subscription: Created, Adopted (under
+	// spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+	// annotation).
 	// +optional
 	Origin Origin `json:"origin,omitempty"`
 
-	// Token is the version of the Secret whose token was last applied. The token
-	// itself is kept nowhere, nor is a hash of it.
+	// Version of the Secret whose token the provider last applied. Status never
+	// contains the token or a hash of it.
 	// +optional
 	Token *TokenVersion `json:"token,omitempty"`
 
-	// HandledRotation is the value of the annotation rotate-token that was last
-	// acted on.
+	// Last value of the annotation gateway.apiplatform.crossplane.io/rotate-token that
+	// the provider handled.
 	// +optional
 	HandledRotation string `json:"handledRotation,omitempty"`
 
-	// IgnoredUpdate is the change of plan or token that a legacy gateway accepted last,
-	// and did not carry out. It is not sent again.
+	// Last plan or token change that the gateway acknowledged but did not apply, as
+	// gateways 1.1.0 and 1.2.0 do. The provider does not send this change again.
 	// +optional
 	IgnoredUpdate *IgnoredUpdate `json:"ignoredUpdate,omitempty"`
 }
 
-// An IgnoredUpdate is what a legacy gateway accepted and did not carry out.
+// An IgnoredUpdate is a change that a legacy gateway acknowledged but did not
+// apply.
 type IgnoredUpdate struct {
-	// ObservedGeneration is the generation of the spec that asked for it.
+	// Value of metadata.generation when the change was sent.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// SubscriptionPlanID that was sent, empty for no plan.
+	// Plan ID that the provider sent. Empty means no plan.
 	// +optional
 	SubscriptionPlanID string `json:"subscriptionPlanId,omitempty"`
 
-	// Token is the version of the Secret whose token was sent, if that was another one
-	// than before.
+	// Version of the Secret whose token the provider sent. Set only if the token had
+	// changed.
 	// +optional
 	Token *TokenVersion `json:"token,omitempty"`
 }
 
-// A SubscriptionSpec is what a user asks for.
+// A SubscriptionSpec is the desired state of a Subscription.
 // +kubebuilder:validation:XValidation:rule="!has(self.providerConfigRef) || self.providerConfigRef.kind in ['ProviderConfig', 'ClusterProviderConfig']",message="providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig"
 // +kubebuilder:validation:XValidation:rule="has(self.forProvider.subscriptionTokenSecretRef) || has(self.writeConnectionSecretToRef) || (has(self.managementPolicies) && !('*' in self.managementPolicies) && !('Create' in self.managementPolicies))",message="forProvider.subscriptionTokenSecretRef must name a Secret with the token, or writeConnectionSecretToRef the Secret that a generated token shall be written to"
 type SubscriptionSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// AdoptionPolicy says what happens when the gateway refuses to create the
-	// subscription since one with this ID or token exists. IfUnique, the default,
-	// adopts the one with the asked-for ID, or else the only one the application has
-	// on the API; an in-place gateway must then also accept the token for it, which
-	// proves that it is the same. IfProven does not take the latter on a legacy
-	// gateway, which gives no such proof, unless it is the only one on the API at
-	// all. Never adopts nothing; use it where several clusters share a gateway. What
-	// this object itself created and lost sight of is always found again. It has no
-	// effect once the subscription is held.
+	// What to do if the gateway rejects the create because the ID or the token is
+	// already in use. IfUnique, the default, adopts the application's subscription to
+	// this API that has the requested ID or, failing that, the application's only
+	// subscription to this API. On an in-place gateway (not yet released), the second
+	// case requires that externalRefId is unset and that the gateway accepts the token
+	// for that subscription. Gateways 1.1.0 and 1.2.0 cannot verify the token, so on
+	// them IfProven limits the second case to an API with exactly one subscription;
+	// otherwise IfProven equals IfUnique. Never adopts nothing. Use Never if several
+	// clusters share a gateway. No policy adopts a subscription that another
+	// Subscription in this cluster owns. Under every policy, a Subscription recovers a
+	// subscription that it created itself. The field has no effect once
+	// status.deployed is true.
 	// +optional
 	// +kubebuilder:default=IfUnique
 	AdoptionPolicy SubscriptionAdoptionPolicy `json:"adoptionPolicy,omitempty"`
 
-	// ForProvider is the subscription at the gateway.
+	// Desired settings of the subscription on the gateway.
 	ForProvider SubscriptionParameters `json:"forProvider"`
 }
 
-// A SubscriptionStatus is what is known of a subscription.
+// A SubscriptionStatus is the observed state of a Subscription.
 type SubscriptionStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// Deployed is true once the subscription is held at the gateway. From then on
-	// externalRefId, apiId, applicationId and the billing IDs cannot be changed.
+	// True once the subscription exists on the gateway and this resource owns it. From
+	// then on, externalRefId, the API, applicationId and the billing IDs cannot be
+	// changed.
 	// +optional
 	Deployed bool `json:"deployed,omitempty"`
 
-	// RefusedID is the ID of a subscription that is recorded in an annotation, and that
-	// another managed resource holds.
+	// ID of a subscription that this resource's annotations name but another
+	// Subscription owns.
 	// +optional
 	RefusedID string `json:"refusedId,omitempty"`
 
-	// CreateAttempt vouches for the annotation create-attempt as long as a create is not
-	// answered.
+	// Record of a pending create request, for the provider's own use. Present until
+	// the outcome of the request is known. It confirms the create-attempt annotation,
+	// which users can edit.
 	// +optional
 	CreateAttempt *CreateAttempt `json:"createAttempt,omitempty"`
 
-	// ConnectionSecretName is the name of the connection Secret that this object wrote. Should
-	// that be deleted, no other Subscription gets the name while this one is deployed and asks for it.
+	// Name of the connection Secret that this resource wrote. If the Secret is
+	// deleted, the name stays reserved for this Subscription as long as it is deployed
+	// and spec.writeConnectionSecretToRef names the Secret.
 	// +optional
 	ConnectionSecretName string `json:"connectionSecretName,omitempty"`
 
-	// AtProvider is the subscription as the gateway reports it.
+	// State of the subscription as observed on the gateway.
 	// +optional
 	AtProvider SubscriptionObservation `json:"atProvider,omitempty"`
 }
 
-// A Subscription is an application's access to an API, under a plan and with a
-// token.
+// A Subscription gives an application access to an API, with a token and an
+// optional plan. The gateway enforces subscriptions only on APIs that have the
+// policy subscription-validation. Gateways 1.1.0 and 1.2.0 can change the status
+// of an existing subscription, but not its plan or token.
 //
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.externalRefId) || !has(self.spec.forProvider.externalRefId) || self.spec.forProvider.externalRefId == oldSelf.spec.forProvider.externalRefId",fieldPath=".spec.forProvider.externalRefId",reason=FieldValueForbidden,message="externalRefId cannot be changed once the subscription exists at the gateway; delete this object and create another one instead",messageExpression="'externalRefId cannot be changed from \"' + oldSelf.spec.forProvider.externalRefId + '\" to \"' + self.spec.forProvider.externalRefId + '\" once the subscription exists at the gateway; delete this object and create another one instead'"
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.apiId) || !has(self.spec.forProvider.apiId) || self.spec.forProvider.apiId == oldSelf.spec.forProvider.apiId",fieldPath=".spec.forProvider.apiId",reason=FieldValueForbidden,message="apiId cannot be changed once the subscription exists at the gateway; delete this object and create another one instead",messageExpression="'apiId cannot be changed from \"' + oldSelf.spec.forProvider.apiId + '\" to \"' + self.spec.forProvider.apiId + '\" once the subscription exists at the gateway; delete this object and create another one instead'"
@@ -356,7 +390,9 @@ type Subscription struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	Spec   SubscriptionSpec   `json:"spec"`
+	// Desired state of the subscription.
+	Spec SubscriptionSpec `json:"spec"`
+	// Observed state of the subscription.
 	Status SubscriptionStatus `json:"status,omitempty"`
 }
 

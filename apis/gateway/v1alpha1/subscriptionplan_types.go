@@ -23,8 +23,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// A SubscriptionPlanAdoptionPolicy says what happens when the gateway already
-// has a plan of the name asked for.
+// A SubscriptionPlanAdoptionPolicy decides what happens when the gateway already
+// has a plan with the requested name.
 // +kubebuilder:validation:Enum=Never;IfUnique
 type SubscriptionPlanAdoptionPolicy string
 
@@ -60,166 +60,173 @@ const (
 	SubscriptionPlanInactive SubscriptionPlanStatusValue = "INACTIVE"
 )
 
-// SubscriptionPlanParameters are what is asked of the gateway. For a field that
-// is left out, a new plan gets the gateway's default and an imported one keeps
-// its value.
+// SubscriptionPlanParameters are the desired settings of a plan on the gateway.
 // +kubebuilder:validation:XValidation:rule="has(self.throttleLimitCount) == has(self.throttleLimitUnit)",message="throttleLimitCount and throttleLimitUnit must be given together or not at all"
 type SubscriptionPlanParameters struct {
-	// PlanName of the plan, unique on the gateway. APIs list the plans they offer
-	// by this name. It may be changed, as long as no other plan has the new name;
-	// APIs that list the old name must then be changed too. White space around
-	// it is refused, since the gateway would cut it off.
+	// Name of the plan, unique on the gateway. APIs list the plans they offer by this
+	// name. You can rename a plan to any unused name, and must then update the APIs
+	// that list the old name in subscriptionPlans. Surrounding white space is
+	// rejected, because the gateway would trim it.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?$')`,message="planName must not begin or end with white space, nor hold line breaks"
 	PlanName string `json:"planName"`
 
-	// BillingPlan names the plan in a billing system, for example COMMERCIAL. The
-	// gateway stores it and does nothing with it. Left out, it stays as it is at
-	// the gateway; an empty string removes it.
+	// Name of the plan in your billing system, for example COMMERCIAL. The gateway
+	// only stores the value. If unset, the value on the gateway stays unchanged. An
+	// empty string removes the value.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^([^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?)?$`
 	BillingPlan *string `json:"billingPlan,omitempty"`
 
-	// StopOnQuotaReach says whether requests are refused once the throttle limit
-	// is reached. Left out it means true, which is the gateway's default.
+	// Whether the gateway rejects requests once the rate limit is reached. If unset,
+	// an imported plan keeps its value and any other plan uses true.
 	// +optional
 	StopOnQuotaReach *bool `json:"stopOnQuotaReach,omitempty"`
 
-	// ThrottleLimitCount is how many requests one token may make to one API per
-	// throttleLimitUnit, from 1 to 2^53; a gateway on Postgres or SQL Server takes
-	// at most 2147483647. Each router counts for itself, in memory, and starts anew
-	// after a restart or two idle hours. Left out together with the unit, a new
-	// plan does not throttle. Removing both clears the limit where the gateway can;
-	// a legacy gateway keeps it, and the condition Applied says so.
+	// Rate limit: the number of requests that one token may make to one API per
+	// throttleLimitUnit. The range is 1 to 2^53, or 1 to 2147483647 on a gateway that
+	// uses Postgres or SQL Server. Each router of the gateway counts separately, in
+	// memory, and resets its count after a restart or two idle hours. If count and
+	// unit are unset, a new plan has no rate limit. Removing both fields clears the
+	// limit, except on gateways 1.1.0 and 1.2.0: they keep the limit, and the Applied
+	// condition reports LegacyGateway.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=9007199254740992
 	ThrottleLimitCount *int64 `json:"throttleLimitCount,omitempty"`
 
-	// ThrottleLimitUnit is the period that throttleLimitCount counts in.
+	// Period that throttleLimitCount applies to. Min means one minute. Set both fields
+	// or neither.
 	// +optional
 	ThrottleLimitUnit *ThrottleLimitUnit `json:"throttleLimitUnit,omitempty"`
 
-	// ExpiryTime is a date that the gateway stores and does not enforce, for
-	// example 2026-12-31T23:59:59Z: subscriptions go on working after it, and new
-	// ones are accepted. Removing it clears it where the gateway can; a legacy
-	// gateway keeps it, and the condition Applied says so.
+	// Expiry time of the plan in RFC 3339 format, for example 2026-12-31T23:59:59Z.
+	// The gateway stores the time but does not enforce it: an expired plan keeps
+	// working and accepts new subscriptions. If unset, a new plan has no expiry time.
+	// Removing the field clears the time, except on gateways 1.1.0 and 1.2.0: they
+	// keep the time, and the Applied condition reports LegacyGateway.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Pattern=`^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$`
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970",message="expiryTime must be a point in time as in RFC 3339, for example 2026-12-31T23:59:59Z"
 	ExpiryTime *metav1.Time `json:"expiryTime,omitempty"`
 
-	// Status ACTIVE lets subscriptions use the plan. INACTIVE refuses new ones, and
-	// existing ones go on working. Left out, a plan that was created here is
-	// ACTIVE, and one that was imported stays as it is.
+	// Whether the plan accepts new subscriptions. An INACTIVE plan rejects new
+	// subscriptions, and its existing subscriptions keep working. If unset, an
+	// imported plan keeps its status and any other plan is ACTIVE.
 	// +optional
 	Status *SubscriptionPlanStatusValue `json:"status,omitempty"`
 }
 
-// SubscriptionPlanObservation is what the gateway says about the plan.
+// SubscriptionPlanObservation is the state of a plan as observed on the gateway.
 type SubscriptionPlanObservation struct {
-	// ID of the plan, which the gateway chose.
+	// ID that the gateway assigned to the plan.
 	// +optional
 	ID string `json:"id,omitempty"`
-	// PlanName at the gateway.
+	// Name of the plan on the gateway.
 	// +optional
 	PlanName string `json:"planName,omitempty"`
-	// BillingPlan at the gateway.
+	// Billing plan name stored on the gateway.
 	// +optional
 	BillingPlan string `json:"billingPlan,omitempty"`
-	// StopOnQuotaReach at the gateway.
+	// Whether the gateway rejects requests once the rate limit is reached.
 	// +optional
 	StopOnQuotaReach *bool `json:"stopOnQuotaReach,omitempty"`
-	// ThrottleLimitCount at the gateway.
+	// Number of requests that the gateway allows per throttleLimitUnit. Unset if the
+	// plan has no rate limit.
 	// +optional
 	ThrottleLimitCount *int64 `json:"throttleLimitCount,omitempty"`
-	// ThrottleLimitUnit at the gateway.
+	// Period of the rate limit on the gateway.
 	// +optional
 	ThrottleLimitUnit string `json:"throttleLimitUnit,omitempty"`
-	// ExpiryTime at the gateway.
+	// Expiry time stored on the gateway.
 	// +optional
 	ExpiryTime *metav1.Time `json:"expiryTime,omitempty"`
-	// Status at the gateway, as it was answered.
+	// Status of the plan, exactly as the gateway reports it.
 	// +optional
 	Status string `json:"status,omitempty"`
-	// GatewayID is how the gateway calls itself.
+	// ID that the gateway reports for itself.
 	// +optional
 	GatewayID string `json:"gatewayId,omitempty"`
-	// Endpoint of the gateway that holds the plan.
+	// Management API endpoint of the gateway that has the plan.
 	// +optional
 	Endpoint string `json:"endpoint,omitempty"`
-	// CreatedAt is when the plan was created at the gateway.
+	// Time when the plan was created on the gateway.
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
 
-	// CreationStamp is createdAt to the microsecond. It tells this plan from any other
-	// one, and whoever knows it has seen it.
+	// Creation time with microsecond precision. The provider uses it to distinguish
+	// this plan from any other, and as proof that this resource has observed the plan.
 	// +optional
 	CreationStamp *metav1.MicroTime `json:"creationStamp,omitempty"`
-	// UpdatedAt is when anybody last wrote the plan at the gateway.
+	// Time when any client last updated the plan on the gateway.
 	// +optional
 	UpdatedAt *metav1.Time `json:"updatedAt,omitempty"`
-	// Origin tells whether the plan was created here, adopted, or imported.
+	// How this resource came to own the plan: Created, Adopted (under
+	// spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+	// annotation).
 	// +optional
 	Origin Origin `json:"origin,omitempty"`
 }
 
-// A SubscriptionPlanSpec is what a SubscriptionPlan should be.
+// A SubscriptionPlanSpec is the desired state of a SubscriptionPlan.
 // +kubebuilder:validation:XValidation:rule="!has(self.providerConfigRef) || self.providerConfigRef.kind in ['ProviderConfig', 'ClusterProviderConfig']",message="providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig"
 type SubscriptionPlanSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// AdoptionPolicy says what happens when the gateway already has a plan of
-	// this name that was not created here. Never reports a conflict and leaves
-	// it alone. IfUnique takes it over, unless another managed resource holds
-	// it, and applies the spec to it. It has no effect once the plan is
-	// deployed. A plan that was created here, but whose ID got lost with the
-	// gateway's answer, is found again whatever the policy. A plan that is in use is
-	// always adopted from a SubscriptionPlan in this namespace that is being deleted.
+	// What to do if the gateway already has a plan with this name. Never, the default,
+	// reports a conflict and leaves the plan unchanged. IfUnique adopts the plan and
+	// applies the spec to it, unless another SubscriptionPlan owns the plan. Under
+	// every policy, a SubscriptionPlan recovers a plan that it created itself, even if
+	// the gateway's response was lost. Under every policy, it also adopts a plan that
+	// is still in use from a SubscriptionPlan in the same namespace that is being
+	// deleted. The field has no effect once the SubscriptionPlan owns a plan.
 	// +optional
 	// +kubebuilder:default=Never
 	AdoptionPolicy SubscriptionPlanAdoptionPolicy `json:"adoptionPolicy,omitempty"`
 
-	// ForProvider is what is asked of the gateway.
+	// Desired settings of the plan on the gateway. Every field can be changed. For an
+	// unset field, a new plan gets the gateway's default and an imported plan keeps
+	// its value.
 	ForProvider SubscriptionPlanParameters `json:"forProvider"`
 }
 
-// A SubscriptionPlanStatus is what a SubscriptionPlan is.
+// A SubscriptionPlanStatus is the observed state of a SubscriptionPlan.
 type SubscriptionPlanStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// Deployed is true once the plan is at the gateway and held by this managed
-	// resource.
+	// True once the plan exists on the gateway and this resource owns it.
 	// +optional
 	Deployed bool `json:"deployed,omitempty"`
 
-	// RefusedID is the ID of a plan that is recorded in an annotation, and that
-	// another managed resource holds.
+	// ID of a plan that this resource's annotations name but another SubscriptionPlan
+	// owns.
 	// +optional
 	RefusedID string `json:"refusedId,omitempty"`
 
-	// CreateAttempt vouches for the annotation create-attempt as long as a create is not
-	// answered.
+	// Record of a pending create request, for the provider's own use. Present until
+	// the outcome of the request is known. It confirms the create-attempt annotation,
+	// which users can edit.
 	// +optional
 	CreateAttempt *CreateAttempt `json:"createAttempt,omitempty"`
 
-	// ClearOnRemoval names which of throttleLimitCount and expiryTime the spec has
-	// set, and so are cleared at the gateway when they are removed from the spec. A
-	// removed field stays here until the gateway has cleared it.
+	// Fields that the provider clears on the gateway when you remove them from the
+	// spec. Lists throttleLimitCount and expiryTime once the spec has set them. A
+	// removed field stays in the list until the gateway has cleared it.
 	// +optional
 	// +listType=atomic
 	ClearOnRemoval []string `json:"clearOnRemoval,omitempty"`
 
-	// AtProvider is what the gateway says about the plan.
+	// State of the plan as observed on the gateway.
 	// +optional
 	AtProvider SubscriptionPlanObservation `json:"atProvider,omitempty"`
 }
 
-// A SubscriptionPlan sets a limit for the subscriptions that use it, and can be
-// offered by any API on the gateway.
+// A SubscriptionPlan defines a rate limit for the subscriptions that use it. Any
+// API on the same gateway can offer the plan. Deleting a SubscriptionPlan waits
+// until no subscription uses the plan.
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status
@@ -236,7 +243,9 @@ type SubscriptionPlan struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	Spec   SubscriptionPlanSpec   `json:"spec"`
+	// Desired state of the plan.
+	Spec SubscriptionPlanSpec `json:"spec"`
+	// Observed state of the plan.
 	Status SubscriptionPlanStatus `json:"status,omitempty"`
 }
 

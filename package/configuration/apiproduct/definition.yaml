@@ -29,43 +29,48 @@ spec:
     referenceable: true
     schema:
       openAPIV3Schema:
-        description: |-
-          An APIProduct is one or more APIs on a gateway, and the plans under which
-          teams can have access to them.
+        description: An APIProduct offers one or more APIs on a gateway under a set
+          of plans. Teams request access to the product with an APIAccess.
         properties:
           spec:
-            description: What the product consists of.
+            description: The APIs and plans that the product offers.
             properties:
               apis:
-                description: |-
-                  APIs of the product. An API that is taken away while an access uses it is
-                  kept until none does.
+                description: APIs of the product. Each entry becomes a RestApi that
+                  offers all of the product's plans. An API that you remove from the
+                  list stays on the gateway until no Subscription in this namespace
+                  uses it.
                 items:
                   properties:
                     adoptionPolicy:
                       description: |-
-                        AdoptionPolicy says what happens when the gateway already has an API under
-                        this handle. Never reports a conflict and leaves it alone, except that an
-                        API without an owner is taken over if the annotation
-                        crossplane.io/external-name was set to its handle. Takeover takes it over
-                        whoever owns it, and replaces its specification by this one. An API that
-                        was created here is found again whatever the policy.
+                        What to do if the gateway already has an API with this handle. Never, the
+                        default, reports a conflict and leaves the API unchanged. Never still imports an
+                        API that has no owner annotation if you set crossplane.io/external-name to its
+                        handle. Takeover adopts the API, even from another cluster, and replaces its
+                        definition. No policy adopts an API that another RestApi in this cluster owns.
+                        Under every policy, a RestApi recovers an API that it created itself.
                       enum:
                       - Never
                       - Takeover
                       type: string
                     forProvider:
-                      description: ForProvider is what is asked of the gateway.
+                      description: |-
+                        Complete definition of the API on the gateway. Every field can be changed. An
+                        update replaces the whole API, so settings that are missing here are removed,
+                        also from an adopted API. Strings may contain template expressions such as
+                        {{ secret "name" }} or {{ env "NAME" }}, which the gateway evaluates, unless the
+                        provider config sets templateExpressions to Deny.
                       properties:
                         annotations:
                           additionalProperties:
                             type: string
                           description: |-
-                            Annotations of the API at the gateway. Annotations of this object are not
-                            sent. Two keys are refused: apiplatform.crossplane.io/owner, in which the
-                            provider marks what it owns, and
-                            gateway.api-platform.wso2.com/artifact-id, with which a create could
-                            overwrite another API.
+                            Annotations to set on the API on the gateway. The provider does not send
+                            metadata.annotations. Two keys are rejected: apiplatform.crossplane.io/owner, in
+                            which the provider records the API's owner, and
+                            gateway.api-platform.wso2.com/artifact-id, which could make a create overwrite
+                            another API.
                           maxProperties: 64
                           type: object
                           x-kubernetes-validations:
@@ -79,11 +84,11 @@ spec:
                               in self)'
                         context:
                           description: |-
-                            Context is the path under which all operations are served, for example
-                            /books or /books/$version, where $version stands for the version. It starts
-                            with a slash and does not end with one, at most 200 characters. The gateway
-                            does not mind two APIs with the same context; which of them answers is then
-                            not defined.
+                            Base path of all operations, for example /books or /books/$version. The gateway
+                            replaces $version with the API's version. The path has at most 200 characters,
+                            starts with a slash and, unless it is the root, does not end with one. The
+                            gateway accepts two APIs with the same context, and it is then undefined which
+                            API serves a request.
                           maxLength: 512
                           minLength: 1
                           type: string
@@ -94,16 +99,18 @@ spec:
                             rule: self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')
                         deploymentState:
                           description: |-
-                            DeploymentState undeployed takes the API off the router but keeps it, its
-                            subscriptions and its keys. Left out, it is deployed.
+                            Whether the gateway serves the API. With undeployed, the gateway stops routing
+                            requests but keeps the API, its subscriptions and its API keys. If unset, the
+                            API is deployed.
                           enum:
                           - deployed
                           - undeployed
                           type: string
                         displayName:
                           description: |-
-                            DisplayName of the API: letters, digits, spaces, hyphens, underscores and
-                            dots, at most 100. Together with version it is unique on the gateway.
+                            Display name of the API: at most 100 letters, digits, spaces, hyphens,
+                            underscores and dots. The combination of displayName and version must be unique
+                            on the gateway.
                           maxLength: 512
                           minLength: 1
                           type: string
@@ -114,8 +121,9 @@ spec:
                         labels:
                           additionalProperties:
                             type: string
-                          description: Labels of the API at the gateway. Labels of
-                            this object are not sent.
+                          description: |-
+                            Labels to set on the API on the gateway. The provider does not send
+                            metadata.labels.
                           maxProperties: 64
                           type: object
                           x-kubernetes-validations:
@@ -123,40 +131,42 @@ spec:
                               space
                             rule: self.all(k, k != '' && !k.matches('[ \t\n\f\r]'))
                         operations:
-                          description: Operations are the routes of the API, in their
+                          description: Routes of the API. The provider preserves their
                             order.
                           items:
-                            description: An Operation is a route of an API.
+                            description: An Operation is one route of an API.
                             properties:
                               match:
                                 description: |-
-                                  Match is the long form of method and path: it can also match a path's
-                                  beginning, and headers.
+                                  Alternative to method and path that can also match a path prefix and headers.
+                                  Gateway 1.1.0 does not support this field.
                                 properties:
                                   headers:
-                                    description: Headers that the requests must all
-                                      have.
+                                    description: |-
+                                      Headers to match. A request must match all of them. If unset, headers are not
+                                      checked.
                                     items:
-                                      description: A HeaderMatch says which value
-                                        of a header an operation matches.
+                                      description: A HeaderMatch is a header that
+                                        a request must have to match an operation.
                                       properties:
                                         name:
-                                          description: Name of the header, in any
-                                            letter case.
+                                          description: Name of the header. Case-insensitive.
                                           maxLength: 256
                                           minLength: 1
                                           pattern: ^[a-zA-Z0-9!#$%&'*+\-.^_`|~]+$
                                           type: string
                                         type:
-                                          description: Type of the match. Left out,
-                                            the gateway takes Exact.
+                                          description: |-
+                                            Whether value is an exact string or a regular expression. If unset, the gateway
+                                            uses Exact.
                                           enum:
                                           - Exact
                                           - RegularExpression
                                           type: string
                                         value:
-                                          description: Value of the header, or a regular
-                                            expression for it.
+                                          description: |-
+                                            Value that the header must have, or a regular expression if type is
+                                            RegularExpression.
                                           maxLength: 4096
                                           type: string
                                       required:
@@ -167,7 +177,7 @@ spec:
                                     type: array
                                     x-kubernetes-list-type: atomic
                                   method:
-                                    description: Method of the requests.
+                                    description: HTTP method to match.
                                     enum:
                                     - GET
                                     - POST
@@ -178,18 +188,18 @@ spec:
                                     - OPTIONS
                                     type: string
                                   path:
-                                    description: Path of the requests.
+                                    description: Request path to match.
                                     properties:
                                       type:
                                         description: |-
-                                          Type of the match: the path itself, or everything below it. Left out, the
-                                          gateway takes Exact.
+                                          Exact matches only the path itself. PathPrefix also matches every path below it.
+                                          If unset, the gateway uses Exact.
                                         enum:
                                         - Exact
                                         - PathPrefix
                                         type: string
                                       value:
-                                        description: Value of the path, with optional
+                                        description: Path to match, with optional
                                           parameters, for example /books/{id}.
                                         maxLength: 2048
                                         minLength: 1
@@ -203,7 +213,8 @@ spec:
                                 - path
                                 type: object
                               method:
-                                description: Method of the requests.
+                                description: HTTP method of the operation. Set either
+                                  method and path, or match.
                                 enum:
                                 - GET
                                 - POST
@@ -215,43 +226,46 @@ spec:
                                 type: string
                               path:
                                 description: |-
-                                  Path of the requests below the context, with optional parameters, for
-                                  example /books/{id}.
+                                  Path of the operation relative to the API's context, with optional parameters,
+                                  for example /books/{id}. Set either method and path, or match.
                                 maxLength: 2048
                                 minLength: 1
                                 pattern: ^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$
                                 type: string
                               policies:
-                                description: Policies of this operation, beside those
-                                  of the API, in their order.
+                                description: |-
+                                  Policies for this operation, applied in list order, in addition to the API's
+                                  policies.
                                 items:
-                                  description: A Policy acts on requests or responses.
+                                  description: A Policy is a processing step that
+                                    the gateway applies to requests or responses.
                                   properties:
                                     executionCondition:
                                       description: |-
-                                        ExecutionCondition is an expression that says for which requests the policy
-                                        acts, for example request.metadata[authenticated] != true. Left out, it
-                                        acts on all.
+                                        Expression that selects the requests the policy applies to, for example
+                                        request.metadata[authenticated] != true. If unset, the policy applies to all
+                                        requests.
                                       maxLength: 4096
                                       type: string
                                     name:
-                                      description: Name of a policy that the gateway's
-                                        image has, for example set-headers.
+                                      description: |-
+                                        Name of the policy, for example set-headers. The gateway's image must include
+                                        the policy.
                                       maxLength: 255
                                       minLength: 1
                                       type: string
                                     params:
                                       description: |-
-                                        Params of the policy. What is allowed depends on the policy; the gateway
-                                        checks it and its complaint is shown in the condition Applied. Texts may
-                                        hold template expressions such as {{ secret "name" }}, which keep secrets
-                                        out of this object, unless the configuration denies them.
+                                        Parameters of the policy. Each policy defines its own. The gateway validates
+                                        them, and its errors appear in the Applied condition. To keep secrets out of the
+                                        manifest, use template expressions such as {{ secret "name" }} in strings,
+                                        unless the provider config sets templateExpressions to Deny.
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     version:
                                       description: |-
-                                        Version of the policy, the major version alone, for example v1. Left out,
-                                        the gateway takes the latest one its image has.
+                                        Major version of the policy, for example v1. If unset, the gateway uses the
+                                        latest version in its image.
                                       maxLength: 64
                                       pattern: ^v\d+$
                                       type: string
@@ -262,20 +276,22 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               resilience:
-                                description: Resilience of this operation, instead
-                                  of that of the API.
+                                description: |-
+                                  Timeouts for this operation. If unset, the API's resilience applies. Gateway
+                                  1.1.0 does not support this field.
                                 properties:
                                   idleTimeout:
                                     description: |-
-                                      IdleTimeout is how long a request may be without traffic, for example 30s;
-                                      0s means no limit. Left out, the gateway's own limit holds.
+                                      Maximum time that a request may go without traffic, as a number with the unit
+                                      ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
+                                      default applies.
                                     maxLength: 256
                                     pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                                     type: string
                                   timeout:
                                     description: |-
-                                      Timeout is how long the whole request may take, for example 15s; 0s means
-                                      no limit. Left out, the gateway's own limit holds.
+                                      Maximum duration of a whole request, as a number with the unit ms, s, m or h,
+                                      for example 15s. 0s means no limit. If unset, the gateway's default applies.
                                     maxLength: 256
                                     pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                                     type: string
@@ -291,36 +307,40 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         policies:
-                          description: Policies that act on all operations, in their
-                            order.
+                          description: |-
+                            Policies for all operations, applied in list order. The gateway checks
+                            subscription tokens and rate limits only if the API or the operation has the
+                            policy subscription-validation.
                           items:
-                            description: A Policy acts on requests or responses.
+                            description: A Policy is a processing step that the gateway
+                              applies to requests or responses.
                             properties:
                               executionCondition:
                                 description: |-
-                                  ExecutionCondition is an expression that says for which requests the policy
-                                  acts, for example request.metadata[authenticated] != true. Left out, it
-                                  acts on all.
+                                  Expression that selects the requests the policy applies to, for example
+                                  request.metadata[authenticated] != true. If unset, the policy applies to all
+                                  requests.
                                 maxLength: 4096
                                 type: string
                               name:
-                                description: Name of a policy that the gateway's image
-                                  has, for example set-headers.
+                                description: |-
+                                  Name of the policy, for example set-headers. The gateway's image must include
+                                  the policy.
                                 maxLength: 255
                                 minLength: 1
                                 type: string
                               params:
                                 description: |-
-                                  Params of the policy. What is allowed depends on the policy; the gateway
-                                  checks it and its complaint is shown in the condition Applied. Texts may
-                                  hold template expressions such as {{ secret "name" }}, which keep secrets
-                                  out of this object, unless the configuration denies them.
+                                  Parameters of the policy. Each policy defines its own. The gateway validates
+                                  them, and its errors appear in the Applied condition. To keep secrets out of the
+                                  manifest, use template expressions such as {{ secret "name" }} in strings,
+                                  unless the provider config sets templateExpressions to Deny.
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
                                 description: |-
-                                  Version of the policy, the major version alone, for example v1. Left out,
-                                  the gateway takes the latest one its image has.
+                                  Major version of the policy, for example v1. If unset, the gateway uses the
+                                  latest version in its image.
                                 maxLength: 64
                                 pattern: ^v\d+$
                                 type: string
@@ -331,41 +351,46 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         resilience:
-                          description: Resilience of all operations that have none
-                            of their own.
+                          description: |-
+                            Timeouts for operations that do not set their own. If unset, the gateway's
+                            defaults apply. Gateway 1.1.0 does not support this field.
                           properties:
                             idleTimeout:
                               description: |-
-                                IdleTimeout is how long a request may be without traffic, for example 30s;
-                                0s means no limit. Left out, the gateway's own limit holds.
+                                Maximum time that a request may go without traffic, as a number with the unit
+                                ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
+                                default applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
                             timeout:
                               description: |-
-                                Timeout is how long the whole request may take, for example 15s; 0s means
-                                no limit. Left out, the gateway's own limit holds.
+                                Maximum duration of a whole request, as a number with the unit ms, s, m or h,
+                                for example 15s. 0s means no limit. If unset, the gateway's default applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
                           type: object
                         upstream:
-                          description: Upstream is where requests go.
+                          description: Backends that the gateway forwards requests
+                            to.
                           properties:
                             main:
-                              description: Main is the backend of production traffic.
+                              description: Backend for production traffic.
                               properties:
                                 hostRewrite:
                                   description: |-
-                                    HostRewrite says what happens to the Host header. With auto it becomes the
-                                    backend's host name, with manual it is left alone. Left out, the gateway
-                                    takes auto.
+                                    How the gateway treats the Host header: auto replaces the header with the
+                                    backend's host name, and manual leaves it unchanged. If unset, the gateway uses
+                                    auto.
                                   enum:
                                   - auto
                                   - manual
                                   type: string
                                 ref:
-                                  description: Ref is the name of one of upstreamDefinitions.
+                                  description: |-
+                                    Name of an entry in upstreamDefinitions. All requests go to the first URL of
+                                    that entry. Set either url or ref.
                                   maxLength: 100
                                   minLength: 1
                                   pattern: ^[a-zA-Z0-9\-_]+$
@@ -373,8 +398,8 @@ spec:
                                 url:
                                   description: |-
                                     URL of the backend, http or https, with an optional base path, for example
-                                    http://books.default.svc:8080/v2. It may hold template expressions, which
-                                    the gateway evaluates.
+                                    http://books.default.svc:8080/v2. May contain template expressions, which the
+                                    gateway evaluates. Set either url or ref.
                                   maxLength: 2048
                                   type: string
                                   x-kubernetes-validations:
@@ -386,20 +411,22 @@ spec:
                               - message: exactly one of url and ref must be given
                                 rule: has(self.url) != has(self.ref)
                             sandbox:
-                              description: Sandbox is the backend of sandbox traffic.
-                                Without it there is none.
+                              description: Backend for sandbox traffic. If unset,
+                                the API has no sandbox backend.
                               properties:
                                 hostRewrite:
                                   description: |-
-                                    HostRewrite says what happens to the Host header. With auto it becomes the
-                                    backend's host name, with manual it is left alone. Left out, the gateway
-                                    takes auto.
+                                    How the gateway treats the Host header: auto replaces the header with the
+                                    backend's host name, and manual leaves it unchanged. If unset, the gateway uses
+                                    auto.
                                   enum:
                                   - auto
                                   - manual
                                   type: string
                                 ref:
-                                  description: Ref is the name of one of upstreamDefinitions.
+                                  description: |-
+                                    Name of an entry in upstreamDefinitions. All requests go to the first URL of
+                                    that entry. Set either url or ref.
                                   maxLength: 100
                                   minLength: 1
                                   pattern: ^[a-zA-Z0-9\-_]+$
@@ -407,8 +434,8 @@ spec:
                                 url:
                                   description: |-
                                     URL of the backend, http or https, with an optional base path, for example
-                                    http://books.default.svc:8080/v2. It may hold template expressions, which
-                                    the gateway evaluates.
+                                    http://books.default.svc:8080/v2. May contain template expressions, which the
+                                    gateway evaluates. Set either url or ref.
                                   maxLength: 2048
                                   type: string
                                   x-kubernetes-validations:
@@ -423,60 +450,62 @@ spec:
                           - main
                           type: object
                         upstreamDefinitions:
-                          description: |-
-                            UpstreamDefinitions are backends that upstream and policies refer to by
-                            name.
+                          description: Named backends that upstream and policies can
+                            refer to.
                           items:
                             description: |-
-                              An UpstreamDefinition is a backend that upstreams and policies refer to by
-                              name.
+                              An UpstreamDefinition is a named backend that upstreams and policies can refer
+                              to.
                             properties:
                               basePath:
                                 description: |-
-                                  BasePath is put before the path of every request, for example /api/v2. It
-                                  starts with a slash and does not end with one. Left out, it is the root.
+                                  Prefix that the gateway adds to the path of every request to this backend, for
+                                  example /api/v2. Must start with a slash and must not end with one. If unset, no
+                                  prefix is added.
                                 maxLength: 1024
                                 pattern: ^(/[a-zA-Z0-9\-._~!$&'()*+,;=:@%/]*[^/]|.*\{\{.+\}\}.*)$
                                 type: string
                               name:
-                                description: 'Name of the definition: letters, digits,
-                                  hyphens and underscores.'
+                                description: |-
+                                  Name by which upstreams and policies refer to this backend. May contain letters,
+                                  digits, hyphens and underscores.
                                 maxLength: 100
                                 minLength: 1
                                 pattern: ^[a-zA-Z0-9\-_]+$
                                 type: string
                               timeout:
-                                description: Timeout limits how long this backend
-                                  may take.
+                                description: Timeouts for this backend. If unset,
+                                  the gateway's defaults apply.
                                 properties:
                                   connect:
                                     description: |-
-                                      Connect is how long a connection may take to be made, for example 5s. It
-                                      must be more than zero. Left out, the gateway's own limit holds.
+                                      Maximum time to open a connection to the backend, as a number with the unit ms,
+                                      s, m or h, for example 5s. Must be greater than zero. If unset, the gateway's
+                                      default applies.
                                     maxLength: 256
                                     pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                                     type: string
                                 type: object
                               upstreams:
-                                description: Upstreams are the addresses of this backend,
-                                  all http or all https.
+                                description: Addresses of this backend. The URLs must
+                                  be all http or all https.
                                 items:
                                   description: An UpstreamTarget is one address of
-                                    an upstream definition.
+                                    a backend.
                                   properties:
                                     url:
                                       description: |-
-                                        URL of the backend, http or https, host and port only: the base path is
-                                        given by basePath of the definition. It may hold template expressions.
+                                        URL of the backend, http or https, with host and port but no path. Put the path
+                                        in the definition's basePath. May contain template expressions.
                                       maxLength: 2048
                                       pattern: ^([hH][tT][tT][pP][sS]?://[^\s/?#]+/?|.*\{\{.+\}\}.*)$
                                       type: string
                                     weight:
                                       description: |-
-                                        Weight of this target among the others, 0 to 100. It counts only where a
-                                        policy picks the upstream definition, and a target of weight 0 still gets
-                                        requests. An upstream that names the definition in ref sends all requests to
-                                        the first target.
+                                        Share of requests for this URL relative to the other URLs, from 0 to 100.
+                                        Weights apply only when a policy selects the upstream definition, and a URL with
+                                        weight 0 still receives requests. upstream.main.ref and upstream.sandbox.ref
+                                        ignore weights and send all requests to the first URL.
                                       format: int64
                                       maximum: 100
                                       minimum: 0
@@ -507,24 +536,24 @@ spec:
                             rule: self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')
                         vhosts:
                           description: |-
-                            Vhosts are the host names under which the API is served. Left out, it is
-                            served under the gateway's default host names.
+                            Host names that the API is served on. If unset, the gateway uses its default
+                            host names.
                           properties:
                             main:
                               description: |-
-                                Main is one or more host names for production traffic, separated by
-                                semicolons, for example api.example.com;*.example.org. The first one is the
-                                primary one; * stands for any, and _gateway_default_ alone for the
-                                gateway's default host.
+                                Host names for production traffic, separated by semicolons, for example
+                                api.example.com;*.example.org. The first name is the primary host, and * is a
+                                wildcard. The value _gateway_default_, used alone, means the gateway's default
+                                host. Gateway 1.1.0 supports only one host name.
                               maxLength: 2048
                               minLength: 1
                               pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$
                               type: string
                             sandbox:
                               description: |-
-                                Sandbox is the host name under which upstream.sandbox is served. It must
-                                differ from those in main. Left out or _gateway_default_, it is the gateway's
-                                default, usually sandbox-*.
+                                Host name for traffic to upstream.sandbox. Must differ from every host name in
+                                main. If unset or _gateway_default_, the gateway uses its default sandbox host,
+                                usually sandbox-*.
                               maxLength: 512
                               minLength: 1
                               pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
@@ -548,9 +577,11 @@ spec:
                           || (has(self.upstreamDefinitions) && self.upstreamDefinitions.exists(d,
                           d.name == self.upstream.sandbox.ref))'
                     name:
-                      description: |-
-                        Name of the API in this product. The RestApi, and with it the API's
-                        handle at the gateway, is called product.name, for ever.
+                      description: Name of the API within the product, which an APIAccess
+                        gives in spec.api. The RestApi's name and the API's handle
+                        on the gateway are the product's name, a dot and this name,
+                        for example books.v1. Changing the name removes the API and
+                        adds a new one.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
@@ -567,51 +598,55 @@ spec:
                 x-kubernetes-list-type: map
               ownTokens:
                 default: Deny
-                description: |-
-                  OwnTokens says whether accesses may have tokens of their owners' own, by
-                  spec.tokenSecretRef. Whoever may create an access then reads any Secret of
-                  this namespace by one. Accesses that have such a token keep it for as long
-                  as their Subscription is there.
+                description: Whether an APIAccess may supply its own token in spec.tokenSecretRef.
+                  With Allow, anyone who can create an APIAccess can read any Secret
+                  in this namespace by naming it as the token. After a change to Deny,
+                  an APIAccess that already uses its own token keeps it as long as
+                  its Subscription exists.
                 enum:
                 - Deny
                 - Allow
                 type: string
               plans:
-                description: |-
-                  Plans that accesses to any API of the product can be under. A plan that is
-                  taken away gets no new accesses, and is kept until no access uses it.
+                description: Plans that an APIAccess can choose, for any API of the
+                  product. A plan that you remove from the list accepts no new APIAccess,
+                  and stays until no Subscription in this namespace uses it.
                 items:
                   properties:
                     adoptionPolicy:
                       description: |-
-                        AdoptionPolicy says what happens when the gateway already has a plan of
-                        this name that was not created here. Never reports a conflict and leaves
-                        it alone. IfUnique takes it over, unless another managed resource holds
-                        it, and applies the spec to it. It has no effect once the plan is
-                        deployed. A plan that was created here, but whose ID got lost with the
-                        gateway's answer, is found again whatever the policy. A plan that is in use is
-                        always adopted from a SubscriptionPlan in this namespace that is being deleted.
+                        What to do if the gateway already has a plan with this name. Never, the default,
+                        reports a conflict and leaves the plan unchanged. IfUnique adopts the plan and
+                        applies the spec to it, unless another SubscriptionPlan owns the plan. Under
+                        every policy, a SubscriptionPlan recovers a plan that it created itself, even if
+                        the gateway's response was lost. Under every policy, it also adopts a plan that
+                        is still in use from a SubscriptionPlan in the same namespace that is being
+                        deleted. The field has no effect once the SubscriptionPlan owns a plan.
                       enum:
                       - Never
                       - IfUnique
                       type: string
                     forProvider:
-                      description: ForProvider is what is asked of the gateway.
+                      description: |-
+                        Desired settings of the plan on the gateway. Every field can be changed. For an
+                        unset field, a new plan gets the gateway's default and an imported plan keeps
+                        its value.
                       properties:
                         billingPlan:
                           description: |-
-                            BillingPlan names the plan in a billing system, for example COMMERCIAL. The
-                            gateway stores it and does nothing with it. Left out, it stays as it is at
-                            the gateway; an empty string removes it.
+                            Name of the plan in your billing system, for example COMMERCIAL. The gateway
+                            only stores the value. If unset, the value on the gateway stays unchanged. An
+                            empty string removes the value.
                           maxLength: 255
                           pattern: ^([^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?)?$
                           type: string
                         expiryTime:
                           description: |-
-                            ExpiryTime is a date that the gateway stores and does not enforce, for
-                            example 2026-12-31T23:59:59Z: subscriptions go on working after it, and new
-                            ones are accepted. Removing it clears it where the gateway can; a legacy
-                            gateway keeps it, and the condition Applied says so.
+                            Expiry time of the plan in RFC 3339 format, for example 2026-12-31T23:59:59Z.
+                            The gateway stores the time but does not enforce it: an expired plan keeps
+                            working and accepts new subscriptions. If unset, a new plan has no expiry time.
+                            Removing the field clears the time, except on gateways 1.1.0 and 1.2.0: they
+                            keep the time, and the Applied condition reports LegacyGateway.
                           format: date-time
                           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                           type: string
@@ -620,8 +655,9 @@ spec:
                               3339, for example 2026-12-31T23:59:59Z
                             rule: self.getFullYear() >= 1970
                         planName:
-                          description: PlanName is the plan's name at the gateway,
-                            unique there. Left out, it is product.name.
+                          description: Name of the plan, unique on the gateway. Defaults
+                            to the product's name, a dot and the plan's name within
+                            the product, for example books.gold.
                           maxLength: 255
                           minLength: 1
                           type: string
@@ -631,33 +667,35 @@ spec:
                             rule: self.matches(r'^[^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?$')
                         status:
                           description: |-
-                            Status ACTIVE lets subscriptions use the plan. INACTIVE refuses new ones, and
-                            existing ones go on working. Left out, a plan that was created here is
-                            ACTIVE, and one that was imported stays as it is.
+                            Whether the plan accepts new subscriptions. An INACTIVE plan rejects new
+                            subscriptions, and its existing subscriptions keep working. If unset, an
+                            imported plan keeps its status and any other plan is ACTIVE.
                           enum:
                           - ACTIVE
                           - INACTIVE
                           type: string
                         stopOnQuotaReach:
                           description: |-
-                            StopOnQuotaReach says whether requests are refused once the throttle limit
-                            is reached. Left out it means true, which is the gateway's default.
+                            Whether the gateway rejects requests once the rate limit is reached. If unset,
+                            an imported plan keeps its value and any other plan uses true.
                           type: boolean
                         throttleLimitCount:
                           description: |-
-                            ThrottleLimitCount is how many requests one token may make to one API per
-                            throttleLimitUnit, from 1 to 2^53; a gateway on Postgres or SQL Server takes
-                            at most 2147483647. Each router counts for itself, in memory, and starts anew
-                            after a restart or two idle hours. Left out together with the unit, a new
-                            plan does not throttle. Removing both clears the limit where the gateway can;
-                            a legacy gateway keeps it, and the condition Applied says so.
+                            Rate limit: the number of requests that one token may make to one API per
+                            throttleLimitUnit. The range is 1 to 2^53, or 1 to 2147483647 on a gateway that
+                            uses Postgres or SQL Server. Each router of the gateway counts separately, in
+                            memory, and resets its count after a restart or two idle hours. If count and
+                            unit are unset, a new plan has no rate limit. Removing both fields clears the
+                            limit, except on gateways 1.1.0 and 1.2.0: they keep the limit, and the Applied
+                            condition reports LegacyGateway.
                           format: int64
                           maximum: 9007199254740992
                           minimum: 1
                           type: integer
                         throttleLimitUnit:
-                          description: ThrottleLimitUnit is the period that throttleLimitCount
-                            counts in.
+                          description: |-
+                            Period that throttleLimitCount applies to. Min means one minute. Set both fields
+                            or neither.
                           enum:
                           - Min
                           - Hour
@@ -670,18 +708,20 @@ spec:
                           given together or not at all
                         rule: has(self.throttleLimitCount) == has(self.throttleLimitUnit)
                     name:
-                      description: Name of the plan in this product, by which accesses
-                        choose it.
+                      description: Name of the plan within the product, which an APIAccess
+                        gives in spec.plan. Changing the name removes the plan and
+                        adds a new one.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     subscriptionPlanRef:
-                      description: |-
-                        SubscriptionPlanRef names a SubscriptionPlan of this namespace that is
-                        there already, so that several products can offer the same plan.
+                      description: Existing SubscriptionPlan in the same namespace
+                        to offer, so that several products can share a plan. If unset,
+                        the product composes its own SubscriptionPlan from forProvider.
                       properties:
                         name:
+                          description: Name of the SubscriptionPlan.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -703,24 +743,27 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               protected:
-                description: |-
-                  Protected true keeps this product from being deleted, also while no access
-                  uses it. While one does, it cannot be deleted in any case.
+                description: If true, the product cannot be deleted, even when no
+                  APIAccess uses it. Regardless of this field, deletion is refused
+                  while an APIAccess uses the product. Defaults to false.
                 type: boolean
               providerConfigRef:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigRef names the configuration of the gateway that all of the
-                  product, and all accesses to it, are on.
+                description: Provider config of the gateway for the product's APIs,
+                  plans and subscriptions. Changing the reference does not move existing
+                  APIs, plans or subscriptions to another gateway.
                 properties:
                   kind:
+                    description: Kind of the provider config. A ProviderConfig must
+                      be in the product's namespace.
                     enum:
                     - ClusterProviderConfig
                     - ProviderConfig
                     type: string
                   name:
+                    description: Name of the provider config.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -733,25 +776,29 @@ spec:
             - plans
             type: object
           status:
+            description: Observed state of the product.
             properties:
               apis:
-                description: APIs, and why they are not ready.
+                description: State of each API of the product.
                 items:
                   properties:
                     message:
-                      description: Message says what is wrong.
+                      description: Reason why the API is not ready, or a warning about
+                        a ready API.
                       type: string
                     name:
+                      description: Name of the API within the product.
                       type: string
                     ready:
+                      description: Whether the API is ready.
                       type: boolean
                     restApi:
-                      description: RestApi that the API is, which is also its handle
-                        at the gateway.
+                      description: Name of the composed RestApi, which is also the
+                        API's handle on the gateway.
                       type: string
                     withdrawn:
-                      description: Withdrawn is true of an API that is no longer in
-                        the spec, and kept.
+                      description: True if the API was removed from spec.apis but
+                        is kept because it may still be in use.
                       type: boolean
                   required:
                   - name
@@ -759,22 +806,25 @@ spec:
                   type: object
                 type: array
               plans:
-                description: Plans, and why they are not ready.
+                description: State of each plan of the product.
                 items:
                   properties:
                     message:
-                      description: Message says what is wrong.
+                      description: Reason why the plan is not ready, or a warning
+                        about a ready plan.
                       type: string
                     name:
+                      description: Name of the plan within the product.
                       type: string
                     ready:
+                      description: Whether the plan is ready.
                       type: boolean
                     subscriptionPlan:
-                      description: SubscriptionPlan that the plan is.
+                      description: Name of the composed or referenced SubscriptionPlan.
                       type: string
                     withdrawn:
-                      description: Withdrawn is true of a plan that is no longer in
-                        the spec, and kept.
+                      description: True if the plan was removed from spec.plans but
+                        is kept because it may still be in use.
                       type: boolean
                   required:
                   - name
@@ -782,7 +832,8 @@ spec:
                   type: object
                 type: array
               summary:
-                description: Summary says how many APIs and plans are ready.
+                description: Number of APIs and plans that are ready, for example
+                  "2 of 2 APIs, 1 of 2 plans ready".
                 type: string
             type: object
         required:

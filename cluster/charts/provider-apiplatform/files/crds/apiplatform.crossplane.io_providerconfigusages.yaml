@@ -38,8 +38,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A ProviderConfigUsage records that a managed resource uses a ProviderConfig or
-          a ClusterProviderConfig. The provider writes it; it has no effect.
+          A ProviderConfigUsage records that a managed resource uses a ProviderConfig or a
+          ClusterProviderConfig. The provider creates these objects for information only.
+          They do not affect its behavior.
         properties:
           apiVersion:
             description: |-

@@ -50,9 +50,10 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A RestApi is an HTTP API that the gateway serves. Its handle there is the
-          annotation crossplane.io/external-name or else its name, and cannot be
-          changed. Deleting it also deletes its subscriptions and keys at the gateway.
+          A RestApi is an HTTP API that a gateway serves. The API's handle, its unique
+          name on the gateway, is the crossplane.io/external-name annotation or, if that
+          is unset, metadata.name. The handle cannot be changed. Deleting a RestApi also
+          deletes the API's subscriptions and API keys on the gateway.
         properties:
           apiVersion:
             description: |-
@@ -72,33 +73,38 @@ spec:
           metadata:
             type: object
           spec:
-            description: A RestApiSpec is what a RestApi should be.
+            description: Desired state of the API.
             properties:
               adoptionPolicy:
                 default: Never
                 description: |-
-                  AdoptionPolicy says what happens when the gateway already has an API under
-                  this handle. Never reports a conflict and leaves it alone, except that an
-                  API without an owner is taken over if the annotation
-                  crossplane.io/external-name was set to its handle. Takeover takes it over
-                  whoever owns it, and replaces its specification by this one. An API that
-                  was created here is found again whatever the policy.
+                  What to do if the gateway already has an API with this handle. Never, the
+                  default, reports a conflict and leaves the API unchanged. Never still imports an
+                  API that has no owner annotation if you set crossplane.io/external-name to its
+                  handle. Takeover adopts the API, even from another cluster, and replaces its
+                  definition. No policy adopts an API that another RestApi in this cluster owns.
+                  Under every policy, a RestApi recovers an API that it created itself.
                 enum:
                 - Never
                 - Takeover
                 type: string
               forProvider:
-                description: ForProvider is what is asked of the gateway.
+                description: |-
+                  Complete definition of the API on the gateway. Every field can be changed. An
+                  update replaces the whole API, so settings that are missing here are removed,
+                  also from an adopted API. Strings may contain template expressions such as
+                  {{ secret "name" }} or {{ env "NAME" }}, which the gateway evaluates, unless the
+                  provider config sets templateExpressions to Deny.
                 properties:
                   annotations:
                     additionalProperties:
                       type: string
                     description: |-
-                      Annotations of the API at the gateway. Annotations of this object are not
-                      sent. Two keys are refused: apiplatform.crossplane.io/owner, in which the
-                      provider marks what it owns, and
-                      gateway.api-platform.wso2.com/artifact-id, with which a create could
-                      overwrite another API.
+                      Annotations to set on the API on the gateway. The provider does not send
+                      metadata.annotations. Two keys are rejected: apiplatform.crossplane.io/owner, in
+                      which the provider records the API's owner, and
+                      gateway.api-platform.wso2.com/artifact-id, which could make a create overwrite
+                      another API.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
@@ -111,11 +117,11 @@ spec:
                       rule: '!(''gateway.api-platform.wso2.com/artifact-id'' in self)'
                   context:
                     description: |-
-                      Context is the path under which all operations are served, for example
-                      /books or /books/$version, where $version stands for the version. It starts
-                      with a slash and does not end with one, at most 200 characters. The gateway
-                      does not mind two APIs with the same context; which of them answers is then
-                      not defined.
+                      Base path of all operations, for example /books or /books/$version. The gateway
+                      replaces $version with the API's version. The path has at most 200 characters,
+                      starts with a slash and, unless it is the root, does not end with one. The
+                      gateway accepts two APIs with the same context, and it is then undefined which
+                      API serves a request.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -126,16 +132,18 @@ spec:
                       rule: self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')
                   deploymentState:
                     description: |-
-                      DeploymentState undeployed takes the API off the router but keeps it, its
-                      subscriptions and its keys. Left out, it is deployed.
+                      Whether the gateway serves the API. With undeployed, the gateway stops routing
+                      requests but keeps the API, its subscriptions and its API keys. If unset, the
+                      API is deployed.
                     enum:
                     - deployed
                     - undeployed
                     type: string
                   displayName:
                     description: |-
-                      DisplayName of the API: letters, digits, spaces, hyphens, underscores and
-                      dots, at most 100. Together with version it is unique on the gateway.
+                      Display name of the API: at most 100 letters, digits, spaces, hyphens,
+                      underscores and dots. The combination of displayName and version must be unique
+                      on the gateway.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -146,46 +154,50 @@ spec:
                   labels:
                     additionalProperties:
                       type: string
-                    description: Labels of the API at the gateway. Labels of this
-                      object are not sent.
+                    description: |-
+                      Labels to set on the API on the gateway. The provider does not send
+                      metadata.labels.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
                     - message: a label's key must not be empty or contain white space
                       rule: self.all(k, k != '' && !k.matches('[ \t\n\f\r]'))
                   operations:
-                    description: Operations are the routes of the API, in their order.
+                    description: Routes of the API. The provider preserves their order.
                     items:
-                      description: An Operation is a route of an API.
+                      description: An Operation is one route of an API.
                       properties:
                         match:
                           description: |-
-                            Match is the long form of method and path: it can also match a path's
-                            beginning, and headers.
+                            Alternative to method and path that can also match a path prefix and headers.
+                            Gateway 1.1.0 does not support this field.
                           properties:
                             headers:
-                              description: Headers that the requests must all have.
+                              description: |-
+                                Headers to match. A request must match all of them. If unset, headers are not
+                                checked.
                               items:
-                                description: A HeaderMatch says which value of a header
-                                  an operation matches.
+                                description: A HeaderMatch is a header that a request
+                                  must have to match an operation.
                                 properties:
                                   name:
-                                    description: Name of the header, in any letter
-                                      case.
+                                    description: Name of the header. Case-insensitive.
                                     maxLength: 256
                                     minLength: 1
                                     pattern: ^[a-zA-Z0-9!#$%&'*+\-.^_`|~]+$
                                     type: string
                                   type:
-                                    description: Type of the match. Left out, the
-                                      gateway takes Exact.
+                                    description: |-
+                                      Whether value is an exact string or a regular expression. If unset, the gateway
+                                      uses Exact.
                                     enum:
                                     - Exact
                                     - RegularExpression
                                     type: string
                                   value:
-                                    description: Value of the header, or a regular
-                                      expression for it.
+                                    description: |-
+                                      Value that the header must have, or a regular expression if type is
+                                      RegularExpression.
                                     maxLength: 4096
                                     type: string
                                 required:
@@ -196,7 +208,7 @@ spec:
                               type: array
                               x-kubernetes-list-type: atomic
                             method:
-                              description: Method of the requests.
+                              description: HTTP method to match.
                               enum:
                               - GET
                               - POST
@@ -207,18 +219,18 @@ spec:
                               - OPTIONS
                               type: string
                             path:
-                              description: Path of the requests.
+                              description: Request path to match.
                               properties:
                                 type:
                                   description: |-
-                                    Type of the match: the path itself, or everything below it. Left out, the
-                                    gateway takes Exact.
+                                    Exact matches only the path itself. PathPrefix also matches every path below it.
+                                    If unset, the gateway uses Exact.
                                   enum:
                                   - Exact
                                   - PathPrefix
                                   type: string
                                 value:
-                                  description: Value of the path, with optional parameters,
+                                  description: Path to match, with optional parameters,
                                     for example /books/{id}.
                                   maxLength: 2048
                                   minLength: 1
@@ -232,7 +244,8 @@ spec:
                           - path
                           type: object
                         method:
-                          description: Method of the requests.
+                          description: HTTP method of the operation. Set either method
+                            and path, or match.
                           enum:
                           - GET
                           - POST
@@ -244,43 +257,46 @@ spec:
                           type: string
                         path:
                           description: |-
-                            Path of the requests below the context, with optional parameters, for
-                            example /books/{id}.
+                            Path of the operation relative to the API's context, with optional parameters,
+                            for example /books/{id}. Set either method and path, or match.
                           maxLength: 2048
                           minLength: 1
                           pattern: ^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$
                           type: string
                         policies:
-                          description: Policies of this operation, beside those of
-                            the API, in their order.
+                          description: |-
+                            Policies for this operation, applied in list order, in addition to the API's
+                            policies.
                           items:
-                            description: A Policy acts on requests or responses.
+                            description: A Policy is a processing step that the gateway
+                              applies to requests or responses.
                             properties:
                               executionCondition:
                                 description: |-
-                                  ExecutionCondition is an expression that says for which requests the policy
-                                  acts, for example request.metadata[authenticated] != true. Left out, it
-                                  acts on all.
+                                  Expression that selects the requests the policy applies to, for example
+                                  request.metadata[authenticated] != true. If unset, the policy applies to all
+                                  requests.
                                 maxLength: 4096
                                 type: string
                               name:
-                                description: Name of a policy that the gateway's image
-                                  has, for example set-headers.
+                                description: |-
+                                  Name of the policy, for example set-headers. The gateway's image must include
+                                  the policy.
                                 maxLength: 255
                                 minLength: 1
                                 type: string
                               params:
                                 description: |-
-                                  Params of the policy. What is allowed depends on the policy; the gateway
-                                  checks it and its complaint is shown in the condition Applied. Texts may
-                                  hold template expressions such as {{ secret "name" }}, which keep secrets
-                                  out of this object, unless the configuration denies them.
+                                  Parameters of the policy. Each policy defines its own. The gateway validates
+                                  them, and its errors appear in the Applied condition. To keep secrets out of the
+                                  manifest, use template expressions such as {{ secret "name" }} in strings,
+                                  unless the provider config sets templateExpressions to Deny.
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
                                 description: |-
-                                  Version of the policy, the major version alone, for example v1. Left out,
-                                  the gateway takes the latest one its image has.
+                                  Major version of the policy, for example v1. If unset, the gateway uses the
+                                  latest version in its image.
                                 maxLength: 64
                                 pattern: ^v\d+$
                                 type: string
@@ -291,20 +307,22 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         resilience:
-                          description: Resilience of this operation, instead of that
-                            of the API.
+                          description: |-
+                            Timeouts for this operation. If unset, the API's resilience applies. Gateway
+                            1.1.0 does not support this field.
                           properties:
                             idleTimeout:
                               description: |-
-                                IdleTimeout is how long a request may be without traffic, for example 30s;
-                                0s means no limit. Left out, the gateway's own limit holds.
+                                Maximum time that a request may go without traffic, as a number with the unit
+                                ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
+                                default applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
                             timeout:
                               description: |-
-                                Timeout is how long the whole request may take, for example 15s; 0s means
-                                no limit. Left out, the gateway's own limit holds.
+                                Maximum duration of a whole request, as a number with the unit ms, s, m or h,
+                                for example 15s. 0s means no limit. If unset, the gateway's default applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
@@ -320,35 +338,40 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   policies:
-                    description: Policies that act on all operations, in their order.
+                    description: |-
+                      Policies for all operations, applied in list order. The gateway checks
+                      subscription tokens and rate limits only if the API or the operation has the
+                      policy subscription-validation.
                     items:
-                      description: A Policy acts on requests or responses.
+                      description: A Policy is a processing step that the gateway
+                        applies to requests or responses.
                       properties:
                         executionCondition:
                           description: |-
-                            ExecutionCondition is an expression that says for which requests the policy
-                            acts, for example request.metadata[authenticated] != true. Left out, it
-                            acts on all.
+                            Expression that selects the requests the policy applies to, for example
+                            request.metadata[authenticated] != true. If unset, the policy applies to all
+                            requests.
                           maxLength: 4096
                           type: string
                         name:
-                          description: Name of a policy that the gateway's image has,
-                            for example set-headers.
+                          description: |-
+                            Name of the policy, for example set-headers. The gateway's image must include
+                            the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
                         params:
                           description: |-
-                            Params of the policy. What is allowed depends on the policy; the gateway
-                            checks it and its complaint is shown in the condition Applied. Texts may
-                            hold template expressions such as {{ secret "name" }}, which keep secrets
-                            out of this object, unless the configuration denies them.
+                            Parameters of the policy. Each policy defines its own. The gateway validates
+                            them, and its errors appear in the Applied condition. To keep secrets out of the
+                            manifest, use template expressions such as {{ secret "name" }} in strings,
+                            unless the provider config sets templateExpressions to Deny.
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
                           description: |-
-                            Version of the policy, the major version alone, for example v1. Left out,
-                            the gateway takes the latest one its image has.
+                            Major version of the policy, for example v1. If unset, the gateway uses the
+                            latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -359,37 +382,39 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   resilience:
-                    description: Resilience of all operations that have none of their
-                      own.
+                    description: |-
+                      Timeouts for operations that do not set their own. If unset, the gateway's
+                      defaults apply. Gateway 1.1.0 does not support this field.
                     properties:
                       idleTimeout:
                         description: |-
-                          IdleTimeout is how long a request may be without traffic, for example 30s;
-                          0s means no limit. Left out, the gateway's own limit holds.
+                          Maximum time that a request may go without traffic, as a number with the unit
+                          ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
+                          default applies.
                         maxLength: 256
                         pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                         type: string
                       timeout:
                         description: |-
-                          Timeout is how long the whole request may take, for example 15s; 0s means
-                          no limit. Left out, the gateway's own limit holds.
+                          Maximum duration of a whole request, as a number with the unit ms, s, m or h,
+                          for example 15s. 0s means no limit. If unset, the gateway's default applies.
                         maxLength: 256
                         pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                         type: string
                     type: object
                   subscriptionPlanRefs:
                     description: |-
-                      SubscriptionPlanRefs name SubscriptionPlans that subscriptions to this API
-                      may use. The API is not created before all of them are deployed, since with
-                      fewer names it could allow more plans than it should.
+                      SubscriptionPlans in the same namespace that subscriptions to this API may use.
+                      The provider creates the API only after all of these plans exist on the gateway,
+                      because an API with an empty plan list would allow every plan.
                     items:
                       description: |-
-                        A Reference names a managed resource in the same namespace. It is followed on
-                        every reconcile: when the object it names is replaced, or the name changes,
-                        what it leads to changes too.
+                        A Reference names a managed resource in the same namespace. The provider
+                        resolves the reference on every reconcile, so it follows a changed name or a
+                        replaced resource.
                       properties:
                         name:
-                          description: Name of the managed resource.
+                          description: Name of the managed resource, in the same namespace.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -401,11 +426,11 @@ spec:
                     x-kubernetes-list-type: atomic
                   subscriptionPlans:
                     description: |-
-                      SubscriptionPlans are the names of the plans that subscriptions to this API
-                      may use; with subscriptionPlanRefs they make one list. An empty list allows
-                      every plan. The gateway does not check that a plan of the name exists.
+                      Plans that subscriptions to this API may use, by their names on the gateway. The
+                      provider merges this list with subscriptionPlanRefs. If both lists are empty,
+                      every plan is allowed. The gateway does not check that the named plans exist.
                     items:
-                      description: A PlanName is the name of a subscription plan at
+                      description: A PlanName is the name of a subscription plan on
                         the gateway.
                       maxLength: 255
                       minLength: 1
@@ -414,22 +439,24 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   upstream:
-                    description: Upstream is where requests go.
+                    description: Backends that the gateway forwards requests to.
                     properties:
                       main:
-                        description: Main is the backend of production traffic.
+                        description: Backend for production traffic.
                         properties:
                           hostRewrite:
                             description: |-
-                              HostRewrite says what happens to the Host header. With auto it becomes the
-                              backend's host name, with manual it is left alone. Left out, the gateway
-                              takes auto.
+                              How the gateway treats the Host header: auto replaces the header with the
+                              backend's host name, and manual leaves it unchanged. If unset, the gateway uses
+                              auto.
                             enum:
                             - auto
                             - manual
                             type: string
                           ref:
-                            description: Ref is the name of one of upstreamDefinitions.
+                            description: |-
+                              Name of an entry in upstreamDefinitions. All requests go to the first URL of
+                              that entry. Set either url or ref.
                             maxLength: 100
                             minLength: 1
                             pattern: ^[a-zA-Z0-9\-_]+$
@@ -437,8 +464,8 @@ spec:
                           url:
                             description: |-
                               URL of the backend, http or https, with an optional base path, for example
-                              http://books.default.svc:8080/v2. It may hold template expressions, which
-                              the gateway evaluates.
+                              http://books.default.svc:8080/v2. May contain template expressions, which the
+                              gateway evaluates. Set either url or ref.
                             maxLength: 2048
                             type: string
                             x-kubernetes-validations:
@@ -450,20 +477,22 @@ spec:
                         - message: exactly one of url and ref must be given
                           rule: has(self.url) != has(self.ref)
                       sandbox:
-                        description: Sandbox is the backend of sandbox traffic. Without
-                          it there is none.
+                        description: Backend for sandbox traffic. If unset, the API
+                          has no sandbox backend.
                         properties:
                           hostRewrite:
                             description: |-
-                              HostRewrite says what happens to the Host header. With auto it becomes the
-                              backend's host name, with manual it is left alone. Left out, the gateway
-                              takes auto.
+                              How the gateway treats the Host header: auto replaces the header with the
+                              backend's host name, and manual leaves it unchanged. If unset, the gateway uses
+                              auto.
                             enum:
                             - auto
                             - manual
                             type: string
                           ref:
-                            description: Ref is the name of one of upstreamDefinitions.
+                            description: |-
+                              Name of an entry in upstreamDefinitions. All requests go to the first URL of
+                              that entry. Set either url or ref.
                             maxLength: 100
                             minLength: 1
                             pattern: ^[a-zA-Z0-9\-_]+$
@@ -471,8 +500,8 @@ spec:
                           url:
                             description: |-
                               URL of the backend, http or https, with an optional base path, for example
-                              http://books.default.svc:8080/v2. It may hold template expressions, which
-                              the gateway evaluates.
+                              http://books.default.svc:8080/v2. May contain template expressions, which the
+                              gateway evaluates. Set either url or ref.
                             maxLength: 2048
                             type: string
                             x-kubernetes-validations:
@@ -487,59 +516,61 @@ spec:
                     - main
                     type: object
                   upstreamDefinitions:
-                    description: |-
-                      UpstreamDefinitions are backends that upstream and policies refer to by
-                      name.
+                    description: Named backends that upstream and policies can refer
+                      to.
                     items:
                       description: |-
-                        An UpstreamDefinition is a backend that upstreams and policies refer to by
-                        name.
+                        An UpstreamDefinition is a named backend that upstreams and policies can refer
+                        to.
                       properties:
                         basePath:
                           description: |-
-                            BasePath is put before the path of every request, for example /api/v2. It
-                            starts with a slash and does not end with one. Left out, it is the root.
+                            Prefix that the gateway adds to the path of every request to this backend, for
+                            example /api/v2. Must start with a slash and must not end with one. If unset, no
+                            prefix is added.
                           maxLength: 1024
                           pattern: ^(/[a-zA-Z0-9\-._~!$&'()*+,;=:@%/]*[^/]|.*\{\{.+\}\}.*)$
                           type: string
                         name:
-                          description: 'Name of the definition: letters, digits, hyphens
-                            and underscores.'
+                          description: |-
+                            Name by which upstreams and policies refer to this backend. May contain letters,
+                            digits, hyphens and underscores.
                           maxLength: 100
                           minLength: 1
                           pattern: ^[a-zA-Z0-9\-_]+$
                           type: string
                         timeout:
-                          description: Timeout limits how long this backend may take.
+                          description: Timeouts for this backend. If unset, the gateway's
+                            defaults apply.
                           properties:
                             connect:
                               description: |-
-                                Connect is how long a connection may take to be made, for example 5s. It
-                                must be more than zero. Left out, the gateway's own limit holds.
+                                Maximum time to open a connection to the backend, as a number with the unit ms,
+                                s, m or h, for example 5s. Must be greater than zero. If unset, the gateway's
+                                default applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
                           type: object
                         upstreams:
-                          description: Upstreams are the addresses of this backend,
+                          description: Addresses of this backend. The URLs must be
                             all http or all https.
                           items:
-                            description: An UpstreamTarget is one address of an upstream
-                              definition.
+                            description: An UpstreamTarget is one address of a backend.
                             properties:
                               url:
                                 description: |-
-                                  URL of the backend, http or https, host and port only: the base path is
-                                  given by basePath of the definition. It may hold template expressions.
+                                  URL of the backend, http or https, with host and port but no path. Put the path
+                                  in the definition's basePath. May contain template expressions.
                                 maxLength: 2048
                                 pattern: ^([hH][tT][tT][pP][sS]?://[^\s/?#]+/?|.*\{\{.+\}\}.*)$
                                 type: string
                               weight:
                                 description: |-
-                                  Weight of this target among the others, 0 to 100. It counts only where a
-                                  policy picks the upstream definition, and a target of weight 0 still gets
-                                  requests. An upstream that names the definition in ref sends all requests to
-                                  the first target.
+                                  Share of requests for this URL relative to the other URLs, from 0 to 100.
+                                  Weights apply only when a policy selects the upstream definition, and a URL with
+                                  weight 0 still receives requests. upstream.main.ref and upstream.sandbox.ref
+                                  ignore weights and send all requests to the first URL.
                                 format: int64
                                 maximum: 100
                                 minimum: 0
@@ -570,24 +601,24 @@ spec:
                       rule: self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')
                   vhosts:
                     description: |-
-                      Vhosts are the host names under which the API is served. Left out, it is
-                      served under the gateway's default host names.
+                      Host names that the API is served on. If unset, the gateway uses its default
+                      host names.
                     properties:
                       main:
                         description: |-
-                          Main is one or more host names for production traffic, separated by
-                          semicolons, for example api.example.com;*.example.org. The first one is the
-                          primary one; * stands for any, and _gateway_default_ alone for the
-                          gateway's default host.
+                          Host names for production traffic, separated by semicolons, for example
+                          api.example.com;*.example.org. The first name is the primary host, and * is a
+                          wildcard. The value _gateway_default_, used alone, means the gateway's default
+                          host. Gateway 1.1.0 supports only one host name.
                         maxLength: 2048
                         minLength: 1
                         pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$
                         type: string
                       sandbox:
                         description: |-
-                          Sandbox is the host name under which upstream.sandbox is served. It must
-                          differ from those in main. Left out or _gateway_default_, it is the gateway's
-                          default, usually sandbox-*.
+                          Host name for traffic to upstream.sandbox. Must differ from every host name in
+                          main. If unset or _gateway_default_, the gateway uses its default sandbox host,
+                          usually sandbox-*.
                         maxLength: 512
                         minLength: 1
                         pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
@@ -673,64 +704,70 @@ spec:
               rule: '!has(self.providerConfigRef) || self.providerConfigRef.kind in
                 [''ProviderConfig'', ''ClusterProviderConfig'']'
           status:
-            description: A RestApiStatus is what a RestApi is.
+            description: Observed state of the API.
             properties:
               atProvider:
-                description: AtProvider is what the gateway says about the API.
+                description: State of the API as observed on the gateway.
                 properties:
                   context:
-                    description: Context at the gateway, with $version replaced.
+                    description: Base path of the API on the gateway, with $version
+                      replaced by the version.
                     type: string
                   createdAt:
-                    description: CreatedAt is when the API was created at the gateway.
+                    description: Time when the API was created on the gateway.
                     format: date-time
                     type: string
                   creationStamp:
                     description: |-
-                      CreationStamp is createdAt to the microsecond. It tells this API from any other that
-                      has its handle, be it before or after, or at another gateway.
+                      Creation time with microsecond precision. The provider uses it to distinguish
+                      this API from an earlier or later API with the same handle, and from an API on
+                      another gateway.
                     format: date-time
                     type: string
                   deployedAt:
-                    description: DeployedAt is when the API was last deployed.
+                    description: Time when the gateway last deployed the API.
                     format: date-time
                     type: string
                   displayName:
-                    description: DisplayName at the gateway.
+                    description: Display name of the API on the gateway.
                     type: string
                   endpoint:
-                    description: Endpoint of the gateway that holds the API.
+                    description: Management API endpoint of the gateway that has the
+                      API.
                     type: string
                   gatewayId:
-                    description: GatewayID is how the gateway calls itself, where
-                      that is known.
+                    description: |-
+                      ID that the gateway reports for itself. Unset until the provider has read a plan
+                      or a subscription from the gateway.
                     type: string
                   id:
-                    description: ID is the handle of the API.
+                    description: Handle of the API, which is its unique name on the
+                      gateway.
                     type: string
                   origin:
-                    description: Origin tells whether the API was created here, adopted,
-                      or imported.
+                    description: |-
+                      How this resource came to own the API: Created, Adopted (under
+                      spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+                      annotation).
                     type: string
                   state:
                     description: |-
-                      State is deployed or undeployed. It is what the gateway was asked for; it
-                      reaches the router some seconds later.
+                      Deployment state that the gateway has stored: deployed or undeployed. The
+                      gateway's routers apply a change a few seconds later.
                     type: string
                   subscriptionPlans:
-                    description: SubscriptionPlans are the names of the plans the
-                      gateway has for this API.
+                    description: Names of the plans that the API offers on the gateway.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   updatedAt:
-                    description: UpdatedAt is when anybody last wrote the API at the
+                    description: Time when any client last updated the API on the
                       gateway.
                     format: date-time
                     type: string
                   version:
-                    description: Version at the gateway.
+                    description: Version of the API on the gateway.
                     type: string
                 type: object
               conditions:
@@ -781,32 +818,39 @@ spec:
                 x-kubernetes-list-type: map
               createAttempt:
                 description: |-
-                  CreateAttempt vouches for the annotation create-attempt as long as a create is not
-                  answered.
+                  Record of a pending create request, for the provider's own use. Present until
+                  the outcome of the request is known. It confirms the create-attempt annotation,
+                  which users can edit.
                 properties:
                   apiId:
                     description: |-
-                      APIID and ApplicationID that are asked for. They are there where the gateway may
-                      choose another ID, so that these tell what was created.
+                      Handle of the API in the create request for a subscription. Set if the gateway
+                      may assign its own ID. The provider then finds the new subscription by API and
+                      application.
                     type: string
                   applicationId:
+                    description: |-
+                      Application ID in the create request for a subscription. Set together with
+                      apiId.
                     type: string
                   endpoint:
-                    description: Endpoint that is asked.
+                    description: Endpoint of the gateway that the create request is
+                      sent to.
                     type: string
                   id:
-                    description: ID, or name if that is what is unique, that is asked
-                      for, if nothing had it before.
+                    description: |-
+                      Requested ID, or the requested name if the gateway identifies the object by
+                      name. Set only if the ID or name was free before the request.
                     type: string
                   record:
                     description: |-
-                      Record is the annotation create-attempt, so that it is known what was asked for should
-                      somebody take that away before it is answered.
+                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
+                      provider uses the copy if the annotation is removed while the create is pending.
                     type: string
                   time:
                     description: |-
-                      Time at which the create was about to be sent, for the last time. What was created
-                      at any other time was not created by it.
+                      Time just before the create request was last sent. The provider accepts only an
+                      object created within ten minutes of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
@@ -814,8 +858,8 @@ spec:
                 type: object
               deployed:
                 description: |-
-                  Deployed is true once the API is at the gateway and held by this managed
-                  resource.
+                  True once the API exists on the gateway and this resource owns it.
+                  atProvider.state shows whether the gateway serves the API.
                 type: boolean
               lastHandledReconcileAt:
                 description: |-

@@ -49,8 +49,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A SubscriptionPlan sets a limit for the subscriptions that use it, and can be
-          offered by any API on the gateway.
+          A SubscriptionPlan defines a rate limit for the subscriptions that use it. Any
+          API on the same gateway can offer the plan. Deleting a SubscriptionPlan waits
+          until no subscription uses the plan.
         properties:
           apiVersion:
             description: |-
@@ -70,40 +71,43 @@ spec:
           metadata:
             type: object
           spec:
-            description: A SubscriptionPlanSpec is what a SubscriptionPlan should
-              be.
+            description: Desired state of the plan.
             properties:
               adoptionPolicy:
                 default: Never
                 description: |-
-                  AdoptionPolicy says what happens when the gateway already has a plan of
-                  this name that was not created here. Never reports a conflict and leaves
-                  it alone. IfUnique takes it over, unless another managed resource holds
-                  it, and applies the spec to it. It has no effect once the plan is
-                  deployed. A plan that was created here, but whose ID got lost with the
-                  gateway's answer, is found again whatever the policy. A plan that is in use is
-                  always adopted from a SubscriptionPlan in this namespace that is being deleted.
+                  What to do if the gateway already has a plan with this name. Never, the default,
+                  reports a conflict and leaves the plan unchanged. IfUnique adopts the plan and
+                  applies the spec to it, unless another SubscriptionPlan owns the plan. Under
+                  every policy, a SubscriptionPlan recovers a plan that it created itself, even if
+                  the gateway's response was lost. Under every policy, it also adopts a plan that
+                  is still in use from a SubscriptionPlan in the same namespace that is being
+                  deleted. The field has no effect once the SubscriptionPlan owns a plan.
                 enum:
                 - Never
                 - IfUnique
                 type: string
               forProvider:
-                description: ForProvider is what is asked of the gateway.
+                description: |-
+                  Desired settings of the plan on the gateway. Every field can be changed. For an
+                  unset field, a new plan gets the gateway's default and an imported plan keeps
+                  its value.
                 properties:
                   billingPlan:
                     description: |-
-                      BillingPlan names the plan in a billing system, for example COMMERCIAL. The
-                      gateway stores it and does nothing with it. Left out, it stays as it is at
-                      the gateway; an empty string removes it.
+                      Name of the plan in your billing system, for example COMMERCIAL. The gateway
+                      only stores the value. If unset, the value on the gateway stays unchanged. An
+                      empty string removes the value.
                     maxLength: 255
                     pattern: ^([^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?)?$
                     type: string
                   expiryTime:
                     description: |-
-                      ExpiryTime is a date that the gateway stores and does not enforce, for
-                      example 2026-12-31T23:59:59Z: subscriptions go on working after it, and new
-                      ones are accepted. Removing it clears it where the gateway can; a legacy
-                      gateway keeps it, and the condition Applied says so.
+                      Expiry time of the plan in RFC 3339 format, for example 2026-12-31T23:59:59Z.
+                      The gateway stores the time but does not enforce it: an expired plan keeps
+                      working and accepts new subscriptions. If unset, a new plan has no expiry time.
+                      Removing the field clears the time, except on gateways 1.1.0 and 1.2.0: they
+                      keep the time, and the Applied condition reports LegacyGateway.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
@@ -113,10 +117,10 @@ spec:
                       rule: self.getFullYear() >= 1970
                   planName:
                     description: |-
-                      PlanName of the plan, unique on the gateway. APIs list the plans they offer
-                      by this name. It may be changed, as long as no other plan has the new name;
-                      APIs that list the old name must then be changed too. White space around
-                      it is refused, since the gateway would cut it off.
+                      Name of the plan, unique on the gateway. APIs list the plans they offer by this
+                      name. You can rename a plan to any unused name, and must then update the APIs
+                      that list the old name in subscriptionPlans. Surrounding white space is
+                      rejected, because the gateway would trim it.
                     maxLength: 255
                     minLength: 1
                     type: string
@@ -126,33 +130,35 @@ spec:
                       rule: self.matches(r'^[^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?$')
                   status:
                     description: |-
-                      Status ACTIVE lets subscriptions use the plan. INACTIVE refuses new ones, and
-                      existing ones go on working. Left out, a plan that was created here is
-                      ACTIVE, and one that was imported stays as it is.
+                      Whether the plan accepts new subscriptions. An INACTIVE plan rejects new
+                      subscriptions, and its existing subscriptions keep working. If unset, an
+                      imported plan keeps its status and any other plan is ACTIVE.
                     enum:
                     - ACTIVE
                     - INACTIVE
                     type: string
                   stopOnQuotaReach:
                     description: |-
-                      StopOnQuotaReach says whether requests are refused once the throttle limit
-                      is reached. Left out it means true, which is the gateway's default.
+                      Whether the gateway rejects requests once the rate limit is reached. If unset,
+                      an imported plan keeps its value and any other plan uses true.
                     type: boolean
                   throttleLimitCount:
                     description: |-
-                      ThrottleLimitCount is how many requests one token may make to one API per
-                      throttleLimitUnit, from 1 to 2^53; a gateway on Postgres or SQL Server takes
-                      at most 2147483647. Each router counts for itself, in memory, and starts anew
-                      after a restart or two idle hours. Left out together with the unit, a new
-                      plan does not throttle. Removing both clears the limit where the gateway can;
-                      a legacy gateway keeps it, and the condition Applied says so.
+                      Rate limit: the number of requests that one token may make to one API per
+                      throttleLimitUnit. The range is 1 to 2^53, or 1 to 2147483647 on a gateway that
+                      uses Postgres or SQL Server. Each router of the gateway counts separately, in
+                      memory, and resets its count after a restart or two idle hours. If count and
+                      unit are unset, a new plan has no rate limit. Removing both fields clears the
+                      limit, except on gateways 1.1.0 and 1.2.0: they keep the limit, and the Applied
+                      condition reports LegacyGateway.
                     format: int64
                     maximum: 9007199254740992
                     minimum: 1
                     type: integer
                   throttleLimitUnit:
-                    description: ThrottleLimitUnit is the period that throttleLimitCount
-                      counts in.
+                    description: |-
+                      Period that throttleLimitCount applies to. Min means one minute. Set both fields
+                      or neither.
                     enum:
                     - Min
                     - Hour
@@ -229,68 +235,75 @@ spec:
               rule: '!has(self.providerConfigRef) || self.providerConfigRef.kind in
                 [''ProviderConfig'', ''ClusterProviderConfig'']'
           status:
-            description: A SubscriptionPlanStatus is what a SubscriptionPlan is.
+            description: Observed state of the plan.
             properties:
               atProvider:
-                description: AtProvider is what the gateway says about the plan.
+                description: State of the plan as observed on the gateway.
                 properties:
                   billingPlan:
-                    description: BillingPlan at the gateway.
+                    description: Billing plan name stored on the gateway.
                     type: string
                   createdAt:
-                    description: CreatedAt is when the plan was created at the gateway.
+                    description: Time when the plan was created on the gateway.
                     format: date-time
                     type: string
                   creationStamp:
                     description: |-
-                      CreationStamp is createdAt to the microsecond. It tells this plan from any other
-                      one, and whoever knows it has seen it.
+                      Creation time with microsecond precision. The provider uses it to distinguish
+                      this plan from any other, and as proof that this resource has observed the plan.
                     format: date-time
                     type: string
                   endpoint:
-                    description: Endpoint of the gateway that holds the plan.
+                    description: Management API endpoint of the gateway that has the
+                      plan.
                     type: string
                   expiryTime:
-                    description: ExpiryTime at the gateway.
+                    description: Expiry time stored on the gateway.
                     format: date-time
                     type: string
                   gatewayId:
-                    description: GatewayID is how the gateway calls itself.
+                    description: ID that the gateway reports for itself.
                     type: string
                   id:
-                    description: ID of the plan, which the gateway chose.
+                    description: ID that the gateway assigned to the plan.
                     type: string
                   origin:
-                    description: Origin tells whether the plan was created here, adopted,
-                      or imported.
+                    description: |-
+                      How this resource came to own the plan: Created, Adopted (under
+                      spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+                      annotation).
                     type: string
                   planName:
-                    description: PlanName at the gateway.
+                    description: Name of the plan on the gateway.
                     type: string
                   status:
-                    description: Status at the gateway, as it was answered.
+                    description: Status of the plan, exactly as the gateway reports
+                      it.
                     type: string
                   stopOnQuotaReach:
-                    description: StopOnQuotaReach at the gateway.
+                    description: Whether the gateway rejects requests once the rate
+                      limit is reached.
                     type: boolean
                   throttleLimitCount:
-                    description: ThrottleLimitCount at the gateway.
+                    description: |-
+                      Number of requests that the gateway allows per throttleLimitUnit. Unset if the
+                      plan has no rate limit.
                     format: int64
                     type: integer
                   throttleLimitUnit:
-                    description: ThrottleLimitUnit at the gateway.
+                    description: Period of the rate limit on the gateway.
                     type: string
                   updatedAt:
-                    description: UpdatedAt is when anybody last wrote the plan at
-                      the gateway.
+                    description: Time when any client last updated the plan on the
+                      gateway.
                     format: date-time
                     type: string
                 type: object
               clearOnRemoval:
                 description: |-
-                  ClearOnRemoval names which of throttleLimitCount and expiryTime the spec has
-                  set, and so are cleared at the gateway when they are removed from the spec. A
-                  removed field stays here until the gateway has cleared it.
+                  Fields that the provider clears on the gateway when you remove them from the
+                  spec. Lists throttleLimitCount and expiryTime once the spec has set them. A
+                  removed field stays in the list until the gateway has cleared it.
                 items:
                   type: string
                 type: array
@@ -343,41 +356,47 @@ spec:
                 x-kubernetes-list-type: map
               createAttempt:
                 description: |-
-                  CreateAttempt vouches for the annotation create-attempt as long as a create is not
-                  answered.
+                  Record of a pending create request, for the provider's own use. Present until
+                  the outcome of the request is known. It confirms the create-attempt annotation,
+                  which users can edit.
                 properties:
                   apiId:
                     description: |-
-                      APIID and ApplicationID that are asked for. They are there where the gateway may
-                      choose another ID, so that these tell what was created.
+                      Handle of the API in the create request for a subscription. Set if the gateway
+                      may assign its own ID. The provider then finds the new subscription by API and
+                      application.
                     type: string
                   applicationId:
+                    description: |-
+                      Application ID in the create request for a subscription. Set together with
+                      apiId.
                     type: string
                   endpoint:
-                    description: Endpoint that is asked.
+                    description: Endpoint of the gateway that the create request is
+                      sent to.
                     type: string
                   id:
-                    description: ID, or name if that is what is unique, that is asked
-                      for, if nothing had it before.
+                    description: |-
+                      Requested ID, or the requested name if the gateway identifies the object by
+                      name. Set only if the ID or name was free before the request.
                     type: string
                   record:
                     description: |-
-                      Record is the annotation create-attempt, so that it is known what was asked for should
-                      somebody take that away before it is answered.
+                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
+                      provider uses the copy if the annotation is removed while the create is pending.
                     type: string
                   time:
                     description: |-
-                      Time at which the create was about to be sent, for the last time. What was created
-                      at any other time was not created by it.
+                      Time just before the create request was last sent. The provider accepts only an
+                      object created within ten minutes of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
                 - endpoint
                 type: object
               deployed:
-                description: |-
-                  Deployed is true once the plan is at the gateway and held by this managed
-                  resource.
+                description: True once the plan exists on the gateway and this resource
+                  owns it.
                 type: boolean
               lastHandledReconcileAt:
                 description: |-
@@ -395,8 +414,8 @@ spec:
                 type: integer
               refusedId:
                 description: |-
-                  RefusedID is the ID of a plan that is recorded in an annotation, and that
-                  another managed resource holds.
+                  ID of a plan that this resource's annotations name but another SubscriptionPlan
+                  owns.
                 type: string
             type: object
         required:
