@@ -442,13 +442,13 @@ func TestManagementPort(t *testing.T) {
 	if err := kyaml.UnmarshalStrict(raw, policy); err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile(filepath.Join(shared.root, "docs", "crossplane.md"))
+	page, err := os.ReadFile(filepath.Join(shared.root, "docs", "install.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	provider := regexp.MustCompile(`kind: Provider\nmetadata:\n  name: (\S+)`).FindSubmatch(page)
 	if provider == nil {
-		t.Fatal("docs/crossplane.md installs no Provider")
+		t.Fatal("docs/install.md installs no Provider")
 	}
 	for who, pod := range map[string]map[string]string{
 		"the package": {"pkg.crossplane.io/provider": string(provider[1])},

@@ -114,7 +114,7 @@ func (w *world) play(link string) {
 // pushed has the packages built and in the registry, unless another test did that.
 func (w *world) pushed() {
 	w.t.Helper()
-	if link := "docs/crossplane.md#push-the-packages"; !shared.pages.played[link] {
+	if link := "docs/install.md#get-the-packages"; !shared.pages.played[link] {
 		w.play(link)
 	}
 }
@@ -123,9 +123,12 @@ func (w *world) pushed() {
 // registry and the kubelet are here; test/chart tests all else about the chart.
 func TestHelm(t *testing.T) {
 	w := in(t)
-	w.play("docs/install.md")
+	w.pushed()
+	w.play("docs/install.md#install-with-helm")
+	w.play("docs/install.md#upgrade-with-helm")
+	w.play("docs/install.md#uninstall-with-helm")
 	w.play("cluster/charts/provider-apiplatform/README.md")
-	w.play("docs/install.md#uninstall")
+	w.play("docs/install.md#uninstall-with-helm")
 	w.uninstalled()
 }
 

@@ -116,9 +116,9 @@ spec:
 
 	w.then("InstallWithAPIsAlone", func(w *world) {
 		w.apply(w.activation(apis))
-		w.play("docs/crossplane.md#name-the-cluster")
-		w.play("docs/crossplane.md#install-the-provider")
-		w.play("docs/crossplane.md#connect-a-gateway")
+		w.play("docs/install.md#set-the-cluster-id")
+		w.play("docs/install.md#install-with-crossplane")
+		w.play("docs/install.md#check-the-installation")
 		if diff := cmp.Diff([]string{apis, plans, subscriptions}, w.names(mrdKind)); diff != "" {
 			w.t.Errorf("definitions of managed resources: -want, +got:\n%s", diff)
 		}
@@ -150,7 +150,7 @@ spec:
 	})
 
 	w.then("TurnPlansOn", func(w *world) {
-		w.play("docs/crossplane.md#activate-some-kinds")
+		w.play("docs/install.md#activate-kinds")
 		w.served(of("SubscriptionPlan")[0])
 		w.apply(of("SubscriptionPlan")...)
 		w.has(ready, of("SubscriptionPlan")...)
@@ -208,7 +208,7 @@ spec:
 `)
 		w.apply(config, plan)
 		w.says(plan, synced, "examples/cluster/namespaces.yaml")
-		w.play("docs/crossplane.md#what-it-may-do")
+		w.play("docs/install.md#allow-namespace-reads")
 		w.has(ready, plan)
 		w.delete(plan)
 		w.gone(plan)
@@ -219,7 +219,7 @@ spec:
 	w.then("Upgrade", func(w *world) {
 		before, writes := w.snapshot(of(managed...)...), w.writes()
 		was := w.pod(providerName)
-		w.play("docs/crossplane.md#upgrade")
+		w.play("docs/install.md#upgrade-with-crossplane")
 		w.eventually("another revision runs, alone", func() error {
 			if pods := w.core.Pods(); len(pods) != 1 || pods[providerName].Name == was.Name {
 				return fmt.Errorf("these run: %v", pods)
@@ -255,9 +255,9 @@ spec:
 	// the provider first leaves alone what is at the gateway.
 	w.then("Uninstall", func(w *world) {
 		writes := w.writes()
-		w.play("docs/crossplane.md#stop-the-provider")
+		w.play("docs/install.md#stop-the-provider")
 		w.stopped()
-		w.play("docs/crossplane.md#save-then-delete")
+		w.play("docs/install.md#save-tokens-and-resources")
 		for _, o := range of(append(managed, "ClusterProviderConfig")...) {
 			w.eventually(fmt.Sprintf("%s %s waits to be deleted", o.GetKind(), o.GetName()), func() error {
 				if got := w.get(o); got.GetDeletionTimestamp() == nil || len(got.GetFinalizers()) == 0 {
@@ -275,9 +275,9 @@ spec:
 	w.then("InstallAnew", func(w *world) {
 		writes := w.writes()
 		tokens := map[string]string{"own": w.token("web-shop-token"), "generated": w.token("reports-connection")}
-		w.play("docs/crossplane.md#let-the-objects-go")
+		w.play("docs/install.md#remove-the-finalizers")
 		w.uninstalled()
-		w.play("docs/crossplane.md#install-the-provider")
+		w.play("docs/install.md#install-with-crossplane")
 		w.eventually("all kinds are there anew", func() error {
 			crds := w.crds()
 			if len(crds) != 6 {
@@ -298,7 +298,7 @@ spec:
 			w.served(o)
 		}
 		held := slices.Concat(ids(w.gw.APIs()), ids(w.gw.Plans()), ids(w.gw.Subscriptions()))
-		w.play("docs/crossplane.md#take-it-over-again")
+		w.play("docs/install.md#resume-management-later")
 		w.has(ready, of("ClusterProviderConfig")...)
 		w.has(ready, of(managed...)...)
 		w.listed()
@@ -318,7 +318,7 @@ spec:
 		}
 	})
 
-	w.then("ProtectAnAPI", func(w *world) { w.play("docs/tasks/protect-an-api.md") })
+	w.then("ProtectAnAPI", func(w *world) { w.play("docs/resources.md#protect-an-api") })
 
 	// As GitOps tools do that find a folder empty: all at once, and again where it is refused.
 	w.then("Prune", func(w *world) {
@@ -377,7 +377,7 @@ func (w *world) uninstalled() {
 	})
 }
 
-// marked fails unless the APIs at the gateway bear the name that docs/crossplane.md gives
+// marked fails unless the APIs at the gateway bear the name that docs/install.md gives
 // the cluster, which is not the one that the provider would take by itself.
 func (w *world) marked() {
 	w.t.Helper()

@@ -143,19 +143,19 @@ func TestSelfService(t *testing.T) {
 	}
 
 	w.then("Install", func(w *world) {
-		w.play("docs/crossplane.md#name-the-cluster")
-		w.play("docs/crossplane.md#install-the-provider")
+		w.play("docs/install.md#set-the-cluster-id")
+		w.play("docs/install.md#install-with-crossplane")
 		w.play("docs/self-service.md#install")
-		w.play("docs/crossplane.md#connect-a-gateway")
-		w.play("docs/self-service.md#set-it-up")
+		w.play("docs/install.md#check-the-installation")
+		w.play("docs/self-service.md#prepare-for-teams")
 	})
 
 	w.then("Offer", func(w *world) {
-		w.play("docs/self-service.md#write-a-product")
+		w.play("docs/self-service.md#offer-a-product")
 		w.marked()
 	})
 
-	howToAsk := map[string]string{"CompositeResource": "docs/access.md#ask-for-an-access", "Claim": "docs/access.md#as-a-claim"}
+	howToAsk := map[string]string{"CompositeResource": "docs/self-service.md#request-access", "Claim": "docs/self-service.md#use-a-claim"}
 	for name, ask := range asks {
 		secret := ask.GetName()
 		w.then("Ask/"+name, func(w *world) {
