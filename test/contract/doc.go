@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package contract proves what the provider promises, on a real API server with
-// a namespace and a garbage-collector controller, against an emulated gateway,
-// with the provider's controllers running in this process.
+// Package contract tests the promises in SPECIFICATION.md. The provider's
+// controllers run in this process, against an emulated gateway and a real API
+// server with the namespace and garbage-collector controllers.
 //
 // Each test has a world of its own: a gateway, a namespace with a ProviderConfig
 // in it, and a provider that reconciles this namespace alone.

@@ -14,14 +14,14 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package promises holds docs/promises.md against the tests: each promise is
-// proved by a test that names it, and no test names one that is not made.
+// Package promises checks test/contract/SPECIFICATION.md against the tests: a test
+// names each promise, and no test names a number that the specification lacks.
 //
 // A test names what it proves in its comment, or in a comment within it:
 //
 //	// contract: S12, A3
 //	// case: W11
 //
-// Under contract stand numbers of docs/promises.md. Under case stand those of
-// situations from the field, of which there is no list here.
+// A contract tag lists numbers from the specification. A case tag lists numbers of
+// real-world scenarios, which this repository does not catalogue.
 package promises

@@ -31,19 +31,22 @@ import (
 // root of the repository.
 const root = "../.."
 
-// Each promise of docs/promises.md is named by a test that always runs, and no
-// test names one that is not made.
+// specification is the path of the numbered promises, relative to root.
+const specification = "test/contract/SPECIFICATION.md"
+
+// Each promise in the specification is named by a test that always runs, and no
+// test names a number that the specification lacks.
 func TestEveryPromiseHasATest(t *testing.T) {
-	document, err := os.ReadFile(filepath.Join(root, "docs", "promises.md"))
+	document, err := os.ReadFile(filepath.Join(root, specification))
 	if err != nil {
 		t.Fatal(err)
 	}
 	numbers, wrong := promised(string(document))
 	for _, err := range wrong {
-		t.Errorf("docs/promises.md: %v", err)
+		t.Errorf("%s: %v", specification, err)
 	}
 	if len(numbers) == 0 {
-		t.Error("docs/promises.md: nothing is promised")
+		t.Errorf("%s: nothing is promised", specification)
 	}
 	named, wrong, err := inTree(root)
 	if err != nil {
@@ -54,22 +57,22 @@ func TestEveryPromiseHasATest(t *testing.T) {
 	}
 }
 
-// What the promises lead to on disk is there.
+// Every file that the specification links to exists.
 //
 // contract: R6
 func TestLinks(t *testing.T) {
-	docs := filepath.Join(root, "docs")
-	document, err := os.ReadFile(filepath.Join(docs, "promises.md"))
+	file := filepath.Join(root, specification)
+	document, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
 	links := regexp.MustCompile(`\]\(([^)#:]+)(?:#[^)]*)?\)`).FindAllStringSubmatch(string(document), -1)
 	if len(links) == 0 {
-		t.Error("they lead nowhere")
+		t.Errorf("%s has no links", specification)
 	}
 	for _, link := range links {
-		if _, err := os.Stat(filepath.Join(docs, link[1])); err != nil {
-			t.Errorf("docs/promises.md: %v", err)
+		if _, err := os.Stat(filepath.Join(filepath.Dir(file), link[1])); err != nil {
+			t.Errorf("%s: %v", specification, err)
 		}
 	}
 }
