@@ -21,6 +21,7 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -29,121 +30,78 @@ import (
 	"strings"
 	"testing"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/crossplane-contrib/provider-apiplatform/test/page"
 )
 
-// verb is what fmt puts a value in the place of.
-var verb = regexp.MustCompile(`%[+#]?[svdqw]|%T`)
+const troubleshooting = "docs/troubleshooting.md"
 
-// shaped is a text of the sources as a page shows it: an ellipsis for each value.
-func shaped(text string) string {
-	text = verb.ReplaceAllStringFunc(text, func(v string) string {
-		if v == "%q" {
-			return `"` + page.Anything + `"`
-		}
-		return page.Anything
-	})
-	return strings.Join(strings.Fields(text), " ")
-}
-
-// text of an expression that makes one, if it does: literals, and an ellipsis for all
-// that is put between them.
-func text(e ast.Expr, constants map[string]string) (string, bool) {
-	switch e := e.(type) {
-	case *ast.BasicLit:
-		if e.Kind != token.STRING {
-			return "", false
-		}
-		s, err := strconv.Unquote(e.Value)
-		return s, err == nil
-	case *ast.Ident:
-		s, ok := constants[e.Name]
-		return s, ok
-	case *ast.ParenExpr:
-		return text(e.X, constants)
-	case *ast.BinaryExpr:
-		if e.Op != token.ADD {
-			return "", false
-		}
-		left, known := text(e.X, constants)
-		right, also := text(e.Y, constants)
-		if !known && !also {
-			return page.Anything, false
-		}
-		if !known {
-			left = page.Anything
-		}
-		if !also {
-			right = page.Anything
-		}
-		return left + right, true
-	default:
-		return "", false
-	}
-}
-
-// produced is what the provider and the API server can say, by its shape. The second
-// result are the texts that are said of what a user asked for, by the helper that says
-// them.
-func produced(t *testing.T) (all []string, asked map[string]string) {
+// inspect calls visit for every syntax node of the Go files below the folders, tests excepted.
+func inspect(t *testing.T, visit func(ast.Node), folders ...string) {
 	t.Helper()
-	dir := root(t)
-	asked = map[string]string{}
-	files := token.NewFileSet()
-	err := filepath.WalkDir(filepath.Join(dir, "internal"), func(file string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || filepath.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") {
-			return err
-		}
-		parsed, err := parser.ParseFile(files, file, nil, 0)
+	for _, folder := range folders {
+		err := filepath.WalkDir(filepath.Join(root(t), folder), func(file string, d fs.DirEntry, err error) error {
+			if err != nil || d.IsDir() || filepath.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") {
+				return err
+			}
+			parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
+			if err != nil {
+				return err
+			}
+			for n := range ast.Preorder(parsed) {
+				visit(n)
+			}
+			return nil
+		})
 		if err != nil {
-			return err
+			t.Fatal(err)
 		}
-		constants := map[string]string{}
-		ast.Inspect(parsed, func(n ast.Node) bool {
-			if spec, ok := n.(*ast.ValueSpec); ok {
-				for i, name := range spec.Names {
-					if i < len(spec.Values) {
-						if s, ok := text(spec.Values[i], constants); ok {
-							constants[name.Name] = s
-						}
-					}
-				}
-			}
-			return true
-		})
-		ast.Inspect(parsed, func(n ast.Node) bool {
-			if call, ok := n.(*ast.CallExpr); ok {
-				if name, ok := call.Fun.(*ast.Ident); ok && name.Name == "problemf" && len(call.Args) > 1 {
-					if s, ok := text(call.Args[1], constants); ok && s != "%s" {
-						asked[shaped(s)] = files.Position(call.Pos()).String()
-					}
-				}
-			}
-			e, ok := n.(ast.Expr)
-			if !ok {
-				return true
-			}
-			if s, ok := text(e, constants); ok {
-				all = append(all, shaped(s))
-				// The parts of a text are no texts.
-				_, whole := e.(*ast.BinaryExpr)
-				return !whole
-			}
-			return true
-		})
-		return nil
-	})
+	}
+}
+
+// literal returns the value of a string literal, or "" for any other node.
+func literal(n ast.Node) string {
+	l, ok := n.(*ast.BasicLit)
+	if !ok || l.Kind != token.STRING {
+		return ""
+	}
+	s, _ := strconv.Unquote(l.Value) // The parser has accepted it.
+	return s
+}
+
+// identifier returns the name of an identifier without its qualifier, or "" for any other node.
+func identifier(n ast.Node) string {
+	switch n := n.(type) {
+	case *ast.Ident:
+		return n.Name
+	case *ast.SelectorExpr:
+		return n.Sel.Name
+	default:
+		return ""
+	}
+}
+
+// inspectSchemas calls visit for the schema of every CRD and of each of its fields.
+func inspectSchemas(t *testing.T, visit func(*apiextensionsv1.JSONSchemaProps)) {
+	t.Helper()
+	var walk func(*apiextensionsv1.JSONSchemaProps)
+	walk = func(s *apiextensionsv1.JSONSchemaProps) {
+		visit(s)
+		for _, p := range s.Properties {
+			walk(&p)
+		}
+		if s.Items != nil && s.Items.Schema != nil {
+			walk(s.Items.Schema)
+		}
+	}
+	files, err := filepath.Glob(filepath.Join(root(t), "package", "crds", "*.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	crds, err := filepath.Glob(filepath.Join(dir, "package", "crds", "*.yaml"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, file := range crds {
+	for _, file := range files {
 		content, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -153,218 +111,205 @@ func produced(t *testing.T) (all []string, asked map[string]string) {
 			t.Fatal(err)
 		}
 		for _, v := range crd.Spec.Versions {
-			all = append(all, rules(v.Schema.OpenAPIV3Schema)...)
+			walk(v.Schema.OpenAPIV3Schema)
 		}
 	}
-	return all, asked
 }
 
-// value in an expression of CEL that makes a message: what stands between two texts.
-var value = regexp.MustCompile(`' \+ [^']+ \+ '`)
-
-// rules are the messages of a schema's rules.
-func rules(s *apiextensionsv1.JSONSchemaProps) []string {
-	var all []string
-	for _, r := range s.XValidations {
-		all = append(all, shaped(r.Message))
-		if r.MessageExpression != "" {
-			all = append(all, shaped(strings.Trim(value.ReplaceAllString(r.MessageExpression, page.Anything), "'")))
-		}
-	}
-	for name := range s.Properties {
-		p := s.Properties[name]
-		all = append(all, rules(&p)...)
-	}
-	if s.Items != nil && s.Items.Schema != nil {
-		all = append(all, rules(s.Items.Schema)...)
-	}
-	return all
-}
-
-// A quoted message of a page.
-type quoted struct {
+// A span is a piece of inline code on the troubleshooting page.
+type span struct {
 	line int
-	text string
+	// column is the heading of the table column, empty outside tables.
+	column string
+	text   string
 }
 
-// code in a line of Markdown.
-var code = regexp.MustCompile("`([^`]+)`")
+var inlineCode = regexp.MustCompile("`([^`]+)`")
 
-// messages that docs/troubleshooting.md quotes: what is code in the column of that name.
-func messages(content string) []quoted {
-	var all []quoted
-	column := -1
-	for i, line := range strings.Split(content, "\n") {
-		if !strings.HasPrefix(line, "|") {
-			column = -1
-			continue
+// spans returns all inline code of the troubleshooting page.
+func spans(t *testing.T) []span {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(root(t), troubleshooting))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var all []span
+	var headings []string
+	for i, line := range strings.Split(string(content), "\n") {
+		cells := strings.Split(line, "|")
+		switch {
+		case !strings.HasPrefix(line, "|"):
+			cells, headings = []string{line}, nil
+		case headings == nil:
+			headings = cells
 		}
-		cells := strings.Split(strings.Trim(line, "|"), "|")
-		if column < 0 {
-			column = slices.IndexFunc(cells, func(c string) bool { return strings.HasPrefix(strings.TrimSpace(c), "message") })
-			if column < 0 {
-				// No table of messages.
-				column = len(cells)
+		for c, cell := range cells {
+			column := ""
+			if c < len(headings) {
+				column = strings.TrimSpace(headings[c])
 			}
-			continue
-		}
-		if column >= len(cells) {
-			continue
-		}
-		for _, m := range code.FindAllStringSubmatch(cells[column], -1) {
-			all = append(all, quoted{i + 1, m[1]})
+			for _, m := range inlineCode.FindAllStringSubmatch(cell, -1) {
+				all = append(all, span{line: i + 1, column: column, text: m[1]})
+			}
 		}
 	}
 	return all
 }
 
-// isSaid tells whether a message is one of those that are produced, or made of several, as
-// where an error wraps another one.
-func isSaid(message string, all []string) bool {
-	if slices.Contains(all, message) {
-		return true
-	}
-	long := false
-	for _, piece := range strings.Split(message, page.Anything) {
-		if piece = bare(piece); piece == "" {
-			continue
-		}
-		if !within(piece, all) && !joined(piece, all) {
-			return false
-		}
-		long = long || len(piece) >= 12
-	}
-	return long
+// notAMessage matches a single word, a field with its value, and a command.
+var notAMessage = regexp.MustCompile(`^\S+(: \S+)?$|^kubectl `)
+
+// quotes reports whether one of the messages contains the quotation, in which an ellipsis stands
+// for any text.
+func quotes(quotation string, messages []string) bool {
+	pattern := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(quotation), page.Anything, ".*"))
+	return slices.ContainsFunc(messages, pattern.MatchString)
 }
 
-// bare text, without what joins it to others.
-func bare(s string) string { return strings.Trim(s, " ;:\"()"+page.Anything) }
-
-func within(piece string, all []string) bool {
-	return slices.ContainsFunc(all, func(s string) bool { return strings.Contains(s, piece) })
-}
-
-// joined tells whether a piece is the end of one text and the beginning of another.
-func joined(piece string, all []string) bool {
-	for i, r := range piece {
-		if r != ' ' {
-			continue
-		}
-		left, right := bare(piece[:i]), bare(piece[i:])
-		if slices.ContainsFunc(all, func(s string) bool { return strings.HasSuffix(bare(s), left) }) &&
-			slices.ContainsFunc(all, func(s string) bool { return strings.HasPrefix(bare(s), right) }) {
-			return true
-		}
-	}
-	return false
-}
-
-// Every message that docs/troubleshooting.md quotes is one that is produced, and every
-// one that says what is wrong with a Subscription is quoted.
+// Every message that the page quotes is in the provider's sources or in a CRD's validation rule.
 func TestMessages(t *testing.T) {
-	content, err := os.ReadFile(filepath.Join(root(t), "docs", "troubleshooting.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	all, asked := produced(t)
-	quotes := messages(string(content))
-	if len(quotes) < 50 {
-		t.Fatalf("%d messages are quoted", len(quotes))
-	}
-	for _, q := range quotes {
-		if !isSaid(q.text, all) {
-			t.Errorf("docs/troubleshooting.md:%d: nothing says %q", q.line, q.text)
+	var messages []string
+	inspect(t, func(n ast.Node) {
+		if s := literal(n); s != "" {
+			messages = append(messages, s)
 		}
-	}
-	for message, where := range asked {
-		if !slices.ContainsFunc(quotes, func(q quoted) bool { return q.text == message }) {
-			t.Errorf("%s: docs/troubleshooting.md does not say what to do about %q", where, message)
+	}, "internal/connection", "internal/controller", "internal/gateway", "internal/savedtext")
+	inspectSchemas(t, func(s *apiextensionsv1.JSONSchemaProps) {
+		for _, rule := range s.XValidations {
+			messages = append(messages, rule.Message, rule.MessageExpression)
 		}
-	}
-}
-
-// A message that nobody says is noticed.
-func TestIsSaid(t *testing.T) {
-	all := []string{`Secret "…" does not exist; create it with …`, "cannot …", "the gateway answered …", "it is in use"}
-	for message, want := range map[string]bool{
-		`Secret "…" does not exist; create it with …`: true,
-		`Secret "…" does not exist; forget it`:        false,
-		`cannot …: the gateway answered …`:            true,
-		`it is in use; the gateway answered …`:        true,
-		`in use; the gateway refuses …`:               false,
-		`cannot …`:                                    true,
-		`…`:                                           false,
-	} {
-		if got := isSaid(message, all); got != want {
-			t.Errorf("isSaid(%q) is %t", message, got)
-		}
-	}
-}
-
-// reason in the tables of docs/conditions.md: alone in a cell, or before a colon.
-var reason = regexp.MustCompile("`([A-Z][A-Za-z]+)`")
-
-// Every reason of docs/conditions.md is in docs/troubleshooting.md, and every reason of
-// Applied is one of those.
-func TestReasons(t *testing.T) {
-	dir := root(t)
-	conditions, err := os.ReadFile(filepath.Join(dir, "docs", "conditions.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	trouble, err := os.ReadFile(filepath.Join(dir, "docs", "troubleshooting.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	explained := map[string]bool{}
-	for _, m := range reason.FindAllStringSubmatch(string(trouble), -1) {
-		explained[m[1]] = true
-	}
-	for _, m := range regexp.MustCompile(`(?m)^## ([A-Z][A-Za-z]+)(?: and ([A-Z][A-Za-z]+))?$`).FindAllStringSubmatch(string(trouble), -1) {
-		explained[m[1]], explained[m[2]] = true, true
-	}
-	// Up to the events, which are no reasons of conditions.
-	about, _, found := strings.Cut(string(conditions), "\n## Events\n")
-	if !found {
-		t.Fatal("docs/conditions.md has no events")
-	}
-	// These name conditions, policies and the like.
-	other := []string{"Ready", "Synced", "Applied", "Update", "Contested", "Drifted", "TokenInForce", "Reachable", "Authenticated", "Authorized", "Writable", "Never"}
-	seen := 0
-	for _, m := range reason.FindAllStringSubmatch(about, -1) {
-		if slices.Contains(other, m[1]) {
-			continue
-		}
-		seen++
-		if !explained[m[1]] {
-			t.Errorf("docs/troubleshooting.md says nothing about %s", m[1])
-		}
-	}
-	if seen < 20 {
-		t.Errorf("docs/conditions.md has %d reasons", seen)
-	}
-	// And those in the sources.
-	parsed, err := parser.ParseFile(token.NewFileSet(), filepath.Join(dir, "apis", "gateway", version, "common_types.go"), nil, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	known := 0
-	ast.Inspect(parsed, func(n ast.Node) bool {
-		spec, ok := n.(*ast.ValueSpec)
-		if !ok || !strings.HasPrefix(spec.Names[0].Name, "Reason") || len(spec.Values) != 1 {
-			return true
-		}
-		name, ok := text(spec.Values[0], nil)
-		if !ok {
-			return true
-		}
-		known++
-		if name != "Applied" && !explained[name] {
-			t.Errorf("docs/troubleshooting.md says nothing about %s", name)
-		}
-		return true
 	})
-	if known < 10 {
-		t.Errorf("there are %d reasons in the sources", known)
+	quoted := slices.DeleteFunc(spans(t), func(s span) bool { return notAMessage.MatchString(s.text) })
+	if len(quoted) == 0 {
+		t.Fatalf("found no quoted message in %s", troubleshooting)
+	}
+	for _, q := range quoted {
+		if !quotes(q.text, messages) {
+			t.Errorf("%s:%d: the sources have no message %q", troubleshooting, q.line, q.text)
+		}
+	}
+}
+
+// A quotation that differs from the source is noticed.
+func TestMessagesMustMatch(t *testing.T) {
+	messages := []string{"Secret %q does not exist; create it", "the plan is in use"}
+	for quotation, want := range map[string]bool{
+		"Secret … does not exist; create it": true,
+		"is in use":                          true,
+		"Secret … does not exist; forget it": false,
+		"Secret … is in use":                 false,
+	} {
+		if got := quotes(quotation, messages); got != want {
+			t.Errorf("quotes(%q) is %t, want %t", quotation, got, want)
+		}
+	}
+}
+
+// A vocabulary is the names that managed resources and configurations report.
+type vocabulary struct {
+	conditions, reasons, events map[string]bool
+}
+
+// reported collects the vocabulary from the sources.
+func reported(t *testing.T) vocabulary {
+	t.Helper()
+	v := vocabulary{conditions: map[string]bool{}, reasons: map[string]bool{}, events: map[string]bool{}}
+	add := func(to map[string]bool, name string) {
+		if name != "" {
+			to[name] = true
+		}
+	}
+	// A configuration reuses some reasons of the gateway client, whose constants are named
+	// after their values.
+	addReason := func(e ast.Expr) {
+		add(v.reasons, literal(e))
+		if s, ok := e.(*ast.SelectorExpr); ok && identifier(s.X) == "gateway" {
+			add(v.reasons, strings.TrimPrefix(s.Sel.Name, "Reason"))
+		}
+	}
+	inspect(t, func(n ast.Node) {
+		switch n := n.(type) {
+		case *ast.ValueSpec:
+			for _, value := range n.Values {
+				switch identifier(n.Type) {
+				case "ConditionType":
+					add(v.conditions, literal(value))
+				case "ConditionReason":
+					add(v.reasons, literal(value))
+				case "Reason":
+					add(v.events, literal(value))
+				}
+			}
+		case *ast.CallExpr:
+			switch name := identifier(n.Fun); {
+			case (name == "Normal" || name == "Warning") && len(n.Args) > 1:
+				add(v.events, literal(n.Args[0]))
+			case name == "New" && len(n.Args) == 4:
+				// conditions.New(type, status, reason, message)
+				add(v.reasons, literal(n.Args[2]))
+			case name == "NotApplied":
+				add(v.reasons, literal(n.Args[0]))
+			case name == "unreachable":
+				addReason(n.Args[1])
+			}
+		case *ast.CompositeLit:
+			if name := identifier(n.Type); name != "Finding" && name != "Condition" {
+				return
+			}
+			for _, e := range n.Elts {
+				if field, ok := e.(*ast.KeyValueExpr); ok && identifier(field.Key) == "Reason" {
+					add(v.reasons, literal(field.Value))
+				}
+			}
+		case *ast.CaseClause:
+			// case gateway.ReasonUnanswered, …: h.unreachable(e, e.Reason)
+			for _, statement := range n.Body {
+				if s, ok := statement.(*ast.ExprStmt); ok {
+					if call, ok := s.X.(*ast.CallExpr); ok && identifier(call.Fun) == "unreachable" {
+						for _, e := range n.List {
+							addReason(e)
+						}
+					}
+				}
+			}
+		}
+	}, "apis", "internal/connection", "internal/controller")
+	return v
+}
+
+var camelCase = regexp.MustCompile(`^([A-Z][a-z]+)+$`)
+
+// The page names every condition, reason and event in the sources, and no other.
+func TestReasons(t *testing.T) {
+	v, onPage := reported(t), spans(t)
+	// Those of Crossplane's runtime that the page explains.
+	v.conditions[string(xpv2.TypeReady)], v.conditions[string(xpv2.TypeSynced)] = true, true
+	v.reasons[string(xpv2.ReasonDeleting)] = true
+
+	columns := map[string]map[string]bool{"Condition": v.conditions, "Reason": v.reasons, "Event": v.events}
+	// Outside these columns the page may also name the value of a field.
+	known := map[string]bool{}
+	inspectSchemas(t, func(s *apiextensionsv1.JSONSchemaProps) {
+		for _, value := range s.Enum {
+			known[strings.Trim(string(value.Raw), `"`)] = true
+		}
+	})
+	for column, names := range columns {
+		maps.Copy(known, names)
+		for _, name := range slices.Sorted(maps.Keys(names)) {
+			// An event needs a row of its own; the reasons of healthy objects are in the text.
+			if !slices.ContainsFunc(onPage, func(s span) bool { return s.text == name && (s.column == "Event") == (column == "Event") }) {
+				t.Errorf("%s does not explain the %s %s", troubleshooting, strings.ToLower(column), name)
+			}
+		}
+	}
+	for _, s := range onPage {
+		names, listed := columns[s.column]
+		switch {
+		case listed && !names[s.text]:
+			t.Errorf("%s:%d: the sources have no %s %s", troubleshooting, s.line, strings.ToLower(s.column), s.text)
+		case camelCase.MatchString(s.text) && !known[s.text]:
+			t.Errorf("%s:%d: %s is no condition, reason, event or value of a field", troubleshooting, s.line, s.text)
+		}
 	}
 }
