@@ -1,115 +1,115 @@
-# What can be set, and what it is if it is not. The comments are the descriptions in
-# README.md, which a test makes of them: see docs/install.md for the reasons.
+# Default values. The table in README.md is generated from these comments.
+# See docs/install.md for how to install, upgrade and uninstall the chart.
 
-# Name of the objects, instead of the chart's.
+# Replaces the chart's name in the names of the created objects.
 nameOverride: ""
 
-# Full name of the objects, instead of that of the release and the chart.
+# Replaces the whole generated name of the created objects.
 fullnameOverride: ""
 
-# Labels of all objects.
+# Labels added to every object that the chart creates.
 commonLabels: {}
 
 image:
-  # Image of the provider. The Crossplane package is one too.
+  # Image of the provider. The provider's Crossplane package also works as the image.
   repository: xpkg.crossplane.io/crossplane-contrib/provider-apiplatform
-  # Tag of the image. Default: `v` and the chart's appVersion.
+  # Image tag. Default: `v` followed by the chart's appVersion.
   tag: ""
-  # Digest of the image (`sha256:…`), which counts more than the tag.
+  # Image digest (`sha256:…`). It takes precedence over the tag.
   digest: ""
-  # When the image is pulled: `Always`, `IfNotPresent` or `Never`.
+  # Image pull policy: `Always`, `IfNotPresent` or `Never`.
   pullPolicy: IfNotPresent
 
-# Secrets to pull the image with, as `[{name: …}]`.
+# Image pull Secrets, as `[{name: …}]`.
 imagePullSecrets: []
 
-# How many replicas there are. One works at a time, the others wait; more than one need `provider.leaderElection`.
+# Number of replicas. Only the leader reconciles; the others are standbys. More than one replica requires `provider.leaderElection`.
 replicas: 1
 
-# The provider's flags: `minPoll` is `--min-poll`. An empty one is not passed on, and has the default that docs/operations.md tells.
+# The provider's flags: `minPoll` sets `--min-poll`, and so on. An empty value leaves the flag at its default; see docs/operations.md#flags.
 provider:
-  # The drift interval: a change made at a gateway is noticed, and set back, within this time.
+  # Poll interval. The provider detects and corrects drift at a gateway within this time.
   poll: 30s
-  # About how often a managed resource is reconciled although nothing changed.
+  # Approximate interval at which an unchanged managed resource is reconciled.
   resync: 1h
-  # The shortest interval that the annotation `crossplane.io/poll-interval` can ask for.
+  # Shortest interval that the annotation `crossplane.io/poll-interval` can request.
   minPoll: 10s
-  # How many reconciles a second all kinds together may do of what nobody waits for, and a fifth of how many requests a second may be made to the API server.
+  # Limit on background reconciles per second, across all kinds. Requests to the Kubernetes API server are limited to five times this rate.
   maxReconcileRate: 100
-  # Namespaces whose managed resources are reconciled; all if there are none. They must exist: the provider may write in these and no others. It reads all.
+  # Namespaces whose managed resources are reconciled; empty means all. The namespaces must exist. The provider can write only in these namespaces, but still reads all namespaces.
   watchNamespaces: []
-  # Name of this cluster in the ownership marks at a gateway. Default: the UID of the namespace kube-system. Carry it over when objects are restored to another cluster.
+  # ID of this cluster in the owner annotation of APIs at a gateway. Default: the UID of the namespace kube-system. Keep the same ID when you restore resources to another cluster.
   clusterId: ""
-  # Let one of several replicas work at a time, also while one replaces another.
+  # Use leader election, so that only one pod reconciles at a time, even during a rollout.
   leaderElection: true
-  # Namespace of the lease for leader election. Default: that of the release.
+  # Namespace of the leader election Lease. Default: the release's namespace.
   leaderElectionNamespace: ""
-  # Name of the lease for leader election, which no other release in its namespace may have. Default: the name of what the chart creates, which is that of the release.
+  # Name of the leader election Lease. Releases that share a Lease namespace need different names. Default: the name of the Deployment.
   leaderElectionId: ""
-  # Where metrics are served; `"0"` serves none.
+  # Address that serves metrics. `"0"` disables metrics.
   metricsBindAddress: :8080
-  # Where /healthz and /readyz are served; `"0"` serves neither, and then there are no probes.
+  # Address that serves /healthz and /readyz. `"0"` disables both, and removes the pod's probes.
   healthProbeBindAddress: :8081
-  # Where Go's profiles are served, to anybody: `127.0.0.1:6060` for `kubectl port-forward`; `"0"` serves none.
+  # Address that serves Go profiles, without authentication. Use `127.0.0.1:6060` with `kubectl port-forward`. `"0"` disables profiling.
   pprofBindAddress: "0"
-  # Log what is done in detail.
+  # Enable debug logging.
   debug: false
-  # Let `spec.managementPolicies` take effect.
+  # Enable support for `spec.managementPolicies`.
   enableManagementPolicies: true
-  # Send every change at a gateway to the change log service, a container that you add with `sidecars`.
+  # Send every change made at a gateway to Crossplane's change log service. Add that service's container with `sidecars`.
   enableChangelogs: false
-  # Socket of the change log service. A volume that both containers have is mounted there if enableChangelogs is set.
+  # Socket of the change log service. With `enableChangelogs`, the chart mounts the volume `changelogs` at the socket's folder. Mount that volume in the sidecar too.
   changelogsSocketPath: /var/run/changelogs/changelogs.sock
 
-# Further arguments, for flags that an image has and this chart does not know.
+# Extra arguments for the provider, for flags that have no chart value.
 extraArgs: []
 
-# Environment of the provider, such as `HTTPS_PROXY`, as a list of a container's `env`.
+# Environment variables of the provider's container, such as `HTTPS_PROXY`, in the format of a container's `env`.
 env: []
 
-# Where further environment is from, as a list of a container's `envFrom`.
+# Sources of more environment variables, in the format of a container's `envFrom`.
 envFrom: []
 
 crds:
-  # Install the custom resource definitions, and upgrade them with the chart. They are never deleted by Helm, whatever is set here.
+  # Install the CRDs and upgrade them with the chart. Helm never deletes the CRDs, even if you turn this off later.
   install: true
-  # Annotations of the custom resource definitions, beside those that keep them.
+  # Extra annotations for the CRDs. The annotations that prevent their deletion are always set.
   annotations: {}
 
 serviceAccount:
-  # Create the ServiceAccount that the provider runs as.
+  # Create the provider's ServiceAccount.
   create: true
-  # Name of the ServiceAccount. Default: the name of what the chart creates; one that is not created must be named, and must be none that other pods have.
+  # Name of the ServiceAccount. Default: the name of the Deployment. Required if `create` is false. Do not share the ServiceAccount with other pods.
   name: ""
-  # Annotations of the ServiceAccount.
+  # Annotations for the ServiceAccount.
   annotations: {}
 
 rbac:
-  # Grant the provider what it needs. Without it you do, as templates/rbac.yaml shows.
+  # Create the provider's roles and bindings. If false, grant the permissions in templates/rbac.yaml yourself.
   create: true
 
 tenantRoles:
-  # Create ClusterRoles for people who declare objects in a namespace: view, edit, and admin, who may also write ProviderConfigs. They are for RoleBindings; nobody has them by being created.
+  # Create view, edit and admin ClusterRoles for tenants. Only the admin role can write ProviderConfigs. The roles grant nothing until you bind them with RoleBindings.
   create: true
-  # Make these a part of Kubernetes' own roles view, edit and admin: whoever has one of those in a namespace has them too, today and later.
+  # Aggregate the tenant roles into Kubernetes' built-in view, edit and admin roles. Everyone with a built-in role then also has the matching tenant role.
   aggregate: false
 
-# Labels of the pods.
+# Labels for the pods.
 podLabels: {}
 
-# Annotations of the pods.
+# Annotations for the pods.
 podAnnotations: {}
 
-# Annotations of the Deployment.
+# Annotations for the Deployment.
 deploymentAnnotations: {}
 
-# How pods are replaced, as a Deployment's `strategy`.
+# The Deployment's update `strategy`.
 strategy: {}
 
-# How many old ReplicaSets are kept.
+# Number of old ReplicaSets to keep.
 revisionHistoryLimit: 3
 
-# Security context of the pods. On OpenShift set `runAsUser` and `runAsGroup` to null.
+# Security context of the pods. On OpenShift, set `runAsUser` and `runAsGroup` to null.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532
@@ -125,7 +125,7 @@ securityContext:
     drop:
     - ALL
 
-# What the provider's container needs and may use. docs/benchmarks.md has what was measured, up to 10,000 subscriptions.
+# CPU and memory requests and limits of the provider's container. See docs/performance.md#sizing.
 resources:
   requests:
     cpu: 50m
@@ -133,7 +133,7 @@ resources:
   limits:
     memory: 512Mi
 
-# Timing of the startup probe, which allows the provider 2 minutes to start.
+# Timing of the startup probe. The default gives the provider 2 minutes to start.
 startupProbe:
   periodSeconds: 2
   failureThreshold: 60
@@ -148,92 +148,92 @@ readinessProbe:
   periodSeconds: 5
   failureThreshold: 3
 
-# How many seconds a provider that is told to end has to do so. What it has begun at a gateway it finishes, or finds again.
+# Seconds that the provider has to shut down. The next leader recovers any gateway request that was interrupted.
 terminationGracePeriodSeconds: 30
 
-# Name of the pods' priority class.
+# Priority class of the pods.
 priorityClassName: ""
 
-# Labels of the nodes that the pods may run on.
+# Node selector of the pods.
 nodeSelector:
   kubernetes.io/os: linux
 
-# Taints of nodes that the pods tolerate.
+# Tolerations of the pods.
 tolerations: []
 
 # Affinity of the pods.
 affinity: {}
 
-# How the pods are spread. Default: over nodes, where that is possible. Those without a labelSelector get that of the pods.
+# Topology spread constraints of the pods. The default prefers different nodes. A constraint without a labelSelector selects the provider's pods.
 topologySpreadConstraints:
 - maxSkew: 1
   topologyKey: kubernetes.io/hostname
   whenUnsatisfiable: ScheduleAnyway
 
-# Further containers of the pods, such as a change log service or a proxy that speaks TLS.
+# Extra containers in the pods, such as a change log service or a TLS proxy.
 sidecars: []
 
-# Further volumes of the pods.
+# Extra volumes for the pods.
 volumes: []
 
-# Where the provider's container has these volumes.
+# Extra volume mounts for the provider's container.
 volumeMounts: []
 
 podDisruptionBudget:
-  # Let evictions take one pod at a time. It is created only with more than one replica: a single pod must not keep a node from being drained.
+  # Create a PodDisruptionBudget that allows one eviction at a time. It is skipped with a single replica, so that it never blocks a node drain.
   enabled: true
 
 metrics:
   service:
-    # Create a Service of the metrics. There is none where `provider.metricsBindAddress` is `"0"` or a loopback address.
+    # Create a Service for the metrics. It is skipped if `provider.metricsBindAddress` is `"0"` or a loopback address.
     enabled: true
-    # Port of the Service.
+    # Port of the metrics Service.
     port: 8080
-    # Annotations of the Service.
+    # Annotations for the metrics Service.
     annotations: {}
   podMonitor:
-    # Create a PodMonitor, for the Prometheus operator, whose definitions must be there.
+    # Create a PodMonitor. Requires the Prometheus operator's CRDs.
     enabled: false
-    # Labels of the PodMonitor, by which a Prometheus selects it.
+    # Labels by which Prometheus selects the PodMonitor.
     labels: {}
-    # How often metrics are scraped. Default: as often as that Prometheus does.
+    # Scrape interval. Default: the interval configured in Prometheus.
     interval: ""
   prometheusRule:
-    # Create the alerts of cluster/monitoring/alerts.yaml, for the Prometheus operator.
+    # Create a PrometheusRule with the alerts in cluster/monitoring/alerts.yaml. Requires the Prometheus operator's CRDs.
     enabled: false
-    # Labels of the PrometheusRule, by which a Prometheus selects it.
+    # Labels by which Prometheus selects the PrometheusRule.
     labels: {}
   dashboard:
-    # Create a ConfigMap with the Grafana dashboard of cluster/monitoring/dashboard.json.
+    # Create a ConfigMap with the Grafana dashboard in cluster/monitoring/dashboard.json.
     enabled: false
-    # Labels by which Grafana's sidecar finds it.
+    # Labels by which Grafana's sidecar finds the dashboard ConfigMap.
     labels:
       grafana_dashboard: "1"
-    # Annotations of the ConfigMap, such as one that names a folder.
+    # Annotations for the dashboard ConfigMap, for example to choose a Grafana folder.
     annotations: {}
 
 networkPolicy:
-  # Let the provider's pods reach nothing but what is listed here, and be reached by nobody but who is listed here.
+  # Create a NetworkPolicy that blocks all traffic to and from the provider's pods, except the traffic allowed below.
   enabled: false
-  # Gateways, and authorization servers for OAuth2: each a `cidr`, or a `namespace` with optional `podLabels`, and `ports`.
+  # Gateways, OAuth2 authorization servers and proxies that the provider may reach. Each entry has `ports`, and either a `cidr` or a `namespace` with optional `podLabels`.
   gateways: []
   apiServer:
-    # Addresses of the API server. Default: any, since policies see the addresses behind the Service `kubernetes`, which differ from cluster to cluster.
+    # Addresses of the Kubernetes API server. Default: any address. Use the endpoints behind the Service `kubernetes`, not its cluster IP.
     cidrs: []
-    # Ports of the API server.
+    # Ports of the Kubernetes API server.
     ports: [443, 6443]
   dns:
-    # Where DNS servers are, as a list of peers of a NetworkPolicy.
+    # DNS servers that the provider may reach, as NetworkPolicy peers. Add node-local DNS caches here.
     to:
     - namespaceSelector: {}
       podSelector:
         matchLabels:
           k8s-app: kube-dns
-    # Ports of DNS servers, as pods have them.
+    # Ports on which the DNS pods listen.
     ports: [53]
-  # Who may read the metrics, as a list of peers of a NetworkPolicy. Default: nobody.
+  # Clients that may scrape the metrics, as NetworkPolicy peers. Default: none.
   metricsFrom: []
-  # Further rules of a NetworkPolicy for what may be reached.
+  # Extra egress rules for the NetworkPolicy.
   extraEgress: []
-  # Further rules of a NetworkPolicy for who may reach the pods.
+  # Extra ingress rules for the NetworkPolicy.
   extraIngress: []
