@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package metrics is what the provider tells Prometheus about itself, beside what the
-// runtime and controller-runtime tell. docs/metrics.md lists it.
+// Package metrics defines the provider's own Prometheus metrics, which docs/operations.md
+// lists. Crossplane's runtime and controller-runtime add theirs.
 //
 // No label has a value that users choose, except for the names of configurations, which
 // are few and gone when the configuration is. None names a managed resource or an object

@@ -174,18 +174,20 @@ apiplatform_gateway_calls_total{kind="Subscription",outcome="` + string(tc.want)
 		t.Errorf("an error that is not the client's: %s", got)
 	}
 
-	docs, err := os.ReadFile(filepath.Join("..", "..", "docs", "metrics.md"))
+	docs, err := os.ReadFile(filepath.Join("..", "..", "docs", "operations.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, table, _ := strings.Cut(string(docs), "\n## Outcomes of calls\n")
+	_, table, _ := strings.Cut(string(docs), "\n### Call outcomes\n")
 	table, _, _ = strings.Cut(table, "\n## ")
 	explained := map[string]bool{}
-	for _, row := range regexp.MustCompile("(?m)^\\| `(\\w+)` \\|").FindAllStringSubmatch(table, -1) {
-		explained[row[1]] = true
+	for _, row := range regexp.MustCompile("(?m)^\\| `([\\w`, ]+)` \\| \\w").FindAllStringSubmatch(table, -1) {
+		for name := range strings.SplitSeq(row[1], "`, `") {
+			explained[name] = true
+		}
 	}
 	if diff := cmp.Diff(told, explained); diff != "" {
-		t.Errorf("docs/metrics.md explains other outcomes: -want, +got:\n%s", diff)
+		t.Errorf("docs/operations.md explains other outcomes: -want, +got:\n%s", diff)
 	}
 }
 

@@ -29,7 +29,7 @@ import (
 // An outcome is how a call went, as the label says it.
 type outcome string
 
-// The outcomes. docs/metrics.md explains them.
+// The outcomes. docs/operations.md explains them.
 const (
 	success           outcome = "success"
 	notFound          outcome = "not_found"

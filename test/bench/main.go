@@ -19,7 +19,60 @@ limitations under the License.
 //
 //	go run ./test/bench -n 1000
 //
-// docs/benchmarks.md says what is measured, and how to read it.
+// docs/performance.md has the results. Each run saves its figures in
+// docs/benchmarks/all.csv, replacing those of the same N, date and machine, and redraws
+// the charts there. A missed goal is marked NOT REACHED, and fails the run only with
+// BENCH_STRICT=1. A run fails, and saves nothing, if an object never becomes Ready, an
+// edit is lost, drift is not corrected or a process exits.
+//
+//	make bench ARGS='-drift=10s -- --poll=10s'   # provider flags, with the drift goal adapted
+//	make bench ARGS=-burst                       # creation only; saves nothing
+//
+// # Subjects
+//
+// Each subject gets a new control plane and gateway, and reaches the API server through a
+// relay that logs its calls. CPU time and memory come from /proc.
+//
+//   - provider: cmd/provider with its default flags.
+//   - floor: only the writes that any Crossplane provider needs to create a subscription
+//     (see floor.go), with no watches and no reads.
+//   - direct: a controller of the conventional design (see the package direct). Its limit of
+//     ten reconciles a second cannot poll more than 600 objects a minute, so the rows
+//     "direct without its limit" show the cost of keeping the interval.
+//
+// # Scenarios
+//
+// The goals are in provider.go.
+//
+//  1. Create: 16 users apply N subscriptions whose token Secrets exist; direct creates 200.
+//     Measures the time until a watch shows them Ready, and CPU time per object.
+//  2. Writes: API server writes per object in that burst, including failed writes and the
+//     ProviderConfigUsage. Events and ProviderConfig status are counted separately; leases,
+//     access reviews and edited objects are excluded.
+//  3. Edits in the burst: 5% of the subscriptions are edited while being created. Counts lost
+//     edits and duplicate POSTs, and times a suspension requested once all are applied.
+//  4. Idle: requests, writes and CPU over two minutes, after 15 s without a write.
+//  5. Edit to PUT: 1,000 edits of status, plan and token, 50 ms apart, timed from the API
+//     server's response to the PUT's arrival. direct gets five edits, none of them to a Secret.
+//  6. Drift: 20 subscriptions are changed at the gateway and 20 deleted. Reports the slowest
+//     correction, which mostly depends on when the next list is due.
+//  7. Restart: writes, Secret reads and gateway requests in the first minute, and the time
+//     from process start until an edit reaches the gateway.
+//  8. Memory: resident memory once settled, and its peak.
+//  9. One gateway hangs: compares the latency of edits at nine other gateways with and
+//     without the first gateway hanging.
+//
+// # Reading the results
+//
+// Counts carry over to other machines. Times do not, because the API server, etcd, gateways,
+// users and relays share the machine with the subject. etcd does not sync to disk, so writes
+// are slower on a real cluster. The p99 of 1,000 edits depends on the ten slowest; repeat an
+// odd result with -seed=2.
+//
+// On two cores, CPU time bounds the rate of creation. The provider makes as many writes as the
+// floor, but they cost the API server more: the objects are larger, there is one more watch to
+// serve, and the token Secret is read. In scenario 9, edited objects of the hanging gateway
+// report their failure at once, and these status writes can raise the p99 at the others.
 package main
 
 import (

@@ -100,8 +100,8 @@ func says(condition, status, reason string) func(map[string]map[string]any) bool
 	}
 }
 
-// What Argo CD and Flux make of objects, as the provider leaves them, is what
-// docs/tasks/gitops.md says.
+// The example health checks for Argo CD and Flux rate real objects as
+// docs/operations.md#gitops says.
 func TestHealth(t *testing.T) {
 	w, ctx := theWorld(t), t.Context()
 	if err := w.clean(ctx); err != nil {

@@ -38,8 +38,8 @@ type rule struct {
 	Labels, Annotations map[string]string
 }
 
-// rules returns the rules and, as docs/metrics.md says how, the file of rules that
-// Prometheus reads.
+// rules returns the rules, and the plain rules file that the header of alerts.yaml
+// says how to extract.
 func rules(t *testing.T) ([]rule, string) {
 	t.Helper()
 	a := alerts{}

@@ -14,6 +14,6 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package monitoring holds docs/metrics.md and cluster/monitoring against the metrics
-// that the provider has.
+// Package monitoring checks docs/operations.md and cluster/monitoring against the
+// provider's metrics.
 package monitoring

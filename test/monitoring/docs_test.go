@@ -31,12 +31,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 )
 
-// cells of the rows of a table in docs/metrics.md whose first cell has a shape.
+// cells returns the table rows of docs/operations.md whose first cell matches a pattern.
 func cells(t *testing.T, first string) [][]string {
 	t.Helper()
 	var out [][]string
 	row := regexp.MustCompile("^\\| `" + first + "` \\|.*\\|$")
-	for _, line := range strings.Split(read(t, "docs", "metrics.md"), "\n") {
+	for _, line := range strings.Split(read(t, "docs", "operations.md"), "\n") {
 		if !row.MatchString(line) {
 			continue
 		}
@@ -59,28 +59,39 @@ func names(cell string) string {
 	return strings.Join(out, " ")
 }
 
-// docs/metrics.md lists what there is, and which alerts use it.
-func TestDocs(t *testing.T) {
-	rules, _ := rules(t)
-	c, alerts := ours(t), map[string][]string{}
-	for _, r := range rules {
-		for _, m := range metricsOf(promql(t, "", r.Expr).Expressions[0], c) {
-			alerts[m] = append(alerts[m], r.Alert)
-		}
-	}
+// docs/operations.md lists every metric, with its type and labels.
+func TestDocumentedMetrics(t *testing.T) {
 	want, got := map[string]string{}, map[string]string{}
-	for name, m := range c {
-		slices.Sort(alerts[name])
-		want[name] = fmt.Sprintf("%s, labels %s, seconds %t, alerts %s", m.kind, strings.Join(m.labels, " "), m.unit == "seconds", strings.Join(alerts[name], " "))
+	for name, m := range ours(t) {
+		want[name] = fmt.Sprintf("%s, labels %s", m.kind, strings.Join(m.labels, " "))
 	}
 	for _, row := range cells(t, `apiplatform_\w+`) {
-		if len(row) != 6 || row[4] == "" {
-			t.Fatalf("%q", row)
+		if len(row) != 4 || row[3] == "" {
+			t.Fatalf("want metric, type, labels and meaning, got %q", row)
 		}
-		got[names(row[0])] = fmt.Sprintf("%s, labels %s, seconds %t, alerts %s", row[1], names(row[2]), row[3] == "seconds", names(row[5]))
+		labels := strings.ReplaceAll(row[2], "`config_*`", "`config_kind`, `config_namespace`, `config_name`")
+		got[names(row[0])] = fmt.Sprintf("%s, labels %s", row[1], names(labels))
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("docs/metrics.md: -want, +got:\n%s", diff)
+		t.Errorf("docs/operations.md: -want, +got:\n%s", diff)
+	}
+}
+
+// docs/operations.md lists every alert, and how long its condition must last.
+func TestDocumentedAlerts(t *testing.T) {
+	rules, _ := rules(t)
+	want, got := map[string]string{}, map[string]string{}
+	for _, r := range rules {
+		want[r.Alert] = r.For
+	}
+	for _, row := range cells(t, `ApiPlatform\w+`) {
+		if len(row) != 3 || row[1] == "" {
+			t.Fatalf("want alert, condition and duration, got %q", row)
+		}
+		got[names(row[0])] = row[2]
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("docs/operations.md: -want, +got:\n%s", diff)
 	}
 }
 

@@ -111,8 +111,11 @@ func complaints(e expression, series map[string][]string) []string {
 func mistaken(t *testing.T, expr string) []string {
 	t.Helper()
 	values := map[string][]string{}
-	for _, row := range cells(t, `\w+`) {
-		values["outcome"] = append(values["outcome"], names(row[0]))
+	// A row of the table of outcomes may explain several.
+	for _, row := range cells(t, "[a-z_`, ]+") {
+		if len(row) == 2 {
+			values["outcome"] = append(values["outcome"], strings.Fields(names(row[0]))...)
+		}
 	}
 	var of [][]string
 	for _, gvk := range []schema.GroupVersionKind{v1alpha1.RestApiGroupVersionKind, v1alpha1.SubscriptionPlanGroupVersionKind, v1alpha1.SubscriptionGroupVersionKind} {
@@ -145,22 +148,6 @@ func yielded(e expression, series map[string][]string) []string {
 		out = append(append(out, series[m]...), targetLabels()...)
 	}
 	return out
-}
-
-// metricsOf an expression are those of its series.
-func metricsOf(e expression, c catalog) []string {
-	var out []string
-	for _, u := range e.Uses {
-		for _, m := range u.Metrics {
-			for _, suffix := range []string{"", "_bucket", "_sum", "_count"} {
-				if name, ok := strings.CutSuffix(m, suffix); ok && c[name].kind != "" {
-					out = append(out, name)
-				}
-			}
-		}
-	}
-	slices.Sort(out)
-	return slices.Compact(out)
 }
 
 // What is wrong with an expression is found.

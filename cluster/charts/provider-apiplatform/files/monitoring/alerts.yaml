@@ -1,8 +1,9 @@
-# Alerts for whoever runs the provider. For a Prometheus without the operator:
+# Alerts for the provider. If your Prometheus selects rules by label, add the labels.
+# Without the Prometheus operator, extract a plain rules file:
 #
 #   yq .spec cluster/monitoring/alerts.yaml > provider-apiplatform.rules.yaml
 #
-# docs/metrics.md explains the metrics.
+# docs/operations.md#metrics explains the metrics.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -17,11 +18,10 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: provider-apiplatform is not scraped.
+        summary: Prometheus scrapes no provider-apiplatform.
         description: >-
-          No provider-apiplatform was scraped for ten minutes. APIs, plans and subscriptions keep what they have at their
-          gateways, but no change arrives there, revocations included. Look whether its pod runs, why it ended if it
-          restarts, and whether Prometheus still scrapes it.
+          Prometheus has not scraped provider-apiplatform for ten minutes. If the provider is down, gateways keep serving,
+          but receive no changes, including revocations. Check that the pod is running and that Prometheus scrapes it.
 
     - alert: ApiPlatformGatewayUnreachable
       expr: min by (config_kind, config_namespace, config_name) (apiplatform_gateway_reachable) == 0
@@ -32,9 +32,9 @@ spec:
         summary: The gateway of {{ $labels.config_kind }} {{ $labels.config_name }} does not answer.
         description: >-
           The gateway of {{ $labels.config_kind }} {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}
-          does not answer, or not as a management API does. No change arrives there, revocations included. The condition
-          Reachable of the configuration says why; check endpoint, path, network and spec.tls. Once it answers,
-          what was missed is made good by itself.
+          is unreachable, or does not answer as a management API. It receives no changes, including revocations. Read the
+          provider config's Reachable condition, and check spec.endpoint, spec.tls and the network. The provider applies
+          pending changes when the gateway is back.
 
     - alert: ApiPlatformAuthenticationFailing
       expr: min by (config_kind, config_namespace, config_name) (apiplatform_gateway_authenticated) == 0
@@ -42,11 +42,12 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: The credentials of {{ $labels.config_kind }} {{ $labels.config_name }} are not accepted.
+        summary: The credentials of {{ $labels.config_kind }} {{ $labels.config_name }} are rejected.
         description: >-
-          The gateway, or the authorization server, does not accept the credentials of {{ $labels.config_kind }}
-          {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}. No change arrives at the gateway,
-          revocations included. Correct the Secret that the configuration names; that is noticed at once.
+          The gateway or its OAuth2 server rejects the credentials of
+          {{ $labels.config_kind }} {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}.
+          The gateway receives no changes, including revocations. Correct the Secret that the provider config refers to;
+          no restart is needed.
 
     - alert: ApiPlatformCredentialsInsufficient
       expr: sum by (outcome, kind) (rate(apiplatform_gateway_calls_total{outcome=~"forbidden|no_credentials"}[10m])) > 0
@@ -54,12 +55,11 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: Calls about {{ $labels.kind }} fail for want of credentials ({{ $labels.outcome }}).
+        summary: Gateway calls for {{ $labels.kind }} fail with {{ $labels.outcome }}.
         description: >-
-          Calls to a gateway about {{ $labels.kind }} end with {{ $labels.outcome }}: forbidden means that the credentials
-          lack a role, no_credentials that the authorization server gives no token. The conditions Authorized and
-          Authenticated of the configurations say which one it is. Give the user the role, or look after the
-          authorization server.
+          Gateway calls for {{ $labels.kind }} fail with {{ $labels.outcome }}. For forbidden, give the gateway user the
+          missing role; plans and subscriptions need admin. For no_credentials, check why the OAuth2 server issues no token.
+          The Authorized and Authenticated conditions show which provider config is affected.
 
     - alert: ApiPlatformThrottled
       expr: sum by (kind) (rate(apiplatform_gateway_calls_total{outcome="throttled"}[10m])) > 0
@@ -67,10 +67,10 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: A gateway throttles calls about {{ $labels.kind }}.
+        summary: A gateway throttles calls for {{ $labels.kind }}.
         description: >-
-          A gateway, or a proxy before it, has answered calls about {{ $labels.kind }} with 429 for a quarter of an hour.
-          Changes arrive late. Raise its limit for the provider, or have the provider read less often with a longer --poll.
+          A gateway or its proxy has answered calls for {{ $labels.kind }} with 429 for 15 minutes, so changes are delayed.
+          Raise the rate limit for the provider, or set a longer --poll.
 
     - alert: ApiPlatformObservationStale
       expr: max by (config_kind, config_namespace, config_name, kind) (apiplatform_observation_age_seconds) > 300
@@ -78,13 +78,13 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: What is known of {{ $labels.kind }} objects through {{ $labels.config_kind }} {{ $labels.config_name }} is old.
+        summary: Cached {{ $labels.kind }} reads of {{ $labels.config_kind }} {{ $labels.config_name }} are stale.
         description: >-
-          Nothing was read of {{ $labels.kind }} objects at the gateway of {{ $labels.config_kind }}
-          {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }} for {{ $value | humanizeDuration }}.
-          What is changed there by others is neither noticed nor set back. If the gateway is reachable, look at the
-          outcomes of list and get calls, and at the provider's log. Where --poll is longer than two minutes,
-          raise the threshold of this alert.
+          The provider has not read {{ $labels.kind }} objects from the gateway of
+          {{ $labels.config_kind }} {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}
+          for {{ $value | humanizeDuration }}, so it cannot detect or correct drift. If the gateway is reachable, check the
+          outcomes of list and get calls, the provider config's timeout and the provider's log. If --poll is longer than
+          two minutes, raise this alert's threshold.
 
     - alert: ApiPlatformNotSynced
       expr: >-
@@ -97,9 +97,8 @@ spec:
       annotations:
         summary: "{{ $value }} managed resources are not synced: {{ $labels.gvk }}."
         description: >-
-          {{ $value }} managed resources ({{ $labels.gvk }}) have not been Synced for half an hour: what they ask for is not
-          at the gateway. Find them with kubectl get gwapi,gwplan,gwsub -A; the conditions Synced and Applied of each say
-          what is wrong and what to do.
+          {{ $value }} managed resources ({{ $labels.gvk }}) have not been Synced for 30 minutes, so the gateway may not match
+          their specs. Find them with kubectl get gwapi,gwplan,gwsub -A, and read their Synced and Applied conditions.
 
     - alert: ApiPlatformWorkQueueGrowing
       expr: >-
@@ -110,8 +109,8 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: The work queue of {{ $labels.controller }} does not get shorter.
+        summary: The work queue of {{ $labels.controller }} is not shrinking.
         description: >-
-          {{ $value }} managed resources wait in the queue of {{ $labels.controller }}, and they do not get fewer. Changes
-          arrive late. Look whether calls to the gateway take long or time out, whether the API server throttles the
-          provider, and whether its CPU is used up; raise --max-reconcile-rate if none of that is so.
+          {{ $value }} managed resources are waiting in the queue of {{ $labels.controller }}, so changes are delayed. Check
+          for slow gateway calls, throttling by the Kubernetes API server, and CPU starvation of the provider. If you find
+          none of these, raise --max-reconcile-rate.
