@@ -37,7 +37,7 @@ RACED   := $(patsubst %,./%/...,$(wildcard $(addprefix internal/,gateway connect
 # which does not see what they build and run. Some take all the machine has, or are timed; the
 # others mostly wait.
 ALONE   := ./test/contract ./test/crash ./test/crossplane
-PAIRED  := ./test/chart ./test/bench ./test/docs ./test/composition
+PAIRED  := ./test/chart ./test/bench ./test/docs ./test/composition ./test/install
 
 ##@ Try it
 

@@ -52,7 +52,7 @@ type commands struct {
 }
 
 type options struct {
-	GatewayURL        string `help:"URL of a real gateway's management API, to use instead of the emulator." env:"GATEWAY_URL" placeholder:"URL"`
+	GatewayURL        string `help:"URL of a real gateway's management API, to use instead of the emulator. On exit, the sandbox deletes the objects that it created there, and leaves imported and adopted ones." env:"GATEWAY_URL" placeholder:"URL"`
 	GatewayUser       string `help:"User name for the real gateway." env:"GATEWAY_USER" default:"admin"`
 	GatewayPassword   string `help:"Password for the real gateway." env:"GATEWAY_PASSWORD" default:"admin"`
 	GatewayGeneration string `help:"Gateway to emulate: ${enum}. Legacy behaves like the released gateways, which cannot change a subscription's plan or token." env:"GATEWAY_GENERATION" enum:"in-place,legacy" default:"in-place"`

@@ -75,7 +75,7 @@ schema:
           billingSubscriptionId:
             $schemaOf: {kind: Subscription, path: [spec, forProvider, billingSubscriptionId]}
           tokenSecretRef:
-            $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "Secret that contains a token of your own. The product must set spec.ownTokens to Allow. Editing the Secret rotates the token, except on gateways 1.1.0 and 1.2.0, where the old token stays valid. If unset, the provider generates a token."}}
+            $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "Secret that contains a token of your own. The product must set spec.ownTokens to Allow. Editing the Secret rotates the token, except on gateways 1.1.0 and 1.2.0, where the old token stays valid. If unset, the provider generates a token. If you unset the field later, your token stays in use until you rotate it."}}
           secretName:
             description: >-
               Name of the Secret, in the same namespace, that receives token,

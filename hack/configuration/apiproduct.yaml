@@ -42,7 +42,9 @@ spec:
                 description: >-
                   Provider config of the gateway for the product's APIs, plans and
                   subscriptions. Changing the reference does not move existing APIs, plans or
-                  subscriptions to another gateway.
+                  subscriptions to another gateway. To switch to another provider config for
+                  the same gateway, also edit spec.providerConfigRef of the composed
+                  Subscriptions.
                 type: object
                 default:
                   kind: ClusterProviderConfig
@@ -117,7 +119,8 @@ spec:
                       description: >-
                         Existing SubscriptionPlan in the same namespace to offer, so that several
                         products can share a plan. If unset, the product composes its own
-                        SubscriptionPlan from forProvider.
+                        SubscriptionPlan from forProvider. Sharing does not protect a plan: once
+                        its SubscriptionPlan is deleted, the plan goes with its last subscription.
                       type: object
                       required: [name]
                       properties:

@@ -64,8 +64,9 @@ const (
 	// leaderElectionID names the lease, unless told otherwise.
 	leaderElectionID = "crossplane-leader-election-provider-apiplatform"
 
-	// workers are how many managed resources of a kind are reconciled at a time: an eighth of
-	// them at most by one configuration. One that waits for a gateway costs nothing else.
+	// workers limits the concurrent reconciles of a kind; one provider config gets an eighth of
+	// them. In bursts of 1,000 creates, fewer were slower, and 384 were no faster but delayed a
+	// suspension from about 1 s to 11 s.
 	workers = 96
 )
 

@@ -71,28 +71,28 @@ func New(version string) *Metrics {
 	}
 	m := &Metrics{
 		build: prometheus.NewGaugeVec(prometheus.GaugeOpts{
-			Namespace: namespace, Name: "build_info", Help: "Always 1, for the version of the provider that runs.",
+			Namespace: namespace, Name: "build_info", Help: "Always 1; the label has the provider's version.",
 		}, []string{labelVersion}),
 		calls: prometheus.NewCounterVec(counter("gateway_calls_total",
-			"Calls to gateways by what they were for and how they went; those not made because a gateway is held off have the outcome held_off."),
+			"Calls to gateways, by kind, verb (list, get, create, update, delete or probe) and outcome. Calls skipped during a back-off have the outcome held_off."),
 			[]string{labelKind, labelVerb, labelOutcome}),
 		durations: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Namespace: namespace, Name: "gateway_call_duration_seconds", Unit: "seconds",
-			Help:    "How long calls to gateways took, from asking for credentials to the judged answer or the failure; without those that got no credentials or were not made.",
+			Help:    "Duration of calls to gateways, including the time to get credentials. Excludes calls that were not sent.",
 			Buckets: []float64{0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60},
 		}, []string{labelKind, labelVerb}),
 		wakeUps: prometheus.NewCounterVec(counter("wakeups_total",
-			"Managed resources queued because of what was seen at their gateway, by what that was."), []string{labelKind, labelCause}),
+			"Reconciles triggered by a change at a gateway, by cause."), []string{labelKind, labelCause}),
 		holdOffs: prometheus.NewCounterVec(counter("holdoffs_total",
-			"Times a managed resource was refused for what only a change can cure, and left alone for a while."), []string{labelKind}),
+			"Back-offs after errors that retrying cannot fix."), []string{labelKind}),
 		adoptions: prometheus.NewCounterVec(counter("adoptions_total",
-			"Objects that existed at a gateway and were taken over instead of created."), []string{labelKind}),
+			"Existing gateway objects that were adopted instead of created."), []string{labelKind}),
 		conflicts: prometheus.NewCounterVec(counter("conflicts_total",
-			"Times a managed resource began to say Conflict or AdoptionRefused: what it asks for is taken at the gateway."), []string{labelKind}),
+			"Times a managed resource began to report Conflict or AdoptionRefused."), []string{labelKind}),
 		statusOnly: prometheus.NewCounter(counter("status_only_updates_total",
 			"Updates that sent a subscription's status alone, since the rest could not be applied.")),
 		rotations: prometheus.NewCounter(counter("token_rotations_total",
-			"Subscription tokens that were replaced and that a gateway accepts.")),
+			"Completed token rotations.")),
 		connections: newConnections(),
 	}
 	m.build.WithLabelValues(version).Set(1)

@@ -42,6 +42,8 @@ import (
 	manifests "github.com/crossplane-contrib/provider-apiplatform/package"
 )
 
+// options are the flags. In bursts of 1,000 creates, a MaxReconcileRate of 20 was slower than
+// the default, and 500 was no faster.
 type options struct {
 	Poll                     time.Duration `help:"How often each gateway is checked for drift. One list request for each kind serves all managed resources of a configuration." default:"30s" env:"POLL"`
 	Resync                   time.Duration `help:"How often, roughly, an unchanged managed resource is reconciled. Also the upper limit of the annotation crossplane.io/poll-interval." default:"1h" env:"RESYNC"`

@@ -78,18 +78,35 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// Every page in docs is reached from docs/README.md.
+// The README lists every page of the manual, and both stay short.
 func TestListed(t *testing.T) {
-	all := pages(t)
-	listed := map[string]bool{"docs/README.md": true}
-	for _, l := range all["docs/README.md"].Links {
-		file, _, _ := strings.Cut(l.Target, "#")
-		listed[path.Join("docs", file)] = true
-	}
-	for name := range all {
-		if strings.HasPrefix(name, "docs/") && !listed[name] {
-			t.Errorf("docs/README.md does not list %s", name)
+	const readmeWords, manualWords = 1000, 22000
+
+	words := func(name string) int {
+		content, err := os.ReadFile(filepath.Join(root(t), name))
+		if err != nil {
+			t.Fatal(err)
 		}
+		return len(strings.Fields(string(content)))
+	}
+	all := pages(t)
+	total := 0
+	for name := range all {
+		if !strings.HasPrefix(name, "docs/") {
+			continue
+		}
+		if !slices.ContainsFunc(all["README.md"].Links, func(l page.Link) bool { return l.Target == name }) {
+			t.Errorf("README.md does not list %s", name)
+		}
+		if name != "docs/reference.md" {
+			total += words(name)
+		}
+	}
+	if n := words("README.md"); n > readmeWords {
+		t.Errorf("README.md has %d words; keep it under %d", n, readmeWords)
+	}
+	if total > manualWords {
+		t.Errorf("the manual has %d words beside the reference; keep it under %d", total, manualWords)
 	}
 }
 

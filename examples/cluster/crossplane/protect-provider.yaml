@@ -1,6 +1,7 @@
 # Blocks deletion of the Provider while this ClusterUsage exists. Deleting the Provider
 # would delete its CRDs and resources with no controller left to finalize them. The
 # resources would stay, and block a reinstall, until you remove their finalizers by hand.
+# Crossplane's alpha flag --enable-provider-deletion-protection is an alternative.
 apiVersion: protection.crossplane.io/v1beta1
 kind: ClusterUsage
 metadata:

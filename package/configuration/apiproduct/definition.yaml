@@ -716,9 +716,11 @@ spec:
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     subscriptionPlanRef:
-                      description: Existing SubscriptionPlan in the same namespace
+                      description: 'Existing SubscriptionPlan in the same namespace
                         to offer, so that several products can share a plan. If unset,
                         the product composes its own SubscriptionPlan from forProvider.
+                        Sharing does not protect a plan: once its SubscriptionPlan
+                        is deleted, the plan goes with its last subscription.'
                       properties:
                         name:
                           description: Name of the SubscriptionPlan.
@@ -753,7 +755,9 @@ spec:
                   name: default
                 description: Provider config of the gateway for the product's APIs,
                   plans and subscriptions. Changing the reference does not move existing
-                  APIs, plans or subscriptions to another gateway.
+                  APIs, plans or subscriptions to another gateway. To switch to another
+                  provider config for the same gateway, also edit spec.providerConfigRef
+                  of the composed Subscriptions.
                 properties:
                   kind:
                     description: Kind of the provider config. A ProviderConfig must

@@ -148,7 +148,8 @@ spec:
                 description: Secret that contains a token of your own. The product
                   must set spec.ownTokens to Allow. Editing the Secret rotates the
                   token, except on gateways 1.1.0 and 1.2.0, where the old token stays
-                  valid. If unset, the provider generates a token.
+                  valid. If unset, the provider generates a token. If you unset the
+                  field later, your token stays in use until you rotate it.
                 properties:
                   key:
                     description: Key of the Secret that contains the token. Defaults
