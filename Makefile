@@ -30,14 +30,13 @@ RACE    ?= $(if $(and $(filter 1,$(CGO)),$(CC)),-race)
 export CGO_ENABLED := $(if $(filter -race,$(TESTFLAGS)),1,0)
 export GOFLAGS     := $(shell go env GOFLAGS) -trimpath
 
-# What takes the time of a test is the API server; these start none.
+# The concurrent code. Its tests start no API server.
 RACED   := $(patsubst %,./%/...,$(wildcard $(addprefix internal/,gateway connection observation metrics ownership emulator controller sandbox/process)))
 
-# Each of these has an API server of its own. A result of theirs is not taken from Go's cache,
-# which does not see what they build and run. Some take all the machine has, or are timed; the
-# others mostly wait.
-ALONE   := ./test/contract ./test/crash ./test/crossplane
-PAIRED  := ./test/chart ./test/bench ./test/docs ./test/composition ./test/install
+# These suites use both cores, or depend on timing, and so run alone.
+ALONE   := ./test/contract ./test/crash
+# These take long but mostly wait, so they start first and the other packages run beside them.
+WAITING := ./test/crossplane ./test/docs
 
 ##@ Try it
 
@@ -117,15 +116,16 @@ FAST = go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}} {{.Deps}}
 test-fast: ## Run the unit and scenario tests: no API server, race detector or tool builds, and fewer random cases
 	@packages=$$($(FAST)); $(TESTENV) go $(GOTEST) -short -count=1 -timeout 5m $(TESTFLAGS) $$packages
 
+# -count=1, because Go's test cache does not see the programs that tests build and run.
 .PHONY: test
 test: tools ## Run all tests (TESTFLAGS='-run …' selects some)
 	@status=0; export $(TESTENV); \
-	echo "==> tests of what runs concurrently, $(if $(RACE),with the race detector,without the race detector: it needs cgo and a C compiler)"; \
-	$(if $(RACE),CGO_ENABLED=1) go $(GOTEST) $(RACE) -timeout 20m $(TESTFLAGS) $$(go list $(RACED)) || status=1; \
-	echo "==> tests of all else"; \
-	go $(GOTEST) -timeout 20m $(TESTFLAGS) $$(go list ./... | grep -vxF -f <(go list $(RACED) $(ALONE) $(PAIRED))) || status=1; \
-	echo "==> $(PAIRED), on real API servers"; \
-	go $(GOTEST) -p 2 -count=1 -timeout 20m $(TESTFLAGS) $(PAIRED) || status=1; \
+	if [[ -n "$(RACE)" ]]; then \
+	  echo "==> the concurrent code, with the race detector and fewer random cases"; \
+	  CGO_ENABLED=1 go $(GOTEST) -race -short -timeout 20m $(TESTFLAGS) $(RACED) || status=1; \
+	else echo "==> skipping the race detector, which needs cgo and a C compiler"; fi; \
+	echo "==> all packages but $(ALONE)"; \
+	go $(GOTEST) -p 3 -count=1 -timeout 20m $(TESTFLAGS) $(WAITING) $$(go list ./... | grep -vxF -f <(go list $(ALONE) $(WAITING))) || status=1; \
 	for suite in $(ALONE); do \
 	  echo "==> $$suite, on a real API server"; \
 	  go -C $$suite $(GOTEST) -count=1 -timeout 20m $(TESTFLAGS) || status=1; \

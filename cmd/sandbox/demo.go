@@ -374,7 +374,7 @@ func (t *tale) held(ctx context.Context) ([]string, error) {
 	for _, a := range all {
 		if slices.Contains(t.apis, a.Metadata.Name) {
 			hasAPI = hasAPI || a.Metadata.Name == apiName
-			held = append(held, fmt.Sprintf("API %s at %s, with the plans %s", a.Metadata.Name, a.Spec.Context, strings.Join(a.Spec.SubscriptionPlans, " and ")))
+			held = append(held, fmt.Sprintf("API %s at %s, allowing the plan names %s", a.Metadata.Name, a.Spec.Context, strings.Join(a.Spec.SubscriptionPlans, " and ")))
 		}
 	}
 	plans, err := t.gateway.ListSubscriptionPlans(ctx)

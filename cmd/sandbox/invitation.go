@@ -20,6 +20,7 @@ import (
 	"context"
 	"fmt"
 	"os/exec"
+	"path/filepath"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries"
@@ -52,7 +53,7 @@ func (t *tale) shellSetup(ctx context.Context) string {
 	if err != nil {
 		return lines + "  # Install kubectl first: it is not on the PATH.\n"
 	}
-	return lines + "  alias kubectl=" + shellWord(shellWord(kubectl)) + "\n"
+	return lines + "  export PATH=" + shellWord(filepath.Dir(kubectl)) + ":$PATH   # for kubectl\n"
 }
 
 // curlUser includes the password only for the emulator, where it is no secret.

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries"
 )
 
 // version is set by the linker.
@@ -134,11 +135,15 @@ type story interface {
 
 // Run the sandbox.
 func (s *sandboxCommand) Run(ctx context.Context, out io.Writer) error {
-	packages := ""
+	var o sandbox.Options
 	if s.Core {
-		packages = s.Packages
+		o.Packages = s.Packages
+	} else if _, err := binaries.Find(ctx, binaries.ControllerManager); err != nil && ctx.Err() == nil {
+		// A release archive on a machine without Go or micromamba.
+		_, _ = fmt.Fprintf(out, "%v.\nRunning without it: Kubernetes will not remove deleted namespaces, or the Secrets of deleted Subscriptions.\n", err)
+		o.NoControllers = true
 	}
-	box, err := s.start(ctx, out, sandbox.Options{Packages: packages})
+	box, err := s.start(ctx, out, o)
 	if err != nil {
 		return err
 	}

@@ -434,7 +434,13 @@ func prose(s string) string {
 }
 
 // code on one line, within a table.
-func code(s string) string { return "`" + strings.ReplaceAll(s, "|", `\|`) + "`" }
+func code(s string) string {
+	s = strings.ReplaceAll(s, "|", `\|`)
+	if strings.Contains(s, "`") {
+		return "`` " + s + " ``"
+	}
+	return "`" + s + "`"
+}
 
 // codes is a comma-separated list of code spans.
 func codes(values []string) string {

@@ -157,7 +157,7 @@ func TestOutcomes(t *testing.T) {
 				t.Errorf("the call: %v", err)
 			}
 			want := `
-# HELP apiplatform_gateway_calls_total Calls to gateways by what they were for and how they went; those not made because a gateway is held off have the outcome held_off.
+# HELP apiplatform_gateway_calls_total Calls to gateways, by kind, verb (list, get, create, update, delete or probe) and outcome. Calls skipped during a back-off have the outcome held_off.
 # TYPE apiplatform_gateway_calls_total counter
 apiplatform_gateway_calls_total{kind="Subscription",outcome="` + string(tc.want) + `",verb="` + tc.verb + `"} 1
 `
@@ -197,7 +197,7 @@ func TestDurations(t *testing.T) {
 	m.Called(gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, nil, 70*time.Millisecond)
 	m.Called(gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, &gateway.Error{Reason: gateway.ReasonUnanswered}, 31*time.Second)
 	want := `
-# HELP apiplatform_gateway_call_duration_seconds How long calls to gateways took, from asking for credentials to the judged answer or the failure; without those that got no credentials or were not made.
+# HELP apiplatform_gateway_call_duration_seconds Duration of calls to gateways, including the time to get credentials. Excludes calls that were not sent.
 # TYPE apiplatform_gateway_call_duration_seconds histogram
 apiplatform_gateway_call_duration_seconds_bucket{kind="RestApi",verb="list",le="0.005"} 0
 apiplatform_gateway_call_duration_seconds_bucket{kind="RestApi",verb="list",le="0.01"} 0

@@ -34,6 +34,7 @@ import (
 	_ "golang.org/x/crypto/x509roots/fallback" // The CAs that are trusted where the system has none, as in the package's image.
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
+	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
@@ -128,6 +129,15 @@ func (o *options) run(ctx context.Context, version string) error {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
 	}
+	// Before the logger is set, because GetConfig would log its error with a stack trace.
+	cfg, err := ctrl.GetConfig()
+	if clientcmd.IsEmptyConfig(err) {
+		return errors.New("cannot find a Kubernetes cluster: set KUBECONFIG, or run the provider in a pod")
+	}
+	if err != nil {
+		return errors.Wrap(err, "cannot load the kubeconfig")
+	}
+
 	log := zap.New(zap.UseDevMode(o.Debug))
 	ctrl.SetLogger(log)
 	klog.SetLogger(log)
@@ -139,10 +149,6 @@ func (o *options) run(ctx context.Context, version string) error {
 	}
 	defer closeChanges()
 
-	cfg, err := ctrl.GetConfig()
-	if err != nil {
-		return errors.Wrap(err, "cannot find a Kubernetes cluster: set KUBECONFIG, or run the provider in a pod")
-	}
 	mgr, err := controller.NewManager(ctx, cfg, controller.Options{
 		Poll:                    o.Poll,
 		Resync:                  o.Resync,

@@ -164,7 +164,7 @@ func (s *Sandbox) start(ctx context.Context, o Options) (err error) {
 		if err := s.startEmulator(ctx, o.Generation); err != nil {
 			return err
 		}
-		_, _ = fmt.Fprintf(o.Log, "gateway (emulated) ready at %s\n", s.Gateway.URL)
+		_, _ = fmt.Fprintf(o.Log, "gateway (emulated) ready at %s; it behaves like %s\n", s.Gateway.URL, describe(o.Generation))
 	}
 	if o.Packages != "" {
 		return s.startCrossplane(ctx, o)
@@ -191,6 +191,13 @@ func (s *Sandbox) startCrossplane(ctx context.Context, o Options) (err error) {
 		return err
 	}
 	return s.Crossplane.Install(ctx, crossplane.Configuration(packageVersion))
+}
+
+func describe(g emulator.Generation) string {
+	if g == emulator.Legacy {
+		return "the released gateway 1.2.0"
+	}
+	return "an unreleased in-place gateway"
 }
 
 // providerArgs are those of any provider here.

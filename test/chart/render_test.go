@@ -474,7 +474,7 @@ func flags(t *testing.T) map[string]string {
 	}
 	found := map[string]string{}
 	for _, m := range regexp.MustCompile(`(?m)^ +(?:-\w, +)?--(?:\[no-\])?([a-z-]+)(?:=(\S+))?`).FindAllStringSubmatch(string(out), -1) {
-		if m[1] != "help" && m[1] != "version" {
+		if m[1] != "help" && m[1] != "version" && m[1] != "print-crds" {
 			found[m[1]] = m[2]
 		}
 	}

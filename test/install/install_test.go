@@ -60,6 +60,9 @@ func TestInstalled(t *testing.T) {
 			t.Run("ProviderGetsItsCRDs", func(t *testing.T) { providerGetsItsCRDs(t, provider) })
 			must(t, os.Remove(provider))
 			t.Run("DemoRunsAlone", func(t *testing.T) { demoRunsAlone(t, sandbox) })
+			if name == "Archive" {
+				t.Run("SandboxRunsAlone", func(t *testing.T) { sandboxRunsAlone(t, sandbox) })
+			}
 		})
 	}
 }
@@ -95,22 +98,37 @@ func unpackArchive(t *testing.T, root, bin string) {
 	run(t, bin, os.Environ(), "tar", "-xzf", filepath.Join(out, "provider-apiplatform_"+version+"_"+runtime.GOOS+"_"+runtime.GOARCH+".tar.gz"))
 }
 
-// The demo needs no Go, and only the two servers that envtest's releases have.
-func demoRunsAlone(t *testing.T, sandbox string) {
+// withoutGo returns the environment of a machine that has envtest's binaries, but neither Go nor
+// micromamba to get kube-controller-manager.
+func withoutGo(t *testing.T) []string {
 	t.Helper()
-	assets, empty := t.TempDir(), t.TempDir()
-	for _, name := range []string{binaries.Etcd, binaries.APIServer} {
+	assets := t.TempDir()
+	for _, name := range []string{binaries.Etcd, binaries.APIServer, binaries.Kubectl} {
 		path, err := binaries.Find(t.Context(), name)
 		must(t, err)
 		must(t, os.Symlink(path, filepath.Join(assets, name)))
 	}
-	out := run(t, empty, []string{"HOME=" + t.TempDir(), "PATH=/bin", "KUBEBUILDER_ASSETS=" + assets}, sandbox, "demo")
-	if !strings.Contains(out, "The demo passed") {
+	return []string{"HOME=" + t.TempDir(), "XDG_CACHE_HOME=", "TOOLS_CACHE=", "PATH=" + t.TempDir(), "KUBEBUILDER_ASSETS=" + assets}
+}
+
+func demoRunsAlone(t *testing.T, sandbox string) {
+	t.Helper()
+	empty := t.TempDir()
+	if out := run(t, empty, withoutGo(t), sandbox, "demo"); !strings.Contains(out, "The demo passed") {
 		t.Errorf("the demo did not reach its end:\n%s", out)
 	}
 	if left, _ := os.ReadDir(empty); len(left) > 0 {
 		t.Errorf("the demo left %v in the working directory", left)
 	}
+}
+
+func sandboxRunsAlone(t *testing.T, sandbox string) {
+	t.Helper()
+	dir := t.TempDir()
+	p, err := process.Start(t.Context(), process.Options{Name: "sandbox", Path: sandbox, Args: []string{"sandbox"}, Dir: dir, LogPath: filepath.Join(dir, "log"), Env: withoutGo(t)})
+	must(t, err)
+	defer p.Stop(time.Minute)
+	logs(t, p, "cannot get kube-controller-manager", "The quickstart is applied", "export PATH=")
 }
 
 func providerGetsItsCRDs(t *testing.T, provider string) {
@@ -131,6 +149,7 @@ func providerGetsItsCRDs(t *testing.T, provider string) {
 		return p
 	}
 
+	logs(t, start(os.DevNull), "set KUBECONFIG, or run the provider in a pod")
 	logs(t, start(mayNotWatchCRDs(t, plane)), "cannot wait", crd, remedy)
 
 	p := start(plane.Kubeconfig())

@@ -115,7 +115,7 @@ var (
 	heading = regexp.MustCompile(`^#{1,6} +(.*?)(?: +#+)?$`)
 	comment = regexp.MustCompile(`^\s*<!-- (.*) -->$`)
 	fence   = regexp.MustCompile("^(\\s*)```(.*)$")
-	inline  = regexp.MustCompile("(?s)`[^`]*`")
+	inline  = regexp.MustCompile("(?s)``.*?``|`[^`]*`")
 	linked  = regexp.MustCompile(`\[[^\]]*\]\(([^)\s]+)\)`)
 	markup  = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)|[*` + "`" + `]`)
 )

@@ -60,7 +60,8 @@ func Find(ctx context.Context, name string) (string, error) {
 	if !slices.Contains(Names, name) {
 		return "", errors.Errorf("%q is none of %s", name, strings.Join(Names, ", "))
 	}
-	if assets := os.Getenv("KUBEBUILDER_ASSETS"); assets != "" && executable(filepath.Join(assets, name)) {
+	assets := os.Getenv("KUBEBUILDER_ASSETS")
+	if assets != "" && executable(filepath.Join(assets, name)) {
 		// The binaries run in another folder.
 		return filepath.Abs(filepath.Join(assets, name))
 	}
@@ -76,7 +77,13 @@ func Find(ctx context.Context, name string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return find(ctx, name, cache, append(sources, built), os.Stderr)
+	sources = append(sources, built)
+	if assets != "" {
+		for i := range sources {
+			sources[i].action = "KUBEBUILDER_ASSETS has no " + name + "; " + sources[i].action
+		}
+	}
+	return find(ctx, name, cache, sources, os.Stderr)
 }
 
 // cacheDir is the folder that hack/tools/build.sh uses too.
