@@ -187,7 +187,7 @@ func TestObserveThroughOne(t *testing.T) {
 	if w.Watches(who) {
 		t.Error("it is watched although nobody has looked again")
 	}
-	if n := before.link.observed.apis.Interested(); n != 0 {
+	if n := before.link.observed.caches[restAPIs].Interested(); n != 0 {
 		t.Errorf("%d look through the former connection", n)
 	}
 	w.Ignore(who)
@@ -338,5 +338,33 @@ func TestOutageHasAnotherCause(t *testing.T) {
 			t.Errorf("%+v: woken %v, want %d times", step.fault, woken, step.told)
 		}
 		mend()
+	}
+}
+
+// A kind without a cache is read live, and its writes and subscribers are ignored.
+func TestKindWithoutCache(t *testing.T) {
+	w := newObservedWorld(t)
+	w.AddAPI("books")
+	g := w.must(t)
+	unlisted := &collection[ObservedRestAPI]{subscriber: "Unlisted", source: restAPIs.source}
+	if api, err := unlisted.get(t.Context(), g, look("books"), "books"); err != nil || api.Metadata.Name != "books" {
+		t.Errorf("get: %v, %v", api, err)
+	}
+	g.link.observed.writing(gateway.Call{Kind: "Unlisted", Verb: gateway.VerbDelete, ID: "books"})()
+	g.link.observed.forget(Looker{Kind: "Unlisted", Name: look("books").Who})
+}
+
+// Without a cache, a kind would cost a request per resource and poll.
+func TestEveryManagedKindHasCache(t *testing.T) {
+	cached := map[gateway.Kind]int{}
+	for _, c := range newObservedWorld(t).must(t).link.observed.caches {
+		if c.lookup == ownByID {
+			cached[c.subscriber]++
+		}
+	}
+	for _, kind := range gateway.ManagedKinds() {
+		if cached[kind] != 1 {
+			t.Errorf("%s has %d caches by ID, want 1", kind, cached[kind])
+		}
 	}
 }

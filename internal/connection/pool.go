@@ -498,12 +498,14 @@ func (p *Pool) siteChanged(s *site) {
 	}
 }
 
-// siteIdentified wakes the APIs of an endpoint whose ID is news, for them to record it. Plans and
-// subscriptions have the ID in them, and are woken by their lists.
+// siteIdentified enqueues the resources of an endpoint whose ID is new, so that they record the
+// ID. Plans and subscriptions contain the ID, and are enqueued by their lists.
 func (p *Pool) siteIdentified(s *site) {
 	for _, l := range p.linksTo(s) {
-		if who := p.lookers.through(l.observed)[gateway.KindRestAPI]; len(who) > 0 {
-			p.o.Woken(gateway.KindRestAPI, Reconnected, who)
+		for of, who := range p.lookers.through(l.observed) {
+			if !of.ShowsGatewayID() {
+				p.o.Woken(of, Reconnected, who)
+			}
 		}
 	}
 }

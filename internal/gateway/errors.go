@@ -24,16 +24,6 @@ import (
 	"time"
 )
 
-// Kind is a kind of object at the gateway, named as the gateway names it.
-type Kind string
-
-// The kinds this package knows.
-const (
-	KindRestAPI          Kind = "RestApi"
-	KindSubscriptionPlan Kind = "SubscriptionPlan"
-	KindSubscription     Kind = "Subscription"
-)
-
 // Verb is what was asked of the gateway.
 type Verb string
 

@@ -96,7 +96,7 @@ func New(version string) *Metrics {
 		connections: newConnections(),
 	}
 	m.build.WithLabelValues(version).Set(1)
-	for _, of := range []gateway.Kind{gateway.KindRestAPI, gateway.KindSubscriptionPlan, gateway.KindSubscription} {
+	for _, of := range gateway.ManagedKinds() {
 		for _, c := range []*prometheus.CounterVec{m.holdOffs, m.adoptions, m.conflicts} {
 			c.WithLabelValues(string(of))
 		}

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // labelInUse has Crossplane's webhook refuse the deletion of an object that a Usage protects.
@@ -80,9 +81,9 @@ func (s *Sandbox) CleanUp(ctx context.Context) (kept []string, err error) {
 
 func managedResources(ctx context.Context, kube client.Reader) ([]unstructured.Unstructured, error) {
 	var all []unstructured.Unstructured
-	for _, kind := range []string{v1alpha1.SubscriptionKind, v1alpha1.RestApiKind, v1alpha1.SubscriptionPlanKind} {
+	for _, kind := range slices.Backward(gateway.ManagedKinds()) {
 		l := &unstructured.UnstructuredList{}
-		l.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(kind + "List"))
+		l.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(string(kind) + "List"))
 		if err := kube.List(ctx, l); err != nil {
 			return nil, errors.Wrapf(err, "cannot list the objects of kind %s", kind)
 		}

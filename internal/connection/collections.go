@@ -1,0 +1,180 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package connection
+
+import (
+	"context"
+	"reflect"
+	"slices"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
+)
+
+// collections are the lists that the provider caches of each gateway. A new kind declares its
+// collection in this file and adds it here.
+var collections = []cacheable{restAPIs, plans, plansByName, subscriptions, planNames}
+
+var restAPIs = &collection[ObservedRestAPI]{
+	subscriber: gateway.KindRestAPI,
+	source: func(c *gateway.Client) observation.Source[ObservedRestAPI] {
+		return observation.Source[ObservedRestAPI]{
+			List: func(ctx context.Context) ([]ObservedRestAPI, error) {
+				listed, err := c.ListRestAPIs(ctx)
+				out := make([]ObservedRestAPI, len(listed))
+				for i := range listed {
+					out[i] = ObservedRestAPI{RestAPI: listed[i], Listed: true}
+				}
+				return out, err
+			},
+			Get: func(ctx context.Context, handle string) (*ObservedRestAPI, error) {
+				return ReadRestAPI(ctx, c, handle)
+			},
+			ID: func(a *ObservedRestAPI) string { return a.Metadata.Name },
+			// Each proof of absence costs a list, which every missing API would repeat per poll.
+			StaysAbsent: true,
+			Same:        sameAPI,
+		}
+	},
+}
+
+var plans = &collection[gateway.SubscriptionPlan]{
+	subscriber: gateway.KindSubscriptionPlan,
+	source: func(c *gateway.Client) observation.Source[gateway.SubscriptionPlan] {
+		return observation.Source[gateway.SubscriptionPlan]{
+			List: c.ListSubscriptionPlans,
+			Get:  c.GetSubscriptionPlan,
+			ID:   func(p *gateway.SubscriptionPlan) string { return p.ID },
+		}
+	},
+}
+
+// plansByName serves SubscriptionPlans that only observe and name no ID.
+var plansByName = &collection[gateway.SubscriptionPlan]{
+	subscriber: gateway.KindSubscriptionPlan,
+	lookup:     ownByName,
+	source: func(c *gateway.Client) observation.Source[gateway.SubscriptionPlan] {
+		return observation.Source[gateway.SubscriptionPlan]{
+			List: c.ListSubscriptionPlans,
+			ID:   func(p *gateway.SubscriptionPlan) string { return p.PlanName },
+		}
+	},
+}
+
+var subscriptions = &collection[gateway.Subscription]{
+	subscriber: gateway.KindSubscription,
+	source: func(c *gateway.Client) observation.Source[gateway.Subscription] {
+		return observation.Source[gateway.Subscription]{
+			List: func(ctx context.Context) ([]gateway.Subscription, error) {
+				return c.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
+			},
+			Get:  c.GetSubscription,
+			ID:   func(s *gateway.Subscription) string { return s.ID },
+			Same: func(a, b *gateway.Subscription) bool { return *a == *b },
+		}
+	},
+}
+
+// planNames serves Subscriptions that know their plan only by name.
+var planNames = &collection[gateway.SubscriptionPlan]{
+	subscriber: gateway.KindSubscription,
+	lookup:     referenced,
+	source: func(c *gateway.Client) observation.Source[gateway.SubscriptionPlan] {
+		return observation.Source[gateway.SubscriptionPlan]{
+			List: c.ListSubscriptionPlans,
+			ID:   func(p *gateway.SubscriptionPlan) string { return p.PlanName },
+			Same: func(a, b *gateway.SubscriptionPlan) bool { return a.ID == b.ID },
+		}
+	},
+}
+
+// ObserveRestAPI returns the API with a handle, from the cache if that is recent enough.
+func (g *Gateway) ObserveRestAPI(ctx context.Context, l Look, handle string) (*ObservedRestAPI, error) {
+	return restAPIs.get(ctx, g, l, handle)
+}
+
+// ObserveSubscriptionPlan returns the plan with an ID in the same way.
+func (g *Gateway) ObserveSubscriptionPlan(ctx context.Context, l Look, id string) (*gateway.SubscriptionPlan, error) {
+	return plans.get(ctx, g, l, id)
+}
+
+// ObserveSubscriptionPlanByName returns the plan with a name in the same way, or nil if the
+// gateway has none.
+func (g *Gateway) ObserveSubscriptionPlanByName(ctx context.Context, l Look, name string) (*gateway.SubscriptionPlan, error) {
+	return plansByName.get(ctx, g, l, name)
+}
+
+// ObserveSubscription returns the subscription with an ID in the same way.
+func (g *Gateway) ObserveSubscription(ctx context.Context, l Look, id string) (*gateway.Subscription, error) {
+	return subscriptions.get(ctx, g, l, id)
+}
+
+// ObservePlanID returns the ID of the plan with a name, or "" if there is none, for a
+// Subscription. The Subscription is enqueued when the name moves to another plan or disappears.
+func (g *Gateway) ObservePlanID(ctx context.Context, l Look, name string) (string, error) {
+	p, err := planNames.get(ctx, g, l, name)
+	if p == nil {
+		return "", err
+	}
+	return p.ID, nil
+}
+
+// An ObservedRestAPI is an API that was read.
+type ObservedRestAPI struct {
+	gateway.RestAPI
+
+	// Listed is true if it was read as one of a list, which resolves $version.
+	Listed bool
+}
+
+// ReadRestAPI reads an API live. The gateway answers its own 404 for an API on any failure of
+// its database, so a 404 counts only beside a later list that succeeds and lacks the handle.
+func ReadRestAPI(ctx context.Context, c *gateway.Client, handle string) (*ObservedRestAPI, error) {
+	got, err := c.GetRestAPI(ctx, handle)
+	if err == nil {
+		return &ObservedRestAPI{RestAPI: *got}, nil
+	}
+	if !gateway.IsNotFound(err) {
+		return nil, err
+	}
+	listed, listErr := c.ListRestAPIs(ctx)
+	if listErr != nil {
+		return nil, listErr
+	}
+	if i := slices.IndexFunc(listed, func(a gateway.RestAPI) bool { return a.Metadata.Name == handle }); i >= 0 {
+		return &ObservedRestAPI{RestAPI: listed[i], Listed: true}, nil
+	}
+	return nil, err
+}
+
+// ReadPlanByName reads the plan with a name live. It returns nil if the gateway has none.
+func ReadPlanByName(ctx context.Context, c *gateway.Client, name string) (*gateway.SubscriptionPlan, error) {
+	plans, err := c.ListSubscriptionPlans(ctx)
+	if i := slices.IndexFunc(plans, func(p gateway.SubscriptionPlan) bool { return p.PlanName == name }); i >= 0 {
+		return &plans[i], nil
+	}
+	return nil, err
+}
+
+// sameAPI tells whether two readings of an API are equal, however they were made.
+func sameAPI(a, b *ObservedRestAPI) bool {
+	x, y := a.RestAPI, b.RestAPI
+	if a.Listed != b.Listed {
+		x.Spec.Context, y.Spec.Context = x.Spec.ResolvedContext(), y.Spec.ResolvedContext()
+	}
+	return reflect.DeepEqual(x, y)
+}
