@@ -49,6 +49,9 @@ type Listen struct {
 	// ClientCertificates, with TLS, refuses clients without a certificate of
 	// the same CA.
 	ClientCertificates bool
+
+	// Middleware, if set, wraps the gateway's handler.
+	Middleware func(http.Handler) http.Handler
 }
 
 // A Server is a Gateway that listens.
@@ -105,6 +108,9 @@ func (g *Gateway) Serve(ctx context.Context, l Listen) (*Server, error) {
 		ReadHeaderTimeout: 30 * time.Second,
 		ConnState:         s.track,
 		ErrorLog:          log.New(io.Discard, "", 0),
+	}
+	if l.Middleware != nil {
+		s.http.Handler = l.Middleware(g)
 	}
 	go func() {
 		defer close(s.done)

@@ -23,7 +23,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/controller"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/statemetrics"
@@ -228,13 +227,8 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 	if err := o.IndexConfigs(); err != nil {
 		return err
 	}
-	if err := k.index(ctx, mgr.GetFieldIndexer(), k.New()); err != nil {
+	if err := k.AddIndexes(ctx, absentIndexer{FieldIndexer: mgr.GetFieldIndexer(), absent: o.Absent, scheme: mgr.GetScheme()}); err != nil {
 		return err
-	}
-	if k.Index != nil {
-		if err := k.Index(ctx, absentIndexer{FieldIndexer: mgr.GetFieldIndexer(), absent: o.Absent, scheme: mgr.GetScheme()}); err != nil {
-			return err
-		}
 	}
 	all, err := k.store(ctx, mgr.GetCache())
 	if err != nil {
@@ -243,32 +237,6 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 
 	recorder := event.NewAPIRecorder(mgr.GetEventRecorderFor(name), o.EventFilterFunctions...) //nolint:staticcheck // The runtime takes this kind of recorder only.
 	log := o.Logger.WithValues("controller", name)
-	usage := newUsageTracker(mgr.GetClient())
-	connect := k.Connector(mgr.GetClient(), mgr.GetCache(), recorder, usage, o)
-	ro := []managed.ReconcilerOption{
-		managed.WithTypedExternalConnector(connect),
-		managed.WithDeterministicExternalName(true),
-		managed.WithCreationGracePeriod(0),
-		managed.WithInitializers(),
-		managed.WithReferenceResolver(managed.ReferenceResolverFn(func(context.Context, resource.Managed) error { return nil })),
-		managed.WithCriticalAnnotationUpdater(&Annotations{client: mgr.GetClient()}),
-		managed.WithFinalizer(&finalizer{client: mgr.GetClient()}),
-		managed.WithPollInterval(o.PollInterval),
-		managed.WithMinPollInterval(o.MinPollInterval),
-		managed.WithPollIntervalHook(pollIntervalUpTo(o.ResyncInterval)),
-		managed.WithTimeout(reconcileTimeout),
-		managed.WithLogger(log),
-		managed.WithRecorder(recorder),
-	}
-	if o.Features.Enabled(feature.EnableBetaManagementPolicies) {
-		ro = append(ro, managed.WithManagementPolicies(), managed.WithReconcilerSupportedManagementPolicies(supportedPolicies()))
-	}
-	if o.Features.Enabled(feature.EnableAlphaChangeLogs) && o.ChangeLogOptions != nil {
-		ro = append(ro, managed.WithChangeLogger(o.ChangeLogOptions.ChangeLogger))
-	}
-	if o.MetricOptions != nil && o.MetricOptions.MRMetrics != nil {
-		ro = append(ro, managed.WithMetricRecorder(o.MetricOptions.MRMetrics))
-	}
 	if o.MetricOptions != nil && o.MetricOptions.MRStateMetrics != nil {
 		states := &stateRecorder{
 			store:    all,
@@ -282,13 +250,13 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		}
 	}
 
-	runtimeClient := secretless{confirming[T]{Client: patching{mgr.GetClient()}, confirm: connect.confirm}}
+	inner := k.NewManagedReconciler(mgr, mgr.GetCache(), recorder, log, o)
 	r := &reconciler[T]{
-		environments: connect.environments,
+		environments: inner.environments,
 
 		kind:     k,
 		client:   mgr.GetClient(),
-		runtime:  managed.NewReconciler(runtimeManager{Manager: mgr, client: runtimeClient}, resource.ManagedKind(k.GroupVersionKind), ro...),
+		runtime:  inner.runtime,
 		writes:   o.Writes,
 		clock:    o.Clock,
 		log:      log,

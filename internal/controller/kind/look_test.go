@@ -37,7 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
-	"github.com/crossplane-contrib/provider-apiplatform/test/passtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/metricstest"
 )
 
 // What somebody waits for is looked at itself; what is merely looked after need not be.
@@ -182,7 +182,7 @@ func TestWakes(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.Wake(gateway.KindSubscription, observation.Changed, who)
-	if n := passtest.Counted(t, m, "apiplatform_wakeups_total", "changed", "Subscription"); n != 2 {
+	if n := metricstest.Counter(t, m, "apiplatform_wakeups_total", "changed", "Subscription"); n != 2 {
 		t.Errorf("%v are counted, want those two that there is a queue for", n)
 	}
 	q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "ns", Name: "edited"}})

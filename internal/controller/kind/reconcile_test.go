@@ -45,7 +45,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
-	"github.com/crossplane-contrib/provider-apiplatform/test/passtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/metricstest"
 )
 
 // A bench is a reconciler whose runtime does what a test says.
@@ -196,7 +196,7 @@ func TestNext(t *testing.T) {
 		for _, err := range []error{nil, errors.New("down"), Refuse(errors.New("no")), RefuseAtMost(errors.New("no"), time.Minute), After(errors.New("soon"), time.Second)} {
 			b.next(o, "causes", reconcile.Result{}, &pass{err: err})
 		}
-		if n := passtest.Counted(t, b.options.Metrics, "apiplatform_holdoffs_total", "Subscription"); n != 2 {
+		if n := metricstest.Counter(t, b.options.Metrics, "apiplatform_holdoffs_total", "Subscription"); n != 2 {
 			t.Errorf("%v are counted, want the refusals alone", n)
 		}
 	})
@@ -534,7 +534,7 @@ func TestConflictsAreCounted(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			if n := passtest.Counted(t, b.options.Metrics, "apiplatform_conflicts_total", "Subscription"); n != tc.want {
+			if n := metricstest.Counter(t, b.options.Metrics, "apiplatform_conflicts_total", "Subscription"); n != tc.want {
 				t.Errorf("%s\n%v are counted, want %v", tc.reason, n, tc.want)
 			}
 		})

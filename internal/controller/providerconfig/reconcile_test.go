@@ -36,7 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/passtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 // A configuration is ready if nothing is known to be wrong and all that is needed
@@ -106,8 +106,8 @@ func TestProbe(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			b := passtest.New(t, emulator.Options{}, nil)
-			r := &reconciler{gateways: b.Pool(t), clock: b, poll: time.Minute}
+			b := scenario.NewEnv(t, scenario.Options{})
+			r := &reconciler{gateways: b.Pool, clock: b.Clock, poll: time.Minute}
 			ref := connection.Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: "default"}
 			gw, err := r.gateways.ForConfig(t.Context(), ref)
 			if err != nil {

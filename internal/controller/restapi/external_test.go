@@ -1448,7 +1448,7 @@ func TestCauses(t *testing.T) {
 		mg.Spec.ForProvider.SubscriptionPlanRefs = []v1alpha1.Reference{{Name: "gold"}}
 	})
 	b := newBench(t, mg)
-	k, gold := newKind(b.Kube), plan("gold", "", "Gold")
+	k, gold := Kind(b.Kube), plan("gold", "", "Gold")
 	changes := func(what string, want bool, change func() error) {
 		t.Helper()
 		before := k.Causes(t.Context(), mg)

@@ -46,9 +46,10 @@ import (
 const indexPlan = "restapi.plan"
 
 // Setup adds a controller for RestApis.
-func Setup(mgr ctrl.Manager, o kind.Options) error { return newKind(mgr.GetClient()).Setup(mgr, o) }
+func Setup(mgr ctrl.Manager, o kind.Options) error { return Kind(mgr.GetClient()).Setup(mgr, o) }
 
-func newKind(kube client.Client) *kind.Kind[*v1alpha1.RestApi] {
+// Kind returns the kind RestApi, with nothing in its memory.
+func Kind(kube client.Client) *kind.Kind[*v1alpha1.RestApi] {
 	m := &memory{}
 	k := &kind.Kind[*v1alpha1.RestApi]{
 		GroupVersionKind: v1alpha1.RestApiGroupVersionKind,

@@ -46,10 +46,11 @@ import (
 
 // Setup adds a controller for SubscriptionPlans.
 func Setup(mgr ctrl.Manager, o kind.Options) error {
-	return newKind(mgr.GetClient()).Setup(mgr, o)
+	return Kind(mgr.GetClient()).Setup(mgr, o)
 }
 
-func newKind(kube client.Client) *kind.Kind[*v1alpha1.SubscriptionPlan] {
+// Kind returns the kind SubscriptionPlan, with nothing in its memory.
+func Kind(kube client.Client) *kind.Kind[*v1alpha1.SubscriptionPlan] {
 	m := &memory{}
 	return &kind.Kind[*v1alpha1.SubscriptionPlan]{
 		GroupVersionKind: v1alpha1.SubscriptionPlanGroupVersionKind,

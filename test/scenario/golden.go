@@ -1,0 +1,136 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scenario
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+var update = flag.Bool("update", false, "rewrite the recordings of the scenarios that run")
+
+// heading starts the section of one scenario in a file of recordings.
+const heading = "== "
+
+// golden is the state that the tests of one process share.
+var golden = struct {
+	sync.Mutex
+
+	// files are the sections by path and name.
+	files map[string]map[string]string
+	// harnesses counts the harnesses of each running test.
+	harnesses map[string]int
+}{files: map[string]map[string]string{}, harnesses: map[string]int{}}
+
+// checkAtCleanup turns the recording on, unless the test is a property or a fuzz test.
+func (r *recording) checkAtCleanup(tb TB) {
+	t, ok := tb.(*testing.T)
+	if !ok || !strings.HasPrefix(t.Name(), "Test") {
+		return
+	}
+	r.on = true
+	top, _, _ := strings.Cut(t.Name(), "/")
+	path, section := filepath.Join("testdata", top+".txt"), t.Name()
+
+	golden.Lock()
+	defer golden.Unlock()
+	golden.harnesses[t.Name()]++
+	if n := golden.harnesses[t.Name()]; n > 1 {
+		section += fmt.Sprintf(" (%d)", n)
+	}
+	t.Cleanup(func() {
+		golden.Lock()
+		defer golden.Unlock()
+		delete(golden.harnesses, t.Name())
+		if t.Failed() || t.Skipped() {
+			return
+		}
+		if err := check(path, section, r.text.String()); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+func check(path, section, got string) error {
+	sections, err := load(path)
+	if err != nil {
+		return err
+	}
+	if *update {
+		sections[section] = got
+		return save(path, sections)
+	}
+	want, ok := sections[section]
+	if !ok {
+		return fmt.Errorf("%s has no recording of %s; run the test with -update", path, section)
+	}
+	if diff := cmp.Diff(strings.Split(want, "\n"), strings.Split(got, "\n")); diff != "" {
+		return fmt.Errorf("%s differs from its recording in %s; if that is intended, run the test with -update: -want, +got:\n%s", section, path, diff)
+	}
+	return nil
+}
+
+func load(path string) (map[string]string, error) {
+	if sections, ok := golden.files[path]; ok {
+		return sections, nil
+	}
+	sections := map[string]string{}
+	// A full update starts empty, which drops the sections of subtests that no longer exist.
+	if !*update || !allSubtestsRun() {
+		text, err := os.ReadFile(path) //nolint:gosec // The path is made of the test's name.
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, err
+		}
+		name := ""
+		for line := range strings.Lines(string(text)) {
+			if rest, ok := strings.CutPrefix(line, heading); ok {
+				name = strings.TrimSpace(rest)
+				sections[name] = ""
+			} else if line != "\n" {
+				sections[name] += line
+			}
+		}
+	}
+	golden.files[path] = sections
+	return sections, nil
+}
+
+func allSubtestsRun() bool {
+	return !testing.Short() && !strings.Contains(flag.Lookup("test.run").Value.String(), "/") && flag.Lookup("test.skip").Value.String() == ""
+}
+
+func save(path string, sections map[string]string) error {
+	var parts []string
+	for _, name := range slices.Sorted(maps.Keys(sections)) {
+		parts = append(parts, heading+name+"\n"+sections[name])
+	}
+	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
+		return err
+	}
+	return os.WriteFile(path, []byte(strings.Join(parts, "\n")), 0o600)
+}
