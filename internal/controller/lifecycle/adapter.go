@@ -1,0 +1,165 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package lifecycle
+
+import (
+	"context"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+)
+
+// An Adapter is the part of the life cycle that is particular to one kind. M is the managed
+// resource, O the object that the gateway returns, and D its desired state. An adapter serves
+// one reconcile.
+type Adapter[M resource.ModernManaged, O, D any] interface {
+	// Desired resolves the spec and its references.
+	Desired(ctx context.Context, mg M, in Input[O]) (Desired[D], error)
+
+	// Identify returns the identity of an object.
+	Identify(observed *O) Identity
+
+	// Diff returns the paths of the fields that an update would change.
+	Diff(desired D, observed *O) ([]string, error)
+
+	// SetAtProvider fills status.atProvider, or empties it if observed is nil.
+	SetAtProvider(mg M, observed *O, p Provenance)
+
+	// Get returns the object with an ID. Absence is an error that gateway.IsAbsent accepts.
+	Get(ctx context.Context, read connection.Look, id string) (*O, error)
+
+	Create(ctx context.Context, desired D) (*O, error)
+	Update(ctx context.Context, mg M, desired D, observed *O) (*O, error)
+	Delete(ctx context.Context, observed *O) error
+}
+
+// A NameAdapter is the Adapter of a kind that is identified by name.
+type NameAdapter[M resource.ModernManaged, O, D any] interface {
+	Adapter[M, O, D]
+
+	// List reads all objects live.
+	List(ctx context.Context) ([]O, error)
+
+	// GetByName returns the object with a name from the shared list, or nil.
+	GetByName(ctx context.Context, read connection.Look, name string) (*O, error)
+
+	// InUse reports whether the gateway would refuse to delete an object.
+	InUse(ctx context.Context, observed *O) (bool, error)
+
+	// Inherit copies status from a deleted resource whose object passes to mg. The predecessor
+	// had late-initialised the given fields.
+	Inherit(mg, predecessor M, lateInitialized []string)
+}
+
+// Input is what the desired state may depend on beside the spec.
+type Input[O any] struct {
+	// Handle and Owner are the ID and the owner annotation to send, for a kind that is identified
+	// by handle. An empty Owner means no owner annotation.
+	Handle, Owner string
+
+	// Observed is nil before a create.
+	Observed *O
+
+	// Origin says how the resource got, or is about to get, the object.
+	Origin v1alpha1.Origin
+
+	// Enforced is true if the resource owns the object and may update it.
+	Enforced bool
+}
+
+// Desired is the state that the spec asks for.
+type Desired[D any] struct {
+	State D
+
+	// Unresolved is set while a reference leads nowhere. No object is then created or adopted.
+	// An owned object is still updated, so State must keep its observed values for the reference.
+	Unresolved *Problem
+}
+
+// Identity is the part of an object that decides which resource owns it.
+type Identity struct {
+	// ID is the handle, or the ID that the gateway chose.
+	ID string
+	// Name is the unique name, for a kind that is identified by name.
+	Name string
+	// Owner is the owner annotation, for a kind that is identified by handle.
+	Owner string
+	// GatewayID is empty if the gateway does not put its ID into objects of this kind.
+	GatewayID string
+
+	CreatedAt, UpdatedAt time.Time
+}
+
+// Provenance is the part of status.atProvider that is not read from the object.
+type Provenance struct {
+	Endpoint, GatewayID string
+	Origin              v1alpha1.Origin
+
+	// CreatedAt is from the last read. The response to an update rounds it differently, or lacks it.
+	CreatedAt time.Time
+}
+
+// An Adapter may implement any of the following interfaces.
+
+// A Validator refuses a desired state before it is sent.
+type Validator[M resource.ModernManaged, O, D any] interface {
+	// Validate returns a *Problem if the state must not be sent. Observed is nil before a create.
+	Validate(mg M, desired D, observed *O) error
+}
+
+// An Assessor examines an object that no update would change.
+type Assessor[M resource.ModernManaged, O, D any] interface {
+	// Assess returns the message for the Applied condition, and a problem if the resource is not
+	// ready all the same.
+	Assess(ctx context.Context, mg M, desired D, observed *O) (note string, p *Problem)
+}
+
+// A Diagnoser explains errors that are particular to its kind.
+type Diagnoser[M resource.ModernManaged, O any] interface {
+	// Diagnose returns a problem if it knows why a write failed, and that the write changed
+	// nothing. Observed is nil for a create.
+	Diagnose(ctx context.Context, mg M, observed *O, err error) *Problem
+}
+
+// A NameChecker lets a resource whose unique name was taken go on as soon as the name is free.
+type NameChecker[M resource.ModernManaged] interface {
+	// NameTaken returns the problem that Diagnose reports for a taken name.
+	NameTaken(mg M) *Problem
+	NameIsFree(ctx context.Context, mg M) (bool, error)
+}
+
+// A LateInitializer fills the fields that the spec of an import leaves out.
+type LateInitializer[M resource.ModernManaged, O any] interface {
+	// LateInitialize returns the names of the fields that it filled.
+	LateInitialize(mg M, observed *O) []string
+}
+
+// A DeleteChecker runs before an object is deleted.
+type DeleteChecker[O any] interface {
+	// CheckDelete returns an error to block the deletion, or a warning to record as an event.
+	CheckDelete(ctx context.Context, observed *O) (*Warning, error)
+}
+
+// A Warning becomes an event.
+type Warning struct {
+	Reason  event.Reason
+	Message string
+}

@@ -1,0 +1,183 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package lifecycle
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// ownedBy is the owner annotation of an object, as seen from one managed resource.
+type ownedBy string
+
+const (
+	nobody ownedBy = "nobody"
+	self   ownedBy = "self"
+	other  ownedBy = "other"
+	// formerSelf is the resource before it was moved or restored, or the cluster ID changed.
+	formerSelf ownedBy = "formerSelf"
+)
+
+// An owner is a managed resource in a cluster, as the owner annotation names it.
+type owner struct {
+	cluster, namespace, name string
+}
+
+func (o owner) String() string { return o.cluster + "/" + o.namespace + "/" + o.name }
+
+func parseOwner(annotation string) (owner, bool) {
+	parts := strings.Split(annotation, "/")
+	if len(parts) != 3 || slices.Contains(parts, "") {
+		return owner{}, false
+	}
+	return owner{cluster: parts[0], namespace: parts[1], name: parts[2]}, true
+}
+
+// classify an owner annotation. Recorded is the annotation that the baseline says was sent.
+func classify(annotation string, me owner, recorded string) ownedBy {
+	switch annotation {
+	case "":
+		return nobody
+	case me.String():
+		return self
+	case recorded:
+		return formerSelf
+	default:
+		return other
+	}
+}
+
+// handleFacts decide the action for a kind that is identified by handle.
+type handleFacts struct {
+	words
+	gatewayFacts
+
+	handle string
+	// preset is true if the user chose the handle.
+	preset bool
+
+	// present is true if the gateway has an object with the handle.
+	present bool
+	ownedBy ownedBy
+	// rival is true if another resource in this cluster owns the object, or did until it vanished.
+	rival bool
+	// sameCreation is false if the creation time shows that the object was replaced.
+	sameCreation bool
+
+	takeover     bool
+	observeOnly  bool
+	mayNotUpdate bool
+	deleting     bool
+}
+
+func (f handleFacts) decide() decision {
+	switch {
+	case f.recorded != "" && f.handle != f.recorded && !f.deleting:
+		return refusal(v1alpha1.ReasonImmutableField, f.externalNameChanged(f.recorded, f.handle))
+	case !f.present:
+		return f.decideAbsent()
+	case f.observeOnly:
+		return f.decideObserveOnly()
+	case f.deleting:
+		return f.decideDeleting()
+	default:
+		return f.decidePresent()
+	}
+}
+
+func (f handleFacts) decidePresent() decision {
+	owned := f.recorded != "" && f.sameGateway
+	switch {
+	case f.ownedBy == self:
+		return decision{action: manage}
+	case f.rival:
+		return refusal(v1alpha1.ReasonConflict, f.handleTaken(f.handle))
+	case f.ownedBy == nobody && owned:
+		return decision{action: manage}
+	case f.takeover && f.mayNotUpdate && f.ownedBy != nobody && !f.elsewhere():
+		return refusal(v1alpha1.ReasonConflict, f.takeoverNeedsUpdate(f.handle))
+	case f.ownedBy == formerSelf && f.takeover && !f.mayNotUpdate:
+		return decision{action: adopt}
+	case f.ownedBy == formerSelf:
+		return refusal(v1alpha1.ReasonConflict, f.formerOwner(f.handle))
+	case f.elsewhere():
+		return refusal(v1alpha1.ReasonGatewayChanged, f.takenAtOtherGateway(f.handle))
+	case f.ownedBy == nobody && (f.preset || f.takeover), f.ownedBy == other && !owned && f.takeover:
+		return decision{action: adopt}
+	case f.ownedBy == other && owned:
+		return refusal(v1alpha1.ReasonConflict, f.takenOver(f.handle))
+	default:
+		return refusal(v1alpha1.ReasonConflict, f.handleTaken(f.handle))
+	}
+}
+
+func (f handleFacts) decideAbsent() decision {
+	switch {
+	case f.observeOnly:
+		return decision{action: ignore}
+	case f.elsewhere():
+		return refusal(v1alpha1.ReasonGatewayChanged, f.gatewayChanged())
+	case f.deleting:
+		return decision{action: ignore}
+	case f.rival:
+		// The owner is about to recreate the object.
+		return refusal(v1alpha1.ReasonConflict, f.handleTaken(f.handle))
+	default:
+		return decision{action: create}
+	}
+}
+
+// decideObserveOnly hides another owner's object, so that a tenant learns nothing about it.
+func (f handleFacts) decideObserveOnly() decision {
+	if f.ownedBy == other || f.ownedBy == formerSelf || f.ownedBy == nobody && f.rival {
+		return decision{action: ignore}
+	}
+	return decision{action: watch}
+}
+
+// decideDeleting deletes an owned object even if it lost its owner annotation, but not an object
+// that someone created in its place.
+func (f handleFacts) decideDeleting() decision {
+	switch {
+	case f.ownedBy == self || f.ownedBy == nobody && f.recorded != "" && f.sameGateway && f.sameCreation && !f.rival:
+		return decision{action: manage}
+	case f.elsewhere():
+		return refusal(v1alpha1.ReasonGatewayChanged, f.gatewayChanged())
+	default:
+		return decision{action: ignore}
+	}
+}
+
+// checkHandle says why a handle cannot be used, or returns "".
+func checkHandle(handle string) string {
+	const remedy = "; set the annotation crossplane.io/external-name to another one"
+	forbidden := func(r rune) bool { return r < 0x20 || strings.ContainsRune("/\\} \x7f\u0085\u00a0\u2028\u2029", r) }
+	switch {
+	case handle == "." || handle == "..":
+		return "the handle \"" + handle + "\" cannot be used in a URL" + remedy
+	case len(handle) > 255:
+		return "a handle has at most 255 characters" + remedy
+	case strings.TrimSpace(handle) == "":
+		return "a handle must not be blank" + remedy
+	case strings.ContainsFunc(handle, forbidden):
+		return "the handle must not contain white space, control characters, slashes or closing braces" + remedy
+	default:
+		return ""
+	}
+}

@@ -1,0 +1,112 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package lifecycle
+
+import (
+	"context"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// hasRival reports whether another resource in this cluster owns the handle. Not even a takeover
+// takes an object from such a resource.
+func (s handleScheme[M, O, D]) hasRival(ctx context.Context, mg M, o observation[M, O]) (bool, error) {
+	if named, err := s.annotationNamesRival(ctx, mg, o.identity); err != nil || named {
+		return named, err
+	}
+	// The owner annotation may have been erased, or the object deleted.
+	return s.baselineNamesRival(ctx, mg, o)
+}
+
+func (s handleScheme[M, O, D]) annotationNamesRival(ctx context.Context, mg M, id Identity) (bool, error) {
+	named, ok := parseOwner(id.Owner)
+	if !ok || named.cluster != s.Options.ClusterID || named == s.owner(mg) {
+		return false, nil
+	}
+	rival := s.def.New()
+	if err := s.Kube.Get(ctx, types.NamespacedName{Namespace: named.namespace, Name: named.name}, rival); err != nil {
+		return false, errors.Wrapf(client.IgnoreNotFound(err), "cannot get the owner of the %s", s.def.Noun)
+	}
+	// A record from a later version of the provider counts as ownership.
+	b, err := record.ReadBaseline(rival)
+	handle, _ := handleOf(rival, nil, nil)
+	return err != nil || b != nil && b.ID == id.ID || handle == id.ID, nil
+}
+
+// baselineNamesRival ranks the resources whose baselines name the handle, since any user can
+// write a baseline. A resource that has seen this very object wins, under whichever endpoint.
+func (s handleScheme[M, O, D]) baselineNamesRival(ctx context.Context, mg M, o observation[M, O]) (bool, error) {
+	candidates, err := s.list(ctx, indexOwns, o.key)
+	if err != nil {
+		return false, err
+	}
+	object := ownership.Holding{ID: o.key, Endpoint: o.gateway.Endpoint}
+	seen := s.hasSeen(mg, o.identity)
+	var rivals []ownership.Holder
+	for _, candidate := range candidates {
+		claimant, ok := s.claimant(candidate)
+		if !ok || claimant.UID == mg.GetUID() {
+			continue
+		}
+		switch saw := s.hasSeen(candidate, o.identity); {
+		case saw && !seen:
+			return true, nil
+		case claimant.Same(object) && (saw || !seen):
+			rivals = append(rivals, claimant)
+		}
+	}
+	if len(rivals) == 0 {
+		return false, nil
+	}
+	me, ok := s.claimant(mg)
+	if !ok || !me.Same(object) {
+		if o.object != nil {
+			return true, nil
+		}
+		// A free handle goes to the older resource, unless status confirms a rival's baseline.
+		me = ownership.Holder{Holding: object, UID: mg.GetUID(), Created: mg.GetCreationTimestamp()}
+	}
+	return ownership.Loses(me, rivals, s.memory.lastOwners.Of(object)), nil
+}
+
+// claimant returns the object that a resource's records name, with the evidence for them.
+func (s handleScheme[M, O, D]) claimant(mg M) (ownership.Holder, bool) {
+	status := s.def.Status(mg)
+	b, err := handleBaseline(mg, status)
+	if err != nil || b == nil {
+		return ownership.Holder{}, false
+	}
+	return ownership.Holder{
+		Holding:  ownership.Holding{ID: b.ID, Endpoint: b.Endpoint},
+		UID:      mg.GetUID(),
+		Created:  mg.GetCreationTimestamp(),
+		Reported: status.confirms(b),
+		Since:    status.CreationStamp,
+	}, true
+}
+
+// hasSeen reports whether status confirms a resource's baseline and has the object's creation
+// time to the microsecond, which cannot be guessed.
+func (s handleScheme[M, O, D]) hasSeen(mg M, id Identity) bool {
+	c, ok := s.claimant(mg)
+	return ok && c.Reported && c.HasSeen(id.CreatedAt)
+}

@@ -1,0 +1,84 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package lifecycle
+
+import (
+	"fmt"
+)
+
+// words are the names that messages use for a kind.
+type words struct {
+	// noun names the gateway's object, and kind the managed resource.
+	noun, kind string
+	nameField  string
+}
+
+func (w words) notObservable(key string) string {
+	return fmt.Sprintf("there is no %s %q at the gateway that this object may observe", w.noun, key)
+}
+
+func (w words) notCreatable(key string) string {
+	return fmt.Sprintf("there is no %s %q at the gateway, and spec.managementPolicies do not allow to create it", w.noun, key)
+}
+
+func (w words) otherCreatePending() string {
+	return fmt.Sprintf("a create under the former %s or at the former endpoint was not answered, and may still be carried out", w.nameField)
+}
+
+func (w words) gatewayChanged() string {
+	return fmt.Sprintf("the configuration leads to another gateway than the one that holds this %[1]s, and the %[1]s is not there. "+
+		"Point the configuration back, or confirm the new endpoint in its annotation apiplatform.crossplane.io/accept-gateway to have the %[1]s created there; one that is being deleted is then left where it was", w.noun)
+}
+
+func (w words) externalNameChanged(from, to string) string {
+	return fmt.Sprintf("the annotation crossplane.io/external-name cannot be changed from %q to %q once the %s exists; set it back, or delete this object and create another one", from, to, w.noun)
+}
+
+// handleTaken does not name the owner, which may be another tenant.
+func (w words) handleTaken(handle string) string {
+	return fmt.Sprintf("the handle %q is taken at the gateway; choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the %s that this object replaces", handle, w.kind)
+}
+
+func (w words) takeoverNeedsUpdate(handle string) string {
+	return fmt.Sprintf("the %[1]s %[2]q at the gateway has another owner annotation, and a takeover has to replace the %[1]s; add Update to spec.managementPolicies, or choose another handle with the annotation crossplane.io/external-name", w.noun, handle)
+}
+
+func (w words) formerOwner(handle string) string {
+	return fmt.Sprintf("the %[1]s %[2]q at the gateway bears the mark that this object left in another cluster or namespace, or under another --cluster-id; set spec.adoptionPolicy to Takeover to go on with it here, "+
+		"or run the provider with the --cluster-id that the %[1]s's annotation apiplatform.crossplane.io/owner begins with", w.noun, handle)
+}
+
+// takenOver asks for a step by hand, because two clusters would otherwise take turns for ever.
+func (w words) takenOver(handle string) string {
+	return fmt.Sprintf("somebody else has taken over the %s %q at the gateway since this object held it; to take it back, set spec.adoptionPolicy to Takeover and remove the annotation gateway.apiplatform.crossplane.io/baseline of this object", w.noun, handle)
+}
+
+func (w words) takenAtOtherGateway(handle string) string {
+	return fmt.Sprintf("the configuration leads to another gateway than the one that holds this %[1]s, and the %[1]s %[2]q there is somebody else's; point the configuration back, "+
+		"or confirm the new endpoint in its annotation apiplatform.crossplane.io/accept-gateway", w.noun, handle)
+}
+
+// notImportable is the same for an object that is missing, has another name or has another
+// owner, so that a tenant cannot probe for other tenants' objects.
+func (w words) notImportable(id, name string) string {
+	return fmt.Sprintf("there is no %[1]s with the ID %[2]q and the name %[3]q at the gateway that this object could hold; correct %[4]s or the annotation crossplane.io/external-name, or remove the annotation to have a %[1]s created", w.noun, id, name, w.nameField)
+}
+
+func (w words) nameTaken(name string) string {
+	return fmt.Sprintf("the %[1]s name %[2]q is taken at the gateway; choose another %[3]s, "+
+		"delete the %[4]s that this object replaces, or set spec.adoptionPolicy to IfUnique to take over a %[1]s that no other object owns", w.noun, name, w.nameField, w.kind)
+}

@@ -1,0 +1,79 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package lifecycle
+
+import (
+	"context"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"k8s.io/client-go/util/workqueue"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// predecessor returns the deleted resource whose object passes to mg. This ends a deadlock when
+// a resource is renamed in Git: the old resource waits for the object's users to leave, the users
+// wait for the new resource, and the new resource waits for the name.
+func (s nameScheme[M, O, D]) predecessor(ctx context.Context, mg M, o observation[M, O], owners []M) (predecessor M, ok bool, err error) {
+	if s.observeOnly() || meta.WasDeleted(mg) || o.identity.Name != o.key {
+		return predecessor, false, nil
+	}
+	for _, owner := range owners {
+		deletes := meta.WasDeleted(owner) && managed.NewManagementPoliciesResolver(true, owner.GetManagementPolicies()).ShouldDelete()
+		if !deletes || owner.GetNamespace() != mg.GetNamespace() || !s.def.Status(owner).confirms(&record.Baseline{ID: o.identity.ID, Endpoint: o.gateway.Endpoint}) {
+			continue
+		}
+		if o.baseline != nil && o.baseline.ID == o.identity.ID {
+			return owner, true, nil
+		}
+		// An unused object is about to be deleted, which frees the name.
+		used, err := s.adapter.InUse(ctx, o.object)
+		return owner, used && err == nil, err
+	}
+	return predecessor, false, nil
+}
+
+func (s nameScheme[M, O, D]) inherit(mg M, o observation[M, O]) {
+	var lateInitialized []string
+	if b, err := nameBaseline(o.predecessor, s.def.Status(o.predecessor)); err == nil && b != nil {
+		lateInitialized = b.LateInitialized
+	}
+	s.adapter.Inherit(mg, o.predecessor, lateInitialized)
+}
+
+// enqueuePredecessors lets a deleted resource go as soon as a successor's status names its object.
+func enqueuePredecessors[M resource.ModernManaged](kube client.Reader, def *Definition[M]) handler.EventHandler {
+	idOf := func(o client.Object) string {
+		if mg, ok := o.(M); ok {
+			return def.Status(mg).ID
+		}
+		return ""
+	}
+	return handler.Funcs{UpdateFunc: func(ctx context.Context, e ctrlevent.UpdateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+		if id := idOf(e.ObjectNew); id != "" && id != idOf(e.ObjectOld) {
+			for _, request := range beingDeleted(ctx, kube, def.NewList(), client.MatchingFields{indexOwns: id}) {
+				q.Add(request)
+			}
+		}
+	}}
+}
