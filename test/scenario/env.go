@@ -59,7 +59,8 @@ type Options struct {
 	// Gateway configures the first gateway.
 	Gateway emulator.Options
 
-	// DriftInterval is how old a shared read may be. With zero, every read is live.
+	// DriftInterval is how old a cached read may be. With zero, every read is live. Otherwise even
+	// a live read is served from the cache until the clock has advanced.
 	DriftInterval time.Duration
 
 	// Clock is for a kind whose constructor needs the clock.

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package restapi
+package restapi_test
 
 import (
 	"maps"
@@ -24,10 +24,7 @@ import (
 	"testing"
 	"time"
 
-	xpcontroller "github.com/crossplane/crossplane-runtime/v2/pkg/controller"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
@@ -35,28 +32,25 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/passtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario/lifecycletest"
 )
 
-// Whatever users, thieves, strangers, faults and restarts do in whatever order: in
-// the end the gateway has what the specs ask for, once, and nothing of a stranger's
-// was touched.
+// In whatever order users, forgers, edits by hand, faults and restarts come, the gateway ends up with
+// what the specs ask for, once. Objects that were made by hand stay untouched.
 //
 // contract: R1, R2, R4, S12, S13, S17, S30, S31, S32, S33, A1, A5, A10, A11
-// case: D1, D3, D6, E8, F11
 func TestChaos(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := newChaos(t)
 		actions := c.Actions()
 		maps.Copy(actions, map[string]func(*rapid.T){
-			"declare":       c.declare,
-			"edit":          c.change,
-			"write there":   c.writeThere,
-			"mark there":    c.markThere,
-			"delete there":  c.deleteThere,
-			"replace there": c.replaceThere,
+			"declare":           c.declare,
+			"edit":              c.change,
+			"edit by hand":      c.editByHand,
+			"set owner by hand": c.setOwnerByHand,
+			"delete by hand":    c.deleteByHand,
+			"replace by hand":   c.replaceByHand,
 		})
 		t.Repeat(actions)
 		c.Calm()
@@ -64,217 +58,178 @@ func TestChaos(t *testing.T) {
 	})
 }
 
-// A chaos is a bench in which anything happens, and what is true of it, whatever
-// objects say of themselves.
+// A chaos has a model of which resource owns which API, whatever the resources say.
 type chaos struct {
-	*passtest.Chaos[*v1alpha1.RestApi]
+	*lifecycletest.Chaos[restAPI]
 
-	b         *bench
-	kind      *kind.Kind[*v1alpha1.RestApi]
-	connector managed.TypedExternalConnector[*v1alpha1.RestApi]
-	// chosen are the managed resources whose user chose the handle.
+	// chosen are the handles that users set as external names.
 	chosen map[types.UID]string
-	// maker of each API that the provider made or took over, and what each of them
-	// made last. What has no maker is a stranger's.
-	maker map[string]types.UID
-	made  map[types.UID]string
-	// strangers are the APIs that have no maker, as they were left by hand.
-	strangers map[string]emulator.API
+	// creator is the resource that created or took over each API, and made is each resource's
+	// latest API.
+	creator map[string]types.UID
+	made    map[types.UID]string
+	// handmade are the APIs without a creator, as they were left.
+	handmade map[string]emulator.API
 }
 
 func newChaos(t *rapid.T) *chaos {
-	c := &chaos{chosen: map[types.UID]string{}, maker: map[string]types.UID{}, made: map[types.UID]string{}, strangers: map[string]emulator.API{}}
-	clock := &passtest.Clock{}
-	c.b = newBenchAt(t, emulator.Options{Now: clock.Now})
-	clock.Follow(c.b.Bench)
-	c.Chaos = &passtest.Chaos[*v1alpha1.RestApi]{
-		Bench: c.b.Bench, T: t,
-		Names: []string{"r1", "r2", "r3", "r4"}, Thieves: []string{"t1", "t2"},
-		Blank: func() *v1alpha1.RestApi { return &v1alpha1.RestApi{} },
-		Pass: func(mg *v1alpha1.RestApi) error {
-			return passtest.Pass(t, c.b.Bench, v1alpha1.RestApiGroupVersionKind, mg, c.connector)
-		},
-		Restart:  c.restart,
-		Forget:   func(uid types.UID) { c.kind.Forget(uid) },
-		Reported: func(mg *v1alpha1.RestApi) string { return mg.Status.AtProvider.ID },
-		Lose:     func(mg *v1alpha1.RestApi) { mg.Status = v1alpha1.RestApiStatus{} },
-		Disguise: c.disguise, May: c.may, Did: c.did,
+	c := &chaos{
+		Chaos:  fixture.StartChaos(t, emulator.Options{}, "r1", "r2", "r3", "r4"),
+		chosen: map[types.UID]string{}, creator: map[string]types.UID{}, made: map[types.UID]string{}, handmade: map[string]emulator.API{},
 	}
-	c.restart()
-	c.Watch()
-	// Nobody asks for lonely; r4 does so by its name.
+	c.Disguise, c.Forbids, c.Reconciled = c.disguise, c.forbids, c.reconciled
+	// No resource asks for lonely. The resource r4 asks for r4 by its name.
 	for _, handle := range []string{"lonely", "r4", "hand", "marked"} {
-		c.b.Gateway.AddAPI(handle)
+		c.Gateway.AddAPI(handle)
 	}
-	c.b.mark("marked", "cluster-2/x/y")
+	c.SetOwner("marked", "cluster-2/x/y")
 	for _, a := range c.Gateway.APIs() {
-		c.strangers[a.Handle] = a
+		c.handmade[a.Handle] = a
 	}
 	return c
 }
 
-// restart the provider, most of whose passes see what was read for all.
-func (c *chaos) restart() {
-	o := kind.Options{Options: xpcontroller.Options{PollInterval: time.Minute, Features: &feature.Flags{}}, Gateways: c.b.Pool(c.T), ClusterID: "cluster-1", Clock: c.b, Metrics: c.b.metrics}
-	o.Features.Enable(feature.EnableBetaManagementPolicies)
-	c.kind = Kind(c.b.Kube)
-	c.connector = c.kind.Connector(c.b.Kube, c.b.Kube, c.b.Events, passtest.Untracked(), o)
-}
-
-// draw one of a few values.
-func draw[E any](t *rapid.T, name string, of ...E) E { return rapid.SampledFrom(of).Draw(t, name) }
-
-// redraw all of a spec that may change.
-func redraw(t *rapid.T, mg *v1alpha1.RestApi) {
-	mg.Spec.AdoptionPolicy = draw(t, "adoption", v1alpha1.RestApiAdoptionNever, v1alpha1.RestApiAdoptionNever, v1alpha1.RestApiAdoptionTakeover)
+// redraw draws all mutable fields of a spec.
+func redraw(t *rapid.T, mg restAPI) {
+	mg.Spec.AdoptionPolicy = lifecycletest.Draw(t, "adoption", v1alpha1.RestApiAdoptionNever, v1alpha1.RestApiAdoptionNever, v1alpha1.RestApiAdoptionTakeover)
 	p := &mg.Spec.ForProvider
-	p.DisplayName = draw(t, "displayName", "API of "+mg.Name, "API of "+mg.Name, "Common")
-	p.Context = draw(t, "context", "/a", "/b/$version")
-	p.Labels = draw(t, "labels", nil, map[string]string{"team": "a"})
-	p.Annotations = draw(t, "annotations", nil, map[string]string{"note": "x"})
-	p.SubscriptionPlans = draw(t, "plans", nil, []v1alpha1.PlanName{"Silver", "Gold"})
-	p.DeploymentState = draw(t, "state", nil, ptr(v1alpha1.DeploymentStateDeployed), ptr(v1alpha1.DeploymentStateUndeployed))
-	p.Vhosts = draw(t, "vhosts", nil, &v1alpha1.VirtualHosts{Main: "api.example.org"})
+	p.DisplayName = lifecycletest.Draw(t, "displayName", "API of "+mg.Name, "API of "+mg.Name, "Common")
+	p.Context = lifecycletest.Draw(t, "context", "/a", "/b/$version")
+	p.Labels = lifecycletest.Draw(t, "labels", nil, map[string]string{"team": "a"})
+	p.Annotations = lifecycletest.Draw(t, "annotations", nil, map[string]string{"note": "x"})
+	p.SubscriptionPlans = lifecycletest.Draw(t, "plans", nil, []v1alpha1.PlanName{"Silver", "Gold"})
+	p.DeploymentState = lifecycletest.Draw(t, "state", nil, new(v1alpha1.DeploymentStateDeployed), new(v1alpha1.DeploymentStateUndeployed))
+	p.Vhosts = lifecycletest.Draw(t, "vhosts", nil, &v1alpha1.VirtualHosts{Main: "api.example.org"})
 }
 
 func (c *chaos) declare(t *rapid.T) {
-	mg := managedBooks()
-	mg.Name = c.Named(t)
+	mg := fixture.Resource()
+	mg.Name = c.DrawFreeName(t)
 	redraw(t, mg)
-	handle := draw(t, "handle", "", "", "own-"+mg.Name, "shared", "hand", "marked")
+	handle := lifecycletest.Draw(t, "handle", "", "", "own-"+mg.Name, "shared", "hand", "marked")
 	if handle != "" {
-		preset(handle)(mg)
+		fixture.ExternalName(handle)(mg)
 	}
-	c.Add(mg)
+	c.Declare(mg)
 	c.chosen[mg.UID] = handle
 }
 
 func (c *chaos) change(t *rapid.T) {
-	c.Edit(c.Someone(t), func(mg *v1alpha1.RestApi) { redraw(t, mg) })
+	c.Edit(c.DrawWanted(t), func(mg restAPI) { redraw(t, mg) })
 }
 
-// disguise a thief, who chose what its victim has.
-func (c *chaos) disguise(t *rapid.T, mg *v1alpha1.RestApi) {
+// disguise a forger, which chooses its victim's handle.
+func (c *chaos) disguise(t *rapid.T, mg restAPI) {
 	redraw(t, mg)
 	c.chosen[mg.UID] = meta.GetExternalName(mg)
 }
 
-// handle that a managed resource asks for.
-func (c *chaos) handle(mg *v1alpha1.RestApi) string {
+// handle returns the handle that a resource asks for.
+func (c *chaos) handle(mg restAPI) string {
 	if h := c.chosen[mg.UID]; h != "" {
 		return h
 	}
 	return mg.Name
 }
 
-// There tells whether a managed resource with the UID is there.
-func (c *chaos) there(uid types.UID) bool {
-	for _, mg := range c.All() {
-		if mg.UID == uid {
-			return true
-		}
-	}
-	return false
-}
-
-// may is the other opinion on what may be written: it knows who made what.
-func (c *chaos) may(mg *v1alpha1.RestApi, r emulator.Request) string {
+// forbids judges a write by the model.
+func (c *chaos) forbids(mg restAPI, r emulator.Request) string {
 	a, ok := c.Gateway.API(r.ID)
 	if !ok {
 		return ""
 	}
-	mark := a.Annotations[v1alpha1.AnnotationOwner]
+	owner := a.Annotations[v1alpha1.AnnotationOwner]
 	takeover := mg.Spec.AdoptionPolicy == v1alpha1.RestApiAdoptionTakeover
 	asked := takeover || c.chosen[mg.UID] != ""
-	// Who may take it over may just as well bring a record that it did.
-	maker, held := c.maker[r.ID], c.made[mg.UID] == r.ID || asked && mark == "" && passtest.Recorded(mg) == r.ID
+	// A resource that may take the API over may as well bring a baseline that says it did.
+	creator, owned := c.creator[r.ID], c.made[mg.UID] == r.ID || asked && owner == "" && lifecycletest.BaselineID(mg) == r.ID
 	seen := mg.Status.AtProvider.CreatedAt
 	switch {
-	case maker == mg.UID, mark == "cluster-1/"+mg.Namespace+"/"+mg.Name:
+	case creator == mg.UID, owner == "cluster-1/"+mg.Namespace+"/"+mg.Name:
 		return ""
-	case c.there(maker):
-		return "it is of " + string(maker)
-	case r.Method == http.MethodDelete && mark == "" && held && (seen == nil || seen.Unix() == a.CreatedAt.Unix()):
+	case c.HasUID(creator):
+		return "it belongs to " + string(creator)
+	case r.Method == http.MethodDelete && owner == "" && owned && (seen == nil || seen.Unix() == a.CreatedAt.Unix()):
 		return ""
-	case r.Method == http.MethodPut && mark == "" && (held || asked):
+	case r.Method == http.MethodPut && owner == "" && (owned || asked):
 		return ""
-	case r.Method == http.MethodPut && mark != "" && takeover && !held:
+	case r.Method == http.MethodPut && owner != "" && takeover && !owned:
 		return ""
 	default:
-		return "it is a stranger's"
+		return "it was made by hand"
 	}
 }
 
-func (c *chaos) did(mg *v1alpha1.RestApi, done []emulator.Record) {
+func (c *chaos) reconciled(mg restAPI, done []emulator.Record) {
 	for _, r := range done {
 		h := r.ID
 		if h == "" {
 			h = c.handle(mg)
 		}
-		delete(c.maker, h)
-		delete(c.strangers, h)
+		delete(c.creator, h)
+		delete(c.handmade, h)
 		if r.Method != http.MethodDelete {
-			c.maker[h], c.made[mg.UID] = mg.UID, h
+			c.creator[h], c.made[mg.UID] = mg.UID, h
 		}
 	}
 }
 
-// something that the provider made, and that its maker has on record.
-func (c *chaos) something(t *rapid.T) string {
+// drawOwned draws an API that is in its creator's baseline.
+func (c *chaos) drawOwned(t *rapid.T) string {
 	var all []string
 	for _, mg := range c.All() {
-		if h := passtest.Recorded(mg); h != "" && c.maker[h] == mg.UID {
+		if h := lifecycletest.BaselineID(mg); h != "" && c.creator[h] == mg.UID {
 			all = append(all, h)
 		}
 	}
 	if len(all) == 0 {
-		t.Skip("nothing is there")
+		t.Skip("no resource owns an object")
 	}
-	return draw(t, "which", all...)
+	return lifecycletest.Draw(t, "which", all...)
 }
 
-func (c *chaos) writeThere(t *rapid.T) {
-	h := c.something(t)
+func (c *chaos) editByHand(t *rapid.T) {
+	h := c.drawOwned(t)
 	_, doc := c.Gateway.Do(http.MethodGet, "/rest-apis/"+h, nil)
 	s, _ := doc["spec"].(map[string]any)
-	s["context"] = draw(t, "context", "/evil", "/evil/$version")
+	s["context"] = lifecycletest.Draw(t, "context", "/evil", "/evil/$version")
 	if status, _ := c.Gateway.Do(http.MethodPut, "/rest-apis/"+h, doc); status != http.StatusOK {
 		t.Fatal("cannot write by hand")
 	}
 }
 
-// markThere erases the mark of an API, or makes it another's. What is marked before
-// its maker knows that it is there cannot be told from a stranger's.
-func (c *chaos) markThere(t *rapid.T) {
-	h := c.something(t)
-	mark := draw(t, "mark", "", "", "cluster-2/x/y", "cluster-1/team-a/r1", "cluster-1/team-a/gone", "nonsense")
-	if mark == "" && !c.seen(h) {
-		t.Skip("its maker has not seen it yet")
+// setOwnerByHand removes or replaces an owner annotation. If that is removed before the creator has
+// observed the API, the API cannot be told from a handmade one.
+func (c *chaos) setOwnerByHand(t *rapid.T) {
+	h := c.drawOwned(t)
+	owner := lifecycletest.Draw(t, "owner", "", "", "cluster-2/x/y", "cluster-1/team-a/r1", "cluster-1/team-a/gone", "nonsense")
+	if owner == "" && !c.seen(h) {
+		t.Skip("its creator has not observed it yet")
 	}
-	c.b.mark(h, mark)
-	if mark != "" {
+	c.SetOwner(h, owner)
+	if owner != "" {
 		c.leave(h)
 	}
 }
 
-// seen tells whether the maker of an API does not believe that it is another one.
+// seen reports whether the creator's status has this API's creation time, or none.
 func (c *chaos) seen(h string) bool {
 	a, _ := c.Gateway.API(h)
-	return slices.ContainsFunc(c.All(), func(mg *v1alpha1.RestApi) bool {
+	return slices.ContainsFunc(c.All(), func(mg restAPI) bool {
 		s := mg.Status.AtProvider.CreationStamp
-		return mg.UID == c.maker[h] && (s == nil || s.Time.Equal(a.CreatedAt.Truncate(time.Microsecond)))
+		return mg.UID == c.creator[h] && (s == nil || s.Time.Equal(a.CreatedAt.Truncate(time.Microsecond)))
 	})
 }
 
-func (c *chaos) deleteThere(t *rapid.T) {
-	h := c.something(t)
+func (c *chaos) deleteByHand(t *rapid.T) {
+	h := c.drawOwned(t)
 	c.Gateway.DeleteAPI(h)
-	delete(c.maker, h)
+	delete(c.creator, h)
 }
 
-// replaceThere puts an API of a stranger's in the place of one.
-func (c *chaos) replaceThere(t *rapid.T) {
-	h := c.something(t)
+// replaceByHand puts a handmade API in the place of an owned one.
+func (c *chaos) replaceByHand(t *rapid.T) {
+	h := c.drawOwned(t)
 	c.Gateway.DeleteAPI(h)
 	c.Advance(2 * time.Second)
 	if _, ok := c.Gateway.AddAPI(h); !ok {
@@ -283,57 +238,56 @@ func (c *chaos) replaceThere(t *rapid.T) {
 	c.leave(h)
 }
 
-// leave an API to a stranger.
+// leave counts an API as handmade from now on.
 func (c *chaos) leave(h string) {
-	delete(c.maker, h)
-	c.strangers[h], _ = c.Gateway.API(h)
+	delete(c.creator, h)
+	c.handmade[h], _ = c.Gateway.API(h)
 }
 
-// check that all is as it should be.
+// check compares the final state with the model.
 func (c *chaos) check() {
-	holders := map[string]string{}
-	var inForce []*v1alpha1.RestApi
+	owners := map[string]string{}
+	var settled []restAPI
 	for _, mg := range c.Wanted() {
 		applied, ready := mg.GetCondition(v1alpha1.TypeApplied), mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 		h := c.handle(mg)
 		a, there := c.Gateway.API(h)
 		switch at := mg.Status.AtProvider.ID; {
 		case ready && !mg.Status.Deployed:
-			c.T.Errorf("%s is ready and holds nothing", mg.Name)
-		case mg.Status.Deployed && (at != h || meta.GetExternalName(mg) != h || passtest.Recorded(mg) != h):
-			c.T.Errorf("%s should hold %s and holds %s: %v", mg.Name, h, at, mg.Annotations)
-		case mg.Status.Deployed && holders[h] != "":
-			c.T.Errorf("%s and %s both hold %s", mg.Name, holders[h], h)
+			c.T.Errorf("%s is ready and owns nothing", mg.Name)
+		case mg.Status.Deployed && (at != h || meta.GetExternalName(mg) != h || lifecycletest.BaselineID(mg) != h):
+			c.T.Errorf("%s should own %s and owns %s: %v", mg.Name, h, at, mg.Annotations)
+		case mg.Status.Deployed && owners[h] != "":
+			c.T.Errorf("%s and %s both own %s", mg.Name, owners[h], h)
 		case ready && (!there || a.Annotations[v1alpha1.AnnotationOwner] != "cluster-1/team-a/"+mg.Name):
 			c.T.Errorf("%s is ready, and %s is not there or not its own: %s", mg.Name, h, applied.Message)
 		case ready:
-			inForce = append(inForce, mg)
-		case applied.Reason != v1alpha1.ReasonConflict || !c.inTheWay(mg, h):
-			c.T.Errorf("%s is not in force: %s %s", mg.Name, applied.Reason, applied.Message)
+			settled = append(settled, mg)
+		case applied.Reason != v1alpha1.ReasonConflict || !c.isBlocked(mg, h):
+			c.T.Errorf("%s is not applied: %s %s", mg.Name, applied.Reason, applied.Message)
 		}
 		if mg.Status.Deployed {
-			holders[h] = mg.Name
+			owners[h] = mg.Name
 		}
 	}
 	for _, a := range c.Gateway.APIs() {
-		if was, ok := c.strangers[a.Handle]; ok {
+		if was, ok := c.handmade[a.Handle]; ok {
 			if diff := cmp.Diff(was, a); diff != "" {
-				c.T.Errorf("a stranger's API changed: %s", diff)
+				c.T.Errorf("a handmade API changed: %s", diff)
 			}
-		} else if holders[a.Handle] == "" {
-			c.T.Errorf("nobody holds %s: %v", a.Handle, a.Annotations)
+		} else if owners[a.Handle] == "" {
+			c.T.Errorf("no resource owns %s: %v", a.Handle, a.Annotations)
 		}
 	}
-	c.checkFresh(inForce)
-	c.CheckCalm()
+	c.checkFresh(settled)
+	c.WantIdle()
 }
 
-// inTheWay tells whether what a managed resource asks for is kept from it by an
-// API of somebody else's, one that has its handle, or its displayName, or by one that
-// is gone and whose holder cannot create it again, as its displayName is taken.
-func (c *chaos) inTheWay(mg *v1alpha1.RestApi, h string) bool {
+// isBlocked reports whether another API has the resource's handle or displayName, or whether the
+// handle's owner cannot re-create its API because its displayName is taken.
+func (c *chaos) isBlocked(mg restAPI, h string) bool {
 	for _, o := range c.Wanted() {
-		if o.UID != mg.UID && passtest.Recorded(o) == h && strings.Contains(o.GetCondition(v1alpha1.TypeApplied).Message, "displayName") {
+		if o.UID != mg.UID && lifecycletest.BaselineID(o) == h && strings.Contains(o.GetCondition(v1alpha1.TypeApplied).Message, "displayName") {
 			return true
 		}
 	}
@@ -341,38 +295,32 @@ func (c *chaos) inTheWay(mg *v1alpha1.RestApi, h string) bool {
 		if a.Handle != h && a.DisplayName == mg.Spec.ForProvider.DisplayName {
 			return true
 		}
-		if a.Handle == h && c.maker[h] != mg.UID {
+		if a.Handle == h && c.creator[h] != mg.UID {
 			return true
 		}
 	}
 	return false
 }
 
-// checkFresh checks that what is in force is what the same specs give on a gateway
-// that is new to them. Lawful differences are: IDs and times; virtual hosts, which
-// a gateway fills in when it creates an API and not when it updates one; a default
-// that is written out or left out; which of several that ask for one handle or displayName has it; and what has a stranger's
-// mark, or came in the place of something that nobody knew of yet, and is left
-// alone.
-func (c *chaos) checkFresh(inForce []*v1alpha1.RestApi) {
-	fresh := newBench(c.T)
-	for _, mg := range inForce {
-		anew := managedBooks(preset(c.handle(mg)), func(anew *v1alpha1.RestApi) { anew.Name, anew.UID, anew.Spec = mg.Name, mg.UID, mg.Spec })
-		if err := fresh.Kube.Create(c.T.Context(), anew); err != nil {
-			c.T.Fatal(err)
-		}
-		fresh.settle(anew)
+// checkFresh checks that the ready APIs are as the same specs make them on an empty gateway.
+func (c *chaos) checkFresh(settled []restAPI) {
+	fresh := fixture.Start(c.T)
+	for _, mg := range settled {
+		anew := fixture.Resource(fixture.ExternalName(c.handle(mg)), func(anew restAPI) { anew.Name, anew.UID, anew.Spec = mg.Name, mg.UID, mg.Spec })
+		fresh.Add(anew)
+		fresh.Settle(anew)
 	}
 	for _, want := range fresh.Gateway.APIs() {
 		got, _ := c.Gateway.API(want.Handle)
-		if diff := cmp.Diff(lasting(want), lasting(got)); diff != "" {
+		if diff := cmp.Diff(stableFields(want), stableFields(got)); diff != "" {
 			c.T.Errorf("%s is not as a fresh apply has it: -want, +got:\n%s", want.Handle, diff)
 		}
 	}
 }
 
-// lasting is what is the same in every API of one spec.
-func lasting(a emulator.API) map[string]any {
+// stableFields leaves out IDs and times, defaults, and the virtual hosts that a gateway fills in on a
+// create but not on an update.
+func stableFields(a emulator.API) map[string]any {
 	out := maps.Clone(a.Document)
 	delete(out, "status")
 	s, _ := out["spec"].(map[string]any)

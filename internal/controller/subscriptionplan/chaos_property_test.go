@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package subscriptionplan
+package subscriptionplan_test
 
 import (
 	"fmt"
@@ -23,30 +23,24 @@ import (
 	"testing"
 	"time"
 
-	xpcontroller "github.com/crossplane/crossplane-runtime/v2/pkg/controller"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"pgregory.net/rapid"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/passtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario/lifecycletest"
 )
 
-// Whatever users, thieves, strangers, faults and restarts do in whatever order: in
-// the end the gateway has what the specs ask for, once, and nothing of a stranger's
-// was touched.
+// In whatever order users, forgers, edits by hand, faults and restarts come, the gateway ends up with
+// what the specs ask for, once. Objects that were made by hand stay untouched.
 //
 // contract: P1, P2, P4, S12, S13, S17, S18, S30, S31, S32, S33, A1, A5, A10, A11
-// case: D1, D3, D6, E8, F11, W9
 func TestChaos(t *testing.T) {
 	for _, g := range []emulator.Generation{emulator.InPlace, emulator.Legacy} {
 		t.Run(string(g), func(t *testing.T) {
@@ -55,11 +49,11 @@ func TestChaos(t *testing.T) {
 				c := newChaos(t, g)
 				actions := c.Actions()
 				maps.Copy(actions, map[string]func(*rapid.T){
-					"declare":       c.declare,
-					"edit":          c.change,
-					"write there":   c.writeThere,
-					"delete there":  c.deleteThere,
-					"replace there": c.replaceThere,
+					"declare":         c.declare,
+					"edit":            c.change,
+					"edit by hand":    c.editByHand,
+					"delete by hand":  c.deleteByHand,
+					"replace by hand": c.replaceByHand,
 				})
 				t.Repeat(actions)
 				c.Calm()
@@ -69,134 +63,83 @@ func TestChaos(t *testing.T) {
 	}
 }
 
-// A chaos is a bench in which anything happens, and what is true of it, whatever
-// objects say of themselves.
+// A chaos has a model of which resource owns which plan, whatever the resources say.
 type chaos struct {
-	*passtest.Chaos[*v1alpha1.SubscriptionPlan]
+	*lifecycletest.Chaos[plan]
 
-	b          *bench
-	kind       *kind.Kind[*v1alpha1.SubscriptionPlan]
-	connector  managed.TypedExternalConnector[*v1alpha1.SubscriptionPlan]
 	generation emulator.Generation
 	// chosen are the IDs that users asked to import.
 	chosen map[types.UID]string
-	// holder of each plan, once it has it on record for good, and maker of those that
-	// nobody has yet. What has neither is a stranger's.
-	holder, maker map[string]types.UID
-	// strangers are the plans that have no holder, as they were left.
-	strangers map[string]emulator.Plan
+	// owner is the resource that has stored each plan in its baseline. Until then, a plan has only a
+	// creator.
+	owner, creator map[string]types.UID
+	// handmade are the plans with neither, as they were left.
+	handmade map[string]emulator.Plan
 }
 
 func newChaos(t *rapid.T, g emulator.Generation) *chaos {
-	c := &chaos{generation: g, chosen: map[types.UID]string{}, holder: map[string]types.UID{}, maker: map[string]types.UID{}, strangers: map[string]emulator.Plan{}}
-	clock := &passtest.Clock{}
-	c.b = newBench(t, emulator.Options{Generation: g, Now: clock.Now})
-	clock.Follow(c.b.Bench)
-	c.Chaos = &passtest.Chaos[*v1alpha1.SubscriptionPlan]{
-		Bench: c.b.Bench, T: t,
-		Names: []string{"p1", "p2", "p3", "p4"}, Thieves: []string{"t1", "t2"},
-		Blank: func() *v1alpha1.SubscriptionPlan { return &v1alpha1.SubscriptionPlan{} },
-		Pass: func(mg *v1alpha1.SubscriptionPlan) error {
-			return passtest.Pass(t, c.b.Bench, v1alpha1.SubscriptionPlanGroupVersionKind, mg, c.connector)
-		},
-		Restart:  c.restart,
-		Forget:   func(uid types.UID) { c.kind.Forget(uid) },
-		Reported: func(mg *v1alpha1.SubscriptionPlan) string { return mg.Status.AtProvider.ID },
-		Lose:     c.lose,
-		Disguise: c.disguise, May: c.may, Did: c.did,
+	c := &chaos{
+		Chaos:      fixture.StartChaos(t, emulator.Options{Generation: g}, "p1", "p2", "p3", "p4"),
+		generation: g, chosen: map[types.UID]string{}, owner: map[string]types.UID{}, creator: map[string]types.UID{}, handmade: map[string]emulator.Plan{},
 	}
-	c.restart()
-	c.Watch()
-	// Nobody asks for Lonely.
+	c.Disguise, c.Forbids, c.Reconciled = c.disguise, c.forbids, c.reconciled
+	// No resource asks for Lonely.
 	for _, name := range []string{"Lonely", "Hand", "Bronze"} {
 		p, _ := c.Gateway.AddPlan(name)
-		c.strangers[p.ID] = p
+		c.handmade[p.ID] = p
 	}
 	return c
 }
 
-// restart the provider, most of whose passes see what was read for all.
-func (c *chaos) restart() {
-	o := kind.Options{Options: xpcontroller.Options{PollInterval: time.Minute, Features: &feature.Flags{}}, Gateways: c.b.Pool(c.T), ClusterID: "cluster-1", Clock: c.b, Metrics: c.b.metrics}
-	o.Features.Enable(feature.EnableBetaManagementPolicies)
-	c.kind = Kind(c.b.Kube)
-	c.connector = c.kind.Connector(c.b.Kube, c.b.Kube, c.b.Events, passtest.Untracked(), o)
-}
-
-// draw one of a few values.
-func draw[E any](t *rapid.T, name string, of ...E) E { return rapid.SampledFrom(of).Draw(t, name) }
-
-// redraw all of a spec that may change.
-func redraw(t *rapid.T, mg *v1alpha1.SubscriptionPlan) {
-	mg.Spec.AdoptionPolicy = draw(t, "adoption", v1alpha1.SubscriptionPlanAdoptionNever, v1alpha1.SubscriptionPlanAdoptionIfUnique)
+// redraw draws all mutable fields of a spec.
+func redraw(t *rapid.T, mg plan) {
+	mg.Spec.AdoptionPolicy = lifecycletest.Draw(t, "adoption", v1alpha1.SubscriptionPlanAdoptionNever, v1alpha1.SubscriptionPlanAdoptionIfUnique)
 	p := &mg.Spec.ForProvider
-	p.PlanName = draw(t, "planName", "Plan "+mg.Name, "Plan "+mg.Name, "Shared", "Hand", "Bronze")
-	p.BillingPlan = draw(t, "billingPlan", nil, ptr("X"))
-	p.StopOnQuotaReach = draw(t, "stopOnQuotaReach", nil, ptr(true), ptr(false))
-	p.Status = draw(t, "status", nil, ptr(v1alpha1.SubscriptionPlanActive), ptr(v1alpha1.SubscriptionPlanInactive))
+	p.PlanName = lifecycletest.Draw(t, "planName", "Plan "+mg.Name, "Plan "+mg.Name, "Shared", "Hand", "Bronze")
+	p.BillingPlan = lifecycletest.Draw(t, "billingPlan", nil, new("X"))
+	p.StopOnQuotaReach = lifecycletest.Draw(t, "stopOnQuotaReach", nil, new(true), new(false))
+	p.Status = lifecycletest.Draw(t, "status", nil, new(v1alpha1.SubscriptionPlanActive), new(v1alpha1.SubscriptionPlanInactive))
 	// A limit and an expiry are never taken away: the API server refuses that.
 	if p.ThrottleLimitCount != nil || rapid.Bool().Draw(t, "limited") {
-		p.ThrottleLimitCount = ptr(draw(t, "count", int64(1), 1000))
-		p.ThrottleLimitUnit = ptr(draw(t, "unit", v1alpha1.ThrottleLimitUnitHour, v1alpha1.ThrottleLimitUnitDay))
+		p.ThrottleLimitCount = new(lifecycletest.Draw(t, "count", int64(1), 1000))
+		p.ThrottleLimitUnit = new(lifecycletest.Draw(t, "unit", v1alpha1.ThrottleLimitUnitHour, v1alpha1.ThrottleLimitUnitDay))
 	}
 	if p.ExpiryTime != nil || rapid.Bool().Draw(t, "expires") {
-		p.ExpiryTime = &metav1.Time{Time: draw(t, "expiry", expiry, expiry.Add(time.Hour))}
+		p.ExpiryTime = &metav1.Time{Time: lifecycletest.Draw(t, "expiry", expiryTime, expiryTime.Add(time.Hour))}
 	}
 }
 
 func (c *chaos) declare(t *rapid.T) {
-	mg := managedGold()
-	mg.Name, mg.Spec.ForProvider = c.Named(t), v1alpha1.SubscriptionPlanParameters{}
+	mg := fixture.Resource()
+	mg.Name, mg.Spec.ForProvider = c.DrawFreeName(t), v1alpha1.SubscriptionPlanParameters{}
 	redraw(t, mg)
 	id := ""
 	if rapid.IntRange(0, 2).Draw(t, "import") == 0 {
-		// Any plan that is there, of the name or not, held or not.
-		id = draw(t, "plan", c.Gateway.Plans()...).ID
+		// Any plan, whatever its name and owner.
+		id = lifecycletest.Draw(t, "plan", c.Gateway.Plans()...).ID
 		if p, ok := c.Gateway.Plan(mg.Spec.ForProvider.PlanName); ok && rapid.Bool().Draw(t, "fits") {
 			id = p.ID
 		}
-		preset(id)(mg)
+		fixture.ExternalName(id)(mg)
 	}
-	c.Add(mg)
+	c.Declare(mg)
 	c.chosen[mg.UID] = id
 }
 
 func (c *chaos) change(t *rapid.T) {
-	c.Edit(c.Someone(t), func(mg *v1alpha1.SubscriptionPlan) { redraw(t, mg) })
+	c.Edit(c.DrawWanted(t), func(mg plan) { redraw(t, mg) })
 }
 
-// disguise a thief, who asks for what its victim has.
-func (c *chaos) disguise(t *rapid.T, mg *v1alpha1.SubscriptionPlan) {
+// disguise a forger, which asks for its victim's plan.
+func (c *chaos) disguise(t *rapid.T, mg plan) {
 	name := mg.Spec.ForProvider.PlanName
 	redraw(t, mg)
 	mg.Spec.ForProvider.PlanName = name
 	c.chosen[mg.UID] = meta.GetExternalName(mg)
 }
 
-// lose the status of a managed resource. When its create was sent is then said by the runtime
-// only, but by real time, which is not that of the gateway here.
-func (c *chaos) lose(mg *v1alpha1.SubscriptionPlan) {
-	if mg.Status.CreateAttempt != nil {
-		meta.RemoveAnnotations(mg, meta.AnnotationKeyExternalCreatePending)
-		if err := client.IgnoreNotFound(c.Kube.Update(c.T.Context(), mg)); err != nil {
-			c.T.Fatal(err)
-		}
-	}
-	mg.Status = v1alpha1.SubscriptionPlanStatus{}
-}
-
-// there tells whether a managed resource with the UID is there.
-func (c *chaos) there(uid types.UID) bool {
-	for _, mg := range c.All() {
-		if mg.UID == uid {
-			return true
-		}
-	}
-	return false
-}
-
-// older tells whether a managed resource was there before another.
-func (c *chaos) older(mg *v1alpha1.SubscriptionPlan, than types.UID) bool {
+// older reports whether a resource is older than another.
+func (c *chaos) older(mg plan, than types.UID) bool {
 	for _, o := range c.All() {
 		if o.UID == than {
 			return mg.CreationTimestamp.Before(&o.CreationTimestamp)
@@ -205,98 +148,98 @@ func (c *chaos) older(mg *v1alpha1.SubscriptionPlan, than types.UID) bool {
 	return true
 }
 
-// may is the other opinion on what may be written: it knows who made what.
-func (c *chaos) may(mg *v1alpha1.SubscriptionPlan, r emulator.Request) string {
+// forbids judges a write by the model.
+func (c *chaos) forbids(mg plan, r emulator.Request) string {
 	p, ok := c.Gateway.Plan(r.ID)
 	if r.ID == "" || !ok {
 		return ""
 	}
-	return c.mayHold(mg, p, r.Method == http.MethodDelete)
+	return c.forbidsOwning(mg, p, r.Method == http.MethodDelete)
 }
 
-func (c *chaos) mayHold(mg *v1alpha1.SubscriptionPlan, p emulator.Plan, deletes bool) string {
+func (c *chaos) forbidsOwning(mg plan, p emulator.Plan, deletes bool) string {
 	sameName := p.PlanName == mg.Spec.ForProvider.PlanName
 	switch {
-	case c.holder[p.ID] == mg.UID, c.maker[p.ID] == mg.UID:
+	case c.owner[p.ID] == mg.UID, c.creator[p.ID] == mg.UID:
 		return ""
-	case c.there(c.holder[p.ID]):
-		return "it is of " + string(c.holder[p.ID])
-	case c.there(c.maker[p.ID]) && !c.older(mg, c.maker[p.ID]):
-		return "it came of the create of " + string(c.maker[p.ID])
-	case c.maker[p.ID] != "" && passtest.Asked(mg) == p.PlanName:
-		// Of several who got no answer the oldest has it.
+	case c.HasUID(c.owner[p.ID]):
+		return "it belongs to " + string(c.owner[p.ID])
+	case c.HasUID(c.creator[p.ID]) && !c.older(mg, c.creator[p.ID]):
+		return "it was created by " + string(c.creator[p.ID])
+	case c.creator[p.ID] != "" && lifecycletest.PendingID(mg) == p.PlanName:
+		// Of several resources with unanswered creates, the oldest gets the plan.
 		return ""
 	case !deletes && sameName && (mg.Spec.AdoptionPolicy == v1alpha1.SubscriptionPlanAdoptionIfUnique || c.chosen[mg.UID] == p.ID):
 		return ""
 	default:
-		return fmt.Sprintf("it is a stranger's: %s, made by %q, to %+v", p.PlanName, c.maker[p.ID], mg.Annotations)
+		return fmt.Sprintf("it was made by hand: %s, made by %q, to %+v", p.PlanName, c.creator[p.ID], mg.Annotations)
 	}
 }
 
-func (c *chaos) did(mg *v1alpha1.SubscriptionPlan, done []emulator.Record) {
+func (c *chaos) reconciled(mg plan, done []emulator.Record) {
 	for _, r := range done {
 		switch r.Method {
 		case http.MethodDelete:
-			delete(c.holder, r.ID)
+			delete(c.owner, r.ID)
 		case http.MethodPut:
-			// Taken over, although the answer may be lost and nobody knows.
-			if p, ok := c.strangers[r.ID]; ok {
-				c.strangers[r.ID], _ = c.Gateway.Plan(p.ID)
+			// An adoption changes the plan even if its answer is lost.
+			if p, ok := c.handmade[r.ID]; ok {
+				c.handmade[r.ID], _ = c.Gateway.Plan(p.ID)
 			}
 		case http.MethodPost:
 			for _, p := range c.Gateway.Plans() {
-				if _, known := c.strangers[p.ID]; !known && c.holder[p.ID] == "" && c.maker[p.ID] == "" {
-					c.maker[p.ID] = mg.UID
+				if _, known := c.handmade[p.ID]; !known && c.owner[p.ID] == "" && c.creator[p.ID] == "" {
+					c.creator[p.ID] = mg.UID
 				}
 			}
 		}
 	}
-	now, ok := c.Get(mg.Name)
+	now, ok := c.Lookup(mg.Name)
 	if !ok {
 		return
 	}
 	id := now.Status.AtProvider.ID
-	recorded := passtest.Recorded(now)
-	switch written := recorded != passtest.Recorded(mg) || len(now.Finalizers) > len(mg.Finalizers); {
+	recorded := lifecycletest.BaselineID(now)
+	switch written := recorded != lifecycletest.BaselineID(mg) || len(now.Finalizers) > len(mg.Finalizers); {
 	case written && recorded != "":
 		id = recorded
 	case !now.Status.Deployed:
-		// A record that was not written in this pass may have been brought along.
+		// A baseline that this reconcile did not write may be forged.
 		return
 	}
 	p, ok := c.Gateway.Plan(id)
 	if !ok {
 		return
 	}
-	if wrong := c.mayHold(mg, p, false); wrong != "" {
-		c.T.Fatalf("%s holds %s: %s", mg.UID, id, wrong)
+	if wrong := c.forbidsOwning(mg, p, false); wrong != "" {
+		c.T.Fatalf("%s owns %s: %s", mg.UID, id, wrong)
 	}
 	if len(now.Finalizers) == 0 {
-		// It may go yet, and leave what it took over as it is.
-		c.maker[id] = mg.UID
+		// Without a finalizer, the resource may still go and leave the plan behind.
+		c.creator[id] = mg.UID
 		return
 	}
-	c.holder[id] = mg.UID
-	delete(c.strangers, id)
+	c.owner[id] = mg.UID
+	delete(c.handmade, id)
 }
 
-// something that somebody holds.
-func (c *chaos) something(t *rapid.T) emulator.Plan {
+// drawOwned draws a plan that has an owner.
+func (c *chaos) drawOwned(t *rapid.T) emulator.Plan {
 	var all []emulator.Plan
 	for _, p := range c.Gateway.Plans() {
-		if c.there(c.holder[p.ID]) {
+		if c.HasUID(c.owner[p.ID]) {
 			all = append(all, p)
 		}
 	}
 	if len(all) == 0 {
-		t.Skip("nothing is there")
+		t.Skip("no resource owns an object")
 	}
-	return draw(t, "which", all...)
+	return lifecycletest.Draw(t, "which", all...)
 }
 
-func (c *chaos) writeThere(t *rapid.T) {
-	id := c.something(t).ID
-	if status, _ := c.Gateway.Do(http.MethodPut, "/subscription-plans/"+id, draw(t, "what",
+func (c *chaos) editByHand(t *rapid.T) {
+	id := c.drawOwned(t).ID
+	if status, _ := c.Gateway.Do(http.MethodPut, "/subscription-plans/"+id, lifecycletest.Draw(t, "what",
 		map[string]any{"status": "INACTIVE"}, map[string]any{"status": "ACTIVE"}, map[string]any{"stopOnQuotaReach": false},
 		map[string]any{"throttleLimitCount": 7, "throttleLimitUnit": "Min"}, map[string]any{"expiryTime": "2031-01-01T00:00:00Z"},
 		map[string]any{"billingPlan": "Y"}, map[string]any{"planName": "By hand " + id},
@@ -305,15 +248,14 @@ func (c *chaos) writeThere(t *rapid.T) {
 	}
 }
 
-func (c *chaos) deleteThere(t *rapid.T) { c.Gateway.DeletePlan(c.something(t).ID) }
+func (c *chaos) deleteByHand(t *rapid.T) { c.Gateway.DeletePlan(c.drawOwned(t).ID) }
 
-// replaceThere puts a plan of a stranger's in the place of one. What comes while
-// somebody waits for the answer to a create of its name cannot be told from what
-// that made.
-func (c *chaos) replaceThere(t *rapid.T) {
-	p := c.something(t)
+// replaceByHand puts a handmade plan in the place of an owned one. During a pending create of that
+// name, the two could not be told apart.
+func (c *chaos) replaceByHand(t *rapid.T) {
+	p := c.drawOwned(t)
 	for _, mg := range c.All() {
-		if passtest.Asked(mg) == p.PlanName {
+		if lifecycletest.PendingID(mg) == p.PlanName {
 			t.Skip("its name is asked for")
 		}
 	}
@@ -322,85 +264,78 @@ func (c *chaos) replaceThere(t *rapid.T) {
 	if !ok {
 		t.Fatal("cannot create by hand")
 	}
-	c.strangers[p.ID] = p
+	c.handmade[p.ID] = p
 }
 
-// check that all is as it should be.
+// check compares the final state with the model.
 func (c *chaos) check() {
-	holders := map[string]string{}
-	var inForce []*v1alpha1.SubscriptionPlan
+	owners := map[string]string{}
+	var settled []plan
 	for _, mg := range c.Wanted() {
 		applied, ready := mg.GetCondition(v1alpha1.TypeApplied), mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 		at := mg.Status.AtProvider.ID
 		_, there := c.Gateway.Plan(at)
 		switch {
 		case ready && !mg.Status.Deployed:
-			c.T.Errorf("%s is ready and holds nothing", mg.Name)
-		case mg.Status.Deployed && (!there || at != meta.GetExternalName(mg) || at != passtest.Recorded(mg)):
-			c.T.Errorf("%s should hold %s: %v, %t", mg.Name, at, mg.Annotations, there)
-		case mg.Status.Deployed && holders[at] != "":
-			c.T.Errorf("%s and %s both hold %s", mg.Name, holders[at], at)
+			c.T.Errorf("%s is ready and owns nothing", mg.Name)
+		case mg.Status.Deployed && (!there || at != meta.GetExternalName(mg) || at != lifecycletest.BaselineID(mg)):
+			c.T.Errorf("%s should own %s: %v, %t", mg.Name, at, mg.Annotations, there)
+		case mg.Status.Deployed && owners[at] != "":
+			c.T.Errorf("%s and %s both own %s", mg.Name, owners[at], at)
 		case ready:
-			inForce = append(inForce, mg)
-		case !c.inTheWay(mg):
-			c.T.Errorf("%s is not in force: %s %s", mg.Name, applied.Reason, applied.Message)
+			settled = append(settled, mg)
+		case !c.isBlocked(mg):
+			c.T.Errorf("%s is not applied: %s %s", mg.Name, applied.Reason, applied.Message)
 		}
 		if mg.Status.Deployed {
-			holders[at] = mg.Name
+			owners[at] = mg.Name
 		}
 	}
 	for _, p := range c.Gateway.Plans() {
-		if was, ok := c.strangers[p.ID]; ok {
+		if was, ok := c.handmade[p.ID]; ok {
 			if diff := cmp.Diff(was, p); diff != "" {
-				c.T.Errorf("a stranger's plan changed: %s", diff)
+				c.T.Errorf("a handmade plan changed: %s", diff)
 			}
-		} else if holders[p.ID] == "" {
-			c.T.Errorf("nobody holds %+v", p)
+		} else if owners[p.ID] == "" {
+			c.T.Errorf("no resource owns %+v", p)
 		}
 	}
-	c.checkFresh(inForce)
-	c.CheckCalm()
+	c.checkFresh(settled)
+	c.WantIdle()
 }
 
-// inTheWay tells whether what a managed resource asks for is kept from it: by a
-// plan that has its name, or since there is no plan that it could import.
-func (c *chaos) inTheWay(mg *v1alpha1.SubscriptionPlan) bool {
+// isBlocked reports whether another plan has the resource's name, or the plan to import does not fit.
+func (c *chaos) isBlocked(mg plan) bool {
 	switch mg.GetCondition(v1alpha1.TypeApplied).Reason {
 	case v1alpha1.ReasonAdoptionRefused:
 		p, ok := c.Gateway.Plan(c.chosen[mg.UID])
-		return c.chosen[mg.UID] != "" && (!ok || p.PlanName != mg.Spec.ForProvider.PlanName || c.holder[p.ID] != mg.UID && c.there(c.holder[p.ID]))
+		return c.chosen[mg.UID] != "" && (!ok || p.PlanName != mg.Spec.ForProvider.PlanName || c.owner[p.ID] != mg.UID && c.HasUID(c.owner[p.ID]))
 	case v1alpha1.ReasonConflict:
 		p, ok := c.Gateway.Plan(mg.Spec.ForProvider.PlanName)
-		return ok && p.ID != mg.Status.AtProvider.ID && (mg.Status.Deployed || c.mayHold(mg, p, false) != "")
+		return ok && p.ID != mg.Status.AtProvider.ID && (mg.Status.Deployed || c.forbidsOwning(mg, p, false) != "")
 	default:
 		return false
 	}
 }
 
-// checkFresh checks that what is in force is what the same specs give on a gateway
-// that is new to them. Lawful differences are: IDs and times; a billing plan, a
-// limit and an expiry that the spec does not give, which a gateway cannot clear or
-// nobody asked it to; the status and the stop at the quota that the spec of an
-// import does not give, which stay as they are; and which of several that ask for
-// one name or ID has it.
-func (c *chaos) checkFresh(inForce []*v1alpha1.SubscriptionPlan) {
-	fresh := newBench(c.T, emulator.Options{Generation: c.generation})
-	for _, mg := range inForce {
-		anew := managedGold(func(anew *v1alpha1.SubscriptionPlan) { anew.Name, anew.UID, anew.Spec = mg.Name, mg.UID, mg.Spec })
-		if err := fresh.Kube.Create(c.T.Context(), anew); err != nil {
-			c.T.Fatal(err)
-		}
-		want, _ := fresh.Gateway.Plan(fresh.settle(anew).Status.AtProvider.ID)
+// checkFresh checks that the ready plans are as the same specs make them on an empty gateway.
+func (c *chaos) checkFresh(settled []plan) {
+	fresh := fixture.StartWith(c.T, scenario.Options{Gateway: emulator.Options{Generation: c.generation}})
+	for _, mg := range settled {
+		anew := fixture.Resource(func(anew plan) { anew.Name, anew.UID, anew.Spec = mg.Name, mg.UID, mg.Spec })
+		fresh.Add(anew)
+		want, _ := fresh.Gateway.Plan(fresh.Settle(anew).Status.AtProvider.ID)
 		got, _ := c.Gateway.Plan(mg.Status.AtProvider.ID)
 		imported := c.chosen[mg.UID] != ""
-		if diff := cmp.Diff(lasting(want, mg, imported), lasting(got, mg, imported)); diff != "" {
+		if diff := cmp.Diff(stableFields(want, mg, imported), stableFields(got, mg, imported)); diff != "" {
 			c.T.Errorf("%s is not as a fresh apply has it: -want, +got:\n%s", mg.Name, diff)
 		}
 	}
 }
 
-// lasting is what is the same in every plan of one spec.
-func lasting(p emulator.Plan, mg *v1alpha1.SubscriptionPlan, imported bool) emulator.Plan {
+// stableFields leaves out IDs and times, and the fields that the spec omits and that the gateway
+// cannot clear or an import keeps.
+func stableFields(p emulator.Plan, mg plan, imported bool) emulator.Plan {
 	p.ID, p.CreatedAt, p.UpdatedAt = "", time.Time{}, time.Time{}
 	asked := mg.Spec.ForProvider
 	if asked.BillingPlan == nil {

@@ -14,11 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package subscriptionplan
+package subscriptionplan_test
 
 import (
 	"context"
-	"net/http"
 	"os"
 	"strings"
 	"testing"
@@ -26,12 +25,11 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// The life of a plan at the gateway that GATEWAY_URL names: what is written reads
-// back, and what a gateway refuses is understood.
+// A plan reads back unchanged from the gateway at GATEWAY_URL, and the provider understands that
+// gateway's refusals.
 //
 // contract: P1, P3, P4, P5
 func TestAgainstGateway(t *testing.T) {
@@ -39,85 +37,60 @@ func TestAgainstGateway(t *testing.T) {
 	if url == "" {
 		t.Skip("GATEWAY_URL names no gateway")
 	}
-	endpoint, err := gateway.ParseEndpoint(url)
-	if err != nil {
-		t.Fatal(err)
-	}
-	mg := managedGold(func(mg *v1alpha1.SubscriptionPlan) {
+	mg := fixture.Resource(func(mg plan) {
 		p := &mg.Spec.ForProvider
-		p.PlanName, p.BillingPlan = "provider-test-gold", ptr("X")
-		p.ThrottleLimitCount = ptr(int64(1 << 53))
+		p.PlanName, p.BillingPlan, p.ThrottleLimitCount = "provider-test-gold", new("X"), new(int64(1<<53))
 	})
-	b := newBench(t, emulator.Options{}, mg)
-	writes := 0
-	b.Client = gateway.New(gateway.Options{Endpoint: endpoint, Authorizer: gateway.AuthorizerFunc(func(r *http.Request) error {
-		r.SetBasicAuth(os.Getenv("GATEWAY_USER"), os.Getenv("GATEWAY_PASSWORD"))
-		if r.Method != http.MethodGet {
-			writes++
-		}
-		return nil
-	})})
-	b.at.Endpoint = endpoint.String()
+	s := fixture.StartAt(t, url, mg)
+	gw := s.Connection()
 	t.Cleanup(func() {
 		ctx := context.Background()
-		_ = b.Client.DeleteRestAPI(ctx, "provider-test")
-		plans, _ := b.Client.ListSubscriptionPlans(ctx)
+		_ = gw.DeleteRestAPI(ctx, "provider-test")
+		plans, _ := gw.ListSubscriptionPlans(ctx)
 		for _, p := range plans {
 			if strings.HasPrefix(p.PlanName, "provider-test-") {
-				_ = b.Client.DeleteSubscriptionPlan(ctx, p.ID)
+				_ = gw.DeleteSubscriptionPlan(ctx, p.ID)
 			}
 		}
 	})
 
 	for range 5 {
-		got, err := b.pass(mg)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if meta.GetExternalName(got) == "" {
-			t.Fatal("no external-name")
+		if meta.GetExternalName(s.WantSuccess(mg)) == "" {
+			t.Fatal("no external name")
 		}
 	}
-	ready(t, b.get(mg))
-	if writes != 1 {
-		t.Errorf("%d writes, want 1", writes)
+	s.WantReady(s.Get(mg))
+	if n := s.GatewayWrites(); n != 1 {
+		t.Errorf("%d writes, want 1", n)
 	}
 
-	if _, err := b.Client.CreateSubscriptionPlan(t.Context(), gateway.SubscriptionPlanWrite{PlanName: "provider-test-silver"}); err != nil {
+	if _, err := gw.CreateSubscriptionPlan(t.Context(), gateway.SubscriptionPlanWrite{PlanName: "provider-test-silver"}); err != nil {
 		t.Fatal(err)
 	}
-	b.edit(mg, func(mg *v1alpha1.SubscriptionPlan) { mg.Spec.ForProvider.PlanName = "provider-test-silver" })
-	got, err := b.pass(mg)
-	refusedFor(t, got, err, v1alpha1.ReasonConflict)
-	b.edit(mg, func(mg *v1alpha1.SubscriptionPlan) {
-		mg.Spec.ForProvider.PlanName, mg.Spec.ForProvider.BillingPlan = "provider-test-gold", ptr("")
-	})
-	for range 2 {
-		if got, err = b.pass(mg); err != nil {
-			t.Fatal(err)
-		}
-	}
-	ready(t, got)
+	s.Edit(mg, named("provider-test-silver"))
+	s.WantRefused(mg, v1alpha1.ReasonConflict)
+	s.Edit(mg, named("provider-test-gold"), func(mg plan) { mg.Spec.ForProvider.BillingPlan = new("") })
+	s.WantSuccess(mg)
+	got := s.WantSuccess(mg)
+	s.WantReady(got)
 
-	if _, err := b.Client.CreateRestAPI(t.Context(), gateway.RestAPIWrite{Name: "provider-test", Spec: gateway.RestAPISpec{
+	if _, err := gw.CreateRestAPI(t.Context(), gateway.RestAPIWrite{Name: "provider-test", Spec: gateway.RestAPISpec{
 		DisplayName: "provider-test", Version: "v1.0", Context: "/provider-test",
 		Upstream:   gateway.Upstreams{Main: gateway.Upstream{URL: "http://a"}},
 		Operations: []gateway.Operation{{Method: "GET", Path: "/"}},
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	s, err := b.Client.CreateSubscription(t.Context(), gateway.SubscriptionCreate{
+	sub, err := gw.CreateSubscription(t.Context(), gateway.SubscriptionCreate{
 		APIID: "provider-test", SubscriptionPlanID: meta.GetExternalName(got), SubscriptionToken: "provider-test-token",
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.delete(mg)
-	if _, err := b.pass(mg); err == nil || !strings.Contains(err.Error(), "in use by 1 subscription ") {
-		t.Errorf("error %v", err)
-	}
-	if err := b.Client.DeleteSubscription(t.Context(), s.ID); err != nil {
+	s.Delete(mg)
+	wantInUse(t, s, mg, "1 subscription")
+	if err := gw.DeleteSubscription(t.Context(), sub.ID); err != nil {
 		t.Fatal(err)
 	}
-	b.gone(mg)
+	s.ReconcileUntilGone(mg)
 }
