@@ -59,7 +59,7 @@ func (f fate) String() string {
 // again, there is in the end exactly what the specs ask for: nothing twice, no orphan,
 // nothing that waits for a human; and what others made at the gateway is as it was.
 //
-// contract: S8, S11, S12, S23, S27, S33, R1, R2, P1, P4, P5, A11
+// contract: S8, S11, S12, S18, S19, S23, S27, S33, R1, R2, P1, P4, P5, A11
 // case: D1, D2, C7, C8
 func TestKill(t *testing.T) {
 	t.Parallel()
