@@ -42,7 +42,7 @@ func TestAgainstGateway(t *testing.T) {
 		p.Policies = nil
 		p.UpstreamDefinitions = []v1alpha1.UpstreamDefinition{{
 			Name: "b", BasePath: new("/api/v2"), Timeout: &v1alpha1.UpstreamTimeout{Connect: &timeout},
-			Upstreams: []v1alpha1.UpstreamTarget{{URL: "http://b:5000", Weight: new(int64(0))}, {URL: "https://c", Weight: new(int64(20))}},
+			Upstreams: []v1alpha1.UpstreamTarget{{URL: "http://b:5000", Weight: new(int64(0))}, {URL: "http://c", Weight: new(int64(20))}},
 		}}
 		p.Upstream = v1alpha1.RestApiUpstreams{
 			Main:    v1alpha1.Upstream{Ref: new("b"), HostRewrite: new(v1alpha1.HostRewrite("auto"))},
