@@ -18,6 +18,7 @@ limitations under the License.
 package conditions
 
 import (
+	"strconv"
 	"strings"
 	"time"
 
@@ -97,6 +98,14 @@ func Explain(ready xpv2.Condition, message string) xpv2.Condition {
 		return ready
 	}
 	return ready.WithMessage(message)
+}
+
+// Count returns a number with its noun, such as "1 subscription" or "2 subscriptions".
+func Count(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return strconv.Itoa(n) + " " + noun
 }
 
 // Seconds is a time as status holds it. A finer one would differ from what was

@@ -17,9 +17,10 @@ limitations under the License.
 package restapi
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -28,54 +29,56 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 )
 
-// plans are the names of the plans an API shall have. While a reference leads
-// nowhere, reason and message say why, and names is not the whole list.
-type plans struct {
-	names   []string
-	reason  xpv2.ConditionReason
-	message string
+func planReferences() lifecycle.Reference[*v1alpha1.RestApi] {
+	return lifecycle.Reference[*v1alpha1.RestApi]{
+		GroupVersionKind: v1alpha1.SubscriptionPlanGroupVersionKind,
+		New:              func() client.Object { return &v1alpha1.SubscriptionPlan{} },
+		Names: func(mg *v1alpha1.RestApi) (names []string) {
+			for _, ref := range mg.Spec.ForProvider.SubscriptionPlanRefs {
+				names = append(names, ref.Name)
+			}
+			return names
+		},
+		Fingerprint: func(o client.Object) string {
+			plan, ok := o.(*v1alpha1.SubscriptionPlan)
+			if !ok {
+				return ""
+			}
+			at := plan.Status.AtProvider
+			return strings.Join([]string{at.ID, at.PlanName, at.Endpoint}, " ")
+		},
+	}
 }
 
-func (p plans) unresolved() bool { return p.reason != "" }
-
-// resolvePlans follows the references to plans. A plan has a name to refer to
-// once it is at the gateway: until then another plan of that name may be there.
-func resolvePlans(ctx context.Context, c client.Reader, mg *v1alpha1.RestApi, endpoint string) (plans, error) {
-	p := mg.Spec.ForProvider
-	out := plans{}
-	for _, n := range p.SubscriptionPlans {
-		out.names = append(out.names, string(n))
+// resolvePlans returns the names of an API's plans, and the first reference that leads nowhere.
+// A SubscriptionPlan counts only once it is at the gateway, since another plan may have its name
+// until then.
+func resolvePlans(ctx context.Context, kube client.Reader, mg *v1alpha1.RestApi, endpoint string) (names []string, unresolved *lifecycle.Problem, err error) {
+	for _, name := range mg.Spec.ForProvider.SubscriptionPlans {
+		names = append(names, string(name))
 	}
-	for i, ref := range p.SubscriptionPlanRefs {
+	for i, ref := range mg.Spec.ForProvider.SubscriptionPlanRefs {
+		fail := func(reason xpv2.ConditionReason, format string) {
+			unresolved = cmp.Or(unresolved, lifecycle.Problemf(reason, "spec.forProvider.subscriptionPlanRefs[%d]: "+format, i, ref.Name))
+		}
 		plan := &v1alpha1.SubscriptionPlan{}
-		err := c.Get(ctx, types.NamespacedName{Namespace: mg.GetNamespace(), Name: ref.Name}, plan)
-		if kerrors.IsNotFound(err) {
-			out.fail(v1alpha1.ReasonPlanMissing, fmt.Sprintf("spec.forProvider.subscriptionPlanRefs[%d]: there is no SubscriptionPlan %q in this namespace", i, ref.Name))
-			continue
-		}
-		if err != nil {
-			return plans{}, errors.Wrap(err, "cannot get SubscriptionPlan")
-		}
-		at := plan.Status.AtProvider
-		switch {
+		err := kube.Get(ctx, types.NamespacedName{Namespace: mg.GetNamespace(), Name: ref.Name}, plan)
+		switch at := plan.Status.AtProvider; {
+		case kerrors.IsNotFound(err):
+			fail(v1alpha1.ReasonPlanMissing, "there is no SubscriptionPlan %q in this namespace")
+		case err != nil:
+			return nil, nil, errors.Wrapf(err, "cannot get SubscriptionPlan %q", ref.Name)
 		case at.ID == "" || at.PlanName == "":
-			out.fail(v1alpha1.ReasonPlanPending, fmt.Sprintf("spec.forProvider.subscriptionPlanRefs[%d]: SubscriptionPlan %q is not at the gateway yet", i, ref.Name))
+			fail(v1alpha1.ReasonPlanPending, "SubscriptionPlan %q is not at the gateway yet")
 		case at.Endpoint != endpoint:
-			out.fail(v1alpha1.ReasonRefused, fmt.Sprintf("spec.forProvider.subscriptionPlanRefs[%d]: SubscriptionPlan %q is on another gateway", i, ref.Name))
+			fail(v1alpha1.ReasonRefused, "SubscriptionPlan %q is on another gateway")
 		default:
-			out.names = append(out.names, at.PlanName)
+			names = append(names, at.PlanName)
 		}
 	}
-	slices.Sort(out.names)
-	out.names = slices.Compact(out.names)
-	return out, nil
-}
-
-// fail keeps the first failure.
-func (p *plans) fail(reason xpv2.ConditionReason, message string) {
-	if p.reason == "" {
-		p.reason, p.message = reason, message
-	}
+	slices.Sort(names)
+	return slices.Compact(names), unresolved, nil
 }

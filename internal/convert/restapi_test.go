@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package restapi
+package convert
 
 import (
 	"encoding/json"
@@ -75,13 +75,13 @@ func asMap(t *testing.T, v any) map[string]any {
 }
 
 // contract: R3
-func TestWriteLosesNothing(t *testing.T) {
+func TestRestAPILosesNothing(t *testing.T) {
 	p := v1alpha1.RestApiParameters{}
 	n := 0
 	fill(reflect.ValueOf(&p).Elem(), &n)
 	plans := []string{"Gold", "Silver"}
 
-	w, err := write("books", p, plans, "c/ns/n")
+	w, err := RestAPI("books", p, plans, "c/ns/n")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,24 +92,24 @@ func TestWriteLosesNothing(t *testing.T) {
 	}
 	got := asMap(t, w.Spec)
 	if diff := cmp.Diff([]any{"Gold", "Silver"}, got["subscriptionPlans"]); diff != "" {
-		t.Errorf("write(...): plans: -want, +got:\n%s", diff)
+		t.Errorf("RestAPI(...): plans: -want, +got:\n%s", diff)
 	}
 	delete(got, "subscriptionPlans")
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("write(...): spec: -want, +got:\n%s", diff)
+		t.Errorf("RestAPI(...): spec: -want, +got:\n%s", diff)
 	}
 	if diff := cmp.Diff(p.Labels, w.Labels); diff != "" {
-		t.Errorf("write(...): labels: -want, +got:\n%s", diff)
+		t.Errorf("RestAPI(...): labels: -want, +got:\n%s", diff)
 	}
 	annotations := map[string]string{v1alpha1.AnnotationOwner: "c/ns/n"}
 	for k, v := range p.Annotations {
 		annotations[k] = v
 	}
 	if diff := cmp.Diff(annotations, w.Annotations); diff != "" {
-		t.Errorf("write(...): annotations: -want, +got:\n%s", diff)
+		t.Errorf("RestAPI(...): annotations: -want, +got:\n%s", diff)
 	}
 	if w.Name != "books" {
-		t.Errorf("write(...): handle %q", w.Name)
+		t.Errorf("RestAPI(...): handle %q", w.Name)
 	}
 }
 
@@ -158,14 +158,14 @@ func fillWire(v reflect.Value) {
 	}
 }
 
-func TestKeep(t *testing.T) {
+func TestKeepArtifactID(t *testing.T) {
 	got := &gateway.RestAPI{Metadata: gateway.Metadata{Annotations: map[string]string{annotationArtifactID: "uuid", "other": "x"}}}
 	w := gateway.RestAPIWrite{Annotations: map[string]string{"mine": "y"}}
 	want := map[string]string{annotationArtifactID: "uuid", "mine": "y"}
-	if diff := cmp.Diff(want, keep(w, got).Annotations); diff != "" {
-		t.Errorf("keep(...): -want, +got:\n%s", diff)
+	if diff := cmp.Diff(want, KeepArtifactID(w, got).Annotations); diff != "" {
+		t.Errorf("KeepArtifactID(...): -want, +got:\n%s", diff)
 	}
 	if len(w.Annotations) != 1 {
-		t.Error("keep(...) changed its argument")
+		t.Error("KeepArtifactID(...) changed its argument")
 	}
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package restapi
+package convert
 
 import (
 	"encoding/json"
@@ -70,11 +70,11 @@ func stored(w gateway.RestAPIWrite) *gateway.RestAPI {
 }
 
 // contract: R4
-func TestDifferences(t *testing.T) {
+func TestDiffRestAPI(t *testing.T) {
 	type args struct {
-		want func(*gateway.RestAPIWrite)
-		got  func(*gateway.RestAPI)
-		how  reading
+		want   func(*gateway.RestAPIWrite)
+		got    func(*gateway.RestAPI)
+		listed bool
 	}
 	cases := map[string]struct {
 		reason string
@@ -202,7 +202,7 @@ func TestDifferences(t *testing.T) {
 		},
 		"ListResolvesVersion": {
 			reason: "A list answers a resolved context.",
-			args:   args{how: fromList, got: func(g *gateway.RestAPI) { g.Spec.Context = "/books/v1.0" }},
+			args:   args{listed: true, got: func(g *gateway.RestAPI) { g.Spec.Context = "/books/v1.0" }},
 		},
 		"GetDoesNot": {
 			reason: "A get answers the context as it was written.",
@@ -259,7 +259,7 @@ func TestDifferences(t *testing.T) {
 			if tc.args.got != nil {
 				tc.args.got(g)
 			}
-			got, err := differences(w, g, tc.args.how)
+			got, err := DiffRestAPI(w, g, tc.args.listed)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -269,7 +269,7 @@ func TestDifferences(t *testing.T) {
 				}
 				return s
 			})); diff != "" {
-				t.Errorf("\n%s\ndifferences(...): -want, +got:\n%s", tc.reason, diff)
+				t.Errorf("\n%s\nDiffRestAPI(...): -want, +got:\n%s", tc.reason, diff)
 			}
 		})
 	}
@@ -386,12 +386,12 @@ func TestWhatIsWrittenReadsBack(t *testing.T) {
 		w := books()
 		w.Spec = anySpec().Draw(t, "spec")
 		g := throughGateway(t, w, rapid.Bool().Draw(t, "created"))
-		got, err := differences(w, g, fromGet)
+		got, err := DiffRestAPI(w, g, false)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if len(got) > 0 {
-			t.Fatalf("differences(...): %v", got)
+			t.Fatalf("DiffRestAPI(...): %v", got)
 		}
 	})
 }
@@ -416,12 +416,12 @@ func TestAnyChangeIsSeen(t *testing.T) {
 		g := throughGateway(t, w, false)
 		i := rapid.IntRange(0, len(g.Spec.Operations)-1).Draw(t, "operation")
 		g.Spec.Operations[i].Path += "x"
-		got, err := differences(w, g, fromGet)
+		got, err := DiffRestAPI(w, g, false)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if want := []string{fmt.Sprintf("spec.operations[%d].path", i)}; !cmp.Equal(want, got) {
-			t.Fatalf("differences(...): %v, want %v", got, want)
+			t.Fatalf("DiffRestAPI(...): %v, want %v", got, want)
 		}
 	})
 }
@@ -435,8 +435,8 @@ func TestDifferencesAreBounded(t *testing.T) {
 	for i := range g.Spec.Operations {
 		g.Spec.Operations[i].Path += "x"
 	}
-	got, err := differences(w, g, fromGet)
+	got, err := DiffRestAPI(w, g, false)
 	if err != nil || len(got) != maxDifferences {
-		t.Errorf("differences(...): %v, %v", got, err)
+		t.Errorf("DiffRestAPI(...): %v, %v", got, err)
 	}
 }

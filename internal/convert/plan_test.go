@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package subscriptionplan
+package convert
 
 import (
 	"reflect"
@@ -35,8 +35,7 @@ func ptr[T any](v T) *T { return &v }
 var expiry = time.Date(2030, 12, 31, 23, 59, 59, 0, time.UTC)
 
 // contract: P2, P3, P4, S29
-// case: G1, G6, G7
-func TestCompare(t *testing.T) {
+func TestDiffPlan(t *testing.T) {
 	type args struct {
 		p        v1alpha1.SubscriptionPlanParameters
 		got      gateway.SubscriptionPlan
@@ -144,9 +143,9 @@ func TestCompare(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			a := compare(tc.args.p, &tc.args.got, tc.args.imported)
-			if diff := cmp.Diff(tc.want, want{differs: a.differs, update: a.update, note: a.note != ""}, cmp.AllowUnexported(want{})); diff != "" {
-				t.Errorf("\n%s\ncompare(...): -want, +got:\n%s", tc.reason, diff)
+			a := DiffPlan(tc.args.p, &tc.args.got, tc.args.imported)
+			if diff := cmp.Diff(tc.want, want{differs: a.Paths, update: a.Update, note: a.Note != ""}, cmp.AllowUnexported(want{})); diff != "" {
+				t.Errorf("\n%s\nDiffPlan(...): -want, +got:\n%s", tc.reason, diff)
 			}
 		})
 	}
@@ -201,20 +200,20 @@ func TestOneUpdateIsEnough(t *testing.T) {
 			got.ThrottleLimitCount, got.ThrottleLimitUnit = ptr(int64(7)), "Hour"
 		}
 		imported := rapid.Bool().Draw(t, "imported")
-		a := compare(p, &got, imported)
-		after := merge(got, a.update)
-		if b := compare(p, &after, imported); len(b.differs) > 0 {
-			t.Fatalf("still differs in %v after %+v", b.differs, a.update)
+		a := DiffPlan(p, &got, imported)
+		after := merge(got, a.Update)
+		if b := DiffPlan(p, &after, imported); len(b.Paths) > 0 {
+			t.Fatalf("still differs in %v after %+v", b.Paths, a.Update)
 		}
-		if len(a.differs) == 0 && got.Status != "SUSPENDED" {
-			if b := compare(p, &after, imported); b.note != a.note {
-				t.Fatalf("note changed from %q to %q", a.note, b.note)
+		if len(a.Paths) == 0 && got.Status != "SUSPENDED" {
+			if b := DiffPlan(p, &after, imported); b.Note != a.Note {
+				t.Fatalf("note changed from %q to %q", a.Note, b.Note)
 			}
 		}
 	})
 }
 
-func TestWriteLosesNothing(t *testing.T) {
+func TestPlanLosesNothing(t *testing.T) {
 	p := v1alpha1.SubscriptionPlanParameters{
 		PlanName: "Gold", BillingPlan: ptr("X"), StopOnQuotaReach: ptr(false),
 		ThrottleLimitCount: ptr(int64(1 << 53)), ThrottleLimitUnit: ptr(v1alpha1.ThrottleLimitUnitMonth),
@@ -229,31 +228,31 @@ func TestWriteLosesNothing(t *testing.T) {
 		PlanName: "Gold", BillingPlan: ptr("X"), StopOnQuotaReach: ptr(false), ThrottleLimitCount: ptr(int64(1 << 53)),
 		ThrottleLimitUnit: "Month", ExpiryTime: &expiry, Status: "INACTIVE",
 	}
-	if diff := cmp.Diff(want, write(p)); diff != "" {
-		t.Errorf("write(...): -want, +got:\n%s", diff)
+	if diff := cmp.Diff(want, Plan(p)); diff != "" {
+		t.Errorf("Plan(...): -want, +got:\n%s", diff)
 	}
 }
 
-func TestLateInitialize(t *testing.T) {
+func TestLateInitializePlan(t *testing.T) {
 	got := &gateway.SubscriptionPlan{
 		PlanName: "Gold", BillingPlan: "X", StopOnQuotaReach: ptr(false), ThrottleLimitCount: ptr(int64(5)), ThrottleLimitUnit: "Min",
 		ExpiryTime: &expiry, Status: "INACTIVE",
 	}
 	p := v1alpha1.SubscriptionPlanParameters{PlanName: "Gold"}
 	want := "billingPlan,stopOnQuotaReach,throttleLimitCount,throttleLimitUnit,expiryTime,status"
-	if filled := strings.Join(lateInitialize(&p, got), ","); filled != want {
+	if filled := strings.Join(LateInitializePlan(&p, got), ","); filled != want {
 		t.Errorf("filled %s", filled)
 	}
-	if a := compare(p, got, false); len(a.differs) > 0 || a.note != "" {
+	if a := DiffPlan(p, got, false); len(a.Paths) > 0 || a.Note != "" {
 		t.Errorf("differs after it was filled: %+v", a)
 	}
-	if filled := lateInitialize(&p, got); len(filled) > 0 {
+	if filled := LateInitializePlan(&p, got); len(filled) > 0 {
 		t.Errorf("filled again %v", filled)
 	}
 
 	odd := &gateway.SubscriptionPlan{PlanName: "Gold", ThrottleLimitCount: ptr(int64(5)), ThrottleLimitUnit: "Fortnight", Status: "SUSPENDED"}
 	p = v1alpha1.SubscriptionPlanParameters{PlanName: "Gold"}
-	if filled := lateInitialize(&p, odd); len(filled) > 0 {
+	if filled := LateInitializePlan(&p, odd); len(filled) > 0 {
 		t.Errorf("filled %v, which admission refuses", filled)
 	}
 }

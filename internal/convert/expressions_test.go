@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package restapi
+package convert
 
 import (
 	"testing"
@@ -22,7 +22,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-func TestExpressionIn(t *testing.T) {
+func TestRestAPIExpression(t *testing.T) {
 	const expression = "{{ env `X` }}"
 	params := func(raw string) gateway.RestAPISpec {
 		return gateway.RestAPISpec{Policies: []gateway.Policy{{Params: gateway.Params(raw)}}}
@@ -44,9 +44,9 @@ func TestExpressionIn(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			got, err := expressionIn(tc.spec, tc.got)
+			got, err := RestAPIExpression(tc.spec, tc.got)
 			if err != nil || got != tc.want {
-				t.Errorf("%s expressionIn(...): got %q, %v, want %q", tc.reason, got, err, tc.want)
+				t.Errorf("%s RestAPIExpression(...): got %q, %v, want %q", tc.reason, got, err, tc.want)
 			}
 		})
 	}

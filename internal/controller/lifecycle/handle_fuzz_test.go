@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package restapi
+package lifecycle
 
 import (
 	"bufio"
@@ -24,23 +24,22 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// FuzzOwnerFrom reads marks that anybody at the gateway may have written. A mark is
+// FuzzParseOwner reads marks that anybody at the gateway may have written. A mark is
 // ours only if it is ours byte for byte, and one that is garbled is another's.
 //
 // contract: R2
-func FuzzOwnerFrom(f *testing.F) {
+func FuzzParseOwner(f *testing.F) {
 	for _, s := range []string{"c/ns/n", "", "c/ns", "c/ns/n/x", "//", "c//n", " c/ns/n", "C/NS/N", "c/ns/n\x00", "c\uff0fns/n"} {
 		f.Add(s, "c", "ns", "n")
 	}
 	f.Fuzz(func(t *testing.T, s, cluster, namespace, name string) {
-		o, ok := ownerFrom(s)
+		o, ok := parseOwner(s)
 		if ok != (o != owner{}) || ok && o.String() != s {
-			t.Fatalf("ownerFrom(%q) = %q, %t", s, o, ok)
+			t.Fatalf("parseOwner(%q) = %q, %t", s, o, ok)
 		}
 		for _, part := range []string{cluster, namespace, name} {
 			if part == "" || strings.Contains(part, "/") {
@@ -48,18 +47,17 @@ func FuzzOwnerFrom(f *testing.F) {
 			}
 		}
 		me := owner{cluster: cluster, namespace: namespace, name: name}
-		if back, ok := ownerFrom(me.String()); !ok || back != me {
-			t.Fatalf("ownerFrom(%q) = %v, %t", me, back, ok)
+		if back, ok := parseOwner(me.String()); !ok || back != me {
+			t.Fatalf("parseOwner(%q) = %v, %t", me, back, ok)
 		}
-		a := &gateway.RestAPI{Metadata: gateway.Metadata{Annotations: map[string]string{v1alpha1.AnnotationOwner: s}}}
-		want := foreign
+		want := other
 		switch {
 		case s == "":
-			want = unmarked
+			want = nobody
 		case ok && o == me:
-			want = ours
+			want = self
 		}
-		if got := markOf(a, me, ""); got != want {
+		if got := classify(s, me, ""); got != want {
 			t.Fatalf("the mark %q is %s to %q, want %s", s, got, me, want)
 		}
 	})
@@ -87,7 +85,6 @@ func (w wire) RoundTrip(r *http.Request) (*http.Response, error) {
 // none that is reached, and never the other one.
 //
 // contract: R1, S5
-// case: F10
 func FuzzHandle(f *testing.F) {
 	for _, s := range []string{
 		"books", "B.ooks_1", "ä", "a/b", "..", "%2F", "a b", "a}b", "a\u00a0b", "a\xffb", strings.Repeat("a", 256), "", "a?b#c", "other", "./other", "other%00", "Other", "%6fther", "x%252F..%252Fother",
@@ -99,7 +96,7 @@ func FuzzHandle(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Fuzz(func(t *testing.T, handle string) {
-		if said := badHandle(handle); said != "" {
+		if said := checkHandle(handle); said != "" {
 			if len(said) > 512 {
 				t.Fatalf("the complaint about %q is long: %q", handle, said)
 			}

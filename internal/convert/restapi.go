@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package restapi
+package convert
 
 import (
 	"encoding/json"
@@ -27,23 +27,24 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// annotationArtifactID is an annotation at the gateway that pins the internal ID
-// of an API. A create that bears the internal ID of another API overwrites that
-// API, so no spec may ask for it; an API that has it keeps it.
+// annotationArtifactID pins the internal ID of an API. A create with the internal ID of another
+// API overwrites that API, so no spec may set the annotation.
 const annotationArtifactID = "gateway.api-platform.wso2.com/artifact-id"
 
-// write is what a spec asks for, as the gateway takes it. The plans are the
-// names of all plans, those that were written and those that references led to.
+// RestAPI returns the body for a spec. Plans are the names of all its plans, with references
+// resolved, and owner is the value of the owner annotation, if any.
 //
-// The fields of a spec have the names and the shape they have at the gateway, so
-// that their JSON is what the gateway takes. A test fills every field to prove
-// it.
-func write(handle string, p v1alpha1.RestApiParameters, plans []string, owner string) (gateway.RestAPIWrite, error) {
+// A spec has the gateway's field names and shapes, so JSON converts it. A test fills every field
+// to prove that.
+func RestAPI(handle string, p v1alpha1.RestApiParameters, plans []string, owner string) (gateway.RestAPIWrite, error) {
 	out := gateway.RestAPIWrite{Name: handle, Labels: maps.Clone(p.Labels), Annotations: maps.Clone(p.Annotations)}
 	if out.Annotations == nil {
 		out.Annotations = map[string]string{}
 	}
 	out.Annotations[v1alpha1.AnnotationOwner] = owner
+	if owner == "" {
+		delete(out.Annotations, v1alpha1.AnnotationOwner)
+	}
 
 	raw, err := json.Marshal(p)
 	if err != nil {
@@ -79,10 +80,9 @@ func withoutDefaults(v *gateway.Vhosts) *gateway.Vhosts {
 	return &out
 }
 
-// keep adds to a write what a spec cannot express but a full replacement would
-// erase.
-func keep(w gateway.RestAPIWrite, got *gateway.RestAPI) gateway.RestAPIWrite {
-	id, ok := got.Metadata.Annotations[annotationArtifactID]
+// KeepArtifactID adds the API's pinned ID to an update, which would otherwise erase it.
+func KeepArtifactID(w gateway.RestAPIWrite, observed *gateway.RestAPI) gateway.RestAPIWrite {
+	id, ok := observed.Metadata.Annotations[annotationArtifactID]
 	if !ok {
 		return w
 	}

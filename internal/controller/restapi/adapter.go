@@ -1,0 +1,122 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package restapi
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+type adapter struct{ lifecycle.Env }
+
+var (
+	_ lifecycle.Validator[*v1alpha1.RestApi, connection.ObservedRestAPI, gateway.RestAPIWrite] = adapter{}
+	_ lifecycle.Assessor[*v1alpha1.RestApi, connection.ObservedRestAPI, gateway.RestAPIWrite]  = adapter{}
+	_ lifecycle.Diagnoser[*v1alpha1.RestApi, connection.ObservedRestAPI]                       = adapter{}
+	_ lifecycle.NameChecker[*v1alpha1.RestApi]                                                 = adapter{}
+	_ lifecycle.DeleteChecker[connection.ObservedRestAPI]                                      = adapter{}
+)
+
+func (a adapter) Desired(ctx context.Context, mg *v1alpha1.RestApi, in lifecycle.Input[connection.ObservedRestAPI]) (lifecycle.Desired[gateway.RestAPIWrite], error) {
+	plans, unresolved, err := resolvePlans(ctx, a.Kube, mg, a.Target.Endpoint)
+	if err != nil {
+		return lifecycle.Desired[gateway.RestAPIWrite]{}, err
+	}
+	if unresolved != nil && in.Observed != nil {
+		// An API without plans allows every plan, so a missing plan must not shorten the list.
+		plans = in.Observed.Spec.SubscriptionPlans
+	}
+	body, err := convert.RestAPI(in.Handle, mg.Spec.ForProvider, plans, in.Owner)
+	return lifecycle.Desired[gateway.RestAPIWrite]{State: body, Unresolved: unresolved}, err
+}
+
+func (adapter) Identify(observed *connection.ObservedRestAPI) lifecycle.Identity {
+	id := lifecycle.Identity{ID: observed.Metadata.Name, Owner: observed.Metadata.Annotations[v1alpha1.AnnotationOwner]}
+	if s := observed.Status; s != nil {
+		id.CreatedAt, id.UpdatedAt = s.CreatedAt, s.UpdatedAt
+	}
+	return id
+}
+
+func (adapter) Diff(desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) ([]string, error) {
+	return convert.DiffRestAPI(desired, &observed.RestAPI, observed.Listed)
+}
+
+func (adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI, p lifecycle.Provenance) {
+	if observed == nil {
+		mg.Status.AtProvider = v1alpha1.RestApiObservation{}
+		return
+	}
+	at := v1alpha1.RestApiObservation{
+		ID:                observed.Metadata.Name,
+		DisplayName:       observed.Spec.DisplayName,
+		Version:           observed.Spec.Version,
+		Context:           observed.Spec.ResolvedContext(),
+		SubscriptionPlans: observed.Spec.SubscriptionPlans,
+		GatewayID:         p.GatewayID,
+		Endpoint:          p.Endpoint,
+		Origin:            p.Origin,
+		CreatedAt:         conditions.Seconds(p.CreatedAt),
+		CreationStamp:     conditions.Microseconds(p.CreatedAt),
+	}
+	if s := observed.Status; s != nil {
+		at.State, at.UpdatedAt, at.DeployedAt = s.State, conditions.Seconds(s.UpdatedAt), conditions.Seconds(s.DeployedAt)
+	}
+	mg.Status.AtProvider = at
+}
+
+func (a adapter) Get(ctx context.Context, read connection.Look, handle string) (*connection.ObservedRestAPI, error) {
+	return a.Gateway.ObserveRestAPI(ctx, read, handle)
+}
+
+func (a adapter) Create(ctx context.Context, desired gateway.RestAPIWrite) (*connection.ObservedRestAPI, error) {
+	return asObserved(a.Gateway.CreateRestAPI(ctx, desired))
+}
+
+func (a adapter) Update(ctx context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (*connection.ObservedRestAPI, error) {
+	return asObserved(a.Gateway.UpdateRestAPI(ctx, desired.Name, convert.KeepArtifactID(desired, &observed.RestAPI)))
+}
+
+func (a adapter) Delete(ctx context.Context, observed *connection.ObservedRestAPI) error {
+	return a.Gateway.DeleteRestAPI(ctx, observed.Metadata.Name)
+}
+
+func asObserved(api *gateway.RestAPI, err error) (*connection.ObservedRestAPI, error) {
+	if err != nil {
+		return nil, err
+	}
+	return &connection.ObservedRestAPI{RestAPI: *api}, nil
+}
+
+// CheckDelete warns that the gateway silently deletes an API's subscriptions and keys with it.
+func (a adapter) CheckDelete(ctx context.Context, observed *connection.ObservedRestAPI) (warning *lifecycle.Warning, _ error) {
+	// A failed list must not block the deletion.
+	if listed, err := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: observed.Metadata.Name}); err == nil && len(listed) > 0 {
+		warning = &lifecycle.Warning{
+			Reason:  "DeletesSubscriptions",
+			Message: fmt.Sprintf("the gateway deletes %s, and the API's keys, together with the API", conditions.Count(len(listed), "subscription")),
+		}
+	}
+	return warning, nil
+}

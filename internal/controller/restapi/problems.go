@@ -1,0 +1,126 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package restapi
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// Validate refuses an API that the gateway would not serve, or that the provider config forbids.
+func (a adapter) Validate(mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) error {
+	if p := a.notServed(desired.Spec); p != nil {
+		return p
+	}
+	if !a.Target.ExpressionsDenied {
+		return nil
+	}
+	var current *gateway.RestAPI
+	if observed != nil {
+		current = &observed.RestAPI
+	}
+	path, err := convert.RestAPIExpression(desired.Spec, current)
+	if err != nil || path == "" {
+		return err
+	}
+	config := kind.ConfigOf(mg)
+	return &lifecycle.Problem{Reason: v1alpha1.ReasonRefused, Message: convert.ExpressionDenied(path, config.Kind, config.Name)}
+}
+
+// Assess reports an API that the gateway does not serve, and notes one that is open to everybody.
+func (a adapter) Assess(_ context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, _ *connection.ObservedRestAPI) (string, *lifecycle.Problem) {
+	if !a.Policies.ShouldUpdate() {
+		return "", nil
+	}
+	return openToAll(desired.Spec), a.notServed(desired.Spec)
+}
+
+// Diagnose explains a 409 that is not about the handle.
+func (a adapter) Diagnose(_ context.Context, mg *v1alpha1.RestApi, _ *connection.ObservedRestAPI, err error) *lifecycle.Problem {
+	if !gateway.IsConflict(err) {
+		return nil
+	}
+	return a.NameTaken(mg)
+}
+
+func (adapter) NameTaken(*v1alpha1.RestApi) *lifecycle.Problem {
+	return lifecycle.Problemf(v1alpha1.ReasonConflict,
+		"the gateway has another API with this displayName and version; change one of them, or set the annotation crossplane.io/external-name to that API's handle if this object is to replace or import it")
+}
+
+// NameIsFree is never true for a name with a template expression: the gateway compares evaluated
+// names, which its list does not show.
+func (a adapter) NameIsFree(ctx context.Context, mg *v1alpha1.RestApi) (bool, error) {
+	p := mg.Spec.ForProvider
+	if strings.Contains(p.DisplayName+p.Version, convert.ExpressionStart) {
+		return false, nil
+	}
+	listed, err := a.Gateway.ListRestAPIs(ctx)
+	return err == nil && !slices.ContainsFunc(listed, func(api gateway.RestAPI) bool {
+		return api.Spec.DisplayName == p.DisplayName && api.Spec.Version == p.Version
+	}), err
+}
+
+// notServed says why the gateway would store an API and then fail to route it, or returns nil.
+// The gateway answers such a write with success, and an edited API silently
+// keeps its former policies.
+func (a adapter) notServed(s gateway.RestAPISpec) *lifecycle.Problem {
+	if s.DeploymentState == gateway.StateUndeployed {
+		return nil
+	}
+	for _, d := range s.UpstreamDefinitions {
+		if !a.Gateway.ServesMixedSchemes() && hasScheme(d, "http") && hasScheme(d, "https") {
+			return lifecycle.Problemf(v1alpha1.ReasonRefused, "the upstream definition %q in spec.forProvider.upstreamDefinitions mixes http and https, which the gateway accepts and does not serve; use one scheme for all of its upstreams", d.Name)
+		}
+	}
+	if v := s.Vhosts; v != nil && v.Sandbox != "" && s.Upstream.Sandbox != nil {
+		// Unless it is configured otherwise, the gateway's default main host is *.
+		for host := range strings.SplitSeq(cmp.Or(v.Main, "*"), ";") {
+			if strings.TrimSpace(host) == v.Sandbox {
+				return lifecycle.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.vhosts.sandbox is %q, which is also in vhosts.main; the gateway accepts that and does not serve the API; choose another sandbox host, or remove spec.forProvider.upstream.sandbox", v.Sandbox)
+			}
+		}
+	}
+	return nil
+}
+
+func hasScheme(d gateway.UpstreamDefinition, scheme string) bool {
+	return slices.ContainsFunc(d.Upstreams, func(u gateway.UpstreamTarget) bool {
+		return strings.HasPrefix(strings.ToLower(u.URL), scheme+"://")
+	})
+}
+
+// openToAll returns a note for an API that offers plans but lacks the only policy that makes the
+// gateway check tokens and limits.
+func openToAll(s gateway.RestAPISpec) string {
+	checks := func(all []gateway.Policy) bool {
+		return slices.ContainsFunc(all, func(p gateway.Policy) bool { return p.Name == "subscription-validation" })
+	}
+	if len(s.SubscriptionPlans) == 0 || checks(s.Policies) || !slices.ContainsFunc(s.Operations, func(o gateway.Operation) bool { return !checks(o.Policies) }) {
+		return ""
+	}
+	return "the gateway lets everybody call it, or some of its operations, with or without a subscription: the policy subscription-validation is missing"
+}

@@ -1,0 +1,177 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscriptionplan
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+type adapter struct {
+	lifecycle.Env
+
+	generation connection.Generation
+	ignored    *ignoredClears
+}
+
+var (
+	_ lifecycle.Assessor[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan, desired] = adapter{}
+	_ lifecycle.Diagnoser[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan]         = adapter{}
+	_ lifecycle.LateInitializer[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan]   = adapter{}
+	_ lifecycle.NameChecker[*v1alpha1.SubscriptionPlan]                                 = adapter{}
+)
+
+// desired is a spec, and how to read the fields that it leaves out.
+type desired struct {
+	spec v1alpha1.SubscriptionPlanParameters
+	// imported plans keep their values for fields that have a default.
+	imported bool
+	// clear are the limits to remove at the gateway.
+	clear []string
+}
+
+func (d desired) diff(observed *gateway.SubscriptionPlan) convert.PlanDiff {
+	diff := convert.DiffPlan(d.spec, observed, d.imported)
+	diff.Clear(d.clear)
+	return diff
+}
+
+func (a adapter) Desired(_ context.Context, mg *v1alpha1.SubscriptionPlan, in lifecycle.Input[gateway.SubscriptionPlan]) (lifecycle.Desired[desired], error) {
+	d := desired{spec: mg.Spec.ForProvider, imported: in.Origin == v1alpha1.OriginImported}
+	switch {
+	case !in.Enforced, a.generation == connection.GenerationLegacy, a.ignored.has(mg, a.generation):
+	case in.Origin == v1alpha1.OriginCreated:
+		// A plan that the provider created has no limits but those in its spec.
+		d.clear = convert.UnspecifiedLimits(d.spec, in.Observed)
+	default:
+		d.clear = convert.RemovedLimits(mg.Status.ClearOnRemoval, d.spec, in.Observed)
+	}
+	return lifecycle.Desired[desired]{State: d}, nil
+}
+
+func (adapter) Identify(p *gateway.SubscriptionPlan) lifecycle.Identity {
+	return lifecycle.Identity{ID: p.ID, Name: p.PlanName, GatewayID: p.GatewayID, CreatedAt: p.CreatedAt, UpdatedAt: p.UpdatedAt}
+}
+
+func (adapter) Diff(d desired, observed *gateway.SubscriptionPlan) ([]string, error) {
+	return d.diff(observed).Paths, nil
+}
+
+func (a adapter) SetAtProvider(mg *v1alpha1.SubscriptionPlan, observed *gateway.SubscriptionPlan, p lifecycle.Provenance) {
+	if observed == nil {
+		mg.Status.AtProvider = v1alpha1.SubscriptionPlanObservation{}
+		return
+	}
+	mg.Status.AtProvider = v1alpha1.SubscriptionPlanObservation{
+		ID:                 observed.ID,
+		PlanName:           observed.PlanName,
+		BillingPlan:        observed.BillingPlan,
+		StopOnQuotaReach:   observed.StopOnQuotaReach,
+		ThrottleLimitCount: observed.ThrottleLimitCount,
+		ThrottleLimitUnit:  observed.ThrottleLimitUnit,
+		Status:             observed.Status,
+		GatewayID:          observed.GatewayID,
+		Endpoint:           p.Endpoint,
+		Origin:             p.Origin,
+		CreatedAt:          conditions.Seconds(p.CreatedAt),
+		CreationStamp:      conditions.Microseconds(p.CreatedAt),
+		UpdatedAt:          conditions.Seconds(observed.UpdatedAt),
+	}
+	if observed.ExpiryTime != nil {
+		mg.Status.AtProvider.ExpiryTime = conditions.Seconds(*observed.ExpiryTime)
+	}
+	if a.Policies.ShouldUpdate() {
+		mg.Status.ClearOnRemoval = convert.ClearOnRemoval(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, observed)
+	}
+}
+
+func (adapter) LateInitialize(mg *v1alpha1.SubscriptionPlan, observed *gateway.SubscriptionPlan) []string {
+	return convert.LateInitializePlan(&mg.Spec.ForProvider, observed)
+}
+
+// Inherit keeps a rename from changing how absent fields are read, or which count as removed. A
+// late-initialised field was in no manifest, so the new manifest does not remove it.
+func (adapter) Inherit(mg, predecessor *v1alpha1.SubscriptionPlan, lateInitialized []string) {
+	mg.Status.AtProvider.Origin = predecessor.Status.AtProvider.Origin
+	mg.Status.ClearOnRemoval = slices.DeleteFunc(slices.Clone(predecessor.Status.ClearOnRemoval), func(f string) bool { return slices.Contains(lateInitialized, f) })
+}
+
+func (a adapter) Get(ctx context.Context, read connection.Look, id string) (*gateway.SubscriptionPlan, error) {
+	return a.Gateway.ObserveSubscriptionPlan(ctx, read, id)
+}
+
+func (a adapter) GetByName(ctx context.Context, read connection.Look, name string) (*gateway.SubscriptionPlan, error) {
+	return a.Gateway.ObserveSubscriptionPlanByName(ctx, read, name)
+}
+
+func (a adapter) List(ctx context.Context) ([]gateway.SubscriptionPlan, error) {
+	return a.Gateway.ListSubscriptionPlans(ctx)
+}
+
+func (a adapter) Create(ctx context.Context, d desired) (*gateway.SubscriptionPlan, error) {
+	return a.Gateway.CreateSubscriptionPlan(ctx, convert.Plan(d.spec))
+}
+
+func (a adapter) Update(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d desired, observed *gateway.SubscriptionPlan) (*gateway.SubscriptionPlan, error) {
+	body := d.diff(observed).Update
+	updated, err := a.Gateway.UpdateSubscriptionPlan(ctx, observed.ID, body)
+	if err == nil && (body.ClearLimit && updated.ThrottleLimitCount != nil || body.ClearExpiry && updated.ExpiryTime != nil) {
+		a.ignored.record(mg, a.generation)
+	}
+	return updated, err
+}
+
+// Delete fails while subscriptions use the plan.
+func (a adapter) Delete(ctx context.Context, observed *gateway.SubscriptionPlan) error {
+	err := a.Gateway.DeleteSubscriptionPlan(ctx, observed.ID)
+	if gateway.ReasonOf(err) != gateway.ReasonInUse {
+		return err
+	}
+	// A legacy gateway gives the same response to any failure of its database, so count them.
+	n, listErr := a.countSubscriptions(ctx, observed)
+	if listErr != nil || n == 0 {
+		return cmp.Or(listErr, err)
+	}
+	return errors.Errorf("the plan is in use by %s and is deleted once they are gone or have another plan; to keep it, create a SubscriptionPlan with the planName %q in this namespace",
+		conditions.Count(n, "subscription"), observed.PlanName)
+}
+
+func (a adapter) InUse(ctx context.Context, observed *gateway.SubscriptionPlan) (bool, error) {
+	n, err := a.countSubscriptions(ctx, observed)
+	return n > 0, err
+}
+
+func (a adapter) countSubscriptions(ctx context.Context, plan *gateway.SubscriptionPlan) (int, error) {
+	listed, err := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
+	n := 0
+	for _, s := range listed {
+		if s.SubscriptionPlanID == plan.ID {
+			n++
+		}
+	}
+	return n, err
+}

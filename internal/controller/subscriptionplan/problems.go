@@ -1,0 +1,96 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscriptionplan
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// Assess reports a removed limit that the gateway cannot clear, and notes limits that the spec
+// does not set or the gateway does not enforce.
+func (a adapter) Assess(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d desired, observed *gateway.SubscriptionPlan) (note string, p *lifecycle.Problem) {
+	if fields := convert.RemovedLimits(mg.Status.ClearOnRemoval, d.spec, observed); len(fields) > 0 {
+		p = lifecycle.Problemf(v1alpha1.ReasonLegacyGateway,
+			"spec.forProvider has no %s any more, but this gateway cannot clear a plan's limit or expiry time and still has %s; set a value again, or create another plan",
+			strings.Join(fields, " and "), convert.DescribeLimits(fields, observed))
+	}
+
+	var notes []string
+	if fields := convert.UnspecifiedLimits(d.spec, observed); len(fields) > 0 {
+		notes = append(notes, fmt.Sprintf("the gateway has %s, which the spec does not set", convert.DescribeLimits(fields, observed)))
+	}
+	switch t := observed.ExpiryTime; {
+	case t == nil:
+	case a.Options.Clock.Now().Before(*t):
+		kind.ReconcileAt(ctx, *t)
+	default:
+		notes = append(notes, fmt.Sprintf("the expiryTime %s has passed and is not enforced: the gateway only stores it; set status to INACTIVE to keep new subscriptions out, and suspend or revoke the existing ones", t.UTC().Format(time.RFC3339)))
+	}
+	if note := d.diff(observed).Note; note != "" {
+		notes = append(notes, note)
+	}
+	return strings.Join(notes, "; "), p
+}
+
+// Diagnose explains two errors that a gateway reports like any failure of its database.
+func (a adapter) Diagnose(ctx context.Context, mg *v1alpha1.SubscriptionPlan, observed *gateway.SubscriptionPlan, err error) *lifecycle.Problem {
+	spec := mg.Spec.ForProvider
+	if gateway.IsConflict(err) && observed != nil && observed.PlanName != spec.PlanName {
+		if taken, err := a.anyPlan(ctx, func(p gateway.SubscriptionPlan) bool { return p.PlanName == spec.PlanName && p.ID != observed.ID }); err == nil && taken {
+			return a.NameTaken(mg)
+		}
+	}
+	if f := gateway.AsError(err); overflows(spec.ThrottleLimitCount) && f != nil && f.Envelope && f.HTTPStatus == http.StatusInternalServerError {
+		// The list shows that the database is up. Any plan with such a limit, even the result of
+		// this write, would show that its column is wide enough.
+		if fits, err := a.anyPlan(ctx, func(p gateway.SubscriptionPlan) bool { return overflows(p.ThrottleLimitCount) }); err == nil && !fits {
+			return lifecycle.Problemf(v1alpha1.ReasonRefused,
+				"spec.forProvider.throttleLimitCount is %d, and the gateway fails to store it; on Postgres and SQL Server it can be at most %d, so lower it or choose a shorter throttleLimitUnit",
+				*spec.ThrottleLimitCount, math.MaxInt32)
+		}
+	}
+	return nil
+}
+
+func overflows(limit *int64) bool { return limit != nil && *limit > math.MaxInt32 }
+
+// NameTaken is the problem of a rename to the name of another plan.
+func (adapter) NameTaken(mg *v1alpha1.SubscriptionPlan) *lifecycle.Problem {
+	return lifecycle.Problemf(v1alpha1.ReasonConflict, "the gateway has another plan with the name %q; choose another spec.forProvider.planName", mg.Spec.ForProvider.PlanName)
+}
+
+func (a adapter) NameIsFree(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (bool, error) {
+	taken, err := a.anyPlan(ctx, func(p gateway.SubscriptionPlan) bool { return p.PlanName == mg.Spec.ForProvider.PlanName })
+	return err == nil && !taken, err
+}
+
+func (a adapter) anyPlan(ctx context.Context, matches func(gateway.SubscriptionPlan) bool) (bool, error) {
+	listed, err := a.List(ctx)
+	return slices.ContainsFunc(listed, matches), err
+}
