@@ -150,8 +150,8 @@ func TestAdopt(t *testing.T) {
 					if got := baselineOf(t, cr).ID; got != id {
 						t.Errorf("%s: it holds %q, want %q", tc.reason, got, id)
 					}
-					if cr.Status.AtProvider.Origin != v1alpha1.OriginAdopted || w.events.count("Adopted") != 1 {
-						t.Errorf("%s: origin is %s, with %d events", tc.reason, cr.Status.AtProvider.Origin, w.events.count("Adopted"))
+					if cr.Status.AtProvider.Origin != v1alpha1.OriginAdopted || w.h.Events.Count("Adopted") != 1 {
+						t.Errorf("%s: origin is %s, with %d events", tc.reason, cr.Status.AtProvider.Origin, w.h.Events.Count("Adopted"))
 					}
 					w.counted("apiplatform_adoptions_total", 1, "Subscription")
 					tokenInForceIs(t, cr, tc.token)
@@ -231,7 +231,7 @@ func TestConflictTellsNothing(t *testing.T) {
 	} {
 		t.Run(string(policy), func(t *testing.T) {
 			said := map[string]string{}
-			for name, take := range taken {
+			for name, take := range sorted(taken) {
 				w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
 				take(w)
 				w.add(subscription("s", application("app"), externalRef("mine"), adopt(policy)))
@@ -372,7 +372,7 @@ func TestMadeForAnother(t *testing.T) {
 						if ref != "" {
 							externalRef(ref)(cr)
 						}
-						cr.CreationTimestamp.Time = w.clock.Now()
+						cr.CreationTimestamp.Time = w.h.Now()
 						return cr
 					}
 					w.wait(time.Second)

@@ -108,9 +108,9 @@ func TestRespelledAndKilled(t *testing.T) {
 				w.add(subscription("thief", application("app"), tokenIn("other"), theft(record.Baseline{ID: id, Endpoint: anotherName(w.Endpoint()), GatewayID: w.GatewayID(), APIInternalID: w.only().APIID}), paused))
 				w.respelled("localhost")
 				writes := 0
-				w.refuseWrites(func() bool { writes++; return writes > 1 })
+				w.h.RefuseWrites(func() bool { writes++; return writes > 1 })
 				_, _ = w.pass("s")
-				w.allowWrites()
+				w.h.RefuseWrites(nil)
 				if b, at := baselineOf(t, w.stored("s")), w.stored("s").Status.AtProvider; b.Endpoint == at.Endpoint {
 					t.Fatalf("%v %v", b, at)
 				}
@@ -161,14 +161,14 @@ func TestNothingUnsentIsVouchedFor(t *testing.T) {
 			id := w.settle("s").Status.AtProvider.ID
 			w.deleteByHand(id)
 			posts := w.count(http.MethodPost)
-			for name, asks := range map[string]change{"by-id": externalRef(id), "by-uid": externalRef("uid-s"), "unstored": application("apart")} {
+			for name, asks := range sorted(map[string]change{"by-id": externalRef(id), "by-uid": externalRef("uid-s"), "unstored": application("apart")}) {
 				w.add(subscription(name, application("app"), tokenIn("other"), asks, w.aged(time.Hour)))
-				w.refuseWrites(func() bool { return name == "unstored" })
+				w.h.RefuseWrites(func() bool { return name == "unstored" })
 				for range 3 {
 					_, _ = w.pass(name)
 					w.wait(time.Minute)
 				}
-				w.allowWrites()
+				w.h.RefuseWrites(nil)
 				if cr := w.stored(name); w.count(http.MethodPost) == posts && cr.Status.CreateAttempt != nil {
 					t.Errorf("%s is vouched for: %+v", name, cr.Status.CreateAttempt)
 				}
@@ -187,7 +187,7 @@ func TestNothingIsSentUnvouched(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
 			w.declareReal(g)
 			writes := 0
-			w.refuseWrites(func() bool { writes++; return writes == 3 })
+			w.h.RefuseWrites(func() bool { writes++; return writes == 2 })
 			_, _ = w.pass("s")
 			cr := w.stored("s")
 			if a := attemptOf(t, cr); w.count(http.MethodPost) != 0 || cr.Status.CreateAttempt != nil || a == nil || a.Outcome == record.Open {
@@ -285,7 +285,7 @@ func TestOlderLooksFirst(t *testing.T) {
 				}
 				// So that the ID is not reserved for the older one, and the start is long ago.
 				w.restart()
-				w.controller.start.Do(func() { w.controller.started = w.clock.Now().Add(-time.Hour) })
+				w.controller.start.Do(func() { w.controller.started = w.h.Now().Add(-time.Hour) })
 				w.wait(tc.later)
 				w.lost("s", emulator.Cut().After())
 				if tc.down > 0 {
@@ -356,7 +356,7 @@ func TestVouchedElsewhereLongAgo(t *testing.T) {
 				id := w.settle("s").Status.AtProvider.ID
 				w.wait(5 * time.Minute)
 				// Younger; its gateway is declared to choose IDs.
-				elsewhere := newSite(t, emulator.Legacy, "mine", w.clock.Now)
+				elsewhere := w.newSite(emulator.Legacy, "mine")
 				w.addConfig("elsewhere", elsewhere.URL(), configv1alpha1.GatewayGenerationLegacy)
 				w.add(subscription("thief", application("app"), tokenIn("other"), through("elsewhere")))
 				elsewhere.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().Before()))
@@ -521,7 +521,7 @@ func TestClaimedUntilCached(t *testing.T) {
 			w.add(subscription("a", application("app"), externalRef("acme")))
 			w.add(subscription("b", application("app"), tokenIn("other"), externalRef("acme"), w.aged(-time.Hour)))
 			lags := false
-			w.intercept(interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, opts ...client.ListOption) error {
+			w.h.Intercept(interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, opts ...client.ListOption) error {
 				if err := c.List(ctx, l, opts...); err != nil {
 					return err
 				}
@@ -535,22 +535,7 @@ func TestClaimedUntilCached(t *testing.T) {
 			if _, err := w.pass("a"); err != nil {
 				t.Fatal(err)
 			}
-			confirm := func(name string) {
-				cr := w.stored(name)
-				env, err := w.connector().Environment(t.Context(), cr)
-				if err != nil {
-					t.Fatal(err)
-				}
-				env.Confirming = true
-				e, err := w.controller.connect(t.Context(), cr, env)
-				if err != nil {
-					t.Fatal(err)
-				}
-				_, _ = e.Observe(t.Context(), cr)
-			}
-			confirm("a")
 			_, _ = w.pass("b")
-			confirm("b")
 			lags = false
 			for range 3 {
 				_, _ = w.pass("b")
@@ -574,9 +559,9 @@ func TestClaimsEnd(t *testing.T) {
 	w.wait(time.Minute)
 	w.byHand(byHandLike(secretToken, "app", "acme"))
 	w.add(subscription("thief", application("app"), tokenIn("other"), externalName("acme")))
-	w.refuseWrites(func() bool { return true })
+	w.h.RefuseWrites(func() bool { return true })
 	_, _ = w.pass("thief")
-	w.allowWrites()
+	w.h.RefuseWrites(nil)
 	w.edit("thief", paused)
 	w.deleteByHand("acme")
 	w.addAPI("films")
@@ -602,9 +587,9 @@ func TestNoTurnWithoutCreate(t *testing.T) {
 	w.add(subscription("s", application("app")))
 	for range 20 {
 		for _, n := range names {
-			w.refuseWrites(func() bool { return true })
+			w.h.RefuseWrites(func() bool { return true })
 			_, _ = w.pass(n)
-			w.allowWrites()
+			w.h.RefuseWrites(nil)
 		}
 		cr, err := w.pass("s")
 		if err == nil && baselineOf(t, cr) != nil {
@@ -646,7 +631,7 @@ func TestRecreatedAndLost(t *testing.T) {
 			id := w.idOf("app")
 			w.wait(2 * time.Minute)
 			// It says that it was sent only now, so that nothing was sent later.
-			w.edit("thief", resumed, func(cr *v1alpha1.Subscription) { meta.SetExternalCreatePending(cr, w.clock.Now()) })
+			w.edit("thief", resumed, func(cr *v1alpha1.Subscription) { meta.SetExternalCreatePending(cr, w.h.Now()) })
 			for range 3 {
 				_, _ = w.pass("thief")
 			}
@@ -746,9 +731,9 @@ func TestNoTurnForEver(t *testing.T) {
 				w.wait(61 * time.Second)
 			}
 			for range 60 {
-				w.refuseWrites(func() bool { return true })
+				w.h.RefuseWrites(func() bool { return true })
 				_, _ = w.pass("thief")
-				w.allowWrites()
+				w.h.RefuseWrites(nil)
 				if what == "LostDeleted" && w.stored("s") != nil && w.stored("s").DeletionTimestamp == nil {
 					w.remove("s")
 				}
@@ -785,7 +770,7 @@ func TestClockBehind(t *testing.T) {
 				w.remove("s")
 				w.gone("s")
 				if n := len(w.Subscriptions()); n != 0 {
-					t.Errorf("%d left behind, events %d", n, w.events.count("LeftBehind"))
+					t.Errorf("%d left behind, events %d", n, w.h.Events.Count("LeftBehind"))
 				}
 				return
 			}

@@ -150,12 +150,12 @@ type declared struct {
 func newChaos(t *rapid.T, g emulator.Generation) *chaos {
 	c := &chaos{world: newWorld(t, g), wanted: map[string]*declared{}}
 	// Most of what passes see was read for all.
-	c.drift = 30 * time.Second
+	c.h.DriftInterval = 30 * time.Second
 	c.restart()
 	c.use(c.site, g, xpv2.ProviderConfigReference{Kind: configv1alpha1.ClusterProviderConfigKind, Name: "default"})
 
 	g = draw(t, "other generation", emulator.InPlace, emulator.Legacy)
-	other := newSite(t, g, draw(t, "other gateway ID", c.GatewayID(), "another-gateway"), c.clock.Now)
+	other := c.newSite(g, draw(t, "other gateway ID", c.GatewayID(), "another-gateway"))
 	for _, tenant := range tenants {
 		c.add(&configv1alpha1.ProviderConfig{
 			ObjectMeta: metav1.ObjectMeta{Namespace: tenant, Name: "other", Generation: 1},
@@ -541,7 +541,7 @@ func (c *chaos) fault(t *rapid.T) {
 // unwritable has the API server refuse some of the next writes.
 func (c *chaos) unwritable(t *rapid.T) {
 	skip, n := rapid.IntRange(0, 3).Draw(t, "after writes"), rapid.IntRange(1, 3).Draw(t, "writes")
-	c.refuseWrites(func() bool {
+	c.h.RefuseWrites(func() bool {
 		switch {
 		case skip > 0:
 			skip--
@@ -687,7 +687,7 @@ func (c *chaos) calm() {
 	for _, p := range c.places {
 		p.ClearFaults()
 	}
-	c.allowWrites()
+	c.h.RefuseWrites(nil)
 	if c.astray {
 		c.lead(false)
 	}
@@ -699,7 +699,7 @@ func (c *chaos) calm() {
 	}
 	c.settleAll()
 	edited := false
-	for name, d := range c.wanted {
+	for name, d := range sorted(c.wanted) {
 		cr := c.stored(name)
 		if b := baselineOf(c.t, cr); d.late && b != nil && cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonImmutableField {
 			// The edit came too late; the user sets it back, as the message says.
@@ -735,7 +735,7 @@ type spot struct {
 // check that all is as it should be.
 func (c *chaos) check() {
 	t := c.t
-	named := c.events.messages("LeftBehind")
+	named := c.h.Events.Messages("LeftBehind")
 	lost, held := map[spot]string{}, map[spot]string{}
 	for _, name := range everybody {
 		cr, d := c.stored(name), c.wanted[name]
@@ -830,7 +830,7 @@ func (p *place) checkStrangers() {
 // server.
 func (c *chaos) checkIdle() {
 	before := c.writes
-	for name := range c.wanted {
+	for name := range sorted(c.wanted) {
 		was := c.stored(name)
 		if was.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
 			continue

@@ -58,7 +58,7 @@ func TestCreate(t *testing.T) {
 				t.Fatal(err)
 			}
 			after := w.stored("s")
-			w.intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, k client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+			w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, k client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 				if _, ok := o.(*corev1.Secret); ok {
 					t.Errorf("Secret %s is read although it is the same version", k)
 				}
@@ -282,12 +282,12 @@ func TestKilledAfterPost(t *testing.T) {
 				if declared {
 					w.declareReal(g)
 				}
-				w.refuseWrites(func() bool { return len(w.Subscriptions()) > 0 })
+				w.h.RefuseWrites(func() bool { return len(w.Subscriptions()) > 0 })
 				_, _ = w.pass("s")
 				if n := len(w.Subscriptions()); n != 1 {
 					t.Fatalf("%d subscriptions, want 1", n)
 				}
-				w.allowWrites()
+				w.h.RefuseWrites(nil)
 				w.restart()
 				inForce(t, w.settle("s"))
 				if w.only(); w.count(http.MethodPost) != 1 {
@@ -311,7 +311,7 @@ func TestCacheLag(t *testing.T) {
 			if _, err := w.pass("s"); err != nil {
 				t.Fatal(err)
 			}
-			unshow := w.show(before)
+			unshow := w.h.ServeStale(before)
 			_, _ = w.pass("s")
 			unshow()
 			inForce(t, w.settle("s"))
@@ -369,7 +369,7 @@ func (w *world) until(condition func() bool) {
 		select {
 		case <-changed:
 		case <-deadline:
-			w.t.Error("waited in vain")
+			w.t.Errorf("waited in vain")
 			return
 		}
 	}

@@ -169,7 +169,7 @@ func TestDeleteHoldsNothing(t *testing.T) {
 			if n := w.Count(emulator.Match{Method: http.MethodDelete, ID: stranger}) + w.Count(emulator.Match{Method: http.MethodPut, ID: stranger}); n != 0 {
 				t.Errorf("%s: %d writes to a stranger's subscription", tc.reason, n)
 			}
-			if n := w.events.count("NotHeld"); n > 1 || n == 1 != tc.tells {
+			if n := w.h.Events.Count("NotHeld"); n > 1 || n == 1 != tc.tells {
 				t.Errorf("%s: it is told %d times", tc.reason, n)
 			}
 		})
@@ -227,7 +227,7 @@ func TestDeleteWhileAttemptIsOpen(t *testing.T) {
 		if n := len(w.Subscriptions()); n != 2 {
 			t.Errorf("%d subscriptions, want 2: none of them may be guessed at", n)
 		}
-		told := w.events.messages("LeftBehind")
+		told := w.h.Events.Messages("LeftBehind")
 		for _, s := range w.Subscriptions() {
 			if len(told) != 1 || !strings.Contains(told[0], s.ID) {
 				t.Errorf("want one event that names %q, got %q", s.ID, told)
@@ -289,15 +289,8 @@ func TestDeletedUnderAnotherName(t *testing.T) {
 // same name.
 func (w *world) move(g emulator.Generation, id string) *emulator.Server {
 	w.t.Helper()
-	other, err := emulator.Start(w.t.Context(), emulator.Options{Generation: g, GatewayID: id})
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	w.t.Cleanup(other.Close)
-	if _, ok := other.AddAPI("books"); !ok {
-		w.t.Fatal("cannot add an API")
-	}
-	w.config(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Endpoint = other.URL() })
+	other := w.newSite(g, id).Server
+	w.h.Use(other)
 	return other
 }
 
@@ -399,7 +392,7 @@ func TestOpenAttemptAtAnotherGateway(t *testing.T) {
 			if n := len(other.Subscriptions()); n != 1 {
 				t.Error("a subscription at another gateway was deleted")
 			}
-			if told := w.events.messages("LeftBehind"); len(told) == 0 || !strings.Contains(told[0], `"same"`) || !strings.Contains(told[0], w.Endpoint()) {
+			if told := w.h.Events.Messages("LeftBehind"); len(told) == 0 || !strings.Contains(told[0], `"same"`) || !strings.Contains(told[0], w.Endpoint()) {
 				t.Errorf("no event says what could not be checked, and where: %q", told)
 			}
 		})

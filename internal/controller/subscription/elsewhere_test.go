@@ -79,7 +79,7 @@ func resumed(cr *v1alpha1.Subscription) {
 
 // created an hour ago, or in an hour if that is negative.
 func (w *world) aged(by time.Duration) change {
-	return func(cr *v1alpha1.Subscription) { cr.CreationTimestamp.Time = w.clock.Now().Add(-by) }
+	return func(cr *v1alpha1.Subscription) { cr.CreationTimestamp.Time = w.h.Now().Add(-by) }
 }
 
 // lost has the answer to a Subscription's create get lost. It may have created something.
@@ -154,7 +154,7 @@ func (w *world) names(id string) change {
 func (w *world) addVouched(name string, changes ...change) {
 	w.t.Helper()
 	w.add(subscription(name, append([]change{tokenIn("other"), w.aged(time.Hour)}, changes...)...))
-	if cr, err := w.pass(name); err != nil || cr.Status.CreateAttempt == nil {
+	if cr, err := w.passUnread(name); err != nil || cr.Status.CreateAttempt == nil {
 		w.t.Fatalf("status vouches for nothing: %v", err)
 	}
 	w.edit(name, paused)
@@ -340,14 +340,14 @@ func TestCreatedStatusLost(t *testing.T) {
 				w.addConfig("other", anotherName(w.URL()), "")
 				// The first write after the answer is the record.
 				after := 0
-				w.refuseWrites(func() bool {
+				w.h.RefuseWrites(func() bool {
 					if w.count(http.MethodPost) > 0 {
 						after++
 					}
 					return after > 1
 				})
 				_, _ = w.pass("s")
-				w.allowWrites()
+				w.h.RefuseWrites(nil)
 				b := *baselineOf(t, w.stored("s"))
 				if at := w.stored("s").Status.AtProvider; b.ID != w.only().ID || at.ID != "" {
 					t.Fatalf("it is recorded to hold %q, and status says %q", b.ID, at.ID)
@@ -382,7 +382,7 @@ func TestJustCreatedBesideAnotherName(t *testing.T) {
 				w := newWorld(t, g, tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("s", application("app"), externalRef("acme")))
 				w.declareReal(g)
 				w.addConfig("other", anotherName(w.URL()), "")
-				if _, err := w.pass("s"); err != nil {
+				if _, err := w.passUnread("s"); err != nil {
 					t.Fatal(err)
 				}
 				got := w.only()
@@ -539,8 +539,8 @@ func TestRespelledWhileOpen(t *testing.T) {
 					return
 				}
 				w.gone("s")
-				if n := len(w.Subscriptions()); n != 0 && (g == emulator.InPlace || w.events.count("LeftBehind") == 0) {
-					t.Errorf("%d are left behind, and %d events say so", n, w.events.count("LeftBehind"))
+				if n := len(w.Subscriptions()); n != 0 && (g == emulator.InPlace || w.h.Events.Count("LeftBehind") == 0) {
+					t.Errorf("%d are left behind, and %d events say so", n, w.h.Events.Count("LeftBehind"))
 				}
 			})
 		}
@@ -613,7 +613,7 @@ func TestClaimedElsewhere(t *testing.T) {
 			if tc.before != nil {
 				tc.before(w)
 			}
-			elsewhere := newSite(t, emulator.InPlace, w.GatewayID(), w.clock.Now)
+			elsewhere := w.newSite(emulator.InPlace, w.GatewayID())
 			w.addConfig("elsewhere", elsewhere.URL(), configv1alpha1.GatewayGenerationInPlace)
 			// It says how it calls itself with what it shows.
 			elsewhere.byHand(byHandLike("x", "x", "x"))
@@ -955,19 +955,19 @@ func TestMovedWhileOpen(t *testing.T) {
 			w.declareReal(g)
 			w.add(subscription("s", application("app")))
 			w.lost("s", emulator.Cut().After())
-			elsewhere := newSite(t, g, "another", w.clock.Now)
+			elsewhere := w.newSite(g, "another")
 			w.addConfig("elsewhere", elsewhere.URL(), configv1alpha1.GatewayGeneration(g))
 			w.edit("s", through("elsewhere"))
 			for range 4 {
 				_, _ = w.pass("s")
 				w.wait(time.Minute)
 			}
-			if said := w.events.messages("LeftBehind"); len(said) != 1 || !strings.Contains(said[0], w.Endpoint()) || !strings.Contains(said[0], "uid-s") {
+			if said := w.h.Events.Messages("LeftBehind"); len(said) != 1 || !strings.Contains(said[0], w.Endpoint()) || !strings.Contains(said[0], "uid-s") {
 				t.Errorf("want to be told once where which ID was asked for, got %q", said)
 			}
 			w.remove("s")
 			w.gone("s")
-			if n, m := len(w.Subscriptions()), len(elsewhere.Subscriptions()); n+m != 0 && w.events.count("LeftBehind") == 0 {
+			if n, m := len(w.Subscriptions()), len(elsewhere.Subscriptions()); n+m != 0 && w.h.Events.Count("LeftBehind") == 0 {
 				t.Errorf("%d and %d are left behind, and nothing says so", n, m)
 			}
 		})
@@ -1047,7 +1047,7 @@ func TestEmptyGatewayInItsPlace(t *testing.T) {
 					refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
 				}
 				left := w.Subscriptions()
-				if told, posts := w.events.count("LeftBehind"), w.count(http.MethodPost); len(left) != tc.left || told != tc.left || posts != 2 {
+				if told, posts := w.h.Events.Count("LeftBehind"), w.count(http.MethodPost); len(left) != tc.left || told != tc.left || posts != 2 {
 					t.Errorf("%s\n%d are left and %d told of, after %d POSTs", tc.reason, len(left), told, posts)
 				}
 
@@ -1092,7 +1092,7 @@ func TestFirstGatewayIsBack(t *testing.T) {
 	for name, after := range map[string]time.Duration{"BeforeTheNextList": time.Second, "AfterIt": time.Minute} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s"))
-			w.drift = 30 * time.Second
+			w.h.DriftInterval = 30 * time.Second
 			w.restart()
 			w.addPlan("Gold")
 			w.settle("s")
@@ -1107,7 +1107,7 @@ func TestFirstGatewayIsBack(t *testing.T) {
 			w.AddSubscription(held, secretToken)
 			w.ResetJournal()
 			w.wait(after)
-			w.guarded("s", after > w.drift)
+			w.guarded("s", after > w.h.DriftInterval)
 			if _, err := w.pass("s"); err != nil || w.count(http.MethodPost) != 0 {
 				t.Errorf("%d POSTs: %v", w.count(http.MethodPost), err)
 			}
@@ -1151,7 +1151,7 @@ func TestAnswerOfAnotherGatewayIsLost(t *testing.T) {
 				cr, err := w.pass("s")
 				refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
 			}
-			if left, told := len(w.Subscriptions()), w.events.count("LeftBehind"); left != 1 || told != 1 || w.held() != held {
+			if left, told := len(w.Subscriptions()), w.h.Events.Count("LeftBehind"); left != 1 || told != 1 || w.held() != held {
 				t.Errorf("%d are left and %d told of; it holds %s, want %s", left, told, w.held(), held)
 			}
 		})

@@ -118,7 +118,7 @@ func TestForgedAttemptBlocksNoCreate(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken))
 			w.declareReal(g)
 			blocker := subscription("blocker", application("app"), tokenIn("nowhere"), openAttempt(w, "zzz"))
-			blocker.CreationTimestamp.Time = w.clock.Now().Add(-time.Hour)
+			blocker.CreationTimestamp.Time = w.h.Now().Add(-time.Hour)
 			w.add(blocker, subscription("s", application("app")))
 			w.restart()
 			_, _ = w.pass("blocker")
@@ -171,16 +171,16 @@ func TestOpenAttemptEnds(t *testing.T) {
 				c.Spec.Timeout = &metav1.Duration{Duration: time.Minute}
 			})
 			w.lost("a", emulator.Cut().Before())
-			over := w.clock.Now().Add(90 * time.Second)
+			over := w.h.Now().Add(90 * time.Second)
 			if tc.restarted {
 				w.restart()
 			}
 			// Status tells the time in whole seconds.
-			w.clock.SetTime(over.Add(-2 * time.Second))
+			w.h.SetTime(over.Add(-2 * time.Second))
 			if _, err := w.pass("b"); err == nil || w.count(http.MethodPost) != 1 {
 				t.Fatalf("it does not wait, although the other create may still take effect: %v", err)
 			}
-			w.clock.SetTime(over.Add(time.Second))
+			w.h.SetTime(over.Add(time.Second))
 			inForce(t, w.settle("b"))
 		})
 	}
@@ -241,7 +241,7 @@ func TestRestoredBesideAnotherName(t *testing.T) {
 				inForce(t, w.settle("now"))
 
 				restored := backup.DeepCopy()
-				restored.ResourceVersion, restored.UID, restored.CreationTimestamp.Time = "", "restored", w.clock.Now().Add(time.Hour)
+				restored.ResourceVersion, restored.UID, restored.CreationTimestamp.Time = "", "restored", w.h.Now().Add(time.Hour)
 				w.add(restored)
 				w.report("s", backup.Status)
 				if restarted {
@@ -275,7 +275,7 @@ func TestRecordTellsNothing(t *testing.T) {
 				held := w.settle("s").Status.AtProvider.ID
 				strange := w.byHand(byHandLike("stranger", "stranger", "theirs"))
 				said := map[string]string{}
-				for name, id := range map[string]string{"held": held, "strange": strange, "missing": "00000000-0000-4000-8000-000000000000"} {
+				for name, id := range sorted(map[string]string{"held": held, "strange": strange, "missing": "00000000-0000-4000-8000-000000000000"}) {
 					b := record.Baseline{ID: id, Endpoint: w.Endpoint()}
 					if endpoint != "" {
 						b.Endpoint = endpoint
@@ -329,7 +329,7 @@ func TestOlderFindsWhatBothAskedFor(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
 	w.declareReal(emulator.InPlace)
 	older := subscription("older", application("app"), externalRef("acme"))
-	older.CreationTimestamp.Time = w.clock.Now().Add(-time.Hour)
+	older.CreationTimestamp.Time = w.h.Now().Add(-time.Hour)
 	w.add(older, subscription("younger", application("app"), tokenIn("other"), externalRef("acme")))
 	for _, lost := range []struct {
 		name  string
@@ -370,7 +370,7 @@ func TestRecordTakenAwayAtOnce(t *testing.T) {
 					policy = v1alpha1.SubscriptionAdoptIfUnique
 				}
 				w.add(subscription("s", application("app"), adopt(policy)))
-				if _, err := w.pass("s"); err != nil {
+				if _, err := w.passUnread("s"); err != nil {
 					t.Fatal(err)
 				}
 				w.edit("s", func(cr *v1alpha1.Subscription) { cr.Annotations = nil })

@@ -30,7 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/test/passtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 // observeOnly never writes to the gateway.
@@ -133,7 +133,7 @@ func TestRefusedImportThatMayCreate(t *testing.T) {
 		},
 	}
 	said := map[string]string{}
-	for name, take := range taken {
+	for name, take := range sorted(taken) {
 		w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
 		take(w)
 		writes := w.Writes()
@@ -304,7 +304,7 @@ func TestImportWithoutLateInitialize(t *testing.T) {
 	if got := w.only(); got.SubscriptionPlanID != "" || got.Status != "REVOKED" {
 		t.Errorf("want no plan and the status as it was: %+v", got)
 	}
-	if w.events.count("PlanCleared") != 1 {
+	if w.h.Events.Count("PlanCleared") != 1 {
 		t.Error("no event says that the plan was taken away")
 	}
 
@@ -461,13 +461,13 @@ func TestDriftIsReported(t *testing.T) {
 // contract: A10, S18
 func TestObservingCostsNothing(t *testing.T) {
 	w := newWorld(t, emulator.InPlace)
-	w.drift = 30 * time.Second
+	w.h.DriftInterval = 30 * time.Second
 	w.restart()
 	w.byHand(byHandLike(otherToken, "app", "theirs"))
 	w.add(subscription("s", externalName("theirs"), application("app"), observeOnly))
 	look := func(want xpv2.ConditionReason) {
 		t.Helper()
-		w.wait(w.drift + time.Second)
+		w.wait(w.h.DriftInterval + time.Second)
 		cr, _ := w.pass("s")
 		if is := cr.GetCondition(v1alpha1.TypeApplied).Reason; is != want {
 			t.Errorf("Applied is %s, want %s", is, want)
@@ -495,7 +495,7 @@ func TestObservingCostsNothing(t *testing.T) {
 //
 // contract: S34
 func TestPolicies(t *testing.T) {
-	for name, tc := range passtest.PolicySets() {
+	for name, tc := range scenario.PolicySets() {
 		t.Run(name, func(t *testing.T) {
 			// Nothing is there.
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", policies(tc.Policies...)))
@@ -504,7 +504,7 @@ func TestPolicies(t *testing.T) {
 				if !tc.Create && cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
 					t.Error("Ready although there is nothing")
 				}
-				if !tc.Create && name != passtest.Paused && cr.GetCondition(v1alpha1.TypeApplied).Message == "" {
+				if !tc.Create && name != scenario.Paused && cr.GetCondition(v1alpha1.TypeApplied).Message == "" {
 					t.Error("it does not say that there is nothing")
 				}
 			}
@@ -524,7 +524,7 @@ func TestPolicies(t *testing.T) {
 			}
 
 			// It vanishes.
-			if name == passtest.Paused {
+			if name == scenario.Paused {
 				return
 			}
 			w.deleteByHand("theirs")
@@ -570,7 +570,7 @@ func TestRecreate(t *testing.T) {
 				if id := baselineOf(t, cr).ID; (id == first) != (g == emulator.InPlace) || !w.HoldsToken(id, secretToken) {
 					t.Errorf("it came back as %q with another ID or token", id)
 				}
-				if n := w.events.count("Recreated"); n == 0 {
+				if n := w.h.Events.Count("Recreated"); n == 0 {
 					t.Error("no event")
 				}
 				if n < 2 {

@@ -152,7 +152,7 @@ func TestPublishedAfterRefusal(t *testing.T) {
 	refused(t, cr, err, v1alpha1.ReasonImmutableField)
 	w.edit("s", application("app"))
 	failures := 1
-	w.intercept(interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+	w.h.Intercept(interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
 		if _, ok := o.(*corev1.Secret); ok && failures > 0 {
 			failures--
 			return kerrors.NewServiceUnavailable("busy")
@@ -172,16 +172,6 @@ func TestPublishedAfterRefusal(t *testing.T) {
 	}
 }
 
-// intercept what the provider asks the API server.
-func (w *world) intercept(f interceptor.Funcs) {
-	w.t.Helper()
-	c, ok := w.kube.(client.WithWatch)
-	if !ok {
-		w.t.Fatalf("%T cannot be intercepted", w.kube)
-	}
-	w.kube = interceptor.NewClient(c, f)
-}
-
 // A generated token that cannot be read keeps no revocation back, and is not taken
 // for lost.
 //
@@ -193,7 +183,7 @@ func TestUnreadableGeneratedTokenRevoke(t *testing.T) {
 	w.editSecret("conn", func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
 	unreadable := true
-	w.intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, k client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+	w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, k client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 		if _, ok := o.(*corev1.Secret); ok && unreadable {
 			return kerrors.NewForbidden(corev1.Resource("secrets"), k.Name, nil)
 		}
@@ -206,7 +196,7 @@ func TestUnreadableGeneratedTokenRevoke(t *testing.T) {
 	}
 	unreadable = false
 	inForce(t, w.settle("s"))
-	if got := w.secret("conn").Data[keyToken]; !slices.Equal(got, token) || w.events.count("TokenRotated") > 0 {
+	if got := w.secret("conn").Data[keyToken]; !slices.Equal(got, token) || w.h.Events.Count("TokenRotated") > 0 {
 		t.Error("the token was replaced")
 	}
 }
@@ -385,8 +375,8 @@ func TestImportWithoutCreateWhileOpen(t *testing.T) {
 			w.remove("s")
 			w.gone("s")
 			for _, s := range w.Subscriptions() {
-				if s.ID != theirs && w.events.count("LeftBehind") != 1 {
-					t.Errorf("%s is left behind, which is said %d times", s.ID, w.events.count("LeftBehind"))
+				if s.ID != theirs && w.h.Events.Count("LeftBehind") != 1 {
+					t.Errorf("%s is left behind, which is said %d times", s.ID, w.h.Events.Count("LeftBehind"))
 				}
 			}
 		})
@@ -445,7 +435,7 @@ func TestStaleAttemptRestored(t *testing.T) {
 			w.wait(24 * time.Hour)
 			w.restart()
 			backup.ResourceVersion, backup.UID, backup.Finalizers = "", "uid-restored", nil
-			backup.CreationTimestamp.Time = w.clock.Now()
+			backup.CreationTimestamp.Time = w.h.Now()
 			st := backup.Status
 			backup.Status = v1alpha1.SubscriptionStatus{}
 			w.add(backup)
@@ -523,9 +513,9 @@ func TestRecreatedAndNotRecorded(t *testing.T) {
 			w.deleteByHand(w.settle("s").Status.AtProvider.ID)
 			w.wait(time.Minute)
 			n := 0
-			w.refuseWrites(func() bool { n++; return n == refused+1 })
+			w.h.RefuseWrites(func() bool { n++; return n == refused+1 })
 			_, _ = w.pass("s")
-			w.allowWrites()
+			w.h.RefuseWrites(nil)
 			w.wait(time.Minute)
 			inForce(t, w.settle("s"))
 			w.only()
@@ -544,9 +534,9 @@ func TestCreatedAndNotRecorded(t *testing.T) {
 				w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
 				w.declareReal(g)
 				n := 0
-				w.refuseWrites(func() bool { n++; return n == refused+1 })
+				w.h.RefuseWrites(func() bool { n++; return n == refused+1 })
 				_, _ = w.pass("s")
-				w.allowWrites()
+				w.h.RefuseWrites(nil)
 				w.wait(time.Minute)
 				cr := w.settle("s")
 				inForce(t, cr)
@@ -575,7 +565,7 @@ func TestLostIsImportedWithoutCreate(t *testing.T) {
 			if cr := w.stored("s"); baselineOf(t, cr) == nil || baselineOf(t, cr).ID != made {
 				t.Errorf("it is not held: %v", cr.GetCondition(v1alpha1.TypeApplied))
 			}
-			if n := w.events.count("LeftBehind"); n != 0 {
+			if n := w.h.Events.Count("LeftBehind"); n != 0 {
 				t.Errorf("it is told of as left behind %d times", n)
 			}
 		})
@@ -636,12 +626,12 @@ func TestKilledBeforeSending(t *testing.T) {
 				w.declareReal(tc.generation)
 			}
 			writes := 0
-			w.refuseWrites(func() bool { writes++; return writes > 2 })
+			w.h.RefuseWrites(func() bool { writes++; return writes > 1 })
 			_, _ = w.pass("s")
 			if n := w.count(http.MethodPost); n > 0 || attemptOf(t, w.stored("s")) == nil {
 				t.Fatalf("it was not killed right before it sent a create: %d creates, %+v", n, w.stored("s"))
 			}
-			w.allowWrites()
+			w.h.RefuseWrites(nil)
 			w.restart()
 			for _, d := range []time.Duration{0, 0, 56 * time.Second} {
 				w.wait(d)

@@ -39,7 +39,7 @@ func TestMissingAPIIsAskedForOnce(t *testing.T) {
 	}} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("a", c), subscription("b", c, application("other"), tokenIn("other")))
-			w.poll = 30 * time.Second
+			w.h.PollInterval = 30 * time.Second
 			asked := emulator.Match{Kind: emulator.Subscriptions, Where: func(r emulator.Request) bool { return r.ID == "" }}
 			first, err := w.pass("a")
 			refused(t, first, err, v1alpha1.ReasonAPIMissing)
@@ -61,7 +61,7 @@ func TestMissingAPIIsAskedForOnce(t *testing.T) {
 			}
 			for n := range 3 {
 				// Polls do not come on the second.
-				w.wait(w.poll * 9 / 10)
+				w.wait(w.h.PollInterval * 9 / 10)
 				for range 2 {
 					w.guarded("a", false)
 					w.guarded("b", false)
@@ -85,7 +85,7 @@ func TestMissingAPIIsAskedForOnce(t *testing.T) {
 
 			w.addAPI("nowhere")
 			w.guarded("a", false)
-			w.wait(w.poll)
+			w.wait(w.h.PollInterval)
 			w.guarded("b", true)
 			w.guarded("a", true)
 			if name == "Create" {
@@ -115,9 +115,9 @@ func TestWhoAsksForAMissingAPIItself(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken),
 				subscription("a", api("nowhere")), subscription("b", api("nowhere"), application("other"), tokenIn("other"), tc.change))
 			w.addConfig("other", w.URL(), "")
-			w.poll = 30 * time.Second
+			w.h.PollInterval = 30 * time.Second
 			_, _ = w.pass("b")
-			w.wait(w.poll)
+			w.wait(w.h.PollInterval)
 			_, _ = w.pass("a")
 			w.ResetJournal()
 			cr, err := w.pass("b")
@@ -135,7 +135,7 @@ func TestWhoAsksForAMissingAPIItself(t *testing.T) {
 // contract: A3, S23, S30
 func TestVanishedAPIIsAskedForOnce(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("a"), subscription("b", application("other"), tokenIn("other")))
-	w.poll = 30 * time.Second
+	w.h.PollInterval = 30 * time.Second
 	ids := map[string]bool{}
 	for _, name := range []string{"a", "b"} {
 		ids[baselineOf(t, w.settle(name)).ID] = true
@@ -147,7 +147,7 @@ func TestVanishedAPIIsAskedForOnce(t *testing.T) {
 	}
 	w.ResetJournal()
 	for n := range 3 {
-		w.wait(w.poll)
+		w.wait(w.h.PollInterval)
 		for _, name := range []string{"a", "b"} {
 			w.guarded(name, false)
 			// Once it is no longer left alone, it costs no more.
@@ -159,7 +159,7 @@ func TestVanishedAPIIsAskedForOnce(t *testing.T) {
 		}
 	}
 	w.addAPI("books")
-	w.wait(w.poll)
+	w.wait(w.h.PollInterval)
 	w.guarded("a", true)
 	w.guarded("b", true)
 	for _, name := range []string{"a", "b"} {

@@ -375,7 +375,7 @@ func TestIndexes(t *testing.T) {
 // contract: A10, S25
 func TestNamedPlansCostNothing(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
-	w.drift, w.poll = 30*time.Second, 30*time.Second
+	w.h.DriftInterval, w.h.PollInterval = 30*time.Second, 30*time.Second
 	w.restart()
 	names := []string{"a", "b", "c", "d", "e"}
 	for _, name := range names {
@@ -398,7 +398,7 @@ func TestNamedPlansCostNothing(t *testing.T) {
 	lists()
 	w.guarded("a", false)
 	w.addPlan("Gold")
-	w.wait(w.poll + time.Second)
+	w.wait(w.h.PollInterval + time.Second)
 	w.guarded("a", true)
 	for _, name := range names {
 		w.settle(name)

@@ -49,7 +49,7 @@ func TestRevocationThatStatusTellsOf(t *testing.T) {
 			}
 			back()
 			w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
-			w.drift = time.Minute
+			w.h.DriftInterval = time.Minute
 			w.restart()
 			if _, err := w.pass("s"); w.only().Status != "REVOKED" {
 				t.Errorf("it is not revoked: %v", err)
@@ -65,7 +65,7 @@ func TestRevokedWaitsForLists(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionRevoked)))
 	w.settle("s")
 	w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
-	w.drift = time.Minute
+	w.h.DriftInterval = time.Minute
 	w.restart()
 	for range 2 {
 		if _, err := w.pass("s"); !observation.IsShared(err) {
@@ -128,7 +128,7 @@ func TestRevocationIsOvertaken(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionInactive)))
-			w.drift = 10 * time.Second
+			w.h.DriftInterval = 10 * time.Second
 			w.restart()
 			id := w.settle("s").Status.AtProvider.ID
 			w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))

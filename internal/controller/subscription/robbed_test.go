@@ -42,9 +42,7 @@ import (
 // able to.
 func (w *world) report(name string, s v1alpha1.SubscriptionStatus) {
 	w.t.Helper()
-	cr := w.stored(name)
-	cr.Status = s
-	w.asUser(func() error { return w.kube.Status().Update(w.t.Context(), cr) })
+	w.h.EditStatus(subscription(name), func(cr *v1alpha1.Subscription) { cr.Status = s })
 }
 
 // lose what a Subscription keeps in status, as a restore does.
@@ -261,7 +259,7 @@ func TestUnpublishableTokenRevoke(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, subscription("s", application("app"), generated))
 	w.settle("s")
 	w.deleteSecret("conn")
-	w.refuseSecrets = true
+	w.h.RefuseSecretWrites(func() bool { return true })
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
 	if _, err := w.pass("s"); err == nil {
 		t.Error("no error says that the token cannot be handed out")
@@ -269,7 +267,7 @@ func TestUnpublishableTokenRevoke(t *testing.T) {
 	if got := w.only().Status; got != "REVOKED" {
 		t.Errorf("it is %s", got)
 	}
-	w.refuseSecrets = false
+	w.h.RefuseSecretWrites(nil)
 	inForce(t, w.settle("s"))
 }
 
@@ -283,7 +281,7 @@ func TestUnwritableConnectionSecret(t *testing.T) {
 	inForce(t, w.settle("s"))
 	token := string(w.secret("conn").Data[keyToken])
 	unwritable, rehearsed := true, true
-	w.intercept(interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+	w.h.Intercept(interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
 		dry := len((&client.PatchOptions{}).ApplyOptions(opts).DryRun) > 0
 		if _, ok := o.(*corev1.Secret); ok && unwritable && (rehearsed || !dry) {
 			return kerrors.NewForbidden(corev1.Resource("secrets"), o.GetName(), nil)
@@ -509,7 +507,7 @@ func TestRecordThatDoesNotFit(t *testing.T) {
 func openAttempt(w *world, id string) change {
 	return func(cr *v1alpha1.Subscription) {
 		record.WriteAttempt(cr, record.Attempt{AskedID: id, AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "books", ApplicationID: "app", Known: []string{}, Outcome: record.Open})
-		meta.SetExternalCreatePending(cr, w.clock.Now())
+		meta.SetExternalCreatePending(cr, w.h.Now())
 	}
 }
 
@@ -523,7 +521,7 @@ func TestForgedAttemptTakesNothing(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
 			w.declareReal(g)
 			victim := subscription("s", application("app"), externalRef("acme"))
-			victim.CreationTimestamp.Time = w.clock.Now().Add(-time.Minute)
+			victim.CreationTimestamp.Time = w.h.Now().Add(-time.Minute)
 			w.add(victim)
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
 			if _, err := w.pass("s"); err == nil {
@@ -689,7 +687,7 @@ func TestGatewayByAnotherName(t *testing.T) {
 				elsewhere := b
 				elsewhere.Endpoint = "http://elsewhere/api/management/v1"
 				thieves := map[string]record.Baseline{"copy": b, "waits": waiting, "unseen": waiting, "earned": elsewhere}
-				for thief, forged := range thieves {
+				for thief, forged := range sorted(thieves) {
 					cr := subscription(thief, application("app"), status(v1alpha1.SubscriptionRevoked), theft(forged))
 					cr.CreationTimestamp.Time = held.CreationTimestamp.Add(-time.Hour)
 					w.add(cr)
@@ -708,7 +706,7 @@ func TestGatewayByAnotherName(t *testing.T) {
 					w.restart()
 				}
 				w.config(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Endpoint = respelled })
-				for thief := range thieves {
+				for thief := range sorted(thieves) {
 					if thief == "unseen" {
 						continue
 					}
@@ -720,7 +718,7 @@ func TestGatewayByAnotherName(t *testing.T) {
 				if got := w.only(); got.Status != "INACTIVE" || got.ID != b.ID {
 					t.Errorf("what was held is %+v", got)
 				}
-				for thief := range thieves {
+				for thief := range sorted(thieves) {
 					got, err := w.pass(thief)
 					refused(t, got, err, v1alpha1.ReasonConflict)
 					w.remove(thief)
@@ -780,7 +778,7 @@ func TestRestoredBesideARecordInWait(t *testing.T) {
 
 			w.restart()
 			w.loseStatus("s")
-			w.edit("s", func(cr *v1alpha1.Subscription) { cr.CreationTimestamp.Time = w.clock.Now().Add(time.Hour) })
+			w.edit("s", func(cr *v1alpha1.Subscription) { cr.CreationTimestamp.Time = w.h.Now().Add(time.Hour) })
 			for range 2 {
 				got, err := w.pass("thief")
 				refused(t, got, err, v1alpha1.ReasonConflict)
@@ -804,14 +802,14 @@ func TestCreatedAgainStatusLost(t *testing.T) {
 	recorded := func() record.Baseline { return *baselineOf(t, w.stored("s")) }
 	// The first write after the answer is the record.
 	after := 0
-	w.refuseWrites(func() bool {
+	w.h.RefuseWrites(func() bool {
 		if w.count(http.MethodPost) > 1 {
 			after++
 		}
 		return after > 1
 	})
 	_, _ = w.pass("s")
-	w.allowWrites()
+	w.h.RefuseWrites(nil)
 	if got := w.stored("s").Status.AtProvider.ID; recorded().ID == was || got != was {
 		t.Fatalf("it is recorded to hold %q, and status says %q", recorded().ID, got)
 	}

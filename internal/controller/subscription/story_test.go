@@ -32,6 +32,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 // Whatever fails, whoever meddles and however often the provider is killed: no
@@ -69,7 +70,7 @@ type stranger struct {
 }
 
 func tell(t *testing.T, rt *rapid.T, g emulator.Generation) {
-	w := newWorld(t, g, tokenSecret("tok-a", "a0-token-of-a"), tokenSecret("tok-b", "b0-token-of-b"))
+	w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: g}, Unrecorded: true}, tokenSecret("tok-a", "a0-token-of-a"), tokenSecret("tok-b", "b0-token-of-b"))
 	defer w.Close()
 	gold, silver := w.addPlan("Gold").ID, w.addPlan("Silver").ID
 	tokens := []string{"a0-token-of-a", "b0-token-of-b"}
@@ -186,9 +187,9 @@ func tell(t *testing.T, rt *rapid.T, g emulator.Generation) {
 		"killed": func(rt *rapid.T) {
 			writes := 0
 			after := rapid.IntRange(0, 3).Draw(rt, "writes")
-			w.refuseWrites(func() bool { writes++; return writes > after })
+			w.h.RefuseWrites(func() bool { writes++; return writes > after })
 			pass(name.Draw(rt, "name"))
-			w.allowWrites()
+			w.h.RefuseWrites(nil)
 			w.restart()
 		},
 		"rotate": func(rt *rapid.T) {

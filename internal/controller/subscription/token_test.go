@@ -235,7 +235,7 @@ func TestRotate(t *testing.T) {
 	if got := string(w.secret("conn").Data["token"]); got == second || !w.LetThrough("books", got) {
 		t.Error("another value does not rotate it")
 	}
-	if n := w.events.count("TokenRotated"); n != 2 {
+	if n := w.h.Events.Count("TokenRotated"); n != 2 {
 		t.Errorf("%d events, want 2", n)
 	}
 	w.counted("apiplatform_token_rotations_total", 2)
@@ -277,7 +277,7 @@ func TestConnectionSecretDeleted(t *testing.T) {
 		if got["token"] == first || !w.LetThrough("books", got["token"]) || got["subscriptionId"] == "" || got["apiId"] == "" {
 			t.Error("the Secret does not hold a new token that works")
 		}
-		if w.events.count("TokenLost") != 1 {
+		if w.h.Events.Count("TokenLost") != 1 {
 			t.Error("no event warns that the token was lost")
 		}
 	})

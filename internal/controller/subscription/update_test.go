@@ -151,7 +151,7 @@ func TestStatusFirst(t *testing.T) {
 				if got.Status != string(s) {
 					t.Errorf("%s The status is %s, want %s", tc.reason, got.Status, s)
 				}
-				if n := w.events.count("StatusApplied"); n != 1 {
+				if n := w.h.Events.Count("StatusApplied"); n != 1 {
 					t.Errorf("%s %d events, want 1", tc.reason, n)
 				}
 				w.counted("apiplatform_status_only_updates_total", 1)
@@ -289,8 +289,16 @@ func TestPendingPlan(t *testing.T) {
 	})
 	t.Run("LessAccessWhileRestarted", func(t *testing.T) {
 		w := pending(t, status(v1alpha1.SubscriptionRevoked))
-		for range 4 {
+		for i := range 4 {
 			_, _ = w.pass("s")
+			if i == 0 {
+				// Conditions are dated in real time, and not by the scenario's clock.
+				w.h.EditStatus(subscription("s"), func(cr *v1alpha1.Subscription) {
+					for j := range cr.Status.Conditions {
+						cr.Status.Conditions[j].LastTransitionTime.Time = w.h.Now()
+					}
+				})
+			}
 			w.wait(25 * time.Second)
 			w.restart()
 		}
@@ -473,7 +481,7 @@ func TestDriftIsSetBack(t *testing.T) {
 			if got := w.only().Status; got != "ACTIVE" {
 				t.Errorf("it was not set back: %s", got)
 			}
-			if n := w.events.count("Drifted"); n != 1 {
+			if n := w.h.Events.Count("Drifted"); n != 1 {
 				t.Errorf("it was told %d times what was changed, want once", n)
 			}
 			if g == emulator.InPlace {
@@ -521,7 +529,7 @@ func TestForeignWrites(t *testing.T) {
 		w.wait(time.Minute)
 	}
 	puts(1, "while somebody keeps writing")
-	if n := w.events.count("Contested"); n != 1 {
+	if n := w.h.Events.Count("Contested"); n != 1 {
 		t.Errorf("it is told %d times that it is contested, want 1", n)
 	}
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
@@ -709,9 +717,9 @@ func TestOwnWriteUnreported(t *testing.T) {
 	w.add(subscription("s", application("app")))
 	w.settle("s")
 	w.edit("s", status("REVOKED"))
-	w.refuseWrites(func() bool { return w.count(http.MethodPut) > 0 })
+	w.h.RefuseWrites(func() bool { return w.count(http.MethodPut) > 0 })
 	_, _ = w.pass("s")
-	w.allowWrites()
+	w.h.RefuseWrites(nil)
 
 	w.settle("s")
 	if n := w.count(http.MethodPut); n != 1 {
@@ -811,12 +819,12 @@ func TestUnansweredUpdateIsNoForeignWrite(t *testing.T) {
 		w.edit("s", edit)
 		inForce(t, w.settle("s"))
 	}
-	if n := w.events.count("Rewritten") + w.events.count("Contested"); n != 0 {
+	if n := w.h.Events.Count("Rewritten") + w.h.Events.Count("Contested"); n != 0 {
 		t.Errorf("somebody else is blamed %d times", n)
 	}
 	w.changeByHand("uid-s", map[string]any{"subscriptionToken": "stolen"})
 	w.settle("s")
-	if n := w.events.count("Rewritten"); n != 1 || !w.HoldsToken("uid-s", secretToken) {
+	if n := w.h.Events.Count("Rewritten"); n != 1 || !w.HoldsToken("uid-s", secretToken) {
 		t.Errorf("want the token set back, and that told once; it is told %d times", n)
 	}
 }
@@ -840,7 +848,7 @@ func TestStatusAloneIsNoForeignWrite(t *testing.T) {
 			}
 			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanIDRef = nil })
 			inForce(t, w.settle("s"))
-			if puts, blamed := w.count(http.MethodPut), w.events.count("Rewritten"); puts != 2 || blamed != 0 {
+			if puts, blamed := w.count(http.MethodPut), w.h.Events.Count("Rewritten"); puts != 2 || blamed != 0 {
 				t.Errorf("%d PUTs, want 2; somebody else is blamed %d times", puts, blamed)
 			}
 		})
@@ -859,7 +867,7 @@ func TestForeignWriteAfterUpdateThatCameToNothing(t *testing.T) {
 	w.changeByHand("uid-s", map[string]any{"subscriptionToken": "stolen"})
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().Before()))
 	w.settle("s")
-	if n := w.events.count("Rewritten"); n != 1 {
+	if n := w.h.Events.Count("Rewritten"); n != 1 {
 		t.Errorf("it is told %d times, want once", n)
 	}
 }
@@ -886,7 +894,7 @@ func TestRevocationWhileListsFail(t *testing.T) {
 				t.Fatal("want the first try to fail")
 			}
 			w.Inject(emulator.While(func() bool { return true }, emulator.Match{Lists: true}, tc.fault))
-			w.drift = time.Minute
+			w.h.DriftInterval = time.Minute
 			w.restart()
 			// The lists of another object make a gateway that does not answer them count as dead.
 			w.add(subscription("other", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
@@ -904,7 +912,7 @@ func TestRevocationWhileListsFail(t *testing.T) {
 // contract: S23
 func TestRevocationWhilePlansHang(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
-	w.drift = time.Minute
+	w.h.DriftInterval = time.Minute
 	w.restart()
 	w.addPlan("Gold")
 	w.add(subscription("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))

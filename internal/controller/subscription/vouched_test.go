@@ -47,7 +47,7 @@ func (w *world) forged(id string) change {
 func (w *world) vouched(name string) {
 	w.t.Helper()
 	v := record.Vouch(w.stored(name))
-	v.Time = ptr(metav1.NewTime(w.clock.Now()))
+	v.Time = ptr(metav1.NewTime(w.h.Now()))
 	w.report(name, v1alpha1.SubscriptionStatus{CreateAttempt: v})
 }
 
@@ -65,14 +65,14 @@ func (w *world) unreported(name string) {
 	w.t.Helper()
 	before, after := w.count(http.MethodPost), 0
 	// The first write after the answer is the record.
-	w.refuseWrites(func() bool {
+	w.h.RefuseWrites(func() bool {
 		if w.count(http.MethodPost) > before {
 			after++
 		}
 		return after > 1
 	})
 	_, _ = w.pass(name)
-	w.allowWrites()
+	w.h.RefuseWrites(nil)
 	if cr := w.stored(name); baselineOf(w.t, cr) == nil || cr.Status.AtProvider.ID != "" {
 		w.t.Fatalf("it is recorded to hold %+v, and status says %q", baselineOf(w.t, cr), cr.Status.AtProvider.ID)
 	}
@@ -253,7 +253,7 @@ func TestOldVouch(t *testing.T) {
 						w.edit("thief", resumed, func(cr *v1alpha1.Subscription) {
 							cr.Spec.ForProvider.ExternalRefID = nil
 							if claim != "Record" {
-								meta.SetExternalCreatePending(cr, w.clock.Now())
+								meta.SetExternalCreatePending(cr, w.h.Now())
 							} else {
 								delete(cr.Annotations, v1alpha1.AnnotationCreateAttempt)
 							}
@@ -413,7 +413,7 @@ func TestRespelledBeforeItIsSeen(t *testing.T) {
 			t.Run(gname+"/"+name, func(t *testing.T) {
 				w := newWorld(t, g, tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("s", application("app"), externalRef("acme")))
 				w.declareReal(g)
-				if cr, err := w.pass("s"); err != nil || cr.Status.AtProvider.CreationStamp != nil {
+				if cr, err := w.passUnread("s"); err != nil || cr.Status.AtProvider.CreationStamp != nil {
 					t.Fatalf("it is known when it was created: %v", err)
 				}
 				got := w.only()
@@ -601,7 +601,7 @@ func TestOldAttemptDelaysNobody(t *testing.T) {
 // contract: S12, S32
 func TestVouchedForAnotherAPI(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
-	elsewhere := newSite(t, emulator.InPlace, w.GatewayID(), w.clock.Now)
+	elsewhere := w.newSite(emulator.InPlace, w.GatewayID())
 	w.addConfig("other", elsewhere.URL(), configv1alpha1.GatewayGenerationInPlace)
 	w.add(subscription("older", externalRef("acme"), tokenIn("other"), through("other"), w.aged(time.Hour)), subscription("s", externalRef("acme")))
 	for _, name := range []string{"older", "s"} {
