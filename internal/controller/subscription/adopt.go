@@ -60,9 +60,9 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription) error {
 		return kind.After(errors.New("a read missed the subscription, but the gateway still has it; it is read again"), turnPause)
 	}
 	e.memory.inTheWay = there.key()
-	candidate, needsProof := judgeAdoption(adoptionCase{
-		Policy: cr.Spec.AdoptionPolicy, Wish: e.wish, AskedID: e.attempt.AskedID,
-		Generation: e.gateway.Generation(), AskedExists: there.exists, Listed: there.listed, Held: there.held.Has,
+	candidate, needsProof := decideAdoption(adoptionFacts{
+		Policy: cr.Spec.AdoptionPolicy, Desired: e.desired, AskedID: e.attempt.AskedID,
+		Generation: e.gateway.Generation(), RequestedExists: there.exists, Listed: there.listed, Taken: there.held.Has,
 	})
 	// The proof is an update, which the management policies may forbid.
 	if candidate == nil || needsProof && !e.policies.ShouldUpdate() || !e.claims.Reserve(cr.GetUID(), e.seen(candidate), e.now()) {
@@ -82,7 +82,7 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription) error {
 	if needsProof {
 		t = &e.tokenNow
 	}
-	e.hold(cr, candidate, e.wish.fields(), v1alpha1.OriginAdopted, t)
+	e.hold(cr, candidate, e.desired.fields(), v1alpha1.OriginAdopted, t)
 	return nil
 }
 
@@ -91,8 +91,8 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription) error {
 // means that nothing is adopted.
 func (e *external) prove(ctx context.Context, cr *v1alpha1.Subscription, candidate *gateway.Subscription) error {
 	_, err := e.gateway.UpdateSubscription(ctx, candidate.ID, gateway.SubscriptionUpdate{
-		Status:            e.wish.Status,
-		Plan:              gateway.SetPlan(e.wish.Plan.ID),
+		Status:            e.desired.Status,
+		Plan:              gateway.SetPlan(e.desired.Plan.ID),
 		SubscriptionToken: e.tokenNow.value,
 	})
 	if err == nil {
@@ -121,7 +121,7 @@ func (o obstacles) key() string {
 	ids := make([]string, 0, len(o.listed))
 	for _, s := range o.listed {
 		id := fmt.Sprint(s.ID, " ", o.held.Has(s.ID))
-		if s.ExternalRefID != "" && !sameStamp(s.CreatedAt, s.UpdatedAt) {
+		if s.ExternalRefID != "" && !sameMillisecond(s.CreatedAt, s.UpdatedAt) {
 			// On an in-place gateway, any update may have freed a token.
 			id += fmt.Sprint(" ", s.UpdatedAt.UnixMilli())
 		}
@@ -133,7 +133,7 @@ func (o obstacles) key() string {
 
 // inTheWay looks for what could be in the way of a create.
 func (e *external) inTheWay(ctx context.Context, cr *v1alpha1.Subscription) (obstacles, error) {
-	listed, err := e.listAPI(ctx, e.wish.APIID)
+	listed, err := e.listAPI(ctx, e.desired.APIID)
 	if err != nil {
 		return obstacles{}, err
 	}
@@ -143,7 +143,9 @@ func (e *external) inTheWay(ctx context.Context, cr *v1alpha1.Subscription) (obs
 	}
 	o := obstacles{listed: listed, held: sets.New[string](), exists: err == nil}
 	// What another application has is not adopted in any case.
-	ours := slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool { return strings.TrimSpace(s.ApplicationID) != e.wish.ApplicationID })
+	ours := slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool {
+		return strings.TrimSpace(s.ApplicationID) != e.desired.ApplicationID
+	})
 	for i, s := range ours {
 		theirs, err := e.heldByOther(ctx, cr, &ours[i])
 		if err != nil {
@@ -159,7 +161,7 @@ func (e *external) inTheWay(ctx context.Context, cr *v1alpha1.Subscription) (obs
 // conflictState names all that could make a create succeed that was refused since
 // something is there already.
 func (e *external) conflictState(ctx context.Context, cr *v1alpha1.Subscription) (string, error) {
-	if e.wish.ExternalRefID == "" || e.memory.conflict == "" {
+	if e.desired.ExternalRefID == "" || e.memory.conflict == "" {
 		return e.conflictKey(cr, obstacles{}), nil
 	}
 	o, err := e.inTheWay(ctx, cr)

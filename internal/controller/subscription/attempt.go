@@ -41,8 +41,8 @@ const maxKnown = 1000
 // validID are the IDs a gateway accepts from a caller.
 var validID = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
 
-// askedID is the ID a create asks for, and whether the user chose it.
-func askedID(cr *v1alpha1.Subscription, b *record.Baseline) (id string, preset bool, p *problem) {
+// requestedID is the ID a create asks for, and whether the user chose it.
+func requestedID(cr *v1alpha1.Subscription, b *record.Baseline) (id string, preset bool, p *problem) {
 	name, ref := meta.GetExternalName(cr), value(cr.Spec.ForProvider.ExternalRefID)
 	switch {
 	case b != nil:
@@ -80,12 +80,12 @@ func (e *external) look(ctx context.Context, cr *v1alpha1.Subscription, a *recor
 	}
 	sent := record.LastSent(cr, cr.Status.CreateAttempt)
 	listed = slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return !record.Near(sent, s.CreatedAt) })
-	vouched := vouchedAttempt(cr) != nil
-	found, p := judgeAttempt(a, cr.GetCreationTimestamp().Time, listed, inPlace, lost.Has)
+	vouched := confirmedCreate(cr) != nil
+	found, p := decideRecovery(a, cr.GetCreationTimestamp().Time, listed, inPlace, lost.Has)
 	if name := meta.GetExternalName(cr); p != nil && e.baseline != nil && name != e.baseline.ID {
 		// The user names the right one.
 		others := func(id string) bool { return id != name || lost.Has(id) }
-		if named, _ := judgeAttempt(a, cr.GetCreationTimestamp().Time, listed, inPlace, others); named != nil {
+		if named, _ := decideRecovery(a, cr.GetCreationTimestamp().Time, listed, inPlace, others); named != nil {
 			found, p = named, nil
 		}
 	}
@@ -126,13 +126,13 @@ func (e *external) afterOthers(ctx context.Context, cr *v1alpha1.Subscription, f
 	if e.now().Sub(e.started) > turnPatience {
 		return nil
 	}
-	others, err := e.others(ctx, cr, indexAttempt, turnOf(e.attempt).ID)
+	others, err := e.others(ctx, cr, indexPending, turnOf(e.attempt).ID)
 	if err != nil {
 		return err
 	}
 	for i := range others {
 		o := &others[i]
-		a := vouchedAttempt(o)
+		a := confirmedCreate(o)
 		if a != nil && !meta.IsPaused(o) && ownership.Older(o, cr) && record.Near(o.Status.CreateAttempt, found.CreatedAt) && mayBeResultOf(a, e.attempt, found.ID) {
 			return wait
 		}
@@ -143,13 +143,13 @@ func (e *external) afterOthers(ctx context.Context, cr *v1alpha1.Subscription, f
 // laterAttempts are the open attempts of others that ask for the same, and that
 // were sent when this one could no longer take effect.
 func (e *external) laterAttempts(ctx context.Context, cr *v1alpha1.Subscription, a *record.Attempt) ([]*record.Attempt, error) {
-	others, err := e.others(ctx, cr, indexAttempt, turnOf(a).ID)
+	others, err := e.others(ctx, cr, indexPending, turnOf(a).ID)
 	if err != nil {
 		return nil, err
 	}
 	var later []*record.Attempt
 	for i := range others {
-		o := vouchedAttempt(&others[i])
+		o := confirmedCreate(&others[i])
 		if o != nil && o.Endpoint == a.Endpoint && sentAt(&others[i]).After(e.at.TooLate(cr, cr.Status.CreateAttempt, e.now())) {
 			later = append(later, o)
 		}
@@ -161,7 +161,7 @@ func (e *external) laterAttempts(ctx context.Context, cr *v1alpha1.Subscription,
 // is still asked for, and missing, all waits for it: if that was a wrong answer, what was
 // made is there.
 func (e *external) listAttempt(ctx context.Context, cr *v1alpha1.Subscription, a *record.Attempt) ([]gateway.Subscription, error) {
-	if a.APIID == "" || a.APIID != e.wish.APIID || meta.WasDeleted(cr) {
+	if a.APIID == "" || a.APIID != e.desired.APIID || meta.WasDeleted(cr) {
 		return e.listAPI(ctx, a.APIID)
 	}
 	listed, err := e.gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: a.APIID})
@@ -194,11 +194,11 @@ func (e *external) prepare(ctx context.Context, cr *v1alpha1.Subscription, id st
 		AskedID:               id,
 		Preset:                preset,
 		Endpoint:              e.at.Endpoint,
-		APIID:                 e.wish.APIID,
-		ApplicationID:         e.wish.ApplicationID,
-		PlanID:                e.wish.Plan.ID,
-		BillingCustomerID:     e.wish.BillingCustomerID,
-		BillingSubscriptionID: e.wish.BillingSubscriptionID,
+		APIID:                 e.desired.APIID,
+		ApplicationID:         e.desired.ApplicationID,
+		PlanID:                e.desired.Plan.ID,
+		BillingCustomerID:     e.desired.BillingCustomerID,
+		BillingSubscriptionID: e.desired.BillingSubscriptionID,
 		Outcome:               record.Open,
 	}
 	if e.attempt != nil && e.attempt.Outcome == record.Refused {
@@ -208,7 +208,7 @@ func (e *external) prepare(ctx context.Context, cr *v1alpha1.Subscription, id st
 		inPlace := e.gateway.Generation() == connection.GenerationInPlace
 		earlier := *e.attempt
 		earlier.Endpoint = a.Endpoint
-		same := sameAsk(earlier, a) && (inPlace || equalVersions(rememberedByCreate(cr), e.tokenNow.version))
+		same := sameAsk(earlier, a) && (inPlace || equalVersions(createToken(cr), e.tokenNow.version))
 		if same && e.pending {
 			return *e.attempt, nil
 		}
@@ -233,11 +233,13 @@ func (e *external) prepare(ctx context.Context, cr *v1alpha1.Subscription, id st
 // knownIDs are those of the application's subscriptions on the API. Who holds one of them
 // may give it up. Of too many, the newest creation date stands for all.
 func (e *external) knownIDs(ctx context.Context) ([]string, error) {
-	listed, err := e.listAPI(ctx, e.wish.APIID)
+	listed, err := e.listAPI(ctx, e.desired.APIID)
 	if err != nil {
 		return nil, err
 	}
-	listed = slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return strings.TrimSpace(s.ApplicationID) != e.wish.ApplicationID })
+	listed = slices.DeleteFunc(listed, func(s gateway.Subscription) bool {
+		return strings.TrimSpace(s.ApplicationID) != e.desired.ApplicationID
+	})
 	ids := []string{}
 	var newest time.Time
 	for _, s := range listed {

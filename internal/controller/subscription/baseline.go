@@ -48,10 +48,10 @@ func isConverted(cr *v1alpha1.Subscription) bool {
 	})
 }
 
-// baselineFrom is what a Subscription recorded to hold. Where the record was taken
+// loadBaseline is what a Subscription recorded to hold. Where the record was taken
 // away, or nobody can read it, it is rebuilt from status, which only the provider
 // should be able to write, and writes only of what it holds.
-func baselineFrom(cr *v1alpha1.Subscription) (*record.Baseline, error) {
+func loadBaseline(cr *v1alpha1.Subscription) (*record.Baseline, error) {
 	b, err := record.ReadBaseline(cr)
 	if err != nil {
 		return nil, err
@@ -131,7 +131,7 @@ func (e *external) distrust(ctx context.Context, cr *v1alpha1.Subscription) erro
 	if err != nil {
 		return err
 	}
-	if isHeld(b, got) {
+	if matchesBaseline(b, got) {
 		e.baseline = b
 	}
 	return nil
@@ -151,7 +151,7 @@ func (e *external) baselineFor(s *gateway.Subscription, fields map[string]string
 		GatewayID:     s.GatewayID,
 		APIInternalID: s.APIID,
 		Fields:        present(fields),
-		PlanChoice:    e.wish.Plan.Choice,
+		PlanChoice:    e.desired.Plan.Choice,
 	}
 }
 
@@ -185,9 +185,9 @@ func present(fields map[string]string) map[string]string {
 	return p
 }
 
-// leavesStatus tells whether an absent status means to leave it as it is: that of
+// imported tells whether an absent status means to leave it as it is: that of
 // a subscription which was imported.
-func leavesStatus(b *record.Baseline) bool {
+func imported(b *record.Baseline) bool {
 	return b != nil && slices.Contains(b.LateInitialized, fieldStatus)
 }
 
@@ -216,14 +216,14 @@ func (e *external) refreshed(b record.Baseline, s *gateway.Subscription) record.
 	return b
 }
 
-// isHeld tells whether a subscription that was read is the one a baseline
+// matchesBaseline tells whether a subscription that was read is the one a baseline
 // records. Who may write the annotation cannot make another one of it.
-func isHeld(b *record.Baseline, s *gateway.Subscription) bool {
+func matchesBaseline(b *record.Baseline, s *gateway.Subscription) bool {
 	return s.APIID == b.APIInternalID && strings.TrimSpace(s.ApplicationID) == b.Fields[fieldApplicationID]
 }
 
 // held is a wish with the immutable fields of a baseline.
-func (w wish) held(b *record.Baseline) wish {
+func (w desiredState) held(b *record.Baseline) desiredState {
 	w.ExternalRefID = b.Fields[fieldExternalRefID]
 	w.APIID, w.APIProblem = b.Fields[fieldAPIID], nil
 	w.ApplicationID = b.Fields[fieldApplicationID]

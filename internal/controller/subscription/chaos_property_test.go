@@ -322,7 +322,7 @@ func (c *chaos) declare(t *rapid.T) {
 
 		generated: rapid.IntRange(0, 3).Draw(t, "generated") == 0,
 	}
-	source := func(cr *v1alpha1.Subscription) {
+	tokenSource := func(cr *v1alpha1.Subscription) {
 		// A Secret of its own for each object, since nothing collects garbage here.
 		generated(cr)
 		cr.Spec.WriteConnectionSecretToReference.Name = connectionOf(cr)
@@ -330,12 +330,12 @@ func (c *chaos) declare(t *rapid.T) {
 	named := func(*v1alpha1.Subscription) {}
 	if !d.generated {
 		d.token = c.giveToken(name, d.at)
-		source = tokenIn(clientKey(tokenSecretOf(name)).Name)
+		tokenSource = tokenIn(clientKey(tokenSecretOf(name)).Name)
 		if rapid.IntRange(0, 3).Draw(t, "imported") == 0 {
 			named = externalName(c.makeByHand(t, d))
 		}
 	}
-	c.add(subscription(name, d.spec(), c.newUID, source, named))
+	c.add(subscription(name, d.spec(), c.newUID, tokenSource, named))
 	c.wanted[name] = d
 }
 
@@ -419,7 +419,7 @@ func (c *chaos) edit(t *rapid.T) {
 	}
 	if cr := c.stored(name); !d.imported && !held {
 		// Until it is deployed all may change, but what was asked for may be there.
-		d.late = attemptOf(c.t, cr) != nil || vouchedAttempt(cr) != nil
+		d.late = attemptOf(c.t, cr) != nil || confirmedCreate(cr) != nil
 		d.api = rapid.SampledFrom([]string{"books", "films"}).Draw(t, "api")
 		d.app = rapid.SampledFrom([]string{"app-a", "app-b"}).Draw(t, "application")
 	}
@@ -466,7 +466,7 @@ func (c *chaos) strip(t *rapid.T) {
 	if at := cr.Status.AtProvider; c.wanted[name].imported && at.SubscriptionPlanID != "" && !namesPlan(cr.Spec.ForProvider) {
 		t.Skip("this would be a kubectl replace, after which the plan is late-initialised again")
 	}
-	if cr.Status.Deployed && cr.Status.AtProvider.Origin != "" || vouchedAttempt(cr) != nil {
+	if cr.Status.Deployed && cr.Status.AtProvider.Origin != "" || confirmedCreate(cr) != nil {
 		c.world.edit(name, func(cr *v1alpha1.Subscription) { cr.Annotations = nil })
 	}
 }
@@ -588,7 +588,7 @@ func (c *chaos) seen(p *place, s emulator.Subscription) bool {
 	}
 	return slices.ContainsFunc(l.Items, func(cr v1alpha1.Subscription) bool {
 		at := cr.Status.AtProvider
-		return at.Endpoint == p.Endpoint() && at.ID == s.ID && sameStamp(stampOf(&cr), s.UpdatedAt)
+		return at.Endpoint == p.Endpoint() && at.ID == s.ID && sameMillisecond(updatedAtInStatus(&cr), s.UpdatedAt)
 	})
 }
 

@@ -39,7 +39,7 @@ func tokenCondition(t token, legacy bool) xpv2.Condition {
 		return conditions.New(v1alpha1.TypeTokenInForce, s, r, message)
 	}
 	switch t.state {
-	case tokenInForce:
+	case tokenApplied:
 		return c(corev1.ConditionTrue, reasonInForce, "")
 	case tokenChanged:
 		if legacy {

@@ -103,7 +103,7 @@ type external struct {
 
 	baseline *record.Baseline
 	attempt  *record.Attempt
-	wish     wish
+	desired  desiredState
 	tokenNow token
 
 	// moved is the problem with the external-name, if it does not name what is held.
@@ -138,7 +138,7 @@ func (e *external) Disconnect(context.Context) error { return nil }
 // read what a Subscription remembers of itself.
 func (e *external) read(cr *v1alpha1.Subscription) error {
 	record.PutBack(cr, cr.Status.CreateAttempt)
-	b, err := baselineFrom(cr)
+	b, err := loadBaseline(cr)
 	if err != nil {
 		return problemf(v1alpha1.ReasonNewerBaseline, "%s", err.Error())
 	}

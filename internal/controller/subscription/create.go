@@ -99,7 +99,7 @@ func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription) (sent bo
 	if err != nil {
 		return false, err
 	}
-	if e.wish.ExternalRefID != "" && e.memory.conflict != "" && e.memory.conflict == state {
+	if e.desired.ExternalRefID != "" && e.memory.conflict != "" && e.memory.conflict == state {
 		// Nothing changed since the gateway refused this very create.
 		return false, e.conflict(cr)
 	}
@@ -150,25 +150,25 @@ func (e *external) created(ctx context.Context, cr *v1alpha1.Subscription, s *ga
 	}
 	e.turns.end(cr.GetUID(), e.now())
 	e.grace.Start(cr.GetUID(), e.now())
-	e.hold(cr, s, e.wish.fields(), v1alpha1.OriginCreated, &e.tokenNow)
+	e.hold(cr, s, e.desired.fields(), v1alpha1.OriginCreated, &e.tokenNow)
 	return nil
 }
 
 // request is the create the wish asks for.
 func (e *external) request() gateway.SubscriptionCreate {
-	status := e.wish.Status
+	status := e.desired.Status
 	if status == "" {
 		// What is created again stays as it was last seen.
 		status = cmp.Or(e.lastStatus, gateway.SubscriptionActive)
 	}
 	return gateway.SubscriptionCreate{
 		ExternalRefID:         e.attempt.AskedID,
-		APIID:                 e.wish.APIID,
+		APIID:                 e.desired.APIID,
 		SubscriptionToken:     e.tokenNow.value,
-		ApplicationID:         e.wish.ApplicationID,
-		SubscriptionPlanID:    e.wish.Plan.ID,
-		BillingCustomerID:     e.wish.BillingCustomerID,
-		BillingSubscriptionID: e.wish.BillingSubscriptionID,
+		ApplicationID:         e.desired.ApplicationID,
+		SubscriptionPlanID:    e.desired.Plan.ID,
+		BillingCustomerID:     e.desired.BillingCustomerID,
+		BillingSubscriptionID: e.desired.BillingSubscriptionID,
 		Status:                status,
 	}
 }
@@ -184,7 +184,7 @@ func (e *external) hold(cr *v1alpha1.Subscription, s *gateway.Subscription, fiel
 	if e.baseline != nil {
 		b.LateInitialized, b.AskedAgain = e.baseline.LateInitialized, true
 	}
-	if leavesStatus(&b) {
+	if imported(&b) {
 		// Once an import, always one: what its spec does not say is left alone.
 		origin = v1alpha1.OriginImported
 	}
@@ -211,7 +211,7 @@ func (e *external) hold(cr *v1alpha1.Subscription, s *gateway.Subscription, fiel
 	e.memory.token, e.memory.stamp, e.memory.conflict, e.memory.inTheWay = nil, time.Time{}, "", ""
 	switch {
 	case t != nil:
-		remember(cr, t.version)
+		setCreateToken(cr, t.version)
 		e.memory.token = e.memories.mac(t.value)
 	case origin == v1alpha1.OriginAdopted || e.gateway.Generation() != connection.GenerationLegacy:
 		// Which token it has is not known; an update will tell. Only where there is no

@@ -45,8 +45,8 @@ func problemf(reason xpv2.ConditionReason, format string, a ...any) *problem {
 	return &problem{Reason: reason, Message: fmt.Sprintf(format, a...)}
 }
 
-// A wish is what a spec asks for, with its references followed.
-type wish struct {
+// A desiredState is what a spec asks for, with its references followed.
+type desiredState struct {
 	// ExternalRefID, or empty.
 	ExternalRefID string
 
@@ -58,14 +58,14 @@ type wish struct {
 	BillingCustomerID     string
 	BillingSubscriptionID string
 
-	Plan planWish
+	Plan desiredPlan
 
 	// Status, or empty to leave it as it is.
 	Status string
 }
 
-// A planWish is the plan a spec asks for.
-type planWish struct {
+// A desiredPlan is the plan a spec asks for.
+type desiredPlan struct {
 	// ID of the plan; empty for no plan.
 	ID string
 
@@ -79,10 +79,10 @@ type planWish struct {
 }
 
 // lessAccess tells whether a status is asked for that lets no calls through.
-func (w wish) lessAccess() bool { return w.Status != "" && w.Status != gateway.SubscriptionActive }
+func (w desiredState) revokes() bool { return w.Status != "" && w.Status != gateway.SubscriptionActive }
 
 // fields are the immutable fields of a wish, by their names in the spec.
-func (w wish) fields() map[string]string {
+func (w desiredState) fields() map[string]string {
 	return map[string]string{
 		fieldExternalRefID:         w.ExternalRefID,
 		fieldAPIID:                 w.APIID,
@@ -107,10 +107,10 @@ func immutableFields() []string {
 	return []string{fieldExternalRefID, fieldAPIID, fieldApplicationID, fieldBillingCustomerID, fieldBillingSubscriptionID}
 }
 
-// judgeIdentity tells whether a wish leaves the immutable fields of a deployed
+// checkImmutable tells whether a wish leaves the immutable fields of a deployed
 // subscription as they are. A field may be given the value the gateway has for
 // it, and one that was filled in from there may be absent again.
-func judgeIdentity(b *record.Baseline, w wish, got *gateway.Subscription) *problem {
+func checkImmutable(b *record.Baseline, w desiredState, got *gateway.Subscription) *problem {
 	reported := map[string]string{
 		fieldExternalRefID:         got.ExternalRefID,
 		fieldApplicationID:         strings.TrimSpace(got.ApplicationID),
@@ -138,10 +138,10 @@ func immutable(field, was, is string) *problem {
 		"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; set it back, or delete this object and create another one", field, was, is)
 }
 
-// judgeRecreation tells what is asked for in place of a subscription that vanished: what was held,
+// desiredForRecreate tells what is asked for in place of a subscription that vanished: what was held,
 // not an edit that would be refused if it were there. But while the spec leads to no API or to
 // another, what has that handle may be a stranger's.
-func judgeRecreation(b *record.Baseline, asked wish) wish {
+func desiredForRecreate(b *record.Baseline, asked desiredState) desiredState {
 	w := asked.held(b)
 	w.APIProblem = asked.APIProblem
 	if asked.APIProblem == nil && asked.APIID != w.APIID {
@@ -150,8 +150,8 @@ func judgeRecreation(b *record.Baseline, asked wish) wish {
 	return w
 }
 
-// judgeName tells whether an external-name, if there is one, names what is held.
-func judgeName(b *record.Baseline, name string) *problem {
+// checkExternalName tells whether an external-name, if there is one, names what is held.
+func checkExternalName(b *record.Baseline, name string) *problem {
 	if name == "" || name == b.ID {
 		return nil
 	}
@@ -159,12 +159,12 @@ func judgeName(b *record.Baseline, name string) *problem {
 		"the annotation crossplane.io/external-name cannot be changed from %q to %q: this object holds the former; set it back, or delete this object and create another one", b.ID, name)
 }
 
-// judgeImport tells whether the subscription with the given ID is the one a spec
+// decideImport tells whether the subscription with the given ID is the one a spec
 // describes, so that it may be held: it is listed under the spec's API, belongs
 // to the spec's application, and agrees in what else the spec gives and the
 // gateway reports. Missing and mismatching give one text, so that nothing can be
 // learnt about what others have.
-func judgeImport(w wish, id string, listed []gateway.Subscription) (*gateway.Subscription, *problem) {
+func decideImport(w desiredState, id string, listed []gateway.Subscription) (*gateway.Subscription, *problem) {
 	i := slices.IndexFunc(listed, func(s gateway.Subscription) bool { return s.ID == id })
 	if i >= 0 && describes(w, listed[i]) {
 		return &listed[i], nil
@@ -175,7 +175,7 @@ func judgeImport(w wish, id string, listed []gateway.Subscription) (*gateway.Sub
 
 // describes tells whether a wish describes a subscription on its API in all that
 // cannot be changed.
-func describes(w wish, s gateway.Subscription) bool {
+func describes(w desiredState, s gateway.Subscription) bool {
 	fits := func(wanted, reported string) bool { return wanted == "" || reported == "" || wanted == reported }
 	return strings.TrimSpace(s.ApplicationID) == w.ApplicationID &&
 		fits(w.ExternalRefID, s.ExternalRefID) &&
@@ -183,14 +183,14 @@ func describes(w wish, s gateway.Subscription) bool {
 		fits(w.BillingSubscriptionID, s.BillingSubscriptionID)
 }
 
-// judgeAttempt finds what an open attempt created, if its answer was lost. Only
+// decideRecovery finds what an open attempt created, if its answer was lost. Only
 // what was absent before, is listed under the attempt's API, equals what was
 // asked for in every readable field, and is held by nobody else can be it. Where
 // the gateway may have chosen the ID there can be several such, of which none is
 // guessed at; and where it was not recorded what was there before, only the
 // asked-for ID counts. What is older than the object that asked is no result of it,
 // whatever its record says.
-func judgeAttempt(a *record.Attempt, asked time.Time, listed []gateway.Subscription, inPlace bool, held func(id string) bool) (*gateway.Subscription, *problem) {
+func decideRecovery(a *record.Attempt, asked time.Time, listed []gateway.Subscription, inPlace bool, held func(id string) bool) (*gateway.Subscription, *problem) {
 	equal := func(s gateway.Subscription) bool {
 		return strings.TrimSpace(s.ApplicationID) == a.ApplicationID &&
 			s.SubscriptionPlanID == a.PlanID &&
@@ -261,44 +261,44 @@ func isOlder(s gateway.Subscription, asked time.Time) bool {
 	return !s.CreatedAt.IsZero() && s.CreatedAt.Before(asked.Add(-skew))
 }
 
-// An adoptionCase is what is known when a create was refused since something is
+// An adoptionFacts is what is known when a create was refused since something is
 // there already.
-type adoptionCase struct {
+type adoptionFacts struct {
 	Policy     v1alpha1.SubscriptionAdoptionPolicy
-	Wish       wish
+	Desired    desiredState
 	AskedID    string
 	Generation connection.Generation
 
-	// AskedExists is true if the gateway has a subscription with the asked-for ID,
+	// RequestedExists is true if the gateway has a subscription with the asked-for ID,
 	// on whatever API.
-	AskedExists bool
+	RequestedExists bool
 
 	// Listed are the subscriptions on the API.
 	Listed []gateway.Subscription
 
-	// Held tells whether somebody else holds an ID.
-	Held func(id string) bool
+	// Taken tells whether somebody else holds an ID.
+	Taken func(id string) bool
 }
 
-// judgeAdoption tells which subscription may be adopted, and whether that has yet
+// decideAdoption tells which subscription may be adopted, and whether that has yet
 // to be proved by a token that the gateway accepts for it. It returns nil if none
 // may.
-func judgeAdoption(c adoptionCase) (candidate *gateway.Subscription, needsProof bool) {
+func decideAdoption(c adoptionFacts) (candidate *gateway.Subscription, needsProof bool) {
 	if c.Policy == v1alpha1.SubscriptionAdoptNever {
 		return nil, false
 	}
 	var ofApplication []*gateway.Subscription
 	for i, s := range c.Listed {
-		if strings.TrimSpace(s.ApplicationID) == c.Wish.ApplicationID {
+		if strings.TrimSpace(s.ApplicationID) == c.Desired.ApplicationID {
 			ofApplication = append(ofApplication, &c.Listed[i])
 		}
 	}
 	for _, s := range ofApplication {
-		if s.ID == c.AskedID && describes(c.Wish, *s) && !c.Held(s.ID) {
+		if s.ID == c.AskedID && describes(c.Desired, *s) && !c.Taken(s.ID) {
 			return s, false
 		}
 	}
-	if len(ofApplication) != 1 || !describes(c.Wish, *ofApplication[0]) || c.Held(ofApplication[0].ID) {
+	if len(ofApplication) != 1 || !describes(c.Desired, *ofApplication[0]) || c.Taken(ofApplication[0].ID) {
 		return nil, false
 	}
 	only := ofApplication[0]
@@ -310,7 +310,7 @@ func judgeAdoption(c adoptionCase) (candidate *gateway.Subscription, needsProof 
 		return only, false
 	case connection.GenerationInPlace:
 		// The token proves ownership only if it was the token that collided.
-		if c.Wish.ExternalRefID != "" || c.AskedExists {
+		if c.Desired.ExternalRefID != "" || c.RequestedExists {
 			return nil, false
 		}
 		return only, true
@@ -325,8 +325,8 @@ type tokenState int
 const (
 	// tokenUnmanaged: there is no token to apply, and none is missing.
 	tokenUnmanaged tokenState = iota
-	// tokenInForce: the token is the one that was last applied.
-	tokenInForce
+	// tokenApplied: the token is the one that was last applied.
+	tokenApplied
 	// tokenChanged: the token is known to differ from the one last applied.
 	tokenChanged
 	// tokenUnknown: nothing is known of what was last applied.
@@ -335,12 +335,12 @@ const (
 	tokenMissing
 )
 
-// A tokenCase is what is known of a token whose Secret is not the version that was
+// A tokenFacts is what is known of a token whose Secret is not the version that was
 // last applied.
-type tokenCase struct {
+type tokenFacts struct {
 	// Deployed is true if the subscription is held. Generated is true if the
-	// provider makes the token, and RotationAsked if a new one is asked for.
-	Deployed, Generated, RotationAsked bool
+	// provider makes the token, and RotationRequested if a new one is asked for.
+	Deployed, Generated, RotationRequested bool
 
 	// Missing is true if the Secret holds no token, and Unreadable if that cannot be
 	// told.
@@ -357,14 +357,14 @@ type tokenCase struct {
 	Ignored bool
 }
 
-// judgeToken tells what is known of a token, and whether a new one is to be made.
-func judgeToken(c tokenCase) (s tokenState, rotate bool) {
+// decideToken tells what is known of a token, and whether a new one is to be made.
+func decideToken(c tokenFacts) (s tokenState, rotate bool) {
 	switch {
 	case c.Unreadable:
 		return tokenMissing, false
-	case c.RotationAsked && c.Deployed:
+	case c.RotationRequested && c.Deployed:
 		return tokenChanged, true
-	case c.RotationAsked:
+	case c.RotationRequested:
 		return tokenUnknown, true
 	case c.Missing && !c.Generated:
 		return tokenMissing, false
@@ -380,27 +380,27 @@ func judgeToken(c tokenCase) (s tokenState, rotate bool) {
 	case !c.Comparable:
 		return tokenUnknown, false
 	case c.Equal:
-		return tokenInForce, false
+		return tokenApplied, false
 	}
 	return tokenChanged, false
 }
 
-// An updateCase is what is known of a deployed subscription that exists.
-type updateCase struct {
-	Wish     wish
+// An updateFacts is what is known of a deployed subscription that exists.
+type updateFacts struct {
+	Desired  desiredState
 	Observed gateway.Subscription
 
-	// Moved is the problem with the external-name, if it does not name what is held.
-	Moved *problem
+	// Renamed is the problem with the external-name, if it does not name what is held.
+	Renamed *problem
 
-	// Identity is the problem with the immutable fields, if there is one.
-	Identity *problem
+	// Immutable is the problem with the immutable fields, if there is one.
+	Immutable *problem
 
 	Token        tokenState
 	TokenProblem *problem
 
-	// KnownStamp is the change stamp that was last accepted; zero if unknown.
-	KnownStamp time.Time
+	// Accepted is the change stamp that was last accepted; zero if unknown.
+	Accepted time.Time
 
 	// PlanPendingFor is for how long the plan's ID has been awaited.
 	PlanPendingFor time.Duration
@@ -450,12 +450,12 @@ func (u update) Nothing() bool { return u.Action == actionNone && u.Problem == n
 // about to be known, so that both can go out as one.
 const planPatience = 60 * time.Second
 
-// judgeUpdate tells what is to be sent for a deployed subscription that exists.
+// decideUpdate tells what is to be sent for a deployed subscription that exists.
 // Whatever stands in the way of plan and token never stands in the way of the
 // status: access is taken away first and complained about afterwards.
-func judgeUpdate(c updateCase) update {
-	statusDiffers := c.Wish.Status != "" && c.Wish.Status != c.Observed.Status
-	lessAccess := c.Wish.lessAccess()
+func decideUpdate(c updateFacts) update {
+	statusDiffers := c.Desired.Status != "" && c.Desired.Status != c.Observed.Status
+	lessAccess := c.Desired.revokes()
 	statusOnly := func(p *problem) update {
 		u := update{Problem: p}
 		if statusDiffers {
@@ -464,22 +464,22 @@ func judgeUpdate(c updateCase) update {
 		return u
 	}
 
-	if c.Moved != nil && !lessAccess {
+	if c.Renamed != nil && !lessAccess {
 		// It is in doubt which subscription is meant. Until that is settled access is
 		// taken away, but not given.
-		return update{Problem: c.Moved}
+		return update{Problem: c.Renamed}
 	}
 	if p := blocker(c); p != nil {
 		return statusOnly(p)
 	}
-	if c.Wish.Plan.Pending {
+	if c.Desired.Plan.Pending {
 		if lessAccess && c.PlanPendingFor >= planPatience {
-			return statusOnly(c.Wish.Plan.Problem)
+			return statusOnly(c.Desired.Plan.Problem)
 		}
-		return update{Problem: c.Wish.Plan.Problem, Waiting: true}
+		return update{Problem: c.Desired.Plan.Problem, Waiting: true}
 	}
 
-	planDiffers := c.Wish.Plan.ID != c.Observed.SubscriptionPlanID
+	planDiffers := c.Desired.Plan.ID != c.Observed.SubscriptionPlanID
 	tokenDiffers := c.Token == tokenChanged || c.Token == tokenUnknown && !c.Legacy
 
 	if c.Legacy && (planDiffers || tokenDiffers) {
@@ -491,12 +491,12 @@ func judgeUpdate(c updateCase) update {
 	if statusDiffers || planDiffers || tokenDiffers {
 		if c.Lost && !(statusDiffers && lessAccess) {
 			return update{Contested: true, Problem: problemf(v1alpha1.ReasonRefused,
-				"the gateway, or somebody there, keeps changing what was written to %s; it is written again at most every ten minutes", strings.Join(differs(c.Wish, c.Observed), ", "))}
+				"the gateway, or somebody there, keeps changing what was written to %s; it is written again at most every ten minutes", strings.Join(differs(c.Desired, c.Observed), ", "))}
 		}
 		return update{Action: actionFull}
 	}
 
-	if writtenSince(c.KnownStamp, c.Observed) && !c.Legacy {
+	if writtenSince(c.Accepted, c.Observed) && !c.Legacy {
 		if c.Rewritten {
 			return update{Foreign: true, Contested: true}
 		}
@@ -505,32 +505,32 @@ func judgeUpdate(c updateCase) update {
 	return update{}
 }
 
-// judgeFailure tells whether the status alone is sent after a full update failed: where plan or token
+// retryStatusAlone tells whether the status alone is sent after a full update failed: where plan or token
 // was refused, or, to take access away, may have been. Gateways answer 500 also to what they never take.
-func judgeFailure(err error, w wish) bool {
+func retryStatusAlone(err error, w desiredState) bool {
 	if refuses(err) {
 		return gateway.SubjectOf(err) != gateway.SubjectStatus
 	}
 	failure := gateway.AsError(err)
-	return w.lessAccess() && failure != nil && failure.HTTPStatus == http.StatusInternalServerError
+	return w.revokes() && failure != nil && failure.HTTPStatus == http.StatusInternalServerError
 }
 
-// A revocationCase is what is known of the status of a subscription before it is read.
-type revocationCase struct {
-	// Wanted is empty if the spec does not say.
-	Wanted, Seen string
+// A revocationFacts is what is known of the status of a subscription before it is read.
+type revocationFacts struct {
+	// Desired is empty if the spec does not say.
+	Desired, Observed string
 
-	// SeenSinceEdit is false if an update for an earlier spec may have changed it unseen.
-	SeenSinceEdit bool
+	// ObservedSinceEdit is false if an update for an earlier spec may have changed it unseen.
+	ObservedSinceEdit bool
 
 	// MayBeUndone is true if an update that gives access failed and may be carried out all
 	// the same, or may have been since the last look.
 	MayBeUndone bool
 }
 
-// judgeRevocation tells whether access may yet have to be taken away.
-func judgeRevocation(c revocationCase) bool {
-	return wish{Status: c.Wanted}.lessAccess() && (c.Wanted != c.Seen || !c.SeenSinceEdit || c.MayBeUndone)
+// revocationPending tells whether access may yet have to be taken away.
+func revocationPending(c revocationFacts) bool {
+	return desiredState{Status: c.Desired}.revokes() && (c.Desired != c.Observed || !c.ObservedSinceEdit || c.MayBeUndone)
 }
 
 // judgeWake tells whether a subscription that is left alone, since something in its
@@ -541,25 +541,25 @@ func judgeWake(wanted, seen string, inVain bool) bool {
 }
 
 // blocker is what keeps plan and token of a wish from being sent at all.
-func blocker(c updateCase) *problem {
+func blocker(c updateFacts) *problem {
 	switch {
-	case c.Moved != nil:
-		return c.Moved
-	case c.Identity != nil:
-		return c.Identity
-	case c.Wish.APIProblem != nil && c.Wish.APIProblem.Reason != v1alpha1.ReasonAPIMissing:
-		return c.Wish.APIProblem
+	case c.Renamed != nil:
+		return c.Renamed
+	case c.Immutable != nil:
+		return c.Immutable
+	case c.Desired.APIProblem != nil && c.Desired.APIProblem.Reason != v1alpha1.ReasonAPIMissing:
+		return c.Desired.APIProblem
 	case c.Token == tokenMissing:
 		return c.TokenProblem
-	case !c.Wish.Plan.Pending:
-		return c.Wish.Plan.Problem
+	case !c.Desired.Plan.Pending:
+		return c.Desired.Plan.Problem
 	}
 	return nil
 }
 
 // differs names the readable fields in which a subscription is not what a wish asks
 // for.
-func differs(w wish, s gateway.Subscription) []string {
+func differs(w desiredState, s gateway.Subscription) []string {
 	var d []string
 	if w.Status != "" && w.Status != s.Status {
 		d = append(d, fieldStatus)
@@ -573,7 +573,7 @@ func differs(w wish, s gateway.Subscription) []string {
 // drifted names the readable fields that are about to be set back since somebody changed
 // them at the gateway, and to what. It compares what was last seen there, and not change
 // stamps as other kinds do: after a write of its own a Subscription may know none.
-func drifted(w wish, last v1alpha1.SubscriptionObservation, s gateway.Subscription, a action) []string {
+func drifted(w desiredState, last v1alpha1.SubscriptionObservation, s gateway.Subscription, a action) []string {
 	if last.ID != s.ID || last.Status == "" {
 		return nil
 	}
@@ -589,8 +589,8 @@ func drifted(w wish, last v1alpha1.SubscriptionObservation, s gateway.Subscripti
 	return d
 }
 
-// judgeAnswer tells what an update did not change although the gateway accepted it.
-func judgeAnswer(g connection.Generation, planKept, tokenChanges bool) *problem {
+// checkIgnored tells what an update did not change although the gateway accepted it.
+func checkIgnored(g connection.Generation, planKept, tokenChanges bool) *problem {
 	legacy := g == connection.GenerationLegacy
 	switch {
 	case legacy && (planKept || tokenChanges):
@@ -615,20 +615,20 @@ func legacyProblem(plan, token bool) *problem {
 
 // writtenSince tells whether a subscription is known to have been written since it had a change stamp.
 func writtenSince(known time.Time, s gateway.Subscription) bool {
-	return !known.IsZero() && !sameStamp(known, s.UpdatedAt)
+	return !known.IsZero() && !sameMillisecond(known, s.UpdatedAt)
 }
 
-// sameStamp compares change stamps in milliseconds: gateways differ in what they
+// sameMillisecond compares change stamps in milliseconds: gateways differ in what they
 // keep beyond.
-func sameStamp(a, b time.Time) bool {
+func sameMillisecond(a, b time.Time) bool {
 	return a.Truncate(time.Millisecond).Equal(b.Truncate(time.Millisecond))
 }
 
-// judgeAbsence tells whether it proves anything that a subscription is not at the
+// checkGateway tells whether it proves anything that a subscription is not at the
 // gateway which was asked. One that never held it has nothing to say, so nothing
 // is created there, and nothing forgotten, until somebody confirms that it is the
 // right one.
-func judgeAbsence(b *record.Baseline, at target.Target) *problem {
+func checkGateway(b *record.Baseline, at target.Target) *problem {
 	if !at.Unconfirmed(b, at.GatewayID) {
 		return nil
 	}

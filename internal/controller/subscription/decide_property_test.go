@@ -62,21 +62,21 @@ func drawListed(t *rapid.T) []gateway.Subscription {
 	return rapid.Permutation(listed).Draw(t, "order")
 }
 
-func drawWish(t *rapid.T) wish {
-	w := wish{
+func drawDesired(t *rapid.T) desiredState {
+	w := desiredState{
 		ExternalRefID:         draw(t, "wished ref", "", "asked"),
 		APIID:                 draw(t, "wished API", "books", "films", ""),
 		ApplicationID:         draw(t, "wished application", "", "app"),
 		BillingCustomerID:     draw(t, "wished customer", "", "customer"),
 		BillingSubscriptionID: draw(t, "wished billing", "", "billing"),
 		Status:                draw(t, "wished status", "", "ACTIVE", "INACTIVE", "REVOKED"),
-		Plan:                  planWish{ID: draw(t, "wished plan", "", "gold")},
+		Plan:                  desiredPlan{ID: draw(t, "wished plan", "", "gold")},
 	}
 	switch draw(t, "plan problem", "", "", "gone", "pending") {
 	case "gone":
-		w.Plan = planWish{Problem: problemf(v1alpha1.ReasonPlanMissing, "gone")}
+		w.Plan = desiredPlan{Problem: problemf(v1alpha1.ReasonPlanMissing, "gone")}
 	case "pending":
-		w.Plan = planWish{Problem: problemf(v1alpha1.ReasonPlanPending, "pending"), Pending: true}
+		w.Plan = desiredPlan{Problem: problemf(v1alpha1.ReasonPlanPending, "pending"), Pending: true}
 	}
 	switch draw(t, "API problem", "", "", "missing", "elsewhere") {
 	case "missing":
@@ -91,11 +91,11 @@ func drawHeld(t *rapid.T) func(string) bool {
 	return heldIs(rapid.SliceOf(rapid.SampledFrom([]string{"asked", "a", "b", "c"})).Draw(t, "held")...)
 }
 
-func drawUpdateCase(t *rapid.T) updateCase {
-	c := updateCase{
-		Wish:           drawWish(t),
+func drawUpdateFacts(t *rapid.T) updateFacts {
+	c := updateFacts{
+		Desired:        drawDesired(t),
 		Observed:       drawSubscription(t, "id"),
-		Token:          draw(t, "token", tokenUnmanaged, tokenInForce, tokenChanged, tokenUnknown, tokenMissing),
+		Token:          draw(t, "token", tokenUnmanaged, tokenApplied, tokenChanged, tokenUnknown, tokenMissing),
 		PlanPendingFor: draw(t, "pending for", 0, planPatience-1, planPatience, time.Hour),
 		Rewritten:      rapid.Bool().Draw(t, "rewritten"),
 		Lost:           rapid.Bool().Draw(t, "lost"),
@@ -106,13 +106,13 @@ func drawUpdateCase(t *rapid.T) updateCase {
 		c.TokenProblem = problemf(v1alpha1.ReasonTokenSecretMissing, "missing")
 	}
 	if draw(t, "moved", false, false, true) {
-		c.Moved = problemf(v1alpha1.ReasonImmutableField, "moved")
+		c.Renamed = problemf(v1alpha1.ReasonImmutableField, "moved")
 	}
 	if rapid.Bool().Draw(t, "illegal") {
-		c.Identity = problemf(v1alpha1.ReasonImmutableField, "illegal")
+		c.Immutable = problemf(v1alpha1.ReasonImmutableField, "illegal")
 	}
 	if rapid.Bool().Draw(t, "stamp known") {
-		c.KnownStamp = time.Unix(0, int64(draw(t, "stamp", 1, 2, 3))*int64(time.Millisecond))
+		c.Accepted = time.Unix(0, int64(draw(t, "stamp", 1, 2, 3))*int64(time.Millisecond))
 	}
 	return c
 }
@@ -121,55 +121,55 @@ func drawUpdateCase(t *rapid.T) updateCase {
 func TestJudgeUpdateInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
-		c := drawUpdateCase(t)
-		u := judgeUpdate(c)
+		c := drawUpdateFacts(t)
+		u := decideUpdate(c)
 		check := func(ok bool, rule string) {
 			t.Helper()
 			if !ok {
 				t.Fatalf("%s:\n%+v gives\n%+v", rule, c, u)
 			}
 		}
-		differs := c.Wish.Status != "" && c.Wish.Status != c.Observed.Status
-		less := c.Wish.Status == "INACTIVE" || c.Wish.Status == "REVOKED"
-		planDiffers := c.Wish.Plan.ID != c.Observed.SubscriptionPlanID
-		stranded := c.Moved != nil || c.Identity != nil || c.Token == tokenMissing || c.Wish.APIProblem != nil && c.Wish.APIProblem.Reason != v1alpha1.ReasonAPIMissing
-		waits := !stranded && c.Wish.Plan.Pending && !(less && c.PlanPendingFor >= planPatience)
+		differs := c.Desired.Status != "" && c.Desired.Status != c.Observed.Status
+		less := c.Desired.Status == "INACTIVE" || c.Desired.Status == "REVOKED"
+		planDiffers := c.Desired.Plan.ID != c.Observed.SubscriptionPlanID
+		stranded := c.Renamed != nil || c.Immutable != nil || c.Token == tokenMissing || c.Desired.APIProblem != nil && c.Desired.APIProblem.Reason != v1alpha1.ReasonAPIMissing
+		waits := !stranded && c.Desired.Plan.Pending && !(less && c.PlanPendingFor >= planPatience)
 
 		check(u.Action != actionFull || u.Problem == nil, "while a problem stands not everything is sent")
 		check(u.Action != actionStatus || u.Problem != nil && differs, "the status goes out alone only if it differs and the rest cannot")
 		check(!differs || !less || u.Action != actionNone || waits, "what takes access away is sent, unless a plan is about to be there")
-		check(!differs || u.Action != actionNone || waits || c.Lost && !less || c.Moved != nil && !less, "so is what gives access, unless it does not last or it is in doubt what is meant")
-		check(c.Moved == nil || u.Action == actionNone || u.Action == actionStatus && less, "under another name access is taken away, and nothing else is sent")
-		check(c.Moved == nil || u.Problem == c.Moved, "another name is complained about")
-		check(!stranded && c.Wish.Plan.Problem == nil || u.Problem != nil, "what cannot be is complained about")
+		check(!differs || u.Action != actionNone || waits || c.Lost && !less || c.Renamed != nil && !less, "so is what gives access, unless it does not last or it is in doubt what is meant")
+		check(c.Renamed == nil || u.Action == actionNone || u.Action == actionStatus && less, "under another name access is taken away, and nothing else is sent")
+		check(c.Renamed == nil || u.Problem == c.Renamed, "another name is complained about")
+		check(!stranded && c.Desired.Plan.Problem == nil || u.Problem != nil, "what cannot be is complained about")
 		check(u.Waiting == waits, "only for a plan that is about to be there is there anything to wait for")
-		check(!u.Foreign || !c.KnownStamp.IsZero() && !sameStamp(c.KnownStamp, c.Observed.UpdatedAt), "somebody else wrote only if the stamp is another one than the known one")
+		check(!u.Foreign || !c.Accepted.IsZero() && !sameMillisecond(c.Accepted, c.Observed.UpdatedAt), "somebody else wrote only if the stamp is another one than the known one")
 		check(!c.Legacy || !u.Foreign && (u.Action != actionFull || !c.SentAlready || differs && !planDiffers), "a legacy gateway is sent plan and token once")
-		inForce := !stranded && c.Wish.Plan.Problem == nil && !differs && !planDiffers && (c.Token == tokenInForce || c.Token == tokenUnmanaged)
-		check(!inForce || !c.KnownStamp.IsZero() && !sameStamp(c.KnownStamp, c.Observed.UpdatedAt) || reflect.DeepEqual(u, update{}), "nothing is done about what is in force")
+		inForce := !stranded && c.Desired.Plan.Problem == nil && !differs && !planDiffers && (c.Token == tokenApplied || c.Token == tokenUnmanaged)
+		check(!inForce || !c.Accepted.IsZero() && !sameMillisecond(c.Accepted, c.Observed.UpdatedAt) || reflect.DeepEqual(u, update{}), "nothing is done about what is in force")
 		check(!reflect.DeepEqual(u, update{}) || inForce || !stranded && !differs && !planDiffers && c.Legacy && c.Token == tokenUnknown, "nothing is done only about what is in force")
-		check(reflect.DeepEqual(u, judgeUpdate(c)), "the same is judged the same")
+		check(reflect.DeepEqual(u, decideUpdate(c)), "the same is judged the same")
 
 		// What was decided is done, and everybody else keeps still.
 		after := c
-		after.KnownStamp = time.Time{}
+		after.Accepted = time.Time{}
 		switch u.Action {
 		case actionFull:
-			if after.Wish.Status != "" {
-				after.Observed.Status = after.Wish.Status
+			if after.Desired.Status != "" {
+				after.Observed.Status = after.Desired.Status
 			}
 			if !c.Legacy {
-				after.Observed.SubscriptionPlanID = after.Wish.Plan.ID
+				after.Observed.SubscriptionPlanID = after.Desired.Plan.ID
 				if after.Token != tokenUnmanaged {
-					after.Token = tokenInForce
+					after.Token = tokenApplied
 				}
 			}
 			after.SentAlready = true
 		case actionStatus:
-			after.Observed.Status = after.Wish.Status
+			after.Observed.Status = after.Desired.Status
 		case actionNone:
 		}
-		if next := judgeUpdate(after); next.Action != actionNone {
+		if next := decideUpdate(after); next.Action != actionNone {
 			t.Fatalf("one update is not enough:\n%+v gives\n%+v, and then\n%+v gives\n%+v", c, u, after, next)
 		}
 	})
@@ -180,15 +180,15 @@ func TestJudgeAdoptionInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
 		listed := drawListed(t)
-		c := adoptionCase{
-			Policy:      draw(t, "policy", v1alpha1.SubscriptionAdoptIfUnique, v1alpha1.SubscriptionAdoptIfProven, v1alpha1.SubscriptionAdoptNever),
-			Wish:        drawWish(t),
-			AskedID:     "asked",
-			Generation:  draw(t, "generation", connection.GenerationLegacy, connection.GenerationInPlace, connection.GenerationUnknown),
-			AskedExists: rapid.Bool().Draw(t, "exists"),
-			Listed:      listed, Held: drawHeld(t),
+		c := adoptionFacts{
+			Policy:          draw(t, "policy", v1alpha1.SubscriptionAdoptIfUnique, v1alpha1.SubscriptionAdoptIfProven, v1alpha1.SubscriptionAdoptNever),
+			Desired:         drawDesired(t),
+			AskedID:         "asked",
+			Generation:      draw(t, "generation", connection.GenerationLegacy, connection.GenerationInPlace, connection.GenerationUnknown),
+			RequestedExists: rapid.Bool().Draw(t, "exists"),
+			Listed:          listed, Taken: drawHeld(t),
 		}
-		s, proof := judgeAdoption(c)
+		s, proof := decideAdoption(c)
 		check := func(ok bool, rule string) {
 			t.Helper()
 			if !ok {
@@ -198,23 +198,23 @@ func TestJudgeAdoptionInvariants(t *testing.T) {
 		check(s != nil || !proof, "there is nothing to prove without a candidate")
 		again := c
 		again.Listed = rapid.Permutation(listed).Draw(t, "other order")
-		other, otherProof := judgeAdoption(again)
+		other, otherProof := decideAdoption(again)
 		check((s == nil) == (other == nil) && (s == nil || s.ID == other.ID) && proof == otherProof, "the order of a list means nothing")
 		if s == nil {
 			return
 		}
 		check(c.Policy != v1alpha1.SubscriptionAdoptNever, "Never adopts nothing")
-		check(!c.Held(s.ID), "what is held is not adopted")
-		check(describes(c.Wish, *s), "what does not fit is not adopted")
-		check(strings.TrimSpace(s.ApplicationID) == c.Wish.ApplicationID, "a stranger's is not adopted")
+		check(!c.Taken(s.ID), "what is held is not adopted")
+		check(describes(c.Desired, *s), "what does not fit is not adopted")
+		check(strings.TrimSpace(s.ApplicationID) == c.Desired.ApplicationID, "a stranger's is not adopted")
 		check(slices.ContainsFunc(listed, func(l gateway.Subscription) bool { return reflect.DeepEqual(l, *s) }), "it is one of those on the API")
-		check(!proof || c.Generation == connection.GenerationInPlace && c.Wish.ExternalRefID == "" && !c.AskedExists, "a token proves something only where it must have been what collided")
+		check(!proof || c.Generation == connection.GenerationInPlace && c.Desired.ExternalRefID == "" && !c.RequestedExists, "a token proves something only where it must have been what collided")
 		check(s.ID == c.AskedID || proof || c.Generation == connection.GenerationLegacy, "another ID needs proof, or a gateway that chooses IDs")
 		check(s.ID == c.AskedID || c.Generation != connection.GenerationUnknown, "of a gateway of which nothing is known nothing is concluded")
 		check(s.ID == c.AskedID || proof || c.Policy != v1alpha1.SubscriptionAdoptIfProven || len(listed) == 1, "IfProven leaves no doubt")
 		same := 0
 		for _, l := range listed {
-			if strings.TrimSpace(l.ApplicationID) == c.Wish.ApplicationID {
+			if strings.TrimSpace(l.ApplicationID) == c.Desired.ApplicationID {
 				same++
 			}
 		}
@@ -238,14 +238,14 @@ func TestJudgeAttemptInvariants(t *testing.T) {
 		}
 		listed, inPlace, held := drawListed(t), rapid.Bool().Draw(t, "in place"), drawHeld(t)
 		asked := time.Unix(rapid.Int64Range(0, 1000).Draw(t, "asked"), 0)
-		s, p := judgeAttempt(a, asked, listed, inPlace, held)
+		s, p := decideRecovery(a, asked, listed, inPlace, held)
 		check := func(ok bool, rule string) {
 			t.Helper()
 			if !ok {
 				t.Fatalf("%s:\n%+v among\n%+v, in place %t, gives\n%+v, %v", rule, a, listed, inPlace, s, p)
 			}
 		}
-		other, otherP := judgeAttempt(a, asked, rapid.Permutation(listed).Draw(t, "other order"), inPlace, held)
+		other, otherP := decideRecovery(a, asked, rapid.Permutation(listed).Draw(t, "other order"), inPlace, held)
 		check((s == nil) == (other == nil) && (s == nil || s.ID == other.ID) && reflect.DeepEqual(p, otherP), "the order of a list means nothing")
 		check(s == nil || p == nil, "what is found is no problem")
 		check(p == nil || !inPlace && a.Known != nil, "only where the gateway chooses IDs is there doubt")
@@ -266,8 +266,8 @@ func TestJudgeAttemptInvariants(t *testing.T) {
 func TestJudgeImportInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
-		w, listed, id := drawWish(t), drawListed(t), draw(t, "id", "asked", "a", "nowhere")
-		s, p := judgeImport(w, id, listed)
+		w, listed, id := drawDesired(t), drawListed(t), draw(t, "id", "asked", "a", "nowhere")
+		s, p := decideImport(w, id, listed)
 		i := slices.IndexFunc(listed, func(s gateway.Subscription) bool { return s.ID == id })
 		if fits := i >= 0 && describes(w, listed[i]); fits != (s != nil) || fits != (p == nil) {
 			t.Fatalf("%+v, %q among %+v: %+v, %v", w, id, listed, s, p)
@@ -278,7 +278,7 @@ func TestJudgeImportInvariants(t *testing.T) {
 		if p == nil {
 			return
 		}
-		if _, missing := judgeImport(w, id, nil); *missing != *p {
+		if _, missing := decideImport(w, id, nil); *missing != *p {
 			t.Fatalf("missing reads %v, and mismatching %v", missing, p)
 		}
 		if strings.Contains(p.Message, "secret") {
@@ -294,8 +294,8 @@ func TestJudgeImportInvariants(t *testing.T) {
 func TestDescribesIsSymmetric(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
-		w, s := drawWish(t), drawSubscription(t, "id")
-		mirroredWish := wish{
+		w, s := drawDesired(t), drawSubscription(t, "id")
+		mirroredSpec := desiredState{
 			ExternalRefID: s.ExternalRefID, ApplicationID: strings.TrimSpace(s.ApplicationID),
 			BillingCustomerID: s.BillingCustomerID, BillingSubscriptionID: s.BillingSubscriptionID,
 		}
@@ -303,10 +303,10 @@ func TestDescribesIsSymmetric(t *testing.T) {
 			ExternalRefID: w.ExternalRefID, ApplicationID: w.ApplicationID,
 			BillingCustomerID: w.BillingCustomerID, BillingSubscriptionID: w.BillingSubscriptionID,
 		}
-		if describes(w, s) != describes(mirroredWish, mirrored) {
+		if describes(w, s) != describes(mirroredSpec, mirrored) {
 			t.Fatalf("%+v and %+v", w, s)
 		}
-		if !describes(mirroredWish, s) {
+		if !describes(mirroredSpec, s) {
 			t.Fatalf("%+v is not described by what it is", s)
 		}
 	})
@@ -316,19 +316,19 @@ func TestDescribesIsSymmetric(t *testing.T) {
 func TestJudgeIdentityInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
-		w, got := drawWish(t), drawSubscription(t, "id")
+		w, got := drawDesired(t), drawSubscription(t, "id")
 		b := &record.Baseline{
-			Fields:          present(drawWish(t).fields()),
+			Fields:          present(drawDesired(t).fields()),
 			LateInitialized: rapid.SliceOfDistinct(rapid.SampledFrom(immutableFields()), func(s string) string { return s }).Draw(t, "late"),
 		}
-		p := judgeIdentity(b, w, &got)
+		p := checkImmutable(b, w, &got)
 		if p != nil && strings.Contains(p.Message, "secret") {
 			t.Fatalf("the message tells what only the gateway knows: %s", p.Message)
 		}
-		if again := judgeIdentity(b, w, &got); !reflect.DeepEqual(p, again) {
+		if again := checkImmutable(b, w, &got); !reflect.DeepEqual(p, again) {
 			t.Fatalf("%v, and then %v", p, again)
 		}
-		if same := judgeIdentity(b, wish{}.held(b), &got); same != nil {
+		if same := checkImmutable(b, desiredState{}.held(b), &got); same != nil {
 			t.Fatalf("what is held is not what it is: %v", same)
 		}
 		legal := true
@@ -381,11 +381,11 @@ func TestJudgeTokenInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
 		flag := func(name string) bool { return rapid.Bool().Draw(t, name) }
-		c := tokenCase{Deployed: flag("deployed"), Generated: flag("generated"), Missing: flag("missing"), Known: flag("known"), Comparable: flag("comparable"), Ignored: flag("ignored")}
+		c := tokenFacts{Deployed: flag("deployed"), Generated: flag("generated"), Missing: flag("missing"), Known: flag("known"), Comparable: flag("comparable"), Ignored: flag("ignored")}
 		// Nothing is known of what cannot be read.
 		c.Unreadable = !c.Missing && draw(t, "unreadable", false, false, true)
-		c.RotationAsked, c.Equal = c.Generated && flag("rotation"), c.Comparable && !c.Missing && !c.Unreadable && flag("equal")
-		s, rotate := judgeToken(c)
+		c.RotationRequested, c.Equal = c.Generated && flag("rotation"), c.Comparable && !c.Missing && !c.Unreadable && flag("equal")
+		s, rotate := decideToken(c)
 		check := func(ok bool, rule string) {
 			t.Helper()
 			if !ok {
@@ -393,13 +393,13 @@ func TestJudgeTokenInvariants(t *testing.T) {
 			}
 		}
 		check(!rotate || c.Generated, "a token that is the user's is never made here")
-		check(!rotate || c.RotationAsked || c.Missing, "nor is one replaced for no reason")
-		check(!rotate || c.RotationAsked || c.Known || !c.Deployed, "nor that of an import")
-		check(rotate || !c.RotationAsked || c.Unreadable, "a rotation that is asked for is done")
+		check(!rotate || c.RotationRequested || c.Missing, "nor is one replaced for no reason")
+		check(!rotate || c.RotationRequested || c.Known || !c.Deployed, "nor that of an import")
+		check(rotate || !c.RotationRequested || c.Unreadable, "a rotation that is asked for is done")
 		check((s == tokenMissing) == (c.Unreadable || c.Missing && !c.Generated), "a token is missing only if it cannot be read, or the user has to bring it")
 		check(!c.Unreadable || !rotate, "what cannot be read is not replaced")
-		check(s != tokenChanged || c.RotationAsked || c.Missing || c.Comparable || c.Ignored, "nothing is known to have changed that cannot be compared")
-		check(s != tokenInForce || c.Comparable && c.Equal, "it is in force only if it is the one that was applied")
+		check(s != tokenChanged || c.RotationRequested || c.Missing || c.Comparable || c.Ignored, "nothing is known to have changed that cannot be compared")
+		check(s != tokenApplied || c.Comparable && c.Equal, "it is in force only if it is the one that was applied")
 		check(s != tokenUnmanaged || c.Deployed && c.Generated && c.Missing && !c.Known, "none is managed only for an import")
 	})
 }

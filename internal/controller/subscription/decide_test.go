@@ -56,15 +56,15 @@ func heldIs(ids ...string) func(string) bool {
 // contract: S15, S16, S17, S19, S24
 func TestJudgeIdentity(t *testing.T) {
 	full := map[string]string{"externalRefId": "ref", "apiId": "books", "applicationId": "app", "billingCustomerId": "customer", "billingSubscriptionId": "billing"}
-	wished := wish{ExternalRefID: "ref", APIID: "books", ApplicationID: "app", BillingCustomerID: "customer", BillingSubscriptionID: "billing"}
-	with := func(change func(*wish)) wish {
+	wished := desiredState{ExternalRefID: "ref", APIID: "books", ApplicationID: "app", BillingCustomerID: "customer", BillingSubscriptionID: "billing"}
+	with := func(change func(*desiredState)) desiredState {
 		w := wished
 		change(&w)
 		return w
 	}
 	type args struct {
 		b   *record.Baseline
-		w   wish
+		w   desiredState
 		got gateway.Subscription
 	}
 	cases := map[string]struct {
@@ -74,52 +74,52 @@ func TestJudgeIdentity(t *testing.T) {
 		want []string
 	}{
 		"Equal":         {reason: "Nothing changed.", args: args{b: &record.Baseline{Fields: full}, w: wished}},
-		"ExternalRefID": {reason: "The ID cannot change.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *wish) { w.ExternalRefID = "new" })}, want: []string{"externalRefId", `"ref"`, `"new"`}},
-		"API":           {reason: "Nor the API.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *wish) { w.APIID = "films" })}, want: []string{"apiId", `"books"`, `"films"`}},
-		"Application":   {reason: "Nor the application.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *wish) { w.ApplicationID = "new" })}, want: []string{"applicationId", `"app"`, `"new"`}},
-		"Customer":      {reason: "Nor the customer.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *wish) { w.BillingCustomerID = "new" })}, want: []string{"billingCustomerId", `"customer"`, `"new"`}},
-		"Billing":       {reason: "Nor the billing system's ID.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *wish) { w.BillingSubscriptionID = "new" })}, want: []string{"billingSubscriptionId", `"billing"`, `"new"`}},
-		"Unset":         {reason: "To take a value away is a change.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *wish) { w.BillingCustomerID = "" })}, want: []string{"billingCustomerId", `"customer"`, `""`}},
+		"ExternalRefID": {reason: "The ID cannot change.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *desiredState) { w.ExternalRefID = "new" })}, want: []string{"externalRefId", `"ref"`, `"new"`}},
+		"API":           {reason: "Nor the API.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *desiredState) { w.APIID = "films" })}, want: []string{"apiId", `"books"`, `"films"`}},
+		"Application":   {reason: "Nor the application.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *desiredState) { w.ApplicationID = "new" })}, want: []string{"applicationId", `"app"`, `"new"`}},
+		"Customer":      {reason: "Nor the customer.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *desiredState) { w.BillingCustomerID = "new" })}, want: []string{"billingCustomerId", `"customer"`, `"new"`}},
+		"Billing":       {reason: "Nor the billing system's ID.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *desiredState) { w.BillingSubscriptionID = "new" })}, want: []string{"billingSubscriptionId", `"billing"`, `"new"`}},
+		"Unset":         {reason: "To take a value away is a change.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *desiredState) { w.BillingCustomerID = "" })}, want: []string{"billingCustomerId", `"customer"`, `""`}},
 		"UnsetLate": {
 			reason: "Unless it was not the user's.",
-			args:   args{b: &record.Baseline{Fields: full, LateInitialized: []string{"billingCustomerId"}}, w: with(func(w *wish) { w.BillingCustomerID = "" })},
+			args:   args{b: &record.Baseline{Fields: full, LateInitialized: []string{"billingCustomerId"}}, w: with(func(w *desiredState) { w.BillingCustomerID = "" })},
 		},
 		"ChangedLate": {
 			reason: "Which does not allow another value.",
-			args:   args{b: &record.Baseline{Fields: full, LateInitialized: []string{"billingCustomerId"}}, w: with(func(w *wish) { w.BillingCustomerID = "new" })},
+			args:   args{b: &record.Baseline{Fields: full, LateInitialized: []string{"billingCustomerId"}}, w: with(func(w *desiredState) { w.BillingCustomerID = "new" })},
 			want:   []string{"billingCustomerId"},
 		},
 		"UnsetOtherLate": {
 			reason: "Nor to take away another field.",
-			args:   args{b: &record.Baseline{Fields: full, LateInitialized: []string{"billingCustomerId"}}, w: with(func(w *wish) { w.BillingSubscriptionID = "" })},
+			args:   args{b: &record.Baseline{Fields: full, LateInitialized: []string{"billingCustomerId"}}, w: with(func(w *desiredState) { w.BillingSubscriptionID = "" })},
 			want:   []string{"billingSubscriptionId"},
 		},
-		"APIUnresolved": {reason: "A reference that leads nowhere is no change of the API.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *wish) { w.APIID = "" })}},
+		"APIUnresolved": {reason: "A reference that leads nowhere is no change of the API.", args: args{b: &record.Baseline{Fields: full}, w: with(func(w *desiredState) { w.APIID = "" })}},
 		"WhatItHas": {
 			reason: "What was left open may be given the value the gateway has.",
 			args:   args{b: &record.Baseline{Fields: map[string]string{"apiId": "books"}}, w: wished, got: gateway.Subscription{ExternalRefID: "ref", ApplicationID: " app ", BillingCustomerID: "customer", BillingSubscriptionID: "billing"}},
 		},
 		"WhatItHasNot": {
 			reason: "And no other.",
-			args:   args{b: &record.Baseline{Fields: map[string]string{"apiId": "books"}}, w: wish{APIID: "books", ApplicationID: "app"}, got: gateway.Subscription{ApplicationID: "stranger"}},
+			args:   args{b: &record.Baseline{Fields: map[string]string{"apiId": "books"}}, w: desiredState{APIID: "books", ApplicationID: "app"}, got: gateway.Subscription{ApplicationID: "stranger"}},
 			want:   []string{"applicationId", `""`, `"app"`},
 		},
 		"APINotReported": {
 			reason: "The gateway's internal ID of the API is no value of the field.",
-			args:   args{b: &record.Baseline{Fields: map[string]string{}}, w: wish{APIID: "internal"}, got: gateway.Subscription{APIID: "internal"}},
+			args:   args{b: &record.Baseline{Fields: map[string]string{}}, w: desiredState{APIID: "internal"}, got: gateway.Subscription{APIID: "internal"}},
 			want:   []string{"apiId"},
 		},
 		"ChangedToReported": {
 			reason: "A value that was given cannot be exchanged for the gateway's.",
-			args:   args{b: &record.Baseline{Fields: full}, w: with(func(w *wish) { w.BillingCustomerID = "theirs" }), got: gateway.Subscription{BillingCustomerID: "theirs"}},
+			args:   args{b: &record.Baseline{Fields: full}, w: with(func(w *desiredState) { w.BillingCustomerID = "theirs" }), got: gateway.Subscription{BillingCustomerID: "theirs"}},
 			want:   []string{"billingCustomerId"},
 		},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			got := judgeIdentity(tc.args.b, tc.args.w, &tc.args.got)
+			got := checkImmutable(tc.args.b, tc.args.w, &tc.args.got)
 			if (got != nil) != (tc.want != nil) {
-				t.Fatalf("%s judgeIdentity(...): %v", tc.reason, got)
+				t.Fatalf("%s checkImmutable(...): %v", tc.reason, got)
 			}
 			if got == nil {
 				return
@@ -142,30 +142,30 @@ func TestJudgeImport(t *testing.T) {
 	there := gateway.Subscription{ID: "id", ExternalRefID: "id", ApplicationID: "app", BillingCustomerID: "customer", BillingSubscriptionID: "billing"}
 	cases := map[string]struct {
 		reason string
-		w      wish
+		w      desiredState
 		listed []gateway.Subscription
 		want   bool
 	}{
-		"Fits":             {reason: "It is what the spec describes.", w: wish{ApplicationID: "app"}, listed: []gateway.Subscription{there}, want: true},
-		"FitsInAll":        {reason: "In all that the spec gives.", w: wish{ApplicationID: "app", ExternalRefID: "id", BillingCustomerID: "customer", BillingSubscriptionID: "billing"}, listed: []gateway.Subscription{{ID: "x"}, there}, want: true},
-		"Trimmed":          {reason: "Blanks around an application do not count.", w: wish{ApplicationID: "app"}, listed: []gateway.Subscription{{ID: "id", ApplicationID: " app\n"}}, want: true},
-		"NoApplication":    {reason: "Blank, empty and absent mean none.", w: wish{}, listed: []gateway.Subscription{{ID: "id", ApplicationID: " "}}, want: true},
-		"NotReported":      {reason: "What a gateway does not report cannot differ.", w: wish{ApplicationID: "app", ExternalRefID: "ref", BillingCustomerID: "c"}, listed: []gateway.Subscription{{ID: "id", ApplicationID: "app"}}, want: true},
-		"Missing":          {reason: "It is not listed.", w: wish{ApplicationID: "app"}, listed: []gateway.Subscription{{ID: "ID"}, {ID: "id "}}},
-		"OtherApplication": {reason: "It is a stranger's.", w: wish{ApplicationID: "other"}, listed: []gateway.Subscription{there}},
-		"ApplicationUnset": {reason: "An import must state the application.", w: wish{}, listed: []gateway.Subscription{there}},
-		"LetterCase":       {reason: "Letter case counts.", w: wish{ApplicationID: "APP"}, listed: []gateway.Subscription{there}},
-		"OtherRef":         {reason: "It has another externalRefId.", w: wish{ApplicationID: "app", ExternalRefID: "other"}, listed: []gateway.Subscription{there}},
-		"OtherCustomer":    {reason: "It is another customer's.", w: wish{ApplicationID: "app", BillingCustomerID: "other"}, listed: []gateway.Subscription{there}},
-		"OtherBilling":     {reason: "It is billed elsewhere.", w: wish{ApplicationID: "app", BillingSubscriptionID: "other"}, listed: []gateway.Subscription{there}},
+		"Fits":             {reason: "It is what the spec describes.", w: desiredState{ApplicationID: "app"}, listed: []gateway.Subscription{there}, want: true},
+		"FitsInAll":        {reason: "In all that the spec gives.", w: desiredState{ApplicationID: "app", ExternalRefID: "id", BillingCustomerID: "customer", BillingSubscriptionID: "billing"}, listed: []gateway.Subscription{{ID: "x"}, there}, want: true},
+		"Trimmed":          {reason: "Blanks around an application do not count.", w: desiredState{ApplicationID: "app"}, listed: []gateway.Subscription{{ID: "id", ApplicationID: " app\n"}}, want: true},
+		"NoApplication":    {reason: "Blank, empty and absent mean none.", w: desiredState{}, listed: []gateway.Subscription{{ID: "id", ApplicationID: " "}}, want: true},
+		"NotReported":      {reason: "What a gateway does not report cannot differ.", w: desiredState{ApplicationID: "app", ExternalRefID: "ref", BillingCustomerID: "c"}, listed: []gateway.Subscription{{ID: "id", ApplicationID: "app"}}, want: true},
+		"Missing":          {reason: "It is not listed.", w: desiredState{ApplicationID: "app"}, listed: []gateway.Subscription{{ID: "ID"}, {ID: "id "}}},
+		"OtherApplication": {reason: "It is a stranger's.", w: desiredState{ApplicationID: "other"}, listed: []gateway.Subscription{there}},
+		"ApplicationUnset": {reason: "An import must state the application.", w: desiredState{}, listed: []gateway.Subscription{there}},
+		"LetterCase":       {reason: "Letter case counts.", w: desiredState{ApplicationID: "APP"}, listed: []gateway.Subscription{there}},
+		"OtherRef":         {reason: "It has another externalRefId.", w: desiredState{ApplicationID: "app", ExternalRefID: "other"}, listed: []gateway.Subscription{there}},
+		"OtherCustomer":    {reason: "It is another customer's.", w: desiredState{ApplicationID: "app", BillingCustomerID: "other"}, listed: []gateway.Subscription{there}},
+		"OtherBilling":     {reason: "It is billed elsewhere.", w: desiredState{ApplicationID: "app", BillingSubscriptionID: "other"}, listed: []gateway.Subscription{there}},
 	}
 	texts := map[string]bool{}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			tc.w.APIID = "books"
-			got, p := judgeImport(tc.w, "id", tc.listed)
+			got, p := decideImport(tc.w, "id", tc.listed)
 			if (got != nil) != tc.want || (p == nil) != tc.want {
-				t.Fatalf("%s judgeImport(...): %+v, %v", tc.reason, got, p)
+				t.Fatalf("%s decideImport(...): %+v, %v", tc.reason, got, p)
 			}
 			if got != nil && got.ID != "id" {
 				t.Errorf("%s It is %q", tc.reason, got.ID)
@@ -262,13 +262,13 @@ func TestJudgeAttempt(t *testing.T) {
 			if tc.held == nil {
 				tc.held = noneHeld
 			}
-			got, p := judgeAttempt(&tc.a, day(5), tc.listed, tc.inPlace, tc.held)
+			got, p := decideRecovery(&tc.a, day(5), tc.listed, tc.inPlace, tc.held)
 			id := ""
 			if got != nil {
 				id = got.ID
 			}
 			if id != tc.want || reasonOf(p) != tc.problem {
-				t.Errorf("%s judgeAttempt(...): %q, %v", tc.reason, id, p)
+				t.Errorf("%s decideRecovery(...): %q, %v", tc.reason, id, p)
 			}
 			if p != nil && !strings.Contains(p.Message, "a, b") {
 				t.Errorf("%s The message names no candidates: %s", tc.reason, p.Message)
@@ -358,16 +358,16 @@ func TestJudgeAdoption(t *testing.T) {
 					if held == nil {
 						held = noneHeld
 					}
-					c, proof := judgeAdoption(adoptionCase{
-						Policy: p, Generation: g, AskedID: "asked", AskedExists: tc.exists, Listed: tc.listed, Held: held,
-						Wish: wish{ApplicationID: "app", ExternalRefID: tc.ref, BillingCustomerID: "customer"},
+					c, proof := decideAdoption(adoptionFacts{
+						Policy: p, Generation: g, AskedID: "asked", RequestedExists: tc.exists, Listed: tc.listed, Taken: held,
+						Desired: desiredState{ApplicationID: "app", ExternalRefID: tc.ref, BillingCustomerID: "customer"},
 					})
 					got := want{Proof: proof}
 					if c != nil {
 						got.ID = c.ID
 					}
 					if diff := cmp.Diff(tc.want[g][p], got); diff != "" {
-						t.Errorf("%s judgeAdoption(...): -want, +got:\n%s", tc.reason, diff)
+						t.Errorf("%s decideAdoption(...): -want, +got:\n%s", tc.reason, diff)
 					}
 				})
 			}
@@ -382,120 +382,120 @@ func TestJudgeUpdate(t *testing.T) {
 	moved, identity, missing, gone, pending := problemf(v1alpha1.ReasonImmutableField, "moved"), problemf(v1alpha1.ReasonImmutableField, "identity"), problemf(v1alpha1.ReasonTokenSecretMissing, "missing"),
 		problemf(v1alpha1.ReasonPlanMissing, "gone"), problemf(v1alpha1.ReasonPlanPending, "pending")
 	// inForce is what is known when all is in force and nothing happens.
-	inForce := updateCase{
-		Wish:     wish{Status: "ACTIVE", Plan: planWish{ID: "gold"}},
+	inForce := updateFacts{
+		Desired:  desiredState{Status: "ACTIVE", Plan: desiredPlan{ID: "gold"}},
 		Observed: gateway.Subscription{ID: "id", Status: "ACTIVE", SubscriptionPlanID: "gold", UpdatedAt: stamp},
-		Token:    tokenInForce, KnownStamp: stamp,
+		Token:    tokenApplied, Accepted: stamp,
 	}
 	cases := map[string]struct {
 		reason string
-		change func(*updateCase)
+		change func(*updateFacts)
 		want   update
 	}{
-		"InForce":        {reason: "All is in force.", change: func(*updateCase) {}, want: update{}},
-		"Status":         {reason: "Another status is set back.", change: func(c *updateCase) { c.Observed.Status = "REVOKED" }, want: update{Action: actionFull}},
-		"StatusUnset":    {reason: "An absent status leaves it alone.", change: func(c *updateCase) { c.Wish.Status, c.Observed.Status = "", "REVOKED" }, want: update{}},
-		"Plan":           {reason: "So is another plan.", change: func(c *updateCase) { c.Observed.SubscriptionPlanID = "silver" }, want: update{Action: actionFull}},
-		"NoPlan":         {reason: "No plan means none.", change: func(c *updateCase) { c.Wish.Plan.ID = "" }, want: update{Action: actionFull}},
-		"Token":          {reason: "A changed token is sent.", change: func(c *updateCase) { c.Token = tokenChanged }, want: update{Action: actionFull}},
-		"TokenUnknown":   {reason: "So is one of which nothing is known.", change: func(c *updateCase) { c.Token = tokenUnknown }, want: update{Action: actionFull}},
-		"TokenUnmanaged": {reason: "Where none is managed none is sent.", change: func(c *updateCase) { c.Token = tokenUnmanaged }, want: update{}},
+		"InForce":        {reason: "All is in force.", change: func(*updateFacts) {}, want: update{}},
+		"Status":         {reason: "Another status is set back.", change: func(c *updateFacts) { c.Observed.Status = "REVOKED" }, want: update{Action: actionFull}},
+		"StatusUnset":    {reason: "An absent status leaves it alone.", change: func(c *updateFacts) { c.Desired.Status, c.Observed.Status = "", "REVOKED" }, want: update{}},
+		"Plan":           {reason: "So is another plan.", change: func(c *updateFacts) { c.Observed.SubscriptionPlanID = "silver" }, want: update{Action: actionFull}},
+		"NoPlan":         {reason: "No plan means none.", change: func(c *updateFacts) { c.Desired.Plan.ID = "" }, want: update{Action: actionFull}},
+		"Token":          {reason: "A changed token is sent.", change: func(c *updateFacts) { c.Token = tokenChanged }, want: update{Action: actionFull}},
+		"TokenUnknown":   {reason: "So is one of which nothing is known.", change: func(c *updateFacts) { c.Token = tokenUnknown }, want: update{Action: actionFull}},
+		"TokenUnmanaged": {reason: "Where none is managed none is sent.", change: func(c *updateFacts) { c.Token = tokenUnmanaged }, want: update{}},
 
-		"Moved": {reason: "Under another name nothing is sent.", change: func(c *updateCase) {
-			c.Moved, c.Token, c.Wish.Plan.ID, c.KnownStamp = moved, tokenChanged, "silver", stamp.Add(time.Second)
+		"Moved": {reason: "Under another name nothing is sent.", change: func(c *updateFacts) {
+			c.Renamed, c.Token, c.Desired.Plan.ID, c.Accepted = moved, tokenChanged, "silver", stamp.Add(time.Second)
 		}, want: update{Problem: moved}},
-		"MovedMore":   {reason: "Nor what gives access.", change: func(c *updateCase) { c.Moved, c.Observed.Status = moved, "REVOKED" }, want: update{Problem: moved}},
-		"MovedUnset":  {reason: "Nor without a status.", change: func(c *updateCase) { c.Moved, c.Wish.Status, c.Observed.Status = moved, "", "REVOKED" }, want: update{Problem: moved}},
-		"MovedLess":   {reason: "But what takes it away.", change: func(c *updateCase) { c.Moved, c.Wish.Status, c.Wish.Plan.ID = moved, "REVOKED", "silver" }, want: update{Action: actionStatus, Problem: moved}},
-		"MovedDone":   {reason: "Once.", change: func(c *updateCase) { c.Moved, c.Wish.Status, c.Observed.Status = moved, "REVOKED", "REVOKED" }, want: update{Problem: moved}},
-		"MovedLegacy": {reason: "On every gateway.", change: func(c *updateCase) { c.Moved, c.Legacy, c.Wish.Status = moved, true, "INACTIVE" }, want: update{Action: actionStatus, Problem: moved}},
-		"MovedPending": {reason: "Whatever else it would wait for.", change: func(c *updateCase) {
+		"MovedMore":   {reason: "Nor what gives access.", change: func(c *updateFacts) { c.Renamed, c.Observed.Status = moved, "REVOKED" }, want: update{Problem: moved}},
+		"MovedUnset":  {reason: "Nor without a status.", change: func(c *updateFacts) { c.Renamed, c.Desired.Status, c.Observed.Status = moved, "", "REVOKED" }, want: update{Problem: moved}},
+		"MovedLess":   {reason: "But what takes it away.", change: func(c *updateFacts) { c.Renamed, c.Desired.Status, c.Desired.Plan.ID = moved, "REVOKED", "silver" }, want: update{Action: actionStatus, Problem: moved}},
+		"MovedDone":   {reason: "Once.", change: func(c *updateFacts) { c.Renamed, c.Desired.Status, c.Observed.Status = moved, "REVOKED", "REVOKED" }, want: update{Problem: moved}},
+		"MovedLegacy": {reason: "On every gateway.", change: func(c *updateFacts) { c.Renamed, c.Legacy, c.Desired.Status = moved, true, "INACTIVE" }, want: update{Action: actionStatus, Problem: moved}},
+		"MovedPending": {reason: "Whatever else it would wait for.", change: func(c *updateFacts) {
 			waitsFor(pending, "REVOKED", 0)(c)
-			c.Moved = moved
+			c.Renamed = moved
 		}, want: update{Action: actionStatus, Problem: moved}},
-		"MovedIdentity": {reason: "It is complained about first.", change: func(c *updateCase) { c.Moved, c.Identity = moved, identity }, want: update{Problem: moved}},
+		"MovedIdentity": {reason: "It is complained about first.", change: func(c *updateFacts) { c.Renamed, c.Immutable = moved, identity }, want: update{Problem: moved}},
 
-		"Identity":           {reason: "An illegal edit is complained about.", change: func(c *updateCase) { c.Identity, c.Token = identity, tokenChanged }, want: update{Problem: identity}},
-		"IdentityStatus":     {reason: "And the status goes out.", change: func(c *updateCase) { c.Identity, c.Wish.Status = identity, "REVOKED" }, want: update{Action: actionStatus, Problem: identity}},
-		"TokenMissing":       {reason: "A missing token is complained about.", change: func(c *updateCase) { c.Token, c.TokenProblem, c.Wish.Plan.ID = tokenMissing, missing, "silver" }, want: update{Problem: missing}},
-		"TokenMissingStatus": {reason: "And the status goes out.", change: func(c *updateCase) { c.Token, c.TokenProblem, c.Wish.Status = tokenMissing, missing, "INACTIVE" }, want: update{Action: actionStatus, Problem: missing}},
-		"TokenMissingActive": {reason: "Also if it gives access.", change: func(c *updateCase) { c.Token, c.TokenProblem, c.Observed.Status = tokenMissing, missing, "INACTIVE" }, want: update{Action: actionStatus, Problem: missing}},
-		"PlanGone":           {reason: "A plan that is gone is complained about.", change: func(c *updateCase) { c.Wish.Plan = planWish{Problem: gone} }, want: update{Problem: gone}},
-		"PlanGoneStatus":     {reason: "And the status goes out at once.", change: func(c *updateCase) { c.Wish.Plan, c.Wish.Status = planWish{Problem: gone}, "REVOKED" }, want: update{Action: actionStatus, Problem: gone}},
-		"PlanGoneToken":      {reason: "The token waits, since it cannot go out alone.", change: func(c *updateCase) { c.Wish.Plan, c.Token = planWish{Problem: gone}, tokenChanged }, want: update{Problem: gone}},
+		"Identity":           {reason: "An illegal edit is complained about.", change: func(c *updateFacts) { c.Immutable, c.Token = identity, tokenChanged }, want: update{Problem: identity}},
+		"IdentityStatus":     {reason: "And the status goes out.", change: func(c *updateFacts) { c.Immutable, c.Desired.Status = identity, "REVOKED" }, want: update{Action: actionStatus, Problem: identity}},
+		"TokenMissing":       {reason: "A missing token is complained about.", change: func(c *updateFacts) { c.Token, c.TokenProblem, c.Desired.Plan.ID = tokenMissing, missing, "silver" }, want: update{Problem: missing}},
+		"TokenMissingStatus": {reason: "And the status goes out.", change: func(c *updateFacts) { c.Token, c.TokenProblem, c.Desired.Status = tokenMissing, missing, "INACTIVE" }, want: update{Action: actionStatus, Problem: missing}},
+		"TokenMissingActive": {reason: "Also if it gives access.", change: func(c *updateFacts) { c.Token, c.TokenProblem, c.Observed.Status = tokenMissing, missing, "INACTIVE" }, want: update{Action: actionStatus, Problem: missing}},
+		"PlanGone":           {reason: "A plan that is gone is complained about.", change: func(c *updateFacts) { c.Desired.Plan = desiredPlan{Problem: gone} }, want: update{Problem: gone}},
+		"PlanGoneStatus":     {reason: "And the status goes out at once.", change: func(c *updateFacts) { c.Desired.Plan, c.Desired.Status = desiredPlan{Problem: gone}, "REVOKED" }, want: update{Action: actionStatus, Problem: gone}},
+		"PlanGoneToken":      {reason: "The token waits, since it cannot go out alone.", change: func(c *updateFacts) { c.Desired.Plan, c.Token = desiredPlan{Problem: gone}, tokenChanged }, want: update{Problem: gone}},
 		"APIElsewhere": {
 			reason: "An API on another gateway is complained about, and the status goes out.",
-			change: func(c *updateCase) {
-				c.Wish.APIProblem, c.Wish.Status = problemf(v1alpha1.ReasonRefused, "elsewhere"), "REVOKED"
+			change: func(c *updateFacts) {
+				c.Desired.APIProblem, c.Desired.Status = problemf(v1alpha1.ReasonRefused, "elsewhere"), "REVOKED"
 			},
 			want: update{Action: actionStatus, Problem: problemf(v1alpha1.ReasonRefused, "elsewhere")},
 		},
 		"APIMissing": {
 			reason: "An API whose object is gone does not matter.",
-			change: func(c *updateCase) {
-				c.Wish.APIProblem, c.Token = problemf(v1alpha1.ReasonAPIMissing, "gone"), tokenChanged
+			change: func(c *updateFacts) {
+				c.Desired.APIProblem, c.Token = problemf(v1alpha1.ReasonAPIMissing, "gone"), tokenChanged
 			},
 			want: update{Action: actionFull},
 		},
 
-		"Pending":         {reason: "A plan that will be there is waited for.", change: func(c *updateCase) { c.Wish.Plan = planWish{Problem: pending, Pending: true} }, want: update{Problem: pending, Waiting: true}},
+		"Pending":         {reason: "A plan that will be there is waited for.", change: func(c *updateFacts) { c.Desired.Plan = desiredPlan{Problem: pending, Pending: true} }, want: update{Problem: pending, Waiting: true}},
 		"PendingLess":     {reason: "Also if access is taken away.", change: waitsFor(pending, "REVOKED", planPatience-time.Nanosecond), want: update{Problem: pending, Waiting: true}},
 		"PendingLessLong": {reason: "But for a minute at most.", change: waitsFor(pending, "REVOKED", planPatience), want: update{Action: actionStatus, Problem: pending}},
 		"PendingInactive": {reason: "That is so for both ways to take it away.", change: waitsFor(pending, "INACTIVE", time.Hour), want: update{Action: actionStatus, Problem: pending}},
-		"PendingLessDone": {reason: "What was taken away already is not sent again.", change: func(c *updateCase) {
+		"PendingLessDone": {reason: "What was taken away already is not sent again.", change: func(c *updateFacts) {
 			waitsFor(pending, "REVOKED", time.Hour)(c)
 			c.Observed.Status = "REVOKED"
 		}, want: update{Problem: pending}},
-		"PendingMore": {reason: "To give access there is no hurry.", change: func(c *updateCase) {
+		"PendingMore": {reason: "To give access there is no hurry.", change: func(c *updateFacts) {
 			waitsFor(pending, "ACTIVE", time.Hour)(c)
 			c.Observed.Status = "REVOKED"
 		}, want: update{Problem: pending, Waiting: true}},
 		"PendingUnset": {reason: "Nor without a status.", change: waitsFor(pending, "", time.Hour), want: update{Problem: pending, Waiting: true}},
 
-		"Foreign":        {reason: "A write that left only its stamp is answered.", change: func(c *updateCase) { c.Observed.UpdatedAt = stamp.Add(time.Second) }, want: update{Action: actionFull, Foreign: true}},
-		"ForeignEarlier": {reason: "Whatever clock it came from.", change: func(c *updateCase) { c.Observed.UpdatedAt = stamp.Add(-time.Second) }, want: update{Action: actionFull, Foreign: true}},
-		"ForeignMicros":  {reason: "Stamps are compared in milliseconds.", change: func(c *updateCase) { c.Observed.UpdatedAt = stamp.Add(900 * time.Microsecond) }, want: update{}},
-		"StampUnknown":   {reason: "Without a known stamp none is foreign.", change: func(c *updateCase) { c.KnownStamp = time.Time{} }, want: update{}},
-		"Rewritten":      {reason: "Not twice within ten minutes.", change: func(c *updateCase) { c.Observed.UpdatedAt, c.Rewritten = stamp.Add(time.Second), true }, want: update{Foreign: true, Contested: true}},
-		"RewrittenStatus": {reason: "That delays no status.", change: func(c *updateCase) {
-			c.KnownStamp, c.Rewritten, c.Wish.Status = stamp.Add(time.Second), true, "REVOKED"
+		"Foreign":        {reason: "A write that left only its stamp is answered.", change: func(c *updateFacts) { c.Observed.UpdatedAt = stamp.Add(time.Second) }, want: update{Action: actionFull, Foreign: true}},
+		"ForeignEarlier": {reason: "Whatever clock it came from.", change: func(c *updateFacts) { c.Observed.UpdatedAt = stamp.Add(-time.Second) }, want: update{Action: actionFull, Foreign: true}},
+		"ForeignMicros":  {reason: "Stamps are compared in milliseconds.", change: func(c *updateFacts) { c.Observed.UpdatedAt = stamp.Add(900 * time.Microsecond) }, want: update{}},
+		"StampUnknown":   {reason: "Without a known stamp none is foreign.", change: func(c *updateFacts) { c.Accepted = time.Time{} }, want: update{}},
+		"Rewritten":      {reason: "Not twice within ten minutes.", change: func(c *updateFacts) { c.Observed.UpdatedAt, c.Rewritten = stamp.Add(time.Second), true }, want: update{Foreign: true, Contested: true}},
+		"RewrittenStatus": {reason: "That delays no status.", change: func(c *updateFacts) {
+			c.Accepted, c.Rewritten, c.Desired.Status = stamp.Add(time.Second), true, "REVOKED"
 		}, want: update{Action: actionFull}},
-		"RewrittenToken":  {reason: "And no token.", change: func(c *updateCase) { c.KnownStamp, c.Rewritten, c.Token = stamp.Add(time.Second), true, tokenChanged }, want: update{Action: actionFull}},
-		"LegacyForeign":   {reason: "On a legacy gateway nothing is left to set back.", change: func(c *updateCase) { c.Legacy, c.KnownStamp = true, stamp.Add(time.Second) }, want: update{}},
-		"LostPlan":        {reason: "What does not last is not written again and again.", change: func(c *updateCase) { c.Lost, c.Observed.SubscriptionPlanID = true, "silver" }, want: update{Contested: true, Problem: &problem{Reason: v1alpha1.ReasonRefused}}},
-		"LostAccess":      {reason: "Not to give access either.", change: func(c *updateCase) { c.Lost, c.Observed.Status = true, "SUSPENDED" }, want: update{Contested: true, Problem: &problem{Reason: v1alpha1.ReasonRefused}}},
-		"LostRevocation":  {reason: "But always to take it away.", change: func(c *updateCase) { c.Lost, c.Wish.Status = true, "REVOKED" }, want: update{Action: actionFull}},
-		"LegacyToken":     {reason: "A legacy gateway is sent a token once.", change: func(c *updateCase) { c.Legacy, c.Token = true, tokenChanged }, want: update{Action: actionFull}},
-		"LegacyTokenSent": {reason: "And then told of.", change: func(c *updateCase) { c.Legacy, c.SentAlready, c.Token = true, true, tokenChanged }, want: update{Problem: legacyProblem(false, true)}},
-		"LegacyPlan":      {reason: "So is a plan.", change: func(c *updateCase) { c.Legacy, c.Wish.Plan.ID = true, "silver" }, want: update{Action: actionFull}},
-		"LegacyPlanSent":  {reason: "And then told of.", change: func(c *updateCase) { c.Legacy, c.SentAlready, c.Wish.Plan.ID = true, true, "silver" }, want: update{Problem: legacyProblem(true, false)}},
-		"LegacyBothStatus": {reason: "Which delays no status.", change: func(c *updateCase) {
-			c.Legacy, c.SentAlready, c.Wish.Plan.ID, c.Token, c.Wish.Status = true, true, "silver", tokenChanged, "REVOKED"
+		"RewrittenToken":  {reason: "And no token.", change: func(c *updateFacts) { c.Accepted, c.Rewritten, c.Token = stamp.Add(time.Second), true, tokenChanged }, want: update{Action: actionFull}},
+		"LegacyForeign":   {reason: "On a legacy gateway nothing is left to set back.", change: func(c *updateFacts) { c.Legacy, c.Accepted = true, stamp.Add(time.Second) }, want: update{}},
+		"LostPlan":        {reason: "What does not last is not written again and again.", change: func(c *updateFacts) { c.Lost, c.Observed.SubscriptionPlanID = true, "silver" }, want: update{Contested: true, Problem: &problem{Reason: v1alpha1.ReasonRefused}}},
+		"LostAccess":      {reason: "Not to give access either.", change: func(c *updateFacts) { c.Lost, c.Observed.Status = true, "SUSPENDED" }, want: update{Contested: true, Problem: &problem{Reason: v1alpha1.ReasonRefused}}},
+		"LostRevocation":  {reason: "But always to take it away.", change: func(c *updateFacts) { c.Lost, c.Desired.Status = true, "REVOKED" }, want: update{Action: actionFull}},
+		"LegacyToken":     {reason: "A legacy gateway is sent a token once.", change: func(c *updateFacts) { c.Legacy, c.Token = true, tokenChanged }, want: update{Action: actionFull}},
+		"LegacyTokenSent": {reason: "And then told of.", change: func(c *updateFacts) { c.Legacy, c.SentAlready, c.Token = true, true, tokenChanged }, want: update{Problem: legacyProblem(false, true)}},
+		"LegacyPlan":      {reason: "So is a plan.", change: func(c *updateFacts) { c.Legacy, c.Desired.Plan.ID = true, "silver" }, want: update{Action: actionFull}},
+		"LegacyPlanSent":  {reason: "And then told of.", change: func(c *updateFacts) { c.Legacy, c.SentAlready, c.Desired.Plan.ID = true, true, "silver" }, want: update{Problem: legacyProblem(true, false)}},
+		"LegacyBothStatus": {reason: "Which delays no status.", change: func(c *updateFacts) {
+			c.Legacy, c.SentAlready, c.Desired.Plan.ID, c.Token, c.Desired.Status = true, true, "silver", tokenChanged, "REVOKED"
 		}, want: update{Action: actionStatus, Problem: legacyProblem(true, true)}},
-		"LegacyUnknown":    {reason: "A token of which nothing is known is not sent there.", change: func(c *updateCase) { c.Legacy, c.Token = true, tokenUnknown }, want: update{}},
-		"LegacyStatus":     {reason: "A status is.", change: func(c *updateCase) { c.Legacy, c.Wish.Status = true, "REVOKED" }, want: update{Action: actionFull}},
-		"LegacySentBefore": {reason: "What is as it should be is not complained about.", change: func(c *updateCase) { c.Legacy, c.SentAlready = true, true }, want: update{}},
+		"LegacyUnknown":    {reason: "A token of which nothing is known is not sent there.", change: func(c *updateFacts) { c.Legacy, c.Token = true, tokenUnknown }, want: update{}},
+		"LegacyStatus":     {reason: "A status is.", change: func(c *updateFacts) { c.Legacy, c.Desired.Status = true, "REVOKED" }, want: update{Action: actionFull}},
+		"LegacySentBefore": {reason: "What is as it should be is not complained about.", change: func(c *updateFacts) { c.Legacy, c.SentAlready = true, true }, want: update{}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			c := inForce
 			tc.change(&c)
-			got := judgeUpdate(c)
+			got := decideUpdate(c)
 			opts := cmp.Options{}
 			if tc.want.Problem != nil && tc.want.Problem.Message == "" {
 				opts = append(opts, cmpopts.IgnoreFields(problem{}, "Message"))
 			}
 			if diff := cmp.Diff(tc.want, got, opts); diff != "" {
-				t.Errorf("%s judgeUpdate(...): -want, +got:\n%s", tc.reason, diff)
+				t.Errorf("%s decideUpdate(...): -want, +got:\n%s", tc.reason, diff)
 			}
 		})
 	}
 }
 
 // waitsFor a plan while a status is asked for.
-func waitsFor(p *problem, status string, since time.Duration) func(*updateCase) {
-	return func(c *updateCase) {
-		c.Wish.Plan, c.Wish.Status, c.PlanPendingFor = planWish{Problem: p, Pending: true}, status, since
+func waitsFor(p *problem, status string, since time.Duration) func(*updateFacts) {
+	return func(c *updateFacts) {
+		c.Desired.Plan, c.Desired.Status, c.PlanPendingFor = desiredPlan{Problem: p, Pending: true}, status, since
 	}
 }
 
@@ -516,9 +516,9 @@ func TestJudgeAbsence(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			p := judgeAbsence(b, tc.at)
+			p := checkGateway(b, tc.at)
 			if (p == nil) != tc.want {
-				t.Fatalf("%s judgeAbsence(...): %v", tc.reason, p)
+				t.Fatalf("%s checkGateway(...): %v", tc.reason, p)
 			}
 			if p != nil && (p.Reason != v1alpha1.ReasonGatewayChanged || !strings.Contains(p.Message, tc.at.Endpoint) || !strings.Contains(p.Message, "accept-gateway")) {
 				t.Errorf("%s It does not say what to do: %s %s", tc.reason, p.Reason, p.Message)
@@ -545,8 +545,8 @@ func TestSameStamp(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if sameStamp(tc.a, tc.b) != tc.want || sameStamp(tc.b, tc.a) != tc.want {
-				t.Errorf("%s sameStamp(%s, %s): want %t", tc.reason, tc.a, tc.b, tc.want)
+			if sameMillisecond(tc.a, tc.b) != tc.want || sameMillisecond(tc.b, tc.a) != tc.want {
+				t.Errorf("%s sameMillisecond(%s, %s): want %t", tc.reason, tc.a, tc.b, tc.want)
 			}
 		})
 	}
@@ -579,9 +579,9 @@ func TestAskedIDOf(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			id, preset, p := askedID(subscription("s", tc.change...), tc.b)
+			id, preset, p := requestedID(subscription("s", tc.change...), tc.b)
 			if diff := cmp.Diff(tc.want, want{ID: id, Preset: preset, Reason: reasonOf(p)}); diff != "" {
-				t.Errorf("%s askedID(...): -want, +got:\n%s", tc.reason, diff)
+				t.Errorf("%s requestedID(...): -want, +got:\n%s", tc.reason, diff)
 			}
 		})
 	}
@@ -596,27 +596,27 @@ func TestJudgeToken(t *testing.T) {
 	}
 	cases := map[string]struct {
 		reason string
-		c      tokenCase
+		c      tokenFacts
 		want   want
 	}{
-		"Equal":               {reason: "The same token in another version of its Secret is in force.", c: tokenCase{Deployed: true, Known: true, Comparable: true, Equal: true}, want: want{State: tokenInForce}},
-		"Changed":             {reason: "Another one is not.", c: tokenCase{Deployed: true, Known: true, Comparable: true}, want: want{State: tokenChanged}},
-		"Restarted":           {reason: "A process that applied none cannot tell.", c: tokenCase{Deployed: true, Known: true}, want: want{State: tokenUnknown}},
-		"Missing":             {reason: "A token that should be there and is not is missing.", c: tokenCase{Deployed: true, Known: true, Missing: true, Comparable: true}, want: want{State: tokenMissing}},
-		"MissingBefore":       {reason: "Also before there is a subscription.", c: tokenCase{Missing: true}, want: want{State: tokenMissing}},
-		"GeneratedBefore":     {reason: "A generated one is made then.", c: tokenCase{Generated: true, Missing: true}, want: want{State: tokenUnknown, Rotate: true}},
-		"GeneratedThere":      {reason: "Unless it was made before.", c: tokenCase{Generated: true}, want: want{State: tokenUnknown}},
-		"GeneratedLost":       {reason: "One that was lost is replaced.", c: tokenCase{Deployed: true, Generated: true, Known: true, Missing: true}, want: want{State: tokenChanged, Rotate: true}},
-		"GeneratedImport":     {reason: "That of an import is its owner's.", c: tokenCase{Deployed: true, Generated: true, Missing: true}, want: want{State: tokenUnmanaged}},
-		"RotationAsked":       {reason: "A rotation makes a new one.", c: tokenCase{Deployed: true, Generated: true, RotationAsked: true, Known: true, Comparable: true, Equal: true}, want: want{State: tokenChanged, Rotate: true}},
-		"RotationAskedImport": {reason: "Also for an import.", c: tokenCase{Deployed: true, Generated: true, RotationAsked: true, Missing: true}, want: want{State: tokenChanged, Rotate: true}},
-		"RotationAskedGone":   {reason: "And before what is gone is created again.", c: tokenCase{Generated: true, RotationAsked: true}, want: want{State: tokenUnknown, Rotate: true}},
+		"Equal":               {reason: "The same token in another version of its Secret is in force.", c: tokenFacts{Deployed: true, Known: true, Comparable: true, Equal: true}, want: want{State: tokenApplied}},
+		"Changed":             {reason: "Another one is not.", c: tokenFacts{Deployed: true, Known: true, Comparable: true}, want: want{State: tokenChanged}},
+		"Restarted":           {reason: "A process that applied none cannot tell.", c: tokenFacts{Deployed: true, Known: true}, want: want{State: tokenUnknown}},
+		"Missing":             {reason: "A token that should be there and is not is missing.", c: tokenFacts{Deployed: true, Known: true, Missing: true, Comparable: true}, want: want{State: tokenMissing}},
+		"MissingBefore":       {reason: "Also before there is a subscription.", c: tokenFacts{Missing: true}, want: want{State: tokenMissing}},
+		"GeneratedBefore":     {reason: "A generated one is made then.", c: tokenFacts{Generated: true, Missing: true}, want: want{State: tokenUnknown, Rotate: true}},
+		"GeneratedThere":      {reason: "Unless it was made before.", c: tokenFacts{Generated: true}, want: want{State: tokenUnknown}},
+		"GeneratedLost":       {reason: "One that was lost is replaced.", c: tokenFacts{Deployed: true, Generated: true, Known: true, Missing: true}, want: want{State: tokenChanged, Rotate: true}},
+		"GeneratedImport":     {reason: "That of an import is its owner's.", c: tokenFacts{Deployed: true, Generated: true, Missing: true}, want: want{State: tokenUnmanaged}},
+		"RotationRequested":   {reason: "A rotation makes a new one.", c: tokenFacts{Deployed: true, Generated: true, RotationRequested: true, Known: true, Comparable: true, Equal: true}, want: want{State: tokenChanged, Rotate: true}},
+		"RotationAskedImport": {reason: "Also for an import.", c: tokenFacts{Deployed: true, Generated: true, RotationRequested: true, Missing: true}, want: want{State: tokenChanged, Rotate: true}},
+		"RotationAskedGone":   {reason: "And before what is gone is created again.", c: tokenFacts{Generated: true, RotationRequested: true}, want: want{State: tokenUnknown, Rotate: true}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			s, rotate := judgeToken(tc.c)
+			s, rotate := decideToken(tc.c)
 			if diff := cmp.Diff(tc.want, want{State: s, Rotate: rotate}); diff != "" {
-				t.Errorf("%s judgeToken(...): -want, +got:\n%s", tc.reason, diff)
+				t.Errorf("%s decideToken(...): -want, +got:\n%s", tc.reason, diff)
 			}
 		})
 	}
@@ -642,7 +642,7 @@ func TestDrifted(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			w := wish{Status: "REVOKED", Plan: planWish{ID: "gold"}}
+			w := desiredState{Status: "REVOKED", Plan: desiredPlan{ID: "gold"}}
 			if diff := cmp.Diff(tc.want, drifted(w, tc.last, tc.got, tc.action)); diff != "" {
 				t.Errorf("%s\n%s", tc.reason, diff)
 			}
@@ -668,8 +668,8 @@ func TestJudgeAnswer(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := reasonOf(judgeAnswer(tc.generation, tc.planKept, tc.sent)); got != tc.want {
-				t.Errorf("%s judgeAnswer(...): want %q, got %q", tc.reason, tc.want, got)
+			if got := reasonOf(checkIgnored(tc.generation, tc.planKept, tc.sent)); got != tc.want {
+				t.Errorf("%s checkIgnored(...): want %q, got %q", tc.reason, tc.want, got)
 			}
 		})
 	}
@@ -679,20 +679,20 @@ func TestJudgeAnswer(t *testing.T) {
 func TestJudgeRevocation(t *testing.T) {
 	cases := map[string]struct {
 		reason string
-		args   revocationCase
+		args   revocationFacts
 		want   bool
 	}{
-		"Open":      {reason: "It was last seen with access.", args: revocationCase{Wanted: "REVOKED", Seen: "ACTIVE", SeenSinceEdit: true}, want: true},
-		"Suspended": {reason: "A suspension takes access away too.", args: revocationCase{Wanted: "INACTIVE", Seen: "ACTIVE", SeenSinceEdit: true}, want: true},
-		"Done":      {reason: "It was seen without.", args: revocationCase{Wanted: "REVOKED", Seen: "REVOKED", SeenSinceEdit: true}},
-		"Stale":     {reason: "That was before the spec said so.", args: revocationCase{Wanted: "REVOKED", Seen: "REVOKED"}, want: true},
-		"Overtaken": {reason: "It may not stay so.", args: revocationCase{Wanted: "REVOKED", Seen: "REVOKED", SeenSinceEdit: true, MayBeUndone: true}, want: true},
-		"Active":    {reason: "To give access is not urgent.", args: revocationCase{Wanted: "ACTIVE", Seen: "REVOKED", MayBeUndone: true}},
-		"Unsaid":    {reason: "Nor is what the spec does not say.", args: revocationCase{Seen: "ACTIVE", MayBeUndone: true}},
+		"Open":      {reason: "It was last seen with access.", args: revocationFacts{Desired: "REVOKED", Observed: "ACTIVE", ObservedSinceEdit: true}, want: true},
+		"Suspended": {reason: "A suspension takes access away too.", args: revocationFacts{Desired: "INACTIVE", Observed: "ACTIVE", ObservedSinceEdit: true}, want: true},
+		"Done":      {reason: "It was seen without.", args: revocationFacts{Desired: "REVOKED", Observed: "REVOKED", ObservedSinceEdit: true}},
+		"Stale":     {reason: "That was before the spec said so.", args: revocationFacts{Desired: "REVOKED", Observed: "REVOKED"}, want: true},
+		"Overtaken": {reason: "It may not stay so.", args: revocationFacts{Desired: "REVOKED", Observed: "REVOKED", ObservedSinceEdit: true, MayBeUndone: true}, want: true},
+		"Active":    {reason: "To give access is not urgent.", args: revocationFacts{Desired: "ACTIVE", Observed: "REVOKED", MayBeUndone: true}},
+		"Unsaid":    {reason: "Nor is what the spec does not say.", args: revocationFacts{Observed: "ACTIVE", MayBeUndone: true}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := judgeRevocation(tc.args); got != tc.want {
+			if got := revocationPending(tc.args); got != tc.want {
 				t.Errorf("%s\njudgeRevocation(...): want %t, got %t", tc.reason, tc.want, got)
 			}
 		})

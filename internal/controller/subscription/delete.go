@@ -34,7 +34,7 @@ import (
 
 // holds tells whether a Subscription may hold anything at a gateway.
 func holds(cr *v1alpha1.Subscription) bool {
-	b, err := baselineFrom(cr)
+	b, err := loadBaseline(cr)
 	return err != nil || b != nil || record.MayHold(cr, cr.Status.CreateAttempt)
 }
 
@@ -83,7 +83,7 @@ func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription
 		return managed.ExternalObservation{}, err
 	} else if !fits {
 		// Another gateway may well have another one under this ID.
-		if p := judgeAbsence(b, e.at); p != nil {
+		if p := checkGateway(b, e.at); p != nil {
 			return managed.ExternalObservation{}, p
 		}
 		e.recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("the subscription %q at the gateway is not the one this object held; it is left alone", got.ID)))
@@ -106,7 +106,7 @@ func (e *external) goneForGood(ctx context.Context) error {
 			return err
 		}
 	}
-	if p := judgeAbsence(e.baseline, e.at); p != nil {
+	if p := checkGateway(e.baseline, e.at); p != nil {
 		return p
 	}
 	return nil

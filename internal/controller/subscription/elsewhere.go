@@ -46,8 +46,8 @@ func (e *external) takeBack(ctx context.Context, cr *v1alpha1.Subscription, s *g
 // when it was created, whatever its gateway calls itself.
 func (e *external) isCopy(cr *v1alpha1.Subscription, s *gateway.Subscription) bool {
 	b, created := e.baseline, cr.Status.AtProvider.CreationStamp
-	askedAgain := b.AskedAgain && b.Endpoint == e.at.Endpoint || vouchedAttempt(cr) != nil
-	original := created != nil && sameStamp(created.Time, s.CreatedAt)
+	askedAgain := b.AskedAgain && b.Endpoint == e.at.Endpoint || confirmedCreate(cr) != nil
+	original := created != nil && sameMillisecond(created.Time, s.CreatedAt)
 	return askedAgain && !original && e.at.Unconfirmed(b, s.GatewayID)
 }
 
@@ -69,14 +69,14 @@ func (e *external) observeCopy(ctx context.Context, cr *v1alpha1.Subscription, g
 // fitsBaseline tells whether a subscription has the API and the application that are recorded, be it at
 // a gateway that has another internal ID for that API.
 func (e *external) fitsBaseline(ctx context.Context, got *gateway.Subscription) (bool, error) {
-	if isHeld(e.baseline, got) {
+	if matchesBaseline(e.baseline, got) {
 		return true, nil
 	}
 	listed, err := e.listAPI(ctx, e.baseline.Fields[fieldAPIID])
 	if err != nil {
 		return false, err
 	}
-	s, _ := judgeImport(wish{}.held(e.baseline), got.ID, listed)
+	s, _ := decideImport(desiredState{}.held(e.baseline), got.ID, listed)
 	return s != nil, nil
 }
 

@@ -71,16 +71,16 @@ func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool
 	if lost, err := e.losesRecorded(ctx, cr); err != nil || lost {
 		return false, err
 	}
-	moved := judgeName(e.baseline, meta.GetExternalName(cr)) != nil
+	moved := checkExternalName(e.baseline, meta.GetExternalName(cr)) != nil
 	got, err := e.readHeld(ctx, cr)
 	if gateway.IsNotFound(err) {
-		return !moved && judgeAbsence(e.baseline, e.at) == nil && !e.contests.Vanishes(cr.GetUID(), e.now()), nil //nolint:nilerr // That it is gone is an answer.
+		return !moved && checkGateway(e.baseline, e.at) == nil && !e.contests.Vanishes(cr.GetUID(), e.now()), nil //nolint:nilerr // That it is gone is an answer.
 	}
 	if err != nil {
 		return false, err
 	}
 	isCopy := e.isCopy(cr, got)
-	if !isCopy && cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonGatewayChanged && isHeld(e.baseline, got) {
+	if !isCopy && cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonGatewayChanged && matchesBaseline(e.baseline, got) {
 		// Its gateway is back.
 		return true, nil
 	}
@@ -91,7 +91,7 @@ func (e *external) hasNews(ctx context.Context, cr *v1alpha1.Subscription) (bool
 	wanted := gateway.SubscriptionActive
 	if s := cr.Spec.ForProvider.Status; s != nil {
 		wanted = string(*s)
-	} else if leavesStatus(e.baseline) {
+	} else if imported(e.baseline) {
 		return false, nil
 	}
 	return e.policies.ShouldUpdate() && judgeWake(wanted, got.Status, moved || isCopy || e.contests.Rests(cr.GetUID(), cr.GetGeneration(), e.now())), nil
@@ -114,7 +114,7 @@ func (e *external) outOfTheWay(ctx context.Context, cr *v1alpha1.Subscription) (
 		return false, nil
 	}
 	var err error
-	if e.wish, err = e.follow(ctx, cr, nil, e.attempt); err != nil || e.wish.APIProblem != nil {
+	if e.desired, err = e.follow(ctx, cr, nil, e.attempt); err != nil || e.desired.APIProblem != nil {
 		return false, err
 	}
 	o, err := e.inTheWay(ctx, cr)
@@ -128,16 +128,16 @@ func (e *external) importable(ctx context.Context, cr *v1alpha1.Subscription) (b
 		return false, nil
 	}
 	// An ID that cannot be asked for is none that is listed.
-	id, _, _ := askedID(cr, nil)
+	id, _, _ := requestedID(cr, nil)
 	var err error
-	if e.wish, err = e.follow(ctx, cr, nil, e.attempt); err != nil || e.wish.APIProblem != nil {
+	if e.desired, err = e.follow(ctx, cr, nil, e.attempt); err != nil || e.desired.APIProblem != nil {
 		return false, err
 	}
-	listed, err := e.listAPI(ctx, e.wish.APIID)
+	listed, err := e.listAPI(ctx, e.desired.APIID)
 	if err != nil {
 		return false, err
 	}
-	s, _ := judgeImport(e.wish, id, listed)
+	s, _ := decideImport(e.desired, id, listed)
 	if s == nil {
 		// An ID that has become free can be asked for.
 		there, err := e.there(ctx, id)

@@ -31,7 +31,7 @@ import (
 // holdingOf is what a Subscription holds: what its baseline records, or for one
 // that only observes what its status reports, which it does only if it was checked.
 func holdingOf(cr *v1alpha1.Subscription) ownership.Holding {
-	b, err := baselineFrom(cr)
+	b, err := loadBaseline(cr)
 	if b != nil {
 		return recordedIn(b)
 	}
@@ -77,14 +77,14 @@ func reports(cr *v1alpha1.Subscription, h ownership.Holding) bool {
 // endpoint which was answered, and may have made what it recorded only just now to hold.
 func vouches(cr *v1alpha1.Subscription, h ownership.Holding, now time.Time) bool {
 	v := cr.Status.CreateAttempt
-	b, err := baselineFrom(cr)
+	b, err := loadBaseline(cr)
 	began := h.Began
 	if began.IsZero() {
 		// It was not seen, and may be about to be created.
 		began = now
 	}
 	switch {
-	case err != nil || b == nil || b.ID != h.ID || v == nil || v.Endpoint != h.Endpoint || !record.Near(v, began) || vouchedAttempt(cr) != nil:
+	case err != nil || b == nil || b.ID != h.ID || v == nil || v.Endpoint != h.Endpoint || !record.Near(v, began) || confirmedCreate(cr) != nil:
 		return false
 	case v.ID == h.ID:
 		return true
@@ -93,15 +93,15 @@ func vouches(cr *v1alpha1.Subscription, h ownership.Holding, now time.Time) bool
 	return !h.Began.IsZero() && v.APIID != "" && b.Fields[fieldAPIID] == v.APIID && b.Fields[fieldApplicationID] == v.ApplicationID
 }
 
-// vouchedAttempt is the open attempt that the status of a Subscription vouches for, or nil.
-func vouchedAttempt(cr *v1alpha1.Subscription) *record.Attempt {
+// confirmedCreate is the open attempt that the status of a Subscription vouches for, or nil.
+func confirmedCreate(cr *v1alpha1.Subscription) *record.Attempt {
 	return record.ReadVouched(cr, cr.Status.CreateAttempt)
 }
 
 // asks tells whether status vouches for an open attempt at an endpoint to create
 // something, and for one that may have made what is there.
 func asks(cr *v1alpha1.Subscription, h ownership.Holding) (asks, may bool) {
-	a := vouchedAttempt(cr)
+	a := confirmedCreate(cr)
 	if a == nil || a.Endpoint != h.Endpoint {
 		return false, false
 	}
@@ -117,12 +117,12 @@ func mayHaveMade(cr *v1alpha1.Subscription, s *gateway.Subscription) (may, chose
 	if !record.Near(v, s.CreatedAt) {
 		return false, false
 	}
-	if a := vouchedAttempt(cr); a != nil {
-		found, _ := judgeAttempt(a, cr.GetCreationTimestamp().Time, []gateway.Subscription{*s}, false, func(string) bool { return false })
+	if a := confirmedCreate(cr); a != nil {
+		found, _ := decideRecovery(a, cr.GetCreationTimestamp().Time, []gateway.Subscription{*s}, false, func(string) bool { return false })
 		chosen = s.ID != a.AskedID
 		return found != nil && !(chosen && v.APIID == ""), chosen
 	}
-	b, err := baselineFrom(cr)
+	b, err := loadBaseline(cr)
 	return err == nil && b != nil && b.ID == s.ID && !onAnotherAPI(b.APIInternalID, s.APIID) &&
 		(v.ID == s.ID || v.APIID != "" && strings.TrimSpace(s.ApplicationID) == v.ApplicationID), false
 }

@@ -59,7 +59,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 	if err != nil {
 		return managed.ExternalObservation{}, e.missAPI(err)
 	}
-	s, p := judgeImport(e.wish, id, listed)
+	s, p := decideImport(e.desired, id, listed)
 	if p != nil {
 		cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
 		return managed.ExternalObservation{}, p
@@ -71,7 +71,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 	}
 	if theirs || !e.claims.Reserve(cr.GetUID(), h, e.now()) {
 		// The same words as for one that is missing or does not fit.
-		_, p := judgeImport(e.wish, id, nil)
+		_, p := decideImport(e.desired, id, nil)
 		cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
 		return managed.ExternalObservation{}, p
 	}
@@ -84,7 +84,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 		return e.drift(cr)
 	}
 
-	b := e.baselineFor(s, e.wish.fields())
+	b := e.baselineFor(s, e.desired.fields())
 	late := false
 	if e.policies.ShouldLateInitialize() {
 		b.LateInitialized = lateInitialize(cr, s)
@@ -92,7 +92,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 		b.Fields[fieldBillingSubscriptionID] = value(cr.Spec.ForProvider.BillingSubscriptionID)
 		b.Fields = present(b.Fields)
 		late = true
-	} else if e.policies.ShouldUpdate() && e.wish.Plan.ID == "" && e.wish.Plan.Problem == nil && s.SubscriptionPlanID != "" {
+	} else if e.policies.ShouldUpdate() && e.desired.Plan.ID == "" && e.desired.Plan.Problem == nil && s.SubscriptionPlanID != "" {
 		e.recorder.Event(cr, event.Normal("PlanCleared", "The spec names no plan, so the plan the imported subscription has is taken away"))
 	}
 	// An import leaves a status that its spec does not mention as it is.
@@ -110,7 +110,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 	cr.Status.AtProvider.Origin = v1alpha1.OriginImported
 	// What differs is written in this pass.
 	e.lookAs = e.lookAs.Closer()
-	if e.wish, err = e.follow(ctx, cr, e.baseline, nil); err != nil {
+	if e.desired, err = e.follow(ctx, cr, e.baseline, nil); err != nil {
 		return managed.ExternalObservation{}, err
 	}
 	o, err := e.judge(ctx, cr, s)
@@ -127,7 +127,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 // listWith lists the subscriptions on the API that is asked for. Of what was found there
 // before, and is only observed, one that is read for all tells as much.
 func (e *external) listWith(ctx context.Context, cr *v1alpha1.Subscription, id string) ([]gateway.Subscription, error) {
-	if was := cr.Status.AtProvider; e.policies.ShouldOnlyObserve() && was.ID == id && was.APIID == e.wish.APIID && was.Endpoint == e.at.Endpoint {
+	if was := cr.Status.AtProvider; e.policies.ShouldOnlyObserve() && was.ID == id && was.APIID == e.desired.APIID && was.Endpoint == e.at.Endpoint {
 		got, err := e.gateway.ObserveSubscription(ctx, e.lookAs, id)
 		switch {
 		case err == nil && got.APIID == was.APIInternalID:
@@ -136,13 +136,13 @@ func (e *external) listWith(ctx context.Context, cr *v1alpha1.Subscription, id s
 			return nil, err
 		}
 	}
-	return e.gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: e.wish.APIID})
+	return e.gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: e.desired.APIID})
 }
 
 // checkAgain checks that a subscription which does not look like the one that is
 // held, or was found elsewhere, is the one the baseline describes.
 func (e *external) checkAgain(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription, listed []gateway.Subscription) error {
-	s, p := judgeImport(e.wish.held(e.baseline), got.ID, listed)
+	s, p := decideImport(e.desired.held(e.baseline), got.ID, listed)
 	if p != nil {
 		if saysTokenInForce(cr) {
 			conditions.Set(cr, tokenUnsure("the gateway does not list the subscription that was held"))
@@ -166,7 +166,7 @@ func (e *external) checkAgain(ctx context.Context, cr *v1alpha1.Subscription, go
 // spec would then take the plan, and so the limit, away, and no longer enforce a revocation.
 func (e *external) lateInitializeAgain(cr *v1alpha1.Subscription) bool {
 	_, recorded := cr.GetAnnotations()[v1alpha1.AnnotationBaseline]
-	if recorded || !leavesStatus(e.baseline) || !e.policies.ShouldLateInitialize() {
+	if recorded || !imported(e.baseline) || !e.policies.ShouldLateInitialize() {
 		return false
 	}
 	at, status := cr.Status.AtProvider, cr.Spec.ForProvider.Status

@@ -32,31 +32,31 @@ import (
 // remembered of each.
 type missingAPIs struct {
 	mu sync.Mutex
-	m  map[apiAt]time.Time
+	m  map[apiKey]time.Time
 }
 
-// An apiAt is an API by the ID that is asked for, at an endpoint that a configuration leads
+// An apiKey is an API by the ID that is asked for, at an endpoint that a configuration leads
 // to: what another one is told, be it with other credentials, is nobody's business.
-type apiAt struct {
+type apiKey struct {
 	config       connection.Ref
 	endpoint, id string
 }
 
 // miss an API that a gateway does not know. What nobody asked about for long is
 // forgotten.
-func (m *missingAPIs) miss(api apiAt, now time.Time, interval time.Duration) {
+func (m *missingAPIs) miss(api apiKey, now time.Time, interval time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	maps.DeleteFunc(m.m, func(_ apiAt, asked time.Time) bool { return now.Sub(asked) > 4*interval })
+	maps.DeleteFunc(m.m, func(_ apiKey, asked time.Time) bool { return now.Sub(asked) > 4*interval })
 	if m.m == nil {
-		m.m = map[apiAt]time.Time{}
+		m.m = map[apiKey]time.Time{}
 	}
 	m.m[api] = now
 }
 
 // missed tells whether an API is, and whether it is the caller's turn to ask the gateway
 // if that is still so.
-func (m *missingAPIs) missed(api apiAt, now time.Time, maxAge time.Duration) (missed, ask bool) {
+func (m *missingAPIs) missed(api apiKey, now time.Time, maxAge time.Duration) (missed, ask bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	asked, ok := m.m[api]
@@ -68,19 +68,19 @@ func (m *missingAPIs) missed(api apiAt, now time.Time, maxAge time.Duration) (mi
 }
 
 // find an API that was missed.
-func (m *missingAPIs) find(api apiAt) {
+func (m *missingAPIs) find(api apiKey) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	delete(m.m, api)
 }
 
 // wantedAPI is the API that is asked for.
-func (e *external) wantedAPI() apiAt {
-	return apiAt{config: e.gateway.Ref(), endpoint: e.at.Endpoint, id: e.wish.APIID}
+func (e *external) wantedAPI() apiKey {
+	return apiKey{config: e.gateway.Ref(), endpoint: e.at.Endpoint, id: e.desired.APIID}
 }
 
 func (e *external) apiMissing() *problem {
-	return problemf(v1alpha1.ReasonAPIMissing, "the gateway does not know the API %q; it is asked for once per poll until it is there; if the ID is wrong, correct spec.forProvider.apiId", e.wish.APIID)
+	return problemf(v1alpha1.ReasonAPIMissing, "the gateway does not know the API %q; it is asked for once per poll until it is there; if the ID is wrong, correct spec.forProvider.apiId", e.desired.APIID)
 }
 
 // missAPI notes that a gateway says that it does not know the API that is asked for, and
@@ -107,7 +107,7 @@ func (e *external) missingAPI(ctx context.Context) (*problem, error) {
 		return nil, nil
 	}
 	if ask {
-		_, err := e.gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: e.wish.APIID})
+		_, err := e.gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: e.desired.APIID})
 		if err == nil {
 			e.missing.find(e.wantedAPI())
 			return nil, nil
@@ -122,12 +122,12 @@ func (e *external) missingAPI(ctx context.Context) (*problem, error) {
 // stillMissing is the problem with the API of what vanished together with it, as long as
 // that API is missed. What is held is then not looked for, unless somebody waits.
 func (e *external) stillMissing(ctx context.Context, cr *v1alpha1.Subscription) (*problem, error) {
-	if e.lookAs.Urgent || e.wish.APIProblem != nil || cr.GetCondition(v1alpha1.TypeApplied).Reason != v1alpha1.ReasonAPIMissing {
+	if e.lookAs.Urgent || e.desired.APIProblem != nil || cr.GetCondition(v1alpha1.TypeApplied).Reason != v1alpha1.ReasonAPIMissing {
 		return nil, nil //nolint:nilnil // There is neither.
 	}
-	asked := e.wish
-	defer func() { e.wish = asked }()
-	e.wish = asked.held(e.baseline)
+	asked := e.desired
+	defer func() { e.desired = asked }()
+	e.desired = asked.held(e.baseline)
 	return e.missingAPI(ctx)
 }
 
@@ -135,13 +135,13 @@ func (e *external) stillMissing(ctx context.Context, cr *v1alpha1.Subscription) 
 // for.
 func (e *external) waitsForAPI(ctx context.Context, cr *v1alpha1.Subscription) (bool, error) {
 	var err error
-	if e.wish, err = e.follow(ctx, cr, e.baseline, e.attempt); err != nil {
+	if e.desired, err = e.follow(ctx, cr, e.baseline, e.attempt); err != nil {
 		return false, err
 	}
 	if e.baseline != nil {
-		e.wish = e.wish.held(e.baseline)
+		e.desired = e.desired.held(e.baseline)
 	}
-	if e.wish.APIProblem == nil {
+	if e.desired.APIProblem == nil {
 		p, err := e.missingAPI(ctx)
 		return p != nil, err
 	}

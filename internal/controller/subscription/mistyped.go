@@ -35,21 +35,21 @@ const mistypedPrefix = "the gateway has no subscription with the ID"
 // on the API that no object owns. A create would give the application a second live token.
 func (e *external) refuseMistyped(ctx context.Context, cr *v1alpha1.Subscription, id string) error {
 	// The result of an unconfirmed create looks unowned too, and is looked for next.
-	if e.wish.ExternalRefID != "" || e.attemptOpen() || e.attemptElsewhere(cr) {
+	if e.desired.ExternalRefID != "" || e.attemptOpen() || e.attemptElsewhere(cr) {
 		return nil
 	}
 	if p, err := e.missingAPI(ctx); err != nil || p != nil {
 		// The create waits for the API, which has no subscriptions.
 		return err
 	}
-	listed, err := e.listAPI(ctx, e.wish.APIID)
+	listed, err := e.listAPI(ctx, e.desired.APIID)
 	if err != nil {
 		return err
 	}
 	unowned, hint := false, ""
 	for i := range listed {
 		s := &listed[i]
-		if strings.TrimSpace(s.ApplicationID) != e.wish.ApplicationID || unowned && !strings.EqualFold(s.ID, id) {
+		if strings.TrimSpace(s.ApplicationID) != e.desired.ApplicationID || unowned && !strings.EqualFold(s.ID, id) {
 			continue
 		}
 		owned, err := e.heldByOther(ctx, cr, s)
@@ -68,11 +68,11 @@ func (e *external) refuseMistyped(ctx context.Context, cr *v1alpha1.Subscription
 		return nil
 	}
 	application := "without an application"
-	if e.wish.ApplicationID != "" {
-		application = fmt.Sprintf("of application %q", e.wish.ApplicationID)
+	if e.desired.ApplicationID != "" {
+		application = fmt.Sprintf("of application %q", e.desired.ApplicationID)
 	}
 	return problemf(v1alpha1.ReasonAdoptionRefused, mistypedPrefix+" %q, which the annotation crossplane.io/external-name names, but API %q has a subscription %s that no object owns%s; "+
-		"correct the annotation to import that one, or set spec.forProvider.externalRefId to the same ID to create a second one", id, e.wish.APIID, application, hint)
+		"correct the annotation to import that one, or set spec.forProvider.externalRefId to the same ID to create a second one", id, e.desired.APIID, application, hint)
 }
 
 func saysMistyped(cr *v1alpha1.Subscription) bool {
@@ -86,7 +86,7 @@ func (e *external) noLongerMistyped(ctx context.Context, cr *v1alpha1.Subscripti
 	if there || err != nil {
 		return there, err
 	}
-	if e.wish, err = e.follow(ctx, cr, nil, e.attempt); err != nil {
+	if e.desired, err = e.follow(ctx, cr, nil, e.attempt); err != nil {
 		return false, err
 	}
 	var p *problem

@@ -67,10 +67,10 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (mana
 		return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true, ResourceLateInitialized: true}, nil
 	}
 	var err error
-	if e.wish, err = e.follow(ctx, cr, e.baseline, e.attempt); err != nil {
+	if e.desired, err = e.follow(ctx, cr, e.baseline, e.attempt); err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	e.memory.plan = e.wish.Plan.ID
+	e.memory.plan = e.desired.Plan.ID
 	if e.baseline != nil {
 		return e.observeDeployed(ctx, cr)
 	}
@@ -111,7 +111,7 @@ func (e *external) conclude(cr *v1alpha1.Subscription, err error, ready xpv2.Con
 	switch {
 	case kind.IsRefusal(err), kind.IsPostponed(err):
 		return err
-	case e.wish.APIProblem != nil && p.Reason == v1alpha1.ReasonAPIMissing, p.Reason == v1alpha1.ReasonPlanPending:
+	case e.desired.APIProblem != nil && p.Reason == v1alpha1.ReasonAPIMissing, p.Reason == v1alpha1.ReasonPlanPending:
 		return kind.RefuseAtMost(err, e.poll)
 	}
 	return kind.Refuse(err)
@@ -119,15 +119,15 @@ func (e *external) conclude(cr *v1alpha1.Subscription, err error, ready xpv2.Con
 
 // observeUndeployed looks at what a Subscription that holds nothing yet asks for.
 func (e *external) observeUndeployed(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalObservation, error) {
-	id, _, p := askedID(cr, nil)
+	id, _, p := requestedID(cr, nil)
 	switch {
 	case p != nil:
 		return managed.ExternalObservation{}, p
-	case e.wish.APIProblem != nil && e.attemptOpen() && e.policies.ShouldCreate():
+	case e.desired.APIProblem != nil && e.attemptOpen() && e.policies.ShouldCreate():
 		// What was made may have to be revoked.
 		return e.observeAbsent(ctx, cr)
-	case e.wish.APIProblem != nil:
-		return managed.ExternalObservation{}, e.wish.APIProblem
+	case e.desired.APIProblem != nil:
+		return managed.ExternalObservation{}, e.desired.APIProblem
 	}
 
 	if e.names(cr) {
@@ -186,7 +186,7 @@ func (e *external) attemptOpen() bool {
 // attemptElsewhere tells whether a create that was sent to another endpoint may have
 // succeeded.
 func (e *external) attemptElsewhere(cr *v1alpha1.Subscription) bool {
-	a := vouchedAttempt(cr)
+	a := confirmedCreate(cr)
 	return a != nil && a.Endpoint != e.at.Endpoint
 }
 
@@ -217,7 +217,7 @@ func (e *external) observeAbsent(ctx context.Context, cr *v1alpha1.Subscription)
 			return managed.ExternalObservation{}, nil
 		}
 		// Of a record that nobody vouches for it is not known whether anything was sent.
-		e.unanswered, e.pending = true, vouchedAttempt(cr) != nil && e.now().Before(e.at.TooLateFor(sentAt(cr)))
+		e.unanswered, e.pending = true, confirmedCreate(cr) != nil && e.now().Before(e.at.TooLateFor(sentAt(cr)))
 	} else if e.attemptElsewhere(cr) {
 		// This may be the same gateway by another name. What it came to is found again if
 		// nobody else has anything to show for it.
@@ -232,10 +232,10 @@ func (e *external) observeAbsent(ctx context.Context, cr *v1alpha1.Subscription)
 		e.unanswered = true
 	}
 
-	if p := e.wish.APIProblem; p != nil {
+	if p := e.desired.APIProblem; p != nil {
 		return managed.ExternalObservation{}, p
 	}
-	if p := e.wish.Plan.Problem; p != nil {
+	if p := e.desired.Plan.Problem; p != nil {
 		return managed.ExternalObservation{}, p
 	}
 	switch p, err := e.missingAPI(ctx); {
@@ -267,14 +267,14 @@ func (e *external) makeReady(ctx context.Context, cr *v1alpha1.Subscription) err
 		return err
 	}
 
-	id, preset, p := askedID(cr, e.baseline)
+	id, preset, p := requestedID(cr, e.baseline)
 	if p != nil {
 		return p
 	}
 	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil && e.lookAs != e.lookAs.Closer() {
 		// A plan that is asked for with a create may not be changed later.
-		if e.wish.Plan = e.planNamed(ctx, e.lookAs.Closer(), *name); e.wish.Plan.Problem != nil {
-			return e.wish.Plan.Problem
+		if e.desired.Plan = e.planNamed(ctx, e.lookAs.Closer(), *name); e.desired.Plan.Problem != nil {
+			return e.desired.Plan.Problem
 		}
 	}
 	a, err := e.prepare(ctx, cr, id, preset)
@@ -289,7 +289,7 @@ func (e *external) makeReady(ctx context.Context, cr *v1alpha1.Subscription) err
 		record.WriteBaseline(cr, *e.baseline)
 	}
 	record.WriteAttempt(cr, a)
-	remember(cr, e.tokenNow.version)
+	setCreateToken(cr, e.tokenNow.version)
 	e.attempt = &a
 	return nil
 }
@@ -301,7 +301,7 @@ func (e *external) publishBeforeCreate(ctx context.Context, cr *v1alpha1.Subscri
 	if cr.GetWriteConnectionSecretToReference() == nil {
 		return nil
 	}
-	details := e.details(e.wish.APIID, "")
+	details := e.details(e.desired.APIID, "")
 	if e.tokenNow.rotate {
 		e.tokenNow.value = generate()
 		details[keyToken] = []byte(e.tokenNow.value.Reveal())
@@ -310,10 +310,10 @@ func (e *external) publishBeforeCreate(ctx context.Context, cr *v1alpha1.Subscri
 	if err != nil {
 		return err
 	}
-	if _, _, generated := source(cr); generated {
+	if _, _, generated := tokenSource(cr); generated {
 		e.tokenNow.version = after
 	}
-	if e.tokenNow.rotate && rotationAsked(cr) {
+	if e.tokenNow.rotate && rotationRequested(cr) {
 		// The next create carries it, so that no other one is to be made.
 		cr.Status.AtProvider.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	}
@@ -335,7 +335,7 @@ func (e *external) observeDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 		// It would not be kept true.
 		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce)
 	}
-	e.moved = judgeName(b, meta.GetExternalName(cr))
+	e.moved = checkExternalName(b, meta.GetExternalName(cr))
 	if stored, err := record.ReadBaseline(cr); e.moved == nil && (meta.GetExternalName(cr) == "" || err != nil || stored == nil || !sameSubscription(stored, b) || isConverted(cr)) {
 		if err := e.storeBaseline(ctx, cr, *b); err != nil {
 			return managed.ExternalObservation{}, err
@@ -398,7 +398,7 @@ func (e *external) readWithGrace(ctx context.Context, cr *v1alpha1.Subscription)
 // asRecorded tells whether a subscription is what the baseline records, and where.
 func (e *external) asRecorded(got *gateway.Subscription) bool {
 	b := e.baseline
-	return isHeld(b, got) && b.Endpoint == e.at.Endpoint && b.GatewayID == got.GatewayID
+	return matchesBaseline(b, got) && b.Endpoint == e.at.Endpoint && b.GatewayID == got.GatewayID
 }
 
 // recoverNamed recovers what the user names of what may have been created again, where
@@ -411,7 +411,7 @@ func (e *external) recoverNamed(ctx context.Context, cr *v1alpha1.Subscription) 
 	if found == nil || found.ID != meta.GetExternalName(cr) {
 		return e.moved
 	}
-	e.recovered, e.wish = found, e.wish.held(e.baseline)
+	e.recovered, e.desired = found, e.desired.held(e.baseline)
 	return nil
 }
 
@@ -437,7 +437,7 @@ func (e *external) observeVanished(ctx context.Context, cr *v1alpha1.Subscriptio
 	}
 	e.rotationWaits = e.at.MayBeAnother(e.baseline) && e.gateway.Generation() != connection.GenerationInPlace
 	e.lastStatus = lastStatus(cr.Status.AtProvider.Status)
-	e.wish = judgeRecreation(e.baseline, e.wish)
+	e.desired = desiredForRecreate(e.baseline, e.desired)
 	return e.observeAbsent(ctx, cr)
 }
 
@@ -469,7 +469,7 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 		cr.Status.AtProvider.Token, e.memory.token = nil, nil
 	}
 
-	if !e.wish.Plan.Pending {
+	if !e.desired.Plan.Pending {
 		e.memory.planPending = time.Time{}
 	} else if e.memory.planPending.IsZero() {
 		e.memory.planPending = e.now()
@@ -478,9 +478,9 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 			e.memory.planPending = c.LastTransitionTime.Time
 		}
 	}
-	e.update = judgeUpdate(e.updateCase(cr, known))
+	e.update = decideUpdate(e.updateFacts(cr, known))
 
-	if d := drifted(e.wish, cr.Status.AtProvider, *got, e.update.Action); len(d) > 0 && kind.WasJudged(cr) && e.policies.ShouldUpdate() {
+	if d := drifted(e.desired, cr.Status.AtProvider, *got, e.update.Action); len(d) > 0 && kind.WasJudged(cr) && e.policies.ShouldUpdate() {
 		e.recorder.Event(cr, kind.Drifted(d))
 	}
 	e.report(ctx, cr, got)
@@ -496,7 +496,7 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 		return e.drift(cr)
 	}
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
-	conditions.Set(cr, e.tokenInForce(known, got))
+	conditions.Set(cr, e.tokenApplied(known, got))
 
 	if !e.update.Nothing() {
 		if e.update.Action == actionNone {
@@ -512,7 +512,7 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 	if err := e.publishDeployed(ctx, cr, e.baseline.Fields[fieldAPIID], got.ID, &e.tokenNow); err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	if e.tokenNow.state == tokenInForce {
+	if e.tokenNow.state == tokenApplied {
 		cr.Status.AtProvider.Token = e.tokenNow.version
 	}
 	if e.update.Contested {
@@ -535,28 +535,28 @@ func (e *external) judge(ctx context.Context, cr *v1alpha1.Subscription, got *ga
 // is kept to.
 func (e *external) keepChoice(ctx context.Context, cr *v1alpha1.Subscription) error {
 	b := *e.baseline
-	if b.PlanChoice == e.wish.Plan.Choice {
+	if b.PlanChoice == e.desired.Plan.Choice {
 		return nil
 	}
-	b.PlanChoice = e.wish.Plan.Choice
+	b.PlanChoice = e.desired.Plan.Choice
 	return e.storeBaseline(ctx, cr, b)
 }
 
-// updateCase is what is known of a subscription that is held and exists.
-func (e *external) updateCase(cr *v1alpha1.Subscription, known time.Time) updateCase {
+// updateFacts is what is known of a subscription that is held and exists.
+func (e *external) updateFacts(cr *v1alpha1.Subscription, known time.Time) updateFacts {
 	now := e.now()
-	return updateCase{
-		Wish:           e.wish,
+	return updateFacts{
+		Desired:        e.desired,
 		Observed:       *e.observed,
-		Moved:          e.moved,
-		Identity:       judgeIdentity(e.baseline, e.wish, e.observed),
+		Renamed:        e.moved,
+		Immutable:      checkImmutable(e.baseline, e.desired, e.observed),
 		Token:          e.tokenNow.state,
 		TokenProblem:   e.tokenNow.problem,
-		KnownStamp:     known,
+		Accepted:       known,
 		PlanPendingFor: now.Sub(e.memory.planPending),
 		Rewritten:      !e.memory.mayHaveWritten && !e.memory.rewritten.IsZero() && now.Sub(e.memory.rewritten) < contest.Pause,
 		Legacy:         e.gateway.Generation() == connection.GenerationLegacy,
-		Lost:           e.contests.Lost(cr.GetUID(), cr.GetGeneration(), differs(e.wish, *e.observed), e.now()),
+		Lost:           e.contests.Lost(cr.GetUID(), cr.GetGeneration(), differs(e.desired, *e.observed), e.now()),
 		SentAlready:    equality.Semantic.DeepEqual(cr.Status.AtProvider.IgnoredUpdate, e.asked(cr)),
 	}
 }

@@ -158,7 +158,7 @@ func (e *external) losesFound(ctx context.Context, cr *v1alpha1.Subscription, go
 // better claim, or has them reserved, than this object if it asked for them and was not
 // answered. If status vouches for that, a bare record is nothing against it.
 func (e *external) lostToOthers(ctx context.Context, cr *v1alpha1.Subscription, listed []gateway.Subscription) (sets.Set[string], error) {
-	a, lost := vouchedAttempt(cr), sets.New[string]()
+	a, lost := confirmedCreate(cr), sets.New[string]()
 	for i := range listed {
 		h := e.seen(&listed[i])
 		others, err := e.othersHolding(ctx, cr, h)
@@ -199,7 +199,7 @@ func (e *external) madeForOther(ctx context.Context, cr *v1alpha1.Subscription, 
 		}
 	}
 	for _, key := range []string{askedByID(s.ID), askedByApplication(strings.TrimSpace(s.ApplicationID))} {
-		others, err := e.others(ctx, cr, indexVouched, key)
+		others, err := e.others(ctx, cr, indexConfirmed, key)
 		if err != nil {
 			return false, errors.Wrap(err, "cannot look for whom a subscription was made")
 		}
@@ -229,7 +229,7 @@ func (e *external) looksFirst(o, cr *v1alpha1.Subscription) bool {
 	late := e.at.TooLateFor(sentAt(o))
 	patience := late.Add(lookPatience)
 	if !e.vouchedHere(o) {
-		if a, err := record.ReadAttempt(o); err != nil || a != nil && vouchedAttempt(o) == nil {
+		if a, err := record.ReadAttempt(o); err != nil || a != nil && confirmedCreate(o) == nil {
 			// What it records is not what it asked for.
 			return false
 		}
@@ -277,7 +277,7 @@ func (e *external) madeFor(ctx context.Context, o *v1alpha1.Subscription, s *gat
 		return may, nil
 	}
 	api := o.Status.CreateAttempt.APIID
-	if api == e.wish.APIID || api == s.APIID {
+	if api == e.desired.APIID || api == s.APIID {
 		return true, nil
 	}
 	listed, err := e.listAPI(ctx, api)

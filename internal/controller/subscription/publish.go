@@ -158,7 +158,7 @@ func isConnectionSecretOf(s *corev1.Secret, cr *v1alpha1.Subscription) bool {
 	if owner := metav1.GetControllerOf(s); owner != nil {
 		return owner.UID == cr.GetUID()
 	}
-	b, err := baselineFrom(cr)
+	b, err := loadBaseline(cr)
 	return err == nil && b != nil && b.ID == string(s.Data[keySubscriptionID])
 }
 
@@ -201,8 +201,8 @@ func (e *external) publishDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 	}
 
 	details := e.details(apiID, id)
-	_, _, generated := source(cr)
-	if t.state == tokenInForce && !generated {
+	_, _, generated := tokenSource(cr)
+	if t.state == tokenApplied && !generated {
 		is, err := e.current(ctx, cr, *t)
 		if err != nil {
 			return err
@@ -223,7 +223,7 @@ func (e *external) publishDeployed(ctx context.Context, cr *v1alpha1.Subscriptio
 		state = publishedState(apiID, id, e.gateway.InvocationURL(), after)
 	}
 	_, told := details[keyToken]
-	if told || t.state == tokenUnmanaged || generated && t.state == tokenInForce {
+	if told || t.state == tokenUnmanaged || generated && t.state == tokenApplied {
 		// Otherwise there is more to publish, as soon as the token is in force.
 		e.memory.published = state + "\n" + after.UID + "/" + after.ResourceVersion
 	}

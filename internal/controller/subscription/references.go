@@ -36,9 +36,9 @@ import (
 // follow returns what a spec asks for, with its references followed through the
 // cache. A reference that leads nowhere is part of the answer and no error: it
 // must not keep a revocation, a deletion or anything else from being decided.
-func (e *external) follow(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, a *record.Attempt) (wish, error) {
+func (e *external) follow(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, a *record.Attempt) (desiredState, error) {
 	p := cr.Spec.ForProvider
-	w := wish{
+	w := desiredState{
 		ExternalRefID:         value(p.ExternalRefID),
 		ApplicationID:         strings.TrimSpace(value(p.ApplicationID)),
 		BillingCustomerID:     value(p.BillingCustomerID),
@@ -47,7 +47,7 @@ func (e *external) follow(ctx context.Context, cr *v1alpha1.Subscription, b *rec
 
 	if p.Status != nil {
 		w.Status = string(*p.Status)
-	} else if !leavesStatus(b) && (b != nil || !e.policies.ShouldOnlyObserve()) {
+	} else if !imported(b) && (b != nil || !e.policies.ShouldOnlyObserve()) {
 		w.Status = string(v1alpha1.SubscriptionActive)
 	}
 
@@ -60,7 +60,7 @@ func (e *external) follow(ctx context.Context, cr *v1alpha1.Subscription, b *rec
 	}
 	var err error
 	if w.APIID, w.APIProblem, err = e.api(ctx, cr, kept); err != nil {
-		return wish{}, err
+		return desiredState{}, err
 	}
 
 	choice := ""
@@ -118,13 +118,13 @@ func (e *external) api(ctx context.Context, cr *v1alpha1.Subscription, kept stri
 
 // plan returns the plan a spec names. The name of a plan that is not managed here
 // is looked up at the gateway.
-func (e *external) plan(ctx context.Context, cr *v1alpha1.Subscription, choice string) (planWish, error) {
+func (e *external) plan(ctx context.Context, cr *v1alpha1.Subscription, choice string) (desiredPlan, error) {
 	p := cr.Spec.ForProvider
 	plan := &v1alpha1.SubscriptionPlan{}
-	w := planWish{}
+	w := desiredPlan{}
 	switch {
 	case p.SubscriptionPlanID != nil:
-		return planWish{ID: *p.SubscriptionPlanID}, nil
+		return desiredPlan{ID: *p.SubscriptionPlanID}, nil
 	case p.SubscriptionPlanName != nil:
 		if e.revokes(cr) {
 			return e.planNamedInTime(ctx, *p.SubscriptionPlanName), nil
@@ -133,26 +133,26 @@ func (e *external) plan(ctx context.Context, cr *v1alpha1.Subscription, choice s
 	case p.SubscriptionPlanIDRef != nil:
 		err := e.kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: p.SubscriptionPlanIDRef.Name}, plan)
 		if kerrors.IsNotFound(err) {
-			return planWish{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; create it, or name another or none", p.SubscriptionPlanIDRef.Name, cr.GetNamespace())}, nil
+			return desiredPlan{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; create it, or name another or none", p.SubscriptionPlanIDRef.Name, cr.GetNamespace())}, nil
 		}
 		if err != nil {
-			return planWish{}, errors.Wrap(err, "cannot read the SubscriptionPlan")
+			return desiredPlan{}, errors.Wrap(err, "cannot read the SubscriptionPlan")
 		}
 	case p.SubscriptionPlanIDSelector != nil:
 		l := &v1alpha1.SubscriptionPlanList{}
 		if err := e.kube.List(ctx, l, client.InNamespace(cr.GetNamespace()), client.MatchingLabels(p.SubscriptionPlanIDSelector.MatchLabels)); err != nil {
-			return planWish{}, errors.Wrap(err, "cannot list SubscriptionPlans")
+			return desiredPlan{}, errors.Wrap(err, "cannot list SubscriptionPlans")
 		}
 		chosen := choose(cr, p.SubscriptionPlanIDSelector, l.Items, func(s *v1alpha1.SubscriptionPlan) bool {
 			// Where the choice was lost, the plan in force tells it.
 			return s.GetName() == choice || choice == "" && s.Status.AtProvider.ID != "" && s.Status.AtProvider.ID == cr.Status.AtProvider.SubscriptionPlanID
 		})
 		if chosen == nil {
-			return planWish{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; create one, or correct or remove the selector", cr.GetNamespace())}, nil
+			return desiredPlan{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; create one, or correct or remove the selector", cr.GetNamespace())}, nil
 		}
 		plan, w.Choice = chosen, chosen.GetName()
 	default:
-		return planWish{}, nil
+		return desiredPlan{}, nil
 	}
 
 	switch {
@@ -168,20 +168,20 @@ func (e *external) plan(ctx context.Context, cr *v1alpha1.Subscription, choice s
 }
 
 // planNamed looks a plan up by its name at the gateway.
-func (e *external) planNamed(ctx context.Context, look connection.Look, name string) planWish {
+func (e *external) planNamed(ctx context.Context, look connection.Look, name string) desiredPlan {
 	id, err := e.gateway.ObservePlanID(ctx, look, name)
 	if err != nil {
 		// It must not keep a revocation from being sent.
-		return planWish{Problem: problemOf(err)}
+		return desiredPlan{Problem: problemOf(err)}
 	}
 	if id == "" {
-		return planWish{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)}
+		return desiredPlan{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)}
 	}
-	return planWish{ID: id}
+	return desiredPlan{ID: id}
 }
 
 // planNamedInTime looks a plan up for a revocation, which rather goes out alone than late.
-func (e *external) planNamedInTime(ctx context.Context, name string) planWish {
+func (e *external) planNamedInTime(ctx context.Context, name string) desiredPlan {
 	ctx, cancel := context.WithTimeout(ctx, listPatience)
 	defer cancel()
 	w := e.planNamed(ctx, e.lookAs, name)

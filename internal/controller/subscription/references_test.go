@@ -357,7 +357,7 @@ func TestIndexes(t *testing.T) {
 		// An external-name alone holds nothing.
 		{indexID, "id", []string{"holds"}},
 		{indexID, string(subscription("ref").GetUID()), []string{"ref"}},
-		{indexAttempt, "create/books/app", []string{"attempts"}},
+		{indexPending, "create/books/app", []string{"attempts"}},
 	} {
 		if diff := cmp.Diff(tc.want, find(tc.index, tc.key)); diff != "" {
 			t.Errorf("%s %s: -want, +got:\n%s", tc.index, tc.key, diff)

@@ -53,7 +53,7 @@ func (e *external) drift(cr *v1alpha1.Subscription) (managed.ExternalObservation
 // differences name the fields in which the subscription is, or may be, not what
 // the spec asks for.
 func (e *external) differences() []string {
-	d := differs(e.wish, *e.observed)
+	d := differs(e.desired, *e.observed)
 	if e.tokenNow.state == tokenChanged || e.tokenNow.state == tokenUnknown || e.update.Foreign {
 		d = append(d, "subscriptionToken")
 	}
@@ -74,7 +74,7 @@ func (e *external) report(ctx context.Context, cr *v1alpha1.Subscription, s *gat
 	is := v1alpha1.SubscriptionObservation{
 		ID:                    s.ID,
 		ExternalRefID:         s.ExternalRefID,
-		APIID:                 e.wish.APIID,
+		APIID:                 e.desired.APIID,
 		APIInternalID:         s.APIID,
 		SubscriptionPlanID:    s.SubscriptionPlanID,
 		ApplicationID:         s.ApplicationID,
@@ -100,7 +100,7 @@ func (e *external) report(ctx context.Context, cr *v1alpha1.Subscription, s *gat
 		// What the spec asks for by now may be refused.
 		is.APIID = cmp.Or(e.baseline.Fields[fieldAPIID], is.APIID)
 	}
-	if is.Origin == "" && leavesStatus(e.baseline) {
+	if is.Origin == "" && imported(e.baseline) {
 		is.Origin = v1alpha1.OriginImported
 	}
 	is.SubscriptionPlanName = e.planName(ctx, cr, s.SubscriptionPlanID)
@@ -116,7 +116,7 @@ func (e *external) planName(ctx context.Context, cr *v1alpha1.Subscription, id s
 	if name := e.planNameOf(ctx, cr.GetNamespace(), id); name != "" {
 		return name
 	}
-	if id != e.wish.Plan.ID {
+	if id != e.desired.Plan.ID {
 		return ""
 	}
 	return value(cr.Spec.ForProvider.SubscriptionPlanName)
@@ -125,7 +125,7 @@ func (e *external) planName(ctx context.Context, cr *v1alpha1.Subscription, id s
 // known is the change stamp of the subscription when it was last as it should be, as
 // status tells or, should that have got lost, this process remembers.
 func (e *external) known(cr *v1alpha1.Subscription) time.Time {
-	if t := stampOf(cr); !t.IsZero() && !t.Equal(e.memory.outdated) {
+	if t := updatedAtInStatus(cr); !t.IsZero() && !t.Equal(e.memory.outdated) {
 		return t
 	}
 	return e.memory.stamp
@@ -134,10 +134,10 @@ func (e *external) known(cr *v1alpha1.Subscription) time.Time {
 // acceptStamp makes the change stamp of a subscription the one that is known.
 func (e *external) acceptStamp(cr *v1alpha1.Subscription, s *gateway.Subscription) {
 	cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(s.UpdatedAt)
-	e.memory.stamp = stampOf(cr)
+	e.memory.stamp = updatedAtInStatus(cr)
 }
 
-func stampOf(cr *v1alpha1.Subscription) time.Time {
+func updatedAtInStatus(cr *v1alpha1.Subscription) time.Time {
 	if t := cr.Status.AtProvider.UpdatedAt; t != nil {
 		return t.Time
 	}

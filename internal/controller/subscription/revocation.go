@@ -34,12 +34,12 @@ const listPatience = 2 * time.Second
 
 // revokes tells whether access may yet have to be taken away from what is held.
 func (e *external) revokes(cr *v1alpha1.Subscription) bool {
-	return e.baseline != nil && e.policies.ShouldUpdate() && judgeRevocation(revocationCase{
-		Wanted: value(cr.Spec.ForProvider.Status),
-		Seen:   cr.Status.AtProvider.Status,
+	return e.baseline != nil && e.policies.ShouldUpdate() && revocationPending(revocationFacts{
+		Desired:  value(cr.Spec.ForProvider.Status),
+		Observed: cr.Status.AtProvider.Status,
 		// Ready stays as it is while the gateway cannot be read.
-		SeenSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),
-		MayBeUndone:   !e.memory.mayBeUndoneUntil.IsZero(),
+		ObservedSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),
+		MayBeUndone:       !e.memory.mayBeUndoneUntil.IsZero(),
 	})
 }
 
@@ -76,7 +76,7 @@ func (e *external) put(ctx context.Context, u gateway.SubscriptionUpdate) (*gate
 
 // takesAccessFrom tells whether a subscription has yet to be given a status that lets no calls through.
 func (e *external) takesAccessFrom(got *gateway.Subscription) bool {
-	return e.policies.ShouldUpdate() && e.wish.lessAccess() && e.wish.Status != got.Status
+	return e.policies.ShouldUpdate() && e.desired.revokes() && e.desired.Status != got.Status
 }
 
 // observeRevocable has the status alone sent to a subscription that is not held as it is, for the
@@ -90,7 +90,7 @@ func (e *external) observeRevocable(got *gateway.Subscription, p *problem) manag
 // tells whether that is all for this pass. It takes a list, for which a revocation does not wait:
 // the recorded API and application are proof enough for that, as for a deletion.
 func (e *external) observeUnrecorded(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription) (o managed.ExternalObservation, done bool, err error) {
-	api, urgent := e.baseline.Fields[fieldAPIID], e.takesAccessFrom(got) && isHeld(e.baseline, got)
+	api, urgent := e.baseline.Fields[fieldAPIID], e.takesAccessFrom(got) && matchesBaseline(e.baseline, got)
 	listing := ctx
 	if urgent {
 		var cancel context.CancelFunc

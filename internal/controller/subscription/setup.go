@@ -63,11 +63,11 @@ const (
 	indexAPI   = "subscription.api"
 	indexPlan  = "subscription.plan"
 	bySelector = "*"
-	// indexAttempt finds the Subscriptions with an open attempt, by what it asks for.
-	indexAttempt = "subscription.attempt"
-	// indexVouched finds those whose status vouches for a create, by the ID that it asks
+	// indexPending finds the Subscriptions with an open attempt, by what it asks for.
+	indexPending = "subscription.attempt"
+	// indexConfirmed finds those whose status vouches for a create, by the ID that it asks
 	// for, and by the application if the gateway may choose another.
-	indexVouched = "subscription.vouched"
+	indexConfirmed = "subscription.vouched"
 	// indexPlanID finds the SubscriptionPlans that have an ID at a gateway.
 	indexPlanID = "subscription.planID"
 )
@@ -134,17 +134,17 @@ func index(ctx context.Context, indexer client.FieldIndexer) error {
 			}
 			return ids
 		}},
-		{indexAttempt, &v1alpha1.Subscription{}, func(o client.Object) []string {
+		{indexPending, &v1alpha1.Subscription{}, func(o client.Object) []string {
 			cr, ok := o.(*v1alpha1.Subscription)
 			if !ok {
 				return nil
 			}
-			if a := vouchedAttempt(cr); a != nil {
+			if a := confirmedCreate(cr); a != nil {
 				return []string{turnOf(a).ID}
 			}
 			return nil
 		}},
-		{indexVouched, &v1alpha1.Subscription{}, func(o client.Object) []string {
+		{indexConfirmed, &v1alpha1.Subscription{}, func(o client.Object) []string {
 			cr, ok := o.(*v1alpha1.Subscription)
 			if !ok || cr.Status.CreateAttempt == nil {
 				return nil
@@ -186,7 +186,7 @@ func index(ctx context.Context, indexer client.FieldIndexer) error {
 	return nil
 }
 
-// Keys of indexVouched.
+// Keys of indexConfirmed.
 func askedByID(id string) string            { return "id/" + id }
 func askedByApplication(name string) string { return "application/" + name }
 
@@ -242,7 +242,7 @@ func causes(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) 
 		}
 	}
 	id := cmp.Or(value(p.ExternalRefID), meta.GetExternalName(cr))
-	if b, err := baselineFrom(cr); err == nil && b != nil {
+	if b, err := loadBaseline(cr); err == nil && b != nil {
 		id = b.ID
 	}
 	if id != "" {

@@ -110,7 +110,7 @@ func tell(t *testing.T, rt *rapid.T, g emulator.Generation) {
 	}
 	// tokenOf is the token an object is to have, as far as it is made yet.
 	tokenOf := func(n string) string {
-		name, key, _ := source(w.stored(n))
+		name, key, _ := tokenSource(w.stored(n))
 		s := w.secret(name)
 		if s == nil {
 			return ""
@@ -194,7 +194,7 @@ func tell(t *testing.T, rt *rapid.T, g emulator.Generation) {
 		},
 		"rotate": func(rt *rapid.T) {
 			n := name.Draw(rt, "name")
-			if _, _, generated := source(w.stored(n)); generated {
+			if _, _, generated := tokenSource(w.stored(n)); generated {
 				w.edit(n, annotated(v1alpha1.AnnotationRotateToken, fmt.Sprint(len(tokens), w.stored(n).GetResourceVersion())))
 				return
 			}
@@ -203,7 +203,7 @@ func tell(t *testing.T, rt *rapid.T, g emulator.Generation) {
 			w.setToken("tok-"+n, token)
 		},
 		"lose the Secret": func(rt *rapid.T) {
-			name, _, generated := source(w.stored(name.Draw(rt, "name")))
+			name, _, generated := tokenSource(w.stored(name.Draw(rt, "name")))
 			if s := w.secret(name); generated && s != nil && g == emulator.InPlace {
 				w.deleteSecret(name)
 			}

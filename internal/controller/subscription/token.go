@@ -62,9 +62,9 @@ type token struct {
 	sentBefore bool
 }
 
-// source is where a managed resource's token is: the Secret and key, and whether
+// tokenSource is where a managed resource's token is: the Secret and key, and whether
 // the provider generates it. The name is empty if there is none.
-func source(cr *v1alpha1.Subscription) (name, key string, generated bool) {
+func tokenSource(cr *v1alpha1.Subscription) (name, key string, generated bool) {
 	if ref := cr.Spec.ForProvider.SubscriptionTokenSecretRef; ref != nil {
 		if ref.Key == "" {
 			return ref.Name, v1alpha1.DefaultTokenKey, false
@@ -98,15 +98,15 @@ func (e *external) remembered(cr *v1alpha1.Subscription) *v1alpha1.TokenVersion 
 		return v
 	}
 	legacy := e.gateway.Generation() == connection.GenerationLegacy
-	if s := e.observed; s != nil && !legacy && !sameStamp(s.CreatedAt, s.UpdatedAt) {
+	if s := e.observed; s != nil && !legacy && !sameMillisecond(s.CreatedAt, s.UpdatedAt) {
 		return nil
 	}
-	return rememberedByCreate(cr)
+	return createToken(cr)
 }
 
-// rememberedByCreate is the version of the Secret whose token the last create
+// createToken is the version of the Secret whose token the last create
 // carried.
-func rememberedByCreate(cr *v1alpha1.Subscription) *v1alpha1.TokenVersion {
+func createToken(cr *v1alpha1.Subscription) *v1alpha1.TokenVersion {
 	v := &v1alpha1.TokenVersion{}
 	if json.Unmarshal([]byte(cr.GetAnnotations()[v1alpha1.AnnotationTokenMemory]), v) != nil || v.UID == "" {
 		return nil
@@ -114,9 +114,9 @@ func rememberedByCreate(cr *v1alpha1.Subscription) *v1alpha1.TokenVersion {
 	return v
 }
 
-// remember the version of the Secret whose token a create carries, in the
+// setCreateToken the version of the Secret whose token a create carries, in the
 // annotations in memory.
-func remember(cr *v1alpha1.Subscription, v *v1alpha1.TokenVersion) {
+func setCreateToken(cr *v1alpha1.Subscription, v *v1alpha1.TokenVersion) {
 	if v == nil {
 		return
 	}
@@ -130,7 +130,7 @@ func remember(cr *v1alpha1.Subscription, v *v1alpha1.TokenVersion) {
 // token of a managed resource, and whether it is the one last applied. The Secret
 // itself is read only if its version differs from the one that was.
 func (e *external) token(ctx context.Context, cr *v1alpha1.Subscription, deployed bool) (token, error) {
-	name, key, generated := source(cr)
+	name, key, generated := tokenSource(cr)
 	if name == "" {
 		return token{state: tokenUnmanaged}, nil
 	}
@@ -139,7 +139,7 @@ func (e *external) token(ctx context.Context, cr *v1alpha1.Subscription, deploye
 		// Which of several creates took effect is not known, nor what it carried.
 		known = cr.Status.AtProvider.Token
 	}
-	rotate := generated && rotationAsked(cr) && !e.rotationWaits
+	rotate := generated && rotationRequested(cr) && !e.rotationWaits
 	ignored := cr.Status.AtProvider.IgnoredUpdate
 	sent := ignored != nil && ignored.Token != nil
 	// A gateway that was sent a token while it was believed to take none may have taken
@@ -151,18 +151,18 @@ func (e *external) token(ctx context.Context, cr *v1alpha1.Subscription, deploye
 		return token{}, err
 	}
 	if deployed && !rotate && !unsure && known != nil && seen != nil && *known == (v1alpha1.TokenVersion{UID: string(seen.GetUID()), Key: key, ResourceVersion: seen.GetResourceVersion()}) {
-		return token{state: tokenInForce, version: known}, nil
+		return token{state: tokenApplied, version: known}, nil
 	}
 
 	t, err := e.readToken(ctx, cr, name, key)
 	if err != nil {
 		return token{}, err
 	}
-	state, rotate := judgeToken(tokenCase{
-		Deployed: deployed, Generated: generated, RotationAsked: rotate,
+	state, rotate := decideToken(tokenFacts{
+		Deployed: deployed, Generated: generated, RotationRequested: rotate,
 		Missing:    t.problem != nil,
 		Unreadable: t.unreadable,
-		Known:      known != nil || e.baseline != nil && !leavesStatus(e.baseline),
+		Known:      known != nil || e.baseline != nil && !imported(e.baseline),
 		Comparable: e.memory.token != nil && !unsure,
 		Equal:      t.problem == nil && hmac.Equal(e.memory.token, e.memories.mac(t.value)),
 		Ignored:    sent,
@@ -175,12 +175,12 @@ func (e *external) token(ctx context.Context, cr *v1alpha1.Subscription, deploye
 	return t, nil
 }
 
-// tokenInForce tells whether the token of a subscription that was judged is in force.
-func (e *external) tokenInForce(known time.Time, got *gateway.Subscription) xpv2.Condition {
+// tokenApplied tells whether the token of a subscription that was judged is in force.
+func (e *external) tokenApplied(known time.Time, got *gateway.Subscription) xpv2.Condition {
 	switch {
 	case e.update.Contested && e.update.Foreign:
 		return tokenUnsure("somebody else wrote this subscription at the gateway, and may have changed its token")
-	case e.tokenNow.state == tokenInForce && e.mayHaveOtherToken(known, got):
+	case e.tokenNow.state == tokenApplied && e.mayHaveOtherToken(known, got):
 		return tokenWrittenOver()
 	}
 	return tokenCondition(e.tokenNow, e.gateway.Generation() == connection.GenerationLegacy)
@@ -197,9 +197,9 @@ func (e *external) mayHaveOtherToken(known time.Time, got *gateway.Subscription)
 	return e.gateway.Generation() != connection.GenerationLegacy && writtenSince(known, *got)
 }
 
-// rotationAsked tells whether the annotation that asks for a rotation has a value
+// rotationRequested tells whether the annotation that asks for a rotation has a value
 // that was not acted on.
-func rotationAsked(cr *v1alpha1.Subscription) bool {
+func rotationRequested(cr *v1alpha1.Subscription) bool {
 	asked := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	return asked != "" && cr.Status.AtProvider.ID != "" && asked != cr.Status.AtProvider.HandledRotation
 }
@@ -266,7 +266,7 @@ func (e *external) current(ctx context.Context, cr *v1alpha1.Subscription, t tok
 		t.value = generate()
 		return t, nil
 	}
-	name, key, _ := source(cr)
+	name, key, _ := tokenSource(cr)
 	read, err := e.readToken(ctx, cr, name, key)
 	if err != nil || read.problem != nil {
 		return read, err

@@ -99,12 +99,12 @@ func FuzzTokenMemory(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, raw string) {
 		cr := subscription("s", annotated(v1alpha1.AnnotationTokenMemory, raw))
-		v := rememberedByCreate(cr)
+		v := createToken(cr)
 		if v == nil {
 			return
 		}
-		remember(cr, v)
-		if again := rememberedByCreate(cr); again == nil || *again != *v {
+		setCreateToken(cr, v)
+		if again := createToken(cr); again == nil || *again != *v {
 			t.Fatalf("%q reads as %v, and written again as %v", raw, v, again)
 		}
 	})

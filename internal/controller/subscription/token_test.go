@@ -793,7 +793,7 @@ func TestRotationOfWhatVanished(t *testing.T) {
 			if tc.other {
 				return
 			}
-			if cr := w.stored("s"); !w.HoldsToken(w.only().ID, token()) || rotationAsked(cr) == tc.rotated {
+			if cr := w.stored("s"); !w.HoldsToken(w.only().ID, token()) || rotationRequested(cr) == tc.rotated {
 				t.Errorf("%s\nwant the Secret's token in force, and a rotation told only if there was one: %+v", tc.reason, cr.Status)
 			}
 		})

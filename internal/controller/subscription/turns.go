@@ -89,7 +89,7 @@ func (t *turns) end(uid types.UID, now time.Time) {
 
 // turn that a create waits for where the gateway may choose the ID.
 func (e *external) turn() ownership.Holding {
-	return turnOf(&record.Attempt{APIID: e.wish.APIID, ApplicationID: e.wish.ApplicationID, Endpoint: e.at.Endpoint})
+	return turnOf(&record.Attempt{APIID: e.desired.APIID, ApplicationID: e.desired.ApplicationID, Endpoint: e.at.Endpoint})
 }
 
 // awaitTurn waits while it is somebody else's turn.
@@ -126,9 +126,9 @@ func (e *external) attemptsBefore(ctx context.Context, cr *v1alpha1.Subscription
 	if e.now().Sub(e.started) > turnPatience {
 		return false, nil
 	}
-	others, err := e.others(ctx, cr, indexAttempt, turn.ID)
+	others, err := e.others(ctx, cr, indexPending, turn.ID)
 	return slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
-		a := vouchedAttempt(&o)
+		a := confirmedCreate(&o)
 		return a != nil && a.Endpoint == turn.Endpoint && !meta.IsPaused(&o) &&
 			sentAt(&o).Before(e.started.Truncate(time.Second)) && e.now().Before(e.at.TooLateFor(sentAt(&o)))
 	}), err

@@ -36,7 +36,7 @@ import (
 // Update a Subscription as Observe decided.
 func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalUpdate, error) {
 	err := e.apply(ctx, cr)
-	if d := differs(e.wish, *e.observed); err != nil && len(d) > 0 {
+	if d := differs(e.desired, *e.observed); err != nil && len(d) > 0 {
 		// Whatever the reason, it is known what is not in force.
 		conditions.Set(cr, conditions.Differs(d))
 	}
@@ -54,12 +54,12 @@ func (e *external) apply(ctx context.Context, cr *v1alpha1.Subscription) error {
 	case actionNone:
 	}
 	if e.update.Contested {
-		e.contested(cr, conditions.Contested(differs(e.wish, *e.observed)))
+		e.contested(cr, conditions.Contested(differs(e.desired, *e.observed)))
 	}
 	switch {
 	case e.update.Problem == nil:
 		return nil
-	case e.update.Waiting && e.wish.lessAccess():
+	case e.update.Waiting && e.desired.revokes():
 		// Less access is asked for: that does not wait longer than it must.
 		return kind.After(e.update.Problem, planPatience-e.now().Sub(e.memory.planPending))
 	}
@@ -82,7 +82,7 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 		if err := e.rehearse(ctx, cr, details); err != nil {
 			return e.putStatus(ctx, cr, err)
 		}
-		if !rotationAsked(cr) {
+		if !rotationRequested(cr) {
 			outcome := "it is replaced by a new one"
 			if e.gateway.Generation() == connection.GenerationLegacy {
 				outcome = "this gateway cannot replace it, so it stays valid until the subscription is revoked or deleted"
@@ -92,18 +92,18 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 	}
 	asked := e.asked(cr)
 	answer, err := e.put(ctx, gateway.SubscriptionUpdate{
-		Status:            e.wish.Status,
-		Plan:              gateway.SetPlan(e.wish.Plan.ID),
+		Status:            e.desired.Status,
+		Plan:              gateway.SetPlan(e.desired.Plan.ID),
 		SubscriptionToken: t.value,
 	})
 	if err != nil {
 		e.expectStamp(cr, err)
-		if judgeFailure(err, e.wish) {
+		if retryStatusAlone(err, e.desired) {
 			return e.putStatus(ctx, cr, problemOf(err))
 		}
 		return err
 	}
-	if d := differs(e.wish, *e.observed); len(d) > 0 {
+	if d := differs(e.desired, *e.observed); len(d) > 0 {
 		e.contests.Wrote(cr.GetUID(), cr.GetGeneration(), d, e.now())
 	}
 	if e.update.Foreign && !e.memory.mayHaveWritten {
@@ -116,13 +116,13 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 	// Last of all: a token that is in force is handed out first.
 	defer e.learnStamp(ctx, cr, answer)
 	e.observed.Status, e.observed.SubscriptionPlanID = answer.Status, answer.SubscriptionPlanID
-	planKept := answer.SubscriptionPlanID != e.wish.Plan.ID
+	planKept := answer.SubscriptionPlanID != e.desired.Plan.ID
 	if e.gateway.Generation() != connection.GenerationLegacy {
 		if err := e.applied(ctx, cr, t); err != nil {
 			return err
 		}
 	}
-	if p := judgeAnswer(e.gateway.Generation(), planKept, t.state == tokenChanged); p != nil {
+	if p := checkIgnored(e.gateway.Generation(), planKept, t.state == tokenChanged); p != nil {
 		if e.gateway.Generation() == connection.GenerationLegacy {
 			cr.Status.AtProvider.IgnoredUpdate, e.memory.ignoredToken = asked, e.memories.mac(t.value)
 		}
@@ -140,13 +140,13 @@ func (e *external) applied(ctx context.Context, cr *v1alpha1.Subscription, t tok
 		return nil
 	}
 	rotated := t.state == tokenChanged
-	t.state = tokenInForce
+	t.state = tokenApplied
 	conditions.Set(cr, tokenCondition(t, false))
 	if rotated {
 		e.metrics.Rotated()
 		e.recorder.Event(cr, event.Normal("TokenRotated", "The gateway accepts the new token and no longer the old one"))
 	}
-	_, _, generated := source(cr)
+	_, _, generated := tokenSource(cr)
 	if !generated {
 		e.memory.token = e.memories.mac(t.value)
 		cr.Status.AtProvider.Token = t.version
@@ -178,10 +178,10 @@ func (e *external) applied(ctx context.Context, cr *v1alpha1.Subscription, t tok
 // from being sent. The change stamp it leaves is not learnt: that may cover a token
 // which somebody replaced a moment before, so a full update has to follow.
 func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cause error) error {
-	if e.wish.Status == "" || e.wish.Status == e.observed.Status {
+	if e.desired.Status == "" || e.desired.Status == e.observed.Status {
 		return cause
 	}
-	answer, err := e.put(ctx, gateway.SubscriptionUpdate{Status: e.wish.Status})
+	answer, err := e.put(ctx, gateway.SubscriptionUpdate{Status: e.desired.Status})
 	// Status tells of what is held.
 	held := !e.isCopy(cr, e.observed)
 	if held {
@@ -206,7 +206,7 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cau
 	if errors.As(cause, &p) || gateway.ReasonOf(cause) != "" {
 		why = cause.Error()
 	}
-	e.recorder.Event(cr, event.Normal("StatusApplied", fmt.Sprintf("The status alone was set to %s, since the rest cannot be applied: %s", e.wish.Status, why)))
+	e.recorder.Event(cr, event.Normal("StatusApplied", fmt.Sprintf("The status alone was set to %s, since the rest cannot be applied: %s", e.desired.Status, why)))
 	return cause
 }
 
@@ -237,16 +237,16 @@ func (e *external) learnStamp(ctx context.Context, cr *v1alpha1.Subscription, an
 		// Somebody else wrote already, which the old stamp tells.
 		return
 	}
-	e.memory.outdated, cr.Status.AtProvider.UpdatedAt = stampOf(cr), nil
+	e.memory.outdated, cr.Status.AtProvider.UpdatedAt = updatedAtInStatus(cr), nil
 	if err == nil {
 		cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(got.UpdatedAt)
 	}
-	e.memory.stamp = stampOf(cr)
+	e.memory.stamp = updatedAtInStatus(cr)
 }
 
 // asked is the change of plan and token that is asked for.
 func (e *external) asked(cr *v1alpha1.Subscription) *v1alpha1.IgnoredUpdate {
-	c := &v1alpha1.IgnoredUpdate{ObservedGeneration: cr.GetGeneration(), SubscriptionPlanID: e.wish.Plan.ID}
+	c := &v1alpha1.IgnoredUpdate{ObservedGeneration: cr.GetGeneration(), SubscriptionPlanID: e.desired.Plan.ID}
 	if e.tokenNow.state == tokenChanged {
 		// One that is only just to be generated has no version yet.
 		c.Token = cmp.Or(e.tokenNow.version, &v1alpha1.TokenVersion{})
