@@ -17,110 +17,155 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// adopt what stands in the way of a create, if it is provably ours to take.
-func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription) error {
-	if e.unanswered {
-		// The refusal may be the echo of an earlier create of our own.
-		found, ambiguous, err := e.look(ctx, cr, e.attempt)
-		switch {
+// adopt handles the 409 of a create. It adopts the conflicting subscription if that is provably
+// this resource's, and reports a conflict otherwise.
+func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription, o observation, t token) error {
+	if o.create.repeated {
+		// The create may have conflicted with the late result of this resource's earlier create.
+		switch found, ambiguous, err := e.findResult(ctx, cr, o.inputs); {
 		case err != nil:
 			return err
 		case ambiguous != nil:
 			return ambiguous
-		}
-		if found != nil {
-			return e.regain(cr, found)
+		case found != nil:
+			return e.recordRecovered(cr, o, found)
 		}
 	}
 
-	// Reading the subscription that is in the way also tells the gateway's generation.
-	there, err := e.inTheWay(ctx, cr)
+	// Reading the conflicting subscription also reveals the gateway's generation.
+	there, err := e.findObstacles(ctx, cr, o.inputs)
 	if err != nil {
 		return err
 	}
-	if b := e.baseline; b != nil && !e.pending && slices.ContainsFunc(there.listed, func(s gateway.Subscription) bool { return s.ID == b.ID && e.asRecorded(&s) }) {
-		e.closeAttempt(cr)
+	if b := o.baseline; b != nil && !o.create.unsettled && slices.ContainsFunc(there.listed, func(s gateway.Subscription) bool { return s.ID == b.ID && e.asRecorded(b, &s) }) {
+		e.closeAttempt(cr, o)
 		e.memory.conflict = ""
-		return kind.After(errors.New("a read missed the subscription, but the gateway still has it; it is read again"), turnPause)
+		return kind.After(errors.New("a read missed the subscription, but the gateway still has it; it is read again"), lockPause)
 	}
-	e.memory.inTheWay = there.key()
+	e.memory.obstacles = there.key()
 	candidate, needsProof := decideAdoption(adoptionFacts{
-		Policy: cr.Spec.AdoptionPolicy, Desired: e.desired, AskedID: e.attempt.AskedID,
-		Generation: e.gateway.Generation(), RequestedExists: there.exists, Listed: there.listed, Taken: there.held.Has,
+		Policy: cr.Spec.AdoptionPolicy, Desired: o.desired, RequestedID: o.attempt.AskedID,
+		Generation: e.Gateway.Generation(), RequestedExists: there.exists, Listed: there.listed, Taken: there.taken.Has,
 	})
 	// The proof is an update, which the management policies may forbid.
-	if candidate == nil || needsProof && !e.policies.ShouldUpdate() || !e.claims.Reserve(cr.GetUID(), e.seen(candidate), e.now()) {
-		e.memory.conflict = e.conflictKey(cr, there)
-		e.attempt.Conflict = e.memory.conflict
-		e.closeAttempt(cr)
-		return e.conflict(cr)
+	if candidate == nil || needsProof && !e.Policies.ShouldUpdate() || !e.reservations.Reserve(cr.GetUID(), e.identify(candidate), e.now()) {
+		e.memory.conflict = e.conflictFingerprint(cr, t, there)
+		if !o.create.unsettled {
+			// Recorded, so that a restart does not repeat the create.
+			a := *o.attempt
+			a.Conflict = e.memory.conflict
+			record.WriteAttempt(cr, a)
+		}
+		e.closeAttempt(cr, o)
+		return conflict(cr, o.attempt)
 	}
+	var applied *token
 	if needsProof {
-		if err := e.prove(ctx, cr, candidate); err != nil {
+		if err := e.prove(ctx, cr, o, t, candidate); err != nil {
 			return err
 		}
+		applied = &t
 	}
-	e.metrics.Adopted(gateway.KindSubscription)
-	e.recorder.Event(cr, event.Normal("Adopted", fmt.Sprintf("Subscription %q existed at the gateway and is held from now on", candidate.ID)))
-	var t *token
-	if needsProof {
-		t = &e.tokenNow
-	}
-	e.hold(cr, candidate, e.desired.fields(), v1alpha1.OriginAdopted, t)
+	e.Options.Metrics.Adopted(gateway.KindSubscription)
+	e.Recorder.Event(cr, kind.Adopted(fmt.Sprintf("subscription %q", candidate.ID)))
+	e.recordCreated(cr, o, candidate, o.desired.fields(), v1alpha1.OriginAdopted, applied)
 	return nil
 }
 
-// prove that a subscription is ours by an update that carries our token: the
-// gateway accepts it only for the subscription that has this token. Any refusal
-// means that nothing is adopted.
-func (e *external) prove(ctx context.Context, cr *v1alpha1.Subscription, candidate *gateway.Subscription) error {
-	_, err := e.gateway.UpdateSubscription(ctx, candidate.ID, gateway.SubscriptionUpdate{
-		Status:            e.desired.Status,
-		Plan:              gateway.SetPlan(e.desired.Plan.ID),
-		SubscriptionToken: e.tokenNow.value,
-	})
-	if err == nil {
-		return nil
+// adoptionFacts are known after a create got a 409.
+type adoptionFacts struct {
+	Policy      v1alpha1.SubscriptionAdoptionPolicy
+	Desired     desiredState
+	RequestedID string
+	Generation  connection.Generation
+
+	// RequestedExists is true if the requested ID exists, on any API.
+	RequestedExists bool
+
+	// Listed are the subscriptions on the API, and Taken tells which belong to other resources.
+	Listed []gateway.Subscription
+	Taken  func(id string) bool
+}
+
+// decideAdoption returns the subscription to adopt, or nil, and whether the token has yet to prove
+// that it is this resource's.
+func decideAdoption(f adoptionFacts) (candidate *gateway.Subscription, needsProof bool) {
+	if f.Policy == v1alpha1.SubscriptionAdoptNever {
+		return nil, false
 	}
-	if refuses(err) || gateway.IsNotFound(err) {
-		e.claims.Release(cr.GetUID(), e.seen(candidate))
-		e.closeAttempt(cr)
-		return e.conflict(cr)
+	own := ofApplication(f.Listed, f.Desired.ApplicationID)
+	fits := func(s gateway.Subscription) bool { return describes(f.Desired, s) && !f.Taken(s.ID) }
+	if i := slices.IndexFunc(own, hasID(f.RequestedID)); i >= 0 && fits(own[i]) {
+		return &own[i], false
+	}
+	switch {
+	case len(own) != 1 || !fits(own[0]):
+	case f.Generation == connection.GenerationLegacy && (f.Policy != v1alpha1.SubscriptionAdoptIfProven || len(f.Listed) == 1):
+		return &own[0], false
+	case f.Generation == connection.GenerationInPlace && f.Desired.ExternalRefID == "" && !f.RequestedExists:
+		// The token proves ownership only if the token, and not the ID, collided.
+		return &own[0], true
+	}
+	return nil, false
+}
+
+// prove sends an update with the token, which the gateway accepts only for the subscription that
+// has this token already. After any refusal nothing is adopted.
+func (e *external) prove(ctx context.Context, cr *v1alpha1.Subscription, o observation, t token, candidate *gateway.Subscription) error {
+	_, err := e.Gateway.UpdateSubscription(ctx, candidate.ID, fullUpdate(o.desired, t))
+	if rejected(err) || gateway.IsNotFound(err) {
+		e.reservations.Release(cr.GetUID(), e.identify(candidate))
+		e.closeAttempt(cr, o)
+		return conflict(cr, o.attempt)
 	}
 	return err
 }
 
-// obstacles are what could be in the way of a create.
+// conflict says that the ID or the token is taken. It does not say which, nor by whom: the
+// gateway's response is unreliable there, and the owner may be another tenant.
+func conflict(cr *v1alpha1.Subscription, a *record.Attempt) *lifecycle.Problem {
+	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
+		return lifecycle.Problemf(v1alpha1.ReasonAdoptionRefused,
+			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is Never; choose another spec.forProvider.externalRefId or another token, or allow adoption", a.AskedID)
+	}
+	return lifecycle.Problemf(v1alpha1.ReasonConflict,
+		"the ID %q or the token is taken at the gateway, and what has it cannot be shown to be this object's; choose another spec.forProvider.externalRefId or another token, or name the subscription to hold in the annotation crossplane.io/external-name", a.AskedID)
+}
+
+// obstacles are the subscriptions that a create could conflict with.
 type obstacles struct {
-	// listed are the subscriptions on the API, and held which of the application's
-	// others hold, or made.
+	// listed are the subscriptions on the API. taken are the IDs of the application's
+	// subscriptions that belong to other resources.
 	listed []gateway.Subscription
-	held   sets.Set[string]
-	// exists is whether the asked-for ID exists, on whatever API.
+	taken  sets.Set[string]
+
+	// exists is true if the requested ID exists, on any API.
 	exists bool
 }
 
-// key changes when something is no longer in the way, or may be adopted now.
+// key changes when an obstacle goes away or becomes adoptable.
 func (o obstacles) key() string {
 	ids := make([]string, 0, len(o.listed))
 	for _, s := range o.listed {
-		id := fmt.Sprint(s.ID, " ", o.held.Has(s.ID))
+		id := fmt.Sprint(s.ID, " ", o.taken.Has(s.ID))
 		if s.ExternalRefID != "" && !sameMillisecond(s.CreatedAt, s.UpdatedAt) {
 			// On an in-place gateway, any update may have freed a token.
 			id += fmt.Sprint(" ", s.UpdatedAt.UnixMilli())
@@ -131,50 +176,47 @@ func (o obstacles) key() string {
 	return fmt.Sprint(o.exists, ids)
 }
 
-// inTheWay looks for what could be in the way of a create.
-func (e *external) inTheWay(ctx context.Context, cr *v1alpha1.Subscription) (obstacles, error) {
-	listed, err := e.listAPI(ctx, e.desired.APIID)
+func (e *external) findObstacles(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (obstacles, error) {
+	listed, err := e.listAPI(ctx, in.desired.APIID)
 	if err != nil {
 		return obstacles{}, err
 	}
-	_, err = e.gateway.GetSubscription(ctx, e.attempt.AskedID)
-	if err != nil && !gateway.IsNotFound(err) {
+	o := obstacles{listed: listed, taken: sets.New[string]()}
+	if o.exists, err = e.exists(ctx, in.attempt.AskedID); err != nil {
 		return obstacles{}, err
 	}
-	o := obstacles{listed: listed, held: sets.New[string](), exists: err == nil}
-	// What another application has is not adopted in any case.
-	ours := slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool {
-		return strings.TrimSpace(s.ApplicationID) != e.desired.ApplicationID
-	})
-	for i, s := range ours {
-		theirs, err := e.heldByOther(ctx, cr, &ours[i])
-		if err != nil {
+	// Another application's subscription is never adopted, so its owner does not matter.
+	for _, s := range ofApplication(listed, in.desired.ApplicationID) {
+		if taken, err := e.takenByOther(ctx, cr, in, &s); err != nil {
 			return obstacles{}, err
-		}
-		if theirs || e.claims.Reserved(e.seen(&ours[i]), cr.GetUID(), e.now()) {
-			o.held.Insert(s.ID)
+		} else if taken {
+			o.taken.Insert(s.ID)
 		}
 	}
 	return o, nil
 }
 
-// conflictState names all that could make a create succeed that was refused since
-// something is there already.
-func (e *external) conflictState(ctx context.Context, cr *v1alpha1.Subscription) (string, error) {
-	if e.desired.ExternalRefID == "" || e.memory.conflict == "" {
-		return e.conflictKey(cr, obstacles{}), nil
+// checkKnownConflict returns the fingerprint of a create. It refuses to repeat a create with an
+// externalRefId that got a 409 under the same fingerprint.
+func (e *external) checkKnownConflict(ctx context.Context, cr *v1alpha1.Subscription, o observation, t token) (string, error) {
+	e.memory.conflict = cmp.Or(e.memory.conflict, o.attempt.Conflict)
+	if o.desired.ExternalRefID == "" || e.memory.conflict == "" {
+		return e.conflictFingerprint(cr, t, obstacles{}), nil
 	}
-	o, err := e.inTheWay(ctx, cr)
+	there, err := e.findObstacles(ctx, cr, o.inputs)
 	if err != nil {
 		return "", err
 	}
-	e.memory.inTheWay = o.key()
-	return e.conflictKey(cr, o), nil
+	e.memory.obstacles = there.key()
+	if fingerprint := e.conflictFingerprint(cr, t, there); fingerprint != e.memory.conflict {
+		return fingerprint, nil
+	}
+	return "", conflict(cr, o.attempt)
 }
 
-// conflictKey is a hash, since it is recorded and may name any number of IDs. It
-// knows versions of Secrets, but nothing that is in them.
-func (e *external) conflictKey(cr *v1alpha1.Subscription, o obstacles) string {
-	sum := sha256.Sum256(fmt.Append(nil, cr.GetGeneration(), e.tokenNow.version, e.gateway.ConfigVersion(), o.key()))
+// conflictFingerprint covers everything that could cure a 409. It is a hash, since it is recorded
+// and may cover any number of IDs. It includes the version of a Secret, never its content.
+func (e *external) conflictFingerprint(cr *v1alpha1.Subscription, t token, o obstacles) string {
+	sum := sha256.Sum256(fmt.Append(nil, cr.GetGeneration(), t.version, e.Gateway.ConfigVersion(), o.key()))
 	return hex.EncodeToString(sum[:8])
 }

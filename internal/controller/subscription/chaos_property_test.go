@@ -892,3 +892,7 @@ func (c *chaos) checkTokens() {
 	}
 	c.silent(all...)
 }
+
+func namesPlan(p v1alpha1.SubscriptionParameters) bool {
+	return p.SubscriptionPlanID != nil || p.SubscriptionPlanIDRef != nil || p.SubscriptionPlanIDSelector != nil || p.SubscriptionPlanName != nil
+}

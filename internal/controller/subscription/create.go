@@ -17,230 +17,203 @@ limitations under the License.
 package subscription
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// Create a Subscription: find again what an earlier create came to, or ask the
-// gateway for one, or adopt the one that stands in the way.
+// Create a Subscription: record a recovered subscription, or send a create, or adopt the
+// subscription that the create conflicts with.
 func (e *external) Create(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalCreation, error) {
-	return managed.ExternalCreation{}, e.conclude(cr, e.create(ctx, cr), xpv2.Creating())
+	return managed.ExternalCreation{}, reportError(cr, e.create(ctx, cr, e.observation), true)
 }
 
-func (e *external) create(ctx context.Context, cr *v1alpha1.Subscription) error {
-	if e.recovered != nil {
-		return e.regain(cr, e.recovered)
+func (e *external) create(ctx context.Context, cr *v1alpha1.Subscription, o observation) error {
+	if o.create.recovered != nil {
+		return e.recordRecovered(cr, o, o.create.recovered)
 	}
-	sent, err := e.post(ctx, cr)
-	if err != nil && !sent {
-		// Nothing was sent, so nothing can turn up later that would be ours.
-		e.closeAttempt(cr)
+	t, fingerprint, err := e.beforePost(ctx, cr, o)
+	if err != nil {
+		// Nothing was sent, so no result can turn up later.
+		e.closeAttempt(cr, o)
+		return err
 	}
-	return err
+	return e.post(ctx, cr, o, t, fingerprint)
 }
 
-// regain holds what an earlier create came to.
-func (e *external) regain(cr *v1alpha1.Subscription, s *gateway.Subscription) error {
-	if e.at.Unconfirmed(e.baseline, s.GatewayID) {
-		return e.refuseGateway(cr, s.GatewayID)
+// beforePost reserves the requested ID, reads the token, and confirms the create in status. It
+// returns the token, and the fingerprint to remember should the create get a 409.
+func (e *external) beforePost(ctx context.Context, cr *v1alpha1.Subscription, o observation) (t token, fingerprint string, err error) {
+	if taken, err := e.idTaken(ctx, cr, o.attempt); err != nil {
+		return t, "", err
+	} else if taken || !e.reserveID(cr, o.attempt) {
+		return t, "", conflict(cr, o.attempt)
 	}
-	if !e.claims.Reserve(cr.GetUID(), e.seen(s), e.now()) {
-		return e.conflict(cr)
-	}
-	e.hold(cr, s, e.attempted(cr), v1alpha1.OriginCreated, nil)
-	return nil
-}
-
-// post asks the gateway for a subscription, and tells whether it got so far.
-func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription) (sent bool, err error) {
-	asked := e.holding(e.attempt.AskedID)
-	others, err := e.othersHolding(ctx, cr, asked)
-	if err != nil {
-		return false, err
-	}
-	held := len(others) > 0
-	if e.attempt.AbsentBefore {
-		// While nothing is there, it goes to the better claim.
-		held = e.loses(cr, asked, others)
-	}
-	theirs, err := e.namesAnother(ctx, cr, asked.ID)
-	if err != nil {
-		return false, err
-	}
-	if theirs || held || !e.claims.ReserveUntil(cr.GetUID(), asked, e.now(), e.at.TooLateFor(e.now())) {
-		return false, e.conflict(cr)
-	}
-
-	t, err := e.current(ctx, cr, e.tokenNow)
-	if err != nil {
-		return false, err
+	if t, err = e.loadToken(ctx, cr, o.token); err != nil {
+		return t, "", err
 	}
 	if t.problem != nil {
-		return false, t.problem
+		return t, "", t.problem
 	}
-	e.tokenNow = t
-
-	e.memory.conflict = cmp.Or(e.memory.conflict, e.attempt.Conflict)
-	state, err := e.conflictState(ctx, cr)
-	if err != nil {
-		return false, err
+	if fingerprint, err = e.checkKnownConflict(ctx, cr, o, t); err != nil {
+		return t, "", err
 	}
-	if e.desired.ExternalRefID != "" && e.memory.conflict != "" && e.memory.conflict == state {
-		// Nothing changed since the gateway refused this very create.
-		return false, e.conflict(cr)
+	if err := e.reserveAndLock(cr, o); err != nil {
+		return t, "", err
 	}
-
-	if err := e.claim(cr, asked); err != nil {
-		return false, err
+	// Other resources keep away from the result of a confirmed create, so status confirms a create
+	// only when nothing else can stop it.
+	if err := kind.Vouch(ctx, e.Kube, cr, &cr.Status.CreateAttempt, e.now()); err != nil {
+		return t, "", err
 	}
-	// What is asked for is stored, and nothing is in the way of it. What status vouches for
-	// is all that others have to leave alone, so it never does for what was not sent.
-	if err := kind.Vouch(ctx, e.kube, cr, &cr.Status.CreateAttempt, e.now()); err != nil {
-		return false, err
-	}
-	// It took a while to say so.
-	if err := e.claim(cr, asked); err != nil {
-		return false, err
-	}
-	answer, err := e.gateway.CreateSubscription(ctx, e.request())
-	if gateway.IsConflict(err) {
-		e.memory.conflict = state
-		return true, e.adopt(ctx, cr)
-	}
-	if err != nil {
-		if !gateway.MayHaveBeenApplied(err) {
-			e.closeAttempt(cr)
-		}
-		return true, e.missAPI(err)
-	}
-	return true, e.created(ctx, cr, answer)
+	// That write took time, and the reservation has to outlast the create.
+	return t, fingerprint, e.reserveAndLock(cr, o)
 }
 
-// claim what is asked for, and the turn to ask, until a create that is sent now can no
-// longer take effect.
-func (e *external) claim(cr *v1alpha1.Subscription, asked ownership.Holding) error {
-	if !e.claims.ReserveUntil(cr.GetUID(), asked, e.now(), e.at.TooLateFor(e.now())) {
-		return e.conflict(cr)
-	}
-	return e.takeTurn(cr)
+// reserveID reserves the requested ID until a create that is sent now has settled.
+func (e *external) reserveID(cr *v1alpha1.Subscription, a *record.Attempt) bool {
+	return e.reservations.ReserveUntil(cr.GetUID(), e.identifyID(a.AskedID), e.now(), e.at.TooLateFor(e.now()))
 }
 
-// created records what a create of our own was answered with.
-func (e *external) created(ctx context.Context, cr *v1alpha1.Subscription, s *gateway.Subscription) error {
-	if e.at.Unconfirmed(e.baseline, s.GatewayID) {
-		return e.takeBack(ctx, cr, s)
+func (e *external) reserveAndLock(cr *v1alpha1.Subscription, o observation) error {
+	if !e.reserveID(cr, o.attempt) {
+		return conflict(cr, o.attempt)
 	}
-	e.claims.Reserve(cr.GetUID(), e.seen(s), e.now())
-	if s.ID != e.attempt.AskedID {
-		e.claims.Release(cr.GetUID(), e.holding(e.attempt.AskedID))
+	if name := lockOf(o.attempt); !e.inPlace() && !e.locks.take(cr.GetUID(), name, o.create.lockFreeAt, e.at.TooLateFor(e.now())) {
+		return lockHeld(name)
 	}
-	e.turns.end(cr.GetUID(), e.now())
-	e.grace.Start(cr.GetUID(), e.now())
-	e.hold(cr, s, e.desired.fields(), v1alpha1.OriginCreated, &e.tokenNow)
 	return nil
 }
 
-// request is the create the wish asks for.
-func (e *external) request() gateway.SubscriptionCreate {
-	status := e.desired.Status
-	if status == "" {
-		// What is created again stays as it was last seen.
-		status = cmp.Or(e.lastStatus, gateway.SubscriptionActive)
+// post sends the create, and records its outcome.
+func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, o observation, t token, fingerprint string) error {
+	d := o.desired
+	s, err := e.Gateway.CreateSubscription(ctx, gateway.SubscriptionCreate{
+		ExternalRefID:         o.attempt.AskedID,
+		APIID:                 d.APIID,
+		SubscriptionToken:     t.value,
+		ApplicationID:         d.ApplicationID,
+		SubscriptionPlanID:    d.Plan.ID,
+		BillingCustomerID:     d.BillingCustomerID,
+		BillingSubscriptionID: d.BillingSubscriptionID,
+		Status:                o.create.status,
+	})
+	switch {
+	case gateway.IsConflict(err):
+		e.memory.conflict = fingerprint
+		return e.adopt(ctx, cr, o, t)
+	case err != nil:
+		if !gateway.MayHaveBeenApplied(err) {
+			e.closeAttempt(cr, o)
+		}
+		return e.noteMissingAPI(d, err)
+	case e.at.Unconfirmed(o.baseline, s.GatewayID):
+		return e.rollBack(ctx, cr, o, s)
 	}
-	return gateway.SubscriptionCreate{
-		ExternalRefID:         e.attempt.AskedID,
-		APIID:                 e.desired.APIID,
-		SubscriptionToken:     e.tokenNow.value,
-		ApplicationID:         e.desired.ApplicationID,
-		SubscriptionPlanID:    e.desired.Plan.ID,
-		BillingCustomerID:     e.desired.BillingCustomerID,
-		BillingSubscriptionID: e.desired.BillingSubscriptionID,
-		Status:                status,
+	e.reservations.Reserve(cr.GetUID(), e.identify(s), e.now())
+	if s.ID != o.attempt.AskedID {
+		e.reservations.Release(cr.GetUID(), e.identifyID(o.attempt.AskedID))
 	}
+	e.locks.release(cr.GetUID(), e.now())
+	e.grace.Start(cr.GetUID(), e.now())
+	e.recordCreated(cr, o, s, d.fields(), v1alpha1.OriginCreated, &t)
+	return nil
 }
 
-// hold records that a managed resource holds a subscription, in the annotations
-// that are stored together with the end of the create.
-func (e *external) hold(cr *v1alpha1.Subscription, s *gateway.Subscription, fields map[string]string, origin v1alpha1.Origin, t *token) {
-	if e.baseline != nil {
-		e.contests.Recreated(cr.GetUID(), e.now())
-		e.recorder.Event(cr, event.Warning("Recreated", fmt.Errorf("the subscription %q was not at the gateway and was created again as %q", e.baseline.ID, s.ID)))
+// rollBack deletes a recreated subscription whose response revealed another gateway. The resource
+// keeps its baseline, or the original could never be revoked.
+func (e *external) rollBack(ctx context.Context, cr *v1alpha1.Subscription, o observation, s *gateway.Subscription) error {
+	if e.Policies.ShouldDelete() && e.Gateway.DeleteSubscription(ctx, s.ID) == nil {
+		e.closeAttempt(cr, o)
+	} else {
+		// The create stays pending, to be recovered if a user accepts this gateway.
+		e.Recorder.Event(cr, kind.LeftAtAnother("subscription", s.ID, s.GatewayID))
 	}
-	b := e.baselineFor(s, fields)
-	if e.baseline != nil {
-		b.LateInitialized, b.AskedAgain = e.baseline.LateInitialized, true
+	return gatewayChanged(o.baseline, e.at.Endpoint, s.GatewayID)
+}
+
+// recordRecovered records the result of an earlier create, with the fields that this create
+// requested. An edit since then counts as an edit of the subscription.
+func (e *external) recordRecovered(cr *v1alpha1.Subscription, o observation, s *gateway.Subscription) error {
+	a := o.attempt
+	if e.at.Unconfirmed(o.baseline, s.GatewayID) {
+		return e.refuseGateway(cr, o.inputs, s.GatewayID)
+	}
+	if !e.reservations.Reserve(cr.GetUID(), e.identify(s), e.now()) {
+		return conflict(cr, a)
+	}
+	sent := desiredState{APIID: a.APIID, ApplicationID: a.ApplicationID, BillingCustomerID: a.BillingCustomerID, BillingSubscriptionID: a.BillingSubscriptionID}
+	if o.baseline != nil {
+		sent = sent.withBaseline(o.baseline)
+	} else if a.AskedID != string(cr.GetUID()) && (!a.Preset || value(cr.Spec.ForProvider.ExternalRefID) == a.AskedID) {
+		sent.ExternalRefID = a.AskedID
+	}
+	e.recordCreated(cr, o, s, sent.fields(), v1alpha1.OriginCreated, nil)
+	return nil
+}
+
+// recordCreated records the baseline of a created, recovered or adopted subscription, in the
+// annotations that the runtime stores after Create. t is nil if the subscription's token is unknown.
+func (e *external) recordCreated(cr *v1alpha1.Subscription, o observation, s *gateway.Subscription, fields map[string]string, origin v1alpha1.Origin, t *token) {
+	b := record.Baseline{Fields: fields, PlanChoice: o.desired.Plan.Choice}
+	rotation := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	if was := o.baseline; was != nil {
+		e.contests.Recreated(cr.GetUID(), e.now())
+		e.Recorder.Event(cr, kind.Recreated(describeRecreated(was.ID, s.ID)))
+		b.LateInitialized, b.AskedAgain = was.LateInitialized, true
+		if t == nil || o.create.keepToken {
+			// The subscription may lack the token that a rotation requested.
+			rotation = cr.Status.AtProvider.HandledRotation
+		}
 	}
 	if imported(&b) {
-		// Once an import, always one: what its spec does not say is left alone.
+		// A recreated import stays an import, whose status the spec may leave open.
 		origin = v1alpha1.OriginImported
 	}
-	record.WriteBaseline(cr, b)
-	meta.SetExternalName(cr, s.ID)
-	meta.RemoveAnnotations(cr, v1alpha1.AnnotationCreateAttempt)
-	// The ID at once, where that is stored: until it is reported, what status says of the
-	// attempt bears the record out.
-	rotation := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
-	if e.baseline != nil && (t == nil || e.rotationWaits) {
-		// It is not known that it has the token that was asked for.
-		rotation = cr.Status.AtProvider.HandledRotation
-	}
-	// What belongs to it too, should the record be taken away before it is reported.
+	setBaseline(cr, e.locate(b, s), v1alpha1.AnnotationCreateAttempt)
+
+	// Status gets enough to rebuild the baseline, should that be removed before the first read.
 	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{
 		ID: s.ID, Endpoint: e.at.Endpoint, Origin: origin, HandledRotation: rotation,
 		APIID: fields[fieldAPIID], ApplicationID: fields[fieldApplicationID],
 		BillingCustomerID: fields[fieldBillingCustomerID], BillingSubscriptionID: fields[fieldBillingSubscriptionID],
 	}
 	if v := cr.Status.CreateAttempt; v != nil {
-		// From here on it is known what was made.
+		// Until that read, this confirms the baseline, and protects no other subscription.
 		v.ID, v.APIID, v.ApplicationID, v.Record = s.ID, "", "", ""
 	}
-	e.memory.token, e.memory.stamp, e.memory.conflict, e.memory.inTheWay = nil, time.Time{}, "", ""
+	e.memory.token, e.memory.updatedAt, e.memory.conflict, e.memory.obstacles = nil, time.Time{}, "", ""
 	switch {
 	case t != nil:
 		setCreateToken(cr, t.version)
-		e.memory.token = e.memories.mac(t.value)
-	case origin == v1alpha1.OriginAdopted || e.gateway.Generation() != connection.GenerationLegacy:
-		// Which token it has is not known; an update will tell. Only where there is no
-		// such update does a create wait until no earlier one can take effect, so that
-		// it is known which one did.
+		e.memory.token = e.mac(t.value)
+	case origin == v1alpha1.OriginAdopted || !e.legacy():
+		// The token is unknown until an update sets it. A legacy gateway has no such update, but
+		// there a new token waits until earlier creates have settled, so the annotation is right.
 		meta.RemoveAnnotations(cr, v1alpha1.AnnotationTokenMemory)
 	}
 }
 
-// closeAttempt records that an attempt is known to have created nothing, and lets
-// go of what was claimed for it. One that was sent before, and not answered then,
-// stays open until it can no longer be carried out.
-func (e *external) closeAttempt(cr *v1alpha1.Subscription) {
-	if e.pending {
-		return
+func describeRecreated(oldID, newID string) string {
+	if oldID == newID {
+		return fmt.Sprintf("subscription %q", oldID)
 	}
-	e.release(cr.GetUID())
-	e.attempt.Outcome = record.Refused
-	record.WriteAttempt(cr, *e.attempt)
-	cr.Status.CreateAttempt = nil
+	return fmt.Sprintf("subscription %q (now %q)", oldID, newID)
 }
 
-// conflict says that the ID or the token is taken. It does not say which, nor by
-// whom: the gateway's answer does not reliably tell, and it is nobody's business.
-func (e *external) conflict(cr *v1alpha1.Subscription) *problem {
-	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
-		return problemf(v1alpha1.ReasonAdoptionRefused,
-			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is Never; choose another spec.forProvider.externalRefId or another token, or allow adoption", e.attempt.AskedID)
+// closeAttempt records that a create made nothing, and frees its reservations. A create that was
+// sent before without a response stays pending until it has settled.
+func (e *external) closeAttempt(cr *v1alpha1.Subscription, o observation) {
+	if !o.create.unsettled {
+		e.release(cr.GetUID())
+		record.Refuse(cr, &cr.Status.CreateAttempt)
 	}
-	return problemf(v1alpha1.ReasonConflict,
-		"the ID %q or the token is taken at the gateway, and what has it cannot be shown to be this object's; choose another spec.forProvider.externalRefId or another token, or name the subscription to hold in the annotation crossplane.io/external-name", e.attempt.AskedID)
 }

@@ -52,7 +52,7 @@ func TestCreate(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken))
 			plan := w.addPlan("Gold")
 			w.add(subscription("s", planID(plan.ID), application("app"), func(cr *v1alpha1.Subscription) {
-				cr.Spec.ForProvider.BillingCustomerID, cr.Spec.ForProvider.BillingSubscriptionID = ptr("customer"), ptr("billing")
+				cr.Spec.ForProvider.BillingCustomerID, cr.Spec.ForProvider.BillingSubscriptionID = new("customer"), new("billing")
 			}))
 			if _, err := w.pass("s"); err != nil {
 				t.Fatal(err)
@@ -228,13 +228,13 @@ func TestLostAnswerThenEdit(t *testing.T) {
 		"Application": application("other"),
 		"API":         api("films"),
 		"ExternalRef": externalRef("other"),
-		"Billing":     func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingCustomerID = ptr("other") },
+		"Billing":     func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingCustomerID = new("other") },
 	}
 	for gname, g := range generations() {
 		for ename, edit := range edits {
 			t.Run(gname+"/"+ename, func(t *testing.T) {
 				w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app"), externalRef("mine"), func(cr *v1alpha1.Subscription) {
-					cr.Spec.ForProvider.BillingCustomerID = ptr("customer")
+					cr.Spec.ForProvider.BillingCustomerID = new("customer")
 				}))
 				w.addAPI("films")
 				w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
@@ -391,11 +391,11 @@ func TestRefusedCreate(t *testing.T) {
 	}{
 		"UnknownAPI":   {reason: "The API is not there yet.", change: []change{api("nowhere")}, refusal: true, applied: v1alpha1.ReasonAPIMissing, closed: true},
 		"UnknownPlan":  {reason: "The plan is not there.", change: []change{planID("nowhere")}, refusal: true, applied: v1alpha1.ReasonPlanMissing, closed: true},
-		"Unauthorized": {reason: "Credentials can be mended.", fault: ptr(emulator.Denied(http.StatusUnauthorized)), applied: v1alpha1.ReasonGatewayUnavailable, closed: true},
-		"Forbidden":    {reason: "So can roles.", fault: ptr(emulator.Denied(http.StatusForbidden)), applied: v1alpha1.ReasonGatewayUnavailable, closed: true},
-		"ReadOnly":     {reason: "A gateway may be read-only for a while.", fault: ptr(emulator.Status(http.StatusMethodNotAllowed, "Gateway is in immutable mode")), applied: v1alpha1.ReasonGatewayUnavailable, closed: true},
-		"TooMany":      {reason: "429 may come from a proxy.", fault: ptr(emulator.Status(http.StatusTooManyRequests, "slow down")), applied: v1alpha1.ReasonGatewayUnavailable},
-		"BadGateway":   {reason: "So may 502.", fault: ptr(emulator.HTML(http.StatusBadGateway)), applied: v1alpha1.ReasonGatewayUnavailable},
+		"Unauthorized": {reason: "Credentials can be mended.", fault: new(emulator.Denied(http.StatusUnauthorized)), applied: v1alpha1.ReasonGatewayUnavailable, closed: true},
+		"Forbidden":    {reason: "So can roles.", fault: new(emulator.Denied(http.StatusForbidden)), applied: v1alpha1.ReasonGatewayUnavailable, closed: true},
+		"ReadOnly":     {reason: "A gateway may be read-only for a while.", fault: new(emulator.Status(http.StatusMethodNotAllowed, "Gateway is in immutable mode")), applied: v1alpha1.ReasonGatewayUnavailable, closed: true},
+		"TooMany":      {reason: "429 may come from a proxy.", fault: new(emulator.Status(http.StatusTooManyRequests, "slow down")), applied: v1alpha1.ReasonGatewayUnavailable},
+		"BadGateway":   {reason: "So may 502.", fault: new(emulator.HTML(http.StatusBadGateway)), applied: v1alpha1.ReasonGatewayUnavailable},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -476,7 +476,7 @@ func TestWaitsForDependencies(t *testing.T) {
 		},
 		"PlanName": {
 			reason: "And a plan that is not managed here.", want: v1alpha1.ReasonPlanMissing,
-			change: []change{func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }},
+			change: []change{func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }},
 			cure:   func(w *world) { w.addPlan("Gold") },
 		},
 	}

@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -74,15 +75,15 @@ func drawDesired(t *rapid.T) desiredState {
 	}
 	switch draw(t, "plan problem", "", "", "gone", "pending") {
 	case "gone":
-		w.Plan = desiredPlan{Problem: problemf(v1alpha1.ReasonPlanMissing, "gone")}
+		w.Plan = desiredPlan{Problem: lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "gone")}
 	case "pending":
-		w.Plan = desiredPlan{Problem: problemf(v1alpha1.ReasonPlanPending, "pending"), Pending: true}
+		w.Plan = desiredPlan{Problem: lifecycle.Problemf(v1alpha1.ReasonPlanPending, "pending"), Pending: true}
 	}
 	switch draw(t, "API problem", "", "", "missing", "elsewhere") {
 	case "missing":
-		w.APIProblem = problemf(v1alpha1.ReasonAPIMissing, "missing")
+		w.APIProblem = lifecycle.Problemf(v1alpha1.ReasonAPIMissing, "missing")
 	case "elsewhere":
-		w.APIProblem = problemf(v1alpha1.ReasonRefused, "elsewhere")
+		w.APIProblem = lifecycle.Problemf(v1alpha1.ReasonRefused, "elsewhere")
 	}
 	return w
 }
@@ -103,13 +104,13 @@ func drawUpdateFacts(t *rapid.T) updateFacts {
 		SentAlready:    rapid.Bool().Draw(t, "sent already"),
 	}
 	if c.Token == tokenMissing {
-		c.TokenProblem = problemf(v1alpha1.ReasonTokenSecretMissing, "missing")
+		c.TokenProblem = lifecycle.Problemf(v1alpha1.ReasonTokenSecretMissing, "missing")
 	}
 	if draw(t, "moved", false, false, true) {
-		c.Renamed = problemf(v1alpha1.ReasonImmutableField, "moved")
+		c.Renamed = lifecycle.Problemf(v1alpha1.ReasonImmutableField, "moved")
 	}
 	if rapid.Bool().Draw(t, "illegal") {
-		c.Immutable = problemf(v1alpha1.ReasonImmutableField, "illegal")
+		c.Immutable = lifecycle.Problemf(v1alpha1.ReasonImmutableField, "illegal")
 	}
 	if rapid.Bool().Draw(t, "stamp known") {
 		c.Accepted = time.Unix(0, int64(draw(t, "stamp", 1, 2, 3))*int64(time.Millisecond))
@@ -183,7 +184,7 @@ func TestJudgeAdoptionInvariants(t *testing.T) {
 		c := adoptionFacts{
 			Policy:          draw(t, "policy", v1alpha1.SubscriptionAdoptIfUnique, v1alpha1.SubscriptionAdoptIfProven, v1alpha1.SubscriptionAdoptNever),
 			Desired:         drawDesired(t),
-			AskedID:         "asked",
+			RequestedID:     "asked",
 			Generation:      draw(t, "generation", connection.GenerationLegacy, connection.GenerationInPlace, connection.GenerationUnknown),
 			RequestedExists: rapid.Bool().Draw(t, "exists"),
 			Listed:          listed, Taken: drawHeld(t),
@@ -209,16 +210,16 @@ func TestJudgeAdoptionInvariants(t *testing.T) {
 		check(strings.TrimSpace(s.ApplicationID) == c.Desired.ApplicationID, "a stranger's is not adopted")
 		check(slices.ContainsFunc(listed, func(l gateway.Subscription) bool { return reflect.DeepEqual(l, *s) }), "it is one of those on the API")
 		check(!proof || c.Generation == connection.GenerationInPlace && c.Desired.ExternalRefID == "" && !c.RequestedExists, "a token proves something only where it must have been what collided")
-		check(s.ID == c.AskedID || proof || c.Generation == connection.GenerationLegacy, "another ID needs proof, or a gateway that chooses IDs")
-		check(s.ID == c.AskedID || c.Generation != connection.GenerationUnknown, "of a gateway of which nothing is known nothing is concluded")
-		check(s.ID == c.AskedID || proof || c.Policy != v1alpha1.SubscriptionAdoptIfProven || len(listed) == 1, "IfProven leaves no doubt")
+		check(s.ID == c.RequestedID || proof || c.Generation == connection.GenerationLegacy, "another ID needs proof, or a gateway that chooses IDs")
+		check(s.ID == c.RequestedID || c.Generation != connection.GenerationUnknown, "of a gateway of which nothing is known nothing is concluded")
+		check(s.ID == c.RequestedID || proof || c.Policy != v1alpha1.SubscriptionAdoptIfProven || len(listed) == 1, "IfProven leaves no doubt")
 		same := 0
 		for _, l := range listed {
 			if strings.TrimSpace(l.ApplicationID) == c.Desired.ApplicationID {
 				same++
 			}
 		}
-		check(s.ID == c.AskedID || same == 1, "one of several is not adopted")
+		check(s.ID == c.RequestedID || same == 1, "one of several is not adopted")
 	})
 }
 
@@ -278,7 +279,7 @@ func TestJudgeImportInvariants(t *testing.T) {
 		if p == nil {
 			return
 		}
-		if _, missing := decideImport(w, id, nil); *missing != *p {
+		if _, missing := decideImport(w, id, nil); !reflect.DeepEqual(missing, p) {
 			t.Fatalf("missing reads %v, and mismatching %v", missing, p)
 		}
 		if strings.Contains(p.Message, "secret") {
@@ -318,7 +319,7 @@ func TestJudgeIdentityInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w, got := drawDesired(t), drawSubscription(t, "id")
 		b := &record.Baseline{
-			Fields:          present(drawDesired(t).fields()),
+			Fields:          drawDesired(t).fields(),
 			LateInitialized: rapid.SliceOfDistinct(rapid.SampledFrom(immutableFields()), func(s string) string { return s }).Draw(t, "late"),
 		}
 		p := checkImmutable(b, w, &got)
@@ -328,7 +329,7 @@ func TestJudgeIdentityInvariants(t *testing.T) {
 		if again := checkImmutable(b, w, &got); !reflect.DeepEqual(p, again) {
 			t.Fatalf("%v, and then %v", p, again)
 		}
-		if same := checkImmutable(b, desiredState{}.held(b), &got); same != nil {
+		if same := checkImmutable(b, desiredState{}.withBaseline(b), &got); same != nil {
 			t.Fatalf("what is held is not what it is: %v", same)
 		}
 		legal := true
@@ -336,7 +337,8 @@ func TestJudgeIdentityInvariants(t *testing.T) {
 			fieldExternalRefID: got.ExternalRefID, fieldApplicationID: strings.TrimSpace(got.ApplicationID),
 			fieldBillingCustomerID: got.BillingCustomerID, fieldBillingSubscriptionID: got.BillingSubscriptionID,
 		}
-		for f, is := range w.fields() {
+		for _, f := range immutableFields() {
+			is := w.fields()[f]
 			was := b.Fields[f]
 			legal = legal && (is == was || is == "" && (f == fieldAPIID || slices.Contains(b.LateInitialized, f)) || was == "" && is == reported[f])
 		}

@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -27,13 +28,14 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/target"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // reasonOf a problem, or empty.
-func reasonOf(p *problem) xpv2.ConditionReason {
+func reasonOf(p *lifecycle.Problem) xpv2.ConditionReason {
 	if p == nil {
 		return ""
 	}
@@ -359,7 +361,7 @@ func TestJudgeAdoption(t *testing.T) {
 						held = noneHeld
 					}
 					c, proof := decideAdoption(adoptionFacts{
-						Policy: p, Generation: g, AskedID: "asked", RequestedExists: tc.exists, Listed: tc.listed, Taken: held,
+						Policy: p, Generation: g, RequestedID: "asked", RequestedExists: tc.exists, Listed: tc.listed, Taken: held,
 						Desired: desiredState{ApplicationID: "app", ExternalRefID: tc.ref, BillingCustomerID: "customer"},
 					})
 					got := want{Proof: proof}
@@ -379,8 +381,8 @@ func TestJudgeAdoption(t *testing.T) {
 // case: W15, H2, G11
 func TestJudgeUpdate(t *testing.T) {
 	stamp := time.Date(2026, time.August, 1, 12, 0, 0, 5_000_000, time.UTC)
-	moved, identity, missing, gone, pending := problemf(v1alpha1.ReasonImmutableField, "moved"), problemf(v1alpha1.ReasonImmutableField, "identity"), problemf(v1alpha1.ReasonTokenSecretMissing, "missing"),
-		problemf(v1alpha1.ReasonPlanMissing, "gone"), problemf(v1alpha1.ReasonPlanPending, "pending")
+	moved, identity, missing, gone, pending := lifecycle.Problemf(v1alpha1.ReasonImmutableField, "moved"), lifecycle.Problemf(v1alpha1.ReasonImmutableField, "identity"), lifecycle.Problemf(v1alpha1.ReasonTokenSecretMissing, "missing"),
+		lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "gone"), lifecycle.Problemf(v1alpha1.ReasonPlanPending, "pending")
 	// inForce is what is known when all is in force and nothing happens.
 	inForce := updateFacts{
 		Desired:  desiredState{Status: "ACTIVE", Plan: desiredPlan{ID: "gold"}},
@@ -426,14 +428,14 @@ func TestJudgeUpdate(t *testing.T) {
 		"APIElsewhere": {
 			reason: "An API on another gateway is complained about, and the status goes out.",
 			change: func(c *updateFacts) {
-				c.Desired.APIProblem, c.Desired.Status = problemf(v1alpha1.ReasonRefused, "elsewhere"), "REVOKED"
+				c.Desired.APIProblem, c.Desired.Status = lifecycle.Problemf(v1alpha1.ReasonRefused, "elsewhere"), "REVOKED"
 			},
-			want: update{Action: actionStatus, Problem: problemf(v1alpha1.ReasonRefused, "elsewhere")},
+			want: update{Action: actionStatus, Problem: lifecycle.Problemf(v1alpha1.ReasonRefused, "elsewhere")},
 		},
 		"APIMissing": {
 			reason: "An API whose object is gone does not matter.",
 			change: func(c *updateFacts) {
-				c.Desired.APIProblem, c.Token = problemf(v1alpha1.ReasonAPIMissing, "gone"), tokenChanged
+				c.Desired.APIProblem, c.Token = lifecycle.Problemf(v1alpha1.ReasonAPIMissing, "gone"), tokenChanged
 			},
 			want: update{Action: actionFull},
 		},
@@ -462,8 +464,8 @@ func TestJudgeUpdate(t *testing.T) {
 		}, want: update{Action: actionFull}},
 		"RewrittenToken":  {reason: "And no token.", change: func(c *updateFacts) { c.Accepted, c.Rewritten, c.Token = stamp.Add(time.Second), true, tokenChanged }, want: update{Action: actionFull}},
 		"LegacyForeign":   {reason: "On a legacy gateway nothing is left to set back.", change: func(c *updateFacts) { c.Legacy, c.Accepted = true, stamp.Add(time.Second) }, want: update{}},
-		"LostPlan":        {reason: "What does not last is not written again and again.", change: func(c *updateFacts) { c.Lost, c.Observed.SubscriptionPlanID = true, "silver" }, want: update{Contested: true, Problem: &problem{Reason: v1alpha1.ReasonRefused}}},
-		"LostAccess":      {reason: "Not to give access either.", change: func(c *updateFacts) { c.Lost, c.Observed.Status = true, "SUSPENDED" }, want: update{Contested: true, Problem: &problem{Reason: v1alpha1.ReasonRefused}}},
+		"LostPlan":        {reason: "What does not last is not written again and again.", change: func(c *updateFacts) { c.Lost, c.Observed.SubscriptionPlanID = true, "silver" }, want: update{Contested: true, Problem: &lifecycle.Problem{Reason: v1alpha1.ReasonRefused}}},
+		"LostAccess":      {reason: "Not to give access either.", change: func(c *updateFacts) { c.Lost, c.Observed.Status = true, "SUSPENDED" }, want: update{Contested: true, Problem: &lifecycle.Problem{Reason: v1alpha1.ReasonRefused}}},
 		"LostRevocation":  {reason: "But always to take it away.", change: func(c *updateFacts) { c.Lost, c.Desired.Status = true, "REVOKED" }, want: update{Action: actionFull}},
 		"LegacyToken":     {reason: "A legacy gateway is sent a token once.", change: func(c *updateFacts) { c.Legacy, c.Token = true, tokenChanged }, want: update{Action: actionFull}},
 		"LegacyTokenSent": {reason: "And then told of.", change: func(c *updateFacts) { c.Legacy, c.SentAlready, c.Token = true, true, tokenChanged }, want: update{Problem: legacyProblem(false, true)}},
@@ -483,7 +485,7 @@ func TestJudgeUpdate(t *testing.T) {
 			got := decideUpdate(c)
 			opts := cmp.Options{}
 			if tc.want.Problem != nil && tc.want.Problem.Message == "" {
-				opts = append(opts, cmpopts.IgnoreFields(problem{}, "Message"))
+				opts = append(opts, cmpopts.IgnoreFields(lifecycle.Problem{}, "Message"))
 			}
 			if diff := cmp.Diff(tc.want, got, opts); diff != "" {
 				t.Errorf("%s decideUpdate(...): -want, +got:\n%s", tc.reason, diff)
@@ -493,7 +495,7 @@ func TestJudgeUpdate(t *testing.T) {
 }
 
 // waitsFor a plan while a status is asked for.
-func waitsFor(p *problem, status string, since time.Duration) func(*updateFacts) {
+func waitsFor(p *lifecycle.Problem, status string, since time.Duration) func(*updateFacts) {
 	return func(c *updateFacts) {
 		c.Desired.Plan, c.Desired.Status, c.PlanPendingFor = desiredPlan{Problem: p, Pending: true}, status, since
 	}
@@ -516,7 +518,7 @@ func TestJudgeAbsence(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			p := checkGateway(b, tc.at)
+			p, _ := errors.AsType[*lifecycle.Problem](checkGateway(b, tc.at))
 			if (p == nil) != tc.want {
 				t.Fatalf("%s checkGateway(...): %v", tc.reason, p)
 			}
@@ -668,7 +670,7 @@ func TestJudgeAnswer(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := reasonOf(checkIgnored(tc.generation, tc.planKept, tc.sent)); got != tc.want {
+			if got := reasonOf(checkIgnored(tc.generation == connection.GenerationLegacy, tc.planKept, tc.sent)); got != tc.want {
 				t.Errorf("%s checkIgnored(...): want %q, got %q", tc.reason, tc.want, got)
 			}
 		})

@@ -32,148 +32,134 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// holds tells whether a Subscription may hold anything at a gateway.
-func holds(cr *v1alpha1.Subscription) bool {
+// mayOwn reports whether a Subscription may own a subscription on any gateway.
+func mayOwn(cr *v1alpha1.Subscription) bool {
 	b, err := loadBaseline(cr)
 	return err != nil || b != nil || record.MayHold(cr, cr.Status.CreateAttempt)
 }
 
-// observeDeleted looks for what a Subscription that is being deleted holds. None
-// of what its spec asks for matters any more.
-func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalObservation, error) {
+// observeDeleted is the phase for a resource that is being deleted.
+func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (*observation, error) {
 	conditions.Set(cr, xpv2.Deleting())
-	if e.baseline == nil {
-		return e.observeDeletedAttempt(ctx, cr)
+	find := e.findOwnedToDelete
+	if in.baseline == nil {
+		find = e.findPendingToDelete
 	}
-	b := e.baseline
-	if stored, err := record.ReadBaseline(cr); err == nil && stored != nil && stored.ID != b.ID {
-		// Somebody changed the record. Once what it should name is gone, nothing else must
-		// be taken for that.
-		if err := e.storeBaseline(ctx, cr, *b); err != nil {
-			return managed.ExternalObservation{}, err
-		}
+	live, err := find(ctx, cr, in)
+	if live == nil || err != nil {
+		return &observation{}, err
 	}
-	if lost, err := e.losesRecorded(ctx, cr); err != nil || lost {
-		// What somebody else holds, this object does not.
-		return managed.ExternalObservation{}, err
-	}
-	got, err := e.gateway.GetSubscription(ctx, b.ID)
-	if err == nil {
-		e.grace.End(cr.GetUID())
-	}
-	switch {
-	case gateway.IsAbsent(err):
-		if err := e.grace.Pending(cr.GetUID(), e.now()); err != nil {
-			return managed.ExternalObservation{}, err
-		}
-		if err := e.goneForGood(ctx); err != nil {
-			return managed.ExternalObservation{}, err
-		}
-		// It may have been about to be created again.
-		return e.observeDeletedAttempt(ctx, cr)
-	case err != nil:
-		return managed.ExternalObservation{}, err
-	case e.isCopy(cr, got):
-		return managed.ExternalObservation{}, e.refuseGateway(cr, got.GatewayID)
-	}
-	if lost, err := e.losesFound(ctx, cr, got); err != nil || lost {
-		return managed.ExternalObservation{}, err
-	}
-	if fits, err := e.fitsBaseline(ctx, got); err != nil {
-		return managed.ExternalObservation{}, err
-	} else if !fits {
-		// Another gateway may well have another one under this ID.
-		if p := checkGateway(b, e.at); p != nil {
-			return managed.ExternalObservation{}, p
-		}
-		e.recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("the subscription %q at the gateway is not the one this object held; it is left alone", got.ID)))
-		return managed.ExternalObservation{}, nil
-	}
-	if b.Endpoint != e.at.Endpoint || b.GatewayID != got.GatewayID {
-		// Once it is deleted here, here is where it has to be gone.
-		if err := e.storeBaseline(ctx, cr, e.refreshed(*b, got)); err != nil {
-			return managed.ExternalObservation{}, err
-		}
-	}
-	e.observed = got
-	return managed.ExternalObservation{ResourceExists: true}, nil
+	return &observation{inputs: in, live: *live, result: managed.ExternalObservation{ResourceExists: true}}, nil
 }
 
-// goneForGood checks that the gateway which lacks a subscription is the one that had it.
-func (e *external) goneForGood(ctx context.Context) error {
+// findOwnedToDelete returns the recorded subscription, or nil if it is gone or another resource's.
+func (e *external) findOwnedToDelete(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (*gateway.Subscription, error) {
+	b := in.baseline
+	if stored, err := record.ReadBaseline(cr); err == nil && stored != nil && stored.ID != b.ID {
+		// Once the subscription in status is gone, an edited annotation would be believed.
+		if err := e.storeBaseline(ctx, cr, b); err != nil {
+			return nil, err
+		}
+	}
+	if lost, err := e.losesRecorded(ctx, cr, b); err != nil || lost {
+		return nil, err
+	}
+	live, err := e.Gateway.GetSubscription(ctx, b.ID)
+	switch {
+	case gateway.IsAbsent(err):
+		if err := e.confirmGone(ctx, cr, b); err != nil {
+			return nil, err
+		}
+		// A recreate may be pending.
+		return e.findPendingToDelete(ctx, cr, in)
+	case err != nil:
+		return nil, err
+	}
+	e.grace.End(cr.GetUID())
+	if e.isCopy(cr, b, live) {
+		return nil, e.refuseGateway(cr, in, live.GatewayID)
+	}
+	if lost, err := e.losesFound(ctx, cr, in, live); err != nil || lost {
+		return nil, err
+	}
+	if fits, err := e.fitsBaseline(ctx, b, live); err != nil {
+		return nil, err
+	} else if !fits {
+		// Another gateway may well have another subscription with this ID.
+		if err := checkGateway(b, e.at); err != nil {
+			return nil, err
+		}
+		e.Recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("the subscription %q at the gateway is not the one this object held; it is left alone", live.ID)))
+		return nil, nil
+	}
+	if b.Endpoint != e.at.Endpoint || b.GatewayID != live.GatewayID {
+		// After the delete, its absence counts only on the recorded gateway.
+		return live, e.storeBaseline(ctx, cr, e.locate(*b, live))
+	}
+	return live, nil
+}
+
+// confirmGone checks that a 404 is no read lag, and comes from the recorded gateway.
+func (e *external) confirmGone(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
+	if err := e.grace.Pending(cr.GetUID(), e.now()); err != nil {
+		return err
+	}
+	at := e.at
 	if !e.memory.deleted {
-		if err := e.at.Identify(ctx, e.gateway, e.baseline.GatewayID); err != nil {
+		if err := at.Identify(ctx, e.Gateway, b.GatewayID); err != nil {
 			return err
 		}
 	}
-	if p := checkGateway(e.baseline, e.at); p != nil {
-		return p
-	}
-	return nil
+	return checkGateway(b, at)
 }
 
-// observeDeletedAttempt looks for what an unanswered create may have left behind.
-// It may take effect late: until that can no longer be, absence proves nothing.
-func (e *external) observeDeletedAttempt(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalObservation, error) {
-	if e.attempt == nil || e.attempt.Outcome != record.Open {
-		return managed.ExternalObservation{}, nil
+// findPendingToDelete returns the result of a pending create, or nil. Until that create has settled,
+// finding nothing proves nothing.
+func (e *external) findPendingToDelete(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (*gateway.Subscription, error) {
+	a := in.attempt
+	if a == nil || a.Outcome != record.Open {
+		return nil, nil
 	}
-	if e.attempt.Endpoint != e.at.Endpoint {
-		if found, err := e.madeElsewhere(ctx, cr); err != nil || found {
-			return managed.ExternalObservation{ResourceExists: found}, err
+	if a.Endpoint != e.at.Endpoint {
+		// This endpoint may be an alias. An ID that is this resource's UID can be no other resource's.
+		if e.pendingElsewhere(cr) && a.AskedID == string(cr.GetUID()) {
+			if found, _, err := e.findResult(ctx, cr, in); err != nil || found != nil && found.ID == a.AskedID {
+				return found, err
+			}
 		}
-		e.recorder.Event(cr, kind.LeftElsewhere(kind.BecauseDeleted, "subscription", e.attempt))
-		return managed.ExternalObservation{}, nil
+		e.Recorder.Event(cr, kind.LeftElsewhere(kind.BecauseDeleted, "subscription", a))
+		return nil, nil
 	}
+	// Twice, as the create may take effect and settle during the first list.
 	for range 2 {
-		found, ambiguous, err := e.look(ctx, cr, e.attempt)
-		if err != nil {
-			return managed.ExternalObservation{}, err
+		switch found, ambiguous, err := e.findResult(ctx, cr, in); {
+		case ambiguous != nil:
+			e.Recorder.Event(cr, kind.LeftBehind(errors.Wrap(ambiguous, kind.BecauseDeleted+", and")))
+			return nil, nil
+		case found != nil && e.at.Unconfirmed(in.baseline, found.GatewayID):
+			return nil, e.refuseGateway(cr, in, found.GatewayID)
+		case found != nil || err != nil:
+			return found, err
 		}
-		if ambiguous != nil {
-			e.recorder.Event(cr, kind.LeftBehind(errors.Wrap(ambiguous, kind.BecauseDeleted+", and")))
-			return managed.ExternalObservation{}, nil
-		}
-		if found != nil && e.at.Unconfirmed(e.baseline, found.GatewayID) {
-			return managed.ExternalObservation{}, e.refuseGateway(cr, found.GatewayID)
-		}
-		if found != nil {
-			e.observed = found
-			return managed.ExternalObservation{ResourceExists: true}, nil
-		}
-		if wait := e.at.TooLate(cr, cr.Status.CreateAttempt, e.now()).Sub(e.now()); wait > 0 {
-			return managed.ExternalObservation{}, kind.After(errors.New("the gateway did not answer whether it created the subscription; waiting until it can no longer do so"), wait)
+		if wait := e.untilSettled(cr); wait > 0 {
+			return nil, kind.After(errors.New("the gateway did not answer whether it created the subscription; waiting until it can no longer do so"), wait)
 		}
 	}
-	return managed.ExternalObservation{}, nil
+	return nil, nil
 }
 
-// madeElsewhere looks for what a create that was sent to another endpoint came to, should
-// this be the same gateway: what has the UID of this object for its ID nobody else can
-// mean.
-func (e *external) madeElsewhere(ctx context.Context, cr *v1alpha1.Subscription) (bool, error) {
-	if !e.attemptElsewhere(cr) || e.attempt.AskedID != string(cr.GetUID()) {
-		return false, nil
-	}
-	found, _, err := e.look(ctx, cr, e.attempt)
-	if err != nil || found == nil || found.ID != e.attempt.AskedID {
-		return false, err
-	}
-	e.observed = found
-	return true, nil
-}
-
-// Delete the subscription that was observed.
+// Delete the subscription that Observe found.
 func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalDelete, error) {
+	o := e.observation
 	conditions.Set(cr, xpv2.Deleting())
-	err := e.gateway.DeleteSubscription(ctx, e.observed.ID)
+	err := e.Gateway.DeleteSubscription(ctx, o.live.ID)
 	if err != nil && !gateway.IsNotFound(err) {
 		return managed.ExternalDelete{}, err
 	}
-	if e.baseline != nil {
+	if o.baseline != nil {
 		e.memory.deleted = err == nil
 		return managed.ExternalDelete{}, nil
 	}
-	e.closeAttempt(cr)
-	return managed.ExternalDelete{}, kind.RecordDeleted(ctx, e.kube, cr)
+	e.closeAttempt(cr, o)
+	return managed.ExternalDelete{}, kind.RecordDeleted(ctx, e.Kube, cr)
 }

@@ -237,7 +237,7 @@ func TestAskedElsewhereBesideLostCreate(t *testing.T) {
 			got := w.only()
 			w.add(subscription("thief", tokenIn("other"), w.names(got.ID), openAttempt(w, got.ID), w.aged(time.Hour)))
 			w.report("thief", v1alpha1.SubscriptionStatus{CreateAttempt: &v1alpha1.CreateAttempt{
-				Endpoint: "http://elsewhere", Record: "x", ID: got.ID, APIID: "books", ApplicationID: "app", Time: ptr(metav1.NewTime(got.CreatedAt)),
+				Endpoint: "http://elsewhere", Record: "x", ID: got.ID, APIID: "books", ApplicationID: "app", Time: new(metav1.NewTime(got.CreatedAt)),
 			}})
 			w.restart()
 			for range 2 {
@@ -306,7 +306,7 @@ func TestVouchedFor(t *testing.T) {
 				w.declareReal(g)
 				id := w.byHand(byHandLike(secretToken, "app", "acme"))
 				w.add(subscription("older", w.names(id), w.aged(time.Hour)), subscription("younger", tokenIn("other"), w.names(id), w.aged(-time.Hour)))
-				v := &cheque{Endpoint: w.Endpoint(), Record: "x", ID: "asked", Time: ptr(metav1.NewTime(w.only().CreatedAt.Add(tc.at)))}
+				v := &cheque{Endpoint: w.Endpoint(), Record: "x", ID: "asked", Time: new(metav1.NewTime(w.only().CreatedAt.Add(tc.at)))}
 				tc.change(v, id)
 				w.report("younger", v1alpha1.SubscriptionStatus{CreateAttempt: v})
 				loser := "younger"
@@ -818,7 +818,7 @@ func TestListLacksWhatIsThere(t *testing.T) {
 //
 // contract: S11, S12
 func TestTwoNamesOneHolder(t *testing.T) {
-	faults := map[string]*emulator.Fault{"Answered": nil, "LostAfter": ptr(emulator.Cut().After()), "LostBefore": ptr(emulator.Cut().Before())}
+	faults := map[string]*emulator.Fault{"Answered": nil, "LostAfter": new(emulator.Cut().After()), "LostBefore": new(emulator.Cut().Before())}
 	for gname, g := range generations() {
 		for fname, f := range faults {
 			for first, second := range map[string]string{"older": "younger", "younger": "older"} {

@@ -452,7 +452,7 @@ func TestRecordOfAnotherApplicationGetsNothing(t *testing.T) {
 			if got := w.only().ApplicationID; got != want {
 				t.Errorf("want a subscription of %q, got one of %q", want, got)
 			}
-			if replaced && saysTokenInForce(w.stored("s")) {
+			if replaced && reportsTokenApplied(w.stored("s")) {
 				t.Error("its token is said to be in force")
 			}
 			w.remove("s")

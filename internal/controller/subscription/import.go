@@ -20,153 +20,244 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// there tells whether a named subscription is to be checked for an import. Where
-// it would be created if it is absent, the gateway has to tell; otherwise a
-// missing one must look like one that does not fit.
-func (e *external) there(ctx context.Context, id string) (bool, error) {
-	if !e.policies.ShouldCreate() {
+// observeImport is the phase for a resource that owns nothing. It returns nil if a create or a
+// recovery is next.
+func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (*observation, error) {
+	id, _, p := requestedID(cr, nil)
+	pending, mayCreate := e.pendingHere(in), e.Policies.ShouldCreate()
+	switch {
+	case p != nil:
+		return nil, p
+	case in.desired.APIProblem != nil && pending && mayCreate:
+		// The result of the pending create may have to be revoked.
+		return nil, nil
+	case in.desired.APIProblem != nil:
+		return nil, in.desired.APIProblem
+	case !e.namesImport(cr) && !mayCreate:
+		cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
+		return reportAbsent(cr, "this object may not create a subscription, and names none that it could hold: name an existing one in the annotation crossplane.io/external-name, or add Create to spec.managementPolicies"), nil
+	case !e.namesImport(cr):
+		return nil, nil
+	}
+
+	switch exists, err := e.mayExist(ctx, id); {
+	case err != nil:
+		return nil, err
+	case !exists:
+		return nil, e.refuseMistyped(ctx, cr, in, id)
+	case pending && in.attempt.AskedID == id && mayCreate:
+		return nil, nil
+	case pending:
+		if o, err := e.recoverBeforeImport(ctx, cr, in, id); o != nil || err != nil {
+			return o, err
+		}
+	}
+	return e.importSubscription(ctx, cr, in, id)
+}
+
+// namesImport reports whether a resource that owns nothing names a subscription to import.
+func (e *external) namesImport(cr *v1alpha1.Subscription) bool {
+	return meta.GetExternalName(cr) != "" || !e.Policies.ShouldCreate() && cr.Spec.ForProvider.ExternalRefID != nil
+}
+
+// mayExist asks the gateway only if an absent subscription would be created. Otherwise an absent
+// subscription must look like a mismatch.
+func (e *external) mayExist(ctx context.Context, id string) (bool, error) {
+	if !e.Policies.ShouldCreate() {
 		return true, nil
 	}
-	_, err := e.gateway.GetSubscription(ctx, id)
+	return e.exists(ctx, id)
+}
+
+// exists reports whether the gateway has a subscription with an ID, on any API.
+func (e *external) exists(ctx context.Context, id string) (bool, error) {
+	_, err := e.Gateway.GetSubscription(ctx, id)
 	if gateway.IsNotFound(err) {
 		return false, nil
 	}
 	return err == nil, err
 }
 
-// observeImport checks whether a subscription that is there is the one the spec
-// describes, and if so holds it from now on.
-func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription, id string) (managed.ExternalObservation, error) {
-	p, err := e.missingAPI(ctx)
-	switch {
-	case err != nil:
-		return managed.ExternalObservation{}, err
-	case p != nil:
-		return managed.ExternalObservation{}, p
-	}
-	listed, err := e.listWith(ctx, cr, id)
+// importSubscription records the baseline of a subscription that matches the spec, and compares
+// the two.
+func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscription, in inputs, id string) (*observation, error) {
+	live, err := e.findImport(ctx, cr, in, id)
 	if err != nil {
-		return managed.ExternalObservation{}, e.missAPI(err)
+		return nil, err
 	}
-	s, p := decideImport(e.desired, id, listed)
-	if p != nil {
-		cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
-		return managed.ExternalObservation{}, p
-	}
-	h := e.seen(s)
-	theirs, err := e.losesImport(ctx, cr, s)
-	if err != nil {
-		return managed.ExternalObservation{}, err
-	}
-	if theirs || !e.claims.Reserve(cr.GetUID(), h, e.now()) {
-		// The same words as for one that is missing or does not fit.
-		_, p := decideImport(e.desired, id, nil)
-		cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
-		return managed.ExternalObservation{}, p
-	}
-	e.observed = s
-
-	if e.policies.ShouldOnlyObserve() {
-		e.incumbents.Saw(cr.GetUID(), h)
-		e.report(ctx, cr, s)
+	if e.Policies.ShouldOnlyObserve() {
+		e.lastOwners.Saw(cr.GetUID(), e.identify(live))
+		e.reportLive(ctx, cr, in, live)
 		cr.Status.AtProvider.Origin = v1alpha1.OriginImported
-		return e.drift(cr)
+		return e.reportDrift(cr, observation{inputs: in, live: *live}), nil
 	}
 
-	b := e.baselineFor(s, e.desired.fields())
-	late := false
-	if e.policies.ShouldLateInitialize() {
-		b.LateInitialized = lateInitialize(cr, s)
-		b.Fields[fieldBillingCustomerID] = value(cr.Spec.ForProvider.BillingCustomerID)
-		b.Fields[fieldBillingSubscriptionID] = value(cr.Spec.ForProvider.BillingSubscriptionID)
-		b.Fields = present(b.Fields)
-		late = true
-	} else if e.policies.ShouldUpdate() && e.desired.Plan.ID == "" && e.desired.Plan.Problem == nil && s.SubscriptionPlanID != "" {
-		e.recorder.Event(cr, event.Normal("PlanCleared", "The spec names no plan, so the plan the imported subscription has is taken away"))
-	}
-	// An import leaves a status that its spec does not mention as it is.
-	b.LateInitialized = append(b.LateInitialized, fieldStatus)
+	d, late := in.desired, e.Policies.ShouldLateInitialize()
+	var filled []string
 	if late {
-		// The runtime stores the filled fields, and the baseline with them. What a create
-		// of its own came to is nothing to go by any more.
-		record.WriteBaseline(cr, b)
-		meta.SetExternalName(cr, b.ID)
-		meta.RemoveAnnotations(cr, append(operatorAnnotations(), v1alpha1.AnnotationCreateAttempt, v1alpha1.AnnotationTokenMemory)...)
-		e.baseline = &b
-	} else if err := e.storeBaseline(ctx, cr, b, v1alpha1.AnnotationCreateAttempt, v1alpha1.AnnotationTokenMemory); err != nil {
-		return managed.ExternalObservation{}, err
+		filled = lateInitialize(cr, live)
+		d.BillingCustomerID, d.BillingSubscriptionID = value(cr.Spec.ForProvider.BillingCustomerID), value(cr.Spec.ForProvider.BillingSubscriptionID)
+	} else if e.Policies.ShouldUpdate() && d.Plan.ID == "" && d.Plan.Problem == nil && live.SubscriptionPlanID != "" {
+		e.Recorder.Event(cr, event.Normal("PlanCleared", "The spec names no plan, so the plan the imported subscription has is taken away"))
+	}
+	in.baseline = e.locate(record.Baseline{Fields: d.fields(), PlanChoice: d.Plan.Choice, LateInitialized: append(filled, fieldStatus)}, live)
+
+	// The records of an earlier create say nothing about an imported subscription.
+	obsolete := []string{v1alpha1.AnnotationCreateAttempt, v1alpha1.AnnotationTokenMemory}
+	if late {
+		// The runtime stores the filled fields, and the baseline with them.
+		setBaseline(cr, in.baseline, append(operatorAnnotations(), obsolete...)...)
+	} else if err := e.storeBaseline(ctx, cr, in.baseline, obsolete...); err != nil {
+		return nil, err
 	}
 	cr.Status.AtProvider.Origin = v1alpha1.OriginImported
-	// What differs is written in this pass.
-	e.lookAs = e.lookAs.Closer()
-	if e.desired, err = e.follow(ctx, cr, e.baseline, nil); err != nil {
-		return managed.ExternalObservation{}, err
+
+	// Differences are written in this reconcile, so a plan's name needs a live read.
+	if in.desired, err = e.resolve(ctx, cr, in, e.Look.Closer()); err != nil {
+		return nil, err
 	}
-	o, err := e.judge(ctx, cr, s)
+	compared, err := e.compare(ctx, cr, in, live)
 	if err != nil && late {
-		// The runtime stores nothing now, so nothing is held yet.
+		// After an error the runtime does not store the baseline, so nothing is owned yet.
 		cr.Status.Deployed, cr.Status.AtProvider = false, v1alpha1.SubscriptionObservation{}
-		return managed.ExternalObservation{}, err
+		return nil, err
 	}
-	e.recorder.Event(cr, event.Normal("Imported", fmt.Sprintf("Subscription %q at the gateway is held from now on", s.ID)))
-	o.ResourceLateInitialized = late
-	return o, err
+	e.Recorder.Event(cr, event.Normal("Imported", fmt.Sprintf("Subscription %q at the gateway is held from now on", live.ID)))
+	if err != nil {
+		return nil, err
+	}
+	o := *compared
+	o.result.ResourceLateInitialized = late
+	return &o, nil
 }
 
-// listWith lists the subscriptions on the API that is asked for. Of what was found there
-// before, and is only observed, one that is read for all tells as much.
-func (e *external) listWith(ctx context.Context, cr *v1alpha1.Subscription, id string) ([]gateway.Subscription, error) {
-	if was := cr.Status.AtProvider; e.policies.ShouldOnlyObserve() && was.ID == id && was.APIID == e.desired.APIID && was.Endpoint == e.at.Endpoint {
-		got, err := e.gateway.ObserveSubscription(ctx, e.lookAs, id)
+// findImport returns the named subscription and reserves it, if it matches the spec and has no
+// other owner.
+func (e *external) findImport(ctx context.Context, cr *v1alpha1.Subscription, in inputs, id string) (*gateway.Subscription, error) {
+	if err := e.checkAPI(ctx, in.desired); err != nil {
+		return nil, err
+	}
+	listed, err := e.listForImport(ctx, cr, in.desired.APIID, id)
+	if err != nil {
+		return nil, e.noteMissingAPI(in.desired, err)
+	}
+	if live, _ := decideImport(in.desired, id, listed); live != nil {
+		lost, err := e.losesImport(ctx, cr, in, live)
+		if err != nil {
+			return nil, err
+		}
+		if !lost && e.reservations.Reserve(cr.GetUID(), e.identify(live), e.now()) {
+			return live, nil
+		}
+	}
+	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
+	return nil, importRefused(in.desired.APIID, id)
+}
+
+// listForImport lists the subscriptions on an API. For an observe-only resource that found its
+// subscription there before, a cached read is enough.
+func (e *external) listForImport(ctx context.Context, cr *v1alpha1.Subscription, api, id string) ([]gateway.Subscription, error) {
+	if was := cr.Status.AtProvider; e.Policies.ShouldOnlyObserve() && was.ID == id && was.APIID == api && was.Endpoint == e.at.Endpoint {
+		live, err := e.Gateway.ObserveSubscription(ctx, e.Look, id)
 		switch {
-		case err == nil && got.APIID == was.APIInternalID:
-			return []gateway.Subscription{*got}, nil
+		case err == nil && live.APIID == was.APIInternalID:
+			return []gateway.Subscription{*live}, nil
 		case err != nil && !gateway.IsNotFound(err):
 			return nil, err
 		}
 	}
-	return e.gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: e.desired.APIID})
+	return e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api})
 }
 
-// checkAgain checks that a subscription which does not look like the one that is
-// held, or was found elsewhere, is the one the baseline describes.
-func (e *external) checkAgain(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription, listed []gateway.Subscription) error {
-	s, p := decideImport(e.desired.held(e.baseline), got.ID, listed)
-	if p != nil {
-		if saysTokenInForce(cr) {
-			conditions.Set(cr, tokenUnsure("the gateway does not list the subscription that was held"))
-		}
-		if !e.borneOut(cr) {
-			return unproven()
-		}
-		return p
+// decideImport returns the subscription with an ID if the API's list has it and it matches the spec.
+func decideImport(d desiredState, id string, listed []gateway.Subscription) (*gateway.Subscription, *lifecycle.Problem) {
+	if i := slices.IndexFunc(listed, hasID(id)); i >= 0 && describes(d, listed[i]) {
+		return &listed[i], nil
 	}
-	b := e.refreshed(*e.baseline, s)
-	if e.moved == nil {
-		return e.storeBaseline(ctx, cr, b)
+	return nil, importRefused(d.APIID, id)
+}
+
+// importRefused is the same for an absent, mismatching or owned subscription, so that an import
+// reveals nothing about other tenants.
+func importRefused(api, id string) *lifecycle.Problem {
+	return lifecycle.Problemf(v1alpha1.ReasonImmutableField,
+		"API %q has no subscription %q that fits spec.forProvider; these must be those of the subscription that the annotation crossplane.io/external-name names: apiId, applicationId, and where given externalRefId, billingCustomerId and billingSubscriptionId", api, id)
+}
+
+// describes reports whether a subscription has the spec's application, and the spec's other
+// immutable fields where both give a value.
+func describes(d desiredState, s gateway.Subscription) bool {
+	fits := func(desired, observed string) bool { return desired == "" || observed == "" || desired == observed }
+	return applicationOf(&s) == d.ApplicationID &&
+		fits(d.ExternalRefID, s.ExternalRefID) &&
+		fits(d.BillingCustomerID, s.BillingCustomerID) &&
+		fits(d.BillingSubscriptionID, s.BillingSubscriptionID)
+}
+
+// mistypedPrefix tells the message of refuseMistyped from the other message with its reason.
+const mistypedPrefix = "the gateway has no subscription with the ID"
+
+// refuseMistyped refuses to create a subscription under an external-name that was probably
+// meant to import one: no externalRefId asks for the ID, and the application has a subscription
+// on the API that no resource owns. A create would give the application a second live token.
+func (e *external) refuseMistyped(ctx context.Context, cr *v1alpha1.Subscription, in inputs, id string) error {
+	d := in.desired
+	// The result of a pending create looks unowned too, and is recovered next.
+	if d.ExternalRefID != "" || e.pendingHere(in) || e.pendingElsewhere(cr) {
+		return nil
 	}
-	// Recorded once it is settled which one is meant: that writes the external-name.
-	e.baseline = &b
-	return nil
+	if err := e.checkAPI(ctx, d); err != nil {
+		// The create waits for a missing API, which has no subscriptions.
+		return resource.Ignore(isProblem, err)
+	}
+	listed, err := e.listAPI(ctx, d.APIID)
+	if err != nil {
+		return err
+	}
+	unowned, hint := false, ""
+	for _, s := range ofApplication(listed, d.ApplicationID) {
+		similar := strings.EqualFold(s.ID, id)
+		if unowned && !similar {
+			continue
+		}
+		taken, err := e.takenByOther(ctx, cr, in, &s)
+		if err != nil {
+			return err
+		}
+		unowned = unowned || !taken
+		if similar && !taken {
+			hint = fmt.Sprintf(" (%q differs only in case)", s.ID)
+		}
+	}
+	if !unowned {
+		return nil
+	}
+	application := "without an application"
+	if d.ApplicationID != "" {
+		application = fmt.Sprintf("of application %q", d.ApplicationID)
+	}
+	return lifecycle.Problemf(v1alpha1.ReasonAdoptionRefused, mistypedPrefix+" %q, which the annotation crossplane.io/external-name names, but API %q has a subscription %s that no object owns%s; "+
+		"correct the annotation to import that one, or set spec.forProvider.externalRefId to the same ID to create a second one", id, d.APIID, application, hint)
 }
 
 // lateInitializeAgain fills in the plan and the status of an import whose record is gone, and
-// tells whether it did. kubectl replace drops the filled fields together with the record. The
-// spec would then take the plan, and so the limit, away, and no longer enforce a revocation.
-func (e *external) lateInitializeAgain(cr *v1alpha1.Subscription) bool {
-	_, recorded := cr.GetAnnotations()[v1alpha1.AnnotationBaseline]
-	if recorded || !imported(e.baseline) || !e.policies.ShouldLateInitialize() {
+// reports whether it did. kubectl replace drops the filled fields together with the record. The
+// spec would then remove the plan, and so the limit, and no longer enforce a revocation.
+func (e *external) lateInitializeAgain(cr *v1alpha1.Subscription, b *record.Baseline) bool {
+	if metav1.HasAnnotation(cr.ObjectMeta, v1alpha1.AnnotationBaseline) || !imported(b) || !e.Policies.ShouldLateInitialize() {
 		return false
 	}
 	at, status := cr.Status.AtProvider, cr.Spec.ForProvider.Status
@@ -174,13 +265,8 @@ func (e *external) lateInitializeAgain(cr *v1alpha1.Subscription) bool {
 	return len(filled) > 0 || cr.Spec.ForProvider.Status != status
 }
 
-func namesPlan(p v1alpha1.SubscriptionParameters) bool {
-	return p.SubscriptionPlanID != nil || p.SubscriptionPlanIDRef != nil || p.SubscriptionPlanIDSelector != nil || p.SubscriptionPlanName != nil
-}
-
-// lateInitialize fills what a spec leaves open from the gateway, and returns the
-// names of the fields it filled. It never fills who the subscription belongs to,
-// and no plan where one is referred to.
+// lateInitialize fills absent fields of the spec from the gateway, and returns their names, the
+// status excepted. It never fills the application, nor a plan that the spec names in another way.
 func lateInitialize(cr *v1alpha1.Subscription, s *gateway.Subscription) []string {
 	p := &cr.Spec.ForProvider
 	var filled []string
@@ -190,15 +276,13 @@ func lateInitialize(cr *v1alpha1.Subscription, s *gateway.Subscription) []string
 			filled = append(filled, field)
 		}
 	}
-	if !namesPlan(*p) {
+	if p.SubscriptionPlanIDRef == nil && p.SubscriptionPlanIDSelector == nil && p.SubscriptionPlanName == nil {
 		fill(fieldSubscriptionPlanID, &p.SubscriptionPlanID, s.SubscriptionPlanID)
 	}
 	fill(fieldBillingCustomerID, &p.BillingCustomerID, s.BillingCustomerID)
 	fill(fieldBillingSubscriptionID, &p.BillingSubscriptionID, s.BillingSubscriptionID)
-	known := []string{gateway.SubscriptionActive, gateway.SubscriptionInactive, gateway.SubscriptionRevoked}
-	if p.Status == nil && slices.Contains(known, s.Status) {
-		status := v1alpha1.SubscriptionStatusValue(s.Status)
-		p.Status = &status
+	if p.Status == nil && knownStatus(s.Status) {
+		p.Status = new(v1alpha1.SubscriptionStatusValue(s.Status))
 	}
 	return filled
 }

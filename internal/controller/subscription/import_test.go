@@ -220,14 +220,14 @@ func TestWhatIsLateInitialized(t *testing.T) {
 		ID: "id", ExternalRefID: "id", APIID: "api", ApplicationID: "app",
 		SubscriptionPlanID: "plan", BillingCustomerID: "customer", BillingSubscriptionID: "billing", Status: "INACTIVE",
 	}
-	given := parameters{SubscriptionPlanID: ptr("mine"), BillingCustomerID: ptr("mine"), BillingSubscriptionID: ptr("mine"), Status: ptr(v1alpha1.SubscriptionRevoked)}
+	given := parameters{SubscriptionPlanID: new("mine"), BillingCustomerID: new("mine"), BillingSubscriptionID: new("mine"), Status: new(v1alpha1.SubscriptionRevoked)}
 	cases := map[string]struct {
 		reason     string
 		args, want parameters
 	}{
 		"Open": {
 			reason: "Plan, billing IDs and status are filled in, and not who it belongs to.",
-			want:   parameters{SubscriptionPlanID: ptr("plan"), BillingCustomerID: ptr("customer"), BillingSubscriptionID: ptr("billing"), Status: ptr(v1alpha1.SubscriptionInactive)},
+			want:   parameters{SubscriptionPlanID: new("plan"), BillingCustomerID: new("customer"), BillingSubscriptionID: new("billing"), Status: new(v1alpha1.SubscriptionInactive)},
 		},
 		"Given": {reason: "What the spec says stays.", args: given, want: given},
 	}
@@ -251,7 +251,7 @@ func TestLateInitializeBesideReferences(t *testing.T) {
 		change change
 	}{
 		"Ref":      {reason: "A reference leads to it.", change: planRef("gold")},
-		"Name":     {reason: "Its name does.", change: func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }},
+		"Name":     {reason: "Its name does.", change: func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }},
 		"Selector": {reason: "A selector chooses it.", change: planSelector},
 	}
 	for name, tc := range cases {

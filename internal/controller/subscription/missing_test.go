@@ -174,7 +174,7 @@ func TestMissingAPIsAreForgotten(t *testing.T) {
 	var m missingAPIs
 	now := time.Unix(1, 0)
 	for n := range 100 {
-		m.miss(apiKey{id: string(rune('a' + n))}, now, time.Minute)
+		m.add(apiKey{id: string(rune('a' + n))}, now, time.Minute)
 		now = now.Add(time.Minute)
 	}
 	if n := len(m.m); n > 5 {

@@ -19,6 +19,7 @@ package subscription
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"maps"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -32,6 +33,9 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // Keys of a connection Secret. They are permanent.
@@ -42,76 +46,135 @@ const (
 	keyURL            = "url"
 )
 
-// details are what a connection Secret says apart from the token.
+// details returns the content of a connection Secret, without the token.
 func (e *external) details(apiID, id string) map[string][]byte {
-	d := map[string][]byte{}
-	for k, v := range map[string]string{keySubscriptionID: id, keyAPIID: apiID, keyURL: e.gateway.InvocationURL()} {
-		if v != "" {
-			d[k] = []byte(v)
-		}
-	}
+	d := map[string][]byte{keySubscriptionID: []byte(id), keyAPIID: []byte(apiID), keyURL: []byte(e.Gateway.InvocationURL())}
+	maps.DeleteFunc(d, func(_ string, v []byte) bool { return len(v) == 0 })
 	return d
 }
 
-// publish details in the connection Secret of a managed resource, and return the
-// Secret's version before (nil if there was none) and after. Other keys stay as
-// they are. A Secret that is somebody else's is refused.
+func (e *external) detailsWithToken(b *record.Baseline, t token) map[string][]byte {
+	d := e.details(b.Fields[fieldAPIID], b.ID)
+	d[keyToken] = []byte(t.value.Reveal())
+	return d
+}
+
+// publishOwned keeps the connection Secret of an owned subscription up to date, with the token only
+// if that is applied. It reads nothing while the cache shows the Secret as it was left. It returns
+// the token's version, which the write changes for a generated token.
+func (e *external) publishOwned(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, t token) (*v1alpha1.TokenVersion, error) {
+	if cr.GetWriteConnectionSecretToReference() == nil {
+		return t.version, nil
+	}
+	state := func(token, secret *v1alpha1.TokenVersion) string {
+		return fmt.Sprintf("%q %q %q %v %v", b.Fields[fieldAPIID], b.ID, e.Gateway.InvocationURL(), token, secret)
+	}
+	cached, err := e.cachedVersion(ctx, cr, connectionSecretName(cr), keyToken)
+	if err != nil {
+		return nil, err
+	}
+	if cached != nil && e.memory.published == state(t.version, cached) {
+		// The status with this name may not have been stored.
+		cr.Status.ConnectionSecretName = connectionSecretName(cr)
+		return t.version, nil
+	}
+
+	details, generated := e.details(b.Fields[fieldAPIID], b.ID), generatesToken(cr)
+	if t.state == tokenApplied && !generated {
+		read, err := e.loadToken(ctx, cr, t)
+		if err == nil && sameVersion(read.version, t.version) {
+			details[keyToken], err = e.tokenToPublish(ctx, cr, read)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	before, after, err := e.publish(ctx, cr, details)
+	if err != nil {
+		return nil, err
+	}
+	if generated && sameVersion(before, t.version) {
+		// Only the keys beside the token changed.
+		t.version = after
+	}
+	if _, hasToken := details[keyToken]; hasToken || t.state == tokenUnmanaged || generated && t.state == tokenApplied {
+		// Otherwise the token is still to be published, once it is applied.
+		e.memory.published = state(t.version, after)
+	}
+	return t.version, nil
+}
+
+// tokenToPublish returns the form of an applied token that the connection Secret repeats. If an
+// earlier release sent it uncleaned, the gateway accepts only the copy that is published already.
+func (e *external) tokenToPublish(ctx context.Context, cr *v1alpha1.Subscription, t token) ([]byte, error) {
+	if sentByThisProcess := e.memory.token != nil; sentByThisProcess || t.uncleaned == t.value {
+		return []byte(t.value.Reveal()), nil
+	}
+	s, name := &corev1.Secret{}, connectionSecretName(cr)
+	if err := e.Kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s); client.IgnoreNotFound(err) != nil {
+		return nil, errors.Wrapf(err, "cannot read connection Secret %q", name)
+	}
+	if published := s.Data[keyToken]; gateway.Secret(published) == t.uncleaned {
+		return published, nil
+	}
+	return []byte(t.value.Reveal()), nil
+}
+
+// publish writes the connection Secret, and records in status that this resource is its writer.
 func (e *external) publish(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte) (before, after *v1alpha1.TokenVersion, err error) {
-	if before, after, err = publish(ctx, e.kube, cr, details); err == nil {
+	if before, after, err = writeSecret(ctx, e.Kube, cr, details); err == nil {
 		cr.Status.ConnectionSecretName = connectionSecretName(cr)
 	}
 	return before, after, err
 }
 
-// rehearse to publish details: what cannot be handed out must not be put in force.
-func (e *external) rehearse(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte) error {
-	_, _, err := publish(ctx, client.NewDryRunClient(e.kube), cr, details)
-	return err
-}
-
-func publish(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription, details map[string][]byte) (before, after *v1alpha1.TokenVersion, err error) {
-	ref := cr.GetWriteConnectionSecretToReference()
-	s := &corev1.Secret{}
-	err = kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: ref.Name}, s)
-	switch {
-	case client.IgnoreNotFound(err) != nil:
-		return nil, nil, errors.Wrapf(err, "cannot read connection Secret %q", ref.Name)
-	case err != nil:
-		if err := leaveToItsWriter(ctx, kube, cr, ref.Name); err != nil {
+// writeSecret merges details into the connection Secret, unless that is not this resource's. It
+// returns the Secret's version before (nil if there was no Secret) and after.
+func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription, details map[string][]byte) (before, after *v1alpha1.TokenVersion, err error) {
+	name, s := connectionSecretName(cr), &corev1.Secret{}
+	fresh := resource.LocalConnectionSecretFor(cr, v1alpha1.SubscriptionGroupVersionKind)
+	switch err := kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s); {
+	case kerrors.IsNotFound(err):
+		if err := leaveToItsWriter(ctx, kube, cr, name); err != nil {
 			return nil, nil, err
 		}
-		s = resource.LocalConnectionSecretFor(cr, v1alpha1.SubscriptionGroupVersionKind)
-		s.Data = details
-		if err := kube.Create(ctx, s); err != nil {
-			return nil, nil, unwritable(err, ref.Name)
-		}
-		return nil, versionOf(s), nil
-	}
-	if !isConnectionSecretOf(s, cr) {
-		return nil, nil, loseSecret(cr, ref.Name)
-	}
-	owned := metav1.GetControllerOf(s) != nil
-	if owned && contains(s.Data, details) {
-		return versionOf(s), versionOf(s), nil
+		fresh.Data = details
+		err := kube.Create(ctx, fresh)
+		return nil, versionOf(fresh, keyToken), unwritable(err, name)
+	case err != nil:
+		return nil, nil, errors.Wrapf(err, "cannot read connection Secret %q", name)
+	case !isConnectionSecretOf(s, cr):
+		return nil, nil, foreignSecret(cr, name)
 	}
 	was := s.DeepCopy()
-	if !owned {
-		s.OwnerReferences = append(s.OwnerReferences, resource.LocalConnectionSecretFor(cr, v1alpha1.SubscriptionGroupVersionKind).OwnerReferences...)
+	if metav1.GetControllerOf(s) == nil {
+		s.OwnerReferences = append(s.OwnerReferences, fresh.OwnerReferences...)
 	}
 	if s.Data == nil {
 		s.Data = map[string][]byte{}
 	}
 	maps.Copy(s.Data, details)
-	if err := kube.Patch(ctx, s, client.MergeFrom(was)); err != nil {
-		return nil, nil, unwritable(err, ref.Name)
+	if metav1.GetControllerOf(was) == nil || !maps.EqualFunc(was.Data, s.Data, bytes.Equal) {
+		err = kube.Patch(ctx, s, client.MergeFrom(was))
 	}
-	return versionOf(was), versionOf(s), nil
+	return versionOf(was, keyToken), versionOf(s, keyToken), unwritable(err, name)
 }
 
-// leaveToItsWriter refuses the name of a connection Secret that is not there, if another
-// Subscription is about to write it again: who may read it would get a stranger's token.
+// unwritable turns a lasting refusal to write a connection Secret into a problem.
+func unwritable(err error, name string) error {
+	if kerrors.IsInvalid(err) || kerrors.IsForbidden(err) {
+		return lifecycle.Problemf(v1alpha1.ReasonRefused, "connection Secret %q cannot be written: %v; allow it, or delete the Secret if it is immutable", name, err)
+	}
+	return errors.Wrapf(err, "cannot write connection Secret %q", name)
+}
+
+// leaveToItsWriter refuses the name of a deleted connection Secret that another Subscription is
+// about to write again. The Secret's readers would get a stranger's token.
 func leaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Subscription, name string) error {
-	if isWriter(cr, name) {
+	isWriter := func(o *v1alpha1.Subscription) bool {
+		return o.Status.Deployed && connectionSecretName(o) == name && o.Status.ConnectionSecretName == name
+	}
+	if isWriter(cr) {
 		return nil
 	}
 	l := &v1alpha1.SubscriptionList{}
@@ -119,38 +182,15 @@ func leaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Sub
 		return errors.Wrapf(err, "cannot tell who else names connection Secret %q", name)
 	}
 	for i := range l.Items {
-		if o := &l.Items[i]; o.GetUID() != cr.GetUID() && !meta.WasDeleted(o) && isWriter(o, name) {
-			return loseSecret(cr, name)
+		if o := &l.Items[i]; o.GetUID() != cr.GetUID() && !meta.WasDeleted(o) && isWriter(o) {
+			return foreignSecret(cr, name)
 		}
 	}
 	return nil
 }
 
-// isWriter tells whether a Subscription is at its gateway, and names a connection Secret that
-// it wrote.
-func isWriter(cr *v1alpha1.Subscription, name string) bool {
-	return cr.Status.Deployed && connectionSecretName(cr) == name && cr.Status.ConnectionSecretName == name
-}
-
-// connectionSecretName is the one that the spec asks for, if any.
-func connectionSecretName(cr *v1alpha1.Subscription) string {
-	if ref := cr.GetWriteConnectionSecretToReference(); ref != nil {
-		return ref.Name
-	}
-	return ""
-}
-
-// unwritable says why a connection Secret cannot be written, and whether that passes
-// by itself.
-func unwritable(err error, name string) error {
-	if kerrors.IsInvalid(err) || kerrors.IsForbidden(err) {
-		return problemf(v1alpha1.ReasonRefused, "connection Secret %q cannot be written: %v; allow it, or delete the Secret if it is immutable", name, err)
-	}
-	return errors.Wrapf(err, "cannot write connection Secret %q", name)
-}
-
-// isConnectionSecretOf tells whether a Secret was written by a managed resource. One that
-// comes back from a backup has no owner, and names the subscription that it is about.
+// isConnectionSecretOf reports whether a resource wrote a Secret. A Secret restored from a backup
+// has no owner reference, but names its subscription.
 func isConnectionSecretOf(s *corev1.Secret, cr *v1alpha1.Subscription) bool {
 	if s.Type != resource.SecretTypeConnection {
 		return false
@@ -158,83 +198,27 @@ func isConnectionSecretOf(s *corev1.Secret, cr *v1alpha1.Subscription) bool {
 	if owner := metav1.GetControllerOf(s); owner != nil {
 		return owner.UID == cr.GetUID()
 	}
-	b, err := loadBaseline(cr)
-	return err == nil && b != nil && b.ID == string(s.Data[keySubscriptionID])
+	b, _ := loadBaseline(cr)
+	return b != nil && b.ID == string(s.Data[keySubscriptionID])
 }
 
-// loseSecret notes that a connection Secret is somebody else's, and says so.
-func loseSecret(cr *v1alpha1.Subscription, name string) *problem {
+// foreignSecret records and reports that the connection Secret is not this resource's.
+func foreignSecret(cr *v1alpha1.Subscription, name string) *lifecycle.Problem {
 	cr.Status.ConnectionSecretName = ""
-	return problemf(v1alpha1.ReasonRefused, "spec.writeConnectionSecretToRef names Secret %q, which was not written by this object; name another one, or delete it if nobody uses it", name)
+	return lifecycle.Problemf(v1alpha1.ReasonRefused, "spec.writeConnectionSecretToRef names Secret %q, which was not written by this object; name another one, or delete it if nobody uses it", name)
 }
 
-func contains(all, some map[string][]byte) bool {
-	for k, v := range some {
-		if is, ok := all[k]; !ok || !bytes.Equal(is, v) {
-			return false
-		}
+// forgetUnnamedSecret gives up a connection Secret that the spec no longer names. It may be another
+// resource's by the time the spec names it again.
+func forgetUnnamedSecret(cr *v1alpha1.Subscription) {
+	if cr.Status.ConnectionSecretName != connectionSecretName(cr) {
+		cr.Status.ConnectionSecretName = ""
 	}
-	return true
 }
 
-func versionOf(s *corev1.Secret) *v1alpha1.TokenVersion {
-	return &v1alpha1.TokenVersion{UID: string(s.GetUID()), Key: keyToken, ResourceVersion: s.GetResourceVersion()}
-}
-
-// publishDeployed keeps the connection Secret of a deployed subscription right:
-// its ID, API and URL, and the token if it is the one in force. As long as the
-// cache shows the Secret as it was left, nothing is read.
-func (e *external) publishDeployed(ctx context.Context, cr *v1alpha1.Subscription, apiID, id string, t *token) error {
-	ref := cr.GetWriteConnectionSecretToReference()
-	if ref == nil {
-		return nil
+func connectionSecretName(cr *v1alpha1.Subscription) string {
+	if ref := cr.GetWriteConnectionSecretToReference(); ref != nil {
+		return ref.Name
 	}
-	state := publishedState(apiID, id, e.gateway.InvocationURL(), t.version)
-	seen, err := e.secretMetadata(ctx, cr.GetNamespace(), ref.Name)
-	if err != nil {
-		return err
-	}
-	if seen != nil && e.memory.published == state+"\n"+string(seen.GetUID())+"/"+seen.GetResourceVersion() {
-		// The status that said so may not have been stored.
-		cr.Status.ConnectionSecretName = ref.Name
-		return nil
-	}
-
-	details := e.details(apiID, id)
-	_, _, generated := tokenSource(cr)
-	if t.state == tokenApplied && !generated {
-		is, err := e.current(ctx, cr, *t)
-		if err != nil {
-			return err
-		}
-		if is.problem == nil && is.version != nil && t.version != nil && *is.version == *t.version {
-			if details[keyToken], err = e.tokenToPublish(ctx, cr, is); err != nil {
-				return err
-			}
-		}
-	}
-	before, after, err := e.publish(ctx, cr, details)
-	if err != nil {
-		return err
-	}
-	if generated && t.version != nil && before != nil && *before == *t.version {
-		// The token in it did not change, only what stands beside it.
-		t.version = after
-		state = publishedState(apiID, id, e.gateway.InvocationURL(), after)
-	}
-	_, told := details[keyToken]
-	if told || t.state == tokenUnmanaged || generated && t.state == tokenApplied {
-		// Otherwise there is more to publish, as soon as the token is in force.
-		e.memory.published = state + "\n" + after.UID + "/" + after.ResourceVersion
-	}
-	return nil
-}
-
-// publishedState names what was published.
-func publishedState(apiID, id, url string, v *v1alpha1.TokenVersion) string {
-	state := apiID + "\n" + id + "\n" + url + "\n"
-	if v != nil {
-		state += v.UID + "/" + v.ResourceVersion + "/" + v.Key
-	}
-	return state
+	return ""
 }

@@ -19,229 +19,244 @@ package subscription
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// follow returns what a spec asks for, with its references followed through the
-// cache. A reference that leads nowhere is part of the answer and no error: it
-// must not keep a revocation, a deletion or anything else from being decided.
-func (e *external) follow(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, a *record.Attempt) (desiredState, error) {
+// A desiredState is a spec with its references resolved.
+type desiredState struct {
+	// APIID is the API's handle. If it is empty, APIProblem says why.
+	APIID      string
+	APIProblem *lifecycle.Problem
+
+	ExternalRefID         string
+	ApplicationID         string
+	BillingCustomerID     string
+	BillingSubscriptionID string
+
+	Plan desiredPlan
+
+	// Status is empty to leave the status as it is.
+	Status string
+}
+
+// A desiredPlan is the plan that a spec names.
+type desiredPlan struct {
+	// ID is empty for no plan.
+	ID string
+
+	// Choice is the name of the SubscriptionPlan that a selector chose.
+	Choice string
+
+	// Problem says why the ID is unknown. Pending is true if that SubscriptionPlan is not deployed yet.
+	Problem *lifecycle.Problem
+	Pending bool
+}
+
+// revokes reports whether the desired status denies access.
+func (d desiredState) revokes() bool { return d.Status != "" && d.Status != gateway.SubscriptionActive }
+
+// fields returns the immutable fields that have a value, as a baseline records them.
+func (d desiredState) fields() map[string]string {
+	fields := map[string]string{
+		fieldExternalRefID:         d.ExternalRefID,
+		fieldAPIID:                 d.APIID,
+		fieldApplicationID:         d.ApplicationID,
+		fieldBillingCustomerID:     d.BillingCustomerID,
+		fieldBillingSubscriptionID: d.BillingSubscriptionID,
+	}
+	maps.DeleteFunc(fields, func(_, v string) bool { return v == "" })
+	return fields
+}
+
+// withBaseline returns a copy with the immutable fields of a baseline.
+func (d desiredState) withBaseline(b *record.Baseline) desiredState {
+	d.ExternalRefID = b.Fields[fieldExternalRefID]
+	d.APIID, d.APIProblem = b.Fields[fieldAPIID], nil
+	d.ApplicationID = b.Fields[fieldApplicationID]
+	d.BillingCustomerID = b.Fields[fieldBillingCustomerID]
+	d.BillingSubscriptionID = b.Fields[fieldBillingSubscriptionID]
+	return d
+}
+
+// resolve is the phase that resolves the spec, through the cache. A reference that does not resolve
+// is a problem in the result and no error, so that it cannot block a revocation.
+func (e *external) resolve(ctx context.Context, cr *v1alpha1.Subscription, in inputs, look connection.Look) (desiredState, error) {
 	p := cr.Spec.ForProvider
-	w := desiredState{
+	d := desiredState{
 		ExternalRefID:         value(p.ExternalRefID),
 		ApplicationID:         strings.TrimSpace(value(p.ApplicationID)),
 		BillingCustomerID:     value(p.BillingCustomerID),
 		BillingSubscriptionID: value(p.BillingSubscriptionID),
-	}
-
-	if p.Status != nil {
-		w.Status = string(*p.Status)
-	} else if !imported(b) && (b != nil || !e.policies.ShouldOnlyObserve()) {
-		w.Status = string(v1alpha1.SubscriptionActive)
-	}
-
-	kept := ""
-	switch {
-	case b != nil:
-		kept = b.Fields[fieldAPIID]
-	case a != nil:
-		kept = a.APIID
+		Status:                e.desiredStatus(cr, in.baseline),
 	}
 	var err error
-	if w.APIID, w.APIProblem, err = e.api(ctx, cr, kept); err != nil {
+	if d.APIID, d.APIProblem, err = e.resolveAPI(ctx, cr, in); err != nil {
 		return desiredState{}, err
 	}
-
-	choice := ""
-	if b != nil {
-		choice = b.PlanChoice
-	}
-	w.Plan, err = e.plan(ctx, cr, choice)
-	return w, err
+	d.Plan, err = e.resolvePlan(ctx, cr, in.baseline, look)
+	return d, err
 }
 
-// api returns the handle of the API a spec names.
-func (e *external) api(ctx context.Context, cr *v1alpha1.Subscription, kept string) (string, *problem, error) {
-	p := cr.Spec.ForProvider
+// desiredStatus defaults to ACTIVE, except for an import.
+func (e *external) desiredStatus(cr *v1alpha1.Subscription, b *record.Baseline) string {
+	if imported(b) || b == nil && e.Policies.ShouldOnlyObserve() {
+		return value(cr.Spec.ForProvider.Status)
+	}
+	return cmp.Or(value(cr.Spec.ForProvider.Status), gateway.SubscriptionActive)
+}
+
+// resolveAPI returns the handle of the API that a spec names.
+func (e *external) resolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (string, *lifecycle.Problem, error) {
+	p, kept := cr.Spec.ForProvider, ""
 	if p.APIID != nil {
 		return *p.APIID, nil, nil
 	}
-
-	api := &v1alpha1.RestApi{}
-	switch {
-	case p.APIIDRef != nil:
-		err := e.kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: p.APIIDRef.Name}, api)
-		if kerrors.IsNotFound(err) {
-			return "", problemf(v1alpha1.ReasonAPIMissing, "spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; create it or correct the name", p.APIIDRef.Name, cr.GetNamespace()), nil
-		}
-		if err != nil {
-			return "", nil, errors.Wrap(err, "cannot read the RestApi")
-		}
-	case p.APIIDSelector != nil:
-		l := &v1alpha1.RestApiList{}
-		if err := e.kube.List(ctx, l, client.InNamespace(cr.GetNamespace()), client.MatchingLabels(p.APIIDSelector.MatchLabels)); err != nil {
-			return "", nil, errors.Wrap(err, "cannot list RestApis")
-		}
-		chosen := choose(cr, p.APIIDSelector, l.Items, func(r *v1alpha1.RestApi) bool {
-			return kept != "" && r.Status.AtProvider.ID == kept
-		})
-		if chosen == nil {
-			return "", problemf(v1alpha1.ReasonAPIMissing, "spec.forProvider.apiIdSelector matches no RestApi in namespace %q; create one or correct the selector", cr.GetNamespace()), nil
-		}
-		api = chosen
-	default:
-		return "", problemf(v1alpha1.ReasonAPIMissing, "one of spec.forProvider.apiId, apiIdRef and apiIdSelector must be given"), nil
+	if in.baseline != nil {
+		kept = in.baseline.Fields[fieldAPIID]
+	} else if in.attempt != nil {
+		kept = in.attempt.APIID
 	}
-
+	apis, err := referenced[*v1alpha1.RestApi](ctx, e.Kube, apiReference(), cr)
+	if err != nil {
+		return "", nil, err
+	}
+	api := choose(cr, p.APIIDRef, p.APIIDSelector, apis, func(r *v1alpha1.RestApi) bool { return kept != "" && r.Status.AtProvider.ID == kept })
+	missing := func(format string, args ...any) (string, *lifecycle.Problem, error) {
+		return "", retryWithin(e.Options.PollInterval, lifecycle.Problemf(v1alpha1.ReasonAPIMissing, format, args...)), nil
+	}
 	switch {
+	case api == nil && p.APIIDRef != nil:
+		return missing("spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; create it or correct the name", p.APIIDRef.Name, cr.GetNamespace())
+	case api == nil && p.APIIDSelector != nil:
+		return missing("spec.forProvider.apiIdSelector matches no RestApi in namespace %q; create one or correct the selector", cr.GetNamespace())
+	case api == nil:
+		return missing("one of spec.forProvider.apiId, apiIdRef and apiIdSelector must be given")
 	case api.Status.AtProvider.ID == "":
-		return "", problemf(v1alpha1.ReasonAPIMissing, "waiting for RestApi %q in namespace %q to be at the gateway", api.GetName(), api.GetNamespace()), nil
-	case !e.here(api.Status.AtProvider.Endpoint):
-		return "", problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s and this object at %s; a subscription and its API must be at the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, e.at.Endpoint), nil
+		return missing("waiting for RestApi %q in namespace %q to be at the gateway", api.GetName(), api.GetNamespace())
+	case !e.deployedHere(api.Status.AtProvider.Endpoint):
+		return "", lifecycle.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s and this object at %s; a subscription and its API must be at the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, e.at.Endpoint), nil
 	case !e.at.Recorded(e.at.Endpoint, api.Status.AtProvider.GatewayID):
-		// What this gateway has under the handle is somebody else's.
-		return "", problemf(v1alpha1.ReasonAPIMissing, "RestApi %q in namespace %q is deployed at another gateway than the one that answers at %s now; its condition Applied says what to do", api.GetName(), api.GetNamespace(), e.at.Endpoint), nil
+		// An API with that handle on this gateway is a stranger's.
+		return missing("RestApi %q in namespace %q is deployed at another gateway than the one that answers at %s now; its condition Applied says what to do", api.GetName(), api.GetNamespace(), e.at.Endpoint)
 	}
 	return api.Status.AtProvider.ID, nil, nil
 }
 
-// plan returns the plan a spec names. The name of a plan that is not managed here
-// is looked up at the gateway.
-func (e *external) plan(ctx context.Context, cr *v1alpha1.Subscription, choice string) (desiredPlan, error) {
+// resolvePlan returns the plan that a spec names.
+func (e *external) resolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, look connection.Look) (desiredPlan, error) {
 	p := cr.Spec.ForProvider
-	plan := &v1alpha1.SubscriptionPlan{}
-	w := desiredPlan{}
+	ref, selector := p.SubscriptionPlanIDRef, p.SubscriptionPlanIDSelector
 	switch {
 	case p.SubscriptionPlanID != nil:
 		return desiredPlan{ID: *p.SubscriptionPlanID}, nil
+	case p.SubscriptionPlanName != nil && e.revoking(cr, b):
+		return e.planNamedForRevocation(ctx, look, *p.SubscriptionPlanName), nil
 	case p.SubscriptionPlanName != nil:
-		if e.revokes(cr) {
-			return e.planNamedInTime(ctx, *p.SubscriptionPlanName), nil
-		}
-		return e.planNamed(ctx, e.lookAs, *p.SubscriptionPlanName), nil
-	case p.SubscriptionPlanIDRef != nil:
-		err := e.kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: p.SubscriptionPlanIDRef.Name}, plan)
-		if kerrors.IsNotFound(err) {
-			return desiredPlan{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; create it, or name another or none", p.SubscriptionPlanIDRef.Name, cr.GetNamespace())}, nil
-		}
-		if err != nil {
-			return desiredPlan{}, errors.Wrap(err, "cannot read the SubscriptionPlan")
-		}
-	case p.SubscriptionPlanIDSelector != nil:
-		l := &v1alpha1.SubscriptionPlanList{}
-		if err := e.kube.List(ctx, l, client.InNamespace(cr.GetNamespace()), client.MatchingLabels(p.SubscriptionPlanIDSelector.MatchLabels)); err != nil {
-			return desiredPlan{}, errors.Wrap(err, "cannot list SubscriptionPlans")
-		}
-		chosen := choose(cr, p.SubscriptionPlanIDSelector, l.Items, func(s *v1alpha1.SubscriptionPlan) bool {
-			// Where the choice was lost, the plan in force tells it.
-			return s.GetName() == choice || choice == "" && s.Status.AtProvider.ID != "" && s.Status.AtProvider.ID == cr.Status.AtProvider.SubscriptionPlanID
-		})
-		if chosen == nil {
-			return desiredPlan{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; create one, or correct or remove the selector", cr.GetNamespace())}, nil
-		}
-		plan, w.Choice = chosen, chosen.GetName()
-	default:
+		return e.planNamed(ctx, look, *p.SubscriptionPlanName), nil
+	case ref == nil && selector == nil:
 		return desiredPlan{}, nil
 	}
-
-	switch {
-	case plan.Status.AtProvider.ID == "":
-		w.Pending = true
-		w.Problem = problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be at the gateway", plan.GetName(), plan.GetNamespace())
-	case !e.here(plan.Status.AtProvider.Endpoint):
-		w.Problem = problemf(v1alpha1.ReasonPlanMissing, "SubscriptionPlan %q in namespace %q is deployed at %s and this object at %s; a subscription and its plan must be at the same endpoint", plan.GetName(), plan.GetNamespace(), plan.Status.AtProvider.Endpoint, e.at.Endpoint)
-	default:
-		w.ID = plan.Status.AtProvider.ID
+	plans, err := referenced[*v1alpha1.SubscriptionPlan](ctx, e.Kube, planReference(), cr)
+	if err != nil {
+		return desiredPlan{}, err
 	}
-	return w, nil
+	plan := choose(cr, ref, selector, plans, func(s *v1alpha1.SubscriptionPlan) bool {
+		if b != nil && b.PlanChoice != "" {
+			return s.GetName() == b.PlanChoice
+		}
+		// If the choice was lost, the applied plan shows it.
+		return s.Status.AtProvider.ID != "" && s.Status.AtProvider.ID == cr.Status.AtProvider.SubscriptionPlanID
+	})
+	var d desiredPlan
+	if plan != nil && ref == nil {
+		d.Choice = plan.GetName()
+	}
+	switch {
+	case plan == nil && ref != nil:
+		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; create it, or name another or none", ref.Name, cr.GetNamespace())
+	case plan == nil:
+		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; create one, or correct or remove the selector", cr.GetNamespace())
+	case plan.Status.AtProvider.ID == "":
+		d.Pending = true
+		d.Problem = retryWithin(e.Options.PollInterval, lifecycle.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be at the gateway", plan.GetName(), plan.GetNamespace()))
+	case !e.deployedHere(plan.Status.AtProvider.Endpoint):
+		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "SubscriptionPlan %q in namespace %q is deployed at %s and this object at %s; a subscription and its plan must be at the same endpoint", plan.GetName(), plan.GetNamespace(), plan.Status.AtProvider.Endpoint, e.at.Endpoint)
+	default:
+		d.ID = plan.Status.AtProvider.ID
+	}
+	return d, nil
 }
 
-// planNamed looks a plan up by its name at the gateway.
+// planNamed looks up a plan on the gateway. A failure is a problem, which cannot block a revocation.
 func (e *external) planNamed(ctx context.Context, look connection.Look, name string) desiredPlan {
-	id, err := e.gateway.ObservePlanID(ctx, look, name)
-	if err != nil {
-		// It must not keep a revocation from being sent.
+	id, err := e.Gateway.ObservePlanID(ctx, look, name)
+	switch {
+	case err != nil:
 		return desiredPlan{Problem: problemOf(err)}
-	}
-	if id == "" {
-		return desiredPlan{Problem: problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)}
+	case id == "":
+		return desiredPlan{Problem: lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)}
 	}
 	return desiredPlan{ID: id}
 }
 
-// planNamedInTime looks a plan up for a revocation, which rather goes out alone than late.
-func (e *external) planNamedInTime(ctx context.Context, name string) desiredPlan {
-	ctx, cancel := context.WithTimeout(ctx, listPatience)
-	defer cancel()
-	w := e.planNamed(ctx, e.lookAs, name)
-	if w.Problem != nil && ctx.Err() != nil {
-		w.Problem = problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway did not list its plans within %s; spec.forProvider.subscriptionPlanName is looked up again", listPatience)
-	}
-	return w
-}
-
-// here tells whether an endpoint in the status of another managed resource is that
-// of this gateway. One that was not reported yet is no reason to refuse.
-func (e *external) here(endpoint string) bool {
+// deployedHere reports whether another resource's status has this endpoint, or none yet.
+func (e *external) deployedHere(endpoint string) bool {
 	return endpoint == "" || endpoint == e.at.Endpoint
 }
 
-// choose one of several objects by a selector: the one that was chosen before if
-// it still matches, else the one with the lowest name.
-func choose[T any, P interface {
-	*T
-	client.Object
-}](cr *v1alpha1.Subscription, s *v1alpha1.Selector, items []T, kept func(P) bool) P {
-	var matching []P
-	for i := range items {
-		o := P(&items[i])
-		if s.MatchControllerRef == nil || !*s.MatchControllerRef || sameController(cr, o) {
-			matching = append(matching, o)
+// referenced returns the resource that a spec names, if it exists, or those that its selector's
+// labels match.
+func referenced[T client.Object](ctx context.Context, kube client.Reader, r reference, cr *v1alpha1.Subscription) ([]T, error) {
+	var items []resource.Managed
+	var err error
+	if ref, selector := r.of(cr.Spec.ForProvider); ref != nil {
+		o := r.new()
+		items, err = []resource.Managed{o}, kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: ref.Name}, o)
+	} else if selector != nil {
+		l := r.newList()
+		err = kube.List(ctx, l, client.InNamespace(cr.GetNamespace()), client.MatchingLabels(selector.MatchLabels))
+		items = l.GetItems()
+	}
+	if err != nil {
+		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read the %s", r.kind.Kind)
+	}
+	var found []T
+	for _, o := range items {
+		if typed, ok := o.(T); ok {
+			found = append(found, typed)
 		}
 	}
-	if len(matching) == 0 {
-		return nil
-	}
-	if i := slices.IndexFunc(matching, kept); i >= 0 {
-		return matching[i]
-	}
-	return slices.MinFunc(matching, func(a, b P) int { return cmp.Compare(a.GetName(), b.GetName()) })
+	return found, nil
 }
 
-func sameController(a, b client.Object) bool {
-	ca, cb := metav1.GetControllerOf(a), metav1.GetControllerOf(b)
-	return ca != nil && cb != nil && ca.UID == cb.UID
+// choose returns the referenced resource, or nil. A selector keeps its earlier choice while that
+// matches, and otherwise takes the lowest name.
+func choose[T client.Object](cr *v1alpha1.Subscription, ref *v1alpha1.Reference, s *v1alpha1.Selector, candidates []T, kept func(T) bool) (chosen T) {
+	if ref == nil && s != nil && ptr.Deref(s.MatchControllerRef, false) {
+		candidates = slices.DeleteFunc(candidates, func(o T) bool { return !meta.HaveSameController(cr, o) })
+	}
+	if i := slices.IndexFunc(candidates, kept); i >= 0 {
+		return candidates[i]
+	}
+	if len(candidates) > 0 {
+		chosen = slices.MinFunc(candidates, func(a, b T) int { return cmp.Compare(a.GetName(), b.GetName()) })
+	}
+	return chosen
 }
 
-func value[T ~string](s *T) string {
-	if s == nil {
-		return ""
-	}
-	return string(*s)
-}
-
-// planNameOf returns the name of the plan with an ID, if a managed resource of the
-// namespace is that plan. It is shown to people, and nothing depends on it.
-func (e *external) planNameOf(ctx context.Context, namespace, id string) string {
-	l := &v1alpha1.SubscriptionPlanList{}
-	if err := e.kube.List(ctx, l, client.InNamespace(namespace), client.MatchingFields{indexPlanID: id}); err != nil {
-		return ""
-	}
-	for _, p := range l.Items {
-		if e.here(p.Status.AtProvider.Endpoint) {
-			return p.Status.AtProvider.PlanName
-		}
-	}
-	return ""
-}
+func value[T ~string](s *T) string { return string(ptr.Deref(s, "")) }

@@ -192,10 +192,10 @@ func TestReferencesElsewhere(t *testing.T) {
 // contract: S25
 func TestChoose(t *testing.T) {
 	owner := func(uid types.UID) []metav1.OwnerReference {
-		return []metav1.OwnerReference{{UID: uid, Controller: ptr(true), Name: "x", Kind: "X", APIVersion: "v1"}}
+		return []metav1.OwnerReference{{UID: uid, Controller: new(true), Name: "x", Kind: "X", APIVersion: "v1"}}
 	}
-	plan := func(name string, uid types.UID) v1alpha1.SubscriptionPlan {
-		o := v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	plan := func(name string, uid types.UID) *v1alpha1.SubscriptionPlan {
+		o := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Name: name}}
 		if uid != "" {
 			o.OwnerReferences = owner(uid)
 		}
@@ -212,23 +212,23 @@ func TestChoose(t *testing.T) {
 		reason string
 		cr     *v1alpha1.Subscription
 		s      v1alpha1.Selector
-		items  []v1alpha1.SubscriptionPlan
+		items  []*v1alpha1.SubscriptionPlan
 		kept   string
 		want   string
 	}{
 		"Nothing":       {reason: "Of nothing nothing is chosen.", cr: composed("")},
-		"Lowest":        {reason: "The lowest name is.", cr: composed(""), items: []v1alpha1.SubscriptionPlan{plan("b", ""), plan("a", ""), plan("c", "")}, want: "a"},
-		"Kept":          {reason: "Unless another one was before.", cr: composed(""), items: []v1alpha1.SubscriptionPlan{plan("b", ""), plan("a", "")}, kept: "b", want: "b"},
-		"KeptGone":      {reason: "And is still there.", cr: composed(""), items: []v1alpha1.SubscriptionPlan{plan("b", ""), plan("a", "")}, kept: "z", want: "a"},
-		"Composed":      {reason: "Those of the same controller are meant.", cr: composed("x"), s: v1alpha1.Selector{MatchControllerRef: ptr(true)}, items: []v1alpha1.SubscriptionPlan{plan("a", "y"), plan("b", "x"), plan("c", "")}, want: "b"},
-		"ComposedKept":  {reason: "What is another's is not kept.", cr: composed("x"), s: v1alpha1.Selector{MatchControllerRef: ptr(true)}, items: []v1alpha1.SubscriptionPlan{plan("a", "y"), plan("b", "x")}, kept: "a", want: "b"},
-		"NotComposed":   {reason: "What has no controller has none in common.", cr: composed(""), s: v1alpha1.Selector{MatchControllerRef: ptr(true)}, items: []v1alpha1.SubscriptionPlan{plan("a", "")}},
-		"ControllerOff": {reason: "False is as good as absent.", cr: composed("x"), s: v1alpha1.Selector{MatchControllerRef: ptr(false)}, items: []v1alpha1.SubscriptionPlan{plan("a", "y")}, want: "a"},
+		"Lowest":        {reason: "The lowest name is.", cr: composed(""), items: []*v1alpha1.SubscriptionPlan{plan("b", ""), plan("a", ""), plan("c", "")}, want: "a"},
+		"Kept":          {reason: "Unless another one was before.", cr: composed(""), items: []*v1alpha1.SubscriptionPlan{plan("b", ""), plan("a", "")}, kept: "b", want: "b"},
+		"KeptGone":      {reason: "And is still there.", cr: composed(""), items: []*v1alpha1.SubscriptionPlan{plan("b", ""), plan("a", "")}, kept: "z", want: "a"},
+		"Composed":      {reason: "Those of the same controller are meant.", cr: composed("x"), s: v1alpha1.Selector{MatchControllerRef: new(true)}, items: []*v1alpha1.SubscriptionPlan{plan("a", "y"), plan("b", "x"), plan("c", "")}, want: "b"},
+		"ComposedKept":  {reason: "What is another's is not kept.", cr: composed("x"), s: v1alpha1.Selector{MatchControllerRef: new(true)}, items: []*v1alpha1.SubscriptionPlan{plan("a", "y"), plan("b", "x")}, kept: "a", want: "b"},
+		"NotComposed":   {reason: "What has no controller has none in common.", cr: composed(""), s: v1alpha1.Selector{MatchControllerRef: new(true)}, items: []*v1alpha1.SubscriptionPlan{plan("a", "")}},
+		"ControllerOff": {reason: "False is as good as absent.", cr: composed("x"), s: v1alpha1.Selector{MatchControllerRef: new(false)}, items: []*v1alpha1.SubscriptionPlan{plan("a", "y")}, want: "a"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			got := ""
-			if c := choose(tc.cr, &tc.s, tc.items, func(p *v1alpha1.SubscriptionPlan) bool { return p.GetName() == tc.kept }); c != nil {
+			if c := choose(tc.cr, nil, &tc.s, tc.items, func(p *v1alpha1.SubscriptionPlan) bool { return p.GetName() == tc.kept }); c != nil {
 				got = c.GetName()
 			}
 			if got != tc.want {
@@ -260,8 +260,8 @@ func TestCauses(t *testing.T) {
 	now := func() map[string]string {
 		out := map[string]string{}
 		for name, cr := range objects {
-			out[name] = causes(t.Context(), w.kube, cr)
-			if again := causes(t.Context(), w.kube, cr.DeepCopy()); again != out[name] {
+			out[name] = w.h.Kind.Causes(t.Context(), cr)
+			if again := w.h.Kind.Causes(t.Context(), cr.DeepCopy()); again != out[name] {
 				t.Errorf("%s: the same state gives %q, and then %q", name, out[name], again)
 			}
 		}
@@ -349,11 +349,11 @@ func TestIndexes(t *testing.T) {
 		index, key string
 		want       []string
 	}{
-		{indexAPI, team + "/books", []string{"ref"}},
-		{indexAPI, team + "/*", []string{"selector"}},
-		{indexAPI, "books", nil},
-		{indexPlan, team + "/gold", []string{"ref"}},
-		{indexPlan, team + "/*", []string{"selector"}},
+		{"references.RestApi", team + "/books", []string{"ref"}},
+		{indexSelector, team + "/RestApi", []string{"selector"}},
+		{"references.RestApi", "books", nil},
+		{"references.SubscriptionPlan", team + "/gold", []string{"ref"}},
+		{indexSelector, team + "/SubscriptionPlan", []string{"selector"}},
 		// An external-name alone holds nothing.
 		{indexID, "id", []string{"holds"}},
 		{indexID, string(subscription("ref").GetUID()), []string{"ref"}},
@@ -379,7 +379,7 @@ func TestNamedPlansCostNothing(t *testing.T) {
 	w.restart()
 	names := []string{"a", "b", "c", "d", "e"}
 	for _, name := range names {
-		w.add(tokenSecret(name, name), subscription(name, tokenIn(name), application(name), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
+		w.add(tokenSecret(name, name), subscription(name, tokenIn(name), application(name), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
 		_, _ = w.pass(name)
 	}
 	lists := func() {
@@ -413,7 +413,7 @@ func TestRefusedPlanIsReplaced(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
 	old, _ := w.AddPlan("Gold")
 	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"status": "INACTIVE"})
-	w.add(subscription("s", tokenIn("tok"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
+	w.add(subscription("s", tokenIn("tok"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
 	if _, err := w.pass("s"); !kind.IsRefusal(err) {
 		t.Fatalf("want a refusal, got %v", err)
 	}
@@ -429,7 +429,7 @@ func TestRefusedPlanIsReplaced(t *testing.T) {
 //
 // contract: A1
 func TestNameOfAnotherPlan(t *testing.T) {
-	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
+	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
 	old := w.addPlan("Gold")
 	before := w.settle("s").Status.AtProvider.SubscriptionPlanName
 	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"planName": "Old"})

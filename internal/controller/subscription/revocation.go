@@ -26,15 +26,34 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// listPatience is how long a restriction of access waits for a list.
+// listPatience is how long a revocation waits for a list.
 const listPatience = 2 * time.Second
 
-// revokes tells whether access may yet have to be taken away from what is held.
-func (e *external) revokes(cr *v1alpha1.Subscription) bool {
-	return e.baseline != nil && e.policies.ShouldUpdate() && revocationPending(revocationFacts{
+// revocationFacts are known of a subscription's status before it is read.
+type revocationFacts struct {
+	// Desired is empty if the spec sets no status. Observed is from the resource's status.
+	Desired, Observed string
+
+	// ObservedSinceEdit is false if an update for an earlier spec may have changed it unseen.
+	ObservedSinceEdit bool
+
+	// MayBeUndone is true if an update that grants access failed, and may take effect late.
+	MayBeUndone bool
+}
+
+// revocationPending reports whether access may still have to be revoked.
+func revocationPending(f revocationFacts) bool {
+	return desiredState{Status: f.Desired}.revokes() && (f.Desired != f.Observed || !f.ObservedSinceEdit || f.MayBeUndone)
+}
+
+// revoking reports whether this reconcile may have to revoke access, and so must not wait for lists.
+func (e *external) revoking(cr *v1alpha1.Subscription, b *record.Baseline) bool {
+	return b != nil && e.Policies.ShouldUpdate() && revocationPending(revocationFacts{
 		Desired:  value(cr.Spec.ForProvider.Status),
 		Observed: cr.Status.AtProvider.Status,
 		// Ready stays as it is while the gateway cannot be read.
@@ -43,67 +62,74 @@ func (e *external) revokes(cr *v1alpha1.Subscription) bool {
 	})
 }
 
-// readHeld reads the subscription that is held. While access may yet have to be taken away, that
-// does not wait for a list, nor fail with one.
-func (e *external) readHeld(ctx context.Context, cr *v1alpha1.Subscription) (*gateway.Subscription, error) {
-	if !e.revokes(cr) {
-		return e.gateway.ObserveSubscription(ctx, e.lookAs, e.baseline.ID)
+// read reads the owned subscription. For a revocation it neither waits for the shared list nor
+// fails with it.
+func (e *external) read(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, look connection.Look) (*gateway.Subscription, error) {
+	if !e.revoking(cr, b) {
+		return e.Gateway.ObserveSubscription(ctx, look, b.ID)
 	}
-	look, until := e.lookAs, e.memory.mayBeUndoneUntil
 	look.Urgent = true
-	if !until.IsZero() {
+	if !e.memory.mayBeUndoneUntil.IsZero() {
 		look = look.Closer()
-		// No list may be there to wake it.
+		// While lists fail, nothing would enqueue the resource when the late update arrives.
 		kind.KeepPolling(ctx)
 	}
-	over := e.now().After(until)
-	got, err := e.gateway.ObserveSubscription(connection.ForRevocation(ctx), look, e.baseline.ID)
-	if err == nil && over && got.Status == value(cr.Spec.ForProvider.Status) {
+	settled := e.now().After(e.memory.mayBeUndoneUntil)
+	live, err := e.Gateway.ObserveSubscription(connection.ForRevocation(ctx), look, b.ID)
+	if err == nil && settled && live.Status == value(cr.Spec.ForProvider.Status) {
 		e.memory.mayBeUndoneUntil = time.Time{}
 	}
-	return got, err
+	return live, err
 }
 
-// put an update. One that gives access and fails without being refused may yet be carried out,
-// after one that takes it away.
-func (e *external) put(ctx context.Context, u gateway.SubscriptionUpdate) (*gateway.Subscription, error) {
-	answer, err := e.gateway.UpdateSubscription(ctx, e.baseline.ID, u)
+// put sends an update. An unanswered update that grants access may take effect after a later
+// revocation, so that time is remembered.
+func (e *external) put(ctx context.Context, id string, u gateway.SubscriptionUpdate) (*gateway.Subscription, error) {
+	after, err := e.Gateway.UpdateSubscription(ctx, id, u)
 	if err != nil && gateway.MayHaveBeenApplied(err) && u.Status == gateway.SubscriptionActive {
 		e.memory.mayBeUndoneUntil = e.at.TooLateFor(e.now())
 	}
-	return answer, err
+	return after, err
 }
 
-// takesAccessFrom tells whether a subscription has yet to be given a status that lets no calls through.
-func (e *external) takesAccessFrom(got *gateway.Subscription) bool {
-	return e.policies.ShouldUpdate() && e.desired.revokes() && e.desired.Status != got.Status
+// needsRevoking reports whether a subscription lacks the spec's status, which denies access.
+func (e *external) needsRevoking(d desiredState, live *gateway.Subscription) bool {
+	return e.Policies.ShouldUpdate() && d.revokes() && d.Status != live.Status
 }
 
-// observeRevocable has the status alone sent to a subscription that is not held as it is, for the
-// given reason.
-func (e *external) observeRevocable(got *gateway.Subscription, p *problem) managed.ExternalObservation {
-	e.observed, e.update = got, update{Action: actionStatus, Problem: p}
-	return managed.ExternalObservation{ResourceExists: true, Diff: fieldStatus}
-}
-
-// observeUnrecorded checks a subscription that is not what the baseline records, or not there, and
-// tells whether that is all for this pass. It takes a list, for which a revocation does not wait:
-// the recorded API and application are proof enough for that, as for a deletion.
-func (e *external) observeUnrecorded(ctx context.Context, cr *v1alpha1.Subscription, got *gateway.Subscription) (o managed.ExternalObservation, done bool, err error) {
-	api, urgent := e.baseline.Fields[fieldAPIID], e.takesAccessFrom(got) && matchesBaseline(e.baseline, got)
-	listing := ctx
-	if urgent {
-		var cancel context.CancelFunc
-		listing, cancel = context.WithTimeout(ctx, listPatience)
-		defer cancel()
+// revokeOnly has Update send the status alone to an unverified subscription, and report p.
+func revokeOnly(in inputs, live *gateway.Subscription, p *lifecycle.Problem) *observation {
+	return &observation{
+		inputs: in, live: *live, update: update{Action: actionStatus, Problem: p},
+		result: managed.ExternalObservation{ResourceExists: true, Diff: fieldStatus},
 	}
-	listed, err := e.listAPI(listing, api)
-	switch {
-	case err == nil:
-		err = e.checkAgain(ctx, cr, got, listed)
-	case urgent:
-		// The next pass tells why.
-		return e.observeRevocable(got, problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway has another endpoint or ID than is recorded, and did not list the subscriptions of API %q, by which this one is recognised; it is asked again", api)), true, nil
+}
+
+// listUnlessRevoking lists the recorded API, to verify a subscription that is not as recorded. If
+// the list fails or hangs, a revocation goes ahead: the recorded API and application are proof
+// enough, as for a deletion.
+func (e *external) listUnlessRevoking(ctx context.Context, in inputs, live *gateway.Subscription) ([]gateway.Subscription, *observation, error) {
+	api := in.baseline.Fields[fieldAPIID]
+	if !e.needsRevoking(in.desired, live) || !matchesBaseline(in.baseline, live) {
+		listed, err := e.listAPI(ctx, api)
+		return listed, nil, err
 	}
-	return o, err != nil, err
+	ctx, cancel := context.WithTimeout(ctx, listPatience)
+	defer cancel()
+	if listed, err := e.listAPI(ctx, api); err == nil {
+		return listed, nil, nil
+	}
+	// The next reconcile reports why the list fails.
+	return nil, revokeOnly(in, live, lifecycle.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway has another endpoint or ID than is recorded, and did not list the subscriptions of API %q, by which this one is recognised; it is asked again", api)), nil
+}
+
+// planNamedForRevocation looks up a plan for a revocation, which is better sent alone than late.
+func (e *external) planNamedForRevocation(ctx context.Context, look connection.Look, name string) desiredPlan {
+	ctx, cancel := context.WithTimeout(ctx, listPatience)
+	defer cancel()
+	plan := e.planNamed(ctx, look, name)
+	if plan.Problem != nil && ctx.Err() != nil {
+		plan.Problem = lifecycle.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway did not list its plans within %s; spec.forProvider.subscriptionPlanName is looked up again", listPatience)
+	}
+	return plan
 }

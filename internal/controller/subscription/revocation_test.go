@@ -23,7 +23,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
+	obs "github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
 // failLists has all lists of the gateway fail from now on.
@@ -68,7 +68,7 @@ func TestRevokedWaitsForLists(t *testing.T) {
 	w.h.DriftInterval = time.Minute
 	w.restart()
 	for range 2 {
-		if _, err := w.pass("s"); !observation.IsShared(err) {
+		if _, err := w.pass("s"); !obs.IsShared(err) {
 			t.Errorf("want the error of the list, got %v", err)
 		}
 	}
@@ -148,7 +148,7 @@ func TestRevocationIsOvertaken(t *testing.T) {
 			}
 			w.settle("s")
 			w.wait(time.Minute)
-			if _, err := w.pass("s"); !observation.IsShared(err) {
+			if _, err := w.pass("s"); !obs.IsShared(err) {
 				t.Errorf("want it to wait for lists like all others, got %v", err)
 			}
 		})

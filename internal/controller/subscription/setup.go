@@ -14,18 +14,6 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package subscription manages Subscriptions: an application's access to an API.
-//
-// The life of a Subscription is told by the files: connect.go says what one pass
-// over it works with, references.go and token.go what it asks for, observe.go what
-// is there, import.go how what was there already comes to be held, create.go how
-// it comes to be (with attempt.go and turns.go, so that no answer can be lost),
-// adopt.go what is done if something stands in the way of that, update.go how it
-// changes, delete.go how it ends, and guard.go what is looked after while it is left
-// alone. What is held, and what of it cannot change, is in baseline.go, what speaks
-// for who holds it in holders.go, who else does in others.go; what people get to see
-// in report.go, conditions.go and publish.go. All judgement is in decide.go and
-// holders.go: pure functions from what is known to what is to be done.
 package subscription
 
 import (
@@ -33,15 +21,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -49,26 +34,22 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 )
 
 // Field indexes.
 const (
-	// indexID finds the Subscriptions that hold a subscription ID, and the one whose UID it
-	// is, which asks for it if it names none. For most that is one ID: in an index of each
-	// they would be twice.
+	// indexID finds Subscriptions by the ID that they own, and by their UID, which is the default
+	// ID. For most the two are equal, so one index needs half the memory of two.
 	indexID = "subscription.id"
-	// indexAPI and indexPlan find the Subscriptions that refer to a RestApi or
-	// SubscriptionPlan by name; those that select one are under bySelector.
-	indexAPI   = "subscription.api"
-	indexPlan  = "subscription.plan"
-	bySelector = "*"
-	// indexPending finds the Subscriptions with an open attempt, by what it asks for.
-	indexPending = "subscription.attempt"
-	// indexConfirmed finds those whose status vouches for a create, by the ID that it asks
-	// for, and by the application if the gateway may choose another.
-	indexConfirmed = "subscription.vouched"
-	// indexPlanID finds the SubscriptionPlans that have an ID at a gateway.
+	// indexPending finds Subscriptions with a confirmed pending create, by its create lock.
+	indexPending = "subscription.pending"
+	// indexConfirmed finds Subscriptions with a create in status: by the requested ID, and by the
+	// application if the gateway may choose the ID.
+	indexConfirmed = "subscription.confirmed"
+	// indexSelector finds Subscriptions with a selector, by namespace and selected kind.
+	indexSelector = "subscription.selector"
+	// indexPlanID finds SubscriptionPlans by their ID on the gateway.
 	indexPlanID = "subscription.planID"
 )
 
@@ -85,176 +66,176 @@ func newKind(c *controller, kube client.Reader) *kind.Kind[*v1alpha1.Subscriptio
 		Client: func(ctx context.Context, cr *v1alpha1.Subscription, env kind.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
 			return c.connect(ctx, cr, env)
 		},
-		Needs:    []schema.GroupVersionKind{v1alpha1.RestApiGroupVersionKind, v1alpha1.SubscriptionPlanGroupVersionKind},
-		Holds:    holds,
+		Holds:    mayOwn,
 		Occupies: occupies,
 		Awaits:   awaits,
 		Secrets:  secrets,
-		Causes:   func(ctx context.Context, cr *v1alpha1.Subscription) string { return causes(ctx, kube, cr) },
-		Guard:    c.guard,
-		Forget: func(uid types.UID) {
-			c.memories.forget(string(uid))
-			c.release(uid)
-			c.incumbents.Forget(uid)
-			c.contests.Forget(uid)
-			c.grace.End(uid)
-		},
-		Index: index,
+		Causes:   func(ctx context.Context, cr *v1alpha1.Subscription) string { return fingerprint(ctx, kube, cr) },
+		Guard:    c.shouldRetry,
+		Forget:   c.forget,
+		Index:    addIndexes,
 	}
+	// AddReferences covers references by name. Selectors need watches of their own.
 	k.Watch = func(w kind.Watches) {
-		referrers := func(index string) handler.EventHandler {
-			return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
-				return append(k.Find(ctx, kube, index, o.GetNamespace()+"/"+o.GetName()), k.Find(ctx, kube, index, o.GetNamespace()+"/"+bySelector)...)
-			})
+		for _, r := range references() {
+			w.Add(r.new(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
+				return k.Find(ctx, kube, indexSelector, r.selectorKey(o))
+			}), kind.ReferenceChanged())
 		}
-		w.Add(&v1alpha1.RestApi{}, referrers(indexAPI), kind.ReferenceChanged())
-		w.Add(&v1alpha1.SubscriptionPlan{}, referrers(indexPlan), kind.ReferenceChanged())
+	}
+	for _, r := range references() {
+		lifecycle.AddReferences(k, kube, lifecycle.Reference[*v1alpha1.Subscription]{
+			GroupVersionKind: r.kind,
+			New:              func() client.Object { return r.new() },
+			Fingerprint:      referencedFingerprint,
+			Names: func(cr *v1alpha1.Subscription) []string {
+				if ref, _ := r.of(cr.Spec.ForProvider); ref != nil {
+					return []string{ref.Name}
+				}
+				return nil
+			},
+		})
 	}
 	return k
 }
 
-func newController(now func() time.Time) *controller {
-	return &controller{memories: newMemories(), claims: &ownership.Claims{}, now: now}
+// A reference is a pair of fields by which a spec names or selects a resource of another kind.
+type reference struct {
+	kind    schema.GroupVersionKind
+	new     func() resource.Managed
+	newList func() resource.ManagedList
+	of      func(v1alpha1.SubscriptionParameters) (*v1alpha1.Reference, *v1alpha1.Selector)
 }
 
-func index(ctx context.Context, indexer client.FieldIndexer) error {
-	fields := []struct {
-		name string
-		of   client.Object
-		keys func(client.Object) []string
-	}{
-		{indexID, &v1alpha1.Subscription{}, func(o client.Object) []string {
-			cr, ok := o.(*v1alpha1.Subscription)
-			if !ok {
-				return nil
-			}
-			ids := []string{string(cr.GetUID())}
-			if h := holdingOf(cr); h.ID != "" && h.ID != ids[0] {
-				ids = append(ids, h.ID)
-			}
-			return ids
-		}},
-		{indexPending, &v1alpha1.Subscription{}, func(o client.Object) []string {
-			cr, ok := o.(*v1alpha1.Subscription)
-			if !ok {
-				return nil
-			}
-			if a := confirmedCreate(cr); a != nil {
-				return []string{turnOf(a).ID}
-			}
-			return nil
-		}},
-		{indexConfirmed, &v1alpha1.Subscription{}, func(o client.Object) []string {
-			cr, ok := o.(*v1alpha1.Subscription)
-			if !ok || cr.Status.CreateAttempt == nil {
-				return nil
-			}
-			v := cr.Status.CreateAttempt
-			keys := []string{askedByID(v.ID)}
-			if v.APIID != "" {
-				keys = append(keys, askedByApplication(v.ApplicationID))
-			}
-			return keys
-		}},
-		{indexAPI, &v1alpha1.Subscription{}, func(o client.Object) []string {
-			cr, ok := o.(*v1alpha1.Subscription)
-			if !ok {
-				return nil
-			}
-			return referred(o, cr.Spec.ForProvider.APIIDRef, cr.Spec.ForProvider.APIIDSelector)
-		}},
-		{indexPlan, &v1alpha1.Subscription{}, func(o client.Object) []string {
-			cr, ok := o.(*v1alpha1.Subscription)
-			if !ok {
-				return nil
-			}
-			return referred(o, cr.Spec.ForProvider.SubscriptionPlanIDRef, cr.Spec.ForProvider.SubscriptionPlanIDSelector)
-		}},
-		{indexPlanID, &v1alpha1.SubscriptionPlan{}, func(o client.Object) []string {
-			p, ok := o.(*v1alpha1.SubscriptionPlan)
-			if !ok || p.Status.AtProvider.ID == "" {
-				return nil
-			}
-			return []string{p.Status.AtProvider.ID}
-		}},
+func references() []reference { return []reference{apiReference(), planReference()} }
+
+func apiReference() reference {
+	return reference{
+		kind:    v1alpha1.RestApiGroupVersionKind,
+		new:     func() resource.Managed { return &v1alpha1.RestApi{} },
+		newList: func() resource.ManagedList { return &v1alpha1.RestApiList{} },
+		of: func(p v1alpha1.SubscriptionParameters) (*v1alpha1.Reference, *v1alpha1.Selector) {
+			return p.APIIDRef, p.APIIDSelector
+		},
 	}
-	for _, f := range fields {
-		if err := indexer.IndexField(ctx, f.of, f.name, f.keys); err != nil {
-			return errors.Wrapf(err, "cannot index %s", f.name)
-		}
-	}
-	return nil
 }
 
-// Keys of indexConfirmed.
-func askedByID(id string) string            { return "id/" + id }
-func askedByApplication(name string) string { return "application/" + name }
-
-func referred(o client.Object, ref *v1alpha1.Reference, s *v1alpha1.Selector) []string {
-	switch {
-	case ref != nil:
-		return []string{o.GetNamespace() + "/" + ref.Name}
-	case s != nil:
-		return []string{o.GetNamespace() + "/" + bySelector}
+func planReference() reference {
+	return reference{
+		kind:    v1alpha1.SubscriptionPlanGroupVersionKind,
+		new:     func() resource.Managed { return &v1alpha1.SubscriptionPlan{} },
+		newList: func() resource.ManagedList { return &v1alpha1.SubscriptionPlanList{} },
+		of: func(p v1alpha1.SubscriptionParameters) (*v1alpha1.Reference, *v1alpha1.Selector) {
+			return p.SubscriptionPlanIDRef, p.SubscriptionPlanIDSelector
+		},
 	}
-	return nil
 }
 
-// causes describe the RestApis and SubscriptionPlans that a Subscription refers to,
-// and who else holds what it asks for.
-func causes(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
-	var c []string
-	p := cr.Spec.ForProvider
-	api := func(o *v1alpha1.RestApi) {
+// selects reports whether a spec uses the selector. A name takes precedence.
+func (r reference) selects(cr *v1alpha1.Subscription) bool {
+	ref, selector := r.of(cr.Spec.ForProvider)
+	return ref == nil && selector != nil
+}
+
+func (r reference) selectorKey(o client.Object) string { return o.GetNamespace() + "/" + r.kind.Kind }
+
+// referencedFingerprint covers the values of a RestApi or SubscriptionPlan that can cure a refusal.
+func referencedFingerprint(o client.Object) string {
+	switch o := o.(type) {
+	case *v1alpha1.RestApi:
 		at := o.Status.AtProvider
-		c = append(c, fmt.Sprint(o.GetName(), o.GetLabels(), at.ID, at.Endpoint, at.GatewayID, at.SubscriptionPlans))
-	}
-	switch {
-	case p.APIIDRef != nil:
-		o := &v1alpha1.RestApi{}
-		if err := kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: p.APIIDRef.Name}, o); err == nil {
-			api(o)
-		}
-	case p.APIIDSelector != nil:
-		l := &v1alpha1.RestApiList{}
-		if err := kube.List(ctx, l, client.InNamespace(cr.GetNamespace()), client.MatchingLabels(p.APIIDSelector.MatchLabels)); err == nil {
-			for i := range l.Items {
-				api(&l.Items[i])
-			}
-		}
-	}
-	plan := func(o *v1alpha1.SubscriptionPlan) {
+		return fmt.Sprint(o.GetName(), o.GetLabels(), at.ID, at.Endpoint, at.GatewayID, at.SubscriptionPlans)
+	case *v1alpha1.SubscriptionPlan:
 		at := o.Status.AtProvider
-		c = append(c, fmt.Sprint(o.GetName(), o.GetLabels(), at.ID, at.PlanName, at.Status, at.Endpoint))
+		return fmt.Sprint(o.GetName(), o.GetLabels(), at.ID, at.PlanName, at.Status, at.Endpoint)
 	}
-	switch {
-	case p.SubscriptionPlanIDRef != nil:
-		o := &v1alpha1.SubscriptionPlan{}
-		if err := kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: p.SubscriptionPlanIDRef.Name}, o); err == nil {
-			plan(o)
-		}
-	case p.SubscriptionPlanIDSelector != nil:
-		l := &v1alpha1.SubscriptionPlanList{}
-		if err := kube.List(ctx, l, client.InNamespace(cr.GetNamespace()), client.MatchingLabels(p.SubscriptionPlanIDSelector.MatchLabels)); err == nil {
-			for i := range l.Items {
-				plan(&l.Items[i])
+	return ""
+}
+
+// secrets returns the names of the token Secret and the connection Secret.
+func secrets(cr *v1alpha1.Subscription) (names []string) {
+	if ref := cr.Spec.ForProvider.SubscriptionTokenSecretRef; ref != nil {
+		names = append(names, ref.Name)
+	}
+	if ref := cr.GetWriteConnectionSecretToReference(); ref != nil {
+		names = append(names, ref.Name)
+	}
+	return names
+}
+
+// fingerprint covers the resources that selectors match, and the owners of the ID that a resource
+// wants. A change ends its blocked back-off.
+func fingerprint(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
+	var parts []string
+	for _, r := range references() {
+		if r.selects(cr) {
+			// After a failed read the fingerprint changes, which only costs a retry.
+			matches, _ := referenced[client.Object](ctx, kube, r, cr)
+			for _, o := range matches {
+				parts = append(parts, referencedFingerprint(o))
 			}
 		}
 	}
-	id := cmp.Or(value(p.ExternalRefID), meta.GetExternalName(cr))
-	if b, err := loadBaseline(cr); err == nil && b != nil {
+	id := cmp.Or(value(cr.Spec.ForProvider.ExternalRefID), meta.GetExternalName(cr))
+	if b, _ := loadBaseline(cr); b != nil {
 		id = b.ID
 	}
-	if id != "" {
-		l := &v1alpha1.SubscriptionList{}
-		if err := kube.List(ctx, l, client.MatchingFields{indexID: id}); err == nil {
-			for i := range l.Items {
-				if o := &l.Items[i]; holdingOf(o).ID == id {
-					c = append(c, string(o.GetUID()))
-				}
+	if l := (&v1alpha1.SubscriptionList{}); id != "" && kube.List(ctx, l, client.MatchingFields{indexID: id}) == nil {
+		for i := range l.Items {
+			if o := &l.Items[i]; identifyOwned(o).ID == id {
+				parts = append(parts, string(o.GetUID()))
 			}
 		}
 	}
-	slices.Sort(c)
-	return strings.Join(c, "\n")
+	slices.Sort(parts)
+	return fmt.Sprintln(parts)
+}
+
+func addIndexes(ctx context.Context, indexer client.FieldIndexer) error {
+	return cmp.Or(
+		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexID, func(cr *v1alpha1.Subscription) []string {
+			return slices.Compact([]string{string(cr.GetUID()), cmp.Or(identifyOwned(cr).ID, string(cr.GetUID()))})
+		}),
+		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexPending, func(cr *v1alpha1.Subscription) []string {
+			if a := confirmedCreate(cr); a != nil {
+				return []string{lockOf(a).key()}
+			}
+			return nil
+		}),
+		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexConfirmed, func(cr *v1alpha1.Subscription) []string {
+			switch v := cr.Status.CreateAttempt; {
+			case v == nil:
+				return nil
+			case v.APIID == "":
+				return []string{idKey(v.ID)}
+			default:
+				return []string{idKey(v.ID), applicationKey(v.ApplicationID)}
+			}
+		}),
+		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexSelector, func(cr *v1alpha1.Subscription) (keys []string) {
+			for _, r := range references() {
+				if r.selects(cr) {
+					keys = append(keys, r.selectorKey(cr))
+				}
+			}
+			return keys
+		}),
+		addIndex(ctx, indexer, &v1alpha1.SubscriptionPlan{}, indexPlanID, func(p *v1alpha1.SubscriptionPlan) []string {
+			if id := p.Status.AtProvider.ID; id != "" {
+				return []string{id}
+			}
+			return nil
+		}),
+	)
+}
+
+func applicationKey(name string) string { return "application/" + name }
+
+func addIndex[T client.Object](ctx context.Context, indexer client.FieldIndexer, of T, name string, keys func(T) []string) error {
+	return errors.Wrapf(indexer.IndexField(ctx, of, name, func(o client.Object) []string {
+		if typed, ok := o.(T); ok {
+			return keys(typed)
+		}
+		return nil
+	}), "cannot index %s", name)
 }

@@ -110,7 +110,7 @@ func tell(t *testing.T, rt *rapid.T, g emulator.Generation) {
 	}
 	// tokenOf is the token an object is to have, as far as it is made yet.
 	tokenOf := func(n string) string {
-		name, key, _ := tokenSource(w.stored(n))
+		name, key := tokenSource(w.stored(n))
 		s := w.secret(name)
 		if s == nil {
 			return ""
@@ -194,7 +194,7 @@ func tell(t *testing.T, rt *rapid.T, g emulator.Generation) {
 		},
 		"rotate": func(rt *rapid.T) {
 			n := name.Draw(rt, "name")
-			if _, _, generated := tokenSource(w.stored(n)); generated {
+			if generatesToken(w.stored(n)) {
 				w.edit(n, annotated(v1alpha1.AnnotationRotateToken, fmt.Sprint(len(tokens), w.stored(n).GetResourceVersion())))
 				return
 			}
@@ -203,7 +203,9 @@ func tell(t *testing.T, rt *rapid.T, g emulator.Generation) {
 			w.setToken("tok-"+n, token)
 		},
 		"lose the Secret": func(rt *rapid.T) {
-			name, _, generated := tokenSource(w.stored(name.Draw(rt, "name")))
+			cr := w.stored(name.Draw(rt, "name"))
+			name, _ := tokenSource(cr)
+			generated := generatesToken(cr)
 			if s := w.secret(name); generated && s != nil && g == emulator.InPlace {
 				w.deleteSecret(name)
 			}

@@ -17,15 +17,15 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
 	"crypto/hmac"
 	"crypto/rand"
 	"encoding/json"
 	"strings"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -33,79 +33,67 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
-// A token is what is known of the token a spec asks for.
+// A tokenState says how the spec's token relates to the last applied token.
+type tokenState int
+
+const (
+	tokenUnmanaged tokenState = iota // There is no token to apply, and none is missing.
+	tokenApplied                     // It is the last applied token.
+	tokenChanged                     // It is known to differ.
+	tokenUnknown                     // The last applied token is unknown.
+	tokenMissing                     // The spec names a token that cannot be had.
+)
+
+// A token is the spec's token, as far as it was read.
 type token struct {
 	state   tokenState
-	problem *problem
+	problem *lifecycle.Problem
 
-	// value of the token, if it had to be read.
-	value gateway.Secret
+	// value is empty unless the Secret had to be read. uncleaned is the value with its byte order
+	// mark and the like, as earlier releases sent it.
+	value, uncleaned gateway.Secret
 
-	// uncleaned is the value with its byte order mark and the like, as earlier releases sent it.
-	uncleaned gateway.Secret
-
-	// version of the Secret that holds it.
+	// version of the Secret that holds the token.
 	version *v1alpha1.TokenVersion
 
 	// rotate is true if a new token is to be generated.
 	rotate bool
 
-	// unreadable is true if it cannot be told whether there is one.
+	// unreadable is true if reading the Secret failed, so that the token may well exist.
 	unreadable bool
 
-	// sentBefore is true if it is the one that a legacy gateway was last sent.
+	// sentBefore is true if this is the token that a legacy gateway last ignored.
 	sentBefore bool
 }
 
-// tokenSource is where a managed resource's token is: the Secret and key, and whether
-// the provider generates it. The name is empty if there is none.
-func tokenSource(cr *v1alpha1.Subscription) (name, key string, generated bool) {
+// tokenSource returns the Secret and key that hold the token. The name is empty if there is none.
+func tokenSource(cr *v1alpha1.Subscription) (name, key string) {
 	if ref := cr.Spec.ForProvider.SubscriptionTokenSecretRef; ref != nil {
-		if ref.Key == "" {
-			return ref.Name, v1alpha1.DefaultTokenKey, false
-		}
-		return ref.Name, ref.Key, false
+		return ref.Name, cmp.Or(ref.Key, v1alpha1.DefaultTokenKey)
 	}
-	if ref := cr.GetWriteConnectionSecretToReference(); ref != nil {
-		return ref.Name, v1alpha1.DefaultTokenKey, true
-	}
-	return "", "", false
+	return connectionSecretName(cr), v1alpha1.DefaultTokenKey
 }
 
-// secrets are the names of the Secrets a managed resource uses.
-func secrets(cr *v1alpha1.Subscription) []string {
-	var names []string
-	if ref := cr.Spec.ForProvider.SubscriptionTokenSecretRef; ref != nil {
-		names = append(names, ref.Name)
-	}
-	if ref := cr.GetWriteConnectionSecretToReference(); ref != nil {
-		names = append(names, ref.Name)
-	}
-	return names
+// generatesToken reports whether the provider generates the token, into the connection Secret.
+func generatesToken(cr *v1alpha1.Subscription) bool {
+	return cr.Spec.ForProvider.SubscriptionTokenSecretRef == nil && cr.GetWriteConnectionSecretToReference() != nil
 }
 
-// remembered is the version of the Secret whose token was last applied: what an
-// update left in status, else what a create left in an annotation. Where a token can
-// be changed, the latter tells of the one in force only as long as nothing was written
-// since: status, which knew of later writes, may have been lost in a restore.
-func (e *external) remembered(cr *v1alpha1.Subscription) *v1alpha1.TokenVersion {
-	if v := cr.Status.AtProvider.Token; v != nil {
-		return v
-	}
-	legacy := e.gateway.Generation() == connection.GenerationLegacy
-	if s := e.observed; s != nil && !legacy && !sameMillisecond(s.CreatedAt, s.UpdatedAt) {
-		return nil
-	}
-	return createToken(cr)
+// generate returns a token that cannot be guessed.
+func generate() gateway.Secret { return gateway.Secret(rand.Text() + rand.Text()) }
+
+// rotationRequested reports whether the rotate-token annotation has a value that was not handled.
+func rotationRequested(cr *v1alpha1.Subscription) bool {
+	requested := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	return requested != "" && cr.Status.AtProvider.ID != "" && requested != cr.Status.AtProvider.HandledRotation
 }
 
-// createToken is the version of the Secret whose token the last create
-// carried.
+// createToken returns the version of the Secret whose token the last create sent, or nil.
 func createToken(cr *v1alpha1.Subscription) *v1alpha1.TokenVersion {
 	v := &v1alpha1.TokenVersion{}
 	if json.Unmarshal([]byte(cr.GetAnnotations()[v1alpha1.AnnotationTokenMemory]), v) != nil || v.UID == "" {
@@ -114,151 +102,119 @@ func createToken(cr *v1alpha1.Subscription) *v1alpha1.TokenVersion {
 	return v
 }
 
-// setCreateToken the version of the Secret whose token a create carries, in the
-// annotations in memory.
+// setCreateToken sets the annotation that createToken reads, in memory.
 func setCreateToken(cr *v1alpha1.Subscription, v *v1alpha1.TokenVersion) {
-	if v == nil {
-		return
+	if v != nil {
+		raw, _ := json.Marshal(v) // A struct of strings always encodes.
+		meta.AddAnnotations(cr, map[string]string{v1alpha1.AnnotationTokenMemory: string(raw)})
 	}
-	// A struct of strings always encodes.
-	raw, _ := json.Marshal(v) //nolint:errchkjson // See above.
-	a := cr.GetAnnotations()
-	a[v1alpha1.AnnotationTokenMemory] = string(raw)
-	cr.SetAnnotations(a)
 }
 
-// token of a managed resource, and whether it is the one last applied. The Secret
-// itself is read only if its version differs from the one that was.
-func (e *external) token(ctx context.Context, cr *v1alpha1.Subscription, deployed bool) (token, error) {
-	name, key, generated := tokenSource(cr)
+// lastAppliedToken returns the version of the Secret whose token was last applied, or nil.
+func (e *external) lastAppliedToken(cr *v1alpha1.Subscription, in inputs, live *gateway.Subscription) *v1alpha1.TokenVersion {
+	switch {
+	case cr.Status.AtProvider.Token != nil:
+		return cr.Status.AtProvider.Token
+	case live != nil && e.pendingHere(in):
+		// It is unknown which of several creates took effect.
+		return nil
+	case live != nil && !e.legacy() && !sameMillisecond(live.CreatedAt, live.UpdatedAt):
+		// An update may have replaced the create's token, and a restore have lost that status.
+		return nil
+	}
+	return createToken(cr)
+}
+
+// observeToken compares the spec's token with the last applied token, and reads the Secret only if
+// its version differs. live is nil before a create.
+func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, in inputs, live *gateway.Subscription, keepToken bool) (token, error) {
+	name, key := tokenSource(cr)
 	if name == "" {
 		return token{state: tokenUnmanaged}, nil
 	}
-	known := e.remembered(cr)
-	if deployed && e.attemptOpen() {
-		// Which of several creates took effect is not known, nor what it carried.
-		known = cr.Status.AtProvider.Token
-	}
-	rotate := generated && rotationRequested(cr) && !e.rotationWaits
-	ignored := cr.Status.AtProvider.IgnoredUpdate
-	sent := ignored != nil && ignored.Token != nil
-	// A gateway that was sent a token while it was believed to take none may have taken
-	// it.
-	unsure := sent && e.gateway.Generation() != connection.GenerationLegacy
+	last := e.lastAppliedToken(cr, in, live)
+	requested := generatesToken(cr) && rotationRequested(cr) && !keepToken
+	ignored := cr.Status.AtProvider.IgnoredUpdate != nil && cr.Status.AtProvider.IgnoredUpdate.Token != nil
+	// A gateway that was wrongly taken for a legacy gateway may have applied the ignored token.
+	unsure := ignored && !e.legacy()
 
-	seen, err := e.secretMetadata(ctx, cr.GetNamespace(), name)
+	cached, err := e.cachedVersion(ctx, cr, name, key)
 	if err != nil {
 		return token{}, err
 	}
-	if deployed && !rotate && !unsure && known != nil && seen != nil && *known == (v1alpha1.TokenVersion{UID: string(seen.GetUID()), Key: key, ResourceVersion: seen.GetResourceVersion()}) {
-		return token{state: tokenApplied, version: known}, nil
+	if live != nil && !requested && !unsure && sameVersion(last, cached) {
+		return token{state: tokenApplied, version: last}, nil
 	}
 
-	t, err := e.readToken(ctx, cr, name, key)
+	t, err := readToken(ctx, e.Kube, cr)
 	if err != nil {
 		return token{}, err
 	}
 	state, rotate := decideToken(tokenFacts{
-		Deployed: deployed, Generated: generated, RotationRequested: rotate,
+		Deployed: live != nil, Generated: generatesToken(cr), RotationRequested: requested,
 		Missing:    t.problem != nil,
 		Unreadable: t.unreadable,
-		Known:      known != nil || e.baseline != nil && !imported(e.baseline),
+		Known:      last != nil || in.baseline != nil && !imported(in.baseline),
 		Comparable: e.memory.token != nil && !unsure,
-		Equal:      t.problem == nil && hmac.Equal(e.memory.token, e.memories.mac(t.value)),
-		Ignored:    sent,
+		Equal:      t.problem == nil && hmac.Equal(e.memory.token, e.mac(t.value)),
+		Ignored:    ignored,
 	})
 	if rotate || state == tokenUnmanaged {
 		return token{state: state, rotate: rotate}, nil
 	}
 	t.state = state
-	t.sentBefore = sent && state == tokenChanged && hmac.Equal(e.memory.ignoredToken, e.memories.mac(t.value))
+	t.sentBefore = ignored && state == tokenChanged && hmac.Equal(e.memory.ignoredToken, e.mac(t.value))
 	return t, nil
 }
 
-// tokenApplied tells whether the token of a subscription that was judged is in force.
-func (e *external) tokenApplied(known time.Time, got *gateway.Subscription) xpv2.Condition {
+// tokenFacts are known of a token whose Secret is not the last applied version.
+type tokenFacts struct {
+	// Deployed is true if the subscription exists, and Generated if the provider generates its token.
+	Deployed, Generated, RotationRequested bool
+
+	// Missing is true if no token was read, and Unreadable if the reason is a failed read.
+	Missing, Unreadable bool
+
+	// Known is true if the provider ever applied a token. An import's token was set externally.
+	Known bool
+
+	// Comparable is true if this process applied a token, and Equal if it was this token.
+	Comparable, Equal bool
+
+	// Ignored is true if the gateway ignored another token before.
+	Ignored bool
+}
+
+// decideToken returns the state of a token, and whether to generate a new token.
+func decideToken(f tokenFacts) (s tokenState, rotate bool) {
 	switch {
-	case e.update.Contested && e.update.Foreign:
-		return tokenUnsure("somebody else wrote this subscription at the gateway, and may have changed its token")
-	case e.tokenNow.state == tokenApplied && e.mayHaveOtherToken(known, got):
-		return tokenWrittenOver()
+	case f.Unreadable:
+		return tokenMissing, false
+	case f.RotationRequested && f.Deployed:
+		return tokenChanged, true
+	case f.RotationRequested:
+		return tokenUnknown, true
+	case f.Missing && !f.Generated:
+		return tokenMissing, false
+	case f.Missing && !f.Deployed:
+		return tokenUnknown, true
+	case f.Missing && !f.Known:
+		// An import keeps its token until a rotation is requested.
+		return tokenUnmanaged, false
+	case f.Missing:
+		return tokenChanged, true
+	case !f.Comparable && f.Ignored:
+		return tokenChanged, false
+	case !f.Comparable:
+		return tokenUnknown, false
+	case f.Equal:
+		return tokenApplied, false
 	}
-	return tokenCondition(e.tokenNow, e.gateway.Generation() == connection.GenerationLegacy)
+	return tokenChanged, false
 }
 
-// saysTokenInForce tells whether the condition says that it is.
-func saysTokenInForce(cr *v1alpha1.Subscription) bool {
-	return cr.GetCondition(v1alpha1.TypeTokenInForce).Status == corev1.ConditionTrue
-}
-
-// mayHaveOtherToken tells whether a subscription was written since it had a change stamp, at a
-// gateway where that may replace its token.
-func (e *external) mayHaveOtherToken(known time.Time, got *gateway.Subscription) bool {
-	return e.gateway.Generation() != connection.GenerationLegacy && writtenSince(known, *got)
-}
-
-// rotationRequested tells whether the annotation that asks for a rotation has a value
-// that was not acted on.
-func rotationRequested(cr *v1alpha1.Subscription) bool {
-	asked := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
-	return asked != "" && cr.Status.AtProvider.ID != "" && asked != cr.Status.AtProvider.HandledRotation
-}
-
-// secretMetadata is what the cache holds of a Secret, or nil if nothing.
-func (e *external) secretMetadata(ctx context.Context, namespace, name string) (*metav1.PartialObjectMetadata, error) {
-	m := &metav1.PartialObjectMetadata{}
-	m.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
-	err := e.cache.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, m)
-	if kerrors.IsNotFound(err) {
-		return nil, nil //nolint:nilnil // Nothing is a valid answer.
-	}
-	return m, errors.Wrapf(err, "cannot look at Secret %q", name)
-}
-
-// readToken reads a token from the API server. What is wrong with it is part of
-// the answer.
-func (e *external) readToken(ctx context.Context, cr *v1alpha1.Subscription, name, key string) (token, error) {
-	missing := func(format string, a ...any) token {
-		return token{state: tokenMissing, problem: problemf(v1alpha1.ReasonTokenSecretMissing, format, a...)}
-	}
-	s := &corev1.Secret{}
-	err := e.kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s)
-	if kerrors.IsNotFound(err) {
-		return missing("Secret %q, which should hold the token under key %q, does not exist in namespace %q; create it", name, key, cr.GetNamespace()), nil
-	}
-	if err != nil && ctx.Err() != nil {
-		return token{}, errors.Wrapf(err, "cannot read Secret %q", name)
-	}
-	if err != nil {
-		// Whatever it is, it must not keep a revocation from being sent.
-		t := missing("Secret %q in namespace %q cannot be read: %v", name, cr.GetNamespace(), err)
-		t.unreadable = true
-		return t, nil
-	}
-	raw, ok := s.Data[key]
-	if !ok {
-		return missing("Secret %q in namespace %q has no key %q, which should hold the token; add it, or name another in spec.forProvider.subscriptionTokenSecretRef.key", name, cr.GetNamespace(), key), nil
-	}
-	if cr.Spec.ForProvider.SubscriptionTokenSecretRef == nil && !isConnectionSecretOf(s, cr) {
-		// A token of somebody else's must not be sent.
-		return token{state: tokenMissing, problem: loseSecret(cr, name)}, nil
-	}
-	value, err := savedtext.Token(string(raw))
-	if errors.Is(err, savedtext.ErrBlank) {
-		return missing("key %q of Secret %q in namespace %q is blank; it should hold the token", key, name, cr.GetNamespace()), nil
-	}
-	if err != nil {
-		return missing("key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), err), nil
-	}
-	return token{
-		value:     gateway.Secret(value),
-		uncleaned: gateway.Secret(strings.TrimSpace(string(raw))),
-		version:   &v1alpha1.TokenVersion{UID: string(s.GetUID()), Key: key, ResourceVersion: s.GetResourceVersion()},
-	}, nil
-}
-
-// current is the value of a token that is to be sent.
-func (e *external) current(ctx context.Context, cr *v1alpha1.Subscription, t token) (token, error) {
+// loadToken returns a token with its value, which it reads or generates if necessary.
+func (e *external) loadToken(ctx context.Context, cr *v1alpha1.Subscription, t token) (token, error) {
 	if t.value != "" || t.state == tokenUnmanaged || t.state == tokenMissing {
 		return t, nil
 	}
@@ -266,30 +222,58 @@ func (e *external) current(ctx context.Context, cr *v1alpha1.Subscription, t tok
 		t.value = generate()
 		return t, nil
 	}
-	name, key, _ := tokenSource(cr)
-	read, err := e.readToken(ctx, cr, name, key)
-	if err != nil || read.problem != nil {
-		return read, err
+	read, err := readToken(ctx, e.Kube, cr)
+	if read.problem == nil {
+		read.state = t.state
 	}
-	read.state = t.state
-	return read, nil
+	return read, err
 }
 
-// tokenToPublish returns the form of an applied token that the connection Secret repeats. If an
-// earlier release sent it uncleaned, the gateway accepts only the copy that is published already.
-func (e *external) tokenToPublish(ctx context.Context, cr *v1alpha1.Subscription, t token) ([]byte, error) {
-	if sentByThisProcess := e.memory.token != nil; sentByThisProcess || t.uncleaned == t.value {
-		return []byte(t.value.Reveal()), nil
+// readToken reads the token from the API server. A missing or unusable token is a problem in the
+// result and no error, so that it cannot block a revocation.
+func readToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) (token, error) {
+	name, key := tokenSource(cr)
+	missing := func(p *lifecycle.Problem) (token, error) { return token{state: tokenMissing, problem: p}, nil }
+	const reason = v1alpha1.ReasonTokenSecretMissing
+
+	s := &corev1.Secret{}
+	err := kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s)
+	raw, ok := s.Data[key]
+	switch {
+	case kerrors.IsNotFound(err):
+		return missing(lifecycle.Problemf(reason, "Secret %q, which should hold the token under key %q, does not exist in namespace %q; create it", name, key, cr.GetNamespace()))
+	case err != nil && ctx.Err() != nil:
+		return token{}, errors.Wrapf(err, "cannot read Secret %q", name)
+	case err != nil:
+		return token{state: tokenMissing, unreadable: true, problem: lifecycle.Problemf(reason, "Secret %q in namespace %q cannot be read: %v", name, cr.GetNamespace(), err)}, nil
+	case !ok:
+		return missing(lifecycle.Problemf(reason, "Secret %q in namespace %q has no key %q, which should hold the token; add it, or name another in spec.forProvider.subscriptionTokenSecretRef.key", name, cr.GetNamespace(), key))
+	case generatesToken(cr) && !isConnectionSecretOf(s, cr):
+		// Another resource's token must not be sent.
+		return missing(foreignSecret(cr, name))
 	}
-	s, name := &corev1.Secret{}, connectionSecretName(cr)
-	if err := e.kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s); client.IgnoreNotFound(err) != nil {
-		return nil, errors.Wrapf(err, "cannot read connection Secret %q", name)
+	value, err := savedtext.Token(string(raw))
+	switch {
+	case errors.Is(err, savedtext.ErrBlank):
+		return missing(lifecycle.Problemf(reason, "key %q of Secret %q in namespace %q is blank; it should hold the token", key, name, cr.GetNamespace()))
+	case err != nil:
+		return missing(lifecycle.Problemf(reason, "key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), err))
 	}
-	if published := s.Data[keyToken]; gateway.Secret(published) == t.uncleaned {
-		return published, nil
-	}
-	return []byte(t.value.Reveal()), nil
+	return token{value: gateway.Secret(value), uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), version: versionOf(s, key)}, nil
 }
 
-// generate a token that cannot be guessed.
-func generate() gateway.Secret { return gateway.Secret(rand.Text() + rand.Text()) }
+// cachedVersion returns the version of a Secret in the metadata cache, or nil.
+func (e *external) cachedVersion(ctx context.Context, cr *v1alpha1.Subscription, name, key string) (*v1alpha1.TokenVersion, error) {
+	m := &metav1.PartialObjectMetadata{}
+	m.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+	if err := e.Cache.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, m); err != nil {
+		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot look at Secret %q", name)
+	}
+	return versionOf(m, key), nil
+}
+
+func versionOf(secret metav1.Object, key string) *v1alpha1.TokenVersion {
+	return &v1alpha1.TokenVersion{UID: string(secret.GetUID()), Key: key, ResourceVersion: secret.GetResourceVersion()}
+}
+
+func sameVersion(a, b *v1alpha1.TokenVersion) bool { return a != nil && b != nil && *a == *b }

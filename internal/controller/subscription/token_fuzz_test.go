@@ -61,8 +61,7 @@ func FuzzToken(f *testing.F) {
 	cr := subscription("s")
 	f.Fuzz(func(t *testing.T, content []byte) {
 		s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "s"}, Data: map[string][]byte{v1alpha1.DefaultTokenKey: content}}
-		e := &external{kube: holding{secret: s}}
-		got, err := e.readToken(t.Context(), cr, "s", v1alpha1.DefaultTokenKey)
+		got, err := readToken(t.Context(), holding{secret: s}, cr)
 		if err != nil {
 			t.Fatal(err)
 		}

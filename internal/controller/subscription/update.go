@@ -20,111 +20,123 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net/http"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // Update a Subscription as Observe decided.
 func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalUpdate, error) {
-	err := e.apply(ctx, cr)
-	if d := differs(e.desired, *e.observed); err != nil && len(d) > 0 {
-		// Whatever the reason, it is known what is not in force.
-		conditions.Set(cr, conditions.Differs(d))
+	o := e.observation
+	after, err := e.apply(ctx, cr, o)
+	if fields := differs(o.desired, after); err != nil && len(fields) > 0 {
+		// Even if the gateway is unavailable now, these fields are known to differ.
+		conditions.Set(cr, conditions.Differs(fields))
 	}
-	err = e.conclude(cr, err, xpv2.Unavailable())
-	e.rememberOthers(ctx, cr)
+	err = reportError(cr, err, false)
+	e.noteTokenRivals(ctx, cr, o.baseline)
 	return managed.ExternalUpdate{}, err
 }
 
-func (e *external) apply(ctx context.Context, cr *v1alpha1.Subscription) error {
-	switch e.update.Action {
-	case actionFull:
-		return e.putAll(ctx, cr)
-	case actionStatus:
-		return e.putStatus(ctx, cr, e.update.Problem)
-	case actionNone:
+// apply carries out the update. Like putAll and putStatus, it returns the last known state of the
+// subscription, also with an error.
+func (e *external) apply(ctx context.Context, cr *v1alpha1.Subscription, o observation) (gateway.Subscription, error) {
+	switch u := o.update; {
+	case u.Action == actionFull:
+		return e.putAll(ctx, cr, o)
+	case u.Action == actionStatus:
+		return e.putStatus(ctx, cr, o, u.Problem)
+	case u.Problem == nil:
+		return o.live, nil
+	case u.Waiting && o.desired.revokes():
+		return o.live, kind.After(u.Problem, planPatience-e.now().Sub(e.memory.planPending))
+	case u.Contested:
+		e.reportContested(cr, conditions.Contested(differs(o.desired, o.live)))
 	}
-	if e.update.Contested {
-		e.contested(cr, conditions.Contested(differs(e.desired, *e.observed)))
-	}
-	switch {
-	case e.update.Problem == nil:
-		return nil
-	case e.update.Waiting && e.desired.revokes():
-		// Less access is asked for: that does not wait longer than it must.
-		return kind.After(e.update.Problem, planPatience-e.now().Sub(e.memory.planPending))
-	}
-	return e.update.Problem
+	return o.live, o.update.Problem
 }
 
-// putAll sends status, plan and token in one request. If the gateway refuses plan
-// or token, the status goes out alone.
-func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error {
-	t, err := e.current(ctx, cr, e.tokenNow)
+func fullUpdate(d desiredState, t token) gateway.SubscriptionUpdate {
+	return gateway.SubscriptionUpdate{Status: d.Status, Plan: gateway.SetPlan(d.Plan.ID), SubscriptionToken: t.value}
+}
+
+// putAll sends status, plan and token in one request. If the token cannot be read or published, or
+// the gateway refuses plan or token, the status is sent alone.
+func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription, o observation) (gateway.Subscription, error) {
+	t, err := e.loadToken(ctx, cr, o.token)
 	if err != nil {
-		return err
+		return o.live, err
 	}
 	if t.problem != nil {
-		return e.putStatus(ctx, cr, t.problem)
+		return e.putStatus(ctx, cr, o, t.problem)
 	}
 	if t.rotate {
-		details := e.details(e.baseline.Fields[fieldAPIID], e.baseline.ID)
-		details[keyToken] = []byte(t.value.Reveal())
-		if err := e.rehearse(ctx, cr, details); err != nil {
-			return e.putStatus(ctx, cr, err)
+		// A token that cannot be published must not replace the token that clients have.
+		if _, _, err := writeSecret(ctx, client.NewDryRunClient(e.Kube), cr, e.detailsWithToken(o.baseline, t)); err != nil {
+			return e.putStatus(ctx, cr, o, err)
 		}
 		if !rotationRequested(cr) {
 			outcome := "it is replaced by a new one"
-			if e.gateway.Generation() == connection.GenerationLegacy {
+			if e.legacy() {
 				outcome = "this gateway cannot replace it, so it stays valid until the subscription is revoked or deleted"
 			}
-			e.recorder.Event(cr, event.Warning("TokenLost", errors.New("the connection Secret no longer has the token that was generated; "+outcome)))
+			e.Recorder.Event(cr, event.Warning("TokenLost", errors.New("the connection Secret no longer has the token that was generated; "+outcome)))
 		}
 	}
-	asked := e.asked(cr)
-	answer, err := e.put(ctx, gateway.SubscriptionUpdate{
-		Status:            e.desired.Status,
-		Plan:              gateway.SetPlan(e.desired.Plan.ID),
-		SubscriptionToken: t.value,
-	})
+	after, err := e.put(ctx, o.baseline.ID, fullUpdate(o.desired, t))
 	if err != nil {
-		e.expectStamp(cr, err)
-		if retryStatusAlone(err, e.desired) {
-			return e.putStatus(ctx, cr, problemOf(err))
+		e.expectUpdatedAt(cr, &o.live, err)
+		if retryStatusAlone(err, o.desired) {
+			return e.putStatus(ctx, cr, o, problemOf(err))
 		}
-		return err
+		return o.live, err
 	}
-	if d := differs(e.desired, *e.observed); len(d) > 0 {
-		e.contests.Wrote(cr.GetUID(), cr.GetGeneration(), d, e.now())
+	// Deferred, so that an applied token is published first.
+	defer e.readUpdatedAt(ctx, cr, o.baseline.ID, after)
+	return *after, e.recordUpdated(ctx, cr, o, t, after)
+}
+
+// retryStatusAlone reports whether the status is sent alone after a full update failed: if plan or
+// token was refused, or for a revocation may have been. Gateways also answer 500 to invalid input.
+func retryStatusAlone(err error, d desiredState) bool {
+	if rejected(err) {
+		return gateway.SubjectOf(err) != gateway.SubjectStatus
 	}
-	if e.update.Foreign && !e.memory.mayHaveWritten {
+	failure := gateway.AsError(err)
+	return d.revokes() && failure != nil && failure.HTTPStatus == http.StatusInternalServerError
+}
+
+// recordUpdated records and reports a full update that the gateway accepted.
+func (e *external) recordUpdated(ctx context.Context, cr *v1alpha1.Subscription, o observation, t token, after *gateway.Subscription) error {
+	if fields := differs(o.desired, o.live); len(fields) > 0 {
+		e.contests.Wrote(cr.GetUID(), cr.GetGeneration(), fields, e.now())
+	}
+	if o.update.Foreign && !e.memory.mayHaveWritten {
 		e.memory.rewritten = e.now()
-		e.recorder.Event(cr, event.Normal("Rewritten", "Somebody else wrote this subscription at the gateway; it was written again"))
+		e.Recorder.Event(cr, event.Normal("Rewritten", "Somebody else wrote this subscription at the gateway; it was written again"))
 	}
 	e.memory.mayHaveWritten = false
+	e.reportMutable(ctx, cr, o.desired, after)
 
-	e.reportWritten(ctx, cr, answer)
-	// Last of all: a token that is in force is handed out first.
-	defer e.learnStamp(ctx, cr, answer)
-	e.observed.Status, e.observed.SubscriptionPlanID = answer.Status, answer.SubscriptionPlanID
-	planKept := answer.SubscriptionPlanID != e.desired.Plan.ID
-	if e.gateway.Generation() != connection.GenerationLegacy {
-		if err := e.applied(ctx, cr, t); err != nil {
+	if !e.legacy() && t.state != tokenUnmanaged {
+		if err := e.recordToken(ctx, cr, o.baseline, t); err != nil {
 			return err
 		}
 	}
-	if p := checkIgnored(e.gateway.Generation(), planKept, t.state == tokenChanged); p != nil {
-		if e.gateway.Generation() == connection.GenerationLegacy {
-			cr.Status.AtProvider.IgnoredUpdate, e.memory.ignoredToken = asked, e.memories.mac(t.value)
+	if p := checkIgnored(e.legacy(), after.SubscriptionPlanID != o.desired.Plan.ID, t.state == tokenChanged); p != nil {
+		if e.legacy() {
+			cr.Status.AtProvider.IgnoredUpdate, e.memory.ignoredToken = requestedChange(cr, o.desired, o.token), e.mac(t.value)
 		}
 		return p
 	}
@@ -134,122 +146,124 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription) error 
 	return nil
 }
 
-// applied records that a token is in force, and publishes it.
-func (e *external) applied(ctx context.Context, cr *v1alpha1.Subscription, t token) error {
-	if t.state == tokenUnmanaged {
-		return nil
+// recordToken records that a token is applied, and publishes it.
+func (e *external) recordToken(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, t token) error {
+	conditions.Set(cr, tokenIsApplied())
+	if t.state == tokenChanged {
+		e.Options.Metrics.Rotated()
+		e.Recorder.Event(cr, event.Normal("TokenRotated", "The gateway accepts the new token and no longer the old one"))
 	}
-	rotated := t.state == tokenChanged
-	t.state = tokenApplied
-	conditions.Set(cr, tokenCondition(t, false))
-	if rotated {
-		e.metrics.Rotated()
-		e.recorder.Event(cr, event.Normal("TokenRotated", "The gateway accepts the new token and no longer the old one"))
-	}
-	_, _, generated := tokenSource(cr)
-	if !generated {
-		e.memory.token = e.memories.mac(t.value)
-		cr.Status.AtProvider.Token = t.version
+	if !generatesToken(cr) {
+		e.memory.token, cr.Status.AtProvider.Token = e.mac(t.value), t.version
 	}
 	if cr.GetWriteConnectionSecretToReference() == nil {
 		return nil
 	}
-	details := e.details(e.baseline.Fields[fieldAPIID], e.baseline.ID)
-	details[keyToken] = []byte(t.value.Reveal())
-	_, after, err := e.publish(ctx, cr, details)
-	if err != nil {
-		if generated {
-			const why = "a token was generated and is in force, but could not be handed out; another one is generated as soon as it can be"
-			conditions.Set(cr, xpv2.Unavailable().WithMessage(why), tokenUnsure(why))
-		}
-		return err
-	}
-	if generated {
-		// A generated token counts once it was handed out: until then it is generated
-		// anew.
-		e.memory.token = e.memories.mac(t.value)
-		cr.Status.AtProvider.Token = after
+	_, version, err := e.publish(ctx, cr, e.detailsWithToken(b, t))
+	switch {
+	case !generatesToken(cr):
+	case err != nil:
+		const why = "a token was generated and is in force, but could not be handed out; another one is generated as soon as it can be"
+		conditions.Set(cr, xpv2.Unavailable().WithMessage(why), tokenUnsure(why))
+	default:
+		// A generated token counts only once it is published. Until then each retry generates anew.
+		e.memory.token, cr.Status.AtProvider.Token = e.mac(t.value), version
 		cr.Status.AtProvider.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	}
+	return err
+}
+
+// checkIgnored reports a change that the gateway accepted and did not make.
+func checkIgnored(legacy, planKept, tokenChanges bool) *lifecycle.Problem {
+	switch {
+	case legacy && (planKept || tokenChanges):
+		return legacyProblem(planKept, tokenChanges)
+	case planKept:
+		return lifecycle.Problemf(v1alpha1.ReasonRefused, "the gateway accepted another subscriptionPlanId and kept the one it had")
 	}
 	return nil
 }
 
-// putStatus sends the status alone, if it differs, and returns what kept the rest
-// from being sent. The change stamp it leaves is not learnt: that may cover a token
-// which somebody replaced a moment before, so a full update has to follow.
-func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, cause error) error {
-	if e.desired.Status == "" || e.desired.Status == e.observed.Status {
-		return cause
+func legacyProblem(plan, token bool) *lifecycle.Problem {
+	what := "the token"
+	switch {
+	case plan && token:
+		what = "the plan and the token"
+	case plan:
+		what = "the plan"
 	}
-	answer, err := e.put(ctx, gateway.SubscriptionUpdate{Status: e.desired.Status})
-	// Status tells of what is held.
-	held := !e.isCopy(cr, e.observed)
-	if held {
-		e.expectStamp(cr, err)
+	return lifecycle.Problemf(v1alpha1.ReasonLegacyGateway,
+		"this gateway cannot change %s of a subscription: it accepted the change and did nothing; upgrade the gateway, set the spec back, or delete this object and create another one, which gets another ID", what)
+}
+
+// requestedChange identifies a change of plan and token, which a legacy gateway is sent only once.
+func requestedChange(cr *v1alpha1.Subscription, d desiredState, t token) *v1alpha1.IgnoredUpdate {
+	c := &v1alpha1.IgnoredUpdate{ObservedGeneration: cr.GetGeneration(), SubscriptionPlanID: d.Plan.ID}
+	if t.state == tokenChanged {
+		// A token that is yet to be generated has no version.
+		c.Token = cmp.Or(t.version, &v1alpha1.TokenVersion{})
 	}
-	if err != nil {
-		if refuses(err) {
-			return cause
-		}
-		return err
+	return c
+}
+
+// putStatus sends the status alone, if it differs, and returns the cause that blocked the rest. The
+// new updatedAt is not accepted: it may hide a token that was replaced a moment before, so a full
+// update has to follow.
+func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, o observation, cause error) (gateway.Subscription, error) {
+	live, status := o.live, o.desired.Status
+	if status == "" || status == live.Status {
+		return live, cause
 	}
-	e.metrics.SentStatusAlone()
-	e.observed.Status = answer.Status
-	if held {
-		e.reportWritten(ctx, cr, answer)
+	after, err := e.put(ctx, o.baseline.ID, gateway.SubscriptionUpdate{Status: status})
+	// Status describes the original, never a copy.
+	owned := !e.isCopy(cr, o.baseline, &live)
+	if owned {
+		e.expectUpdatedAt(cr, &live, err)
 	}
-	if held && saysTokenInForce(cr) && e.gateway.Generation() != connection.GenerationLegacy {
+	switch {
+	case rejected(err):
+		return live, cause
+	case err != nil:
+		return live, err
+	}
+	e.Options.Metrics.SentStatusAlone()
+	if owned {
+		e.reportMutable(ctx, cr, o.desired, after)
+	}
+	if owned && reportsTokenApplied(cr) && !e.legacy() {
 		conditions.Set(cr, tokenWrittenOver())
 	}
 	why := "something it needs cannot be read or written now"
-	var p *problem
-	if errors.As(cause, &p) || gateway.ReasonOf(cause) != "" {
+	if isProblem(cause) || gateway.ReasonOf(cause) != "" {
 		why = cause.Error()
 	}
-	e.recorder.Event(cr, event.Normal("StatusApplied", fmt.Sprintf("The status alone was set to %s, since the rest cannot be applied: %s", e.desired.Status, why)))
-	return cause
+	e.Recorder.Event(cr, event.Normal("StatusApplied", fmt.Sprintf("The status alone was set to %s, since the rest cannot be applied: %s", status, why)))
+	live.Status = after.Status
+	return live, cause
 }
 
-// reportWritten puts what a write answered into status, but for its change stamp.
-func (e *external) reportWritten(ctx context.Context, cr *v1alpha1.Subscription, s *gateway.Subscription) {
-	cr.Status.AtProvider.Status = s.Status
-	cr.Status.AtProvider.SubscriptionPlanID = s.SubscriptionPlanID
-	cr.Status.AtProvider.SubscriptionPlanName = e.planName(ctx, cr, s.SubscriptionPlanID)
-}
-
-// expectStamp notes that an update which ended with the given error, or none, may have left a change
-// stamp that is not learnt. A full update follows it, for which nobody is blamed who had not written before.
-func (e *external) expectStamp(cr *v1alpha1.Subscription, err error) {
-	if err != nil && !gateway.MayHaveBeenApplied(err) || writtenSince(e.known(cr), *e.observed) {
+// expectUpdatedAt notes that an update may have changed updatedAt. The full update that follows is
+// then not blamed on an external write, unless there was such a write before.
+func (e *external) expectUpdatedAt(cr *v1alpha1.Subscription, before *gateway.Subscription, err error) {
+	if err != nil && !gateway.MayHaveBeenApplied(err) || writtenSince(e.acceptedUpdatedAt(cr), *before) {
 		return
 	}
-	e.acceptStamp(cr, e.observed)
+	e.acceptUpdatedAt(cr, before)
 	e.memory.mayHaveWritten = true
 }
 
-// learnStamp reads the change stamp that a write left: those of write answers are not to be compared, and
-// until one is known a write by somebody else passes for this one. If it fails, the next look tells.
-func (e *external) learnStamp(ctx context.Context, cr *v1alpha1.Subscription, answer *gateway.Subscription) {
+// readUpdatedAt reads the updatedAt of a write, as the value in a write's response is not comparable
+// with reads. Until it is known an external write goes unnoticed. If it fails, the next read counts.
+func (e *external) readUpdatedAt(ctx context.Context, cr *v1alpha1.Subscription, id string, written *gateway.Subscription) {
 	ctx, cancel := context.WithTimeout(ctx, kind.ConfirmTimeout)
 	defer cancel()
-	got, err := e.gateway.ObserveSubscription(ctx, e.lookAs.Closer(), e.baseline.ID)
-	if err == nil && (got.Status != answer.Status || got.SubscriptionPlanID != answer.SubscriptionPlanID) {
-		// Somebody else wrote already, which the old stamp tells.
+	live, err := e.Gateway.ObserveSubscription(ctx, e.Look.Closer(), id)
+	if err != nil {
+		live = &gateway.Subscription{}
+	} else if live.Status != written.Status || live.SubscriptionPlanID != written.SubscriptionPlanID {
+		// There was an external write already, which the old updatedAt reveals.
 		return
 	}
-	e.memory.outdated, cr.Status.AtProvider.UpdatedAt = updatedAtInStatus(cr), nil
-	if err == nil {
-		cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(got.UpdatedAt)
-	}
-	e.memory.stamp = updatedAtInStatus(cr)
-}
-
-// asked is the change of plan and token that is asked for.
-func (e *external) asked(cr *v1alpha1.Subscription) *v1alpha1.IgnoredUpdate {
-	c := &v1alpha1.IgnoredUpdate{ObservedGeneration: cr.GetGeneration(), SubscriptionPlanID: e.desired.Plan.ID}
-	if e.tokenNow.state == tokenChanged {
-		// One that is only just to be generated has no version yet.
-		c.Token = cmp.Or(e.tokenNow.version, &v1alpha1.TokenVersion{})
-	}
-	return c
+	e.memory.staleUpdatedAt = updatedAtInStatus(cr)
+	e.acceptUpdatedAt(cr, live)
 }

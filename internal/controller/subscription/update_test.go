@@ -347,7 +347,7 @@ func TestPlanReferences(t *testing.T) {
 	has(again.ID)
 	w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanIDRef = nil })
 	has("")
-	w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") })
+	w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") })
 	has(gold.ID)
 	if n := w.Count(emulator.Match{Method: http.MethodPut}); n != 4 {
 		t.Errorf("%d PUTs, want 4", n)
@@ -375,7 +375,7 @@ func TestAPIReference(t *testing.T) {
 	refused(t, cr, err, v1alpha1.ReasonImmutableField)
 	// A value instead of a reference is no change.
 	w.edit("s", func(cr *v1alpha1.Subscription) {
-		cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = ptr("books"), nil
+		cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = new("books"), nil
 	})
 	inForce(t, w.settle("s"))
 	w.edit("s", ref("gone"), status(v1alpha1.SubscriptionInactive))
@@ -395,13 +395,13 @@ func TestAPIReference(t *testing.T) {
 func TestImmutableFields(t *testing.T) {
 	edits := map[string]change{
 		"externalRefId": externalRef("other"), "apiId": api("films"), "applicationId": application("other"),
-		"billingCustomerId":     func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingCustomerID = ptr("other") },
+		"billingCustomerId":     func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingCustomerID = new("other") },
 		"billingSubscriptionId": func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingSubscriptionID = nil },
 	}
 	for field, edit := range edits {
 		t.Run(field, func(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app"), externalRef("mine"), func(cr *v1alpha1.Subscription) {
-				cr.Spec.ForProvider.BillingCustomerID, cr.Spec.ForProvider.BillingSubscriptionID = ptr("customer"), ptr("billing")
+				cr.Spec.ForProvider.BillingCustomerID, cr.Spec.ForProvider.BillingSubscriptionID = new("customer"), new("billing")
 			}))
 			w.addAPI("films")
 			before := w.settle("s").Spec.DeepCopy()
@@ -897,7 +897,7 @@ func TestRevocationWhileListsFail(t *testing.T) {
 			w.h.DriftInterval = time.Minute
 			w.restart()
 			// The lists of another object make a gateway that does not answer them count as dead.
-			w.add(subscription("other", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
+			w.add(subscription("other", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
 			for range 2 {
 				w.wait(2 * time.Minute)
 				_, _ = w.pass("other")
@@ -915,7 +915,7 @@ func TestRevocationWhilePlansHang(t *testing.T) {
 	w.h.DriftInterval = time.Minute
 	w.restart()
 	w.addPlan("Gold")
-	w.add(subscription("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") }))
+	w.add(subscription("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
 	w.settle("s")
 	release := make(chan struct{})
 	w.Inject(emulator.While(func() bool { return true }, emulator.Match{Lists: true}, emulator.Delay(release)))

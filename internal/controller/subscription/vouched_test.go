@@ -47,7 +47,7 @@ func (w *world) forged(id string) change {
 func (w *world) vouched(name string) {
 	w.t.Helper()
 	v := record.Vouch(w.stored(name))
-	v.Time = ptr(metav1.NewTime(w.h.Now()))
+	v.Time = new(metav1.NewTime(w.h.Now()))
 	w.report(name, v1alpha1.SubscriptionStatus{CreateAttempt: v})
 }
 
@@ -294,7 +294,7 @@ func TestOldVouchBlocksNoRestore(t *testing.T) {
 			id := w.settle("s").Status.AtProvider.ID
 			w.add(subscription("thief", tokenIn("other"), w.names(id), w.aged(-time.Hour), paused))
 			w.report("thief", v1alpha1.SubscriptionStatus{CreateAttempt: &v1alpha1.CreateAttempt{
-				Endpoint: w.Endpoint(), Record: "x", ID: id, Time: ptr(metav1.NewTime(w.only().CreatedAt.Add(-24 * time.Hour))),
+				Endpoint: w.Endpoint(), Record: "x", ID: id, Time: new(metav1.NewTime(w.only().CreatedAt.Add(-24 * time.Hour))),
 			}})
 			w.loseStatus("s")
 			w.restart()

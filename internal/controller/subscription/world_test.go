@@ -51,8 +51,6 @@ const (
 	otherToken  = "t0ken-0f-the-second-day"
 )
 
-func ptr[T any](v T) *T { return &v }
-
 // sorted iterates over a map by key, so that a scenario is recorded in the same order each time.
 func sorted[V any](m map[string]V) iter.Seq2[string, V] {
 	return func(yield func(string, V) bool) {
@@ -263,7 +261,7 @@ func subscription(name string, change ...func(*v1alpha1.Subscription)) *v1alpha1
 			},
 			AdoptionPolicy: v1alpha1.SubscriptionAdoptIfUnique,
 			ForProvider: v1alpha1.SubscriptionParameters{
-				APIID:                      ptr("books"),
+				APIID:                      new("books"),
 				SubscriptionTokenSecretRef: &v1alpha1.TokenSecretReference{Name: "tok"},
 			},
 		},
@@ -367,7 +365,7 @@ func (w *world) passUnread(name string) (*v1alpha1.Subscription, error) {
 			return nil
 		}
 		failed.Store(true)
-		return ptr(emulator.Status(http.StatusInternalServerError, "oops"))
+		return new(emulator.Status(http.StatusInternalServerError, "oops"))
 	}))
 	defer failed.Store(true)
 	return w.pass(name)

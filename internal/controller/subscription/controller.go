@@ -1,0 +1,167 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha256"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/contest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/target"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+)
+
+// A controller is the state that all reconciles of Subscriptions share.
+type controller struct {
+	reservations ownership.Claims
+	lastOwners   ownership.Incumbents
+	contests     contest.Contests
+	grace        kind.CreationGrace
+	locks        createLocks
+	missing      missingAPIs
+
+	mu       sync.Mutex
+	memories map[types.UID]*memory
+
+	// macKey never leaves this process, so that a token's MAC is worthless elsewhere.
+	macKey string
+
+	now func() time.Time
+	// started is the time of the first reconcile, which in a replica follows its election.
+	started time.Time
+	start   sync.Once
+}
+
+func newController(now func() time.Time) *controller {
+	return &controller{memories: map[types.UID]*memory{}, macKey: rand.Text() + rand.Text(), now: now}
+}
+
+// An external is the external client for one reconcile of one Subscription.
+type external struct {
+	*controller
+	kind.Environment
+
+	at     target.Target
+	memory *memory
+
+	// observation is set by Observe, and only read afterwards.
+	observation observation
+}
+
+func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, env kind.Environment) (*external, error) {
+	c.start.Do(func() { c.started = c.now() })
+	at, err := target.Of(ctx, env.Kube, env.Gateway)
+	if err != nil {
+		return nil, err
+	}
+	return &external{controller: c, Environment: env, at: at, memory: c.memoryOf(cr)}, nil
+}
+
+// Disconnect does nothing: connections are shared.
+func (e *external) Disconnect(context.Context) error { return nil }
+
+// legacy reports whether the gateway is known to choose IDs and to update only the status.
+func (e *external) legacy() bool { return e.Gateway.Generation() == connection.GenerationLegacy }
+
+// inPlace reports whether the gateway is known to accept IDs and to update plan and token. A
+// gateway of unknown generation is neither legacy nor inPlace.
+func (e *external) inPlace() bool { return e.Gateway.Generation() == connection.GenerationInPlace }
+
+// release frees the reservations and create locks of a resource.
+func (c *controller) release(uid types.UID) {
+	c.reservations.ReleaseAll(uid)
+	c.locks.release(uid, c.now())
+}
+
+// forget drops all state of a resource that is gone.
+func (c *controller) forget(uid types.UID) {
+	c.release(uid)
+	c.lastOwners.Forget(uid)
+	c.contests.Forget(uid)
+	c.grace.End(uid)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.memories, uid)
+}
+
+// mac lets a token be compared with an earlier token without keeping either.
+func (c *controller) mac(token gateway.Secret) []byte {
+	h := hmac.New(sha256.New, []byte(c.macKey))
+	_, _ = h.Write([]byte(token.Reveal()))
+	return h.Sum(nil)
+}
+
+// A memory carries the state of one resource from reconcile to reconcile. A restart loses it, which
+// costs at most one request that changes nothing.
+type memory struct {
+	// token is the MAC of the last applied token, and ignoredToken of the last token that a legacy
+	// gateway ignored.
+	token, ignoredToken []byte
+
+	// updatedAt is the accepted updatedAt, or zero if the read after a write failed.
+	updatedAt time.Time
+
+	// staleUpdatedAt was in status before the last write, and is ignored if the new status is lost.
+	staleUpdatedAt time.Time
+
+	// mayHaveWritten is true if a status-only or unanswered update may explain a new updatedAt.
+	mayHaveWritten bool
+
+	// rewritten is when a full update last followed an external write.
+	rewritten time.Time
+
+	// mayBeUndoneUntil is until when a failed update that grants access may still take effect. It
+	// is reset once a read after that time shows the revocation.
+	mayBeUndoneUntil time.Time
+
+	// plan is the plan ID that the spec last resolved to, and planPending is since when the spec
+	// has been waiting for a plan.
+	plan        string
+	planPending time.Time
+
+	// conflict is the fingerprint of a create that got a 409, which is not repeated until the
+	// fingerprint changes. obstacles is the part of it that comes from the gateway.
+	conflict, obstacles string
+
+	// deleted is true if the gateway acknowledged the delete.
+	deleted bool
+
+	// published is the state of the connection Secret when it was last known to be right.
+	published string
+}
+
+// memoryOf returns the memory of a resource, which only one reconcile at a time uses.
+func (c *controller) memoryOf(cr *v1alpha1.Subscription) *memory {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.memories[cr.GetUID()] == nil {
+		// An earlier process may have sent a part of a spec that is not applied.
+		c.memories[cr.GetUID()] = &memory{mayHaveWritten: cr.Status.Deployed && cr.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionTrue}
+	}
+	return c.memories[cr.GetUID()]
+}

@@ -1,0 +1,135 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+const (
+	// lockPause is how soon a create that waits for another create is retried.
+	lockPause = time.Second
+
+	// lockMemory is how long a released lock is remembered, which exceeds any reconcile.
+	lockMemory = 10 * time.Minute
+
+	// restartPatience is how long after a start the pending creates of an earlier process are
+	// waited for. A create that cannot be recovered must not block all others.
+	restartPatience = 2 * time.Minute
+)
+
+// createLocks allow one create at a time for each API and application, where the gateway may choose
+// the ID. Otherwise the results of two lost responses could not be told apart. A lock is taken once
+// the create is recorded, and lasts until its outcome is known or it has settled.
+type createLocks struct {
+	mu sync.Mutex
+	m  map[lockName]lock
+}
+
+type lockName struct{ endpoint, api, application string }
+
+func lockOf(a *record.Attempt) lockName { return lockName{a.Endpoint, a.APIID, a.ApplicationID} }
+
+// key is the lock's key in indexPending.
+func (n lockName) key() string { return "create/" + n.api + "/" + n.application }
+
+type lock struct {
+	uid   types.UID
+	until time.Time
+}
+
+// take takes or extends a lock. It fails if another resource held the lock after freeAt, as the
+// caller's list of existing subscriptions may lack that resource's result.
+func (l *createLocks) take(uid types.UID, name lockName, freeAt, until time.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if held := l.m[name]; held.uid != uid && freeAt.Before(held.until) {
+		return false
+	}
+	if l.m == nil {
+		l.m = map[lockName]lock{}
+	}
+	l.m[name] = lock{uid: uid, until: until}
+	return true
+}
+
+func (l *createLocks) heldByOther(uid types.UID, name lockName, now time.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	held := l.m[name]
+	return held.uid != uid && now.Before(held.until)
+}
+
+// release ends all locks of a resource.
+func (l *createLocks) release(uid types.UID, now time.Time) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for name, held := range l.m {
+		switch {
+		case now.Sub(held.until) > lockMemory:
+			delete(l.m, name)
+		case held.uid == uid && now.Before(held.until):
+			l.m[name] = lock{uid: uid, until: now}
+		}
+	}
+}
+
+// awaitLock returns the time at which the create lock was free, or an error that postpones the
+// create.
+func (e *external) awaitLock(ctx context.Context, cr *v1alpha1.Subscription, d desiredState) (time.Time, error) {
+	if e.inPlace() {
+		return time.Time{}, nil
+	}
+	name, now := lockName{e.at.Endpoint, d.APIID, d.ApplicationID}, e.now()
+	others, err := e.pendingAfterRestart(ctx, cr, name)
+	// An earlier process took its locks with it, but its creates may still take effect.
+	inherited := slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
+		return sentAt(&o).Before(e.started.Truncate(time.Second)) && now.Before(e.at.TooLateFor(sentAt(&o)))
+	})
+	if err == nil && (inherited || e.locks.heldByOther(cr.GetUID(), name, now)) {
+		err = lockHeld(name)
+	}
+	return now, err
+}
+
+func lockHeld(lockName) error {
+	return kind.After(errors.New("waiting for another subscription of the same application to the same API to be created"), lockPause)
+}
+
+// pendingAfterRestart returns the other unpaused resources with a confirmed create under a lock,
+// but only within restartPatience.
+func (e *external) pendingAfterRestart(ctx context.Context, cr *v1alpha1.Subscription, name lockName) ([]v1alpha1.Subscription, error) {
+	if e.now().Sub(e.started) > restartPatience {
+		return nil, nil
+	}
+	others, err := e.others(ctx, cr, indexPending, name.key())
+	return slices.DeleteFunc(others, func(o v1alpha1.Subscription) bool {
+		a := confirmedCreate(&o)
+		return a == nil || a.Endpoint != name.endpoint || meta.IsPaused(&o)
+	}), err
+}

@@ -1,0 +1,210 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/target"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// readOwned reads the subscription that the baseline records. It returns nil if the gateway does
+// not have it.
+func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (*gateway.Subscription, error) {
+	b := in.baseline
+	if lost, err := e.losesRecorded(ctx, cr, b); err != nil {
+		return nil, err
+	} else if lost {
+		return nil, e.reportLost(cr, b)
+	}
+	if !e.Policies.ShouldUpdate() {
+		// Nothing would keep the condition true.
+		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce)
+	}
+	renamed := checkExternalName(b, cr)
+	if renamed == nil && needsStoring(cr, b) {
+		if err := e.storeBaseline(ctx, cr, b); err != nil {
+			return nil, err
+		}
+	}
+	if !e.Look.Urgent && in.desired.APIProblem == nil && appliedReason(cr) == v1alpha1.ReasonAPIMissing {
+		// A subscription that was deleted with its API is not read until the API is back.
+		if err := e.checkAPI(ctx, in.desired.withBaseline(b)); err != nil {
+			return nil, err
+		}
+	}
+
+	look, lagging := e.Look, e.grace.Pending(cr.GetUID(), e.now())
+	if lagging != nil {
+		look = look.Closer()
+	}
+	live, err := e.read(ctx, cr, b, look)
+	switch {
+	case err == nil:
+		e.grace.End(cr.GetUID())
+	case gateway.IsNotFound(err) && lagging == nil:
+		return nil, nil
+	case gateway.IsNotFound(err):
+		err = lagging
+	}
+	if renamed != nil && !e.Policies.ShouldUpdate() {
+		return nil, renamed
+	}
+	return live, err
+}
+
+// checkExternalName refuses an external-name that is not the ID of the owned subscription.
+func checkExternalName(b *record.Baseline, cr *v1alpha1.Subscription) *lifecycle.Problem {
+	name := meta.GetExternalName(cr)
+	if name == "" || name == b.ID {
+		return nil
+	}
+	return lifecycle.Problemf(v1alpha1.ReasonImmutableField,
+		"the annotation crossplane.io/external-name cannot be changed from %q to %q: this object holds the former; set it back, or delete this object and create another one", b.ID, name)
+}
+
+// verifyOwned checks that a subscription with the recorded ID is this resource's, and returns the
+// baseline with its current location. An observation is returned for a subscription that cannot be
+// verified, and is revoked all the same.
+func (e *external) verifyOwned(ctx context.Context, cr *v1alpha1.Subscription, in inputs, live *gateway.Subscription) (*record.Baseline, *observation, error) {
+	b := in.baseline
+	if e.isCopy(cr, b, live) {
+		o, err := e.observeCopy(ctx, cr, in, live)
+		return nil, o, err
+	}
+	if lost, err := e.losesFound(ctx, cr, in, live); err != nil {
+		return nil, nil, err
+	} else if lost {
+		return nil, nil, e.reportLost(cr, b)
+	}
+	if !e.asRecorded(b, live) {
+		listed, o, err := e.listUnlessRevoking(ctx, in, live)
+		if o != nil || err != nil {
+			return nil, o, err
+		}
+		if b, err = e.relocate(ctx, cr, b, listed); err != nil {
+			return nil, nil, err
+		}
+	}
+	e.lastOwners.Saw(cr.GetUID(), identifyBaseline(b))
+	if !e.Confirming {
+		e.reservations.Release(cr.GetUID(), identifyBaseline(in.baseline))
+	}
+	return b, nil, nil
+}
+
+// asRecorded reports whether a subscription matches the baseline and is on the recorded gateway.
+func (e *external) asRecorded(b *record.Baseline, live *gateway.Subscription) bool {
+	return matchesBaseline(b, live) && b.Endpoint == e.at.Endpoint && b.GatewayID == live.GatewayID
+}
+
+// relocate checks a subscription that is not as recorded like an import, and records its location.
+func (e *external) relocate(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, listed []gateway.Subscription) (*record.Baseline, error) {
+	live, p := decideImport(desiredState{}.withBaseline(b), b.ID, listed)
+	if p != nil {
+		if reportsTokenApplied(cr) {
+			conditions.Set(cr, tokenUnsure("the gateway does not list the subscription that was held"))
+		}
+		if !e.confirmedByStatus(cr, b) {
+			return nil, unproven()
+		}
+		return nil, p
+	}
+	b = e.locate(*b, live)
+	if checkExternalName(b, cr) != nil {
+		// Storing the baseline would overwrite the external-name that the user edited.
+		return b, nil
+	}
+	return b, e.storeBaseline(ctx, cr, b)
+}
+
+// fitsBaseline reports whether a subscription has the recorded API and application, even on a
+// gateway that has another internal ID for that API.
+func (e *external) fitsBaseline(ctx context.Context, b *record.Baseline, live *gateway.Subscription) (bool, error) {
+	if matchesBaseline(b, live) {
+		return true, nil
+	}
+	listed, err := e.listAPI(ctx, b.Fields[fieldAPIID])
+	found, _ := decideImport(desiredState{}.withBaseline(b), live.ID, listed)
+	return found != nil, err
+}
+
+// isCopy reports whether a subscription may come from this resource's recreate on another gateway
+// at the same endpoint. Owning the copy would abandon the original, which is recognised by its
+// creation time, whatever ID its gateway reports.
+func (e *external) isCopy(cr *v1alpha1.Subscription, b *record.Baseline, s *gateway.Subscription) bool {
+	created := cr.Status.AtProvider.CreationStamp
+	recreated := b.AskedAgain && b.Endpoint == e.at.Endpoint || confirmedCreate(cr) != nil
+	original := created != nil && sameMillisecond(created.Time, s.CreatedAt)
+	return recreated && !original && e.at.Unconfirmed(b, s.GatewayID)
+}
+
+// observeCopy refuses to own a copy. The copy grants access all the same, so it is revoked.
+func (e *external) observeCopy(ctx context.Context, cr *v1alpha1.Subscription, in inputs, live *gateway.Subscription) (*observation, error) {
+	p := e.refuseGateway(cr, in, live.GatewayID)
+	if !e.needsRevoking(in.desired, live) {
+		return nil, p
+	}
+	if lost, err := e.losesFound(ctx, cr, in, live); err != nil || lost {
+		return nil, cmp.Or[error](err, p)
+	}
+	if fits, err := e.fitsBaseline(ctx, in.baseline, live); err != nil || !fits {
+		return nil, cmp.Or[error](err, p)
+	}
+	return revokeOnly(in, live, p), nil
+}
+
+// refuseGateway reports that another gateway answers than the recorded one, and that a pending
+// create may have left a subscription there.
+func (e *external) refuseGateway(cr *v1alpha1.Subscription, in inputs, gatewayID string) *lifecycle.Problem {
+	if e.pendingHere(in) {
+		what := fmt.Sprintf("subscription to API %q", in.attempt.APIID)
+		if in.attempt.ApplicationID != "" {
+			what += fmt.Sprintf(" for application %q", in.attempt.ApplicationID)
+		}
+		kind.TellOpenCreate(e.Recorder, cr, what, gatewayID)
+	}
+	return gatewayChanged(in.baseline, e.at.Endpoint, gatewayID)
+}
+
+// checkGateway refuses a gateway that never had the subscription: its absence there proves nothing,
+// so nothing is created or forgotten until a user accepts that gateway.
+func checkGateway(b *record.Baseline, at target.Target) error {
+	if !at.Unconfirmed(b, at.GatewayID) {
+		return nil
+	}
+	return gatewayChanged(b, at.Endpoint, at.GatewayID)
+}
+
+func gatewayChanged(b *record.Baseline, endpoint, gatewayID string) *lifecycle.Problem {
+	if b.Endpoint == endpoint {
+		return lifecycle.Problemf(v1alpha1.ReasonGatewayChanged,
+			"subscription %q is held at gateway %q, and gateway %q answers at %s now; bring the first one back, or confirm the new gateway by setting the config's annotation apiplatform.crossplane.io/accept-gateway to %s", b.ID, b.GatewayID, gatewayID, endpoint, endpoint)
+	}
+	return lifecycle.Problemf(v1alpha1.ReasonGatewayChanged,
+		"subscription %q was held at %s and is not at %s, to which the provider config now leads; point the config back, or confirm the new gateway by setting the config's annotation apiplatform.crossplane.io/accept-gateway to %s", b.ID, b.Endpoint, endpoint, endpoint)
+}

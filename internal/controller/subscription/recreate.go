@@ -1,0 +1,90 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"context"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// checkRecreate is the phase for an owned subscription that the gateway lacks. It returns no
+// observation and no error if the subscription is to be recreated.
+//
+// keepToken postpones a requested rotation: this may be another gateway, and the connection Secret
+// has the only copy of the token that the original gateway accepts.
+func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (keepToken bool, o *observation, err error) {
+	b, at := in.baseline, e.at
+	if renamed := checkExternalName(b, cr); renamed != nil {
+		if o, err := e.recoverNamed(ctx, cr, in); o != nil || err != nil {
+			return false, o, err
+		}
+		return false, nil, renamed
+	}
+	if !e.Policies.ShouldCreate() && !e.confirmedByStatus(cr, b) {
+		return false, nil, unproven()
+	}
+	conditions.Set(cr, tokenUnsure("the subscription is gone from the gateway"))
+	if err := at.Identify(ctx, e.Gateway, b.GatewayID); err != nil {
+		return false, nil, err
+	}
+	if at.Unconfirmed(b, at.GatewayID) {
+		return false, nil, e.refuseGateway(cr, in, at.GatewayID)
+	}
+	if e.contests.Vanishes(cr.GetUID(), e.now()) {
+		return false, nil, lifecycle.Contested(conditions.Vanishes())
+	}
+	if !e.Policies.ShouldCreate() {
+		// atProvider stays, so that a later recreate grants no more access than there was.
+		return false, reportAbsent(cr, "the subscription is gone from the gateway, and this object may not create it again: add Create to spec.managementPolicies, or delete this object"), nil
+	}
+	return at.MayBeAnother(b) && !e.inPlace(), nil, nil
+}
+
+// desiredForRecreate has the recorded immutable fields, not an edit that would have been refused.
+// It waits while the spec resolves to no API or another: the recorded handle may be a stranger's.
+func desiredForRecreate(b *record.Baseline, spec desiredState) desiredState {
+	d := spec.withBaseline(b)
+	d.APIProblem = spec.APIProblem
+	if spec.APIProblem == nil && spec.APIID != d.APIID {
+		d.APIProblem = immutable(fieldAPIID, d.APIID, spec.APIID)
+	}
+	return d
+}
+
+// statusForCreate is the spec's status, else the last observed status of a recreated subscription.
+func statusForCreate(cr *v1alpha1.Subscription, in inputs) string {
+	last := cr.Status.AtProvider.Status
+	switch {
+	case in.desired.Status != "":
+		return in.desired.Status
+	case in.baseline == nil || last == "":
+		return gateway.SubscriptionActive
+	case knownStatus(last):
+		return last
+	}
+	// A status that cannot be requested did not grant access.
+	return gateway.SubscriptionInactive
+}
+
+func knownStatus(s string) bool {
+	return s == gateway.SubscriptionActive || s == gateway.SubscriptionInactive || s == gateway.SubscriptionRevoked
+}
