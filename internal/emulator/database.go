@@ -20,8 +20,9 @@ import "net/http"
 
 // SetDatabaseDown takes the gateway's database away, or brings it back with its content.
 // While it is down, GET, PUT and DELETE of one REST API answer the same 404 as for an unknown
-// handle, and every other request that needs the database answers 500. The data plane, Do and
-// the other accessors for tests keep working.
+// handle, lists of LLM providers and their templates are answered from memory, and every other
+// request that needs the database answers 500. The data plane, Do and the
+// other accessors for tests keep working.
 func (g *Gateway) SetDatabaseDown(down bool) { g.databaseDown.Store(down) }
 
 // failedOnDatabase answers 500 with the message if the database is down, and reports whether it did.

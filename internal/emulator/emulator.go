@@ -15,9 +15,9 @@ limitations under the License.
 */
 
 // Package emulator is a gateway to develop and test against: the management
-// API of a WSO2 API Platform gateway for REST APIs, subscription plans and
-// subscriptions, in memory, with the constraints, cascades, misleading answers
-// and normalisations of the real one, in both of its generations.
+// API of a WSO2 API Platform gateway for REST APIs, subscription plans,
+// subscriptions and LLM provider templates, in memory, with the constraints, cascades,
+// misleading answers and normalisations of the real one, in both of its generations.
 //
 // It judges its clients independently: it shares no types and no validation
 // with the provider's own client. It keeps hashes of subscription tokens only.

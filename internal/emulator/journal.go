@@ -31,9 +31,11 @@ type Kind string
 
 // The kinds that the emulator knows. Requests about anything else have no kind.
 const (
-	RestAPIs          Kind = "rest-apis"
-	SubscriptionPlans Kind = "subscription-plans"
-	Subscriptions     Kind = "subscriptions"
+	RestAPIs             Kind = "rest-apis"
+	SubscriptionPlans    Kind = "subscription-plans"
+	Subscriptions        Kind = "subscriptions"
+	LLMProviderTemplates Kind = "llm-provider-templates"
+	LLMProviders         Kind = "llm-providers"
 )
 
 // Outcome of a request, as its client saw it.
@@ -234,7 +236,7 @@ func target(u *url.URL) (Kind, string) {
 	path := strings.TrimPrefix(strings.TrimPrefix(u.EscapedPath(), BasePath), basePath110)
 	parts := strings.Split(strings.TrimPrefix(path, "/"), "/")
 	kind := Kind(parts[0])
-	if kind != RestAPIs && kind != SubscriptionPlans && kind != Subscriptions {
+	if !slices.Contains([]Kind{RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, LLMProviders}, kind) {
 		return "", ""
 	}
 	if len(parts) < 2 {

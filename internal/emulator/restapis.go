@@ -17,12 +17,10 @@ limitations under the License.
 package emulator
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
 	"regexp"
-	"slices"
 	"time"
 )
 
@@ -144,12 +142,7 @@ type vhosts struct {
 // API, be it new or another API's.
 const artifactID = "gateway.api-platform.wso2.com/artifact-id"
 
-var (
-	uuidRule       = regexp.MustCompile(`^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$`)
-	secretTemplate = regexp.MustCompile(`\{\{-?\s*secret\s+\\"([^"\\]*)\\"`)
-	anyTemplate    = regexp.MustCompile(`\{\{-?\s*([A-Za-z_][A-Za-z0-9_]*)`)
-	envTemplate    = regexp.MustCompile(`\{\{-?\s*env\s+\\"([^"\\]*)\\"\s*-?\}\}`)
-)
+var uuidRule = regexp.MustCompile(`^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$`)
 
 func (g *Gateway) listAPIs(w http.ResponseWriter, r *http.Request) {
 	q := r.URL.Query()
@@ -298,8 +291,9 @@ func (g *Gateway) deleteAPI(w http.ResponseWriter, r *http.Request) {
 // valid answers with what is wrong with the API, if anything is.
 func (g *Gateway) valid(w http.ResponseWriter, row *apiRow) bool {
 	g.store.version.dropUnknown(&row.doc.Spec)
-	doc, err := g.rendered(row.doc)
-	if err != nil {
+	doc := row.doc
+	var err error
+	if doc.Spec, err = rendered(doc.Spec, g.options.Env); err != nil {
 		fail(w, http.StatusBadRequest, err.Error())
 		return false
 	}
@@ -311,38 +305,6 @@ func (g *Gateway) valid(w http.ResponseWriter, row *apiRow) bool {
 	}
 	row.name, row.version = doc.Spec.DisplayName, doc.Spec.Version
 	return true
-}
-
-// templateFunctions are the functions that gateways know in templates.
-var templateFunctions = []string{"env", "secret", "default", "lower", "upper", "trim", "replace", "required", "redact"}
-
-// rendered returns the API with its templates rendered, as far as the emulator
-// knows them. It has no secrets, so asking for one fails.
-func (g *Gateway) rendered(doc restAPI) (restAPI, error) {
-	b, err := json.Marshal(doc.Spec)
-	if err != nil {
-		return doc, err
-	}
-	if m := secretTemplate.FindSubmatch(b); m != nil {
-		return doc, fmt.Errorf("failed to resolve secret %q: configuration not found: id=%s", m[1], m[1])
-	}
-	for _, m := range anyTemplate.FindAllSubmatch(b, -1) {
-		if !slices.Contains(templateFunctions, string(m[1])) {
-			return doc, fmt.Errorf("function %q not defined", m[1])
-		}
-	}
-	b = envTemplate.ReplaceAllFunc(b, func(m []byte) []byte {
-		quoted, err := json.Marshal(g.options.Env[string(envTemplate.FindSubmatch(m)[1])])
-		if err != nil {
-			return nil
-		}
-		return quoted[1 : len(quoted)-1]
-	})
-	doc.Spec = apiSpec{}
-	if err := json.Unmarshal(b, &doc.Spec); err != nil {
-		return doc, fmt.Errorf("failed to render configuration: %w", err)
-	}
-	return doc, nil
 }
 
 func failNoAPI(w http.ResponseWriter, handle string) {

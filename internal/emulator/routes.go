@@ -51,6 +51,7 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 	mux := http.NewServeMux()
 	admin := []Role{RoleAdmin}
 	developer := []Role{RoleAdmin, RoleDeveloper}
+	alwaysAdmin := admin
 	if v.before120() {
 		admin = developer
 		// These versions authenticate before they look for a route.
@@ -77,6 +78,14 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 		{http.MethodGet, "/subscriptions/{id}", admin, g.getSubscription},
 		{http.MethodPut, "/subscriptions/{id}", admin, g.updateSubscription},
 		{http.MethodDelete, "/subscriptions/{id}", admin, g.deleteSubscription},
+		{http.MethodGet, "/llm-provider-templates", alwaysAdmin, g.listTemplates},
+		{http.MethodPost, "/llm-provider-templates", alwaysAdmin, g.createTemplate},
+		{http.MethodGet, "/llm-provider-templates/{id}", alwaysAdmin, g.getTemplate},
+		{http.MethodPut, "/llm-provider-templates/{id}", alwaysAdmin, g.updateTemplate},
+		{http.MethodDelete, "/llm-provider-templates/{id}", alwaysAdmin, g.deleteTemplate},
+		{http.MethodGet, "/llm-providers", developer, g.listProviders},
+		{http.MethodPost, "/llm-providers", alwaysAdmin, g.createProvider},
+		{http.MethodDelete, "/llm-providers/{id}", alwaysAdmin, g.deleteProvider},
 	} {
 		guarded := g.guard(v, route.allowed, route.handler)
 		mux.Handle(route.method+" "+v.basePath()+route.path, guarded)

@@ -113,6 +113,8 @@ type store struct {
 	apis       map[string]*apiRow
 	plans      map[string]*planRow
 	subs       map[string]*subscriptionRow
+	templates  map[string]*templateRow
+	providers  map[string]*providerRow
 
 	// Events carry a change to the data plane. Their key is the correlation ID
 	// of the request; a second event under one key is lost.
@@ -129,11 +131,13 @@ func newStore(generation Generation, gatewayID string, now func() time.Time, new
 	return s
 }
 
-// clear forgets everything.
+// clear forgets everything but the built-in templates, which a gateway loads at each start.
 func (s *store) clear() {
 	s.apis = map[string]*apiRow{}
 	s.plans = map[string]*planRow{}
 	s.subs = map[string]*subscriptionRow{}
+	s.templates = builtInTemplates(s.now())
+	s.providers = map[string]*providerRow{}
 	s.events = map[string]struct{}{}
 	s.undeliv = map[string]struct{}{}
 	s.planeAPIs = map[string]apiRow{}
