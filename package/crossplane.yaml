@@ -10,6 +10,7 @@ metadata:
     friendly-kind-name.meta.crossplane.io/restapi.gateway.apiplatform.crossplane.io: REST API
     friendly-kind-name.meta.crossplane.io/subscriptionplan.gateway.apiplatform.crossplane.io: Subscription plan
     friendly-kind-name.meta.crossplane.io/subscription.gateway.apiplatform.crossplane.io: Subscription
+    friendly-kind-name.meta.crossplane.io/llmprovidertemplate.gateway.apiplatform.crossplane.io: LLM provider template
     meta.crossplane.io/maintainer: The maintainers of provider-apiplatform, https://github.com/crossplane-contrib/provider-apiplatform/issues
     meta.crossplane.io/source: https://github.com/crossplane-contrib/provider-apiplatform
     meta.crossplane.io/license: Apache-2.0
@@ -26,6 +27,7 @@ metadata:
       | `RestApi` | An API with its base path, operations, backends, policies and offered plans. |
       | `SubscriptionPlan` | A rate limit for the subscriptions that use the plan. |
       | `Subscription` | An application's access to an API, with a plan, a token and a status. |
+      | `LlmProviderTemplate` | Where an LLM vendor's API reports token counts and model names. |
       | `ClusterProviderConfig`, `ProviderConfig` | The endpoint and credentials of a gateway. |
 
       The provider corrects drift, and changes or deletes only the gateway objects that its resources own. Conditions

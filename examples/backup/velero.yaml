@@ -1,4 +1,4 @@
-# A nightly Velero backup of APIs, plans and subscriptions, and a Restore that includes
+# A nightly Velero backup of the managed resources, and a Restore that includes
 # their status, which Velero omits by default. See docs/operations.md#backup-and-restore.
 apiVersion: velero.io/v1
 kind: Schedule
@@ -20,6 +20,7 @@ spec:
     - restapis.gateway.apiplatform.crossplane.io
     - subscriptionplans.gateway.apiplatform.crossplane.io
     - subscriptions.gateway.apiplatform.crossplane.io
+    - llmprovidertemplates.gateway.apiplatform.crossplane.io
 ---
 # Install the CRDs before the restore, and start the provider after it. In a new cluster,
 # start the provider with the old cluster's --cluster-id.
@@ -35,3 +36,4 @@ spec:
     - restapis.gateway.apiplatform.crossplane.io
     - subscriptionplans.gateway.apiplatform.crossplane.io
     - subscriptions.gateway.apiplatform.crossplane.io
+    - llmprovidertemplates.gateway.apiplatform.crossplane.io

@@ -22,16 +22,16 @@ rules:
   resources: [providerconfigusages]
   verbs: [get, list, watch, create, update]
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [restapis, subscriptionplans, subscriptions]
+  resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
   verbs: [get, list, watch, update, patch]
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [restapis/status, subscriptionplans/status, subscriptions/status]
+  resources: [llmprovidertemplates/status, restapis/status, subscriptionplans/status, subscriptions/status]
   verbs: [update, patch]
 # Needed to create owned objects if the API server enables
 # OwnerReferencesPermissionEnforcement, as OpenShift does. The provider never writes to
 # these subresources.
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [restapis/finalizers, subscriptionplans/finalizers, subscriptions/finalizers]
+  resources: [llmprovidertemplates/finalizers, restapis/finalizers, subscriptionplans/finalizers, subscriptions/finalizers]
   verbs: [update]
 # The provider reads tokens and credentials, and writes connection Secrets. It watches
 # only the metadata of Secrets.

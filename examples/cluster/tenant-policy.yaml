@@ -13,7 +13,7 @@ spec:
     - apiGroups: [gateway.apiplatform.crossplane.io]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
-      resources: [restapis, subscriptionplans, subscriptions]
+      resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
   matchConditions:
   # Exempts the provider, Crossplane and the Kubernetes controllers. Adjust the namespaces
   # to your cluster. Tenants must have no ServiceAccount in them.

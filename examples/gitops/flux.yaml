@@ -53,6 +53,16 @@ spec:
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
       !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False')
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: LlmProviderTemplate
+    failed: >-
+      status.conditions.exists(c, c.type == 'Applied' && c.status == 'False' &&
+      c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
+      c.reason in ['Conflict', 'AdoptionRefused', 'ImmutableField', 'Refused', 'LegacyGateway', 'AmbiguousAttempt', 'GatewayChanged', 'NewerBaseline'])
+    current: >-
+      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
+      c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
+      !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False')
   # For claims, repeat this with the group legacy.apiplatform.crossplane.io.
   - apiVersion: access.apiplatform.crossplane.io/v1alpha1
     kind: APIAccess

@@ -38,7 +38,7 @@ import (
 )
 
 // order of the kinds on the page. Others follow by file name.
-var order = []string{"RestApi", "SubscriptionPlan", "Subscription", "ProviderConfig", "ClusterProviderConfig", "APIProduct", "APIAccess"}
+var order = []string{"RestApi", "SubscriptionPlan", "Subscription", "LlmProviderTemplate", "ProviderConfig", "ClusterProviderConfig", "APIProduct", "APIAccess"}
 
 const preface = "# Reference\n\n" +
 	"This page lists the fields of every kind. For examples, see [APIs, plans and subscriptions](resources.md) and [Self-service](self-service.md).\n\n" +
@@ -65,7 +65,7 @@ var inherited = map[string]string{
 	"spec.providerConfigRef.name": "Name of the provider config.",
 	"spec.writeConnectionSecretToRef": "Connection Secret to write, in the same namespace. " +
 		"A Subscription writes the keys `token`, `subscriptionId`, `apiId` and, if the provider config sets `gateway.invocationURL`, `url`. " +
-		"RestApi and SubscriptionPlan ignore this field.",
+		"The other kinds ignore this field.",
 }
 
 func main() {

@@ -27,7 +27,7 @@ import (
 
 // collections are the lists that the provider caches of each gateway. A new kind declares its
 // collection in this file and adds it here.
-var collections = []cacheable{restAPIs, plans, plansByName, subscriptions, planNames}
+var collections = []cacheable{restAPIs, plans, plansByName, subscriptions, planNames, llmProviderTemplates}
 
 var restAPIs = &collection[ObservedRestAPI]{
 	subscriber: gateway.KindRestAPI,
@@ -102,6 +102,17 @@ var planNames = &collection[gateway.SubscriptionPlan]{
 	},
 }
 
+var llmProviderTemplates = &collection[gateway.LLMProviderTemplate]{
+	subscriber: gateway.KindLLMProviderTemplate,
+	source: func(c *gateway.Client) observation.Source[gateway.LLMProviderTemplate] {
+		return observation.Source[gateway.LLMProviderTemplate]{
+			List: c.ListLLMProviderTemplates,
+			Get:  c.GetLLMProviderTemplate,
+			ID:   func(t *gateway.LLMProviderTemplate) string { return t.Metadata.Name },
+		}
+	},
+}
+
 // ObserveRestAPI returns the API with a handle, from the cache if that is recent enough.
 func (g *Gateway) ObserveRestAPI(ctx context.Context, l Look, handle string) (*ObservedRestAPI, error) {
 	return restAPIs.get(ctx, g, l, handle)
@@ -121,6 +132,11 @@ func (g *Gateway) ObserveSubscriptionPlanByName(ctx context.Context, l Look, nam
 // ObserveSubscription returns the subscription with an ID in the same way.
 func (g *Gateway) ObserveSubscription(ctx context.Context, l Look, id string) (*gateway.Subscription, error) {
 	return subscriptions.get(ctx, g, l, id)
+}
+
+// ObserveLLMProviderTemplate returns the template with a handle in the same way.
+func (g *Gateway) ObserveLLMProviderTemplate(ctx context.Context, l Look, handle string) (*gateway.LLMProviderTemplate, error) {
+	return llmProviderTemplates.get(ctx, g, l, handle)
 }
 
 // ObservePlanID returns the ID of the plan with a name, or "" if there is none, for a

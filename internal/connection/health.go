@@ -106,7 +106,9 @@ func (h *health) record(c gateway.Call, err error, now time.Time) bool {
 	defer h.mu.Unlock()
 	before := h.findings
 	if err == nil {
-		h.answered(c, now)
+		if !lists(c) || !c.Kind.ListsFromMemory() {
+			h.answered(c, now)
+		}
 		h.accepted(c)
 	} else if e := gateway.AsError(err); e != nil {
 		h.failed(c, e, now)

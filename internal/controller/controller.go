@@ -19,19 +19,29 @@ limitations under the License.
 package controller
 
 import (
+	"context"
+
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/providerconfig"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscriptionplan"
 )
 
+// optionalKinds are the kinds that came after the first release. Add a new kind here.
+var optionalKinds = []optionalKind{
+	{schema.GroupResource{Group: v1alpha1.Group, Resource: "llmprovidertemplates"}, llmprovidertemplate.Setup},
+}
+
 // setup adds the controllers of all kinds to a manager. Each starts once its CRD
 // is there.
-func setup(mgr ctrl.Manager, o kind.Options, changes *providerconfig.Changes) error {
+func setup(ctx context.Context, mgr ctrl.Manager, o kind.Options, changes *providerconfig.Changes) error {
 	for _, add := range []func(ctrl.Manager, kind.Options) error{
 		restapi.Setup,
 		subscriptionplan.Setup,
@@ -39,6 +49,11 @@ func setup(mgr ctrl.Manager, o kind.Options, changes *providerconfig.Changes) er
 	} {
 		if err := add(mgr, o); err != nil {
 			return errors.Wrap(err, "cannot set up a kind")
+		}
+	}
+	for _, k := range optionalKinds {
+		if err := k.add(ctx, mgr, o); err != nil {
+			return errors.Wrapf(err, "cannot set up %s", k.resource)
 		}
 	}
 	return providerconfig.Setup(mgr, o, changes)

@@ -85,13 +85,17 @@ func reportMissingCRDs(ctx context.Context, cache client.Reader, log logr.Logger
 	}
 }
 
-// requireCRDs fails unless all CRDs are served, for a provider that may not watch CRDs.
+// requireCRDs fails unless all CRDs are served, for a provider that may not watch CRDs. The CRDs of
+// optional kinds may come later.
 func requireCRDs(mapper apimeta.RESTMapper, packaged bool) error {
 	names, err := crdNames()
 	if err != nil {
 		return err
 	}
 	missing := slices.DeleteFunc(names, func(name string) bool {
+		if slices.ContainsFunc(optionalKinds, func(k optionalKind) bool { return k.resource.String() == name }) {
+			return true
+		}
 		_, err := mapper.KindFor(schema.ParseGroupResource(name).WithVersion(""))
 		return !apimeta.IsNoMatchError(err)
 	})

@@ -195,7 +195,7 @@ func NewManager(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager,
 	if err != nil {
 		return nil, err
 	}
-	return &orderly{Manager: mgr, startup: ko.Startup}, setup(mgr, ko, changes)
+	return &orderly{Manager: mgr, startup: ko.Startup}, setup(ctx, mgr, ko, changes)
 }
 
 // lean keeps no managed fields of anything, and of a ProviderConfigUsage, of which there is

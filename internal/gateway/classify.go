@@ -182,6 +182,10 @@ func conflictSubject(kind Kind, message string) Subject {
 		}
 	case KindSubscriptionPlan:
 		return SubjectName
+	case KindLLMProviderTemplate:
+		return SubjectID
+	case KindLLMProvider:
+		// The client does not write LLM providers.
 	case KindSubscription:
 		// The gateway's word is no proof here: ID and token collide alike.
 	}

@@ -314,9 +314,9 @@ func (c *Client) encode(at Endpoint, r request) (*url.URL, []byte, *Error) {
 	}
 	invalid := c.newError(r.call)
 	invalid.Reason = ReasonInvalid
-	if api, ok := r.body.(RestAPIWrite); ok && at.is110() {
-		// Sent all the same, the API would be served without these fields and never be up to date.
-		if invalid.FieldErrors = droppedBy110(api.Spec); len(invalid.FieldErrors) > 0 {
+	if body, ok := r.body.(versionedPayload); ok && at.is110() {
+		// Sent all the same, the object would be stored without these fields and never be up to date.
+		if invalid.FieldErrors = body.droppedBy110(); len(invalid.FieldErrors) > 0 {
 			invalid.Message = "gateway 1.1.0 does not support these fields; upgrade the gateway to 1.2.0, or change them"
 			return nil, nil, invalid
 		}

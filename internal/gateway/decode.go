@@ -225,7 +225,13 @@ func assignStruct(dst reflect.Value, src any) bool {
 		return false
 	}
 	for i := range dst.NumField() {
-		name, _, _ := strings.Cut(dst.Type().Field(i).Tag.Get("json"), ",")
+		field := dst.Type().Field(i)
+		if field.Anonymous {
+			// As in encoding/json, the fields of an embedded struct are those of the outer object.
+			assign(dst.Field(i), m)
+			continue
+		}
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		if name == "" || name == "-" {
 			continue
 		}

@@ -103,7 +103,7 @@ func (e *Error) advice() string {
 	switch {
 	case tooLarge && !e.Envelope:
 		return "raise the proxy's limit on the size of a request body"
-	case tooLarge && e.Kind != KindRestAPI:
+	case tooLarge && (e.Kind == KindSubscriptionPlan || e.Kind == KindSubscription):
 		return "the gateway takes at most 64 KiB for a plan or subscription, so shorten the longest value"
 	case e.Kind == KindRestAPI && slices.ContainsFunc(e.FieldErrors, func(f FieldError) bool {
 		return f.Field == "version" && strings.Contains(f.Message, apiVersion110)

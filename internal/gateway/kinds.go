@@ -21,16 +21,22 @@ type Kind string
 
 // The kinds this package knows.
 const (
-	KindRestAPI          Kind = "RestApi"
-	KindSubscriptionPlan Kind = "SubscriptionPlan"
-	KindSubscription     Kind = "Subscription"
+	KindRestAPI             Kind = "RestApi"
+	KindSubscriptionPlan    Kind = "SubscriptionPlan"
+	KindSubscription        Kind = "Subscription"
+	KindLLMProviderTemplate Kind = "LlmProviderTemplate"
+	KindLLMProvider         Kind = "LlmProvider"
 )
 
 // ManagedKinds returns the kinds that have a managed resource of the same name. A kind comes
 // after the kinds that it refers to.
 func ManagedKinds() []Kind {
-	return []Kind{KindSubscriptionPlan, KindRestAPI, KindSubscription}
+	return []Kind{KindSubscriptionPlan, KindRestAPI, KindSubscription, KindLLMProviderTemplate}
 }
 
 // ShowsGatewayID reports whether objects of the kind contain the ID of their gateway.
 func (k Kind) ShowsGatewayID() bool { return k == KindSubscriptionPlan || k == KindSubscription }
+
+// ListsFromMemory reports whether the gateway answers a list of the kind from its memory while its
+// database is down, so that a successful list does not show that the gateway works.
+func (k Kind) ListsFromMemory() bool { return k == KindLLMProviderTemplate || k == KindLLMProvider }

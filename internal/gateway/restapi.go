@@ -199,18 +199,16 @@ type RestAPIWrite struct {
 }
 
 func (w RestAPIWrite) wire(at Endpoint) any {
-	version := apiVersion
-	if at.is110() {
-		version = apiVersion110
-	}
 	return RestAPI{
-		APIVersion: version, Kind: string(KindRestAPI),
+		APIVersion: at.apiVersion(), Kind: string(KindRestAPI),
 		Metadata: Metadata{Name: w.Name, Labels: w.Labels, Annotations: w.Annotations},
 		Spec:     w.Spec,
 	}
 }
 
 func (w RestAPIWrite) secrets() []Secret { return nil }
+
+func (w RestAPIWrite) droppedBy110() []FieldError { return droppedBy110(w.Spec) }
 
 func restAPIs() resource[RestAPI] {
 	return resource[RestAPI]{

@@ -28,13 +28,25 @@ import (
 // 1.2.0 and later under DefaultBasePath, 1.1.0 under basePath110, and 1.0.0 at the root.
 const basePath110 = "/api/management/v0.9"
 
-// The apiVersion that a RestApi is sent with. Gateway 1.1.0 takes no other than its own.
+// The apiVersion that an object with a handle is sent with. Gateway 1.1.0 takes no other than its own.
 const (
 	apiVersion    = "gateway.api-platform.wso2.com/v1"
 	apiVersion110 = "gateway.api-platform.wso2.com/v1alpha1"
 )
 
 func (e Endpoint) is110() bool { return strings.HasSuffix(e.path, basePath110) }
+
+func (e Endpoint) apiVersion() string {
+	if e.is110() {
+		return apiVersion110
+	}
+	return apiVersion
+}
+
+// A versionedPayload may have fields that gateway 1.1.0 accepts and then drops.
+type versionedPayload interface {
+	droppedBy110() []FieldError
+}
 
 func (e Endpoint) withPath(path string) Endpoint {
 	e.path = path

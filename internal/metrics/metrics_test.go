@@ -291,7 +291,7 @@ func TestCounters(t *testing.T) {
 func TestCountersBeginAtZero(t *testing.T) {
 	m := New("v1")
 	for name, want := range map[string]int{
-		"apiplatform_wakeups_total": 15, "apiplatform_holdoffs_total": 3, "apiplatform_adoptions_total": 3, "apiplatform_conflicts_total": 3,
+		"apiplatform_wakeups_total": 20, "apiplatform_holdoffs_total": 4, "apiplatform_adoptions_total": 4, "apiplatform_conflicts_total": 4,
 		"apiplatform_status_only_updates_total": 1, "apiplatform_token_rotations_total": 1,
 	} {
 		if got := testutil.CollectAndCount(m, name); got != want {

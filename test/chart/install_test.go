@@ -419,6 +419,18 @@ func TestInstall(t *testing.T) {
 	same(t, "after its return", writes)
 	letThrough(t, gw, "another-one-that-is-long-and-random", true)
 
+	template := examples(t, gw, "llmprovidertemplate/custom.yaml")
+	create(t, template...)
+	eventually(t, "the template is ready", func() error {
+		got := &gatewayv1alpha1.LlmProviderTemplate{}
+		if err := shared.kube.Get(t.Context(), client.ObjectKeyFromObject(template[0]), got); err != nil || got.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
+			return errors.Errorf("%v: %+v", err, got.Status.Conditions)
+		}
+		return nil
+	})
+	remove(t, template...)
+	gone(t, template...)
+
 	// Delete all of it.
 	everything := examples(t, gw, "quickstart/*.yaml", "subscription/generated-token.yaml")
 	remove(t, everything...)
@@ -482,14 +494,14 @@ func edit(t *testing.T, o client.Object, change func()) {
 // been asked for, and why they are granted all the same.
 func unasked() map[string]string {
 	why := map[string]string{}
-	for _, kind := range []string{"providerconfigs", "clusterproviderconfigs", "providerconfigusages", "restapis", "subscriptionplans", "subscriptions"} {
+	for _, kind := range []string{"providerconfigs", "clusterproviderconfigs", "providerconfigusages", "llmprovidertemplates", "restapis", "subscriptionplans", "subscriptions"} {
 		group := gatewayv1alpha1.Group
 		if strings.HasPrefix(kind, "provider") || strings.HasPrefix(kind, "cluster") {
 			group = v1alpha1.Group
 		}
 		why["get "+kind+"."+group] = "it is read from a cache; but who may list all may read each, and so reading past the cache needs no other role"
 	}
-	for _, kind := range []string{"restapis", "subscriptionplans", "subscriptions"} {
+	for _, kind := range []string{"llmprovidertemplates", "restapis", "subscriptionplans", "subscriptions"} {
 		why["update "+kind+"/finalizers.gateway.apiplatform.crossplane.io"] = "asked about by OwnerReferencesPermissionEnforcement and by nobody else: TestOwnerReferences"
 		why["update "+kind+".gateway.apiplatform.crossplane.io"] = "a v0.1.0 image, pinned in the values or running during an upgrade, updates where later ones patch; it allows nothing that patch does not"
 	}

@@ -133,7 +133,7 @@ func crds() []string {
 	var keys []string
 	for _, group := range []struct{ name, plurals string }{
 		{"apiplatform.crossplane.io", "clusterproviderconfigs providerconfigs providerconfigusages"},
-		{"gateway.apiplatform.crossplane.io", "restapis subscriptionplans subscriptions"},
+		{"gateway.apiplatform.crossplane.io", "llmprovidertemplates restapis subscriptionplans subscriptions"},
 	} {
 		for plural := range strings.FieldsSeq(group.plurals) {
 			keys = append(keys, "CustomResourceDefinition "+plural+"."+group.name)

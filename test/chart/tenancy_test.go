@@ -100,7 +100,7 @@ func try(t *testing.T, user, verb string, gvr schema.GroupVersionResource, in, n
 // kindOf a plural.
 func kindOf(plural string) string {
 	return map[string]string{
-		"restapis": gatewayv1alpha1.RestApiKind, "subscriptionplans": gatewayv1alpha1.SubscriptionPlanKind, "subscriptions": gatewayv1alpha1.SubscriptionKind,
+		"llmprovidertemplates": gatewayv1alpha1.LlmProviderTemplateKind, "restapis": gatewayv1alpha1.RestApiKind, "subscriptionplans": gatewayv1alpha1.SubscriptionPlanKind, "subscriptions": gatewayv1alpha1.SubscriptionKind,
 		"providerconfigs": v1alpha1.ProviderConfigKind, "clusterproviderconfigs": v1alpha1.ClusterProviderConfigKind, "providerconfigusages": v1alpha1.ProviderConfigUsageKind,
 		"secrets": "Secret", "configmaps": "ConfigMap", "events": "Event",
 	}[plural]
@@ -129,12 +129,12 @@ func TestTenantRoles(t *testing.T) {
 	write := []string{"create", "update", "patch", "delete", "deletecollection"}
 	// may is what each role allows in the namespace; beside, nothing is.
 	may := map[string]map[string][]string{
-		"view":  {"restapis": read, "subscriptionplans": read, "subscriptions": read, "providerconfigs": read, "providerconfigusages": read},
-		"edit":  {"restapis": append(write, read...), "subscriptionplans": append(write, read...), "subscriptions": append(write, read...), "providerconfigs": read, "providerconfigusages": read},
-		"admin": {"restapis": append(write, read...), "subscriptionplans": append(write, read...), "subscriptions": append(write, read...), "providerconfigs": append(write, read...), "providerconfigusages": read},
+		"view":  {"llmprovidertemplates": read, "restapis": read, "subscriptionplans": read, "subscriptions": read, "providerconfigs": read, "providerconfigusages": read},
+		"edit":  {"llmprovidertemplates": append(write, read...), "restapis": append(write, read...), "subscriptionplans": append(write, read...), "subscriptions": append(write, read...), "providerconfigs": read, "providerconfigusages": read},
+		"admin": {"llmprovidertemplates": append(write, read...), "restapis": append(write, read...), "subscriptionplans": append(write, read...), "subscriptions": append(write, read...), "providerconfigs": append(write, read...), "providerconfigusages": read},
 	}
 	resources := []schema.GroupVersionResource{
-		gatewayKinds.WithResource("restapis"), gatewayKinds.WithResource("subscriptionplans"), gatewayKinds.WithResource("subscriptions"),
+		gatewayKinds.WithResource("restapis"), gatewayKinds.WithResource("subscriptionplans"), gatewayKinds.WithResource("subscriptions"), gatewayKinds.WithResource("llmprovidertemplates"),
 		configKinds.WithResource("providerconfigs"), configKinds.WithResource("providerconfigusages"), configKinds.WithResource("clusterproviderconfigs"),
 	}
 	for role, allowed := range may {
@@ -251,7 +251,7 @@ func TestTenants(t *testing.T) {
 
 	// The thief can neither read nor write any of it.
 	for _, gvr := range []schema.GroupVersionResource{
-		gatewayKinds.WithResource("restapis"), gatewayKinds.WithResource("subscriptionplans"), gatewayKinds.WithResource("subscriptions"),
+		gatewayKinds.WithResource("restapis"), gatewayKinds.WithResource("subscriptionplans"), gatewayKinds.WithResource("subscriptions"), gatewayKinds.WithResource("llmprovidertemplates"),
 		configKinds.WithResource("providerconfigs"), configKinds.WithResource("providerconfigusages"),
 		corev1.SchemeGroupVersion.WithResource("secrets"), corev1.SchemeGroupVersion.WithResource("configmaps"), corev1.SchemeGroupVersion.WithResource("events"),
 	} {

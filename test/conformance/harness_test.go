@@ -189,6 +189,7 @@ func run(t *testing.T, to target) {
 		{"RestApi", restAPIChecks()},
 		{"SubscriptionPlan", planChecks()},
 		{"Subscription", subscriptionChecks()},
+		{"LlmProviderTemplate", templateChecks()},
 		{"InPlace", inPlaceChecks()},
 		{"Version", versionChecks()},
 		{"Client", clientChecks()},
@@ -518,10 +519,12 @@ func field(o obj, path string) any {
 func (g *gatewayUnderTest) inventory(t *testing.T) map[string]string {
 	t.Helper()
 	out := map[string]string{}
-	for _, a := range g.apis(t, "") {
-		name, _ := field(a, "metadata.name").(string)
-		stamp, _ := field(a, "status.updatedAt").(string)
-		out["/rest-apis/"+url.PathEscape(name)] = stamp
+	for path, list := range map[string]string{"/rest-apis": "apis", templatesPath: "templates", providersPath: "providers"} {
+		for _, o := range g.list(t, path, list) {
+			name, _ := field(o, "metadata.name").(string)
+			stamp, _ := field(o, "status.updatedAt").(string)
+			out[path+"/"+url.PathEscape(name)] = stamp
+		}
 	}
 	for _, p := range g.plans(t) {
 		id, _ := p["id"].(string)

@@ -49,6 +49,7 @@ var storedKinds = []schema.GroupVersionKind{
 	gatewayv1alpha1.SubscriptionPlanGroupVersionKind,
 	gatewayv1alpha1.RestApiGroupVersionKind,
 	gatewayv1alpha1.SubscriptionGroupVersionKind,
+	gatewayv1alpha1.LlmProviderTemplateGroupVersionKind,
 	corev1.SchemeGroupVersion.WithKind("Secret"),
 	v1alpha1.ProviderConfigUsageGroupVersionKind,
 }

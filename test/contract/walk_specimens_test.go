@@ -104,6 +104,34 @@ forProvider:
   vhosts: {main: a.example.com}
   operations: [{method: GET, path: /}]
 `},
+	{"LlmProviderTemplate", "Full", `
+adoptionPolicy: Never
+managementPolicies: ["*"]
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider:
+  displayName: NAME
+  groupId: group
+  version: v2.0
+  managedBy: team
+  promptTokens: {location: payload, identifier: $.in}
+  completionTokens: {location: payload, identifier: $.out}
+  totalTokens: {location: payload, identifier: $.all}
+  remainingTokens: {location: header, identifier: x-left}
+  requestModel: {location: pathParam, identifier: model}
+  responseModel: {location: queryParam, identifier: model}
+  resourceMappings:
+    resources:
+    - resource: /responses
+      promptTokens: {location: payload, identifier: $.a}
+      completionTokens: {location: payload, identifier: $.b}
+      totalTokens: {location: payload, identifier: $.c}
+      remainingTokens: {location: header, identifier: d}
+      requestModel: {location: payload, identifier: $.e}
+      responseModel: {location: payload, identifier: $.f}
+    - resource: /models/{model}/*
+  labels: {team: a}
+  annotations: {note: b}
+`},
 	{"Subscription", "ByValue", `
 adoptionPolicy: IfUnique
 managementPolicies: ["*"]

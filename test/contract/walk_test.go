@@ -255,6 +255,9 @@ func (s *setting) inventory() []string {
 	for _, a := range s.gw.APIs() {
 		out = append(out, "API "+a.Handle)
 	}
+	for _, t := range s.gw.Templates() {
+		out = append(out, "template "+t.Handle)
+	}
 	for _, p := range s.gw.Plans() {
 		out = append(out, "plan "+p.PlanName)
 	}
@@ -305,6 +308,10 @@ func (p *path) object(n int) string {
 
 type paths []*path
 
+// repeatedExtraction matches the fields of a template's extractions, except those of
+// forProvider.promptTokens. All twelve extractions have one Go type, so one stands for the rest.
+var repeatedExtraction = regexp.MustCompile(`^forProvider\.(resourceMappings.*Tokens|(completion|total|remaining)Tokens|.*Model)\.(location|identifier)$`)
+
 // pathsOf all kinds. It fails for a field that no step is about, and for a refusal
 // of a field that there is not.
 func pathsOf(t *testing.T, s *setting, walked func(kind string) bool) map[string]paths {
@@ -323,7 +330,7 @@ func pathsOf(t *testing.T, s *setting, walked func(kind string) bool) map[string
 	}
 	for kind, ps := range out {
 		for _, f := range fieldsOf(t, kind) {
-			if kind == v1alpha1.ClusterProviderConfigKind && shared[f.String()] {
+			if kind == v1alpha1.ClusterProviderConfigKind && shared[f.String()] || repeatedExtraction.MatchString(f.String()) {
 				continue
 			}
 			// It is walked where it is, or most of the way to it.
@@ -460,6 +467,9 @@ func prepared(s *setting, of specimen, name string) *walker {
 	switch of.kind {
 	case gatewayv1alpha1.RestApiKind:
 		o := &gatewayv1alpha1.RestApi{ObjectMeta: own}
+		w.object, w.managed = o, []resource.Managed{o}
+	case gatewayv1alpha1.LlmProviderTemplateKind:
+		o := &gatewayv1alpha1.LlmProviderTemplate{ObjectMeta: own}
 		w.object, w.managed = o, []resource.Managed{o}
 	case gatewayv1alpha1.SubscriptionPlanKind:
 		o := &gatewayv1alpha1.SubscriptionPlan{ObjectMeta: own}
@@ -611,6 +621,12 @@ func (w *walker) asParameters() map[string]any {
 		// It also has the names of those in subscriptionPlanRefs.
 		delete(out, "subscriptionPlans")
 		return out
+	case *gatewayv1alpha1.LlmProviderTemplate:
+		t, _ := w.gw.Template(id)
+		out, _ := t.Document["spec"].(map[string]any)
+		delete(t.Annotations, gatewayv1alpha1.AnnotationOwner)
+		out["labels"], out["annotations"] = dig(t.Document, []any{"metadata", "labels"}), t.Annotations
+		return out
 	case *gatewayv1alpha1.SubscriptionPlan:
 		p, _ := w.gw.Plan(id)
 		return map[string]any{
@@ -757,6 +773,9 @@ func (w *walker) states() map[string]any {
 				delete(status, "deployedAt")
 			}
 			out["API"] = []any{ok, a.Handle, a.InternalID, a.Document, a.CreatedAt}
+		case *gatewayv1alpha1.LlmProviderTemplate:
+			t, ok := w.gw.Template(id)
+			out["template"] = []any{ok, t.Document["metadata"], t.Document["spec"], t.CreatedAt}
 		case *gatewayv1alpha1.SubscriptionPlan:
 			p, ok := w.gw.Plan(id)
 			p.UpdatedAt = p.CreatedAt

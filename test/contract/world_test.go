@@ -85,6 +85,9 @@ type world struct {
 	// wide is true if the provider is shown all namespaces, and not the world's alone.
 	wide bool
 
+	// impersonate is the Kubernetes user that the provider runs as. Optional.
+	impersonate string
+
 	// configure changes the options of the providers that are started. Optional.
 	configure func(o *controller.Options)
 }
@@ -172,6 +175,7 @@ func (w *world) start(namespaces ...string) {
 		w.configure(&o)
 	}
 	cfg := w.plane.RESTConfig()
+	cfg.Impersonate.UserName = w.impersonate
 	if !w.wide {
 		cfg = narrow.Config(cfg, w.ns)
 	}

@@ -92,6 +92,7 @@ func TestProvider(t *testing.T) {
 	managed := []string{"SubscriptionPlan", "RestApi", "Subscription"}
 	const (
 		apis          = "restapis.gateway.apiplatform.crossplane.io"
+		templates     = "llmprovidertemplates.gateway.apiplatform.crossplane.io"
 		plans         = "subscriptionplans.gateway.apiplatform.crossplane.io"
 		subscriptions = "subscriptions.gateway.apiplatform.crossplane.io"
 	)
@@ -119,7 +120,7 @@ spec:
 		w.play("docs/install.md#set-the-cluster-id")
 		w.play("docs/install.md#install-with-crossplane")
 		w.play("docs/install.md#check-the-installation")
-		if diff := cmp.Diff([]string{apis, plans, subscriptions}, w.names(mrdKind)); diff != "" {
+		if diff := cmp.Diff([]string{templates, apis, plans, subscriptions}, w.names(mrdKind)); diff != "" {
 			w.t.Errorf("definitions of managed resources: -want, +got:\n%s", diff)
 		}
 		w.eventually("there are CRDs of what is on, and of no more", func() error {
@@ -280,7 +281,7 @@ spec:
 		w.play("docs/install.md#install-with-crossplane")
 		w.eventually("all kinds are there anew", func() error {
 			crds := w.crds()
-			if len(crds) != 6 {
+			if len(crds) != 7 {
 				return fmt.Errorf("there are %v", crds)
 			}
 			for _, crd := range crds {

@@ -118,7 +118,7 @@ func mistaken(t *testing.T, expr string) []string {
 		}
 	}
 	var of [][]string
-	for _, gvk := range []schema.GroupVersionKind{v1alpha1.RestApiGroupVersionKind, v1alpha1.SubscriptionPlanGroupVersionKind, v1alpha1.SubscriptionGroupVersionKind} {
+	for _, gvk := range []schema.GroupVersionKind{v1alpha1.RestApiGroupVersionKind, v1alpha1.SubscriptionPlanGroupVersionKind, v1alpha1.SubscriptionGroupVersionKind, v1alpha1.LlmProviderTemplateGroupVersionKind} {
 		of = append(of, []string{gvk.String(), managed.ControllerName(gvk.GroupKind().String())})
 	}
 	var out []string

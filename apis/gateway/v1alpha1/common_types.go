@@ -68,6 +68,7 @@ const (
 	ReasonPlanMissing        xpv2.ConditionReason = "PlanMissing"
 	ReasonPlanPending        xpv2.ConditionReason = "PlanPending"
 	ReasonAPIMissing         xpv2.ConditionReason = "ApiMissing"
+	ReasonTemplateMissing    xpv2.ConditionReason = "TemplateMissing"
 	ReasonLegacyGateway      xpv2.ConditionReason = "LegacyGateway"
 	ReasonAmbiguousAttempt   xpv2.ConditionReason = "AmbiguousAttempt"
 	ReasonGatewayChanged     xpv2.ConditionReason = "GatewayChanged"

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package v1alpha1 holds what the provider manages at a gateway: RestApi,
-// SubscriptionPlan and Subscription.
+// SubscriptionPlan, Subscription and LlmProviderTemplate.
 //
 // +kubebuilder:object:generate=true
 // +groupName=gateway.apiplatform.crossplane.io

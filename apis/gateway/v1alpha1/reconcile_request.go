@@ -46,3 +46,13 @@ func (mg *Subscription) GetLastHandledReconcileAt() string {
 func (mg *Subscription) SetLastHandledReconcileAt(token string) {
 	mg.Status.SetLastHandledReconcileAt(token)
 }
+
+// GetLastHandledReconcileAt of this LlmProviderTemplate.
+func (mg *LlmProviderTemplate) GetLastHandledReconcileAt() string {
+	return mg.Status.GetLastHandledReconcileAt()
+}
+
+// SetLastHandledReconcileAt of this LlmProviderTemplate.
+func (mg *LlmProviderTemplate) SetLastHandledReconcileAt(token string) {
+	mg.Status.SetLastHandledReconcileAt(token)
+}

@@ -61,6 +61,9 @@ type Fixture[T resource.ModernManaged] struct {
 	// AddByHand creates an object behind the provider's back, with neither Value nor OtherValue.
 	AddByHand func(g *emulator.Server, name string) (ok bool)
 
+	// BuiltIn reports whether an object comes with the gateway. Scenarios ignore those. Optional.
+	BuiltIn func(name string) bool
+
 	// Field is the path of one mutable field in the gateway's JSON. New asks for Value there, and
 	// Change edits the spec to ask for OtherValue. Numbers are float64.
 	Field             []string

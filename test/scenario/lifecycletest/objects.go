@@ -71,6 +71,9 @@ func (s *Scenario[T]) objectsAt(g *emulator.Server) []object {
 		items, _ := v.([]any)
 		for _, item := range items {
 			listed, _ := item.(fields)
+			if s.f.BuiltIn != nil && s.f.BuiltIn(s.objectOf(listed).name) {
+				continue
+			}
 			// A list may show an object differently from a read.
 			_, doc := g.Do(http.MethodGet, s.path(s.objectOf(listed).id), nil)
 			out = append(out, s.objectOf(doc))

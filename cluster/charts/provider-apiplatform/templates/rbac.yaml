@@ -16,7 +16,7 @@ rules:
   resources: [providerconfigs, clusterproviderconfigs, providerconfigusages]
   verbs: [get, list, watch]
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [restapis, subscriptionplans, subscriptions]
+  resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
   verbs: [get, list, watch]
 # A finalizer keeps it while it is used.
 - apiGroups: [apiplatform.crossplane.io]
@@ -58,15 +58,15 @@ rules:
   verbs: [create, update]
 # Only v0.1.0 needs update here; later versions patch.
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [restapis, subscriptionplans, subscriptions]
+  resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
   verbs: [update, patch]
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [restapis/status, subscriptionplans/status, subscriptions/status]
+  resources: [llmprovidertemplates/status, restapis/status, subscriptionplans/status, subscriptions/status]
   verbs: [update, patch]
 # Nothing is written there. Where the API server has OwnerReferencesPermissionEnforcement,
 # as OpenShift's has, it is what it takes to create what they own.
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [restapis/finalizers, subscriptionplans/finalizers, subscriptions/finalizers]
+  resources: [llmprovidertemplates/finalizers, restapis/finalizers, subscriptionplans/finalizers, subscriptions/finalizers]
   verbs: [update]
 # Connection Secrets.
 - apiGroups: [""]

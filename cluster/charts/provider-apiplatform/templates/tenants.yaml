@@ -16,14 +16,14 @@ metadata:
     {{- end }}
 rules:
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [restapis, subscriptionplans, subscriptions]
+  resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
   verbs: [get, list, watch]
 - apiGroups: [apiplatform.crossplane.io]
   resources: [providerconfigs, providerconfigusages]
   verbs: [get, list, watch]
 {{- if ne $role "view" }}
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [restapis, subscriptionplans, subscriptions]
+  resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
   verbs: [create, update, patch, delete, deletecollection]
 {{- end }}
 {{- if eq $role "admin" }}

@@ -268,7 +268,7 @@ spec:
                   RestApi read the gateway's environment variables and all of its secrets. With
                   Deny, the provider does not create or update a RestApi that contains an
                   expression, and reports the reason in its conditions. APIs that are already on
-                  the gateway stay unchanged.
+                  the gateway stay unchanged. The same applies to LlmProviderTemplates.
                 enum:
                 - Allow
                 - Deny

@@ -1,0 +1,120 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package llmprovidertemplate
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+)
+
+type adapter struct{ lifecycle.Env }
+
+var (
+	_ lifecycle.Validator[managed, object, body] = adapter{}
+	_ lifecycle.DeleteChecker[object]            = adapter{}
+)
+
+func (adapter) Desired(_ context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
+	state, err := convert.LLMProviderTemplate(in.Handle, mg.Spec.ForProvider, in.Owner)
+	return lifecycle.Desired[body]{State: state}, err
+}
+
+func (adapter) Identify(observed *object) lifecycle.Identity {
+	id := lifecycle.Identity{ID: observed.Metadata.Name, Owner: observed.Metadata.Annotations[v1alpha1.AnnotationOwner]}
+	if s := observed.Status; s != nil {
+		id.CreatedAt, id.UpdatedAt = s.CreatedAt, s.UpdatedAt
+	}
+	return id
+}
+
+func (adapter) Diff(desired body, observed *object) ([]string, error) {
+	return convert.DiffLLMProviderTemplate(desired, observed)
+}
+
+func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenance) {
+	if observed == nil {
+		mg.Status.AtProvider = v1alpha1.LlmProviderTemplateObservation{}
+		return
+	}
+	s := observed.Spec
+	mg.Status.AtProvider = v1alpha1.LlmProviderTemplateObservation{
+		ID: observed.Metadata.Name, DisplayName: s.DisplayName, GroupID: s.GroupID, Version: s.Version, ManagedBy: s.ManagedBy,
+		BuiltIn:   convert.IsBuiltInTemplate(observed.Metadata.Name, observed),
+		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin,
+		CreatedAt: conditions.Seconds(p.CreatedAt), CreationStamp: conditions.Microseconds(p.CreatedAt),
+		UpdatedAt: conditions.Seconds(a.Identify(observed).UpdatedAt),
+	}
+}
+
+// Get refuses a built-in template to a resource that may write, before the resource can come to
+// own it. The gateway would accept the write, and undo it at its next start.
+func (a adapter) Get(ctx context.Context, read connection.Look, handle string) (*object, error) {
+	observed, err := a.Gateway.ObserveLLMProviderTemplate(ctx, read, handle)
+	if p := a.Policies; convert.IsBuiltInTemplate(handle, observed) && (p.ShouldCreate() || p.ShouldUpdate() || p.ShouldDelete()) {
+		return nil, lifecycle.Problemf(v1alpha1.ReasonRefused, "the template %q is built into the gateway and can only be observed; "+
+			"set spec.managementPolicies to [Observe], or choose another handle with the annotation crossplane.io/external-name", handle)
+	}
+	return observed, err
+}
+
+func (a adapter) Create(ctx context.Context, desired body) (*object, error) {
+	return a.Gateway.CreateLLMProviderTemplate(ctx, desired)
+}
+
+func (a adapter) Update(ctx context.Context, _ managed, desired body, observed *object) (*object, error) {
+	return a.Gateway.UpdateLLMProviderTemplate(ctx, desired.Name, convert.KeepGroupAndVersion(desired, observed))
+}
+
+func (a adapter) Delete(ctx context.Context, observed *object) error {
+	return a.Gateway.DeleteLLMProviderTemplate(ctx, observed.Metadata.Name)
+}
+
+// Validate refuses a change that the gateway cannot make, or that the provider config forbids.
+func (a adapter) Validate(mg managed, desired body, observed *object) error {
+	if field, want, has := convert.ImmutableTemplateField(desired.Spec, observed); field != "" {
+		return lifecycle.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.%s is %q, but the gateway has %q and cannot change it; "+
+			"restore the value, or create another LlmProviderTemplate with another handle", field, want, has)
+	}
+	path, err := convert.LLMProviderTemplateExpression(desired.Spec)
+	if err != nil || path == "" || !a.Target.ExpressionsDenied {
+		return err
+	}
+	config := kind.ConfigOf(mg)
+	return &lifecycle.Problem{Reason: v1alpha1.ReasonRefused, Message: convert.ExpressionDenied(path, config.Kind, config.Name)}
+}
+
+// CheckDelete keeps a template that an LLM provider names. The gateway would delete the template,
+// and then fail at its next start. The list is read live, and its failure blocks the deletion too.
+func (a adapter) CheckDelete(ctx context.Context, observed *object) (*lifecycle.Warning, error) {
+	providers, err := a.Gateway.ListLLMProviders(ctx)
+	users := convert.TemplateUsers(observed.Metadata.Name, providers)
+	if err != nil || len(users) == 0 {
+		return nil, err
+	}
+	err = fmt.Errorf("the template is in use by LLM providers at the gateway: %s; delete them or give them another template, "+
+		"or remove Delete from spec.managementPolicies to leave the template at the gateway", strings.Join(users, ", "))
+	// The provider does not watch LLM providers.
+	return nil, kind.RefuseAtMost(err, a.Options.PollInterval)
+}

@@ -1,0 +1,84 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package controller
+
+import (
+	"context"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	apimeta "k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+)
+
+// An optionalKind came after the first release, so an upgraded installation may lack its CRD or
+// the permission to watch it. A cache that cannot sync would stop the whole provider, so the
+// kind's controller starts only once both are there.
+type optionalKind struct {
+	resource schema.GroupResource
+	setup    func(ctrl.Manager, kind.Options) error
+}
+
+// add sets the kind up now, or as soon as it can run.
+func (k optionalKind) add(ctx context.Context, mgr ctrl.Manager, o kind.Options) error {
+	lacks, err := k.lacks(ctx, mgr, o)
+	if err != nil {
+		return err
+	}
+	if lacks == "" {
+		return k.setup(mgr, o)
+	}
+	o.Logger.Info("Not reconciling a kind until the provider has "+lacks, "resource", k.resource.String())
+	return mgr.Add(unledRunnable(func(ctx context.Context) error { return k.await(ctx, mgr, o) }))
+}
+
+func (k optionalKind) await(ctx context.Context, mgr ctrl.Manager, o kind.Options) error {
+	ticker := time.NewTicker(moreRightsInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-ticker.C:
+		}
+		switch lacks, err := k.lacks(ctx, mgr, o); {
+		case err != nil:
+			o.Logger.Debug("Cannot check whether a kind can be reconciled", "resource", k.resource.String(), "error", err)
+		case lacks == "":
+			return o.Startup.Do(func() error { return k.setup(mgr, o) })
+		}
+	}
+}
+
+// lacks returns what keeps the kind's controller from running, or "".
+func (k optionalKind) lacks(ctx context.Context, mgr ctrl.Manager, o kind.Options) (string, error) {
+	allowed, err := may(ctx, mgr.GetClient(), k.resource.Group, k.resource.Resource, watching...)
+	if err != nil || !allowed {
+		return "permission to get, list and watch it in all namespaces; see examples/cluster/rbac.yaml", err
+	}
+	if o.Gate != nil {
+		return "", nil // The gate waits for the CRD.
+	}
+	_, err = o.Mapper.KindFor(k.resource.WithVersion(""))
+	if apimeta.IsNoMatchError(err) {
+		return "its CRD", nil
+	}
+	return "", errors.Wrapf(err, "cannot find out whether the CRD %s is installed", k.resource)
+}

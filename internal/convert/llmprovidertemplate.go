@@ -1,0 +1,136 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package convert
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// LLMProviderTemplate returns the body for a spec. Owner is the value of the owner annotation, if
+// any. A spec has the gateway's field names and shapes, so JSON converts it.
+func LLMProviderTemplate(handle string, p v1alpha1.LlmProviderTemplateParameters, owner string) (gateway.LLMProviderTemplateWrite, error) {
+	out := gateway.LLMProviderTemplateWrite{Name: handle, Labels: maps.Clone(p.Labels), Annotations: map[string]string{}}
+	maps.Copy(out.Annotations, p.Annotations)
+	if out.Annotations[v1alpha1.AnnotationOwner] = owner; owner == "" {
+		delete(out.Annotations, v1alpha1.AnnotationOwner)
+	}
+	raw, err := json.Marshal(p)
+	if err != nil {
+		return out, errors.Wrap(err, "cannot encode forProvider")
+	}
+	err = json.Unmarshal(raw, &out.Spec)
+	return out, errors.Wrap(err, "cannot decode forProvider")
+}
+
+// KeepGroupAndVersion adds the template's group and version to an update that leaves them out. The
+// gateway would take their absence for a change to the defaults, and refuse the update.
+func KeepGroupAndVersion(w gateway.LLMProviderTemplateWrite, observed *gateway.LLMProviderTemplate) gateway.LLMProviderTemplateWrite {
+	w.Spec.GroupID, w.Spec.Version = cmp.Or(w.Spec.GroupID, observed.Spec.GroupID), cmp.Or(w.Spec.Version, observed.Spec.Version)
+	return w
+}
+
+// DiffLLMProviderTemplate returns the first few paths in which a template differs from the desired
+// one. Values that the gateway fills in are no difference.
+func DiffLLMProviderTemplate(desired gateway.LLMProviderTemplateWrite, observed *gateway.LLMProviderTemplate) ([]string, error) {
+	desired = KeepGroupAndVersion(desired, observed)
+	spec := observed.Spec
+	if desired.Spec.ManagedBy == "" && spec.ManagedBy == gateway.DefaultTemplateManagedBy {
+		spec.ManagedBy = ""
+	}
+	if m := spec.ResourceMappings; m != nil && len(m.Resources) == 0 {
+		spec.ResourceMappings = nil
+	}
+	w, err := decode(desired.Spec)
+	if err != nil {
+		return nil, err
+	}
+	g, err := decode(spec)
+	if err != nil {
+		return nil, err
+	}
+	var paths []string
+	diff(&paths, "spec", w, g)
+	diff(&paths, "metadata.labels", texts(desired.Labels), texts(observed.Metadata.Labels))
+	diff(&paths, "metadata.annotations", texts(desired.Annotations), texts(observed.Metadata.Annotations))
+	return firstDifferences(paths), nil
+}
+
+// ImmutableTemplateField returns the first field that an update would have to change and cannot,
+// with its desired and observed values, or "". Observed is nil before a create. A template from
+// gateway 1.1.0 has neither field, and is left to the gateway's own check.
+func ImmutableTemplateField(desired gateway.LLMProviderTemplateSpec, observed *gateway.LLMProviderTemplate) (field, want, has string) {
+	changes := func(want, has string) bool { return want != "" && has != "" && want != strings.TrimSpace(has) }
+	switch {
+	case observed == nil:
+	case changes(desired.GroupID, observed.Spec.GroupID):
+		return "groupId", desired.GroupID, observed.Spec.GroupID
+	case changes(desired.Version, observed.Spec.Version):
+		return "version", desired.Version, observed.Spec.Version
+	}
+	return "", "", ""
+}
+
+// LLMProviderTemplateExpression returns the first field of a spec that has a template expression,
+// or "".
+func LLMProviderTemplateExpression(spec gateway.LLMProviderTemplateSpec) (string, error) {
+	decoded, err := decode(spec)
+	return expressionUnder("spec.forProvider", decoded), err
+}
+
+// builtInTemplates come with gateways 1.1.0 and 1.2.0. Gateway 1.1.0 does not mark them, and a
+// gateway restores a deleted one at its next start.
+var builtInTemplates = []string{"anthropic", "awsbedrock", "azure-openai", "azureai-foundry", "gemini", "mistralai", "openai"}
+
+// IsBuiltInTemplate reports whether a handle belongs to a template that comes with the gateway.
+// Observed may be nil. Templates that later gateways add are recognised by managedBy, unless they
+// have an owner annotation: a user's copy of a built-in template may keep that value.
+func IsBuiltInTemplate(handle string, observed *gateway.LLMProviderTemplate) bool {
+	return slices.Contains(builtInTemplates, handle) ||
+		observed != nil && observed.Spec.ManagedBy == "wso2" && observed.Metadata.Annotations[v1alpha1.AnnotationOwner] == ""
+}
+
+// maxTemplateUsers limits how many LLM providers a message names.
+const maxTemplateUsers = 5
+
+// TemplateUsers describes the first few LLM providers that name a template, sorted by handle. A
+// provider that names its template by an expression counts too: only the gateway can render it.
+func TemplateUsers(handle string, providers []gateway.LLMProvider) []string {
+	var users []string
+	for _, p := range providers {
+		switch {
+		case strings.EqualFold(p.Spec.Template, handle): // SQL Server ignores case.
+			users = append(users, fmt.Sprintf("%q", p.Metadata.Name))
+		case strings.Contains(p.Spec.Template, ExpressionStart):
+			users = append(users, fmt.Sprintf("%q (whose template is an expression that may name this one)", p.Metadata.Name))
+		}
+	}
+	slices.Sort(users)
+	if more := len(users) - maxTemplateUsers; more > 0 {
+		return append(users[:maxTemplateUsers], fmt.Sprintf("and %d more", more))
+	}
+	return users
+}
