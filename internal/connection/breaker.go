@@ -21,116 +21,116 @@ import (
 	"time"
 )
 
-// Back-off between tries of something that is dead.
+// Bounds of the back-off between attempts to reach a server that is down.
 const (
 	minBackoff = time.Second
 	maxBackoff = time.Minute
-	// strikesToDeath is how many calls in a row must go unanswered before a peer
-	// counts as dead, unless there was not even a connection: one slow call says
-	// little about all others.
-	strikesToDeath = 2
+	// failureThreshold is how many calls in a row must get no response before a server counts as
+	// down: one slow call says little about the others. A failure to connect counts at once.
+	failureThreshold = 2
 )
 
-// verdict is what a try says about a peer's life.
-type verdict int
+// liveness is what a call shows about whether a server is up.
+type liveness int
 
 const (
-	// noVerdict: the try was given up for reasons of its own.
-	noVerdict verdict = iota
+	// inconclusive: the call ended for a reason unrelated to the server.
+	inconclusive liveness = iota
 	alive
-	// unanswered: the peer took the call but did not answer.
-	unanswered
-	// unreachable: there is no peer to take a call.
+	// noResponse: the server accepted the connection but did not respond.
+	noResponse
+	// unreachable: no connection could be made.
 	unreachable
 )
 
-// breaker lets one try through per back-off while a peer is dead, so that a dead
-// peer costs one time-out and not one per caller. It heals with the first answer.
+// breaker is a circuit breaker. While a server is down it allows one call per back-off, so that an
+// outage costs one timeout and not one per caller. The first response closes the breaker.
 type breaker struct {
 	now    func() time.Time
 	random func() float64
 
-	mu      sync.Mutex
-	dead    bool
-	strikes int
-	backoff time.Duration
-	next    time.Time
-	probing bool
-	why     string
-	// epoch counts what happened to the peer, so that calls that were under way
-	// before do not make the back-off longer.
+	mu       sync.Mutex
+	down     bool
+	failures int
+	backoff  time.Duration
+	next     time.Time
+	probing  bool
+	message  string
+	// epoch counts state changes, so that calls that began before a change do not lengthen the
+	// back-off.
 	epoch int
 }
 
-// enter returns how long to wait and why, if there must be no try now. Otherwise
-// the try is counted, and leave must be called.
-func (b *breaker) enter() (leave func(verdict, string), wait time.Duration, why string) {
+// enter returns a function that the caller must call with the result of its call. If no call is
+// allowed now, enter returns nil, how long to wait, and the last failure's message.
+func (b *breaker) enter() (done func(liveness, string), wait time.Duration, message string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.dead {
+	if b.down {
 		now := b.now()
 		if now.Before(b.next) {
-			return nil, b.next.Sub(now), b.why
+			return nil, b.next.Sub(now), b.message
 		}
 		if b.probing {
-			return nil, b.backoff, b.why
+			return nil, b.backoff, b.message
 		}
 		b.probing = true
 	}
-	epoch, probe, left := b.epoch, b.probing && b.dead, false
-	return func(v verdict, why string) {
+	epoch, probe, called := b.epoch, b.probing && b.down, false
+	return func(v liveness, message string) {
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		if left {
+		if called {
 			return
 		}
-		left = true
+		called = true
 		if probe && epoch == b.epoch {
 			b.probing = false
 		}
-		b.judge(v, why, epoch)
+		b.record(v, message, epoch)
 	}, 0, ""
 }
 
-// overhear a try that was made out of turn. It heals, but makes no back-off longer.
-func (b *breaker) overhear(v verdict, why string) {
+// recordExtra records a call that bypassed the breaker. A response closes the breaker, but a
+// failure does not lengthen the back-off.
+func (b *breaker) recordExtra(v liveness, message string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if v == alive {
-		b.judge(v, why, b.epoch)
+		b.record(v, message, b.epoch)
 	}
 }
 
-func (b *breaker) judge(v verdict, why string, epoch int) {
+func (b *breaker) record(v liveness, message string, epoch int) {
 	switch v {
-	case noVerdict:
+	case inconclusive:
 	case alive:
-		if b.dead {
+		if b.down {
 			b.epoch++
 		}
-		b.dead, b.probing, b.strikes, b.backoff, b.why = false, false, 0, 0, ""
-	case unanswered, unreachable:
+		b.down, b.probing, b.failures, b.backoff, b.message = false, false, 0, 0, ""
+	case noResponse, unreachable:
 		if epoch != b.epoch {
 			return
 		}
-		b.strikes++
-		if v == unanswered && !b.dead && b.strikes < strikesToDeath {
+		b.failures++
+		if v == noResponse && !b.down && b.failures < failureThreshold {
 			return
 		}
-		b.dead, b.probing, b.why = true, false, why
+		b.down, b.probing, b.message = true, false, message
 		b.epoch++
 		b.backoff = min(max(2*b.backoff, minBackoff), maxBackoff)
-		// A fifth of jitter keeps many clients from trying at once.
+		// A jitter of 20% keeps many clients from retrying at once.
 		jittered := time.Duration(float64(b.backoff) * (0.8 + 0.4*b.random()))
 		b.next = b.now().Add(min(max(jittered, minBackoff), maxBackoff))
 	}
 }
 
-// wait returns how long there will be no try, or zero.
+// wait returns the remaining back-off, or zero.
 func (b *breaker) wait() time.Duration {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if !b.dead {
+	if !b.down {
 		return 0
 	}
 	return max(b.next.Sub(b.now()), 0)

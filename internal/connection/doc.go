@@ -14,12 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package connection leads from a ProviderConfig or ClusterProviderConfig to a
-// ready, shared client of a gateway.
+// Package connection turns a ProviderConfig or ClusterProviderConfig into a shared gateway client.
 //
-// One Pool serves all managed resources. It reads credentials and certificates
-// live, but only when a version shown by metadata alone has changed; it holds
-// calls back when a gateway is dead or asks for it; and it remembers what calls
-// taught about a gateway: whether it is reachable, what the credentials may do,
-// its identity and its generation.
+// One Pool serves all managed resources. The pool reads credentials and certificates from the API
+// server, but only when their cached metadata shows a new version. It skips calls while a gateway
+// is down or has sent Retry-After. From the responses it records whether a gateway is reachable,
+// what the credentials are allowed to do, and the gateway's ID and generation.
 package connection

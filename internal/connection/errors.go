@@ -18,14 +18,14 @@ package connection
 
 import "github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
-// Problem is what is wrong with a configuration.
+// Problem classifies a ConfigError.
 type Problem string
 
 // The problems.
 const (
-	// ProblemConfigMissing means that the configuration does not exist.
+	// ProblemConfigMissing means that the provider config does not exist.
 	ProblemConfigMissing Problem = "ConfigMissing"
-	// ProblemNotAllowed means that the namespace may not use the configuration.
+	// ProblemNotAllowed means that the namespace may not use the provider config.
 	ProblemNotAllowed Problem = "NotAllowed"
 	// ProblemReferenceMissing means that a Secret or ConfigMap, or its key, does
 	// not exist.
@@ -34,8 +34,8 @@ const (
 	ProblemInvalid Problem = "Invalid"
 )
 
-// ConfigError says what is wrong with a configuration, and what would be right.
-// It holds no secret and is equal between equal failures.
+// ConfigError says what is wrong with a provider config and how to fix it. The message contains no
+// secret, and the same failure always gives the same message.
 type ConfigError struct {
 	Ref     Ref
 	Problem Problem
@@ -45,8 +45,7 @@ type ConfigError struct {
 // Error returns the failure as one sentence.
 func (e *ConfigError) Error() string { return e.Ref.String() + ": " + e.Message }
 
-// ProblemOf returns what is wrong with a configuration, or "" if the error is
-// another one.
+// ProblemOf returns the Problem of a ConfigError, or "" for any other error.
 func ProblemOf(err error) Problem {
 	var e *ConfigError
 	if errors.As(err, &e) {
@@ -55,10 +54,9 @@ func ProblemOf(err error) Problem {
 	return ""
 }
 
-// IsUnusable says whether the configuration does not lead to any gateway: it, or a
-// Secret or ConfigMap it needs, does not exist or cannot be used. A managed
-// resource that is being deleted may then fall back to Pool.LastGood. That a
-// namespace may not use the configuration is no such case.
+// IsUnusable reports whether the provider config, or a Secret or ConfigMap that it needs, is
+// missing or invalid. A managed resource that is being deleted may then fall back to Pool.LastGood.
+// It is false if the namespace is not allowed to use the provider config.
 func IsUnusable(err error) bool {
 	switch ProblemOf(err) {
 	case ProblemConfigMissing, ProblemReferenceMissing, ProblemInvalid:

@@ -29,8 +29,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// Gateway is a ready client of the gateway behind a configuration, together with
-// what is known about that gateway. It is shared and safe for concurrent use.
+// Gateway is the client for a provider config's gateway, together with the facts known about that
+// gateway. It is shared and safe for concurrent use.
 type Gateway struct {
 	*gateway.Client
 
@@ -38,49 +38,51 @@ type Gateway struct {
 	version       string
 	invocationURL string
 	declared      Generation
-	link          *link
+	gate          *gate
 
-	// What the configuration's status tells of the time before this process. That is
-	// no knowledge for others: whoever may write a status could make it up.
-	rememberedID string
-	remembered   Generation
+	// The ID and generation that the provider config's status recorded before this process started.
+	// They are not shared with other provider configs, since anyone who may write a status could
+	// forge them.
+	statusID         string
+	statusGeneration Generation
 }
 
-// Ref returns the configuration that leads to the gateway.
+// Ref returns the gateway's provider config.
 func (g *Gateway) Ref() Ref { return g.ref }
 
-// ConfigVersion changes with the configuration's spec and with every Secret and
-// ConfigMap it reads, and at no other time. It holds no secret.
+// ConfigVersion changes when, and only when, the provider config's spec or a Secret or ConfigMap
+// that it reads changes. It contains no secret.
 func (g *Gateway) ConfigVersion() string { return g.version }
 
 // InvocationURL returns the base URL under which APIs are called, or "".
 func (g *Gateway) InvocationURL() string { return g.invocationURL }
 
-// GatewayID returns how the gateway names itself, or "" while that is unknown. It
-// is learnt from any answer about a subscription or plan.
+// GatewayID returns the ID that the gateway reports for itself, or "" while that is unknown. Every
+// response with a subscription or plan contains the ID.
 func (g *Gateway) GatewayID() string {
-	id, _ := g.link.site.known()
-	return cmp.Or(id, g.rememberedID)
+	id, _ := g.gate.endpoint.known()
+	return cmp.Or(id, g.statusID)
 }
 
-// Generation returns what the configuration declares, or else what the last answer with a
-// subscription in it showed, or else what status remembers of the same gateway.
+// Generation returns the generation that the provider config declares; or else the generation shown
+// by the last response with a subscription; or else the generation in status, unless the gateway's
+// ID has changed.
 func (g *Gateway) Generation() Generation {
 	if g.declared != GenerationUnknown {
 		return g.declared
 	}
-	id, learnt := g.link.site.known()
-	if learnt == GenerationUnknown && (id == "" || id == g.rememberedID) {
-		return g.remembered
+	id, detected := g.gate.endpoint.known()
+	if detected == GenerationUnknown && (id == "" || id == g.statusID) {
+		return g.statusGeneration
 	}
-	return learnt
+	return detected
 }
 
-// Learn notes the gateway's generation for all configurations of its endpoint.
-// Unknown teaches nothing.
-func (g *Gateway) Learn(learnt Generation) {
-	if g.link.site.learn(learnt) {
-		g.link.pool.siteChanged(g.link.site)
+// Learn records the gateway's generation for all provider configs with its endpoint.
+// GenerationUnknown is ignored.
+func (g *Gateway) Learn(detected Generation) {
+	if g.gate.endpoint.setGeneration(detected) {
+		g.gate.pool.endpointChanged(g.gate.endpoint)
 	}
 }
 
@@ -95,8 +97,9 @@ func (g *Gateway) DeleteSubscriptionPlan(ctx context.Context, id string) error {
 	return g.planFailure(g.Client.DeleteSubscriptionPlan(ctx, id))
 }
 
-// planFailure corrects the client, which takes a 500 for a taken name or a plan in use because
-// legacy gateways answer so. An in-place gateway answers both with 409, so its 500 is a failure.
+// planFailure corrects the client, which reads a 500 as a taken name or a plan in use because
+// legacy gateways respond that way. An in-place gateway responds to both with 409, so its 500 is a
+// real failure.
 func (g *Gateway) planFailure(err error) error {
 	e := gateway.AsError(err)
 	if e == nil || e.HTTPStatus < http.StatusInternalServerError || g.Generation() != GenerationInPlace {
@@ -107,98 +110,99 @@ func (g *Gateway) planFailure(err error) error {
 	return &failure
 }
 
-// HeldOff returns how long no call will be made, or zero.
+// HeldOff returns how much longer calls will be skipped, or zero.
 func (g *Gateway) HeldOff() time.Duration {
-	asked, _ := g.link.site.wait()
-	return max(asked, g.link.breaker.wait())
+	retryAfter, _ := g.gate.endpoint.wait()
+	return max(retryAfter, g.gate.breaker.wait())
 }
 
 type revocationKey struct{}
 
-// ForRevocation marks the read with which a revocation begins. It gets a try at a gateway that
-// counts as dead since a list went unanswered.
+// ForRevocation marks the read that starts a revocation. That read is sent even if the gateway
+// counts as down because a list got no response.
 func ForRevocation(ctx context.Context) context.Context {
 	return context.WithValue(ctx, revocationKey{}, true)
 }
 
-// link is the gate of one client: it holds calls back, and learns from those that
-// are made.
-type link struct {
+// gate is the gateway.Gate of one client. It skips calls during a back-off, and records the outcome
+// of the calls that are sent.
+type gate struct {
 	pool      *Pool
 	ref       Ref
-	site      *site
+	endpoint  *endpointState
 	breaker   *breaker
 	health    *health
-	tokens    *tokens // Nil unless credentials are OAuth2.
+	tokens    *tokenSource // Nil unless credentials are OAuth2.
 	transport *http.Transport
 	// secretHint is added to a 401, if the password or bearer token looks damaged.
 	secretHint string
-	// observed is what is read for all, nil if each reads for itself.
-	observed *observed
-	// worked is whether a call succeeded.
-	worked atomic.Bool
-	// spareTry is whether one revocation may try although the gateway counts as dead. Each list that
-	// goes unanswered leaves such a try: who is too slow to list thousands may still revoke one.
-	spareTry atomic.Bool
+	// caches is nil if caching is off.
+	caches *cacheSet
+	// succeeded is true once any call has succeeded.
+	succeeded atomic.Bool
+	// extraAttempt allows one revocation although the gateway counts as down. Each list that gets
+	// no response sets it: a gateway too slow to list thousands of subscriptions may still revoke
+	// one.
+	extraAttempt atomic.Bool
 }
 
 // Enter implements gateway.Gate.
-func (l *link) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome), error) {
-	if wait, why := l.site.wait(); wait > 0 {
-		return nil, l.holdOff(c, wait, why)
+func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome), error) {
+	if wait, message := l.endpoint.wait(); wait > 0 {
+		return nil, l.skip(c, wait, message)
 	}
-	leave, wait, why := l.breaker.enter()
-	if leave == nil && ctx.Value(revocationKey{}) != nil && l.spareTry.Swap(false) {
-		leave = l.breaker.overhear
+	done, wait, message := l.breaker.enter()
+	if done == nil && ctx.Value(revocationKey{}) != nil && l.extraAttempt.Swap(false) {
+		done = l.breaker.recordExtra
 	}
-	if leave == nil {
-		return nil, l.holdOff(c, wait, why)
+	if done == nil {
+		return nil, l.skip(c, wait, message)
 	}
-	written := l.observed.writing(c)
-	began, answered := l.pool.o.Now(), waiting(ctx)
+	endWrite := l.caches.writing(c)
+	began, endWait := l.pool.o.Now(), beginWait(ctx)
 	return func(o gateway.Outcome) {
-		answered()
+		endWait()
 		l.pool.o.Called(c, o.Err, l.pool.o.Now().Sub(began))
-		written()
+		endWrite()
 		e := gateway.AsError(o.Err)
-		v, why := judge(e)
-		if lists(c) {
-			l.spareTry.Store(v == unanswered)
+		v, message := livenessOf(e)
+		if isListOrProbe(c) {
+			l.extraAttempt.Store(v == noResponse)
 		}
-		leave(v, why)
-		l.learn(c, o, e)
+		done(v, message)
+		l.record(c, o, e)
 	}, nil
 }
 
-func (l *link) holdOff(c gateway.Call, wait time.Duration, why string) error {
-	err := &gateway.Error{Reason: gateway.ReasonHeldOff, Message: why, RetryAfter: wait}
+func (l *gate) skip(c gateway.Call, wait time.Duration, message string) error {
+	err := &gateway.Error{Reason: gateway.ReasonHeldOff, Message: message, RetryAfter: wait}
 	l.pool.o.Called(c, err, 0)
 	return err
 }
 
-// judge says what the outcome of a call says about the gateway's life. Any answer
-// at all, of a proxy too, is worth the next call.
-func judge(e *gateway.Error) (verdict, string) {
+// livenessOf returns what a call's outcome shows about the gateway. Any response, even from a
+// proxy, makes the next call worth sending.
+func livenessOf(e *gateway.Error) (liveness, string) {
 	switch {
 	case e == nil || e.HTTPStatus != 0:
 		return alive, ""
 	case e.Reason != gateway.ReasonUnanswered || errors.Is(e, context.Canceled):
-		// Without credentials there was no call.
-		return noVerdict, ""
+		// The caller cancelled, or nothing was sent for lack of credentials.
+		return inconclusive, ""
 	case !e.Sent:
 		return unreachable, e.Message
 	default:
-		return unanswered, e.Message
+		return noResponse, e.Message
 	}
 }
 
-func (l *link) learn(c gateway.Call, o gateway.Outcome, e *gateway.Error) {
+func (l *gate) record(c gateway.Call, o gateway.Outcome, e *gateway.Error) {
 	if e != nil {
 		if e.RetryAfter > 0 && e.HTTPStatus != 0 {
-			l.site.leaveAlone(e.RetryAfter, e.HTTPStatus)
+			l.endpoint.setRetryAfter(e.RetryAfter, e.HTTPStatus)
 		}
 		if e.HTTPStatus == http.StatusUnauthorized && l.tokens != nil {
-			l.tokens.forget()
+			l.tokens.invalidate()
 		}
 		if e.HTTPStatus == http.StatusUnauthorized {
 			e.Message = strings.TrimPrefix(e.Message+l.secretHint, "; ")
@@ -208,17 +212,17 @@ func (l *link) learn(c gateway.Call, o gateway.Outcome, e *gateway.Error) {
 		}
 	}
 	if o.Err == nil {
-		l.worked.Store(true)
+		l.succeeded.Store(true)
 	}
-	// In this order: another gateway's ID resets the generation.
-	identified := l.site.identify(o.GatewayID)
-	if l.site.learn(o.Generation) || identified {
-		l.pool.siteChanged(l.site)
+	// Record the ID first, because a new ID resets the generation.
+	identified := l.endpoint.setGatewayID(o.GatewayID)
+	if l.endpoint.setGeneration(o.Generation) || identified {
+		l.pool.endpointChanged(l.endpoint)
 	}
 	if identified {
-		l.pool.siteIdentified(l.site)
+		l.pool.endpointIdentified(l.endpoint)
 	}
-	if l.pool.current(l) && l.health.record(c, o.Err, l.pool.o.Now()) {
+	if l.pool.isCurrent(l) && l.health.record(c, o.Err, l.pool.o.Now()) {
 		l.pool.changed(l.ref)
 	}
 }

@@ -36,61 +36,60 @@ const (
 	StatusFalse   Status = "False"
 )
 
-// Finding is what calls taught about one aspect of a connection.
+// Finding is the observed state of one aspect of a connection.
 type Finding struct {
 	Status Status
 	// Reason is one CamelCase word.
 	Reason string
-	// Message is stable between equal findings and holds no secret.
+	// Message is the same for equal findings and contains no secret.
 	Message string
 }
 
-// Health is what the calls of one configuration taught. Calls that were made for
-// managed resources count as much as those made to find out.
+// Health is what the calls through one provider config have shown. Calls for managed resources
+// count as much as probes.
 type Health struct {
 	// Endpoint is normalised.
 	Endpoint string
-	// Reachable tells whether a gateway answers with something other than 5xx.
+	// Reachable is whether the gateway responds with something other than 5xx.
 	Reachable Finding
-	// Authenticated tells whether the gateway knows the credentials.
+	// Authenticated is whether the gateway accepts the credentials.
 	Authenticated Finding
-	// Authorized tells whether the credentials have the role for all kinds that
-	// were tried.
+	// Authorized is whether the credentials have the role for every kind called so far.
 	Authorized Finding
 	// Writable is False if the gateway refuses every change.
 	Writable Finding
-	// LastSeen is when the gateway last answered in its own form. Answers that it also gives
-	// while its database is down do not count.
+	// LastSeen is when the gateway itself last responded. Responses that it also gives while its
+	// database is down do not count.
 	LastSeen time.Time
 	// NeedsProbe is true after the gateway answered a list with 5xx, until it is known to work.
 	NeedsProbe bool
-	// GatewayID is how the gateway names itself, if it is known.
+	// GatewayID is the ID that the gateway reports for itself, if known.
 	GatewayID string
-	// Generation as declared or learnt.
+	// Generation is the declared or detected generation.
 	Generation Generation
 }
 
-// health is the memory behind a Health, and outlives single clients.
+// health is the mutable state behind a Health. It is kept when a client is rebuilt.
 type health struct {
 	mu       sync.Mutex
 	endpoint string
 	findings Health
-	strikes  int
+	failures int
 	// failing is true from when a probe confirms the gateway's own 5xx until a probe gets another
-	// answer. Other calls do not end it, so that a gateway that half works does not flap.
+	// response. Other calls do not clear it, so that a partly working gateway does not flap.
 	failing   bool
 	forbidden map[gateway.Kind]bool
 }
 
-// begin forgets what was found at another endpoint.
-func (h *health) begin(endpoint string) {
+// setEndpoint resets the findings if the endpoint has changed.
+func (h *health) setEndpoint(endpoint string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.endpoint == endpoint {
 		return
 	}
 	unknown := Finding{Status: StatusUnknown, Reason: "NotYetKnown"}
-	h.endpoint, h.strikes, h.failing, h.forbidden = endpoint, 0, false, map[gateway.Kind]bool{}
+	h.endpoint, h.failures, h.failing, h.forbidden = endpoint, 0, false, map[gateway.Kind]bool{}
 	h.findings = Health{Endpoint: endpoint, Reachable: unknown, Authenticated: unknown, Authorized: unknown, Writable: unknown}
 }
 
@@ -100,14 +99,15 @@ func (h *health) snapshot() Health {
 	return h.findings
 }
 
-// record learns from a call, and says whether a finding flipped or a probe has become necessary.
+// record updates the findings from a call. It reports whether a finding changed or a probe has
+// become necessary.
 func (h *health) record(c gateway.Call, err error, now time.Time) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	before := h.findings
 	if err == nil {
-		if !lists(c) || !c.Kind.ListsFromMemory() {
-			h.answered(c, now)
+		if !isListOrProbe(c) || !c.Kind.ListsFromMemory() {
+			h.responded(c, now)
 		}
 		h.accepted(c)
 	} else if e := gateway.AsError(err); e != nil {
@@ -118,28 +118,31 @@ func (h *health) record(c gateway.Call, err error, now time.Time) bool {
 		!before.NeedsProbe && h.findings.NeedsProbe
 }
 
-func (h *health) answered(c gateway.Call, now time.Time) {
+func (h *health) responded(c gateway.Call, now time.Time) {
 	// A probe is a list of APIs.
-	if h.failing && (c.Kind != gateway.KindRestAPI || !lists(c)) {
+	if h.failing && (c.Kind != gateway.KindRestAPI || !isListOrProbe(c)) {
 		return
 	}
-	h.strikes, h.failing = 0, false
+	h.failures, h.failing = 0, false
 	h.findings.LastSeen, h.findings.NeedsProbe = now, false
 	h.findings.Reachable = Finding{Status: StatusTrue, Reason: "Answers"}
 }
 
-// lists reports whether a call is about no single object, so that its failure is the gateway's.
-func lists(c gateway.Call) bool { return c.Verb == gateway.VerbList || c.Verb == gateway.VerbProbe }
+// isListOrProbe reports whether a call is about no single object, so that its failure reflects on
+// the whole gateway.
+func isListOrProbe(c gateway.Call) bool {
+	return c.Verb == gateway.VerbList || c.Verb == gateway.VerbProbe
+}
 
-// serverError counts the gateway's own 5xx against it. That of a single object says nothing, a
-// failed list asks for a probe, and only the probe decides.
+// serverError handles a 5xx from the gateway itself. A 5xx for a single object is ignored, a failed
+// list requests a probe, and only a failed probe makes the gateway unreachable.
 func (h *health) serverError(c gateway.Call, e *gateway.Error) {
-	if !lists(c) {
+	if !isListOrProbe(c) {
 		return
 	}
-	h.strikes++
+	h.failures++
 	h.findings.NeedsProbe = true
-	if c.Verb != gateway.VerbProbe || h.tolerates() {
+	if c.Verb != gateway.VerbProbe || h.belowThreshold() {
 		return
 	}
 	h.failing = true
@@ -149,12 +152,12 @@ func (h *health) serverError(c gateway.Call, e *gateway.Error) {
 	}
 }
 
-// tolerates reports whether the failures so far are too few to outweigh that the gateway worked.
-func (h *health) tolerates() bool {
-	return h.strikes < strikesToDeath && h.findings.Reachable.Status == StatusTrue
+// belowThreshold reports whether a reachable gateway has failed too few times to count as down.
+func (h *health) belowThreshold() bool {
+	return h.failures < failureThreshold && h.findings.Reachable.Status == StatusTrue
 }
 
-// accepted notes that the gateway dealt with a call itself.
+// accepted records that the gateway authorized and processed a call.
 func (h *health) accepted(c gateway.Call) {
 	h.authorized(c.Kind, true)
 	if c.Verb.Writes() {
@@ -162,9 +165,9 @@ func (h *health) accepted(c gateway.Call) {
 	}
 }
 
-func (h *health) authorized(k gateway.Kind, yes bool) {
+func (h *health) authorized(k gateway.Kind, allowed bool) {
 	h.findings.Authenticated = Finding{Status: StatusTrue, Reason: "Accepted"}
-	if yes {
+	if allowed {
 		delete(h.forbidden, k)
 	} else {
 		h.forbidden[k] = true
@@ -190,26 +193,27 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 		h.serverError(c, e)
 		return
 	case e.Reason == gateway.ReasonNotFound && c.Kind == gateway.KindRestAPI:
-		// The gateway also answers so while its database is down.
+		// The gateway also responds with this 404 while its database is down.
 		h.authorized(c.Kind, true)
 		return
 	case e.Envelope:
-		h.answered(c, now)
+		h.responded(c, now)
 	}
 	switch e.Reason {
 	case gateway.ReasonNotFound, gateway.ReasonConflict, gateway.ReasonInvalid, gateway.ReasonMissingDependency, gateway.ReasonInUse:
 		if e.Envelope {
 			h.accepted(c)
-		} else if lists(c) {
+		} else if isListOrProbe(c) {
 			h.unreachable(e, gateway.ReasonBadAnswer)
 		}
 	case gateway.ReasonUnauthorized:
-		h.findings.Authenticated = Finding{Status: StatusFalse, Reason: "Unauthorized", Message: said(e, "the gateway does not accept the credentials")}
+		h.findings.Authenticated = Finding{Status: StatusFalse, Reason: "Unauthorized", Message: messageOr(e, "the gateway does not accept the credentials")}
 	case gateway.ReasonForbidden:
 		h.authorized(c.Kind, false)
 	case gateway.ReasonReadOnly:
-		// Answered before authentication, so that it says nothing about it.
-		h.findings.Writable = Finding{Status: StatusFalse, Reason: "ReadOnly", Message: said(e, "the gateway takes no changes")}
+		// The gateway refuses writes before it authenticates, so this says nothing about the
+		// credentials.
+		h.findings.Writable = Finding{Status: StatusFalse, Reason: "ReadOnly", Message: messageOr(e, "the gateway takes no changes")}
 	case gateway.ReasonUnanswered, gateway.ReasonBadAnswer, gateway.ReasonUnavailable, gateway.ReasonUnsupportedVersion:
 		h.unreachable(e, e.Reason)
 	case gateway.ReasonRateLimited:
@@ -217,29 +221,29 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 			h.findings.Reachable.Message = e.Why()
 		}
 	case gateway.ReasonUnsafeID, gateway.ReasonHeldOff:
-		// Nothing new.
+		// No request was sent.
 	}
 }
 
-// unreachable counts what is not the gateway's own answer against it. What never
-// left, because there was no connection, counts at once.
+// unreachable counts a failure that is not a response from the gateway itself. A failure to connect
+// makes the gateway unreachable at once.
 func (h *health) unreachable(e *gateway.Error, reason gateway.Reason) {
 	if e.Envelope || (e.HTTPStatus == 0 && e.Reason == gateway.ReasonUnavailable) {
-		// The gateway's own failure; or no credentials could be obtained.
+		// The gateway itself responded, or no credentials could be obtained.
 		if !e.Envelope {
 			h.findings.Authenticated = Finding{Status: StatusUnknown, Reason: "NoCredentials", Message: e.Message}
 		}
 		return
 	}
-	h.strikes++
-	if e.Sent && h.tolerates() {
+	h.failures++
+	if e.Sent && h.belowThreshold() {
 		return
 	}
 	h.failing, h.findings.NeedsProbe = false, false
 	h.findings.Reachable = Finding{Status: StatusFalse, Reason: string(reason), Message: e.Why()}
 }
 
-func said(e *gateway.Error, otherwise string) string {
+func messageOr(e *gateway.Error, otherwise string) string {
 	if e.Message == "" {
 		return otherwise
 	}

@@ -34,7 +34,7 @@ func TestHealthWithServerErrors(t *testing.T) {
 	s.AddAPI("api")
 	plan, _ := s.AddPlan("gold")
 	s.AddSubscription(emulator.Subscription{APIHandle: "api", SubscriptionPlanID: plan.ID}, "token")
-	w := newWorld(t, creds("x"), config(s.URL()))
+	w := newFixture(t, creds("x"), config(s.URL()))
 	g := w.must(t)
 	want := func(when string, reachable Status, needsProbe bool) Health {
 		t.Helper()
@@ -87,7 +87,7 @@ func TestRefusedProbeHasAMessage(t *testing.T) {
 				w.WriteHeader(status)
 				_, _ = io.WriteString(w, "<html>")
 			})
-			w := newWorld(t, creds("x"), config(s.URL))
+			w := newFixture(t, creds("x"), config(s.URL))
 			_ = w.must(t).Probe(t.Context())
 			h, _ := w.Health(teamRef())
 			if m := h.Reachable.Message + h.Authenticated.Message + h.Authorized.Message; m == "" || strings.HasSuffix(m, " ") {

@@ -32,11 +32,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// tokenLeeway is how long before its end a token is replaced, so that it does not
-// end on the way.
+// tokenLeeway is how long before its expiry a token is replaced, so that it does not expire in
+// flight.
 const tokenLeeway = 20 * time.Second
 
-// minTokenAge is how long a token is kept although the gateway refuses it.
+// minTokenAge is how long a token is kept even if the gateway refuses it.
 const minTokenAge = 10 * time.Second
 
 func checkTokenURL(s string) error {
@@ -51,9 +51,9 @@ func checkTokenURL(s string) error {
 	}
 }
 
-// tokens obtains OAuth2 tokens and keeps the current one. An authorization server
-// that is dead, or that refuses, is asked once per back-off.
-type tokens struct {
+// tokenSource obtains OAuth2 tokens and caches the current token. An authorization server that is
+// down, or that refuses the client, is called once per back-off.
+type tokenSource struct {
 	config  clientcredentials.Config
 	client  *http.Client
 	now     func() time.Time
@@ -62,17 +62,17 @@ type tokens struct {
 	// secretHint is added when the authorization server refuses the client.
 	secretHint string
 
-	// turn is held by the one caller that obtains a token; a channel, so that
-	// waiting ends with the context.
-	turn     chan struct{}
+	// lock guards the fields below. It is a channel so that a caller can stop waiting when its
+	// context ends.
+	lock     chan struct{}
 	token    *oauth2.Token
 	obtained time.Time
-	// lifetime is zero for a token that does not end.
+	// lifetime is zero for a token that does not expire.
 	lifetime time.Duration
 }
 
-func newTokens(m material, transport http.RoundTripper, timeout time.Duration, now func() time.Time, random func() float64) *tokens {
-	t := &tokens{
+func newTokenSource(m clientConfig, transport http.RoundTripper, timeout time.Duration, now func() time.Time, random func() float64) *tokenSource {
+	t := &tokenSource{
 		config: clientcredentials.Config{
 			ClientID: m.clientID, ClientSecret: m.secret.Reveal(), TokenURL: m.tokenURL,
 			Scopes: strings.Fields(m.scopes),
@@ -84,14 +84,14 @@ func newTokens(m material, transport http.RoundTripper, timeout time.Duration, n
 		},
 		now: now, timeout: timeout, secretHint: m.secretHint,
 		breaker: &breaker{now: now, random: random},
-		turn:    make(chan struct{}, 1),
+		lock:    make(chan struct{}, 1),
 	}
-	t.turn <- struct{}{}
+	t.lock <- struct{}{}
 	return t
 }
 
-// Authorize adds the current token, after obtaining one if need be.
-func (t *tokens) Authorize(r *http.Request) error {
+// Authorize adds the current token to a request, and obtains a token first if necessary.
+func (t *tokenSource) Authorize(r *http.Request) error {
 	token, err := t.get(r.Context())
 	if err != nil {
 		return err
@@ -100,51 +100,51 @@ func (t *tokens) Authorize(r *http.Request) error {
 	return nil
 }
 
-func (t *tokens) get(ctx context.Context) (*oauth2.Token, error) {
+func (t *tokenSource) get(ctx context.Context) (*oauth2.Token, error) {
 	select {
-	case <-t.turn:
+	case <-t.lock:
 	case <-ctx.Done():
 		if errors.Is(ctx.Err(), context.Canceled) {
 			return nil, ctx.Err()
 		}
 		return nil, t.describe(ctx.Err())
 	}
-	defer func() { t.turn <- struct{}{} }()
+	defer func() { t.lock <- struct{}{} }()
 	if t.token != nil && (t.lifetime == 0 || t.now().Add(tokenLeeway).Before(t.obtained.Add(t.lifetime))) {
 		return t.token, nil
 	}
-	leave, wait, why := t.breaker.enter()
-	if leave == nil {
-		return nil, &gateway.Error{Reason: gateway.ReasonHeldOff, Message: why, RetryAfter: wait}
+	done, wait, message := t.breaker.enter()
+	if done == nil {
+		return nil, &gateway.Error{Reason: gateway.ReasonHeldOff, Message: message, RetryAfter: wait}
 	}
 	token, err := t.config.Token(context.WithValue(ctx, oauth2.HTTPClient, t.client))
 	switch {
 	case err == nil && token.AccessToken != "":
-		leave(alive, "")
+		done(alive, "")
 		t.token, t.obtained, t.lifetime = token, t.now(), 0
 		if !token.Expiry.IsZero() {
-			// The library counts from the machine's own clock.
+			// The library computes Expiry from the real clock, not from t.now.
 			t.lifetime = max(time.Until(token.Expiry), 1)
 		}
 		return token, nil
 	case errors.Is(err, context.Canceled):
-		leave(noVerdict, "")
+		done(inconclusive, "")
 		return nil, err
 	}
 	e := t.describe(err)
-	leave(unreachable, e.Message)
+	done(unreachable, e.Message)
 	return nil, e
 }
 
-// describe leaves out what the server answered beyond its error code: the body
-// might repeat the client secret.
-func (t *tokens) describe(err error) *gateway.Error {
+// describe converts a failed token request to an error. Of the response it keeps only the status
+// and error code, since the body might repeat the client secret.
+func (t *tokenSource) describe(err error) *gateway.Error {
 	e := &gateway.Error{Reason: gateway.ReasonUnauthorized, Cause: err}
-	where := "no token from " + t.config.TokenURL + ": "
+	prefix := "no token from " + t.config.TokenURL + ": "
 	var refused *oauth2.RetrieveError
 	switch {
 	case errors.As(err, &refused) && refused.Response != nil:
-		e.Message = where + "the authorization server answered " + strconv.Itoa(refused.Response.StatusCode)
+		e.Message = prefix + "the authorization server answered " + strconv.Itoa(refused.Response.StatusCode)
 		if isErrorCode(refused.ErrorCode) {
 			e.Message += " (" + refused.ErrorCode + ")"
 		}
@@ -154,17 +154,17 @@ func (t *tokens) describe(err error) *gateway.Error {
 			e.Message += t.secretHint
 		}
 	case err == nil || strings.HasPrefix(err.Error(), "oauth2:"):
-		e.Message = where + "the authorization server's answer holds none"
+		e.Message = prefix + "the authorization server's answer holds none"
 	default:
 		e.Reason = gateway.ReasonUnavailable
-		e.Message = where + gateway.DescribeNetworkError(err, t.timeout) + tokenTLSAdvice(err)
+		e.Message = prefix + gateway.DescribeNetworkError(err, t.timeout) + tokenTLSAdvice(err)
 	}
-	// The body, which errors of this kind print, must not travel on.
+	// Drop the cause, because an oauth2.RetrieveError prints the response body.
 	e.Cause = nil
 	return e
 }
 
-// isErrorCode says whether a code is one of those of RFC 6749, and not any text.
+// isErrorCode reports whether a code is defined by RFC 6749, as opposed to arbitrary text.
 func isErrorCode(code string) bool {
 	switch code {
 	case "invalid_request", "invalid_client", "invalid_grant", "unauthorized_client", "unsupported_grant_type", "invalid_scope":
@@ -174,16 +174,16 @@ func isErrorCode(code string) bool {
 	}
 }
 
-// forget drops the current token, since the gateway does not accept it. One that
-// was refused while it was new is kept for a while: another would fare no better.
-func (t *tokens) forget() {
+// invalidate drops the current token after the gateway refused it. A token younger than minTokenAge
+// is kept, since a new token would be refused too.
+func (t *tokenSource) invalidate() {
 	select {
-	case <-t.turn:
+	case <-t.lock:
 		if t.now().Sub(t.obtained) >= minTokenAge {
 			t.token = nil
 		}
-		t.turn <- struct{}{}
+		t.lock <- struct{}{}
 	default:
-		// A new one is being obtained right now.
+		// Another caller has the lock, probably to obtain a new token.
 	}
 }

@@ -43,66 +43,65 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
-// Options of a Pool. Live, Cache and Metadata are needed.
+// Options of a Pool. Live, Cache and Metadata are required.
 type Options struct {
 	// Live reads Secrets and ConfigMaps from the API server itself.
 	Live client.Reader
-	// Cache reads configurations.
+	// Cache reads provider configs.
 	Cache client.Reader
 	// Metadata reads the metadata of Secrets, ConfigMaps and Namespaces, always
 	// as metav1.PartialObjectMetadata; usually from a cache.
 	Metadata client.Reader
-	// NoNamespaces tells that the provider may not read Namespaces, so that none
-	// matches any labels.
+	// NoNamespaces is true if the provider may not read Namespaces. A selector that is not empty
+	// then matches no namespace.
 	NoNamespaces bool
 	// Now is the clock; time.Now if nil.
 	Now func() time.Time
 	// Random returns numbers in [0, 1) for jitter.
 	Random func() float64
-	// Logger logs when a connection is built; never a secret.
+	// Logger logs when a client is built. No secret is logged.
 	Logger    logging.Logger
 	UserAgent string
-	// DriftInterval is how old what was read for all may be; if it is zero each reads
-	// for itself.
+	// DriftInterval is the maximum age of a cached read. Zero turns caching off.
 	DriftInterval time.Duration
-	// Called is told how each call to a gateway went and how long it took; also of one that
-	// was not made since the gateway is held off. It must not block.
+	// Called receives the result and duration of each call to a gateway, including calls skipped
+	// during a back-off. It must not block.
 	Called func(c gateway.Call, err error, took time.Duration)
-	// Woken is called, from the goroutine that read, when what managed resources look at
-	// changed. It must not block.
+	// Woken is called when objects that managed resources subscribe to have changed. It runs in the
+	// goroutine that read them and must not block.
 	Woken Woken
-	// OnChange is called, from the goroutine of some call, when a finding about a
-	// configuration's gateway flips. It must not block.
+	// OnChange is called when a finding about a provider config's gateway changes. It runs in the
+	// goroutine of the call that caused the change and must not block.
 	OnChange func(Ref)
 }
 
-// Pool holds one client per configuration. It is safe for concurrent use.
+// Pool keeps one client per provider config. It is safe for concurrent use.
 type Pool struct {
 	o Options
 
-	mu      sync.Mutex
-	entries map[Ref]*entry
-	sites   map[gateway.Endpoint]*site
+	mu        sync.Mutex
+	entries   map[Ref]*entry
+	endpoints map[gateway.Endpoint]*endpointState
 
-	lookers lookers
+	subscribers subscribers
 }
 
-// entry is what the pool knows about one configuration.
+// entry is the pool's state for one provider config.
 type entry struct {
 	// building serialises reading Secrets, so that many callers cost one read.
 	building sync.Mutex
 
-	// What follows is guarded by the pool's mu.
-	version  string
-	err      error
-	material material
-	gateway  *Gateway
-	lastGood *Gateway
+	// The fields below are guarded by the pool's mu.
+	version      string
+	err          error
+	clientConfig clientConfig
+	gateway      *Gateway
+	lastGood     *Gateway
 	// settings are those of lastGood.
 	settings settings
-	// worked is one before lastGood through which a call succeeded.
-	worked *Gateway
-	health *health
+	// lastWorking is a predecessor of lastGood through which a call succeeded.
+	lastWorking *Gateway
+	health      *health
 }
 
 // NewPool returns an empty pool.
@@ -119,12 +118,11 @@ func NewPool(o Options) *Pool {
 	if o.Called == nil {
 		o.Called = func(gateway.Call, error, time.Duration) {}
 	}
-	return &Pool{o: o, entries: map[Ref]*entry{}, sites: map[gateway.Endpoint]*site{}}
+	return &Pool{o: o, entries: map[Ref]*entry{}, endpoints: map[gateway.Endpoint]*endpointState{}}
 }
 
-// For returns the gateway that a managed resource in a namespace reaches through
-// a configuration. A *ConfigError says what is wrong with that, if it is not
-// trouble with the API server. No call is made to the gateway.
+// For returns the gateway that a managed resource in a namespace reaches through a provider config.
+// Errors are of type *ConfigError, except for API server failures. For does not call the gateway.
 func (p *Pool) For(ctx context.Context, ref Ref, namespace string) (*Gateway, error) {
 	ref, err := ref.normalise(namespace)
 	if err != nil {
@@ -140,8 +138,8 @@ func (p *Pool) For(ctx context.Context, ref Ref, namespace string) (*Gateway, er
 	return p.connect(ctx, s)
 }
 
-// ForConfig returns the gateway behind a configuration, on behalf of the
-// configuration itself: no namespace needs to be allowed.
+// ForConfig returns a provider config's gateway for the provider config's own controller, and so
+// skips the namespace check.
 func (p *Pool) ForConfig(ctx context.Context, ref Ref) (*Gateway, error) {
 	ref, err := ref.normalise(ref.Namespace)
 	if err != nil {
@@ -154,11 +152,10 @@ func (p *Pool) ForConfig(ctx context.Context, ref Ref) (*Gateway, error) {
 	return p.connect(ctx, s)
 }
 
-// LastGood returns the gateway that this process reached last through a
-// configuration, or if it has reached none the one it would try. It is for managed
-// resources that are being deleted, and only where IsUnusable says that there is no
-// other way. There is none if the configuration has since been pointed at another
-// endpoint, and none for a namespace that was not allowed to use it.
+// LastGood returns the last client of a provider config through which a call succeeded, or else the
+// newest client. It is only for managed resources that are being deleted, after an error for which
+// IsUnusable is true. It returns false if the provider config's endpoint has changed since, or if
+// the namespace was not allowed to use the provider config.
 func (p *Pool) LastGood(ctx context.Context, ref Ref, namespace string) (*Gateway, bool) {
 	p.mu.Lock()
 	e, ok := p.entries[ref]
@@ -167,16 +164,16 @@ func (p *Pool) LastGood(ctx context.Context, ref Ref, namespace string) (*Gatewa
 		return nil, false
 	}
 	g, s := e.lastGood, e.settings
-	if !g.link.worked.Load() && e.worked != nil {
-		// Who may use it is for the newest settings to say.
-		g = e.worked
+	if !g.gate.succeeded.Load() && e.lastWorking != nil {
+		// The namespace is still checked against the newest settings.
+		g = e.lastWorking
 	}
 	p.mu.Unlock()
 	return g, p.allowed(ctx, s, namespace) == nil
 }
 
-// Health returns what calls taught about a configuration's gateway, or false if
-// there has not been a client yet.
+// Health returns the health of a provider config's gateway, or false if no client has been built
+// yet.
 func (p *Pool) Health(ref Ref) (Health, bool) {
 	p.mu.Lock()
 	e, ok := p.entries[ref]
@@ -191,17 +188,16 @@ func (p *Pool) Health(ref Ref) (Health, bool) {
 	return out, true
 }
 
-// State is how it stands with the gateway of a configuration.
+// State summarises a provider config's connection, for metrics.
 type State struct {
 	Ref Ref
 	// Reachable and Authenticated are as in Health.
 	Reachable, Authenticated Status
-	// Ages are how old what was read for all is by now, by kind. A kind that nobody looks at
-	// has none.
+	// Ages are the ages of the caches, by kind. Kinds without subscribers are left out.
 	Ages map[gateway.Kind]time.Duration
 }
 
-// States returns those of all configurations that can be used.
+// States returns the state of every usable provider config.
 func (p *Pool) States() []State {
 	p.mu.Lock()
 	entries := make(map[*Gateway]*health, len(p.entries))
@@ -215,14 +211,14 @@ func (p *Pool) States() []State {
 	for g, h := range entries {
 		found := h.snapshot()
 		out = append(out, State{
-			Ref: g.ref, Reachable: found.Reachable.Status, Authenticated: found.Authenticated.Status, Ages: g.link.observed.ages(),
+			Ref: g.ref, Reachable: found.Reachable.Status, Authenticated: found.Authenticated.Status, Ages: g.gate.caches.ages(),
 		})
 	}
 	return out
 }
 
-// Forget drops all that is known about a configuration, its last good client
-// included. It is for one that is deleted and has no users left.
+// Forget drops the pool's state for a provider config, including its last good client. Call it when
+// the provider config is deleted and has no users left.
 func (p *Pool) Forget(ref Ref) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -234,39 +230,39 @@ func (p *Pool) Forget(ref Ref) {
 	if e.lastGood == nil {
 		return
 	}
-	e.lastGood.link.transport.CloseIdleConnections()
-	p.tidy()
+	e.lastGood.gate.transport.CloseIdleConnections()
+	p.pruneEndpoints()
 }
 
-// tidy forgets the sites that no configuration leads to any more, but for those that asked to
-// be left alone: one may lead there again. It must be called with mu held.
-func (p *Pool) tidy() {
-	used := map[*site]bool{}
+// pruneEndpoints drops the state of endpoints that no provider config uses. An endpoint with a
+// pending Retry-After is kept, since a provider config may use it again. The caller must hold mu.
+func (p *Pool) pruneEndpoints() {
+	used := map[*endpointState]bool{}
 	for _, e := range p.entries {
 		if e.lastGood != nil {
-			used[e.lastGood.link.site] = true
+			used[e.lastGood.gate.endpoint] = true
 		}
 	}
-	maps.DeleteFunc(p.sites, func(_ gateway.Endpoint, s *site) bool {
+	maps.DeleteFunc(p.endpoints, func(_ gateway.Endpoint, s *endpointState) bool {
 		wait, _ := s.wait()
 		return !used[s] && wait <= 0
 	})
 }
 
-// allowed checks that a namespace may use a configuration.
+// allowed checks that a namespace may use a provider config.
 func (p *Pool) allowed(ctx context.Context, s settings, namespace string) error {
 	if s.ref.Kind != v1alpha1.ClusterProviderConfigKind || s.allowed == nil {
 		return nil
 	}
 	selector, err := metav1.LabelSelectorAsSelector(s.allowed)
 	if err != nil {
-		return s.wrong(ProblemInvalid, "spec.allowedNamespaces is not a valid label selector")
+		return s.configError(ProblemInvalid, "spec.allowedNamespaces is not a valid label selector")
 	}
 	if selector.Empty() {
 		return nil
 	}
 	if p.o.NoNamespaces {
-		return s.wrong(ProblemNotAllowed, fmt.Sprintf("namespace %q may not use it, since the provider may not read the labels of namespaces, by which spec.allowedNamespaces selects: allow it to get, list and watch namespaces, as examples/cluster/namespaces.yaml does", namespace))
+		return s.configError(ProblemNotAllowed, fmt.Sprintf("namespace %q may not use it, since the provider may not read the labels of namespaces, by which spec.allowedNamespaces selects: allow it to get, list and watch namespaces, as examples/cluster/namespaces.yaml does", namespace))
 	}
 	ns := partial(corev1.SchemeGroupVersion.WithKind("Namespace").Kind)
 	if err := p.o.Metadata.Get(ctx, types.NamespacedName{Name: namespace}, ns); err != nil {
@@ -276,19 +272,19 @@ func (p *Pool) allowed(ctx context.Context, s settings, namespace string) error 
 		ns.Labels = nil
 	}
 	if !selector.Matches(labels.Set(ns.Labels)) {
-		return s.wrong(ProblemNotAllowed, fmt.Sprintf("namespace %q may not use it, since its labels do not match spec.allowedNamespaces", namespace))
+		return s.configError(ProblemNotAllowed, fmt.Sprintf("namespace %q may not use it, since its labels do not match spec.allowedNamespaces", namespace))
 	}
 	return nil
 }
 
-// partial returns an object of a core kind to read metadata into.
+// partial returns an empty PartialObjectMetadata of a core kind.
 func partial(kind string) *metav1.PartialObjectMetadata {
 	m := &metav1.PartialObjectMetadata{}
 	m.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(kind))
 	return m
 }
 
-// version names the state of a configuration and of all that it reads, by
+// version identifies the current state of a provider config and its dependencies, from their
 // metadata alone.
 func (p *Pool) version(ctx context.Context, s settings) (string, error) {
 	var b strings.Builder
@@ -317,8 +313,9 @@ func (p *Pool) entry(ref Ref) *entry {
 	return e
 }
 
-// settled returns an entry's result if it is that of a version.
-func (p *Pool) settled(e *entry, version string) (*Gateway, error, bool) { //nolint:revive // The error is a result here.
+// cachedResult returns an entry's client or error, and whether that result is for the given
+// version.
+func (p *Pool) cachedResult(e *entry, version string) (*Gateway, error, bool) { //nolint:revive // The error is a result here.
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return e.gateway, e.err, e.version == version
@@ -330,99 +327,99 @@ func (p *Pool) connect(ctx context.Context, s settings) (*Gateway, error) {
 		return nil, err
 	}
 	e := p.entry(s.ref)
-	if g, err, ok := p.settled(e, version); ok {
+	if g, err, ok := p.cachedResult(e, version); ok {
 		return g, err
 	}
 	e.building.Lock()
 	defer e.building.Unlock()
-	if g, err, ok := p.settled(e, version); ok {
+	if g, err, ok := p.cachedResult(e, version); ok {
 		return g, err
 	}
-	m, config, err := read(ctx, p.o.Live, s)
+	m, config, err := readClientConfig(ctx, p.o.Live, s)
 	if err != nil && ProblemOf(err) == "" {
-		// Trouble with the API server says nothing about this version.
+		// Do not cache an API server failure: it says nothing about this version.
 		return nil, err
 	}
-	before := p.observedThrough(e)
-	g, err := p.settle(e, s, version, m, config, err)
-	if before != nil && before != p.observedThrough(e) {
-		// Nobody reads through that any more: whatever happens at the gateway, they are not
-		// woken by it.
-		for of, who := range p.lookers.through(before) {
-			p.o.Woken(of, Reconnected, who)
+	before := p.cachesOf(e)
+	g, err := p.storeResult(e, s, version, m, config, err)
+	if before != nil && before != p.cachesOf(e) {
+		// The old caches are no longer refreshed, so their subscribers would miss every change at
+		// the gateway.
+		for kind, names := range p.subscribers.byKind(before) {
+			p.o.Woken(kind, Reconnected, names)
 		}
 	}
 	return g, err
 }
 
-// Reconnected is why those are woken who looked through a connection that is replaced, or
-// whose gateway's ID is news.
+// Reconnected is the cause for enqueuing the subscribers of a client that was replaced, or whose
+// gateway reported a new ID.
 const Reconnected observation.Cause = "reconnected"
 
-// observedThrough is what is read of an entry's gateway for all, nil if nothing is.
-func (p *Pool) observedThrough(e *entry) *observed {
+// cachesOf returns the caches of an entry's last good client, or nil.
+func (p *Pool) cachesOf(e *entry) *cacheSet {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if e.lastGood == nil {
 		return nil
 	}
-	return e.lastGood.link.observed
+	return e.lastGood.gate.caches
 }
 
-// settle makes a version's result an entry's current one.
-func (p *Pool) settle(e *entry, s settings, version string, m material, config *tls.Config, problem error) (*Gateway, error) {
+// storeResult stores the client, or the error, for a version of a provider config.
+func (p *Pool) storeResult(e *entry, s settings, version string, m clientConfig, config *tls.Config, problem error) (*Gateway, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	e.version, e.err, e.gateway = version, problem, nil
 	old := e.lastGood
 	if problem != nil {
 		if old != nil && old.Endpoint() != m.endpoint {
-			// Whatever is deleted now was never meant for the old endpoint.
-			e.lastGood, e.worked = nil, nil
-			old.link.transport.CloseIdleConnections()
-			p.tidy()
+			// The endpoint has changed, so deletes must not fall back to the old client.
+			e.lastGood, e.lastWorking = nil, nil
+			old.gate.transport.CloseIdleConnections()
+			p.pruneEndpoints()
 		}
 		return nil, problem
 	}
 	g := &Gateway{ref: s.ref, version: version, invocationURL: s.invocationURL(), declared: s.declared()}
-	if old != nil && e.material == m {
-		// Only something that makes no difference to a client has changed.
-		g.Client, g.link = old.Client, old.link
+	if old != nil && e.clientConfig == m {
+		// The change does not affect the client, so keep the client and its caches.
+		g.Client, g.gate = old.Client, old.gate
 	} else {
-		g.link = p.link(e, s, m, config)
-		g.Client = gateway.New(p.clientOptions(g.link, s, m))
+		g.gate = p.newGate(e, s, m, config)
+		g.Client = gateway.New(p.clientOptions(g.gate, s, m))
 		if p.o.DriftInterval > 0 {
-			g.link.observed = observe(g.Client, p.o.DriftInterval, p.o.Now, p.o.Woken)
+			g.gate.caches = newCacheSet(g.Client, p.o.DriftInterval, p.o.Now, p.o.Woken)
 		}
 		if old != nil {
-			old.link.transport.CloseIdleConnections()
+			old.gate.transport.CloseIdleConnections()
 		}
 		p.o.Logger.Debug("Built a gateway client", "config", s.ref.String(), "endpoint", m.endpoint.String())
 	}
-	if s.seed != nil {
-		g.rememberedID, g.remembered = s.seed.ID, generationOf(s.seed.Generation)
+	if s.fromStatus != nil {
+		g.statusID, g.statusGeneration = s.fromStatus.ID, generationOf(s.fromStatus.Generation)
 	}
-	if old != nil && old.link.worked.Load() {
-		e.worked = old
+	if old != nil && old.gate.succeeded.Load() {
+		e.lastWorking = old
 	}
-	if e.worked != nil && e.worked.Endpoint() != g.Endpoint() {
-		e.worked = nil
+	if e.lastWorking != nil && e.lastWorking.Endpoint() != g.Endpoint() {
+		e.lastWorking = nil
 	}
-	e.material, e.gateway, e.lastGood, e.settings = m, g, g, s
-	p.tidy()
+	e.clientConfig, e.gateway, e.lastGood, e.settings = m, g, g, s
+	p.pruneEndpoints()
 	return g, nil
 }
 
-// link must be called with the pool's mu held.
-func (p *Pool) link(e *entry, s settings, m material, config *tls.Config) *link {
-	place, ok := p.sites[m.endpoint]
+// newGate returns the gate for a new client. The caller must hold mu.
+func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config) *gate {
+	state, ok := p.endpoints[m.endpoint]
 	if !ok {
-		place = &site{now: p.o.Now}
-		p.sites[m.endpoint] = place
+		state = &endpointState{now: p.o.Now}
+		p.endpoints[m.endpoint] = state
 	}
-	e.health.begin(m.endpoint.String())
-	l := &link{
-		pool: p, ref: s.ref, site: place, health: e.health,
+	e.health.setEndpoint(m.endpoint.String())
+	l := &gate{
+		pool: p, ref: s.ref, endpoint: state, health: e.health,
 		breaker:   &breaker{now: p.o.Now, random: p.o.Random},
 		transport: transportFor(config),
 	}
@@ -431,14 +428,14 @@ func (p *Pool) link(e *entry, s settings, m material, config *tls.Config) *link 
 		if timeout <= 0 {
 			timeout = gateway.DefaultTimeout
 		}
-		l.tokens = newTokens(m, tokenTransport(m, config), timeout, p.o.Now, p.o.Random)
+		l.tokens = newTokenSource(m, tokenTransport(m, config), timeout, p.o.Now, p.o.Random)
 	} else {
 		l.secretHint = m.secretHint
 	}
 	return l
 }
 
-func (p *Pool) clientOptions(l *link, s settings, m material) gateway.Options {
+func (p *Pool) clientOptions(l *gate, s settings, m clientConfig) gateway.Options {
 	o := gateway.Options{
 		Endpoint: m.endpoint, Transport: l.transport, Gate: l, Timeout: s.timeout(),
 		UserAgent: p.o.UserAgent, Now: p.o.Now,
@@ -477,12 +474,12 @@ func transportFor(config *tls.Config) *http.Transport {
 	}
 }
 
-// current says whether a link belongs to its configuration's present client.
-func (p *Pool) current(l *link) bool {
+// isCurrent reports whether a gate belongs to its provider config's current client.
+func (p *Pool) isCurrent(l *gate) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	e, ok := p.entries[l.ref]
-	return ok && e.lastGood != nil && e.lastGood.link == l
+	return ok && e.lastGood != nil && e.lastGood.gate == l
 }
 
 func (p *Pool) changed(ref Ref) {
@@ -491,33 +488,33 @@ func (p *Pool) changed(ref Ref) {
 	}
 }
 
-// siteChanged tells all configurations of an endpoint what was learnt about it.
-func (p *Pool) siteChanged(s *site) {
-	for _, l := range p.linksTo(s) {
+// endpointChanged calls OnChange for every provider config that uses an endpoint.
+func (p *Pool) endpointChanged(s *endpointState) {
+	for _, l := range p.gatesFor(s) {
 		p.changed(l.ref)
 	}
 }
 
 // siteIdentified enqueues the resources of an endpoint whose ID is new, so that they record the
 // ID. Plans and subscriptions contain the ID, and are enqueued by their lists.
-func (p *Pool) siteIdentified(s *site) {
-	for _, l := range p.linksTo(s) {
-		for of, who := range p.lookers.through(l.observed) {
-			if !of.ShowsGatewayID() {
-				p.o.Woken(of, Reconnected, who)
+func (p *Pool) endpointIdentified(s *endpointState) {
+	for _, l := range p.gatesFor(s) {
+		for kind, names := range p.subscribers.byKind(l.caches) {
+			if !kind.ShowsGatewayID() {
+				p.o.Woken(kind, Reconnected, names)
 			}
 		}
 	}
 }
 
-func (p *Pool) linksTo(s *site) []*link {
+func (p *Pool) gatesFor(s *endpointState) []*gate {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	var links []*link
+	var gates []*gate
 	for _, e := range p.entries {
-		if e.lastGood != nil && e.lastGood.link.site == s {
-			links = append(links, e.lastGood.link)
+		if e.lastGood != nil && e.lastGood.gate.endpoint == s {
+			gates = append(gates, e.lastGood.gate)
 		}
 	}
-	return links
+	return gates
 }

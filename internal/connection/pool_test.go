@@ -82,8 +82,8 @@ func (c *counting) Get(ctx context.Context, k client.ObjectKey, o client.Object,
 	return c.Reader.Get(ctx, k, o, opts...)
 }
 
-// world is a pool on a fake API server.
-type world struct {
+// fixture is a pool on a fake API server.
+type fixture struct {
 	*Pool
 	kube    client.Client
 	live    *counting
@@ -92,7 +92,7 @@ type world struct {
 	changed []Ref
 }
 
-func newWorld(t *testing.T, objects ...client.Object) *world {
+func newFixture(t *testing.T, objects ...client.Object) *fixture {
 	t.Helper()
 	scheme := runtime.NewScheme()
 	if err := corev1.AddToScheme(scheme); err != nil {
@@ -102,7 +102,7 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 		t.Fatal(err)
 	}
 	kube := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()
-	w := &world{kube: kube, live: &counting{Reader: kube}, clock: &clock{t: time.Now()}}
+	w := &fixture{kube: kube, live: &counting{Reader: kube}, clock: &clock{t: time.Now()}}
 	w.Pool = NewPool(Options{
 		Live: w.live, Cache: kube, Metadata: kube, Now: w.clock.now, Random: func() float64 { return 0.5 }, UserAgent: "test",
 		OnChange: func(r Ref) { w.mu.Lock(); defer w.mu.Unlock(); w.changed = append(w.changed, r) },
@@ -173,7 +173,7 @@ func clusterConfig(allowed *metav1.LabelSelector) *v1alpha1.ClusterProviderConfi
 func clusterRef() Ref { return Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: "default"} }
 
 // must returns the gateway of team/pc.
-func (w *world) must(t *testing.T) *Gateway {
+func (w *fixture) must(t *testing.T) *Gateway {
 	t.Helper()
 	g, err := w.For(context.Background(), teamRef(), "team")
 	if err != nil {
@@ -182,14 +182,14 @@ func (w *world) must(t *testing.T) *Gateway {
 	return g
 }
 
-func (w *world) update(t *testing.T, o client.Object) {
+func (w *fixture) update(t *testing.T, o client.Object) {
 	t.Helper()
 	if err := w.kube.Update(context.Background(), o); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func get[T client.Object](t *testing.T, w *world, namespace, name string, o T) T {
+func get[T client.Object](t *testing.T, w *fixture, namespace, name string, o T) T {
 	t.Helper()
 	if err := w.kube.Get(context.Background(), types.NamespacedName{Namespace: namespace, Name: name}, o); err != nil {
 		t.Fatal(err)
@@ -280,7 +280,6 @@ func serveTLS(t *testing.T, a authority, clients *x509.CertPool, h http.HandlerF
 func ok(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, emptyList) }
 
 // contract: C2
-// case: A2, F2, A15
 func TestConfigErrors(t *testing.T) {
 	ca, other := newAuthority(t, "ca"), newAuthority(t, "other")
 	cert, _ := ca.issue(t)
@@ -414,7 +413,7 @@ func TestConfigErrors(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, tc.objects...)
+			w := newFixture(t, tc.objects...)
 			for range 2 {
 				_, err := w.For(context.Background(), teamRef(), "team")
 				if diff := cmp.Diff(tc.want, fmt.Sprint(err)); diff != "" {
@@ -503,7 +502,7 @@ func TestTenancy(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			_, err := newWorld(t, tc.objects...).For(context.Background(), tc.ref, tc.namespace)
+			_, err := newFixture(t, tc.objects...).For(context.Background(), tc.ref, tc.namespace)
 			got := ""
 			if err != nil {
 				got = err.Error()
@@ -513,20 +512,19 @@ func TestTenancy(t *testing.T) {
 			}
 		})
 	}
-	blind := newWorld(t, clusterConfig(selector("gold")), token, gold)
+	blind := newFixture(t, clusterConfig(selector("gold")), token, gold)
 	blind.o.NoNamespaces = true
 	_, err := blind.For(context.Background(), clusterRef(), "team")
 	if diff := cmp.Diff(`ClusterProviderConfig "default": namespace "team" may not use it, since the provider may not read the labels of namespaces, by which spec.allowedNamespaces selects: allow it to get, list and watch namespaces, as examples/cluster/namespaces.yaml does`, fmt.Sprint(err)); diff != "" {
 		t.Errorf("where labels cannot be read none matches: For(...): -want, +got:\n%s", diff)
 	}
-	w := newWorld(t, clusterConfig(selector("silver")), token)
+	w := newFixture(t, clusterConfig(selector("silver")), token)
 	if _, err := w.ForConfig(context.Background(), clusterRef()); err != nil {
 		t.Errorf("a configuration may always check itself: %v", err)
 	}
 }
 
 // contract: C1
-// case: A2, F2, F3
 func TestTLS(t *testing.T) {
 	ca, other := newAuthority(t, "ca"), newAuthority(t, "other")
 	clients := x509.NewCertPool()
@@ -552,7 +550,7 @@ func TestTLS(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, creds("x\n"), config(tc.server.URL, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = tc.settings }),
+			w := newFixture(t, creds("x\n"), config(tc.server.URL, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = tc.settings }),
 				secretObject("team", "ca", map[string]string{"ca.crt": ca.pem}), secretObject("team", "tls", map[string]string{"tls.crt": cert, "tls.key": key}),
 				&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "ca"}, Data: map[string]string{"bundle": ca.pem}})
 			got := ""
@@ -567,7 +565,6 @@ func TestTLS(t *testing.T) {
 }
 
 // contract: A6, A7
-// case: F2, F8, W5
 func TestRotation(t *testing.T) {
 	ctx := context.Background()
 	ca := newAuthority(t, "ca")
@@ -582,7 +579,7 @@ func TestRotation(t *testing.T) {
 		}
 		ok(w, r)
 	})
-	w := newWorld(t, creds(first), secretObject("team", "ca", map[string]string{"ca.crt": newAuthority(t, "old").pem}),
+	w := newFixture(t, creds(first), secretObject("team", "ca", map[string]string{"ca.crt": newAuthority(t, "old").pem}),
 		config(s.URL, func(c *v1alpha1.ProviderConfig) {
 			c.Spec.TLS = &v1alpha1.TLSSettings{CASecretRef: &v1alpha1.SecretKeyReference{Name: "ca"}}
 		}))
@@ -637,7 +634,7 @@ func TestBearerTokenRotation(t *testing.T) {
 		sent.Store(r.Header.Get("Authorization"))
 		ok(w, r)
 	}).URL
-	w := newWorld(t, c, secretObject("platform", "creds", nil))
+	w := newFixture(t, c, secretObject("platform", "creds", nil))
 	for _, token := range []string{"first", "second"} {
 		w.update(t, secretObject("platform", "creds", map[string]string{"token": token}))
 		g, err := w.For(t.Context(), clusterRef(), "team")
@@ -652,7 +649,7 @@ func TestBearerTokenRotation(t *testing.T) {
 
 // contract: A7, A10
 func TestReadsAndClients(t *testing.T) {
-	w := newWorld(t, config("http://gw"), creds("x"))
+	w := newFixture(t, config("http://gw"), creds("x"))
 	var group sync.WaitGroup
 	for range 50 {
 		group.Go(func() { _, _ = w.For(context.Background(), teamRef(), "team") })
@@ -680,8 +677,8 @@ func TestReadsAndClients(t *testing.T) {
 	}
 }
 
-func TestTroubleIsNotRemembered(t *testing.T) {
-	w := newWorld(t, config("http://gw"), creds("x"))
+func TestAPIServerErrorIsNotCached(t *testing.T) {
+	w := newFixture(t, config("http://gw"), creds("x"))
 	boom := errors.New("boom")
 	w.live.err.Store(&boom)
 	_, err := w.For(context.Background(), teamRef(), "team")
@@ -693,10 +690,9 @@ func TestTroubleIsNotRemembered(t *testing.T) {
 }
 
 // contract: C4
-// case: W6
 func TestLastGood(t *testing.T) {
 	ctx := context.Background()
-	w := newWorld(t, config("http://gw"), creds("x"))
+	w := newFixture(t, config("http://gw"), creds("x"))
 	if _, ok := w.LastGood(ctx, teamRef(), "team"); ok {
 		t.Error("there is a last good client before there was any")
 	}
@@ -741,7 +737,7 @@ func TestLastGoodWorked(t *testing.T) {
 		}
 		_, _ = io.WriteString(w, `{"subscriptionPlans":[],"count":0}`)
 	})
-	w := newWorld(t, config(s.URL), creds("right"))
+	w := newFixture(t, config(s.URL), creds("right"))
 	right := w.must(t)
 	_, accepted := right.ListSubscriptionPlans(ctx)
 	w.update(t, creds("wrong"))
@@ -765,7 +761,7 @@ func TestLastGoodWorked(t *testing.T) {
 // contract: A5, C5
 func TestLastGoodNotAllowed(t *testing.T) {
 	ctx := context.Background()
-	w := newWorld(t, clusterConfig(&metav1.LabelSelector{MatchLabels: map[string]string{"tier": "gold"}}),
+	w := newFixture(t, clusterConfig(&metav1.LabelSelector{MatchLabels: map[string]string{"tier": "gold"}}),
 		secretObject("platform", "creds", map[string]string{"token": secretValue}),
 		namespaceObject("team", map[string]string{"tier": "gold"}), namespaceObject("other", nil))
 	if _, err := w.For(ctx, clusterRef(), "team"); err != nil {
@@ -796,7 +792,7 @@ func TestLastGoodNoLongerAllowed(t *testing.T) {
 	})
 	c := clusterConfig(nil)
 	c.Spec.Endpoint = s.URL
-	w := newWorld(t, c, secretObject("platform", "creds", map[string]string{"token": secretValue}), namespaceObject("other", nil))
+	w := newFixture(t, c, secretObject("platform", "creds", map[string]string{"token": secretValue}), namespaceObject("other", nil))
 	g, err := w.For(ctx, clusterRef(), "other")
 	if err != nil {
 		t.Fatal(err)
@@ -822,7 +818,7 @@ func TestLastGoodNoLongerAllowed(t *testing.T) {
 }
 
 func TestForget(t *testing.T) {
-	w := newWorld(t, config("http://gw"), creds("x"))
+	w := newFixture(t, config("http://gw"), creds("x"))
 	w.must(t)
 	w.Forget(teamRef())
 	if _, ok := w.LastGood(context.Background(), teamRef(), "team"); ok {
@@ -858,7 +854,7 @@ func TestSettings(t *testing.T) {
 		c.Spec.Timeout = &metav1.Duration{Duration: 7 * time.Second}
 		c.Spec.Gateway = &v1alpha1.GatewaySettings{InvocationURL: "https://api", Generation: v1alpha1.GatewayGenerationInPlace}
 	})
-	g := newWorld(t, c, creds("x")).must(t)
+	g := newFixture(t, c, creds("x")).must(t)
 	got := []any{g.Timeout(), g.InvocationURL(), g.Generation(), g.Ref()}
 	if diff := cmp.Diff([]any{7 * time.Second, "https://api", GenerationInPlace, teamRef()}, got); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)

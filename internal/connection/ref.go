@@ -46,8 +46,8 @@ func (r Ref) key() types.NamespacedName {
 	return types.NamespacedName{Namespace: r.Namespace, Name: r.Name}
 }
 
-// normalise binds a ProviderConfig to the namespace of whoever uses it, and
-// refuses one of another namespace.
+// normalise defaults a ProviderConfig's namespace to that of the managed resource, and refuses a
+// ProviderConfig in another namespace.
 func (r Ref) normalise(namespace string) (Ref, error) {
 	switch r.Kind {
 	case v1alpha1.ClusterProviderConfigKind:

@@ -22,17 +22,17 @@ import (
 	"time"
 )
 
-// Observe the gateways of all configurations until the context is done. Each is read
-// when that is due, and if somebody looks at what it has.
+// Observe refreshes the caches of all gateways until the context is done. A cache is refreshed only
+// when it is due and has subscribers.
 func (p *Pool) Observe(ctx context.Context) error {
 	if p.o.DriftInterval <= 0 {
 		return nil
 	}
-	// One that does not answer keeps no other one waiting.
+	// Each gateway has its own goroutine, so that a slow gateway does not delay the others.
 	var busy sync.Map
 	var all sync.WaitGroup
 	defer all.Wait()
-	tick := time.NewTicker(max(time.Millisecond, min(observeTick, p.o.DriftInterval/20)))
+	tick := time.NewTicker(max(time.Millisecond, min(refreshTick, p.o.DriftInterval/20)))
 	defer tick.Stop()
 	for {
 		select {
@@ -40,7 +40,7 @@ func (p *Pool) Observe(ctx context.Context) error {
 			return nil
 		case <-tick.C:
 		}
-		for _, o := range p.observed() {
+		for _, o := range p.activeCaches() {
 			if _, running := busy.LoadOrStore(o, nil); running {
 				continue
 			}
@@ -52,19 +52,19 @@ func (p *Pool) Observe(ctx context.Context) error {
 	}
 }
 
-// observeTick is how often it is looked whether something has to be read, if the
-// interval is not so short that it would be looked too late.
-const observeTick = 500 * time.Millisecond
+// refreshTick is how often Observe checks for caches that are due. A short drift interval shortens
+// the tick.
+const refreshTick = 500 * time.Millisecond
 
-// observed returns what is read of each gateway, but of none whose configuration is
-// broken: what is no longer said there is not used for longer.
-func (p *Pool) observed() []*observed {
+// activeCaches returns the caches of all usable provider configs. A broken provider config is
+// skipped, so that settings and credentials that were removed from it are no longer used.
+func (p *Pool) activeCaches() []*cacheSet {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	var out []*observed
+	var out []*cacheSet
 	for _, e := range p.entries {
-		if e.gateway != nil && e.gateway.link.observed != nil {
-			out = append(out, e.gateway.link.observed)
+		if e.gateway != nil && e.gateway.gate.caches != nil {
+			out = append(out, e.gateway.gate.caches)
 		}
 	}
 	return out

@@ -37,13 +37,13 @@ const (
 	tlsKeyKey    = "tls.key"
 )
 
-// Kinds of objects that a configuration reads.
+// Kinds of objects that a provider config reads.
 const (
 	KindSecret    = "Secret"
 	KindConfigMap = "ConfigMap"
 )
 
-// Dependency is a Secret or ConfigMap that a configuration reads.
+// Dependency is a Secret or ConfigMap that a provider config reads.
 type Dependency struct {
 	// Kind is KindSecret or KindConfigMap.
 	Kind      string
@@ -51,8 +51,8 @@ type Dependency struct {
 	Name      string
 }
 
-// Dependencies returns what a ProviderConfig or ClusterProviderConfig reads, each
-// object once. It is what a watch for changed credentials has to index.
+// Dependencies returns the Secrets and ConfigMaps that a ProviderConfig or ClusterProviderConfig
+// reads, without duplicates. The watch for changed credentials indexes them.
 func Dependencies(o client.Object) []Dependency {
 	s, ok := settingsOf(o)
 	if !ok {
@@ -67,7 +67,7 @@ type keyRef struct {
 	key string
 }
 
-// settings are what both kinds of configuration come down to.
+// settings are the common form of a ProviderConfig and a ClusterProviderConfig.
 type settings struct {
 	ref        Ref
 	uid        types.UID
@@ -76,14 +76,14 @@ type settings struct {
 	source     v1alpha1.CredentialsSource
 	username   string
 	oauth2     *v1alpha1.OAuth2Settings
-	// secret holds the password, token or client secret.
+	// secret refers to the password, token or client secret.
 	secret     *keyRef
 	caBundle   *string
 	caRefs     []keyRef
 	clientCert *Dependency
 	insecure   bool
 	allowed    *metav1.LabelSelector
-	seed       *v1alpha1.GatewayStatus
+	fromStatus *v1alpha1.GatewayStatus
 }
 
 func settingsOf(o client.Object) (settings, bool) {
@@ -97,15 +97,15 @@ func settingsOf(o client.Object) (settings, bool) {
 	}
 }
 
-// namespacedSettings reads Secrets of the configuration's own namespace, whatever
-// it says: there is no field to name another.
+// namespacedSettings resolves every reference in the ProviderConfig's own namespace: there is no
+// field to name another.
 func namespacedSettings(c *v1alpha1.ProviderConfig) settings {
 	secret := func(r v1alpha1.SecretKeyReference) *keyRef {
 		return &keyRef{Dependency{KindSecret, c.Namespace, r.Name}, r.Key}
 	}
 	s := settings{
 		ref: Ref{v1alpha1.ProviderConfigKind, c.Namespace, c.Name}, uid: c.UID, generation: c.Generation,
-		connection: c.Spec.ConnectionSettings, source: c.Spec.Credentials.Source, seed: seedOf(c, c.Status),
+		connection: c.Spec.ConnectionSettings, source: c.Spec.Credentials.Source, fromStatus: gatewayFromStatus(c, c.Status),
 	}
 	if b := c.Spec.Credentials.Basic; b != nil && s.source == v1alpha1.CredentialsBasic {
 		s.username, s.secret = b.Username, secret(b.PasswordSecretRef)
@@ -137,7 +137,7 @@ func clusterSettings(c *v1alpha1.ClusterProviderConfig) settings {
 	}
 	s := settings{
 		ref: Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: c.Name}, uid: c.UID, generation: c.Generation,
-		connection: c.Spec.ConnectionSettings, source: c.Spec.Credentials.Source, seed: seedOf(c, c.Status),
+		connection: c.Spec.ConnectionSettings, source: c.Spec.Credentials.Source, fromStatus: gatewayFromStatus(c, c.Status),
 		allowed: c.Spec.AllowedNamespaces,
 	}
 	if b := c.Spec.Credentials.Basic; b != nil && s.source == v1alpha1.CredentialsBasic {
@@ -164,9 +164,9 @@ func clusterSettings(c *v1alpha1.ClusterProviderConfig) settings {
 	return s
 }
 
-// seedOf returns what a status knows about the gateway, if it was written about
-// the configuration as it is now: another endpoint may be another gateway.
-func seedOf(o client.Object, s v1alpha1.ProviderConfigStatus) *v1alpha1.GatewayStatus {
+// gatewayFromStatus returns status.gateway only if it was written for the current spec, since an
+// earlier spec may have named another gateway.
+func gatewayFromStatus(o client.Object, s v1alpha1.ProviderConfigStatus) *v1alpha1.GatewayStatus {
 	if s.Gateway == nil || s.GetCondition(v1alpha1.TypeReachable).ObservedGeneration != o.GetGeneration() {
 		return nil
 	}
@@ -207,7 +207,7 @@ func (s settings) invocationURL() string {
 	return s.connection.Gateway.InvocationURL
 }
 
-// declared returns the generation that the configuration declares, if it does.
+// declared returns the generation that the provider config declares, if it does.
 func (s settings) declared() Generation {
 	if s.connection.Gateway == nil {
 		return GenerationUnknown
@@ -215,12 +215,12 @@ func (s settings) declared() Generation {
 	return generationOf(s.connection.Gateway.Generation)
 }
 
-// wrong returns an error about the configuration.
-func (s settings) wrong(p Problem, message string) error {
+// configError returns a *ConfigError for this provider config.
+func (s settings) configError(p Problem, message string) error {
 	return &ConfigError{Ref: s.ref, Problem: p, Message: message}
 }
 
-// load reads a configuration from the cache.
+// load reads a provider config from the cache.
 func load(ctx context.Context, c client.Reader, ref Ref) (settings, error) {
 	var o client.Object = &v1alpha1.ProviderConfig{}
 	if ref.Kind == v1alpha1.ClusterProviderConfigKind {
@@ -233,7 +233,7 @@ func load(ctx context.Context, c client.Reader, ref Ref) (settings, error) {
 		return settings{}, errors.Wrapf(err, "cannot read %s", ref)
 	}
 	s, _ := settingsOf(o)
-	// What a fake or a cache returns need not bear the name asked for.
+	// A fake or a cache may return an object without the requested name.
 	s.ref = ref
 	return s, nil
 }

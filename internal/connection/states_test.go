@@ -33,7 +33,7 @@ import (
 // that were not made.
 func TestCalled(t *testing.T) {
 	var status atomic.Int64
-	var w *world
+	var w *fixture
 	s := serve(t, func(rw http.ResponseWriter, r *http.Request) {
 		w.clock.advance(2 * time.Second)
 		if code := status.Load(); code != 0 {
@@ -43,7 +43,7 @@ func TestCalled(t *testing.T) {
 		}
 		ok(rw, r)
 	})
-	w = newWorld(t, config(s.URL, without))
+	w = newFixture(t, config(s.URL, without))
 	type called struct {
 		Kind   gateway.Kind
 		Verb   gateway.Verb
@@ -70,7 +70,7 @@ func TestCalled(t *testing.T) {
 
 	s.Close()
 	w.clock.advance(time.Minute)
-	for range strikesToDeath + 1 {
+	for range failureThreshold + 1 {
 		_ = g.Probe(t.Context())
 	}
 	want = []called{{gateway.KindRestAPI, gateway.VerbProbe, gateway.ReasonHeldOff, 0}}
@@ -81,7 +81,7 @@ func TestCalled(t *testing.T) {
 
 // How it stands with a gateway is known as long as there is a configuration that leads to it.
 func TestStates(t *testing.T) {
-	w := newObservedWorld(t)
+	w := newCacheFixture(t)
 	w.AddAPI("books")
 	states := func(reason string, want ...State) {
 		t.Helper()
@@ -95,7 +95,7 @@ func TestStates(t *testing.T) {
 	states("Nobody needed a gateway.")
 	gw := w.must(t)
 	states("Nobody called it.", State{Ref: teamRef(), Reachable: StatusUnknown, Authenticated: StatusUnknown})
-	if _, err := gw.ObserveRestAPI(t.Context(), look("books"), "books"); err != nil {
+	if _, err := gw.ObserveRestAPI(t.Context(), cachedRead("books"), "books"); err != nil {
 		t.Fatal(err)
 	}
 	w.clock.advance(29 * time.Second)
@@ -110,7 +110,7 @@ func TestStates(t *testing.T) {
 	states("What cannot be read again is not.", State{Ref: teamRef(), Reachable: StatusFalse, Authenticated: StatusTrue, Ages: ages(time.Minute)})
 
 	lead := func(endpoint string) {
-		c := get(t, w.world, "team", "pc", &v1alpha1.ProviderConfig{})
+		c := get(t, w.fixture, "team", "pc", &v1alpha1.ProviderConfig{})
 		c.Generation++
 		c.Spec.Endpoint = endpoint
 		w.update(t, c)

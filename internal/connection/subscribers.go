@@ -25,76 +25,78 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// A Looker is a managed resource that looks at something of a gateway.
+// A Looker is a subscriber: a managed resource that is enqueued when a gateway object changes.
 type Looker struct {
 	Kind gateway.Kind
 	Name types.NamespacedName
 }
 
-// lookers know through which connection each managed resource looks, so that it does
-// through one only.
-type lookers struct {
-	mu sync.Mutex
-	at map[Looker]*observed
-	// away are those that are about to look again, and have not yet.
-	away sets.Set[Looker]
+// subscribers records whose caches each managed resource subscribes to, so that it subscribes
+// through only one client.
+type subscribers struct {
+	mu     sync.Mutex
+	caches map[Looker]*cacheSet
+	// pending are the resources that are about to read their own object again, and have not yet.
+	pending sets.Set[Looker]
 }
 
-// look tells through which connection a looker looks at its own object; nil if at none.
-func (l *lookers) look(who Looker, through *observed) {
-	l.move(who, through)
+// subscribe records that a resource read its own object from a set of caches. Nil unsubscribes the
+// resource.
+func (l *subscribers) subscribe(subscriber Looker, caches *cacheSet) {
+	l.move(subscriber, caches)
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.away.Delete(who)
+	l.pending.Delete(subscriber)
 }
 
-// move a looker to a connection; to none if that is nil.
-func (l *lookers) move(who Looker, to *observed) {
+// move assigns a resource to a set of caches, or to none if nil, and unsubscribes it from the
+// previous set.
+func (l *subscribers) move(subscriber Looker, to *cacheSet) {
 	l.mu.Lock()
-	was := l.at[who]
-	if l.at == nil {
-		l.at = map[Looker]*observed{}
+	previous := l.caches[subscriber]
+	if l.caches == nil {
+		l.caches = map[Looker]*cacheSet{}
 	}
-	if l.at[who] = to; to == nil {
-		delete(l.at, who)
+	if l.caches[subscriber] = to; to == nil {
+		delete(l.caches, subscriber)
 	}
 	l.mu.Unlock()
-	if was != nil && was != to {
-		was.forget(who)
+	if previous != nil && previous != to {
+		previous.forget(subscriber)
 	}
 }
 
-// through a connection look these.
-func (l *lookers) through(o *observed) map[gateway.Kind][]types.NamespacedName {
+// byKind returns the subscribers of a set of caches.
+func (l *subscribers) byKind(o *cacheSet) map[gateway.Kind][]types.NamespacedName {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	out := map[gateway.Kind][]types.NamespacedName{}
-	for who, at := range l.at {
+	for subscriber, at := range l.caches {
 		if at == o {
-			out[who.Kind] = append(out[who.Kind], who.Name)
+			out[subscriber.Kind] = append(out[subscriber.Kind], subscriber.Name)
 		}
 	}
 	return out
 }
 
-// LookAgain tells that a managed resource is about to look again. What it looked at before
-// may be of no interest any more.
-func (p *Pool) LookAgain(who Looker) {
-	p.lookers.mu.Lock()
-	defer p.lookers.mu.Unlock()
-	if p.lookers.away == nil {
-		p.lookers.away = sets.New[Looker]()
+// LookAgain records that a managed resource is about to read its object again. Its earlier
+// subscription may be for an object that it no longer uses.
+func (p *Pool) LookAgain(subscriber Looker) {
+	p.subscribers.mu.Lock()
+	defer p.subscribers.mu.Unlock()
+	if p.subscribers.pending == nil {
+		p.subscribers.pending = sets.New[Looker]()
 	}
-	p.lookers.away.Insert(who)
+	p.subscribers.pending.Insert(subscriber)
 }
 
-// Watches tells whether a managed resource is woken when that changes which it has looked at
-// since it was about to.
-func (p *Pool) Watches(who Looker) bool {
-	p.lookers.mu.Lock()
-	defer p.lookers.mu.Unlock()
-	return p.lookers.at[who] != nil && !p.lookers.away.Has(who)
+// Watches reports whether a managed resource has subscribed to its own object since the last
+// LookAgain, and so will be enqueued when that object changes.
+func (p *Pool) Watches(subscriber Looker) bool {
+	p.subscribers.mu.Lock()
+	defer p.subscribers.mu.Unlock()
+	return p.subscribers.caches[subscriber] != nil && !p.subscribers.pending.Has(subscriber)
 }
 
-// Ignore a managed resource that is gone.
-func (p *Pool) Ignore(who Looker) { p.lookers.look(who, nil) }
+// Ignore unsubscribes a managed resource that was deleted.
+func (p *Pool) Ignore(subscriber Looker) { p.subscribers.subscribe(subscriber, nil) }

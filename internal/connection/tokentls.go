@@ -30,19 +30,20 @@ import (
 // tokenTransport returns the transport for the OAuth2 token URL. spec.tls describes the gateway,
 // so it applies in full only on the gateway's host and port. Any other server is always verified,
 // against the system's CAs and the configured ones, and gets the client certificate if it asks.
-func tokenTransport(m material, gatewayTLS *tls.Config) *http.Transport {
+func tokenTransport(m clientConfig, gatewayTLS *tls.Config) *http.Transport {
 	config := gatewayTLS.Clone()
 	if !onGateway(m.tokenURL, m.endpoint) {
 		roots, err := x509.SystemCertPool()
 		if err != nil {
-			// The configured CAs may still do.
+			// The configured CAs may be enough.
 			roots = x509.NewCertPool()
 		}
 		roots.AppendCertsFromPEM([]byte(m.ca))
 		config.RootCAs, config.InsecureSkipVerify = roots, false
 	}
 	t := transportFor(config)
-	// Tokens are fetched rarely, and so no idle connection outlives the configuration.
+	// Tokens are fetched rarely, and without keep-alives no idle connection outlives the provider
+	// config.
 	t.DisableKeepAlives = true
 	return t
 }

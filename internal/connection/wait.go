@@ -20,14 +20,14 @@ import "context"
 
 type waitKey struct{}
 
-// WithWait returns a context under which begin is called whenever somebody begins to wait
-// for a gateway, and the function it returns once that is over. Waits may overlap.
+// WithWait returns a context under which begin is called whenever a caller starts to wait for a
+// gateway. The function that begin returns is called when the wait ends. Waits may overlap.
 func WithWait(ctx context.Context, begin func() (end func())) context.Context {
 	return context.WithValue(ctx, waitKey{}, begin)
 }
 
-// waiting for a gateway from now on, until the function is called.
-func waiting(ctx context.Context) (end func()) {
+// beginWait calls the hook that WithWait set, if there is one.
+func beginWait(ctx context.Context) (end func()) {
 	if begin, ok := ctx.Value(waitKey{}).(func() func()); ok {
 		return begin()
 	}

@@ -22,15 +22,15 @@ import (
 	"strings"
 )
 
-// envelope is the gateway's form of an error. Authentication failures have a
-// code instead of a status, and before gateway 1.2.0 nothing but an error.
+// envelope is the gateway's JSON error format. Authentication failures have a code instead of a
+// status, and before gateway 1.2.0 only an error field.
 type envelope struct {
 	message string
 	fields  []FieldError
 	auth    bool
 }
 
-// readEnvelope returns false if an answer is not in the gateway's own form.
+// readEnvelope returns false if a response is not in the gateway's error format.
 func readEnvelope(status int, body []byte) (envelope, bool) {
 	var raw struct {
 		Status  any `json:"status"`
@@ -58,8 +58,8 @@ func readEnvelope(status int, body []byte) (envelope, bool) {
 	default:
 		return envelope{}, false
 	}
-	complaints, _ := raw.Errors.([]any)
-	for _, c := range complaints {
+	fieldErrors, _ := raw.Errors.([]any)
+	for _, c := range fieldErrors {
 		m, ok := c.(map[string]any)
 		if !ok {
 			continue
@@ -71,10 +71,10 @@ func readEnvelope(status int, body []byte) (envelope, bool) {
 	return out, true
 }
 
-// classify says what a status means, given who was asked for what. The message
-// counts: many of the gateway's codes do not mean what they say.
-// The last argument says whether it is the gateway's own word.
-func classify(kind Kind, verb Verb, status int, env envelope, gateways bool) (Reason, Subject) {
+// classify maps a failed response to a reason. It needs the kind, verb and message too, since many
+// of the gateway's status codes are misleading. fromGateway is true if the response is in the
+// gateway's own error format.
+func classify(kind Kind, verb Verb, status int, env envelope, fromGateway bool) (Reason, Subject) {
 	message := strings.ToLower(env.message)
 	switch status {
 	case http.StatusUnauthorized:
@@ -91,7 +91,7 @@ func classify(kind Kind, verb Verb, status int, env envelope, gateways bool) (Re
 	case http.StatusTooManyRequests:
 		return ReasonRateLimited, ""
 	case http.StatusNotFound:
-		return classifyNotFound(kind, verb, gateways)
+		return classifyNotFound(kind, verb, fromGateway)
 	case http.StatusConflict:
 		if verb == VerbDelete {
 			return ReasonInUse, ""
@@ -100,7 +100,7 @@ func classify(kind Kind, verb Verb, status int, env envelope, gateways bool) (Re
 	}
 	switch {
 	case status >= 500:
-		return classifyServerError(kind, verb, message, gateways)
+		return classifyServerError(kind, verb, message, fromGateway)
 	case status >= 400:
 		return classifyInvalid(kind, message, env.fields)
 	default:
@@ -108,11 +108,11 @@ func classify(kind Kind, verb Verb, status int, env envelope, gateways bool) (Re
 	}
 }
 
-// classifyNotFound believes only the gateway itself: the 404 of an unknown route
-// is plain text, and means that the endpoint's path is wrong.
-func classifyNotFound(kind Kind, verb Verb, gateways bool) (Reason, Subject) {
+// classifyNotFound trusts only a 404 in the gateway's error format. The 404 for an unknown route is
+// plain text, and means that the endpoint's path is wrong.
+func classifyNotFound(kind Kind, verb Verb, fromGateway bool) (Reason, Subject) {
 	switch {
-	case !gateways:
+	case !fromGateway:
 		return ReasonBadAnswer, ""
 	case kind == KindSubscription && (verb == VerbCreate || verb == VerbList):
 		return ReasonMissingDependency, SubjectAPI
@@ -125,8 +125,8 @@ func classifyNotFound(kind Kind, verb Verb, gateways bool) (Reason, Subject) {
 	}
 }
 
-func classifyServerError(kind Kind, verb Verb, message string, gateways bool) (Reason, Subject) {
-	if gateways && kind == KindSubscriptionPlan {
+func classifyServerError(kind Kind, verb Verb, message string, fromGateway bool) (Reason, Subject) {
+	if fromGateway && kind == KindSubscriptionPlan {
 		switch {
 		case verb == VerbDelete && strings.Contains(message, "failed to delete subscription plan"):
 			return ReasonInUse, ""
@@ -134,7 +134,7 @@ func classifyServerError(kind Kind, verb Verb, message string, gateways bool) (R
 			return ReasonConflict, SubjectName
 		}
 	}
-	if gateways && verb == VerbDelete && strings.Contains(message, "foreign key constraint") {
+	if fromGateway && verb == VerbDelete && strings.Contains(message, "foreign key constraint") {
 		return ReasonInUse, ""
 	}
 	return ReasonUnavailable, ""
@@ -187,7 +187,7 @@ func conflictSubject(kind Kind, message string) Subject {
 	case KindLLMProvider:
 		// The client does not write LLM providers.
 	case KindSubscription:
-		// The gateway's word is no proof here: ID and token collide alike.
+		// The message does not help: a taken ID and a taken token give the same conflict.
 	}
 	return ""
 }

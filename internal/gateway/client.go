@@ -34,9 +34,9 @@ import (
 
 // Defaults of a Client.
 const (
-	// DefaultTimeout bounds a call, from asking for credentials to the last byte.
+	// DefaultTimeout limits a call, from obtaining credentials to the last byte.
 	DefaultTimeout = 30 * time.Second
-	// DefaultMaxBody bounds an answer, in bytes.
+	// DefaultMaxBody limits a response body, in bytes.
 	DefaultMaxBody = 64 << 20
 )
 
@@ -46,62 +46,61 @@ type Authorizer interface {
 	Authorize(r *http.Request) error
 }
 
-// AuthorizerFunc is a function that is an Authorizer.
+// AuthorizerFunc adapts a function to Authorizer.
 type AuthorizerFunc func(r *http.Request) error
 
 // Authorize calls the function.
 func (f AuthorizerFunc) Authorize(r *http.Request) error { return f(r) }
 
-// Call is what a Gate is asked about.
+// Call describes a call to a Gate.
 type Call struct {
 	Kind Kind
 	Verb Verb
 	ID   string
 }
 
-// Outcome is how a call went.
+// Outcome is the result of a call.
 type Outcome struct {
 	// Err is nil or an *Error.
 	Err error
-	// GatewayID is what the answer said about the gateway's identity, if it did.
+	// GatewayID is the gateway's ID, if the response contained it.
 	GatewayID string
-	// Generation is what an answer with a subscription in it showed; else unknown.
+	// Generation is unknown unless the response contained a subscription.
 	Generation Generation
 }
 
-// A Gate is asked before every call whether it may be made, and is told how it
-// went.
+// A Gate allows or refuses each call, and receives its outcome.
 type Gate interface {
-	// Enter returns an error, usually an *Error with ReasonHeldOff, if the call
-	// must not be made. Otherwise leave is called exactly once afterwards.
-	Enter(ctx context.Context, c Call) (leave func(Outcome), err error)
+	// Enter returns an error, usually an *Error with ReasonHeldOff, if the call must not be made.
+	// Otherwise done is called exactly once, after the call.
+	Enter(ctx context.Context, c Call) (done func(Outcome), err error)
 }
 
-// Options of a Client. Only Endpoint is needed.
+// Options of a Client. Only Endpoint is required.
 type Options struct {
 	Endpoint Endpoint
 	// Transport makes the round trips; http.DefaultTransport if nil.
 	Transport http.RoundTripper
 	// Authorizer adds credentials; without one, none are sent.
 	Authorizer Authorizer
-	// Secrets are values that must not show in errors, such as a password.
-	// Tokens in requests and the Authorization header are known anyway.
+	// Secrets are values to redact from errors, such as a password. Tokens in the request body and
+	// the Authorization header are always redacted.
 	Secrets []Secret
-	// Gate is asked before every call, if there is one.
+	// Gate is optional.
 	Gate Gate
-	// Timeout bounds a call; DefaultTimeout if zero.
+	// Timeout limits a call; DefaultTimeout if zero.
 	Timeout time.Duration
-	// MaxBody bounds an answer, in bytes; DefaultMaxBody if zero.
+	// MaxBody limits a response body, in bytes; DefaultMaxBody if zero.
 	MaxBody   int64
 	UserAgent string
 	// Now is the clock for dates in Retry-After; time.Now if nil.
 	Now func() time.Time
 }
 
-// Client makes calls to one gateway. It is safe for concurrent use, never
-// follows redirects and never sends a correlation ID, which the gateway takes
-// for the identity of a change. It repeats a request only if the gateway has no such
-// route, and has its management API under the base path of another version.
+// Client calls one gateway. It is safe for concurrent use. It never follows redirects, and never
+// sends a correlation ID, which the gateway would use as the identity of a change. It repeats a
+// request only if the route is unknown and the management API turns out to be under another
+// version's base path.
 type Client struct {
 	o        Options
 	http     *http.Client
@@ -134,99 +133,99 @@ func New(o Options) *Client {
 // Endpoint returns the configured address of the gateway, which identifies it.
 func (c *Client) Endpoint() Endpoint { return c.o.Endpoint }
 
-// Timeout returns what bounds a call.
+// Timeout returns the time limit of a call.
 func (c *Client) Timeout() time.Duration { return c.o.Timeout }
 
-// resource is what the client must know about a kind.
+// resource describes a kind to the client.
 type resource[T any] struct {
 	kind Kind
 	// path of the collection, relative to the endpoint.
 	path string
-	// list is the name of the list in the answer to a list call.
+	// list is the JSON field that contains the objects in a list response.
 	list string
 	id   func(*T) string
-	// gatewayInfo returns what an object shows about the gateway itself.
+	// gatewayInfo extracts the gateway's ID and generation from an object.
 	gatewayInfo func(*T) Outcome
 }
 
 // payload is the body of a request.
 type payload interface {
-	// wire returns what is marshalled for the gateway at a location, with its secrets in clear.
+	// wire returns the value to marshal for the gateway at a location, with secrets in clear text.
 	wire(at Endpoint) any
 	secrets() []Secret
 }
 
 func listAll[T any](ctx context.Context, c *Client, r resource[T], query url.Values) ([]T, error) {
-	answer, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbList}, r.path, query, nil)
+	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbList}, r.path, query, nil)
 	if err != nil {
 		return nil, err
 	}
-	out, err := decodeList[T](answer.body, r.list)
+	out, err := decodeList[T](resp.body, r.list)
 	if err != nil {
-		return nil, answer.finish(err, Outcome{})
+		return nil, resp.finish(err, Outcome{})
 	}
-	var revealed Outcome
-	for i := 0; i < len(out) && revealed.GatewayID == ""; i++ {
-		revealed = r.gatewayInfo(&out[i])
+	var info Outcome
+	for i := 0; i < len(out) && info.GatewayID == ""; i++ {
+		info = r.gatewayInfo(&out[i])
 	}
-	return out, answer.finish(nil, revealed)
+	return out, resp.finish(nil, info)
 }
 
 func getOne[T any](ctx context.Context, c *Client, r resource[T], id string) (*T, error) {
-	answer, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbGet, ID: id}, r.path, nil, nil)
+	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbGet, ID: id}, r.path, nil, nil)
 	if err != nil {
 		return nil, err
 	}
-	return object(answer, r, &id)
+	return decodeOne(resp, r, &id)
 }
 
-// createOne sends the ID asked for in errors only; if must is given, the answer
-// has to bear that ID.
-func createOne[T any](ctx context.Context, c *Client, r resource[T], asked string, body payload, must *string) (*T, error) {
-	call := Call{Kind: r.kind, Verb: VerbCreate, ID: asked}
-	if must != nil {
-		if err := checkPathID(*must); err != nil {
-			return nil, c.unsafe(call, err)
+// createOne creates an object. requestedID only labels the call and its errors. If wantID is not
+// nil, the response must have that ID.
+func createOne[T any](ctx context.Context, c *Client, r resource[T], requestedID string, body payload, wantID *string) (*T, error) {
+	call := Call{Kind: r.kind, Verb: VerbCreate, ID: requestedID}
+	if wantID != nil {
+		if err := checkPathID(*wantID); err != nil {
+			return nil, c.unsafeIDError(call, err)
 		}
 	}
-	answer, err := c.do(ctx, call, r.path, nil, body)
+	resp, err := c.do(ctx, call, r.path, nil, body)
 	if err != nil {
 		return nil, err
 	}
-	return object(answer, r, must)
+	return decodeOne(resp, r, wantID)
 }
 
 func updateOne[T any](ctx context.Context, c *Client, r resource[T], id string, body payload) (*T, error) {
-	answer, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbUpdate, ID: id}, r.path, nil, body)
+	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbUpdate, ID: id}, r.path, nil, body)
 	if err != nil {
 		return nil, err
 	}
-	return object(answer, r, &id)
+	return decodeOne(resp, r, &id)
 }
 
-// deleteOne accepts an answer without a body, but not one that is no JSON: the
-// login page of a proxy deletes nothing.
+// deleteOne accepts an empty response, but not a response that is not JSON: a proxy's login page
+// does not mean that the object was deleted.
 func deleteOne[T any](ctx context.Context, c *Client, r resource[T], id string) error {
-	answer, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbDelete, ID: id}, r.path, nil, nil)
+	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbDelete, ID: id}, r.path, nil, nil)
 	if err != nil {
 		return err
 	}
-	if len(bytes.TrimSpace(answer.body)) == 0 {
-		return answer.finish(nil, Outcome{})
+	if len(bytes.TrimSpace(resp.body)) == 0 {
+		return resp.finish(nil, Outcome{})
 	}
-	m, err := decodeObject(answer.body)
+	m, err := decodeObject(resp.body)
 	if err != nil {
-		return answer.finish(err, Outcome{})
+		return resp.finish(err, Outcome{})
 	}
-	if said, ok := text(m["id"]); ok && said != id {
-		return answer.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
+	if deletedID, ok := text(m["id"]); ok && deletedID != id {
+		return resp.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
 	}
-	return answer.finish(nil, Outcome{})
+	return resp.finish(nil, Outcome{})
 }
 
-// object reads an answer that is one object. If must is given, the answer has to
-// bear that very ID, byte for byte: a database may take ABC for abc.
-func object[T any](a *answer, r resource[T], must *string) (*T, error) {
+// decodeOne decodes a response with one object. If wantID is not nil, the object must have exactly
+// that ID: a database may match ABC for abc.
+func decodeOne[T any](a *response, r resource[T], wantID *string) (*T, error) {
 	m, err := decodeObject(a.body)
 	if err != nil {
 		return nil, a.finish(err, Outcome{})
@@ -237,36 +236,35 @@ func object[T any](a *answer, r resource[T], must *string) (*T, error) {
 	case id == "":
 		return nil, a.finish(errors.New("the answer holds no ID"), Outcome{})
 	case checkPathID(id) != nil:
-		// Nothing could ever be asked about it.
+		// The object could never be read, updated or deleted.
 		return nil, a.finish(errors.New("the answer holds an ID that cannot be used in a URL"), Outcome{})
-	case must != nil && id != *must:
+	case wantID != nil && id != *wantID:
 		return nil, a.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
 	}
 	return out, a.finish(nil, r.gatewayInfo(out))
 }
 
-// answer is a successful answer whose content is still to be judged.
-type answer struct {
+// response is a 2xx response whose body has not been validated yet.
+type response struct {
 	client *Client
 	call   Call
 	status int
 	body   []byte
-	// deprecated is true if the route is marked so.
+	// deprecated is true if the response has a Deprecation header.
 	deprecated bool
-	leave      func(Outcome)
+	done       func(Outcome)
 }
 
-// finish tells the gate how the call went, and returns the complaint about the
-// answer as an *Error.
-func (a *answer) finish(complaint error, revealed Outcome) error {
-	if complaint == nil {
-		a.leave(revealed)
+// finish reports the call's outcome to the gate. It returns bodyErr, if any, as an *Error.
+func (a *response) finish(bodyErr error, info Outcome) error {
+	if bodyErr == nil {
+		a.done(info)
 		return nil
 	}
 	e := a.client.newError(a.call)
 	e.Reason, e.HTTPStatus, e.Sent = ReasonBadAnswer, a.status, true
-	e.Message = strconv.Itoa(a.status) + ", but " + complaint.Error()
-	a.leave(Outcome{Err: e})
+	e.Message = strconv.Itoa(a.status) + ", but " + bodyErr.Error()
+	a.done(Outcome{Err: e})
 	return e
 }
 
@@ -274,10 +272,10 @@ func (c *Client) newError(call Call) *Error {
 	return &Error{Kind: call.Kind, Verb: call.Verb, ID: call.ID, Endpoint: c.o.Endpoint.String()}
 }
 
-func (c *Client) unsafe(call Call, why error) *Error {
+func (c *Client) unsafeIDError(call Call, cause error) *Error {
 	e := c.newError(call)
 	e.Reason, e.Subject = ReasonUnsafeID, SubjectID
-	e.Message, e.Cause = "the ID cannot be used in a URL: "+why.Error(), why
+	e.Message, e.Cause = "the ID cannot be used in a URL: "+cause.Error(), cause
 	return e
 }
 
@@ -294,7 +292,7 @@ func method(v Verb) string {
 	return http.MethodGet
 }
 
-// request is a call with all that is sent.
+// request is a call with its path, query and body.
 type request struct {
 	call       Call
 	collection string
@@ -307,7 +305,7 @@ func (c *Client) encode(at Endpoint, r request) (*url.URL, []byte, *Error) {
 	item := r.call.Verb == VerbGet || r.call.Verb == VerbUpdate || r.call.Verb == VerbDelete
 	u, err := at.url(r.collection, r.call.ID, item, r.query)
 	if err != nil {
-		return nil, nil, c.unsafe(r.call, err)
+		return nil, nil, c.unsafeIDError(r.call, err)
 	}
 	if r.body == nil {
 		return u, nil, nil
@@ -315,7 +313,7 @@ func (c *Client) encode(at Endpoint, r request) (*url.URL, []byte, *Error) {
 	invalid := c.newError(r.call)
 	invalid.Reason = ReasonInvalid
 	if body, ok := r.body.(versionedPayload); ok && at.is110() {
-		// Sent all the same, the object would be stored without these fields and never be up to date.
+		// Gateway 1.1.0 would store the object without these fields, so it would never be up to date.
 		if invalid.FieldErrors = body.droppedBy110(); len(invalid.FieldErrors) > 0 {
 			invalid.Message = "gateway 1.1.0 does not support these fields; upgrade the gateway to 1.2.0, or change them"
 			return nil, nil, invalid
@@ -329,24 +327,24 @@ func (c *Client) encode(at Endpoint, r request) (*url.URL, []byte, *Error) {
 	return u, content, nil
 }
 
-// do makes one call and returns its answer if the status is one of success. The
-// answer's finish must then be called; after an error all is done.
-func (c *Client) do(ctx context.Context, call Call, collection string, query url.Values, body payload) (*answer, error) {
+// do makes one call. After a 2xx the caller must call the response's finish. After an error there
+// is nothing left to do.
+func (c *Client) do(ctx context.Context, call Call, collection string, query url.Values, body payload) (*response, error) {
 	r := request{call: call, collection: collection, query: query, body: body}
 	at := c.Location()
 	u, content, e := c.encode(at, r)
 	if e != nil {
 		return nil, e
 	}
-	leave := func(Outcome) {}
+	done := func(Outcome) {}
 	if c.o.Gate != nil {
 		var err error
-		if leave, err = c.o.Gate.Enter(ctx, call); err != nil {
+		if done, err = c.o.Gate.Enter(ctx, call); err != nil {
 			if e := AsError(err); e != nil {
-				// Held off for another call's sake: this text is about this one.
-				own := *e
-				own.Kind, own.Verb, own.ID, own.Endpoint = call.Kind, call.Verb, call.ID, c.o.Endpoint.String()
-				return nil, &own
+				// The gate's error does not name this call, so fill that in on a copy.
+				copied := *e
+				copied.Kind, copied.Verb, copied.ID, copied.Endpoint = call.Kind, call.Verb, call.ID, c.o.Endpoint.String()
+				return nil, &copied
 			}
 			return nil, err
 		}
@@ -359,15 +357,15 @@ func (c *Client) do(ctx context.Context, call Call, collection string, query url
 		a, e = c.send(ctx, bounded, c.Location(), r)
 	}
 	if e != nil {
-		leave(Outcome{Err: e})
+		done(Outcome{Err: e})
 		return nil, e
 	}
-	a.leave = leave
+	a.done = done
 	return a, nil
 }
 
 // send makes one request to a location, without asking the gate.
-func (c *Client) send(parent, ctx context.Context, at Endpoint, r request) (*answer, *Error) {
+func (c *Client) send(parent, ctx context.Context, at Endpoint, r request) (*response, *Error) {
 	u, content, e := c.encode(at, r)
 	if e != nil {
 		return nil, e
@@ -375,8 +373,8 @@ func (c *Client) send(parent, ctx context.Context, at Endpoint, r request) (*ans
 	return c.roundTrip(parent, ctx, r.call, u, content, r.body)
 }
 
-// roundTrip makes one request within ctx, which is the caller's context parent plus the timeout.
-func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, content []byte, body payload) (*answer, *Error) {
+// roundTrip makes one request. parent is the caller's context, and ctx adds the timeout to it.
+func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, content []byte, body payload) (*response, *Error) {
 	fail := c.newError(call)
 
 	req, err := http.NewRequestWithContext(ctx, method(call.Verb), u.String(), http.NoBody)
@@ -388,7 +386,7 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 		req.Body = io.NopCloser(bytes.NewReader(content))
 		req.GetBody = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }
 		req.ContentLength = int64(len(content))
-		// Exactly this: with a charset the gateway would read the body as YAML.
+		// No charset: with one, the gateway would parse the body as YAML.
 		req.Header.Set("Content-Type", "application/json")
 	}
 	req.Header.Set("Accept", "application/json")
@@ -397,7 +395,7 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 	}
 	if c.o.Authorizer != nil {
 		if err := c.o.Authorizer.Authorize(req); err != nil {
-			return nil, c.unauthorized(parent, fail, err)
+			return nil, c.credentialsError(parent, fail, err)
 		}
 	}
 
@@ -408,17 +406,17 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 	resp, err := c.http.Do(req)
 	if err != nil {
 		fail.Sent = connected.Load() || !neverSent(err)
-		return nil, c.unanswered(parent, fail, err)
+		return nil, c.noResponseError(parent, fail, err)
 	}
 	defer func() {
-		// What is left is read so that the connection can serve the next call.
+		// Drain the body, so that the connection can be reused.
 		_, _ = io.Copy(io.Discard, io.LimitReader(resp.Body, 256<<10))
 		_ = resp.Body.Close()
 	}()
 	fail.Sent, fail.HTTPStatus, fail.deprecated = true, resp.StatusCode, resp.Header.Get("Deprecation") != ""
 	limited, err := io.ReadAll(io.LimitReader(resp.Body, c.o.MaxBody+1))
 	if err != nil {
-		return nil, c.unanswered(parent, fail, err)
+		return nil, c.noResponseError(parent, fail, err)
 	}
 	if int64(len(limited)) > c.o.MaxBody {
 		fail.Reason = ReasonBadAnswer
@@ -426,13 +424,13 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 		return nil, fail
 	}
 	if resp.StatusCode >= 200 && resp.StatusCode <= 299 {
-		return &answer{client: c, call: call, status: resp.StatusCode, body: limited, deprecated: fail.deprecated}, nil
+		return &response{client: c, call: call, status: resp.StatusCode, body: limited, deprecated: fail.deprecated}, nil
 	}
-	c.refused(fail, resp, limited, c.redactor(req, body, content))
+	c.describeFailure(fail, resp, limited, c.redactor(req, body, content))
 	return nil, fail
 }
 
-// redactor knows every secret that a request carries.
+// redactor returns a redactor for every secret in a request.
 func (c *Client) redactor(req *http.Request, body payload, content []byte) redactor {
 	var credentials, tokens []string
 	for _, s := range c.o.Secrets {
@@ -455,8 +453,8 @@ func (c *Client) redactor(req *http.Request, body payload, content []byte) redac
 	return newRedactor(credentials, tokens, string(content))
 }
 
-// unauthorized says why there are no credentials. Nothing was sent.
-func (c *Client) unauthorized(parent context.Context, fail *Error, err error) *Error {
+// credentialsError describes a failure to obtain credentials. No request was sent.
+func (c *Client) credentialsError(parent context.Context, fail *Error, err error) *Error {
 	fail.Cause = err
 	if parent.Err() != nil {
 		fail.Reason, fail.Message = ReasonUnanswered, "the call was cancelled"
@@ -470,7 +468,7 @@ func (c *Client) unauthorized(parent context.Context, fail *Error, err error) *E
 	return fail
 }
 
-func (c *Client) unanswered(parent context.Context, fail *Error, err error) *Error {
+func (c *Client) noResponseError(parent context.Context, fail *Error, err error) *Error {
 	fail.Reason, fail.Cause = ReasonUnanswered, err
 	fail.HTTPStatus = 0
 	fail.Message = DescribeNetworkError(err, c.o.Timeout)
@@ -484,8 +482,8 @@ func (c *Client) unanswered(parent context.Context, fail *Error, err error) *Err
 	return fail
 }
 
-// refused fills in what an answer other than success means.
-func (c *Client) refused(fail *Error, resp *http.Response, body []byte, red redactor) {
+// describeFailure fills in an error from a response that is not 2xx.
+func (c *Client) describeFailure(fail *Error, resp *http.Response, body []byte, red redactor) {
 	if d, ok := ParseRetryAfter(resp.Header.Get("Retry-After"), c.o.Now()); ok &&
 		(resp.StatusCode == http.StatusTooManyRequests || resp.StatusCode == http.StatusServiceUnavailable) {
 		fail.RetryAfter = d
@@ -502,11 +500,11 @@ func (c *Client) refused(fail *Error, resp *http.Response, body []byte, red reda
 		}
 		return
 	}
-	env, own := readEnvelope(resp.StatusCode, body)
-	// The form of authentication failures proves nothing under another status.
-	fail.Envelope = own && (!env.auth || resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden)
+	env, isEnvelope := readEnvelope(resp.StatusCode, body)
+	// The format of authentication failures identifies the gateway only with a 401 or 403.
+	fail.Envelope = isEnvelope && (!env.auth || resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden)
 	fail.Reason, fail.Subject = classify(fail.Kind, fail.Verb, resp.StatusCode, env, fail.Envelope)
-	// A message that ends in a colon has lost its cause, perhaps to the cleaning.
+	// Trim a trailing colon, which is left when the cause was empty or was removed by clean.
 	fail.Message = strings.TrimRight(red.clean(env.message, ephemeral), ":;, ")
 	for _, f := range env.fields {
 		fail.FieldErrors = append(fail.FieldErrors, FieldError{
@@ -514,12 +512,12 @@ func (c *Client) refused(fail *Error, resp *http.Response, body []byte, red reda
 		})
 	}
 	if fail.Reason == ReasonBadAnswer {
-		said := "the gateway answered " + statusLine(resp.StatusCode)
-		if resp.StatusCode == http.StatusNotFound && !own {
-			said += ", but not in its own form; does the endpoint's path lead to the management API?"
+		message := "the gateway answered " + statusLine(resp.StatusCode)
+		if resp.StatusCode == http.StatusNotFound && !isEnvelope {
+			message += ", but not in its own form; does the endpoint's path lead to the management API?"
 		} else if fail.Message != "" {
-			said += ": " + fail.Message
+			message += ": " + fail.Message
 		}
-		fail.Message = said
+		fail.Message = message
 	}
 }

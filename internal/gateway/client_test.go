@@ -83,7 +83,6 @@ type sent struct {
 }
 
 // contract: S21, A7
-// case: G7, F13
 func TestRequests(t *testing.T) {
 	at := time.Date(2026, 12, 31, 0, 0, 0, 0, time.FixedZone("", 19800))
 	ctx := context.Background()
@@ -222,19 +221,18 @@ func TestRequests(t *testing.T) {
 	}
 }
 
-// judged is what callers distinguish.
-type judged struct {
+// classification is what callers distinguish.
+type classification struct {
 	Reason  Reason
 	Subject Subject
 	Applied bool
 }
 
-func judge(err error) judged {
-	return judged{ReasonOf(err), SubjectOf(err), MayHaveBeenApplied(err)}
+func classificationOf(err error) classification {
+	return classification{ReasonOf(err), SubjectOf(err), MayHaveBeenApplied(err)}
 }
 
 // contract: S11, S13, S14, S31, P4, P5
-// case: D3
 func TestAnswers(t *testing.T) {
 	const own = `{"status":"error","message":%q}`
 	envelope := func(m string) string { return fmt.Sprintf(own, m) }
@@ -275,79 +273,79 @@ func TestAnswers(t *testing.T) {
 	deleteAPI := func(ctx context.Context, c *Client) error { return c.DeleteRestAPI(ctx, "h") }
 
 	const js, plain, html = "application/json", "text/plain", "text/html"
-	ok := judged{Applied: true}
+	ok := classification{Applied: true}
 	cases := map[string]struct {
 		reason string
 		args   args
-		want   judged
+		want   classification
 	}{
 		"Created":            {"An answer with an ID is a success.", args{createSub, 201, js, `{"id":"other","subscriptionToken":"tok"}`}, ok},
-		"CreatedEmpty":       {"A create without an answer is an error that leaves all open.", args{createSub, 201, js, ``}, judged{ReasonBadAnswer, "", true}},
-		"CreatedNoID":        {"A create without an ID is an error.", args{createSub, 201, js, `{"status":"ACTIVE"}`}, judged{ReasonBadAnswer, "", true}},
-		"CreatedHTML":        {"A login page is no success.", args{createSub, 200, html, `<html>`}, judged{ReasonBadAnswer, "", true}},
-		"CreatedCut":         {"Half an object is no success.", args{createSub, 201, js, `{"id":"x"`}, judged{ReasonBadAnswer, "", true}},
-		"CreatedTwo":         {"Two objects are none.", args{createSub, 201, js, `{"id":"x"}{"id":"y"}`}, judged{ReasonBadAnswer, "", true}},
-		"CreateNoAPI":        {"404 on create is about the API.", args{createSub, 404, js, envelope("API not found")}, judged{ReasonMissingDependency, SubjectAPI, false}},
-		"CreateUnknownRoute": {"404 of an unknown route is about the endpoint and proves nothing.", args{createSub, 404, plain, "404 page not found"}, judged{ReasonBadAnswer, "", true}},
-		"CreatePlanMissing":  {"400 about the plan names the plan.", args{createSub, 400, js, envelope("Subscription plan not found or not enabled")}, judged{ReasonMissingDependency, SubjectPlan, false}},
-		"CreatePlanDisabled": {"400 about the plan names the plan.", args{createSub, 400, js, envelope(`Subscription plan "Token Status" is not enabled for this API`)}, judged{ReasonMissingDependency, SubjectPlan, false}},
-		"CreateBadToken":     {"400 about the token names the token.", args{createSub, 400, js, envelope("subscriptionToken is required")}, judged{ReasonInvalid, SubjectToken, false}},
-		"CreateBadStatus":    {"400 about the status names the status.", args{updateSub, 400, js, envelope("invalid status: plan")}, judged{ReasonInvalid, SubjectStatus, false}},
-		"CreateBadID":        {"400 about the ID names the ID.", args{createSub, 400, js, envelope("externalRefId must match ^[A-Za-z0-9]")}, judged{ReasonInvalid, SubjectID, false}},
-		"CreateBadBody":      {"Any other 400 is invalid.", args{createSub, 400, js, envelope("Invalid request body")}, judged{ReasonInvalid, "", false}},
-		"Create400Plain":     {"A 400 of something else proves nothing.", args{createSub, 400, plain, "bad request"}, judged{ReasonInvalid, "", true}},
-		"Create400Auth":      {"Nor does the form of authentication failures.", args{createSub, 400, js, `{"code":"x","message":"y"}`}, judged{ReasonInvalid, "", true}},
-		"CreateConflict":     {"409 may be the echo of an earlier try.", args{createSub, 409, js, envelope("Application already subscribed to this API")}, judged{ReasonConflict, "", true}},
-		"Create408":          {"408 proves nothing.", args{createSub, 408, js, envelope("timeout")}, judged{ReasonUnanswered, "", true}},
-		"Create429":          {"429 proves nothing.", args{createSub, 429, js, envelope("slow down")}, judged{ReasonRateLimited, "", true}},
-		"Create500":          {"5xx proves nothing.", args{createSub, 500, js, envelope("Failed to create subscription")}, judged{ReasonUnavailable, "", true}},
-		"Create502":          {"5xx of a proxy proves nothing.", args{createSub, 502, html, "<html>"}, judged{ReasonUnavailable, "", true}},
-		"Create401":          {"The gateway's 401 proves that nothing was created.", args{createSub, 401, js, `{"code":"authentication_failed","message":"authentication failed"}`}, judged{ReasonUnauthorized, "", false}},
-		"Create403":          {"The gateway's 403 proves it too.", args{createSub, 403, js, `{"code":"forbidden","message":"forbidden"}`}, judged{ReasonForbidden, "", false}},
-		"Create403Proxy":     {"A proxy's 403 does not.", args{createSub, 403, html, "<html>"}, judged{ReasonForbidden, "", true}},
-		"Create405":          {"405 to a write is a read-only gateway.", args{createSub, 405, js, envelope("Gateway is in immutable mode.")}, judged{ReasonReadOnly, "", false}},
-		"Read405":            {"405 to a read is not the gateway.", args{getSub, 405, plain, "Method Not Allowed"}, judged{ReasonBadAnswer, "", false}},
+		"CreatedEmpty":       {"A create without an answer is an error that leaves all open.", args{createSub, 201, js, ``}, classification{ReasonBadAnswer, "", true}},
+		"CreatedNoID":        {"A create without an ID is an error.", args{createSub, 201, js, `{"status":"ACTIVE"}`}, classification{ReasonBadAnswer, "", true}},
+		"CreatedHTML":        {"A login page is no success.", args{createSub, 200, html, `<html>`}, classification{ReasonBadAnswer, "", true}},
+		"CreatedCut":         {"Half an object is no success.", args{createSub, 201, js, `{"id":"x"`}, classification{ReasonBadAnswer, "", true}},
+		"CreatedTwo":         {"Two objects are none.", args{createSub, 201, js, `{"id":"x"}{"id":"y"}`}, classification{ReasonBadAnswer, "", true}},
+		"CreateNoAPI":        {"404 on create is about the API.", args{createSub, 404, js, envelope("API not found")}, classification{ReasonMissingDependency, SubjectAPI, false}},
+		"CreateUnknownRoute": {"404 of an unknown route is about the endpoint and proves nothing.", args{createSub, 404, plain, "404 page not found"}, classification{ReasonBadAnswer, "", true}},
+		"CreatePlanMissing":  {"400 about the plan names the plan.", args{createSub, 400, js, envelope("Subscription plan not found or not enabled")}, classification{ReasonMissingDependency, SubjectPlan, false}},
+		"CreatePlanDisabled": {"400 about the plan names the plan.", args{createSub, 400, js, envelope(`Subscription plan "Token Status" is not enabled for this API`)}, classification{ReasonMissingDependency, SubjectPlan, false}},
+		"CreateBadToken":     {"400 about the token names the token.", args{createSub, 400, js, envelope("subscriptionToken is required")}, classification{ReasonInvalid, SubjectToken, false}},
+		"CreateBadStatus":    {"400 about the status names the status.", args{updateSub, 400, js, envelope("invalid status: plan")}, classification{ReasonInvalid, SubjectStatus, false}},
+		"CreateBadID":        {"400 about the ID names the ID.", args{createSub, 400, js, envelope("externalRefId must match ^[A-Za-z0-9]")}, classification{ReasonInvalid, SubjectID, false}},
+		"CreateBadBody":      {"Any other 400 is invalid.", args{createSub, 400, js, envelope("Invalid request body")}, classification{ReasonInvalid, "", false}},
+		"Create400Plain":     {"A 400 of something else proves nothing.", args{createSub, 400, plain, "bad request"}, classification{ReasonInvalid, "", true}},
+		"Create400Auth":      {"Nor does the form of authentication failures.", args{createSub, 400, js, `{"code":"x","message":"y"}`}, classification{ReasonInvalid, "", true}},
+		"CreateConflict":     {"409 may be the echo of an earlier try.", args{createSub, 409, js, envelope("Application already subscribed to this API")}, classification{ReasonConflict, "", true}},
+		"Create408":          {"408 proves nothing.", args{createSub, 408, js, envelope("timeout")}, classification{ReasonUnanswered, "", true}},
+		"Create429":          {"429 proves nothing.", args{createSub, 429, js, envelope("slow down")}, classification{ReasonRateLimited, "", true}},
+		"Create500":          {"5xx proves nothing.", args{createSub, 500, js, envelope("Failed to create subscription")}, classification{ReasonUnavailable, "", true}},
+		"Create502":          {"5xx of a proxy proves nothing.", args{createSub, 502, html, "<html>"}, classification{ReasonUnavailable, "", true}},
+		"Create401":          {"The gateway's 401 proves that nothing was created.", args{createSub, 401, js, `{"code":"authentication_failed","message":"authentication failed"}`}, classification{ReasonUnauthorized, "", false}},
+		"Create403":          {"The gateway's 403 proves it too.", args{createSub, 403, js, `{"code":"forbidden","message":"forbidden"}`}, classification{ReasonForbidden, "", false}},
+		"Create403Proxy":     {"A proxy's 403 does not.", args{createSub, 403, html, "<html>"}, classification{ReasonForbidden, "", true}},
+		"Create405":          {"405 to a write is a read-only gateway.", args{createSub, 405, js, envelope("Gateway is in immutable mode.")}, classification{ReasonReadOnly, "", false}},
+		"Read405":            {"405 to a read is not the gateway.", args{getSub, 405, plain, "Method Not Allowed"}, classification{ReasonBadAnswer, "", false}},
 		"Get":                {"The object asked for is a success.", args{getSub, 200, js, `{"id":"x"}`}, ok},
-		"GetOther":           {"Another object is an error, in letter case too.", args{getSub, 200, js, `{"id":"X"}`}, judged{ReasonBadAnswer, "", false}},
-		"GetNotFound":        {"The gateway's own 404 is absence.", args{getSub, 404, js, envelope("Subscription not found")}, judged{ReasonNotFound, "", false}},
-		"GetUnknownRoute":    {"A plain 404 is not.", args{getSub, 404, plain, "404 page not found"}, judged{ReasonBadAnswer, "", false}},
-		"GetProxy404":        {"Nor is the 404 of a proxy in JSON.", args{getSub, 404, js, `{"message":"no route","code":"x"}`}, judged{ReasonBadAnswer, "", false}},
-		"GetHTML404":         {"Nor is the 404 of a proxy in HTML.", args{getSub, 404, html, "<html>"}, judged{ReasonBadAnswer, "", false}},
-		"Get204":             {"A get without content is an error.", args{getSub, 204, "", ""}, judged{ReasonBadAnswer, "", false}},
-		"UpdateOther":        {"An update of another object is an error that leaves all open.", args{updateSub, 200, js, `{"id":"y"}`}, judged{ReasonBadAnswer, "", true}},
-		"UpdateNotFound":     {"404 on update is absence.", args{updateSub, 404, js, envelope("Subscription not found")}, judged{ReasonNotFound, "", false}},
-		"UpdatePlanGone":     {"400 on update about the plan.", args{updateSub, 400, js, envelope("plan not found")}, judged{ReasonMissingDependency, SubjectPlan, false}},
+		"GetOther":           {"Another object is an error, in letter case too.", args{getSub, 200, js, `{"id":"X"}`}, classification{ReasonBadAnswer, "", false}},
+		"GetNotFound":        {"The gateway's own 404 is absence.", args{getSub, 404, js, envelope("Subscription not found")}, classification{ReasonNotFound, "", false}},
+		"GetUnknownRoute":    {"A plain 404 is not.", args{getSub, 404, plain, "404 page not found"}, classification{ReasonBadAnswer, "", false}},
+		"GetProxy404":        {"Nor is the 404 of a proxy in JSON.", args{getSub, 404, js, `{"message":"no route","code":"x"}`}, classification{ReasonBadAnswer, "", false}},
+		"GetHTML404":         {"Nor is the 404 of a proxy in HTML.", args{getSub, 404, html, "<html>"}, classification{ReasonBadAnswer, "", false}},
+		"Get204":             {"A get without content is an error.", args{getSub, 204, "", ""}, classification{ReasonBadAnswer, "", false}},
+		"UpdateOther":        {"An update of another object is an error that leaves all open.", args{updateSub, 200, js, `{"id":"y"}`}, classification{ReasonBadAnswer, "", true}},
+		"UpdateNotFound":     {"404 on update is absence.", args{updateSub, 404, js, envelope("Subscription not found")}, classification{ReasonNotFound, "", false}},
+		"UpdatePlanGone":     {"400 on update about the plan.", args{updateSub, 400, js, envelope("plan not found")}, classification{ReasonMissingDependency, SubjectPlan, false}},
 		"Delete200":          {"200 is a success.", args{deleteAPI, 200, js, `{"status":"success","id":"h"}`}, ok},
-		"DeleteOther":        {"An answer about another object is an error.", args{deleteAPI, 200, js, `{"status":"success","id":"H"}`}, judged{ReasonBadAnswer, "", true}},
+		"DeleteOther":        {"An answer about another object is an error.", args{deleteAPI, 200, js, `{"status":"success","id":"H"}`}, classification{ReasonBadAnswer, "", true}},
 		"Delete200Empty":     {"So it is without content.", args{deleteSub, 200, js, ""}, ok},
 		"Delete202":          {"202 is a success.", args{deleteSub, 202, js, ""}, ok},
 		"Delete204":          {"204 is a success.", args{deleteSub, 204, "", ""}, ok},
-		"DeleteHTML":         {"A login page deletes nothing.", args{deleteSub, 200, html, "<html>"}, judged{ReasonBadAnswer, "", true}},
-		"DeleteNotFound":     {"404 is for the caller to judge.", args{deleteSub, 404, js, envelope("Subscription not found")}, judged{ReasonNotFound, "", false}},
+		"DeleteHTML":         {"A login page deletes nothing.", args{deleteSub, 200, html, "<html>"}, classification{ReasonBadAnswer, "", true}},
+		"DeleteNotFound":     {"404 is for the caller to judge.", args{deleteSub, 404, js, envelope("Subscription not found")}, classification{ReasonNotFound, "", false}},
 		"List":               {"A null list is empty.", args{listSub, 200, js, `{"subscriptions":null}`}, ok},
-		"ListWithout":        {"An answer without a list proves no absence.", args{listSub, 200, js, `{"status":"ok"}`}, judged{ReasonBadAnswer, "", false}},
-		"ListTruncated":      {"Nor does a truncated one.", args{listSub, 200, js, `{"subscriptions":[{"id":"a"}],"count":2}`}, judged{ReasonBadAnswer, "", false}},
-		"ListOfStrings":      {"Nor does one that holds no objects.", args{listSub, 200, js, `{"subscriptions":["a"]}`}, judged{ReasonBadAnswer, "", false}},
-		"ListArray":          {"Nor does a bare array.", args{listSub, 200, js, `[]`}, judged{ReasonBadAnswer, "", false}},
-		"ListNoAPI":          {"404 on a list is about the API.", args{listSub, 404, js, envelope("not found")}, judged{ReasonMissingDependency, SubjectAPI, false}},
-		"PlanConflict":       {"The name is taken.", args{createPlan, 409, js, envelope("Subscription plan already exists")}, judged{ReasonConflict, SubjectName, true}},
-		"PlanRename500":      {"A rename that clashes answers 500.", args{updatePlan, 500, js, envelope("Failed to update subscription plan")}, judged{ReasonConflict, SubjectName, true}},
-		"PlanRename409":      {"Or 409.", args{updatePlan, 409, js, envelope("taken")}, judged{ReasonConflict, SubjectName, true}},
-		"PlanUpdate500":      {"Another 500 is no clash.", args{updatePlan, 500, js, envelope("Failed to get subscription plan")}, judged{ReasonUnavailable, "", true}},
-		"PlanInUse500":       {"A plan in use answers 500.", args{deletePlan, 500, js, envelope("Failed to delete subscription plan")}, judged{ReasonInUse, "", true}},
-		"PlanInUse409":       {"Or 409.", args{deletePlan, 409, js, envelope("in use")}, judged{ReasonInUse, "", true}},
-		"PlanDelete500Plain": {"A proxy's 500 is no use.", args{deletePlan, 500, plain, "Failed to delete subscription plan"}, judged{ReasonUnavailable, "", true}},
-		"APIHandleTaken":     {"The handle is taken.", args{createAPI, 409, js, envelope("configuration with handle 'h' already exists (UUID: 7)")}, judged{ReasonConflict, SubjectID, true}},
-		"APINameTaken":       {"Name and version are taken.", args{createAPI, 409, js, envelope("configuration with displayName 'd' and version 'v' already exists")}, judged{ReasonConflict, SubjectName, true}},
-		"APISecretMissing":   {"An unresolved secret is a missing dependency.", args{createAPI, 400, js, envelope(`failed to resolve secret "x"`)}, judged{ReasonMissingDependency, SubjectSecret, false}},
-		"APIOther":           {"A create that answers with another handle is an error.", args{createAPI, 201, js, `{"metadata":{"name":"g"}}`}, judged{ReasonBadAnswer, "", true}},
+		"ListWithout":        {"An answer without a list proves no absence.", args{listSub, 200, js, `{"status":"ok"}`}, classification{ReasonBadAnswer, "", false}},
+		"ListTruncated":      {"Nor does a truncated one.", args{listSub, 200, js, `{"subscriptions":[{"id":"a"}],"count":2}`}, classification{ReasonBadAnswer, "", false}},
+		"ListOfStrings":      {"Nor does one that holds no objects.", args{listSub, 200, js, `{"subscriptions":["a"]}`}, classification{ReasonBadAnswer, "", false}},
+		"ListArray":          {"Nor does a bare array.", args{listSub, 200, js, `[]`}, classification{ReasonBadAnswer, "", false}},
+		"ListNoAPI":          {"404 on a list is about the API.", args{listSub, 404, js, envelope("not found")}, classification{ReasonMissingDependency, SubjectAPI, false}},
+		"PlanConflict":       {"The name is taken.", args{createPlan, 409, js, envelope("Subscription plan already exists")}, classification{ReasonConflict, SubjectName, true}},
+		"PlanRename500":      {"A rename that clashes answers 500.", args{updatePlan, 500, js, envelope("Failed to update subscription plan")}, classification{ReasonConflict, SubjectName, true}},
+		"PlanRename409":      {"Or 409.", args{updatePlan, 409, js, envelope("taken")}, classification{ReasonConflict, SubjectName, true}},
+		"PlanUpdate500":      {"Another 500 is no clash.", args{updatePlan, 500, js, envelope("Failed to get subscription plan")}, classification{ReasonUnavailable, "", true}},
+		"PlanInUse500":       {"A plan in use answers 500.", args{deletePlan, 500, js, envelope("Failed to delete subscription plan")}, classification{ReasonInUse, "", true}},
+		"PlanInUse409":       {"Or 409.", args{deletePlan, 409, js, envelope("in use")}, classification{ReasonInUse, "", true}},
+		"PlanDelete500Plain": {"A proxy's 500 is no use.", args{deletePlan, 500, plain, "Failed to delete subscription plan"}, classification{ReasonUnavailable, "", true}},
+		"APIHandleTaken":     {"The handle is taken.", args{createAPI, 409, js, envelope("configuration with handle 'h' already exists (UUID: 7)")}, classification{ReasonConflict, SubjectID, true}},
+		"APINameTaken":       {"Name and version are taken.", args{createAPI, 409, js, envelope("configuration with displayName 'd' and version 'v' already exists")}, classification{ReasonConflict, SubjectName, true}},
+		"APISecretMissing":   {"An unresolved secret is a missing dependency.", args{createAPI, 400, js, envelope(`failed to resolve secret "x"`)}, classification{ReasonMissingDependency, SubjectSecret, false}},
+		"APIOther":           {"A create that answers with another handle is an error.", args{createAPI, 201, js, `{"metadata":{"name":"g"}}`}, classification{ReasonBadAnswer, "", true}},
 		"APIGet":             {"An API is known by its handle.", args{getAPI, 200, js, `{"metadata":{"name":"h"},"status":{"id":"h"}}`}, ok},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			c := clientFor(t, answering(tc.args.status, tc.args.ctype, tc.args.body))
 			err := tc.args.call(context.Background(), c)
-			if diff := cmp.Diff(tc.want, judge(err)); diff != "" {
+			if diff := cmp.Diff(tc.want, classificationOf(err)); diff != "" {
 				t.Errorf("\n%s\n%v: -want, +got:\n%s", tc.reason, err, diff)
 			}
 		})
@@ -355,7 +353,6 @@ func TestAnswers(t *testing.T) {
 }
 
 // contract: A1, A2
-// case: A15, A14
 func TestErrorText(t *testing.T) {
 	value := "t<k \"0\n1"
 	sum := sha256.Sum256([]byte(value))
@@ -403,7 +400,6 @@ func TestShortSecret(t *testing.T) {
 // which must not be told from what is no part of a secret.
 //
 // contract: A2
-// case: A15
 func TestChangedSecret(t *testing.T) {
 	const token, password = "Q3ZK7<WPXD&5M2NH4RTB6YVJ", "correct-horse-battery-staple"
 	for name, tc := range map[string]struct {
@@ -475,7 +471,7 @@ func TestRedirect(t *testing.T) {
 			t.Errorf("-want, +got:\n%s", diff)
 		}
 		if ReasonOf(err) != ReasonBadAnswer || !MayHaveBeenApplied(err) {
-			t.Errorf("%d: got %+v", status, judge(err))
+			t.Errorf("%d: got %+v", status, classificationOf(err))
 		}
 	}
 	if reached.Load() {
@@ -525,7 +521,6 @@ func TestConnectionsAreReused(t *testing.T) {
 }
 
 // contract: S5
-// case: F10
 func TestUnsafeIDMakesNoCall(t *testing.T) {
 	var calls atomic.Int64
 	c := clientFor(t, func(http.ResponseWriter, *http.Request) { calls.Add(1) })
@@ -535,7 +530,7 @@ func TestUnsafeIDMakesNoCall(t *testing.T) {
 		_, update := c.UpdateSubscription(ctx, id, SubscriptionUpdate{})
 		_, create := c.CreateRestAPI(ctx, RestAPIWrite{Name: id})
 		for _, err := range []error{get, update, create, c.DeleteSubscription(ctx, id)} {
-			if diff := cmp.Diff(judged{ReasonUnsafeID, SubjectID, false}, judge(err)); diff != "" {
+			if diff := cmp.Diff(classification{ReasonUnsafeID, SubjectID, false}, classificationOf(err)); diff != "" {
 				t.Errorf("%q: %v: -want, +got:\n%s", id, err, diff)
 			}
 		}
@@ -573,15 +568,15 @@ func TestNoAnswer(t *testing.T) {
 		reason string
 		url    string
 		why    string
-		want   judged
+		want   classification
 	}{
-		"Refused":  {"No connection proves that nothing was sent.", gone.URL, "connection refused", judged{ReasonUnanswered, "", false}},
-		"Timeout":  {"No answer in time leaves all open.", slow.URL, "no answer within 150ms", judged{ReasonUnanswered, "", true}},
-		"Cut":      {"A cut connection leaves all open.", cutting.URL, "connection closed before an answer", judged{ReasonUnanswered, "", true}},
-		"Half":     {"Half an answer leaves all open.", half.URL, "connection closed before an answer", judged{ReasonUnanswered, "", true}},
-		"Unknown":  {"An unknown authority gets nothing.", secure.URL, "TLS: certificate signed by unknown authority", judged{ReasonUnanswered, "", false}},
-		"PlainTLS": {"HTTPS to a plain server sends nothing.", strings.Replace(cutting.URL, "http:", "https:", 1), "TLS: the server answers in plain HTTP", judged{ReasonUnanswered, "", false}},
-		"NoHost":   {"An unknown host gets nothing.", "http://nosuchhost.invalid", "", judged{ReasonUnanswered, "", false}},
+		"Refused":  {"No connection proves that nothing was sent.", gone.URL, "connection refused", classification{ReasonUnanswered, "", false}},
+		"Timeout":  {"No answer in time leaves all open.", slow.URL, "no answer within 150ms", classification{ReasonUnanswered, "", true}},
+		"Cut":      {"A cut connection leaves all open.", cutting.URL, "connection closed before an answer", classification{ReasonUnanswered, "", true}},
+		"Half":     {"Half an answer leaves all open.", half.URL, "connection closed before an answer", classification{ReasonUnanswered, "", true}},
+		"Unknown":  {"An unknown authority gets nothing.", secure.URL, "TLS: certificate signed by unknown authority", classification{ReasonUnanswered, "", false}},
+		"PlainTLS": {"HTTPS to a plain server sends nothing.", strings.Replace(cutting.URL, "http:", "https:", 1), "TLS: the server answers in plain HTTP", classification{ReasonUnanswered, "", false}},
+		"NoHost":   {"An unknown host gets nothing.", "http://nosuchhost.invalid", "", classification{ReasonUnanswered, "", false}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -604,7 +599,7 @@ func TestNoAnswer(t *testing.T) {
 			}
 			c := New(Options{Endpoint: e, Transport: transport, Timeout: timeout})
 			_, got := c.CreateSubscription(context.Background(), SubscriptionCreate{ExternalRefID: "x", APIID: "a", SubscriptionToken: "t"})
-			if diff := cmp.Diff(tc.want, judge(got)); diff != "" {
+			if diff := cmp.Diff(tc.want, classificationOf(got)); diff != "" {
 				t.Errorf("\n%s\n%v: -want, +got:\n%s", tc.reason, got, diff)
 			}
 			if diff := cmp.Diff(`cannot create Subscription "x" at `+e.String()+": "+tc.why, fmt.Sprint(got)); diff != "" {
@@ -629,7 +624,7 @@ func TestAuthorizer(t *testing.T) {
 		o.Authorizer = AuthorizerFunc(func(*http.Request) error { return errors.New("the token endpoint answered 401") })
 	})
 	_, err := c.CreateSubscriptionPlan(context.Background(), SubscriptionPlanWrite{PlanName: "p"})
-	if diff := cmp.Diff(judged{ReasonUnauthorized, "", false}, judge(err)); diff != "" {
+	if diff := cmp.Diff(classification{ReasonUnauthorized, "", false}, classificationOf(err)); diff != "" {
 		t.Errorf("%v: -want, +got:\n%s", err, diff)
 	}
 	if calls.Load() != 0 {
@@ -677,7 +672,7 @@ func TestGate(t *testing.T) {
 	}
 	gate.refuse = &Error{Reason: ReasonHeldOff, Message: "held off: connection refused", RetryAfter: time.Second}
 	err := c.DeleteSubscriptionPlan(ctx, "z")
-	if diff := cmp.Diff(judged{ReasonHeldOff, "", false}, judge(err)); diff != "" {
+	if diff := cmp.Diff(classification{ReasonHeldOff, "", false}, classificationOf(err)); diff != "" {
 		t.Errorf("held off: -want, +got:\n%s", diff)
 	}
 	if diff := cmp.Diff(`cannot delete SubscriptionPlan "z" at `+c.Endpoint().String()+": held off: connection refused", err.Error()); diff != "" {

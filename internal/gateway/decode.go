@@ -30,8 +30,8 @@ import (
 	"time"
 )
 
-// decodeObject reads an answer that must be one JSON object. Numbers keep their
-// text, so that none loses precision.
+// decodeObject decodes a response that must be one JSON object. Numbers stay text, so that they
+// lose no precision.
 func decodeObject(body []byte) (map[string]any, error) {
 	if len(bytes.TrimSpace(body)) == 0 {
 		return nil, errors.New("the answer is empty")
@@ -52,10 +52,10 @@ func decodeObject(body []byte) (map[string]any, error) {
 	return m, nil
 }
 
-// decodeList reads the objects that an answer lists under a name, one at a time: as maps,
-// ten thousand of them take several times the memory of what is made of them. A list that is
-// null is empty; an answer without the list, or with fewer objects than it counts, must not
-// be taken for proof that objects are absent.
+// decodeList decodes the objects in a response's named list, one at a time: ten thousand maps would
+// take several times the memory of the structs. A null list is empty. A response without the list,
+// or with fewer objects than its count, is an error, since it must not be taken as proof that
+// objects are absent.
 func decodeList[T any](body []byte, name string) ([]T, error) {
 	dec := json.NewDecoder(bytes.NewReader(body))
 	dec.UseNumber()
@@ -73,7 +73,7 @@ func decodeList[T any](body []byte, name string) ([]T, error) {
 	})
 	switch n, _ := integer(count); {
 	case err != nil:
-		// What is wrong with the answer as a whole is said as for any other, which quotes none of it.
+		// Prefer decodeObject's error for a malformed response, since it quotes none of the body.
 		_, whole := decodeObject(body)
 		return nil, cmp.Or(whole, err)
 	case list == nil:
@@ -86,7 +86,8 @@ func decodeList[T any](body []byte, name string) ([]T, error) {
 
 func noList(name string) error { return fmt.Errorf("the answer holds no list named %s", name) }
 
-// eachMember of the one object that a decoder has is read by a function, which is told its name.
+// eachMember calls read with the name of each member of the decoder's single JSON object. read must
+// consume the value.
 func eachMember(dec *json.Decoder, read func(name json.Token) error) error {
 	malformed := errors.New("the answer is not one JSON object")
 	if first, err := dec.Token(); err != nil || first != json.Delim('{') {
@@ -110,7 +111,7 @@ func eachMember(dec *json.Decoder, read func(name json.Token) error) error {
 	return nil
 }
 
-// decodeItems of the list that comes next. An empty one is not nil.
+// decodeItems decodes the list that comes next. An empty list is not nil.
 func decodeItems[T any](dec *json.Decoder, name string) ([]T, error) {
 	list := []T{}
 	switch first, err := dec.Token(); {
@@ -240,7 +241,7 @@ func assignStruct(dst reflect.Value, src any) bool {
 	return true
 }
 
-// text accepts what has one obvious spelling; IDs have been seen as numbers.
+// text converts a string, number or boolean to a string. IDs have been seen as numbers.
 func text(src any) (string, bool) {
 	switch v := src.(type) {
 	case string:
@@ -254,8 +255,8 @@ func text(src any) (string, bool) {
 	}
 }
 
-// integer accepts 1000000, 1e6, 1000000.0 and "1000000". Floating-point forms
-// are exact up to 2^53; beyond that, and with a fraction, there is no value.
+// integer accepts 1000000, 1e6, 1000000.0 and "1000000". It refuses fractions, and floating-point
+// forms above 2^53, which are not exact.
 func integer(src any) (int64, bool) {
 	s, ok := text(src)
 	if !ok {
@@ -281,8 +282,8 @@ func boolean(src any) (bool, bool) {
 	return b, err == nil
 }
 
-// parseTime accepts any precision and offset; a time without one is UTC. All are returned
-// in UTC, so that equal ones are equal.
+// parseTime accepts any precision and offset; a time without an offset is UTC. It returns UTC, so
+// that equal times compare equal.
 func parseTime(src any) (time.Time, bool) {
 	s, ok := src.(string)
 	if !ok {

@@ -26,7 +26,6 @@ import (
 func ptr[T any](v T) *T { return &v }
 
 // contract: S29
-// case: G6, G10
 func TestFill(t *testing.T) {
 	at := time.Date(2026, 4, 24, 7, 21, 13, 123456789, time.UTC)
 	cases := map[string]struct {
@@ -115,7 +114,6 @@ func TestFill(t *testing.T) {
 }
 
 // contract: A4
-// case: F5
 func TestParseRetryAfter(t *testing.T) {
 	now := time.Date(2026, 4, 24, 7, 0, 0, 0, time.UTC)
 	type want struct {

@@ -14,13 +14,13 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package gateway is the management API of a WSO2 API Platform gateway as Go:
-// its wire types, a Client, and typed errors. It knows nothing of Kubernetes.
+// Package gateway is a client for the management API of a WSO2 API Platform gateway: wire types, a
+// Client, and typed errors. It does not depend on Kubernetes.
 //
-// The API lies about many outcomes (a plan in use answers 500, an unknown API
-// answers 404 to a POST), so every failure is classified by kind, verb, status
-// and message into an *Error with a Reason. Error texts are one sentence, equal
-// between equal failures, and never hold a secret.
+// Many of the API's status codes are misleading (deleting a plan in use gives 500, a POST for an
+// unknown API gives 404), so every failure is classified by kind, verb, status and message into an
+// *Error with a Reason. An error's text is one sentence, is the same for the same failure, and
+// never contains a secret.
 //
-// A Client works with gateway 1.1.0 and later, and finds out by itself which base path it has.
+// A Client works with gateway 1.1.0 and later, and detects the gateway's base path.
 package gateway

@@ -30,9 +30,8 @@ import (
 // identity even where the client finds the management API under the path of gateway 1.1.0.
 const DefaultBasePath = "/api/management/v1"
 
-// Endpoint is the normalised address of a gateway's management API. Two
-// endpoints are the same gateway if, and only if, they are equal. The zero
-// Endpoint is none.
+// Endpoint is the normalised address of a gateway's management API. Two endpoints count as the same
+// gateway if, and only if, they are equal. The zero value means no endpoint.
 type Endpoint struct {
 	scheme string
 	// host as in a URL: lower case, IPv6 in brackets, the port only where it
@@ -42,16 +41,16 @@ type Endpoint struct {
 	path string
 }
 
-// ParseEndpoint normalises a URL: scheme and host become lower case, a default
-// port and superfluous slashes go, and an empty path becomes DefaultBasePath.
-// It refuses userinfo, a query, a fragment and schemes other than http and
-// https. Its errors never repeat the input, which might hold a password.
+// ParseEndpoint normalises a URL: scheme and host become lower case, a default port and extra
+// slashes are removed, and an empty path becomes DefaultBasePath. It refuses userinfo, a query, a
+// fragment and schemes other than http and https. Its errors never repeat the input, which might
+// contain a password.
 func ParseEndpoint(s string) (Endpoint, error) {
 	s = strings.TrimSpace(s)
 	if s == "" {
 		return Endpoint{}, errors.New("the endpoint is empty; it must look like https://gateway.example.org")
 	}
-	// What url.Parse returns as an error repeats the input, userinfo included.
+	// The error of url.Parse is dropped, since it repeats the input with its userinfo.
 	u, err := url.Parse(s)
 	if err != nil {
 		return Endpoint{}, errors.New("the endpoint is not a valid URL; it must look like https://gateway.example.org")
@@ -139,17 +138,17 @@ func (e Endpoint) String() string {
 	return e.scheme + "://" + e.host + e.path
 }
 
-// IsZero says whether the endpoint is none.
+// IsZero reports whether the endpoint is unset.
 func (e Endpoint) IsZero() bool { return e == Endpoint{} }
 
 // Host returns host and, where it is not the default, port.
 func (e Endpoint) Host() string { return e.host }
 
-// Secure says whether calls go over TLS.
+// Secure reports whether calls go over TLS.
 func (e Endpoint) Secure() bool { return e.scheme == "https" }
 
-// url returns the address of a collection, or of one object in it. It refuses an
-// ID that some server or proxy on the way could take for another object's.
+// url returns the address of a collection, or of one object in it. It refuses an ID that a server
+// or proxy could resolve to another object.
 func (e Endpoint) url(collection, id string, item bool, query url.Values) (*url.URL, error) {
 	raw := e.String() + "/" + collection
 	if item {
@@ -166,8 +165,8 @@ func (e Endpoint) url(collection, id string, item bool, query url.Values) (*url.
 	return u, nil
 }
 
-// checkPathID refuses what escaping does not make safe: proxies decode and clean
-// paths, some of them more than once, before the gateway sees them.
+// checkPathID refuses IDs that escaping does not make safe: proxies decode and clean paths, some of
+// them more than once, before the gateway sees them.
 func checkPathID(id string) error {
 	for seen := 0; ; seen++ {
 		switch {

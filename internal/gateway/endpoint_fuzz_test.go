@@ -71,7 +71,6 @@ func asciiUpper(s string) string {
 // by the error.
 //
 // contract: C6, A2
-// case: A15
 func FuzzEndpointCredentials(f *testing.F) {
 	f.Add("https://", "admin", "gw:9090/base")
 	f.Add("HTTP:", "admin", "gw")
@@ -110,7 +109,6 @@ func FuzzEndpointCredentials(f *testing.F) {
 // itself, in the place of the ID, or is not sent.
 //
 // contract: S5
-// case: F10
 func FuzzPathID(f *testing.F) {
 	for _, s := range []string{"a", "a/b", "..", "%2F", "id#x", "id?x", " ", "%25%32%46", "a;b", "a+b", "%", "\u2028", "A\u0308", "a%00b", "*", "{id}", "a:b@c"} {
 		f.Add("http://gw/base", s)

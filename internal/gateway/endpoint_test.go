@@ -79,7 +79,6 @@ func TestParseEndpoint(t *testing.T) {
 }
 
 // contract: S5
-// case: F10
 func TestEndpointURL(t *testing.T) {
 	e, err := ParseEndpoint("http://gw/base")
 	if err != nil {

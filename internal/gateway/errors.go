@@ -24,7 +24,7 @@ import (
 	"time"
 )
 
-// Verb is what was asked of the gateway.
+// Verb is the operation of a call.
 type Verb string
 
 // The verbs of the management API. Probe is the read that checks a connection.
@@ -37,23 +37,23 @@ const (
 	VerbProbe  Verb = "probe"
 )
 
-// Writes says whether the verb changes something at the gateway.
+// Writes reports whether the verb changes something at the gateway.
 func (v Verb) Writes() bool { return v == VerbCreate || v == VerbUpdate || v == VerbDelete }
 
-// Reason says what a failure means, whatever status code it came under.
+// Reason classifies a failure by its meaning, regardless of its status code.
 type Reason string
 
 // The reasons.
 const (
-	// ReasonNotFound means that the gateway itself said that the object asked
-	// for does not exist. No other failure proves absence.
+	// ReasonNotFound means that the gateway itself reported that the requested object does not
+	// exist. No other failure proves absence.
 	ReasonNotFound Reason = "NotFound"
 	// ReasonConflict means that a unique value is taken: an ID, a name, a token.
 	ReasonConflict Reason = "Conflict"
 	// ReasonInvalid means that the gateway refuses the request as it is.
 	ReasonInvalid Reason = "Invalid"
-	// ReasonMissingDependency means that something the request refers to is
-	// missing or not usable; Error.Subject says what.
+	// ReasonMissingDependency means that an object that the request refers to is missing or
+	// unusable; Error.Subject names it.
 	ReasonMissingDependency Reason = "MissingDependency"
 	// ReasonInUse means that other objects at the gateway refer to this one.
 	ReasonInUse Reason = "InUse"
@@ -62,16 +62,16 @@ const (
 	ReasonUnauthorized Reason = "Unauthorized"
 	// ReasonForbidden means that the credentials lack a role.
 	ReasonForbidden Reason = "Forbidden"
-	// ReasonReadOnly means that the gateway takes no writes (immutable mode).
+	// ReasonReadOnly means that the gateway refuses all writes (immutable mode).
 	ReasonReadOnly Reason = "ReadOnly"
 	// ReasonRateLimited means that the gateway asks to slow down (429).
 	ReasonRateLimited Reason = "RateLimited"
-	// ReasonUnavailable means that the gateway, or a proxy before it, failed (5xx).
+	// ReasonUnavailable means that the gateway, or a proxy in front of it, failed (5xx).
 	ReasonUnavailable Reason = "Unavailable"
-	// ReasonUnanswered means that no complete answer came.
+	// ReasonUnanswered means that no complete response arrived.
 	ReasonUnanswered Reason = "Unanswered"
-	// ReasonBadAnswer means that what answered does not speak the management
-	// API: a redirect, HTML, an unknown route, an empty body, another object.
+	// ReasonBadAnswer means that the response is not valid for the management API: a redirect,
+	// HTML, an unknown route, an empty body or the wrong object.
 	ReasonBadAnswer Reason = "BadAnswer"
 	// ReasonUnsupportedVersion means that the gateway is of version 1.0.0. It did
 	// not carry out the request.
@@ -79,12 +79,12 @@ const (
 	// ReasonUnsafeID means that no call was made because the ID could reach
 	// another object.
 	ReasonUnsafeID Reason = "UnsafeID"
-	// ReasonHeldOff means that no call was made because the gateway is known to
-	// be unreachable, or asked to be left alone; Error.RetryAfter says how long.
+	// ReasonHeldOff means that the call was skipped because the gateway is down or sent
+	// Retry-After; Error.RetryAfter says for how long.
 	ReasonHeldOff Reason = "HeldOff"
 )
 
-// Subject is what in a request a failure is about, where the gateway says so.
+// Subject is the part of a request that caused a failure, if the gateway names it.
 type Subject string
 
 // The subjects.
@@ -98,7 +98,7 @@ const (
 	SubjectSecret Subject = "secret"
 )
 
-// FieldError is one of the gateway's complaints about a field of the request.
+// FieldError is a validation error for one field of the request.
 type FieldError struct {
 	// Field is a path such as spec.context.
 	Field string
@@ -106,37 +106,35 @@ type FieldError struct {
 	Message string
 }
 
-// Error is the failure of a call. Its text says in one sentence what failed,
-// where and why; it is equal between equal failures and holds no secret.
+// Error is the failure of a call. Its text says in one sentence what failed, where and why. The
+// text is the same for the same failure and contains no secret.
 type Error struct {
 	Kind Kind
 	Verb Verb
-	// ID of the object, where the call was about one that has one.
+	// ID is the object's ID, if the call had one.
 	ID string
 	// Endpoint is the normalised URL of the gateway.
 	Endpoint string
 	Reason   Reason
 	Subject  Subject
-	// HTTPStatus is zero if there was no answer.
+	// HTTPStatus is zero if there was no response.
 	HTTPStatus int
-	// Message is what the gateway, or the network, said: redacted, bounded and
-	// on one line.
+	// Message is the gateway's message or the network error: redacted, truncated and on one line.
 	Message string
-	// FieldErrors are the gateway's complaints about single fields.
+	// FieldErrors are the validation errors for single fields.
 	FieldErrors []FieldError
-	// RetryAfter is how long the gateway asks to be left alone, at most
-	// MaxRetryAfter. Zero if it does not.
+	// RetryAfter is how long to wait before the next call, at most MaxRetryAfter, or zero.
 	RetryAfter time.Duration
-	// Envelope is true if the answer came in the gateway's own JSON form, so
-	// that it is the gateway's word and not that of something before it.
+	// Envelope is true if the response is in the gateway's JSON error format, and so comes from the
+	// gateway itself and not from a proxy.
 	Envelope bool
-	// Sent is true unless it is certain that the request never left.
+	// Sent is true unless the request was certainly not sent.
 	Sent bool
 	// Cause is the underlying error. It may differ between equal failures and
 	// is not part of the text.
 	Cause error
 
-	// deprecated is true if the route that answered is marked so.
+	// deprecated is true if the response has a Deprecation header.
 	deprecated bool
 }
 
@@ -144,7 +142,7 @@ type Error struct {
 func (e *Error) Error() string {
 	var b strings.Builder
 	b.WriteString("cannot ")
-	b.WriteString(e.what())
+	b.WriteString(e.operation())
 	if e.Endpoint != "" {
 		b.WriteString(" at " + e.Endpoint)
 	}
@@ -153,7 +151,7 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
-func (e *Error) what() string {
+func (e *Error) operation() string {
 	switch {
 	case e.Verb == VerbProbe || e.Kind == "":
 		return "reach the gateway"
@@ -178,7 +176,7 @@ func AsError(err error) *Error {
 	return nil
 }
 
-// ReasonOf returns the Reason of a failed call, or "" if the error is none.
+// ReasonOf returns the Reason of a failed call, or "" if err is not an *Error.
 func ReasonOf(err error) Reason {
 	if e := AsError(err); e != nil {
 		return e.Reason
@@ -186,7 +184,7 @@ func ReasonOf(err error) Reason {
 	return ""
 }
 
-// SubjectOf returns what in a request the failure is about, or "".
+// SubjectOf returns the Subject of a failed call, or "".
 func SubjectOf(err error) Subject {
 	if e := AsError(err); e != nil {
 		return e.Subject
@@ -194,27 +192,26 @@ func SubjectOf(err error) Subject {
 	return ""
 }
 
-// IsNotFound says whether the gateway itself said that the object asked for does
-// not exist. It is false if what is missing is something the object refers to.
+// IsNotFound reports whether the gateway itself said that the requested object does not exist. It
+// is false for a missing dependency.
 func IsNotFound(err error) bool { return ReasonOf(err) == ReasonNotFound }
 
-// IsAbsent says whether nothing is there under an ID: the gateway has nothing, or
-// no URL can carry the ID.
+// IsAbsent reports whether no object has the ID: the gateway has none, or the ID cannot be used in
+// a URL.
 func IsAbsent(err error) bool {
 	return IsNotFound(err) || ReasonOf(err) == ReasonUnsafeID
 }
 
-// IsConflict says whether a unique value of the request is taken.
+// IsConflict reports whether a unique value of the request is taken.
 func IsConflict(err error) bool { return ReasonOf(err) == ReasonConflict }
 
-// IsAPIMissing says whether the API that a subscription, or a list of them,
+// IsAPIMissing reports whether the API that a subscription, or a list of them,
 // refers to does not exist at the gateway.
 func IsAPIMissing(err error) bool {
 	return ReasonOf(err) == ReasonMissingDependency && SubjectOf(err) == SubjectAPI
 }
 
-// RetryAfterOf returns how long no call should be made, or zero if the failure
-// does not say.
+// RetryAfterOf returns the RetryAfter of a failed call, or zero.
 func RetryAfterOf(err error) time.Duration {
 	if e := AsError(err); e != nil {
 		return e.RetryAfter
@@ -222,12 +219,10 @@ func RetryAfterOf(err error) time.Duration {
 	return 0
 }
 
-// MayHaveBeenApplied says whether a failed write may nevertheless have changed
-// something at the gateway. Only a request that was never sent, or a refusal in
-// the gateway's own envelope that leaves nothing open, proves that it did not:
-// a 409 may be the echo of an earlier try, and 408 and 429 often come from a
-// proxy that gave up waiting. An error that is not an *Error may have been
-// anything.
+// MayHaveBeenApplied reports whether a failed write may still have changed the gateway. Only an
+// unsent request, or a definite 4xx in the gateway's own error format, proves that it did not. A
+// 409 may result from an earlier attempt, and 408 and 429 often come from a proxy that stopped
+// waiting. An error that is not an *Error proves nothing.
 func MayHaveBeenApplied(err error) bool {
 	if err == nil {
 		return true

@@ -25,7 +25,7 @@ import (
 	"strings"
 )
 
-// maxFieldErrors is how many complaints about fields a message names.
+// maxFieldErrors is how many field errors a message lists.
 const maxFieldErrors = 5
 
 // Why returns the cause of the failure, without the request that failed. It is never empty.
@@ -46,7 +46,7 @@ func (e *Error) Refusal(object string) string {
 	refuses := "the gateway refuses the " + object
 	switch {
 	case e.HTTPStatus == 0 && len(e.FieldErrors) > 0:
-		// The client refused it, for what the gateway's version lacks.
+		// The client refused to send fields that the gateway's version does not support.
 		return e.details()
 	case e.HTTPStatus != 0 && !e.Envelope:
 		return "The request " + e.fromProxy()
@@ -57,8 +57,8 @@ func (e *Error) Refusal(object string) string {
 	}
 }
 
-// fromProxy describes an answer that is not in the gateway's form. A foreign body is not
-// quoted: it is usually a page, and may change from one request to the next.
+// fromProxy describes a response that is not in the gateway's error format. The body is not quoted:
+// it is usually an HTML page, and may change from one request to the next.
 func (e *Error) fromProxy() string {
 	outcome := "was refused with " + statusLine(e.HTTPStatus) + ", probably by a proxy in front of the gateway"
 	if e.HTTPStatus >= http.StatusInternalServerError {
@@ -67,7 +67,7 @@ func (e *Error) fromProxy() string {
 	return join("; ", join(": ", outcome, e.details()), e.advice())
 }
 
-// details returns the message and the complaints about fields.
+// details returns the message and the field errors.
 func (e *Error) details() string {
 	parts := []string{e.Message}
 	for i, f := range e.FieldErrors {
@@ -80,7 +80,7 @@ func (e *Error) details() string {
 	return join("; ", parts...)
 }
 
-// meaning says what the status stands for, where that is not plain.
+// meaning explains a status code whose meaning is not obvious.
 func (e *Error) meaning() string {
 	if e.Reason == ReasonConflict && e.HTTPStatus == http.StatusInternalServerError {
 		return "the name is probably taken"
@@ -97,7 +97,7 @@ func (e *Error) meaning() string {
 	}[e.Reason]
 }
 
-// advice names a way out that the answer itself does not.
+// advice suggests a fix that the response does not mention.
 func (e *Error) advice() string {
 	tooLarge := e.HTTPStatus == http.StatusRequestEntityTooLarge
 	switch {

@@ -30,9 +30,8 @@ import (
 	"time"
 )
 
-// DescribeNetworkError says in a few words why a call got no answer. The words
-// are equal between equal failures: they hold no port, time or address. The
-// timeout is what the call was given.
+// DescribeNetworkError says briefly why a call with the given timeout got no response. The text
+// contains no port, timestamp or address, so it is the same for the same failure.
 func DescribeNetworkError(err error, timeout time.Duration) string {
 	var (
 		dns       *net.DNSError
@@ -70,7 +69,7 @@ func DescribeNetworkError(err error, timeout time.Duration) string {
 		return "no route to the host"
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timed) && timed.Timeout():
 		return "no answer within " + timeout.String()
-	case isCut(err):
+	case isConnectionClosed(err):
 		return "connection closed before an answer"
 	case strings.Contains(err.Error(), "malformed"):
 		return "the answer is not HTTP"
@@ -86,7 +85,7 @@ func DescribeNetworkError(err error, timeout time.Duration) string {
 	return "the connection failed"
 }
 
-func isCut(err error) bool {
+func isConnectionClosed(err error) bool {
 	return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, net.ErrClosed) ||
 		errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE) ||
 		strings.Contains(err.Error(), "server closed idle connection") ||
@@ -97,8 +96,8 @@ func withoutAddresses(text string) string {
 	return regexp.MustCompile(`\b(?:\d{1,3}\.){3}\d{1,3}(?::\d+)?|\[[0-9a-fA-F:]+\](?::\d+)?`).ReplaceAllString(text, "the host")
 }
 
-// neverSent says whether an error proves that no request left: there was no
-// connection to send it on.
+// neverSent reports whether an error proves that no request was sent, because no connection was
+// made.
 func neverSent(err error) bool {
 	var (
 		dns    *net.DNSError

@@ -33,49 +33,49 @@ import (
 	"unicode/utf8"
 )
 
-// maxMessage bounds, in characters, what of a gateway's message is kept.
+// maxMessage is how many characters of a gateway's message are kept.
 const maxMessage = 512
 
-// shortSecret is the length in bytes below which a secret is only redacted where
-// it stands alone: a token of one letter would else erase every such letter.
+// shortSecret is the length in bytes below which a secret is redacted only as a whole word.
+// Otherwise a one-letter token would erase every such letter.
 const shortSecret = 4
 
-// longSecret is the length in bytes from which a part of a token is redacted too: half of
-// such a one is as good as unknown, and is in no other word.
+// longSecret is the length in bytes from which parts of a token are redacted too. Half of such a
+// token is too long to guess or to occur in another word.
 const longSecret = 16
 
-// longPart bounds, in bytes, what is compared of such a part.
+// longPart caps the length in bytes that a part of a token needs to be redacted.
 const longPart = 64
 
-// maxAnswer bounds, in bytes, what of an answer is looked through.
-const maxAnswer = 16 << 10
+// maxScanned is how many bytes of a server's text are searched for secrets. The rest is dropped.
+const maxScanned = 16 << 10
 
-// redactor removes secrets from text, in every form in which a server might
-// give them back.
+// redactor removes secrets from text, in every encoding in which a server might echo them.
 type redactor struct {
 	forms []string // Longest first, so that no form leaves a part of a longer one.
-	// partly are tokens in lower case of which parts are removed too, unless they are in
-	// asked, which is what the request says apart from its secrets.
-	partly []string
-	asked  string
+	// longTokens are the tokens, in lower case, whose parts are redacted too. A part is kept if it
+	// occurs in publicText, which is the request without its secrets.
+	longTokens []string
+	publicText string
 }
 
-// newRedactor removes credentials as a whole only: who may have the gateway repeat what he
-// wrote could guess them piece by piece otherwise. Of tokens, which came with the same
-// request, parts are removed too, but not what it says elsewhere: that would do the same.
+// newRedactor returns a redactor for one request. Credentials are redacted only as a whole:
+// otherwise a user who can make the gateway echo text could guess them piece by piece. Parts of the
+// request's tokens are redacted too, except for text that occurs elsewhere in the request, which
+// would allow the same guessing.
 func newRedactor(credentials, tokens []string, request string) redactor {
 	r := redactor{forms: formsOf(append(credentials, tokens...))}
-	// As it was before it was written as JSON, but for quotes and the like.
-	r.asked = fold(r.redactWhole(strings.NewReplacer(`\u003c`, "<", `\u003e`, ">", `\u0026`, "&").Replace(request)))
+	// Undo the JSON encoder's HTML escapes. Other escapes, such as those of quotes, remain.
+	r.publicText = lowerASCII(r.redactWhole(strings.NewReplacer(`\u003c`, "<", `\u003e`, ">", `\u0026`, "&").Replace(request)))
 	for _, t := range tokens {
 		if t = strings.TrimSpace(t); len(t) >= longSecret {
-			r.partly = append(r.partly, fold(t[:min(len(t), maxAnswer)]))
+			r.longTokens = append(r.longTokens, lowerASCII(t[:min(len(t), maxScanned)]))
 		}
 	}
 	return r
 }
 
-// formsOf secrets, the longest first.
+// formsOf returns all encodings of the secrets, longest first.
 func formsOf(secrets []string) []string {
 	seen := map[string]bool{}
 	for _, s := range secrets {
@@ -83,9 +83,9 @@ func formsOf(secrets []string) []string {
 			if v == "" {
 				continue
 			}
-			for _, form := range spellings(v) {
+			for _, form := range encodings(v) {
 				seen[form] = true
-				// A server that quotes what it got escapes it once more.
+				// A server that quotes its input escapes it once more.
 				seen[strings.Trim(strconv.Quote(form), `"`)] = true
 			}
 		}
@@ -97,10 +97,10 @@ func formsOf(secrets []string) []string {
 	})
 }
 
-// spellings returns a value as it is, with what is no UTF-8 replaced byte by byte or
-// run by run, JSON-escaped, URL-escaped, HTML-escaped, in base64, and as the hexadecimal
-// SHA-256 under which gateways store tokens.
-func spellings(v string) []string {
+// encodings returns a value as it is, with invalid UTF-8 replaced per byte or per run,
+// JSON-escaped, URL-escaped, HTML-escaped, in base64, and as the hexadecimal SHA-256 under which
+// gateways store tokens.
+func encodings(v string) []string {
 	forms := []string{v, string([]rune(v)), strings.ToValidUTF8(v, "\uFFFD"), url.QueryEscape(v), url.PathEscape(v), html.EscapeString(v)}
 	if quoted, err := json.Marshal(v); err == nil {
 		forms = append(forms, string(quoted[1:len(quoted)-1]))
@@ -126,20 +126,20 @@ func (r redactor) redactWhole(text string) string {
 	return text
 }
 
-// redactParts redacts what is as long as half of a token, whatever its case: a server may
-// have cut off the rest, or changed it.
+// redactParts redacts any text that matches half of a token or more, ignoring case: a server may
+// have truncated or altered the rest.
 func (r redactor) redactParts(text string) string {
-	folded := fold(text)
-	// until is where the longest part ends that begins at a place.
+	folded := lowerASCII(text)
+	// until[i] is the end of the longest match that begins at i.
 	until := make([]int, len(text))
-	for _, form := range r.partly {
+	for _, form := range r.longTokens {
 		n := min(longPart, (len(form)+1)/2)
 		parts := make(map[string]bool, len(form)-n+1)
 		for i := range len(form) - n + 1 {
 			parts[form[i:i+n]] = true
 		}
 		for i := range max(0, len(text)-n+1) {
-			if part := folded[i : i+n]; parts[part] && !strings.Contains(r.asked, part) {
+			if part := folded[i : i+n]; parts[part] && !strings.Contains(r.publicText, part) {
 				until[i] = max(until[i], i+n)
 			}
 		}
@@ -157,8 +157,8 @@ func (r redactor) redactParts(text string) string {
 	return out.String()
 }
 
-// fold upper case where that does not change the length.
-func fold(s string) string {
+// lowerASCII lowers only ASCII letters, so that byte offsets do not change.
+func lowerASCII(s string) string {
 	b := []byte(s)
 	for i, c := range b {
 		if 'A' <= c && c <= 'Z' {
@@ -190,8 +190,8 @@ func replaceWord(text, form string) string {
 
 func isWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || r == '_' }
 
-// ephemeral lists what differs between equal failures, or names an object that
-// is none of the caller's business.
+// ephemeral matches text that differs between equal failures, or that names an object the caller
+// should not learn of.
 var ephemeral = []*regexp.Regexp{
 	regexp.MustCompile(`(?i)\s*[\[({]?\b(?:correlation|request|trace)[-_ ]?id['"]?\s*[:= ]\s*['"]?[A-Za-z0-9._-]+['"]?[\])}]?`),
 	regexp.MustCompile(`\s*\((?:ID|UUID): [^)]*\)`),
@@ -200,10 +200,10 @@ var ephemeral = []*regexp.Regexp{
 	regexp.MustCompile(`\[[0-9a-fA-F:]+\]:\d+->`),
 }
 
-// clean makes a server's text fit for a message: redacted, on one line, bounded,
-// and equal between equal failures.
+// clean prepares a server's text for a message: redacted, on one line, truncated, and the same for
+// the same failure.
 func (r redactor) clean(text string, volatile []*regexp.Regexp) string {
-	text = r.redact(text[:min(len(text), maxAnswer)])
+	text = r.redact(text[:min(len(text), maxScanned)])
 	for _, re := range volatile {
 		text = re.ReplaceAllString(text, "")
 	}
@@ -217,7 +217,7 @@ func (r redactor) clean(text string, volatile []*regexp.Regexp) string {
 		return c
 	}, text)
 	text = strings.Join(strings.Fields(text), " ")
-	// Once more: the folding may have completed a secret that held line breaks.
+	// Redact again: collapsing white space may have joined a secret that was split across lines.
 	text = r.redact(text)
 	if utf8.RuneCountInString(text) <= maxMessage {
 		return text

@@ -47,7 +47,7 @@ type Metadata struct {
 	Annotations map[string]string `json:"annotations,omitempty"`
 }
 
-// ResourceStatus is what the gateway itself says about an object.
+// ResourceStatus is the status that the gateway reports for an object.
 type ResourceStatus struct {
 	// ID is equal to the handle.
 	ID string `json:"id,omitempty"`
@@ -88,7 +88,7 @@ type UpstreamDefinition struct {
 	Upstreams []UpstreamTarget `json:"upstreams"`
 }
 
-// UpstreamTimeout holds durations such as 5s or 500ms.
+// UpstreamTimeout contains durations such as 5s or 500ms.
 type UpstreamTimeout struct {
 	Connect string `json:"connect,omitempty"`
 }
@@ -119,7 +119,7 @@ type Vhosts struct {
 	Sandbox string `json:"sandbox,omitempty"`
 }
 
-// Resilience holds durations such as 15s; 0s disables the timeout.
+// Resilience contains durations such as 15s; 0s disables the timeout.
 type Resilience struct {
 	Timeout     string `json:"timeout,omitempty"`
 	IdleTimeout string `json:"idleTimeout,omitempty"`
@@ -236,7 +236,7 @@ func (c *Client) CreateRestAPI(ctx context.Context, w RestAPIWrite) (*RestAPI, e
 
 // UpdateRestAPI replaces the API with a handle, which w.Name must equal.
 func (c *Client) UpdateRestAPI(ctx context.Context, handle string, w RestAPIWrite) (*RestAPI, error) {
-	// Some kinds rename an object whose body bears another handle.
+	// For some kinds, a different handle in the body renames the object.
 	w.Name = handle
 	return updateOne(ctx, c, restAPIs(), handle, w)
 }
@@ -246,14 +246,14 @@ func (c *Client) DeleteRestAPI(ctx context.Context, handle string) error {
 	return deleteOne(ctx, c, restAPIs(), handle)
 }
 
-// Probe makes a cheap authenticated read: a list of APIs that matches none. Both
-// roles that a provider can work with may make it.
+// Probe makes a cheap authenticated read: a list of APIs with a filter that matches none. Both
+// gateway roles that the provider supports are allowed to make it.
 func (c *Client) Probe(ctx context.Context) error {
 	r := restAPIs()
-	answer, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbProbe}, r.path, probeQuery(), nil)
+	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbProbe}, r.path, probeQuery(), nil)
 	if err != nil {
 		return err
 	}
-	_, err = decodeList[struct{}](answer.body, r.list)
-	return answer.finish(err, Outcome{})
+	_, err = decodeList[struct{}](resp.body, r.list)
+	return resp.finish(err, Outcome{})
 }

@@ -24,14 +24,13 @@ import (
 	"time"
 )
 
-// MaxRetryAfter bounds what a gateway may ask for with Retry-After, so that an
-// absurd value does not silence the provider for ever.
+// MaxRetryAfter caps Retry-After, so that an absurd value does not stop the provider's calls for
+// ever.
 const MaxRetryAfter = 10 * time.Minute
 
-// ParseRetryAfter reads a Retry-After header: seconds (also as 1e3 or 1.5) or an
-// HTTP date, which is taken relative to now. What is negative or past counts as
-// zero, and nothing exceeds MaxRetryAfter. It returns false if the header is
-// absent or means nothing.
+// ParseRetryAfter parses a Retry-After header: seconds (also as 1e3 or 1.5) or an HTTP date, which
+// is taken relative to now. The result is clamped between zero and MaxRetryAfter. It returns false
+// if the header is absent or invalid.
 func ParseRetryAfter(header string, now time.Time) (time.Duration, bool) {
 	header = strings.TrimSpace(header)
 	if header == "" {

@@ -22,7 +22,7 @@ import (
 	"log/slog"
 )
 
-// redacted is what is shown wherever a secret would be.
+// redacted is shown in place of a secret.
 const redacted = "[redacted]"
 
 // Secret is a token or password. However it is printed, logged or marshalled it

@@ -22,16 +22,15 @@ import (
 	"time"
 )
 
-// Subscription statuses. A gateway may answer others; they are kept as they are.
+// Subscription statuses. Other values from a gateway are kept as they are.
 const (
 	SubscriptionActive   = "ACTIVE"
 	SubscriptionInactive = "INACTIVE"
 	SubscriptionRevoked  = "REVOKED"
 )
 
-// Subscription is a subscription as the gateway reports it. What it does not
-// report is empty or zero. The token, which the answer to a create holds, is
-// not kept.
+// Subscription is a subscription as the gateway reports it. Fields that it omits are zero. The
+// token in the response to a create is not kept.
 type Subscription struct {
 	ID string `json:"id,omitempty"`
 	// ExternalRefID equals ID at an in-place gateway, whoever chose the ID. A legacy gateway
@@ -49,10 +48,10 @@ type Subscription struct {
 	UpdatedAt             time.Time `json:"updatedAt,omitzero"`
 }
 
-// Generation is what a gateway can do with a subscription.
+// Generation says which subscription features a gateway has.
 type Generation string
 
-// The generations. Unknown is proof of nothing.
+// The generations. GenerationUnknown implies neither of the others.
 const (
 	GenerationUnknown Generation = ""
 	// GenerationLegacy gateways pick subscription IDs themselves and change
@@ -63,7 +62,7 @@ const (
 	GenerationInPlace Generation = "InPlace"
 )
 
-// generation returns that of the gateway which reported the subscription.
+// generation returns the generation of the gateway that reported the subscription.
 func (s *Subscription) generation() Generation {
 	switch s.ID {
 	case "":
@@ -75,15 +74,15 @@ func (s *Subscription) generation() Generation {
 	}
 }
 
-// SubscriptionFilter narrows a list of subscriptions; what is empty does not.
+// SubscriptionFilter narrows a list of subscriptions. Empty fields match everything.
 type SubscriptionFilter struct {
-	// APIID is a handle or an internal ID. White space around it counts.
+	// APIID is a handle or an internal ID. Surrounding white space is not trimmed.
 	APIID string
 	// ApplicationID must match exactly.
 	ApplicationID string
 }
 
-// SubscriptionCreate asks for a subscription. What is empty is not sent.
+// SubscriptionCreate is the request to create a subscription. Empty optional fields are not sent.
 type SubscriptionCreate struct {
 	// ExternalRefID is the ID to use; a legacy gateway ignores it.
 	ExternalRefID string
@@ -115,8 +114,7 @@ func (c SubscriptionCreate) wire(Endpoint) any {
 
 func (c SubscriptionCreate) secrets() []Secret { return []Secret{c.SubscriptionToken} }
 
-// PlanChange is what an update does to a subscription's plan. The zero value
-// leaves it alone.
+// PlanChange is an update's change to a subscription's plan. The zero value keeps the plan.
 type PlanChange struct {
 	sent bool
 	id   string
@@ -168,8 +166,8 @@ func subscriptions() resource[Subscription] {
 	}
 }
 
-// ListSubscriptions returns the subscriptions that match. If the filter's API
-// does not exist, IsAPIMissing says so of the error.
+// ListSubscriptions returns the subscriptions that match. If the filter's API does not exist,
+// IsAPIMissing is true of the error.
 func (c *Client) ListSubscriptions(ctx context.Context, f SubscriptionFilter) ([]Subscription, error) {
 	query := url.Values{}
 	if f.APIID != "" {
@@ -186,8 +184,8 @@ func (c *Client) GetSubscription(ctx context.Context, id string) (*Subscription,
 	return getOne(ctx, c, subscriptions(), id)
 }
 
-// CreateSubscription makes exactly one attempt to create a subscription. The
-// answer's ID need not be the one asked for: a legacy gateway picks its own.
+// CreateSubscription makes exactly one attempt to create a subscription. The returned ID may differ
+// from the requested ID, since a legacy gateway picks its own.
 func (c *Client) CreateSubscription(ctx context.Context, s SubscriptionCreate) (*Subscription, error) {
 	return createOne(ctx, c, subscriptions(), s.ExternalRefID, s, nil)
 }
@@ -197,8 +195,8 @@ func (c *Client) UpdateSubscription(ctx context.Context, id string, s Subscripti
 	return updateOne(ctx, c, subscriptions(), id, s)
 }
 
-// DeleteSubscription deletes a subscription. Whether an absent one is a success
-// is for the caller to say: see IsNotFound.
+// DeleteSubscription deletes a subscription. A missing subscription is an error, which the caller
+// can detect with IsNotFound.
 func (c *Client) DeleteSubscription(ctx context.Context, id string) error {
 	return deleteOne(ctx, c, subscriptions(), id)
 }

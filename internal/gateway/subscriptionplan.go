@@ -22,8 +22,7 @@ import (
 	"time"
 )
 
-// SubscriptionPlan is a plan as the gateway reports it. What it does not report
-// is nil, empty or zero.
+// SubscriptionPlan is a plan as the gateway reports it. Fields that it omits are nil or zero.
 type SubscriptionPlan struct {
 	ID                 string     `json:"id,omitempty"`
 	PlanName           string     `json:"planName,omitempty"`
@@ -38,8 +37,8 @@ type SubscriptionPlan struct {
 	UpdatedAt          time.Time  `json:"updatedAt,omitzero"`
 }
 
-// SubscriptionPlanWrite creates or updates a plan. What is nil or empty is not
-// sent: an update then leaves the old value.
+// SubscriptionPlanWrite creates or updates a plan. Nil and empty fields are not sent, so an update
+// keeps their old values.
 type SubscriptionPlanWrite struct {
 	PlanName string
 	// BillingPlan is cleared by a pointer to an empty string.
@@ -50,9 +49,9 @@ type SubscriptionPlanWrite struct {
 	ExpiryTime         *time.Time
 	Status             string
 
-	// ClearLimit and ClearExpiry make an update send the nulls that remove the throttle limit
-	// and the expiry. Legacy gateways and some in-place ones answer 200 and keep both: only the
-	// plan in the answer tells.
+	// ClearLimit and ClearExpiry make an update send the nulls that remove the throttle limit and
+	// the expiry. Legacy gateways and some in-place gateways respond with 200 but keep both, so
+	// check the returned plan.
 	ClearLimit  bool
 	ClearExpiry bool
 }

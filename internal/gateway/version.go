@@ -28,7 +28,7 @@ import (
 // 1.2.0 and later under DefaultBasePath, 1.1.0 under basePath110, and 1.0.0 at the root.
 const basePath110 = "/api/management/v0.9"
 
-// The apiVersion that an object with a handle is sent with. Gateway 1.1.0 takes no other than its own.
+// The apiVersion that an object with a handle is sent with. Gateway 1.1.0 accepts only its own.
 const (
 	apiVersion    = "gateway.api-platform.wso2.com/v1"
 	apiVersion110 = "gateway.api-platform.wso2.com/v1alpha1"
@@ -77,9 +77,9 @@ func isUnknownRoute(e *Error) bool {
 	return e != nil && e.HTTPStatus == http.StatusNotFound && e.Reason == ReasonBadAnswer && !e.Envelope
 }
 
-// relocate looks for the management API after a request to a location met an unknown route,
-// and reports whether it is at another one. It only reads. For gateway 1.0.0 it turns the
-// request's failure into ReasonUnsupportedVersion.
+// relocate looks for the management API after a request met an unknown route, and reports whether
+// it found the API at another location. It only reads. For gateway 1.0.0 it turns the request's
+// failure into ReasonUnsupportedVersion.
 func (c *Client) relocate(parent, ctx context.Context, from Endpoint, failure *Error) bool {
 	root, ok := from.root()
 	if !ok {
@@ -89,7 +89,7 @@ func (c *Client) relocate(parent, ctx context.Context, from Endpoint, failure *E
 	if from.is110() {
 		other = root.withPath(root.path + DefaultBasePath)
 	}
-	// The 404 may have been a passing fault of a proxy; then the request must not be repeated.
+	// The 404 may have been a transient fault of a proxy; then the request must not be repeated.
 	if _, again := c.probeAt(parent, ctx, from); !isUnknownRoute(again) {
 		return false
 	}
@@ -108,8 +108,9 @@ func (c *Client) relocate(parent, ctx context.Context, from Endpoint, failure *E
 	return false
 }
 
-// probeAt reports whether the management API is served at a location. The gateway's own
-// refusal proves that as well as a list does; a route that is marked deprecated is only an alias.
+// probeAt reports whether the management API is served at a location. An error in the gateway's own
+// format proves that as well as a list does. A deprecated route is only an alias, and does not
+// count.
 func (c *Client) probeAt(parent, ctx context.Context, at Endpoint) (bool, *Error) {
 	r := restAPIs()
 	a, e := c.send(parent, ctx, at, request{call: Call{Kind: r.kind, Verb: VerbProbe}, collection: r.path, query: probeQuery()})

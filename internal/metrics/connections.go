@@ -22,8 +22,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 )
 
-// connections are metrics of the configurations that are there when they are scraped, so
-// that nothing is left of one that is gone.
+// connections collects the metrics of the provider configs that exist at scrape time, so that a
+// deleted provider config leaves no series behind.
 type connections struct {
 	states func() []connection.State
 
@@ -55,8 +55,8 @@ func (c *connections) Describe(ch chan<- *prometheus.Desc) {
 func (c *connections) Collect(ch chan<- prometheus.Metric) {
 	for _, s := range c.states() {
 		config := []string{s.Ref.Kind, s.Ref.Namespace, s.Ref.Name}
-		for d, is := range map[*prometheus.Desc]connection.Status{c.reachable: s.Reachable, c.authenticated: s.Authenticated} {
-			switch is {
+		for d, status := range map[*prometheus.Desc]connection.Status{c.reachable: s.Reachable, c.authenticated: s.Authenticated} {
+			switch status {
 			case connection.StatusTrue:
 				ch <- prometheus.MustNewConstMetric(d, prometheus.GaugeValue, 1, config...)
 			case connection.StatusFalse:
@@ -64,8 +64,8 @@ func (c *connections) Collect(ch chan<- prometheus.Metric) {
 			case connection.StatusUnknown:
 			}
 		}
-		for of, age := range s.Ages {
-			ch <- prometheus.MustNewConstMetric(c.age, prometheus.GaugeValue, age.Seconds(), append(config, string(of))...)
+		for kind, age := range s.Ages {
+			ch <- prometheus.MustNewConstMetric(c.age, prometheus.GaugeValue, age.Seconds(), append(config, string(kind))...)
 		}
 	}
 }

@@ -14,12 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package metrics defines the provider's own Prometheus metrics, which docs/operations.md
-// lists. Crossplane's runtime and controller-runtime add theirs.
+// Package metrics defines the provider's own Prometheus metrics, which docs/operations.md lists.
+// crossplane-runtime and controller-runtime add theirs.
 //
-// No label has a value that users choose, except for the names of configurations, which
-// are few and gone when the configuration is. None names a managed resource or an object
-// at a gateway.
+// Users choose no label values except the names of provider configs, which are few and whose series
+// are removed with them. No label names a managed resource or a gateway object.
 package metrics
 
 import (
@@ -48,7 +47,8 @@ const (
 	labelConfigName      = "config_name"
 )
 
-// Metrics of the provider. It is safe for concurrent use. One that is nil counts nothing.
+// Metrics are the provider's metrics. They are safe for concurrent use. A nil *Metrics counts
+// nothing.
 type Metrics struct {
 	build *prometheus.GaugeVec
 
@@ -96,12 +96,12 @@ func New(version string) *Metrics {
 		connections: newConnections(),
 	}
 	m.build.WithLabelValues(version).Set(1)
-	for _, of := range gateway.ManagedKinds() {
+	for _, kind := range gateway.ManagedKinds() {
 		for _, c := range []*prometheus.CounterVec{m.holdOffs, m.adoptions, m.conflicts} {
-			c.WithLabelValues(string(of))
+			c.WithLabelValues(string(kind))
 		}
 		for _, cause := range []observation.Cause{observation.Vanished, observation.Changed, observation.Unreadable, observation.Readable, connection.Reconnected} {
-			m.wakeUps.WithLabelValues(string(of), string(cause))
+			m.wakeUps.WithLabelValues(string(kind), string(cause))
 		}
 	}
 	return m
@@ -113,7 +113,7 @@ func (m *Metrics) collectors() []prometheus.Collector {
 	}
 }
 
-// Register all of them. The states of connections are asked for at each scrape.
+// Register registers all metrics. The states function is called at each scrape.
 func (m *Metrics) Register(r prometheus.Registerer, states func() []connection.State) error {
 	m.connections.states = states
 	return errors.Wrap(r.Register(m), "cannot register metrics")
@@ -133,7 +133,7 @@ func (m *Metrics) Collect(ch chan<- prometheus.Metric) {
 	}
 }
 
-// Called counts a call to a gateway, or one that was held off.
+// Called counts a call to a gateway, including a call skipped during a back-off.
 func (m *Metrics) Called(c gateway.Call, err error, took time.Duration) {
 	if m == nil {
 		return
@@ -145,42 +145,42 @@ func (m *Metrics) Called(c gateway.Call, err error, took time.Duration) {
 	}
 }
 
-// Woke counts managed resources that were queued because of what was seen at a gateway.
-func (m *Metrics) Woke(of gateway.Kind, cause observation.Cause, many int) {
+// Woke counts managed resources that were enqueued because of a change at a gateway.
+func (m *Metrics) Woke(kind gateway.Kind, cause observation.Cause, count int) {
 	if m != nil {
-		m.wakeUps.WithLabelValues(string(of), string(cause)).Add(float64(many))
+		m.wakeUps.WithLabelValues(string(kind), string(cause)).Add(float64(count))
 	}
 }
 
-// HeldOff counts a managed resource that was refused and is left alone.
-func (m *Metrics) HeldOff(of gateway.Kind) {
+// HeldOff counts a back-off after an error that retrying cannot fix.
+func (m *Metrics) HeldOff(kind gateway.Kind) {
 	if m != nil {
-		m.holdOffs.WithLabelValues(string(of)).Inc()
+		m.holdOffs.WithLabelValues(string(kind)).Inc()
 	}
 }
 
-// Adopted counts an object at a gateway that was taken over.
-func (m *Metrics) Adopted(of gateway.Kind) {
+// Adopted counts an existing gateway object that was adopted.
+func (m *Metrics) Adopted(kind gateway.Kind) {
 	if m != nil {
-		m.adoptions.WithLabelValues(string(of)).Inc()
+		m.adoptions.WithLabelValues(string(kind)).Inc()
 	}
 }
 
-// Conflicted counts a managed resource that began to say that what it asks for is taken.
-func (m *Metrics) Conflicted(of gateway.Kind) {
+// Conflicted counts a managed resource that began to report Conflict or AdoptionRefused.
+func (m *Metrics) Conflicted(kind gateway.Kind) {
 	if m != nil {
-		m.conflicts.WithLabelValues(string(of)).Inc()
+		m.conflicts.WithLabelValues(string(kind)).Inc()
 	}
 }
 
-// SentStatusAlone counts an update of a subscription that sent its status alone.
+// SentStatusAlone counts a subscription update that sent only the status.
 func (m *Metrics) SentStatusAlone() {
 	if m != nil {
 		m.statusOnly.Inc()
 	}
 }
 
-// Rotated counts a token that was replaced and is in force.
+// Rotated counts a completed token rotation.
 func (m *Metrics) Rotated() {
 	if m != nil {
 		m.rotations.Inc()

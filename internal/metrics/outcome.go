@@ -26,7 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// An outcome is how a call went, as the label says it.
+// An outcome is a value of the outcome label.
 type outcome string
 
 // The outcomes. docs/operations.md explains them.
@@ -51,7 +51,7 @@ const (
 	failed            outcome = "failed"
 )
 
-// outcomeOf a call that ended with an error, or nil.
+// outcomeOf returns the outcome of a call that returned err.
 func outcomeOf(err error) outcome {
 	if err == nil {
 		return success
@@ -63,14 +63,14 @@ func outcomeOf(err error) outcome {
 	switch e.Reason {
 	case gateway.ReasonUnauthorized, gateway.ReasonUnavailable:
 		if !e.Sent {
-			// The authorization server's doing.
+			// The request for an OAuth2 token failed.
 			return noCredentials
 		}
 	case gateway.ReasonUnanswered:
-		return unanswered(e)
+		return noResponseOutcome(e)
 	default:
 	}
-	said, ok := map[gateway.Reason]outcome{
+	mapped, ok := map[gateway.Reason]outcome{
 		gateway.ReasonNotFound:          notFound,
 		gateway.ReasonConflict:          conflict,
 		gateway.ReasonInvalid:           invalid,
@@ -87,11 +87,11 @@ func outcomeOf(err error) outcome {
 	if !ok {
 		return failed
 	}
-	return said
+	return mapped
 }
 
-// unanswered tells what kept an answer from coming. A time-out of the caller's is one too.
-func unanswered(e *gateway.Error) outcome {
+// noResponseOutcome says why a call got no response. The caller's deadline counts as a timeout.
+func noResponseOutcome(e *gateway.Error) outcome {
 	var timed net.Error
 	switch {
 	case errors.Is(e, context.Canceled):

@@ -18,14 +18,14 @@ package observation
 
 import "errors"
 
-// A sharedError is one that all got who asked: whoever got it is woken once reading
-// goes well again.
+// A sharedError is the failure of a read that serves all subscribers. Subscribers that received it
+// are notified when reads succeed again.
 type sharedError struct{ error }
 
 func (e *sharedError) Unwrap() error { return e.error }
 
-// IsShared tells whether an error is that of a reading for all, whose end wakes those
-// who got it.
+// IsShared reports whether an error comes from a read that serves all subscribers. The caller will
+// then be notified when reads succeed again.
 func IsShared(err error) bool {
 	var e *sharedError
 	return errors.As(err, &e)

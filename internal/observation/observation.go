@@ -14,13 +14,12 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package observation reads the objects of a kind at a gateway once for all managed
-// resources that look at them.
+// Package observation caches the objects of one kind at one gateway for all managed resources that
+// subscribe to them.
 //
-// A gateway holds up to ten thousand objects of a kind. Each managed resource reading
-// its own again and again would be most of a gateway's traffic, and tell nothing new
-// nearly always. Here one list per interval serves all of them, and wakes those whose
-// object changed.
+// A gateway has up to ten thousand objects of a kind. If each managed resource polled its own
+// object, those reads would be most of the gateway's traffic and would rarely show a change.
+// Instead, one list per interval serves all subscribers, and notifies those whose object changed.
 package observation
 
 import (
@@ -33,147 +32,147 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// A Source reads the objects of one kind at one gateway. What it has to do is bounded in
-// time, as nobody else ends a request that somebody waits for.
+// A Source reads the objects of one kind at one gateway. List and Get must have their own timeouts,
+// since the cache does not cancel a request while a caller waits for it.
 type Source[T any] struct {
-	// List all objects, complete.
+	// List returns all objects.
 	List func(ctx context.Context) ([]T, error)
 
-	// Get one object. Its error is passed on unchanged. It is nil where a list is the only
-	// way to find one: what that lacks is then served as nil, without an error.
+	// Get returns one object. Its error is passed on unchanged. Get is nil if an object can only be
+	// found by listing; an object missing from the list is then served as nil, without an error.
 	Get func(ctx context.Context, id string) (*T, error)
 
-	// ID of an object. It is called with a lock held, as Same is.
+	// ID returns an object's key. ID and Same are called with the cache's lock held.
 	ID func(*T) string
 
-	// Absent tells whether an error proves that there is no such object.
+	// Absent reports whether an error proves that the object does not exist.
 	Absent func(error) bool
 
 	// StaysAbsent lets a list that lacks an object renew an earlier proof of its absence.
 	StaysAbsent bool
 
-	// Same tells whether two objects are equal as far as anybody looks at them.
+	// Same reports whether two objects are equal in the fields that subscribers use.
 	Same func(a, b *T) bool
 
-	// SameFailure tells whether two errors have the same cause, whatever they were about. If it is
-	// nil all have.
+	// SameFailure reports whether two errors have the same cause, even for different objects. If it
+	// is nil, all errors do.
 	SameFailure func(a, b error) bool
 }
 
-// A Cause is why somebody is woken.
+// A Cause says why a subscriber is notified.
 type Cause string
 
-// Causes. Who has several is woken for the first of these.
+// The causes, by precedence. A subscriber is notified only of the first that applies.
 const (
-	// Vanished means that the object is gone, or there again.
+	// Vanished means that the object was deleted, or exists again.
 	Vanished Cause = "vanished"
-	// Changed means that the object is another than the one that was served last.
+	// Changed means that the object differs from the copy that was served last.
 	Changed Cause = "changed"
-	// Unreadable means that reading fails, and more than once; or does so for another cause by now.
+	// Unreadable means that reads have failed repeatedly, or now fail for another cause.
 	Unreadable Cause = "unreadable"
-	// Readable means that it no longer does.
+	// Readable means that reads succeed again.
 	Readable Cause = "readable"
 )
 
-// Options of readings.
+// Options of a cache.
 type Options struct {
-	// Interval is how old a reading may be that is served.
+	// Interval is the maximum age of an object that is served.
 	Interval time.Duration
 
-	// Clock that ages are measured by.
+	// Clock measures ages.
 	Clock clock.PassiveClock
 
-	// Random returns numbers from 0 to 1, which keep many readings from being due at
-	// once. A pseudo-random one if nil.
+	// Random returns numbers from 0 to 1 for jitter, so that caches are not all due at once. It
+	// defaults to rand.Float64.
 	Random func() float64
 
-	// Wake those whose object changed. It is called without locks held, and must not
-	// block: an answer that is there waits for it.
+	// Wake notifies subscribers. It is called without locks held. It must not block, since callers
+	// of Get wait for it before they receive a list's result.
 	Wake func(c Cause, who []types.NamespacedName)
 }
 
-// A Need is how good a reading has to be.
+// A Need says how fresh a read must be.
 type Need struct {
-	// MaxAge is how old it may be, if positive and shorter than the interval.
+	// MaxAge replaces the interval as the maximum age, if it is positive and shorter.
 	MaxAge time.Duration
 
-	// Urgent means that somebody waits: rather one read of this object than to wait for
-	// a list, or than an error of the list.
+	// Urgent reads the single object instead of waiting for a list or returning a list's error.
 	Urgent bool
 }
 
-// Shared readings of the objects of one kind at one gateway.
+// Shared is the cache of the objects of one kind at one gateway.
 //
-// Age counts from when a request began. Nothing older than the interval is served, with
-// one exception: who asked before a request began is served its answer, however long
-// that took, as asking again gives nothing better.
+// An object's age counts from when its request began. Nothing older than the interval is served,
+// with one exception: a caller that was already waiting when a request began gets that response
+// however long it took, since another request would be no fresher.
 type Shared[T any] struct {
 	source Source[T]
 	o      Options
 
 	mu sync.Mutex
-	// order counts requests as they begin and writes as they end: what happens at one
-	// moment of the clock still has an order.
-	order     uint64
-	interests map[types.NamespacedName]*interest[T]
-	entries   map[string]*entry[T]
-	writes    map[string]*write
+	// seq is a sequence number that increases when a request begins or a write ends. It orders
+	// events that have the same clock time.
+	seq         uint64
+	subscribers map[types.NamespacedName]*subscriber[T]
+	entries     map[string]*entry[T]
+	writes      map[string]*write
 
-	// listing and getting are the requests under way that can be joined.
-	listing *request[T]
-	getting map[string]*request[T]
+	// pendingList and pendingGets are the requests in flight, which callers can join.
+	pendingList *request[T]
+	pendingGets map[string]*request[T]
 
-	// spare is a list with all that nobody was interested in, for those who ask for the
-	// first time: many do so one after the other when the provider starts. It is only
-	// kept while there are such.
-	spare *spare[T]
-	grew  bool
+	// fullList is the last list, including the objects without subscribers. It serves new
+	// subscribers, which arrive one after another when the provider starts, and is kept only while
+	// new entries are being added.
+	fullList      *fullList[T]
+	hasNewEntries bool
 
-	// due is when the next list is, and ripe at what age a reading is repeated.
-	due  time.Time
-	ripe time.Duration
+	// due is when to list next. refreshAge is the age at which an object is read again.
+	due        time.Time
+	refreshAge time.Duration
 
-	// failures in a row, and before when not to try again.
+	// failures counts consecutive failures, failure is the last error, and retryAt is the earliest
+	// time for a retry.
 	failures int
 	failure  error
-	next     time.Time
-	// told is the failure that somebody was last woken for.
-	told error
+	retryAt  time.Time
+	// reportedFailure is the failure that subscribers were last notified of.
+	reportedFailure error
 
-	// few is up to how many objects are read one by one, by a list that began at
-	// counted.
-	few     int
-	counted time.Time
+	// Objects are read singly while there are at most maxSingleReads entries. The limit comes from
+	// the size of the list that began at lastListAt.
+	maxSingleReads int
+	lastListAt     time.Time
 }
 
-// entry of an object somebody is interested in.
+// An entry is the cached state of an object that has a subscriber.
 type entry[T any] struct {
 	id string
-	// held counts who is interested and who is asking.
-	held int
+	// refs counts the subscribers and the Get calls in progress.
+	refs int
 
-	// value that was read last, nil if gone, which is then the proof. The order of the
-	// request is zero if nothing was read.
-	value *T
-	gone  error
-	order uint64
-	began time.Time
+	// value is the last result. It is nil if the object does not exist, and notFound is then the
+	// error that proved it. seq and began identify the request; seq is zero before the first read.
+	value    *T
+	notFound error
+	seq      uint64
+	began    time.Time
 
-	// listed is the last list that has it, and lacked the last one that does not.
-	listed, lacked uint64
+	// listedSeq is the last list that contained the object, and missingSeq the last that did not.
+	listedSeq, missingSeq uint64
 
-	// failures in a row of what would have read it, and the last error. erred is when
-	// the error was about this object, if read alone.
+	// failures counts consecutive failed reads that covered the object, and failure is the last
+	// error. errorSeq is the request for this object alone that failed, if any.
 	failures int
 	failure  error
-	erred    uint64
-	// turn is whether it became readable or unreadable, and turned when.
-	turn   Cause
-	turned uint64
+	errorSeq uint64
+	// transition is Readable or Unreadable, and transitionSeq is when that last happened.
+	transition    Cause
+	transitionSeq uint64
 }
 
-// state is what is known of an object: nothing, that it is gone, as far as a list can
-// tell, or its value. Values are the same as long as the pointers are.
+// state is what is known of an object: nothing, that it is missing (if only from a list), or its
+// value. An unchanged value keeps its pointer, so states can be compared with ==.
 type state[T any] struct {
 	known bool
 	value *T
@@ -183,51 +182,52 @@ func (e *entry[T]) state() state[T] {
 	switch {
 	case e.latest() == 0:
 		return state[T]{}
-	case e.doubtful():
+	case e.unconfirmed():
 		return state[T]{known: true}
 	}
 	return state[T]{known: true, value: e.value}
 }
 
-// latest is the order of what the state is known by.
-func (e *entry[T]) latest() uint64 { return max(e.order, e.lacked) }
+// latest returns the sequence number of the request that the state comes from.
+func (e *entry[T]) latest() uint64 { return max(e.seq, e.missingSeq) }
 
-// lacks tells whether the last list does not have it.
-func (e *entry[T]) lacks() bool { return e.lacked > e.listed }
+// missingFromList reports whether the last list did not contain the object.
+func (e *entry[T]) missingFromList() bool { return e.missingSeq > e.listedSeq }
 
-// doubtful tells whether a list lacks what was read before.
-func (e *entry[T]) doubtful() bool { return e.value != nil && e.order < e.lacked }
+// unconfirmed reports whether the object is missing from a list that is newer than its value.
+func (e *entry[T]) unconfirmed() bool { return e.value != nil && e.seq < e.missingSeq }
 
-// unreadable tells whether it takes a successful reading to trust what was read before.
-func (e *entry[T]) unreadable() bool { return e.failures >= strikes }
+// unreadable reports whether reads have failed so often that the cached value is not trusted until
+// a read succeeds.
+func (e *entry[T]) unreadable() bool { return e.failures >= failureThreshold }
 
-// interest of a managed resource in an object.
-type interest[T any] struct {
+// A subscriber is a managed resource's subscription to one object.
+type subscriber[T any] struct {
 	entry *entry[T]
-	// asking counts the questions under way, whose answer saves a wake-up.
-	asking int
-	// seen is what was served last, by a request in an order, and woken what it was woken
-	// for since.
-	seen, woken state[T]
-	order       uint64
-	// refused is whether it got an error that was for all since.
-	refused bool
+	// activeReads counts the Get calls in progress. Their result makes a notification unnecessary.
+	activeReads int
+	// served is the state that Get last returned, from request seq. notified is the state that the
+	// subscriber has been notified of since.
+	served, notified state[T]
+	seq              uint64
+	// gotSharedError is whether Get has returned a sharedError since.
+	gotSharedError bool
 }
 
-// write is what is known of writes to an object: how many are under way, and when the
-// last one ended.
+// write tracks the writes to one object: how many are in flight, and the sequence number at which
+// the last write ended.
 type write struct {
-	under int
-	ended uint64
+	inFlight int
+	ended    uint64
 }
 
-type spare[T any] struct {
-	order uint64
+type fullList[T any] struct {
+	seq   uint64
 	began time.Time
 	byID  map[string]*T
 }
 
-// New readings, of which nothing is read yet.
+// New returns an empty cache.
 func New[T any](s Source[T], o Options) *Shared[T] {
 	if o.Random == nil {
 		o.Random = rand.Float64
@@ -239,61 +239,60 @@ func New[T any](s Source[T], o Options) *Shared[T] {
 		o.Wake = func(Cause, []types.NamespacedName) {}
 	}
 	return &Shared[T]{
-		source:    s,
-		o:         o,
-		interests: map[types.NamespacedName]*interest[T]{},
-		entries:   map[string]*entry[T]{},
-		writes:    map[string]*write{},
-		getting:   map[string]*request[T]{},
+		source:      s,
+		o:           o,
+		subscribers: map[types.NamespacedName]*subscriber[T]{},
+		entries:     map[string]*entry[T]{},
+		writes:      map[string]*write{},
+		pendingGets: map[string]*request[T]{},
 	}
 }
 
-// question that is being answered.
-type question struct {
-	// asked is the order of the last thing that happened before.
-	asked  uint64
-	maxAge time.Duration
-	urgent bool
+// A query is one call of Get.
+type query struct {
+	// startSeq is the cache's sequence number when the call began.
+	startSeq uint64
+	maxAge   time.Duration
+	urgent   bool
 }
 
-// Get the object with an ID on behalf of a managed resource, which is woken from then on
-// when that object changes. The object is the caller's, what it refers to is not: maps,
-// slices and the like must not be changed.
-func (r *Shared[T]) Get(ctx context.Context, who types.NamespacedName, id string, need Need) (*T, error) {
+// Get returns the object with an ID and subscribes a managed resource to its changes. The result is
+// a shallow copy: the caller must not modify its maps, slices or pointers' targets.
+func (r *Shared[T]) Get(ctx context.Context, name types.NamespacedName, id string, need Need) (*T, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	i := r.interest(who, id)
+	i := r.subscribe(name, id)
 	e := i.entry
-	e.held++
-	i.asking++
+	e.refs++
+	i.activeReads++
 	defer func() {
-		i.asking--
+		i.activeReads--
 		r.release(e)
 	}()
-	q := question{asked: r.order, maxAge: r.o.Interval, urgent: need.Urgent}
+	q := query{startSeq: r.seq, maxAge: r.o.Interval, urgent: need.Urgent}
 	if need.MaxAge > 0 {
 		q.maxAge = min(q.maxAge, need.MaxAge)
 	}
 	for {
-		way := r.choose(e, q)
-		switch way {
-		case serve:
+		step := r.choose(e, q)
+		switch step {
+		case serveCached:
 			return i.serve()
-		case refuse:
-			i.refused = true
+		case returnFailure:
+			i.gotSharedError = true
 			return nil, &sharedError{e.failure}
-		case get, list:
+		case readOne, readList:
 		}
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		if way == list || r.source.Get == nil {
+		if step == readList || r.source.Get == nil {
 			l := r.list(ctx)
 			if err := r.wait(ctx, l); err != nil {
 				return nil, err
 			}
 			if l.err != nil {
-				i.refused = true
+				i.gotSharedError = true
 				return nil, &sharedError{l.err}
 			}
 			continue
@@ -305,71 +304,70 @@ func (r *Shared[T]) Get(ctx context.Context, who types.NamespacedName, id string
 		switch {
 		case g.err != nil && !r.source.Absent(g.err):
 			return nil, g.err
-		case r.good(e, q):
+		case r.usable(e, q):
 			return i.serve()
-		case r.tentative(id, g) && r.young(g.order, g.began, q):
-			i.saw(state[T]{known: true, value: clone(g.value)}, g.order)
+		case r.overlapsWrite(id, g) && r.fresh(g.seq, g.began, q):
+			i.recordServed(state[T]{known: true, value: clone(g.value)}, g.seq)
 			return clone(g.value), g.err
 		}
 	}
 }
 
-// way to an answer.
-type way int
+// An action is the next step in answering a query.
+type action int
 
 const (
-	serve way = iota
-	refuse
-	get
-	list
+	serveCached action = iota
+	returnFailure
+	readOne
+	readList
 )
 
-// choose the way to an answer.
-func (r *Shared[T]) choose(e *entry[T], q question) way {
+func (r *Shared[T]) choose(e *entry[T], q query) action {
 	switch {
-	case r.good(e, q) && (q.urgent || !e.unreadable()):
-		return serve
-	case !r.clean(e.id, e.order), q.urgent:
-		return get
-	case e.failures > 0 && r.o.Clock.Now().Before(r.next):
-		return refuse
-	case e.lacks() && e.failures == 0, r.single():
-		return get
+	case r.usable(e, q) && (q.urgent || !e.unreadable()):
+		return serveCached
+	case !r.unaffectedByWrites(e.id, e.seq), q.urgent:
+		return readOne
+	case e.failures > 0 && r.o.Clock.Now().Before(r.retryAt):
+		return returnFailure
+	case e.missingFromList() && e.failures == 0, r.readsSingly():
+		return readOne
 	}
-	return list
+	return readList
 }
 
-// good tells whether what was read of an object answers a question.
-func (r *Shared[T]) good(e *entry[T], q question) bool {
-	return e.order != 0 && !e.doubtful() && r.clean(e.id, e.order) && r.young(e.order, e.began, q)
+// usable reports whether an entry can answer a query.
+func (r *Shared[T]) usable(e *entry[T], q query) bool {
+	return e.seq != 0 && !e.unconfirmed() && r.unaffectedByWrites(e.id, e.seq) && r.fresh(e.seq, e.began, q)
 }
 
-func (r *Shared[T]) young(order uint64, began time.Time, q question) bool {
-	return order > q.asked || r.o.Clock.Since(began) <= q.maxAge
+func (r *Shared[T]) fresh(seq uint64, began time.Time, q query) bool {
+	return seq > q.startSeq || r.o.Clock.Since(began) <= q.maxAge
 }
 
-// clean tells whether what began to be read in an order still says something: a write
-// that is under way, or ended since, may have changed it.
-func (r *Shared[T]) clean(id string, order uint64) bool {
+// unaffectedByWrites reports whether the result of request seq is still valid. A write that is in
+// flight, or that ended after the request began, may have changed the object.
+func (r *Shared[T]) unaffectedByWrites(id string, seq uint64) bool {
 	w := r.writes[id]
-	return w == nil || w.under == 0 && w.ended < order
+	return w == nil || w.inFlight == 0 && w.ended < seq
 }
 
-// tentative tells whether an answer is as good as any, but worth nothing later: a write is
-// under way, and was when it was asked for or began since.
-func (r *Shared[T]) tentative(id string, g *request[T]) bool {
+// overlapsWrite reports whether a write that is still in flight is the only write to overlap a
+// request. The response can be served, since a retry would be no better, but not cached.
+func (r *Shared[T]) overlapsWrite(id string, g *request[T]) bool {
 	w := r.writes[id]
-	return w != nil && w.under > 0 && r.joinable(id, g)
+	return w != nil && w.inFlight > 0 && r.joinable(id, g)
 }
 
-// serve what was read.
-func (i *interest[T]) serve() (*T, error) {
-	i.saw(i.entry.state(), i.entry.latest())
-	return clone(i.entry.value), i.entry.gone
+// serve returns the cached object and records it as served.
+func (i *subscriber[T]) serve() (*T, error) {
+	i.recordServed(i.entry.state(), i.entry.latest())
+	return clone(i.entry.value), i.entry.notFound
 }
 
-func (i *interest[T]) saw(s state[T], order uint64) {
-	i.seen, i.order, i.woken, i.refused = s, order, state[T]{}, false
+func (i *subscriber[T]) recordServed(s state[T], seq uint64) {
+	i.served, i.seq, i.notified, i.gotSharedError = s, seq, state[T]{}, false
 }
 
 func clone[T any](v *T) *T {
@@ -380,72 +378,71 @@ func clone[T any](v *T) *T {
 	return &c
 }
 
-// interest of a managed resource, which has one at a time.
-func (r *Shared[T]) interest(who types.NamespacedName, id string) *interest[T] {
-	if i, ok := r.interests[who]; ok {
+// subscribe subscribes a managed resource to an object, and ends its subscription to any other.
+func (r *Shared[T]) subscribe(name types.NamespacedName, id string) *subscriber[T] {
+	if i, ok := r.subscribers[name]; ok {
 		if i.entry.id == id {
 			return i
 		}
-		r.forget(who)
+		r.forget(name)
 	}
 	e, ok := r.entries[id]
 	if !ok {
-		e = r.enter(id)
+		e = r.addEntry(id)
 	}
-	e.held++
-	i := &interest[T]{entry: e}
-	r.interests[who] = i
+	e.refs++
+	i := &subscriber[T]{entry: e}
+	r.subscribers[name] = i
 	return i
 }
 
-// enter an object. It may be in the last list, and shares the last error.
-func (r *Shared[T]) enter(id string) *entry[T] {
+// addEntry creates an entry from the full list, if that was kept. The entry inherits the cache's
+// current failures.
+func (r *Shared[T]) addEntry(id string) *entry[T] {
 	e := &entry[T]{id: id, failures: r.failures, failure: r.failure}
-	r.entries[id], r.grew = e, true
-	if s := r.spare; s != nil {
+	r.entries[id], r.hasNewEntries = e, true
+	if s := r.fullList; s != nil {
 		if v, ok := s.byID[id]; ok {
-			r.store(e, s.order, s.began, v, nil)
+			r.store(e, s.seq, s.began, v, nil)
 		} else {
-			r.lack(e, s.order, s.began)
+			r.markMissing(e, s.seq, s.began)
 		}
 	}
 	return e
 }
 
-// Forget a managed resource.
-func (r *Shared[T]) Forget(who types.NamespacedName) {
+// Forget unsubscribes a managed resource.
+func (r *Shared[T]) Forget(name types.NamespacedName) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.forget(who)
-	if len(r.interests) == 0 {
-		r.drop()
+	r.forget(name)
+	if len(r.subscribers) == 0 {
+		r.dropFullList()
 	}
 }
 
-func (r *Shared[T]) forget(who types.NamespacedName) {
-	if i, ok := r.interests[who]; ok {
-		delete(r.interests, who)
+func (r *Shared[T]) forget(name types.NamespacedName) {
+	if i, ok := r.subscribers[name]; ok {
+		delete(r.subscribers, name)
 		r.release(i.entry)
 	}
 }
 
 func (r *Shared[T]) release(e *entry[T]) {
-	e.held--
-	if e.held == 0 {
+	e.refs--
+	if e.refs == 0 {
 		delete(r.entries, e.id)
-		r.tidy(e.id)
+		r.pruneWrite(e.id)
 	}
 }
 
-// drop the spare list.
-func (r *Shared[T]) drop() {
-	r.spare = nil
-	r.sweep()
+func (r *Shared[T]) dropFullList() {
+	r.fullList = nil
+	r.pruneWrites()
 }
 
-// Writing tells that a write to an object begins; the function it returns, that it ended,
-// with whatever outcome. What was read, or began to be read, before the end says nothing
-// about the object any more.
+// Writing records that a write to an object begins. Call done when the write ends, whatever its
+// outcome. Reads that began before then are stale for this object.
 func (r *Shared[T]) Writing(id string) (done func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -454,46 +451,46 @@ func (r *Shared[T]) Writing(id string) (done func()) {
 		w = &write{}
 		r.writes[id] = w
 	}
-	w.under++
+	w.inFlight++
 	return sync.OnceFunc(func() {
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		w.under--
-		r.order++
-		w.ended = r.order
-		r.tidy(id)
+		w.inFlight--
+		r.seq++
+		w.ended = r.seq
+		r.pruneWrite(id)
 	})
 }
 
-// tidy forgets writes to an object when nothing is left that they could spoil.
-func (r *Shared[T]) tidy(id string) {
+// pruneWrite drops the record of an object's writes once no older read is cached or in flight.
+func (r *Shared[T]) pruneWrite(id string) {
 	w, ok := r.writes[id]
-	if !ok || w.under > 0 {
+	if !ok || w.inFlight > 0 {
 		return
 	}
-	e, l, g, s := r.entries[id], r.listing, r.getting[id], r.spare
-	spoiled := e != nil && e.order < w.ended || l != nil && l.order < w.ended ||
-		g != nil && g.order < w.ended || s != nil && s.order < w.ended
-	if !spoiled {
+	e, l, g, s := r.entries[id], r.pendingList, r.pendingGets[id], r.fullList
+	needed := e != nil && e.seq < w.ended || l != nil && l.seq < w.ended ||
+		g != nil && g.seq < w.ended || s != nil && s.seq < w.ended
+	if !needed {
 		delete(r.writes, id)
 	}
 }
 
-func (r *Shared[T]) sweep() {
+func (r *Shared[T]) pruneWrites() {
 	for id := range r.writes {
-		r.tidy(id)
+		r.pruneWrite(id)
 	}
 }
 
-// Interested returns how many managed resources are.
+// Interested returns the number of subscribers.
 func (r *Shared[T]) Interested() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return len(r.interests)
+	return len(r.subscribers)
 }
 
-// Age returns that of the oldest reading of an object somebody is interested in, be it served
-// or not: it grows while reading fails. It is false if nothing was read.
+// Age returns the age of the oldest entry, even if that is too old to be served, so the age grows
+// while reads fail. It returns false if nothing has been read.
 func (r *Shared[T]) Age() (time.Duration, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -506,11 +503,11 @@ func (r *Shared[T]) Age() (time.Duration, bool) {
 	return age, ok
 }
 
-// asOf is when that was read which is known of an object: if the last list lacks it, no
-// younger request need tell.
+// asOf returns when an entry's state was read. For an object missing from the last list, that list
+// counts, since there may be no later request for the object.
 func (r *Shared[T]) asOf(e *entry[T]) time.Time {
-	if e.lacks() && r.counted.After(e.began) {
-		return r.counted
+	if e.missingFromList() && r.lastListAt.After(e.began) {
+		return r.lastListAt
 	}
 	return e.began
 }

@@ -53,7 +53,7 @@ func TestNothingOlderIsServed(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, story(func(t *testing.T) {
-			w := newWorld(t, thing{ID: "a", Value: 1})
+			w := newFixture(t, thing{ID: "a", Value: 1})
 			w.holding(true)
 			first := w.asking(t.Context(), "x", "a", Need{})
 			l := w.only()
@@ -77,9 +77,9 @@ func TestNothingOlderIsServed(t *testing.T) {
 
 // However long a request takes, who asked before it began is served its answer: there
 // would be none for anybody at a slow gateway otherwise.
-func TestWhoAskedBeforeIsServed(t *testing.T) {
+func TestWaitingCallerGetsSlowResponse(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.holding(true)
 		before := w.asking(t.Context(), "x", "a", Need{})
 		l := w.only()
@@ -97,10 +97,10 @@ func TestWhoAskedBeforeIsServed(t *testing.T) {
 	})
 }
 
-func TestRefreshIsDueBeforeAnybodyHasToWait(t *testing.T) {
+func TestRefreshIsDueBeforeExpiry(t *testing.T) {
 	for random, due := range map[float64]time.Duration{0: 22500 * time.Millisecond, 0.5: 23250 * time.Millisecond, 1: 24 * time.Second} {
 		t.Run(fmt.Sprint(random), story(func(t *testing.T) {
-			w := newWorld(t, thing{ID: "a"})
+			w := newFixture(t, thing{ID: "a"})
 			w.r.o.Random = func() float64 { return random }
 			w.get("x", "a", Need{})
 			w.wantCalls("It is read for who asks.", "list")
@@ -120,9 +120,9 @@ func TestRefreshIsDueBeforeAnybodyHasToWait(t *testing.T) {
 }
 
 // listing is a world in which x looks at a, and a list is under way.
-func listing(t *testing.T, is thing) (*world, *call) {
+func listing(t *testing.T, is thing) (*fixture, *call) {
 	t.Helper()
-	w := newWorld(t, is)
+	w := newFixture(t, is)
 	w.get("x", is.ID, Need{})
 	w.holding(true)
 	w.after(24 * time.Second)
@@ -135,7 +135,7 @@ func listing(t *testing.T, is thing) (*world, *call) {
 // contract: A10, S30
 func TestReadYourWrites(t *testing.T) {
 	t.Run("AfterAWrite", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
 		w.get("x", "a", Need{})
 		w.get("y", "b", Need{})
 		w.calls = nil
@@ -150,7 +150,7 @@ func TestReadYourWrites(t *testing.T) {
 		w.wantCalls("As long as it is young.", "list")
 	}))
 	t.Run("DuringAWrite", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.get("x", "a", Need{})
 		done := w.r.Writing("a")
 		w.calls = nil
@@ -165,7 +165,7 @@ func TestReadYourWrites(t *testing.T) {
 		w.wantCalls("Once more after the end.", "get a")
 	}))
 	t.Run("DuringAWriteTooOld", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		done := w.r.Writing("a")
 		defer done()
 		w.holding(true)
@@ -181,7 +181,7 @@ func TestReadYourWrites(t *testing.T) {
 		want(t, "So it is read again.", "a=1", answered(during))
 	}))
 	t.Run("DuringAWriteUnheardOf", story(func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		done := w.r.Writing("a")
 		w.put(thing{ID: "a", Value: 1})
 		w.get("x", "a", Need{})
@@ -191,7 +191,7 @@ func TestReadYourWrites(t *testing.T) {
 		w.wantWoken("What was served meanwhile is what x knows.", "vanished x")
 	}))
 	t.Run("TwoWrites", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.get("x", "a", Need{})
 		one, two := w.r.Writing("a"), w.r.Writing("a")
 		one()
@@ -203,7 +203,7 @@ func TestReadYourWrites(t *testing.T) {
 		two()
 	}))
 	t.Run("ListThatBeganBefore", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
 		w.holding(true)
 		a, b := w.asking(t.Context(), "x", "a", Need{}), w.asking(t.Context(), "y", "b", Need{})
 		l := w.only()
@@ -239,7 +239,7 @@ func TestReadYourWrites(t *testing.T) {
 		w.wantWoken("It wakes nobody.")
 	}))
 	t.Run("ReadThatBeganBefore", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.holding(true)
 		before := w.asking(t.Context(), "x", "a", urgent)
 		old := w.only()
@@ -258,7 +258,7 @@ func TestReadYourWrites(t *testing.T) {
 		w.wantCalls("There was no third.", "get a", "get a")
 	}))
 	t.Run("WriteBeforeAnybodyAsks", story(func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		w.holding(true)
 		other := w.asking(t.Context(), "y", "b", Need{})
 		l := w.only()
@@ -287,7 +287,7 @@ func TestReadersShareARequest(t *testing.T) {
 		"Get":  {"A hundred in a hurry are served by one read.", urgent, "get a"},
 	} {
 		t.Run(name, story(func(t *testing.T) {
-			w := newWorld(t, thing{ID: "a", Value: 1})
+			w := newFixture(t, thing{ID: "a", Value: 1})
 			w.holding(true)
 			var answers []chan string
 			for n := range 100 {
@@ -301,7 +301,7 @@ func TestReadersShareARequest(t *testing.T) {
 			w.wantCalls(tc.reason, tc.call)
 		}))
 		t.Run(name+"WhoGivesUp", story(func(t *testing.T) {
-			w := newWorld(t, thing{ID: "a", Value: 1})
+			w := newFixture(t, thing{ID: "a", Value: 1})
 			w.holding(true)
 			ctx, cancel := context.WithCancel(t.Context())
 			first, second := w.asking(ctx, "x", "a", tc.need), w.asking(t.Context(), "y", "a", tc.need)
@@ -313,7 +313,7 @@ func TestReadersShareARequest(t *testing.T) {
 			w.wantCalls("By the same request.", tc.call)
 		}))
 		t.Run(name+"AllGiveUp", story(func(t *testing.T) {
-			w := newWorld(t, thing{ID: "a", Value: 1})
+			w := newFixture(t, thing{ID: "a", Value: 1})
 			w.holding(true)
 			ctx, cancel := context.WithCancel(t.Context())
 			first, second := w.asking(ctx, "x", "a", tc.need), w.asking(ctx, "y", "a", tc.need)
@@ -330,7 +330,7 @@ func TestReadersShareARequest(t *testing.T) {
 			w.wantCalls("It is asked again.", tc.call, tc.call)
 		}))
 		t.Run(name+"NobodyLeft", story(func(t *testing.T) {
-			w := newWorld(t, thing{ID: "a", Value: 1})
+			w := newFixture(t, thing{ID: "a", Value: 1})
 			ctx, cancel := context.WithCancel(t.Context())
 			cancel()
 			want(t, "Who has given up asks nothing.", "context canceled", show(w.r.Get(ctx, named("x"), "a", tc.need)))
@@ -340,10 +340,10 @@ func TestReadersShareARequest(t *testing.T) {
 }
 
 // A source that does not end when it is told to changes nothing any more.
-func TestWhatWasGivenUpChangesNothing(t *testing.T) {
+func TestAbandonedRequestIsDiscarded(t *testing.T) {
 	for name, need := range map[string]Need{"List": {}, "Get": urgent} {
 		t.Run(name, story(func(t *testing.T) {
-			w := newWorld(t, thing{ID: "a", Value: 1})
+			w := newFixture(t, thing{ID: "a", Value: 1})
 			w.holding(true)
 			w.deaf = true
 			ctx, cancel := context.WithCancel(t.Context())
@@ -375,7 +375,7 @@ func TestNoAnswerIsAFailure(t *testing.T) {
 		"Short": {"Who had no time says nothing about the gateway.", 5*time.Second - 1, "a=1", []string{"list", "list"}},
 	} {
 		t.Run(name, story(func(t *testing.T) {
-			w := newWorld(t, thing{ID: "a", Value: 1})
+			w := newFixture(t, thing{ID: "a", Value: 1})
 			w.holding(true)
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()
@@ -396,7 +396,7 @@ func TestNoAnswerIsAFailure(t *testing.T) {
 // contract: A4, A10
 func TestAFailedListIsAnError(t *testing.T) {
 	t.Run("Nothing", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
 		w.failing(errDown)
 		want(t, "A list that failed is not an empty one.", "gateway down", w.get("x", "a", Need{}))
 		w.failing(nil)
@@ -412,7 +412,7 @@ func TestAFailedListIsAnError(t *testing.T) {
 		w.wantCalls("By whoever asks.", "list")
 	}))
 	t.Run("Refresh", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.failing(errDown)
 		w.get("x", "a", Need{})
 		w.after(5*time.Second - 1)
@@ -425,7 +425,7 @@ func TestAFailedListIsAnError(t *testing.T) {
 		w.wantCalls("It is again.")
 	}))
 	t.Run("BeforeItWasDue", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.get("x", "a", Need{})
 		w.failing(errDown)
 		w.after(6 * time.Second)
@@ -436,7 +436,7 @@ func TestAFailedListIsAnError(t *testing.T) {
 		w.wantCalls("It is tried again after the pause, whenever it would have been due.", "list")
 	}))
 	t.Run("Absent", story(func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		w.get("x", "a", Need{})
 		w.after(24 * time.Second)
 		w.failing(errDown)
@@ -449,7 +449,7 @@ func TestAFailedListIsAnError(t *testing.T) {
 		w.wantCalls("It is the list that is tried.", "list", "list", "list")
 	}))
 	t.Run("ShortInterval", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.r.o.Interval = 3 * time.Second
 		w.failing(errDown)
 		w.get("x", "a", Need{})
@@ -461,7 +461,7 @@ func TestAFailedListIsAnError(t *testing.T) {
 		w.wantCalls("Not more.", "list")
 	}))
 	t.Run("WhatWasKnown", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
 		w.get("x", "a", Need{})
 		w.get("y", "b", Need{})
 		w.get("y", "b", Need{})
@@ -485,9 +485,9 @@ func TestAFailedListIsAnError(t *testing.T) {
 // What a list lacks is gone only once the gateway says so of itself.
 //
 // contract: A10, S30
-func TestAbsentFromAListIsNoAnswer(t *testing.T) {
+func TestMissingFromListDoesNotProveAbsence(t *testing.T) {
 	t.Run("Absent", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "b"})
+		w := newFixture(t, thing{ID: "b"})
 		want(t, "Only the object itself says so.", "no such object", w.get("x", "a", Need{}))
 		w.wantCalls("So it is asked for.", "list", "get a")
 		if _, err := w.r.Get(t.Context(), named("y"), "a", Need{}); err != errAbsent { //nolint:errorlint // It is to be the very error.
@@ -504,7 +504,7 @@ func TestAbsentFromAListIsNoAnswer(t *testing.T) {
 		w.wantCalls("No list is needed.", "get a")
 	}))
 	t.Run("NotAtAll", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1}, thing{ID: "b"})
+		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b"})
 		w.get("x", "a", Need{})
 		w.after(24 * time.Second)
 		w.holding(true)
@@ -529,7 +529,7 @@ func TestAbsentFromAListIsNoAnswer(t *testing.T) {
 		w.wantCalls("As it was asked for.", "get a")
 	}))
 	t.Run("ReadBeforeTheList", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.get("y", "b", Need{})
 		w.after(24 * time.Second)
 		w.holding(true)
@@ -554,7 +554,7 @@ func TestAbsentFromAListIsNoAnswer(t *testing.T) {
 		want(t, "So it is asked again.", "no such object", answered(a))
 	}))
 	t.Run("ThereBetweenTwoLists", story(func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		w.get("x", "a", Need{})
 		w.write(thing{ID: "a", Value: 1})
 		want(t, "It was created.", "a=1", w.get("x", "a", Need{}))
@@ -565,7 +565,7 @@ func TestAbsentFromAListIsNoAnswer(t *testing.T) {
 		want(t, "What was read before is served no more.", "no such object", w.get("x", "a", Need{}))
 	}))
 	t.Run("Unreadable", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "b"})
+		w := newFixture(t, thing{ID: "b"})
 		w.failingGet("a", errDown)
 		want(t, "An error proves nothing.", "gateway down", w.get("x", "a", Need{}))
 		w.failingGet("a", nil)
@@ -578,8 +578,8 @@ func TestAbsentFromAListIsNoAnswer(t *testing.T) {
 // contract: A10
 func TestFewAreReadOneByOne(t *testing.T) {
 	// few of a gateway with many, all of them asked for and read once.
-	few := func(t *testing.T, many int, ids ...string) *world {
-		w := newWorld(t)
+	few := func(t *testing.T, many int, ids ...string) *fixture {
+		w := newFixture(t)
 		for _, id := range ids {
 			w.put(thing{ID: id, Value: 1})
 		}
@@ -619,7 +619,7 @@ func TestFewAreReadOneByOne(t *testing.T) {
 		w.wantCalls("A list tells as much.", "list")
 	}))
 	t.Run("NeverMoreThanFifty", story(func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		w.crowd(6000)
 		w.get("x", "other-0", Need{})
 		for n := range 51 {
@@ -781,58 +781,58 @@ func TestFewAreReadOneByOne(t *testing.T) {
 // Only those are woken whose object changed, and once.
 //
 // contract: A10
-func TestWhoIsWoken(t *testing.T) {
+func TestNotifications(t *testing.T) {
 	due := 24 * time.Second
 	cases := map[string]struct {
 		reason string
 		// happens between two refreshes, after x, y and z asked for a, b and c, of which
 		// c does not exist.
-		happens func(*world)
+		happens func(*fixture)
 		want    []string
 	}{
-		"Nothing":  {"Who looks at what did not change sleeps.", func(*world) {}, nil},
-		"Changed":  {"Who looks at what changed does not.", func(w *world) { w.put(thing{ID: "a", Value: 2}) }, []string{"changed x"}},
-		"Noise":    {"What nobody looks at is no change.", func(w *world) { w.put(thing{ID: "a", Value: 1, Noise: 1}) }, nil},
-		"Vanished": {"What is gone is one.", func(w *world) { w.remove("a") }, []string{"vanished x"}},
-		"Appeared": {"So is what is there now.", func(w *world) { w.put(thing{ID: "c"}) }, []string{"vanished z"}},
-		"All": {"Everybody hears of its own.", func(w *world) {
+		"Nothing":  {"Who looks at what did not change sleeps.", func(*fixture) {}, nil},
+		"Changed":  {"Who looks at what changed does not.", func(w *fixture) { w.put(thing{ID: "a", Value: 2}) }, []string{"changed x"}},
+		"Noise":    {"What nobody looks at is no change.", func(w *fixture) { w.put(thing{ID: "a", Value: 1, Noise: 1}) }, nil},
+		"Vanished": {"What is gone is one.", func(w *fixture) { w.remove("a") }, []string{"vanished x"}},
+		"Appeared": {"So is what is there now.", func(w *fixture) { w.put(thing{ID: "c"}) }, []string{"vanished z"}},
+		"All": {"Everybody hears of its own.", func(w *fixture) {
 			w.put(thing{ID: "a", Value: 2}, thing{ID: "b", Value: 2}, thing{ID: "c"})
 		}, []string{"vanished z", "changed x y"}},
-		"Others": {"What nobody is interested in wakes nobody.", func(w *world) { w.put(thing{ID: "d"}) }, nil},
-		"Two": {"All who look at it are woken.", func(w *world) {
+		"Others": {"What nobody is interested in wakes nobody.", func(w *fixture) { w.put(thing{ID: "d"}) }, nil},
+		"Two": {"All who look at it are woken.", func(w *fixture) {
 			w.get("x2", "a", Need{})
 			w.put(thing{ID: "a", Value: 2})
 		}, []string{"changed x x2"}},
-		"OwnWrite": {"Who saw what it wrote knows.", func(w *world) {
+		"OwnWrite": {"Who saw what it wrote knows.", func(w *fixture) {
 			w.write(thing{ID: "a", Value: 2})
 			w.get("x", "a", Need{})
 		}, nil},
-		"OwnWriteUnseen": {"Who did not does not.", func(w *world) { w.write(thing{ID: "a", Value: 2}) }, []string{"changed x"}},
-		"OwnWriteOfTwo": {"Nor do others.", func(w *world) {
+		"OwnWriteUnseen": {"Who did not does not.", func(w *fixture) { w.write(thing{ID: "a", Value: 2}) }, []string{"changed x"}},
+		"OwnWriteOfTwo": {"Nor do others.", func(w *fixture) {
 			w.get("x2", "a", Need{})
 			w.write(thing{ID: "a", Value: 2})
 			w.get("x", "a", Need{})
 		}, []string{"changed x2"}},
-		"OwnCreate": {"Who saw what it created knows.", func(w *world) {
+		"OwnCreate": {"Who saw what it created knows.", func(w *fixture) {
 			w.write(thing{ID: "c"})
 			w.get("z", "c", Need{})
 		}, nil},
-		"OwnDelete": {"Who saw what it deleted is gone knows.", func(w *world) {
+		"OwnDelete": {"Who saw what it deleted is gone knows.", func(w *fixture) {
 			done := w.r.Writing("a")
 			w.remove("a")
 			done()
 			w.get("x", "a", Need{})
 		}, nil},
-		"First":  {"A first reading is no change.", func(w *world) { w.get("w", "a", Need{}) }, nil},
-		"Forgot": {"Who is forgotten sleeps.", func(w *world) { w.r.Forget(named("x")); w.put(thing{ID: "a", Value: 2}) }, nil},
-		"Moved": {"Who looks elsewhere hears of that.", func(w *world) {
+		"First":  {"A first reading is no change.", func(w *fixture) { w.get("w", "a", Need{}) }, nil},
+		"Forgot": {"Who is forgotten sleeps.", func(w *fixture) { w.r.Forget(named("x")); w.put(thing{ID: "a", Value: 2}) }, nil},
+		"Moved": {"Who looks elsewhere hears of that.", func(w *fixture) {
 			w.get("x", "b", Need{})
 			w.put(thing{ID: "a", Value: 2})
 		}, nil},
 	}
 	for name, tc := range cases {
 		t.Run(name, story(func(t *testing.T) {
-			w := newWorld(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
+			w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
 			for who, id := range map[string]string{"x": "a", "y": "b", "z": "c"} {
 				w.get(who, id, Need{})
 			}
@@ -849,7 +849,7 @@ func TestWhoIsWoken(t *testing.T) {
 		}))
 	}
 	t.Run("BackAgain", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.get("x", "a", Need{})
 		for _, step := range []struct {
 			reason string
@@ -868,7 +868,7 @@ func TestWhoIsWoken(t *testing.T) {
 		}
 	}))
 	t.Run("GoneAgain", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.get("x", "a", Need{})
 		for _, step := range []struct {
 			reason string
@@ -889,7 +889,7 @@ func TestWhoIsWoken(t *testing.T) {
 		}
 	}))
 	t.Run("WhileWriting", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
 		w.get("x", "a", Need{})
 		w.get("y", "b", Need{})
 		update, remove := w.r.Writing("a"), w.r.Writing("b")
@@ -906,7 +906,7 @@ func TestWhoIsWoken(t *testing.T) {
 		w.wantWoken("Who writes knows, also while it is not done.")
 	}))
 	t.Run("SeenWhileWriting", story(func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		w.get("x", "a", Need{})
 		done := w.r.Writing("a")
 		w.put(thing{ID: "a", Value: 1})
@@ -921,7 +921,7 @@ func TestWhoIsWoken(t *testing.T) {
 		w.wantWoken("What was known before is no news.")
 	}))
 	t.Run("WhoAsks", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.get("x", "a", Need{})
 		w.get("y", "a", Need{})
 		w.put(thing{ID: "a", Value: 2})
@@ -930,7 +930,7 @@ func TestWhoIsWoken(t *testing.T) {
 		w.wantWoken("Who asked has the answer.", "changed y")
 	}))
 	t.Run("WithoutLocks", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.get("x", "a", Need{})
 		w.onWake = func(_ Cause, who []types.NamespacedName) { w.r.Forget(who[0]) }
 		w.put(thing{ID: "a", Value: 2})
@@ -945,7 +945,7 @@ func TestWhoIsWoken(t *testing.T) {
 // contract: A10
 func TestUnreadable(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a"}, thing{ID: "b"})
+		w := newFixture(t, thing{ID: "a"}, thing{ID: "b"})
 		w.get("x", "a", Need{})
 		w.get("y", "b", Need{})
 		w.after(24 * time.Second)
@@ -984,9 +984,9 @@ func TestUnreadable(t *testing.T) {
 
 // Who got an error that was for all need not ask again: it is told when that is over,
 // however soon.
-func TestRefusedIsWoken(t *testing.T) {
+func TestSharedErrorIsFollowedByNotification(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a"}, thing{ID: "b"})
+		w := newFixture(t, thing{ID: "a"}, thing{ID: "b"})
 		w.failing(errDown)
 		w.get("first", "a", Need{})
 		w.get("later", "b", Need{})
@@ -1013,7 +1013,7 @@ func TestIsShared(t *testing.T) {
 
 func TestStateIsBounded(t *testing.T) {
 	t.Run("Forget", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.get("x", "a", Need{})
 		w.get("y", "a", Need{})
 		w.get("y", "a", Need{})
@@ -1025,7 +1025,7 @@ func TestStateIsBounded(t *testing.T) {
 		w.r.Forget(named("y"))
 		want(t, "None is.", 0, w.r.Interested())
 		want(t, "It is dropped.", 0, len(w.r.entries))
-		if w.r.spare != nil {
+		if w.r.fullList != nil {
 			t.Error("a list is kept for nobody")
 		}
 		w.calls = nil
@@ -1034,40 +1034,40 @@ func TestStateIsBounded(t *testing.T) {
 		w.wantCalls("Nobody wants to know.")
 	}))
 	t.Run("OneAtATime", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
 		w.get("x", "a", Need{})
 		w.get("x", "b", Need{})
 		want(t, "It is one.", 1, w.r.Interested())
 		want(t, "It is in one object.", 1, len(w.r.entries))
 	}))
 	t.Run("Others", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.crowd(50)
 		w.get("x", "a", Need{})
 		w.after(24 * time.Second)
 		w.refresh()
 		want(t, "Only what somebody is interested in is kept.", 1, len(w.r.entries))
-		if w.r.spare != nil {
+		if w.r.fullList != nil {
 			t.Error("a list is kept for nobody")
 		}
 	}))
 	t.Run("Spare", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.crowd(5000)
 		w.get("x", "a", Need{})
 		w.after(interval)
 		w.refresh()
-		if w.r.spare == nil {
+		if w.r.fullList == nil {
 			t.Error("a list is dropped that is still good")
 		}
 		w.after(1)
 		w.refresh()
-		if w.r.spare != nil {
+		if w.r.fullList != nil {
 			t.Error("a list is kept that nobody would be served")
 		}
 	}))
 	t.Run("ForgottenWhileAsking", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.holding(true)
 		a := w.asking(t.Context(), "x", "a", Need{})
 		l := w.only()
@@ -1077,7 +1077,7 @@ func TestStateIsBounded(t *testing.T) {
 		want(t, "Nothing is left of it.", 0, len(w.r.entries)+w.r.Interested())
 	}))
 	t.Run("Writes", story(func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.write(thing{ID: "b"})
 		want(t, "Nobody has read it.", 0, len(w.r.writes))
 		w.get("x", "a", Need{})
@@ -1098,7 +1098,7 @@ func TestStateIsBounded(t *testing.T) {
 
 func TestMany(t *testing.T) {
 	t.Run("AtOnce", story(func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		w.crowd(1000)
 		w.holding(true)
 		for n := range 1000 {
@@ -1109,7 +1109,7 @@ func TestMany(t *testing.T) {
 		w.wantCalls("A restart takes one list.", "list")
 	}))
 	t.Run("OneAfterTheOther", story(func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		w.crowd(1000)
 		for n := range 1000 {
 			want(t, "Each is served.", fmt.Sprintf("other-%d=0", n), w.get(fmt.Sprint(n), fmt.Sprintf("other-%d", n), Need{}))
@@ -1122,7 +1122,7 @@ func TestMany(t *testing.T) {
 		w.wantCalls("Alone.", "get newer")
 	}))
 	t.Run("Later", story(func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		w.crowd(1000)
 		for n := range 500 {
 			w.get(fmt.Sprint(n), fmt.Sprintf("other-%d", n), Need{})
@@ -1141,7 +1141,7 @@ func TestMany(t *testing.T) {
 
 func TestAge(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a"}, thing{ID: "b"})
+		w := newFixture(t, thing{ID: "a"}, thing{ID: "b"})
 		age := func() string {
 			d, ok := w.r.Age()
 			return fmt.Sprint(d, ok)
@@ -1174,9 +1174,9 @@ func TestAge(t *testing.T) {
 	})
 }
 
-func TestWhatIsServedIsACopy(t *testing.T) {
+func TestServedObjectIsACopy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		for _, need := range []Need{{}, urgent} {
 			x, err := w.r.Get(t.Context(), named("x"), "a", need)
 			if err != nil {
@@ -1188,9 +1188,9 @@ func TestWhatIsServedIsACopy(t *testing.T) {
 	})
 }
 
-func TestWhatIsKeptIsACopy(t *testing.T) {
+func TestCachedObjectIsACopy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		list := []thing{{ID: "a", Value: 1}}
 		w.r.source.List = func(context.Context) ([]thing, error) { return list, nil }
 		w.get("x", "a", Need{})
@@ -1202,7 +1202,7 @@ func TestWhatIsKeptIsACopy(t *testing.T) {
 
 func TestDefaults(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t, thing{ID: "a", Value: 1})
+		w := newFixture(t, thing{ID: "a", Value: 1})
 		r := New(w.r.source, Options{Interval: interval, Clock: clocktesting.NewFakePassiveClock(time.Unix(0, 0))})
 		if got := show(r.Get(t.Context(), named("x"), "a", Need{})); got != "a=1" {
 			t.Error(got)
@@ -1211,8 +1211,8 @@ func TestDefaults(t *testing.T) {
 		if got := show(r.Get(t.Context(), named("x"), "a", Need{})); got != "a=1" {
 			t.Error(got)
 		}
-		if r.ripe < interval*3/4 || r.ripe > interval*4/5 {
-			t.Errorf("due after %s", r.ripe)
+		if r.refreshAge < interval*3/4 || r.refreshAge > interval*4/5 {
+			t.Errorf("due after %s", r.refreshAge)
 		}
 	})
 }

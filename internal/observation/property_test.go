@@ -31,7 +31,7 @@ import (
 
 // Whatever writes, fails and comes late, nobody is served what is outdated, and everybody
 // hears of what changed.
-func TestReadingsProperty(t *testing.T) {
+func TestCacheProperty(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		// What ends a run early does so by a panic, which has to leave the bubble.
 		var end any
@@ -90,7 +90,7 @@ type asked struct {
 
 // model of a gateway, all that was ever asked of it, and what everybody was served.
 type model struct {
-	w    *world
+	w    *fixture
 	many bool
 
 	// step counts what happens.
@@ -121,7 +121,7 @@ type model struct {
 
 func newModel(t *testing.T, rt *rapid.T) *model {
 	m := &model{
-		w:       newWorld(t),
+		w:       newFixture(t),
 		many:    rapid.Bool().Draw(rt, "many"),
 		calls:   map[*call]fact{},
 		early:   map[*call]answer{},
@@ -462,7 +462,7 @@ func (m *model) settle(rt *rapid.T) {
 	for who := range m.looks {
 		m.w.r.Forget(named(who))
 	}
-	if n := len(m.w.r.entries) + len(m.w.r.writes) + len(m.w.r.getting) + m.w.r.Interested(); n > 0 || m.w.r.spare != nil {
+	if n := len(m.w.r.entries) + len(m.w.r.writes) + len(m.w.r.pendingGets) + m.w.r.Interested(); n > 0 || m.w.r.fullList != nil {
 		rt.Errorf("something is left when nobody is interested: %+v", m.w.r)
 	}
 	m.check(rt)
@@ -485,7 +485,7 @@ func (m *model) flush() {
 }
 
 // there is what an object is at the gateway.
-func there(w *world, id string) string {
+func there(w *fixture, id string) string {
 	a := w.read(&call{id: id})
 	if a.err != nil {
 		return a.err.Error()

@@ -29,108 +29,109 @@ import (
 )
 
 const (
-	// strikes are how many failures in a row make something unreadable: one more often
-	// than not is over before anybody needs to know.
-	strikes = 2
-	// minPause is at least between a failure and the next try.
+	// failureThreshold is how many consecutive failures make an object unreadable. A single failure
+	// is usually over before subscribers need to know.
+	failureThreshold = 2
+	// minPause is the shortest time between a failure and the retry.
 	minPause = time.Second
-	// crowd is how many objects there are at the gateway to one that somebody is
-	// interested in when these are read one by one, but no more than maxFew.
-	crowd  = 100
-	maxFew = 50
-	// recount is after how many intervals a list tells whether that is still so.
-	recount = 20
-	// abreast is how many are read at a time.
-	abreast = 4
+	// Objects are read singly if the gateway has more than singleReadRatio objects per entry, and
+	// there are at most singleReadLimit entries.
+	singleReadRatio = 100
+	singleReadLimit = 50
+	// relistIntervals is after how many intervals a list checks that ratio again.
+	relistIntervals = 20
+	// parallelReads is how many single reads run at a time.
+	parallelReads = 4
 )
 
-// Refresh reads again if that is due and anybody is interested, and wakes those whose
-// object changed. It is to be called each second or so, and returns when done.
+// Refresh reads again if the cache is due and has subscribers, and notifies those whose object
+// changed. Call it about once a second. It blocks until the reads end.
 func (r *Shared[T]) Refresh(ctx context.Context) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	now := r.o.Clock.Now()
-	if r.spare != nil && now.Sub(r.spare.began) > r.o.Interval {
-		r.drop()
+	if r.fullList != nil && now.Sub(r.fullList.began) > r.o.Interval {
+		r.dropFullList()
 	}
 	switch {
-	case len(r.interests) == 0, now.Before(r.next), ctx.Err() != nil:
-	case r.single():
-		r.round(ctx)
+	case len(r.subscribers) == 0, now.Before(r.retryAt), ctx.Err() != nil:
+	case r.readsSingly():
+		r.refreshSingly(ctx)
 	case !now.Before(r.due):
-		// Who is to be told of an error hears of it by Wake.
+		// Subscribers learn of a failure through Wake.
 		_ = r.wait(ctx, r.list(ctx))
 	}
 }
 
-// pause after a failure.
+// pause returns how long to wait after a failure.
 func (r *Shared[T]) pause() time.Duration { return max(r.o.Interval/6, minPause) }
 
-// ripen returns at what age to read again: early enough that normally nobody waits.
-func (r *Shared[T]) ripen() time.Duration {
+// nextRefreshAge returns the age at which to read again: early enough that Get normally does not
+// have to wait.
+func (r *Shared[T]) nextRefreshAge() time.Duration {
 	return time.Duration(float64(r.o.Interval) * (0.75 + 0.05*r.o.Random()))
 }
 
-// single tells whether objects are read one by one: a gateway that holds far more than
-// anybody is interested in would be asked for all of it for nothing.
-func (r *Shared[T]) single() bool {
-	return r.source.Get != nil && len(r.entries) > 0 && len(r.entries) <= r.few && r.o.Clock.Since(r.counted) < recount*r.o.Interval
+// readsSingly reports whether objects are read one by one. That avoids listing a gateway that has
+// far more objects than the cache has entries.
+func (r *Shared[T]) readsSingly() bool {
+	return r.source.Get != nil && len(r.entries) > 0 && len(r.entries) <= r.maxSingleReads && r.o.Clock.Since(r.lastListAt) < relistIntervals*r.o.Interval
 }
 
-// listed takes in a list.
-func (r *Shared[T]) listed(l *request[T], items []T) {
+// storeList updates the cache from a successful list.
+func (r *Shared[T]) storeList(l *request[T], items []T) {
 	for k := range items {
 		v := &items[k]
 		e := r.entries[r.source.ID(v)]
 		if e == nil {
 			continue
 		}
-		e.listed = l.order
-		// What is being written wakes nobody.
-		if r.clean(e.id, l.order) {
-			r.store(e, l.order, l.began, v, nil)
+		e.listedSeq = l.seq
+		// Skip objects that a write overlapped, so that the write notifies no subscriber.
+		if r.unaffectedByWrites(e.id, l.seq) {
+			r.store(e, l.seq, l.began, v, nil)
 		}
 	}
 	for _, e := range r.entries {
-		if e.listed != l.order && r.clean(e.id, l.order) {
-			r.lack(e, l.order, l.began)
+		if e.listedSeq != l.seq && r.unaffectedByWrites(e.id, l.seq) {
+			r.markMissing(e, l.seq, l.began)
 		}
-		e.succeeded(l.order)
+		e.succeeded(l.seq)
 	}
-	r.failures, r.failure, r.next = 0, nil, time.Time{}
-	r.ripe = r.ripen()
-	r.due = l.began.Add(r.ripe)
-	r.few, r.counted = min(maxFew, max(0, len(items)-1)/crowd), l.began
-	r.spare = nil
-	if r.grew {
-		r.spare = &spare[T]{order: l.order, began: l.began, byID: make(map[string]*T, len(items))}
+	r.failures, r.failure, r.retryAt = 0, nil, time.Time{}
+	r.refreshAge = r.nextRefreshAge()
+	r.due = l.began.Add(r.refreshAge)
+	r.maxSingleReads, r.lastListAt = min(singleReadLimit, max(0, len(items)-1)/singleReadRatio), l.began
+	r.fullList = nil
+	if r.hasNewEntries {
+		r.fullList = &fullList[T]{seq: l.seq, began: l.began, byID: make(map[string]*T, len(items))}
 		for k := range items {
-			r.spare.byID[r.source.ID(&items[k])] = &items[k]
+			r.fullList.byID[r.source.ID(&items[k])] = &items[k]
 		}
 	}
-	r.grew = false
+	r.hasNewEntries = false
 }
 
-// lack notes that a list lacks an object. That it is gone, only a request for it proves, if
-// there is such a one.
-func (r *Shared[T]) lack(e *entry[T], order uint64, began time.Time) {
-	e.lacked = order
+// markMissing records that an object is missing from a list. Only a Get proves that the object does
+// not exist, unless the source has no Get.
+func (r *Shared[T]) markMissing(e *entry[T], seq uint64, began time.Time) {
+	e.missingSeq = seq
 	if r.source.Get == nil {
-		r.store(e, order, began, nil, nil)
+		r.store(e, seq, began, nil, nil)
 	}
 	// A write since the proof may have created the object.
-	if r.source.StaysAbsent && e.gone != nil && r.clean(e.id, e.order) {
-		r.store(e, order, began, nil, e.gone)
+	if r.source.StaysAbsent && e.notFound != nil && r.unaffectedByWrites(e.id, e.seq) {
+		r.store(e, seq, began, nil, e.notFound)
 	}
 }
 
-// round reads those objects that are due, one by one. The first error that proves no
-// absence ends it, so that a dead gateway costs one time-out and not one per object. What
-// failed before comes last, so that it takes nobody else's turn.
-func (r *Shared[T]) round(ctx context.Context) {
+// refreshSingly reads the objects that are due, one by one. It stops at the first error other than
+// "not found", so that an outage costs one timeout and not one per object. Objects that failed
+// before are read last, so that they do not starve the others.
+func (r *Shared[T]) refreshSingly(ctx context.Context) {
 	var due []*entry[T]
 	for _, e := range r.entries {
-		if e.failures > 0 || r.o.Clock.Since(e.began) >= r.ripe {
+		if e.failures > 0 || r.o.Clock.Since(e.began) >= r.refreshAge {
 			due = append(due, e)
 		}
 	}
@@ -138,12 +139,12 @@ func (r *Shared[T]) round(ctx context.Context) {
 		return
 	}
 	slices.SortFunc(due, func(a, b *entry[T]) int {
-		return cmp.Or(cmp.Compare(a.erred, b.erred), a.began.Compare(b.began), cmp.Compare(a.id, b.id))
+		return cmp.Or(cmp.Compare(a.errorSeq, b.errorSeq), a.began.Compare(b.began), cmp.Compare(a.id, b.id))
 	})
 	var failure error
 	left, ended := due, false
 	read := map[*entry[T]]bool{}
-	one := func() {
+	worker := func() {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		for len(left) > 0 && !ended {
@@ -153,10 +154,10 @@ func (r *Shared[T]) round(ctx context.Context) {
 			err := r.wait(ctx, g)
 			switch {
 			case err != nil:
-				ended, failure = true, cmp.Or(failure, r.unanswered(g, err))
+				ended, failure = true, cmp.Or(failure, r.timeoutError(g, err))
 			case g.err != nil && !r.source.Absent(g.err):
 				ended, failure = true, cmp.Or(failure, g.err)
-				e.erred = g.order
+				e.errorSeq = g.seq
 			default:
 				read[e] = true
 			}
@@ -164,20 +165,20 @@ func (r *Shared[T]) round(ctx context.Context) {
 	}
 	r.mu.Unlock()
 	var readers sync.WaitGroup
-	for range min(abreast, len(due)) {
-		readers.Go(one)
+	for range min(parallelReads, len(due)) {
+		readers.Go(worker)
 	}
 	readers.Wait()
 	r.mu.Lock()
 
-	r.order++
-	at := r.order
+	r.seq++
+	seq := r.seq
 	for e := range read {
-		e.succeeded(at)
+		e.succeeded(seq)
 	}
 	switch {
 	case failure != nil:
-		r.failed(at, failure, func(yield func(*entry[T]) bool) {
+		r.failed(seq, failure, func(yield func(*entry[T]) bool) {
 			for _, e := range due {
 				if !read[e] && !yield(e) {
 					return
@@ -185,97 +186,97 @@ func (r *Shared[T]) round(ctx context.Context) {
 			}
 		})
 	case !ended:
-		r.failures, r.failure, r.next = 0, nil, time.Time{}
-		r.ripe = r.ripen()
+		r.failures, r.failure, r.retryAt = 0, nil, time.Time{}
+		r.refreshAge = r.nextRefreshAge()
 	}
-	wake := r.notice(at)
+	notifications := r.collectNotifications(seq)
 	r.mu.Unlock()
-	r.wake(wake)
+	r.notify(notifications)
 	r.mu.Lock()
 }
 
-// listFailed counts against all objects, unless that is within the pause after the last
-// failure: two in one moment are no outage.
+// listFailed counts a failure for all objects, except during the pause after the last failure: two
+// failures at the same moment are not an outage.
 func (r *Shared[T]) listFailed(l *request[T], err error) {
-	if !r.o.Clock.Now().Before(r.next) {
-		r.failed(l.order, err, maps.Values(r.entries))
+	if !r.o.Clock.Now().Before(r.retryAt) {
+		r.failed(l.seq, err, maps.Values(r.entries))
 	}
 }
 
-// failed is what would have read some objects. What was known of them is kept, so that
-// it is noticed what changed in the meantime.
-func (r *Shared[T]) failed(at uint64, err error, whose iter.Seq[*entry[T]]) {
-	// Another cause is told if it lasts, as the first one was.
-	again := r.failures >= strikes && r.source.SameFailure(r.failure, err) && !r.source.SameFailure(r.told, err)
+// failed counts a failed read for the given entries. Their values are kept, so that changes during
+// the outage are detected afterwards.
+func (r *Shared[T]) failed(seq uint64, err error, entries iter.Seq[*entry[T]]) {
+	// A new cause is reported once it repeats, as the first cause was.
+	newCause := r.failures >= failureThreshold && r.source.SameFailure(r.failure, err) && !r.source.SameFailure(r.reportedFailure, err)
 	r.failures++
-	if r.failures == strikes || again {
-		r.told = err
+	if r.failures == failureThreshold || newCause {
+		r.reportedFailure = err
 	}
 	r.failure = err
-	r.next = r.o.Clock.Now().Add(r.pause())
-	r.due = r.next
-	for e := range whose {
+	r.retryAt = r.o.Clock.Now().Add(r.pause())
+	r.due = r.retryAt
+	for e := range entries {
 		e.failures++
 		e.failure = err
-		if e.failures == strikes || again && e.unreadable() {
-			e.turn, e.turned = Unreadable, at
+		if e.failures == failureThreshold || newCause && e.unreadable() {
+			e.transition, e.transitionSeq = Unreadable, seq
 		}
 	}
 }
 
-func (e *entry[T]) succeeded(at uint64) {
+func (e *entry[T]) succeeded(seq uint64) {
 	if e.unreadable() {
-		e.turn, e.turned = Readable, at
+		e.transition, e.transitionSeq = Readable, seq
 	}
-	e.failures, e.failure, e.erred = 0, nil, 0
+	e.failures, e.failure, e.errorSeq = 0, nil, 0
 }
 
-// notice whom to wake, after something was read or failed to be. Who is asking gets to
-// know what changed without.
-func (r *Shared[T]) notice(at uint64) map[Cause][]types.NamespacedName {
-	wake := map[Cause][]types.NamespacedName{}
-	for who, i := range r.interests {
+// collectNotifications returns the subscribers to notify after a read succeeded or failed. A
+// subscriber with a Get in progress learns of a change from that call instead.
+func (r *Shared[T]) collectNotifications(seq uint64) map[Cause][]types.NamespacedName {
+	notifications := map[Cause][]types.NamespacedName{}
+	for name, i := range r.subscribers {
 		var c Cause
-		if i.asking == 0 {
-			c = r.news(i)
+		if i.activeReads == 0 {
+			c = r.changeFor(i)
 		}
-		if c == "" && i.entry.turned == at {
-			c = i.entry.turn
+		if c == "" && i.entry.transitionSeq == seq {
+			c = i.entry.transition
 		}
-		if c == "" && i.refused && i.entry.failures == 0 {
+		if c == "" && i.gotSharedError && i.entry.failures == 0 {
 			c = Readable
 		}
 		if c == Readable {
-			i.refused = false
+			i.gotSharedError = false
 		}
 		if c != "" {
-			wake[c] = append(wake[c], who)
+			notifications[c] = append(notifications[c], name)
 		}
 	}
-	return wake
+	return notifications
 }
 
-// news for a managed resource, of which it hears once.
-func (r *Shared[T]) news(i *interest[T]) Cause {
-	seen, is := i.seen, i.entry.state()
+// changeFor returns how a subscriber's object changed, or "". Each change is returned once.
+func (r *Shared[T]) changeFor(i *subscriber[T]) Cause {
+	served, current := i.served, i.entry.state()
 	switch {
-	case !seen.known, !is.known, i.entry.latest() < i.order, is == i.woken && is != seen:
+	case !served.known, !current.known, i.entry.latest() < i.seq, current == i.notified && current != served:
 		return ""
-	case is == seen, seen.value != nil && is.value != nil && r.source.Same(seen.value, is.value):
-		i.seen, i.woken = is, state[T]{}
+	case current == served, served.value != nil && current.value != nil && r.source.Same(served.value, current.value):
+		i.served, i.notified = current, state[T]{}
 		return ""
 	}
-	i.woken = is
-	if seen.value == nil || is.value == nil {
+	i.notified = current
+	if served.value == nil || current.value == nil {
 		return Vanished
 	}
 	return Changed
 }
 
-func (r *Shared[T]) wake(who map[Cause][]types.NamespacedName) {
+func (r *Shared[T]) notify(notifications map[Cause][]types.NamespacedName) {
 	for _, c := range []Cause{Vanished, Changed, Unreadable, Readable} {
-		if len(who[c]) > 0 {
-			r.o.Wake(c, who[c])
+		if len(notifications[c]) > 0 {
+			r.o.Wake(c, notifications[c])
 		}
 	}
 }

@@ -23,31 +23,31 @@ import (
 	"time"
 )
 
-// request that several wait for. It runs under a context of its own, which ends when
-// nobody waits any more, so that who gives up takes the answer from nobody else.
+// A request is a call to the gateway that several callers can wait for. It has its own context,
+// cancelled when the last caller leaves, so that one caller's cancellation does not fail the
+// others.
 type request[T any] struct {
-	order   uint64
+	seq     uint64
 	began   time.Time
 	cancel  context.CancelFunc
-	waiting int
-	// over is true once it is answered or given up. Nothing becomes of an answer to
-	// what was given up.
-	over   bool
-	giveUp func(why error)
-	done   chan struct{}
+	waiters int
+	// finished is true once the request has returned or was abandoned. The response to an abandoned
+	// request is discarded.
+	finished bool
+	abandon  func(cause error)
+	done     chan struct{}
 
-	// value and err are for reading once done is closed. A list has no value.
+	// value and err may be read once done is closed. A list has no value.
 	value *T
 	err   error
 }
 
-// begin a request. Its context has what the one has that it was asked for under, but not
-// its end.
-func (r *Shared[T]) begin(ctx context.Context, giveUp func(*request[T], error), run func(context.Context, *request[T])) *request[T] {
+// begin starts a request. The request inherits the values of ctx, but not its cancellation.
+func (r *Shared[T]) begin(ctx context.Context, abandon func(*request[T], error), run func(context.Context, *request[T])) *request[T] {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	r.order++
-	q := &request[T]{order: r.order, began: r.o.Clock.Now(), cancel: cancel, done: make(chan struct{})}
-	q.giveUp = func(why error) { giveUp(q, why) }
+	r.seq++
+	q := &request[T]{seq: r.seq, began: r.o.Clock.Now(), cancel: cancel, done: make(chan struct{})}
+	q.abandon = func(cause error) { abandon(q, cause) }
 	go func() {
 		defer cancel()
 		run(ctx, q)
@@ -55,9 +55,10 @@ func (r *Shared[T]) begin(ctx context.Context, giveUp func(*request[T], error), 
 	return q
 }
 
-// wait for a request. It is called with the lock held, and returns with it.
+// wait blocks until a request or ctx ends. The caller must hold the lock, which is released while
+// waiting.
 func (r *Shared[T]) wait(ctx context.Context, q *request[T]) error {
-	q.waiting++
+	q.waiters++
 	r.mu.Unlock()
 	var err error
 	select {
@@ -66,117 +67,117 @@ func (r *Shared[T]) wait(ctx context.Context, q *request[T]) error {
 		err = ctx.Err()
 	}
 	r.mu.Lock()
-	q.waiting--
-	if err != nil && q.waiting == 0 && !q.over {
-		q.over = true
+	q.waiters--
+	if err != nil && q.waiters == 0 && !q.finished {
+		q.finished = true
 		q.cancel()
-		q.giveUp(err)
+		q.abandon(err)
 	}
 	return err
 }
 
-// unanswered returns what an end of waiting says about the gateway: that it does not
-// answer, if it had time to, and otherwise nothing.
-func (r *Shared[T]) unanswered(q *request[T], why error) error {
+// timeoutError returns an error if a caller's deadline passed although the gateway had enough time
+// to respond. Any other end of a wait says nothing about the gateway, and returns nil.
+func (r *Shared[T]) timeoutError(q *request[T], cause error) error {
 	took := r.o.Clock.Since(q.began)
-	if !errors.Is(why, context.DeadlineExceeded) || took < r.pause() {
+	if !errors.Is(cause, context.DeadlineExceeded) || took < r.pause() {
 		return nil
 	}
-	return fmt.Errorf("no answer within %s: %w", took.Round(time.Second), why)
+	return fmt.Errorf("no answer within %s: %w", took.Round(time.Second), cause)
 }
 
-// list joins the list under way, or begins one.
+// list joins the list in flight, or starts a list.
 func (r *Shared[T]) list(ctx context.Context) *request[T] {
-	if r.listing == nil {
-		r.listing = r.begin(ctx, r.listGivenUp, r.runList)
+	if r.pendingList == nil {
+		r.pendingList = r.begin(ctx, r.listAbandoned, r.runList)
 	}
-	return r.listing
+	return r.pendingList
 }
 
 func (r *Shared[T]) runList(ctx context.Context, l *request[T]) {
 	items, err := r.source.List(ctx)
 	r.mu.Lock()
-	if l.over {
+	if l.finished {
 		r.mu.Unlock()
 		return
 	}
-	l.over, l.err, r.listing = true, err, nil
+	l.finished, l.err, r.pendingList = true, err, nil
 	if err != nil {
 		r.listFailed(l, err)
 	} else {
-		r.listed(l, items)
+		r.storeList(l, items)
 	}
-	wake := r.notice(l.order)
-	r.sweep()
+	notifications := r.collectNotifications(l.seq)
+	r.pruneWrites()
 	r.mu.Unlock()
-	r.wake(wake)
+	r.notify(notifications)
 	close(l.done)
 }
 
-func (r *Shared[T]) listGivenUp(l *request[T], why error) {
-	r.listing = nil
-	defer r.sweep()
-	err := r.unanswered(l, why)
+func (r *Shared[T]) listAbandoned(l *request[T], cause error) {
+	r.pendingList = nil
+	defer r.pruneWrites()
+	err := r.timeoutError(l, cause)
 	if err == nil {
 		return
 	}
 	r.listFailed(l, err)
-	wake := r.notice(l.order)
+	notifications := r.collectNotifications(l.seq)
 	r.mu.Unlock()
-	r.wake(wake)
+	r.notify(notifications)
 	r.mu.Lock()
 }
 
-// get joins the request for an object that is under way, unless a write spoiled it, or
-// begins one.
+// get joins the request in flight for an object, unless a write has made it stale, or starts a
+// request.
 func (r *Shared[T]) get(ctx context.Context, id string) *request[T] {
-	if g, ok := r.getting[id]; ok && r.joinable(id, g) {
+	if g, ok := r.pendingGets[id]; ok && r.joinable(id, g) {
 		return g
 	}
 	done := func(g *request[T]) {
-		if r.getting[id] == g {
-			delete(r.getting, id)
+		if r.pendingGets[id] == g {
+			delete(r.pendingGets, id)
 		}
-		r.tidy(id)
+		r.pruneWrite(id)
 	}
 	g := r.begin(ctx, func(g *request[T], _ error) { done(g) }, func(ctx context.Context, g *request[T]) {
 		value, err := r.source.Get(ctx, id)
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		if g.over {
-			// A write since may be forgotten.
+		if g.finished {
+			// The request was abandoned, and the record of a later write may be pruned already.
 			return
 		}
-		g.over, g.value, g.err = true, value, err
-		if e := r.entries[id]; e != nil && (err == nil || r.source.Absent(err)) && r.clean(id, g.order) {
-			r.store(e, g.order, g.began, value, err)
+		g.finished, g.value, g.err = true, value, err
+		if e := r.entries[id]; e != nil && (err == nil || r.source.Absent(err)) && r.unaffectedByWrites(id, g.seq) {
+			r.store(e, g.seq, g.began, value, err)
 		}
 		done(g)
 		close(g.done)
 	})
-	r.getting[id] = g
+	r.pendingGets[id] = g
 	return g
 }
 
-// joinable tells whether a request for an object began after the last write that ended.
-// One that is under way is no reason to ask again: it would be under way as well then.
+// joinable reports whether a request began after the last write to its object ended. A write in
+// flight is no reason for a new request, which would overlap that write too.
 func (r *Shared[T]) joinable(id string, g *request[T]) bool {
 	w := r.writes[id]
-	return w == nil || w.ended < g.order
+	return w == nil || w.ended < g.seq
 }
 
-// store what was read, unless what is there began to be read later. What is the same
-// stays what it is, so that others need not be compared again.
-func (r *Shared[T]) store(e *entry[T], order uint64, began time.Time, value *T, gone error) {
-	if order <= e.order {
+// store caches a result, unless the entry comes from a later request. An unchanged value keeps its
+// pointer, which saves comparing it again for each subscriber.
+func (r *Shared[T]) store(e *entry[T], seq uint64, began time.Time, value *T, notFound error) {
+	if seq <= e.seq {
 		return
 	}
 	switch {
 	case value == nil:
 		e.value = nil
 	case e.value == nil || !r.source.Same(e.value, value):
-		// A copy, as a pointer into a list would keep all of it.
+		// Copy the object, since a pointer into a list would keep the whole list in memory.
 		e.value = clone(value)
 	}
-	e.order, e.began, e.gone = order, began, gone
+	e.seq, e.began, e.notFound = seq, began, notFound
 }

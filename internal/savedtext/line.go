@@ -25,7 +25,7 @@ import (
 )
 
 // Credential returns a password, bearer token or client secret. It keeps characters that Suspect
-// would name: they may be meant, and the server will say whether they are.
+// would report: they may be intended, and the server rejects the credential if not.
 func Credential(raw string) (string, error) {
 	text, err := decode(raw)
 	if err != nil {
@@ -42,8 +42,8 @@ func Credential(raw string) (string, error) {
 	return text, nil
 }
 
-// Token returns a subscription token. It refuses characters that Suspect would name: the gateway
-// accepts any token, so nothing would show that consumers send another one.
+// Token returns a subscription token. It refuses characters that Suspect would report: the gateway
+// accepts any token, so nothing would show that consumers send a different token.
 func Token(raw string) (string, error) {
 	text, err := Credential(raw)
 	if err != nil {
@@ -55,7 +55,7 @@ func Token(raw string) (string, error) {
 	return text, nil
 }
 
-// Suspect names the first character of a value that was probably not typed, or returns nil.
+// Suspect returns an error for the first character that was probably not typed on purpose, or nil.
 func Suspect(text string) error {
 	if !utf8.ValidString(text) {
 		return errors.New("it is not UTF-8, but perhaps Latin-1 or binary; save it as UTF-8 text")

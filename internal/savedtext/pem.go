@@ -66,8 +66,8 @@ func PrivateKey(raw string) (string, error) {
 	return text, err
 }
 
-// plainLines puts each marker on a line of its own, as it is not where files were joined or YAML
-// folded the lines. It drops indentation, empty lines and invisible characters.
+// plainLines puts each BEGIN and END marker on its own line, which repairs concatenated files and
+// lines folded by YAML. It drops indentation, empty lines and invisible characters.
 func plainLines(text string) string {
 	text = strings.Map(func(r rune) rune {
 		switch {

@@ -14,8 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package savedtext reads the values of Secrets and ConfigMaps as editors and shells save
-// them. It removes what nobody means to be part of a value, and names what it cannot remove.
+// Package savedtext reads the values of Secrets and ConfigMaps as editors and shells save them. It
+// removes accidental additions, such as a trailing newline or a byte order mark, and reports damage
+// that it cannot repair.
 //
 // Every error starts with "it" for the value, says what to do, and quotes nothing of the value.
 package savedtext

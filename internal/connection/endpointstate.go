@@ -25,10 +25,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// Generation is what a gateway can do with a subscription.
+// Generation says which subscription features a gateway has.
 type Generation = gateway.Generation
 
-// The generations. Unknown is proof of nothing.
+// The generations. GenerationUnknown implies neither of the others.
 const (
 	GenerationUnknown = gateway.GenerationUnknown
 	GenerationLegacy  = gateway.GenerationLegacy
@@ -46,40 +46,39 @@ func generationOf(g v1alpha1.GatewayGeneration) Generation {
 	return GenerationUnknown
 }
 
-// site is what all configurations of one endpoint share: a wish to be left alone,
-// and what was learnt about the gateway itself.
-type site struct {
+// endpointState is shared by all provider configs with the same endpoint: a pending Retry-After,
+// and the gateway's ID and generation.
+type endpointState struct {
 	now func() time.Time
 
 	mu         sync.Mutex
 	until      time.Time
-	why        string
+	message    string
 	gatewayID  string
 	generation Generation
 }
 
-// wait returns how long the gateway asked to be left alone, and in what words, or
-// zero.
-func (s *site) wait() (time.Duration, string) {
+// wait returns the rest of a pending Retry-After, or zero, and the message for skipped calls.
+func (s *endpointState) wait() (time.Duration, string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return max(s.until.Sub(s.now()), 0), s.why
+	return max(s.until.Sub(s.now()), 0), s.message
 }
 
-// leaveAlone notes that the gateway asked to be left alone.
-func (s *site) leaveAlone(d time.Duration, status int) {
+// setRetryAfter records a Retry-After, unless an earlier one ends later.
+func (s *endpointState) setRetryAfter(d time.Duration, status int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	until := s.now().Add(min(d, gateway.MaxRetryAfter))
 	if until.After(s.until) {
 		s.until = until
-		s.why = "the gateway asked to be left alone for a while (" + strconv.Itoa(status) + " with Retry-After)"
+		s.message = "the gateway asked to be left alone for a while (" + strconv.Itoa(status) + " with Retry-After)"
 	}
 }
 
-// identify notes how the gateway names itself, and says whether that is news.
-// What was learnt about another gateway is forgotten.
-func (s *site) identify(id string) bool {
+// setGatewayID records the gateway's ID and reports whether it changed. Replacing a known ID resets
+// the generation, which belonged to another gateway.
+func (s *endpointState) setGatewayID(id string) bool {
 	if id == "" {
 		return false
 	}
@@ -95,8 +94,8 @@ func (s *site) identify(id string) bool {
 	return true
 }
 
-// learn notes the gateway's generation, and says whether that is news.
-func (s *site) learn(g Generation) bool {
+// setGeneration records the gateway's generation and reports whether it changed.
+func (s *endpointState) setGeneration(g Generation) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if g == GenerationUnknown || s.generation == g {
@@ -106,7 +105,7 @@ func (s *site) learn(g Generation) bool {
 	return true
 }
 
-func (s *site) known() (gatewayID string, g Generation) {
+func (s *endpointState) known() (gatewayID string, g Generation) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.gatewayID, s.generation

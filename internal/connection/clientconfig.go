@@ -36,9 +36,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
-// material is everything that makes a client what it is. Two equal materials
-// need but one client, whatever versions they were read at.
-type material struct {
+// clientConfig is everything that a client is built from. A client is reused while its clientConfig
+// stays equal, even if the resource versions behind it change.
+type clientConfig struct {
 	endpoint gateway.Endpoint
 	timeout  string
 	source   v1alpha1.CredentialsSource
@@ -51,16 +51,17 @@ type material struct {
 	cert     gateway.Secret
 	key      gateway.Secret
 	insecure bool
-	// secretHint is added to a refusal of the secret. It is empty unless the secret looks damaged.
+	// secretHint is appended to authentication errors. It is empty unless the secret looks damaged.
 	secretHint string
 }
 
-// read judges a configuration and reads live what it refers to.
-func read(ctx context.Context, live client.Reader, s settings) (material, *tls.Config, error) {
-	m := material{source: s.source, timeout: s.timeout().String(), insecure: s.insecure}
+// readClientConfig validates a provider config and reads its Secrets and ConfigMaps from the API
+// server.
+func readClientConfig(ctx context.Context, live client.Reader, s settings) (clientConfig, *tls.Config, error) {
+	m := clientConfig{source: s.source, timeout: s.timeout().String(), insecure: s.insecure}
 	endpoint, err := gateway.ParseEndpoint(s.connection.Endpoint)
 	if err != nil {
-		return m, nil, s.wrong(ProblemInvalid, "spec.endpoint: "+err.Error())
+		return m, nil, s.configError(ProblemInvalid, "spec.endpoint: "+err.Error())
 	}
 	m.endpoint = endpoint
 	r := &reader{live: live, settings: s}
@@ -80,12 +81,12 @@ func (k keyRef) String() string {
 type reader struct {
 	live     client.Reader
 	settings settings
-	read     map[Dependency]map[string]string
+	loaded   map[Dependency]map[string]string
 }
 
 // data returns the content of a Secret or ConfigMap.
 func (r *reader) data(ctx context.Context, d Dependency, hint string) (map[string]string, error) {
-	if data, ok := r.read[d]; ok {
+	if data, ok := r.loaded[d]; ok {
 		return data, nil
 	}
 	data := map[string]string{}
@@ -109,21 +110,21 @@ func (r *reader) data(ctx context.Context, d Dependency, hint string) (map[strin
 		}
 	}
 	if kerrors.IsNotFound(err) {
-		return nil, r.settings.wrong(ProblemReferenceMissing, fmt.Sprintf("%s %q does not exist; create it with %s", d.Kind, name, hint))
+		return nil, r.settings.configError(ProblemReferenceMissing, fmt.Sprintf("%s %q does not exist; create it with %s", d.Kind, name, hint))
 	}
 	if err != nil {
 		return nil, errors.Wrapf(err, "%s: cannot read %s %q", r.settings.ref, d.Kind, name)
 	}
-	if r.read == nil {
-		r.read = map[Dependency]map[string]string{}
+	if r.loaded == nil {
+		r.loaded = map[Dependency]map[string]string{}
 	}
-	r.read[d] = data
+	r.loaded[d] = data
 	return data, nil
 }
 
 // value returns one key's content, cleaned by a function of package savedtext.
-func (r *reader) value(ctx context.Context, k keyRef, what string, clean func(string) (string, error)) (string, error) {
-	hint := fmt.Sprintf("%s under key %q", what, k.key)
+func (r *reader) value(ctx context.Context, k keyRef, description string, clean func(string) (string, error)) (string, error) {
+	hint := fmt.Sprintf("%s under key %q", description, k.key)
 	data, err := r.data(ctx, k.Dependency, hint)
 	if err != nil {
 		return "", err
@@ -131,52 +132,52 @@ func (r *reader) value(ctx context.Context, k keyRef, what string, clean func(st
 	name := types.NamespacedName{Namespace: k.Namespace, Name: k.Name}
 	v, ok := data[k.key]
 	if !ok {
-		return "", r.settings.wrong(ProblemReferenceMissing, fmt.Sprintf("%s %q has no key %q; it must hold %s", k.Kind, name, k.key, hint))
+		return "", r.settings.configError(ProblemReferenceMissing, fmt.Sprintf("%s %q has no key %q; it must hold %s", k.Kind, name, k.key, hint))
 	}
 	v, err = clean(v)
 	if errors.Is(err, savedtext.ErrBlank) {
-		return "", r.settings.wrong(ProblemInvalid, fmt.Sprintf("%s %q is empty under key %q; it must hold %s there", k.Kind, name, k.key, what))
+		return "", r.settings.configError(ProblemInvalid, fmt.Sprintf("%s %q is empty under key %q; it must hold %s there", k.Kind, name, k.key, description))
 	}
 	if err != nil {
-		return "", r.settings.wrong(ProblemInvalid, fmt.Sprintf("%s must hold %s: %s", k, what, err))
+		return "", r.settings.configError(ProblemInvalid, fmt.Sprintf("%s must hold %s: %s", k, description, err))
 	}
 	return v, nil
 }
 
-func (r *reader) credentials(ctx context.Context, m *material) error {
+func (r *reader) credentials(ctx context.Context, m *clientConfig) error {
 	s := r.settings
-	var what string
+	var description string
 	switch s.source {
 	case v1alpha1.CredentialsNone:
 		return nil
 	case v1alpha1.CredentialsBasic:
-		what, m.username = "the password", s.username
+		description, m.username = "the password", s.username
 		if strings.TrimSpace(s.username) == "" || strings.ContainsFunc(s.username, notInUsername) {
-			return s.wrong(ProblemInvalid, "spec.credentials.basic.username must be given, without colon or control characters")
+			return s.configError(ProblemInvalid, "spec.credentials.basic.username must be given, without colon or control characters")
 		}
 	case v1alpha1.CredentialsBearerToken:
-		what = "the token"
+		description = "the token"
 	case v1alpha1.CredentialsOAuth2ClientCredentials:
-		what = "the client secret"
+		description = "the client secret"
 		if s.oauth2 == nil {
 			break
 		}
 		if err := checkTokenURL(s.oauth2.TokenURL); err != nil {
-			return s.wrong(ProblemInvalid, "spec.credentials.oauth2.tokenURL: "+err.Error())
+			return s.configError(ProblemInvalid, "spec.credentials.oauth2.tokenURL: "+err.Error())
 		}
 		m.tokenURL, m.clientID, m.scopes = s.oauth2.TokenURL, s.oauth2.ClientID, strings.Join(s.oauth2.Scopes, " ")
 	default:
-		return s.wrong(ProblemInvalid, fmt.Sprintf("spec.credentials.source %q is unknown; it must be Basic, BearerToken, OAuth2ClientCredentials or None", s.source))
+		return s.configError(ProblemInvalid, fmt.Sprintf("spec.credentials.source %q is unknown; it must be Basic, BearerToken, OAuth2ClientCredentials or None", s.source))
 	}
 	if s.secret == nil {
-		return s.wrong(ProblemInvalid, fmt.Sprintf("spec.credentials has no block for source %s", s.source))
+		return s.configError(ProblemInvalid, fmt.Sprintf("spec.credentials has no block for source %s", s.source))
 	}
-	v, err := r.value(ctx, *s.secret, what, savedtext.Credential)
+	v, err := r.value(ctx, *s.secret, description, savedtext.Credential)
 	if err != nil {
 		return err
 	}
 	if err := savedtext.Suspect(v); err != nil {
-		m.secretHint = fmt.Sprintf("; check %s under %s: %s", what, *s.secret, err)
+		m.secretHint = fmt.Sprintf("; check %s under %s: %s", description, *s.secret, err)
 	}
 	m.secret = gateway.Secret(v)
 	return nil
@@ -185,7 +186,7 @@ func (r *reader) credentials(ctx context.Context, m *material) error {
 func notInUsername(c rune) bool { return c == ':' || c < ' ' || c == 0x7f }
 
 // tls returns the TLS settings for the gateway.
-func (r *reader) tls(ctx context.Context, m *material) (*tls.Config, error) {
+func (r *reader) tls(ctx context.Context, m *clientConfig) (*tls.Config, error) {
 	s := r.settings
 	config := &tls.Config{
 		MinVersion:         tls.VersionTLS12,
@@ -208,16 +209,16 @@ func (r *reader) tls(ctx context.Context, m *material) (*tls.Config, error) {
 	pair, err := tls.X509KeyPair([]byte(cert), []byte(key))
 	if err != nil {
 		name := types.NamespacedName{Namespace: s.clientCert.Namespace, Name: s.clientCert.Name}
-		return nil, s.wrong(ProblemInvalid, fmt.Sprintf("Secret %q holds no usable pair of certificate and private key under keys %q and %q: %s", name, tlsCertKey, tlsKeyKey, err))
+		return nil, s.configError(ProblemInvalid, fmt.Sprintf("Secret %q holds no usable pair of certificate and private key under keys %q and %q: %s", name, tlsCertKey, tlsKeyKey, err))
 	}
 	config.Certificates = []tls.Certificate{pair}
 	m.cert, m.key = gateway.Secret(cert), gateway.Secret(key)
 	return config, nil
 }
 
-// authorities sets whom to trust. A source that is given is used or refused; it
-// never falls back to the system's authorities.
-func (r *reader) authorities(ctx context.Context, m *material, config *tls.Config) error {
+// authorities sets the trusted CAs. A configured CA source that cannot be used is an error; there
+// is no fallback to the system's CAs.
+func (r *reader) authorities(ctx context.Context, m *clientConfig, config *tls.Config) error {
 	s := r.settings
 	sources := len(s.caRefs)
 	if s.caBundle != nil {
@@ -227,7 +228,7 @@ func (r *reader) authorities(ctx context.Context, m *material, config *tls.Confi
 	case sources == 0:
 		return nil
 	case sources > 1:
-		return s.wrong(ProblemInvalid, "spec.tls must have at most one of caBundle, caSecretRef and caConfigMapRef; put all certificates into one bundle")
+		return s.configError(ProblemInvalid, "spec.tls must have at most one of caBundle, caSecretRef and caConfigMapRef; put all certificates into one bundle")
 	}
 	var (
 		bundle, where string
@@ -251,14 +252,14 @@ func (r *reader) authorities(ctx context.Context, m *material, config *tls.Confi
 		pool, err = parseBundle(bundle)
 	}
 	if err != nil {
-		return s.wrong(ProblemInvalid, where+" must hold CA certificates in PEM: "+err.Error())
+		return s.configError(ProblemInvalid, where+" must hold CA certificates in PEM: "+err.Error())
 	}
 	config.RootCAs, m.ca = pool, bundle
 	return nil
 }
 
-// parseBundle accepts certificates with explanations before them, and nothing
-// that a reader of PEM would silently skip.
+// parseBundle accepts certificates with explanatory text before them. It refuses any other content
+// that encoding/pem would silently skip.
 func parseBundle(bundle string) (*x509.CertPool, error) {
 	pool := x509.NewCertPool()
 	begun, certificates, rest := strings.Count(bundle, "-----BEGIN "), 0, []byte(bundle)

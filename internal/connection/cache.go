@@ -28,20 +28,21 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
-// A Look is who looks at an object of a gateway, and how closely.
+// A Look describes a cached read: the managed resource that reads, and how fresh the result must
+// be.
 type Look struct {
-	// Who is woken from then on when the object changes.
+	// Who is the managed resource. It is enqueued whenever the object changes afterwards.
 	Who types.NamespacedName
 	observation.Need
 }
 
-// Closer is a look at the object itself, now.
+// Closer turns a cached read into a live read.
 func (l Look) Closer() Look {
 	l.Urgent, l.MaxAge = true, time.Nanosecond
 	return l
 }
 
-// Woken is called when something became of the objects that managed resources look at.
+// Woken enqueues managed resources whose gateway objects changed.
 type Woken func(of gateway.Kind, cause observation.Cause, who []types.NamespacedName)
 
 // A lookup says which object a managed resource reads from a collection, and by which key.
@@ -68,7 +69,7 @@ type collection[T any] struct {
 
 // A cacheable is a collection of any type of object.
 type cacheable interface {
-	newCache(c *gateway.Client, o observation.Options, wake Woken) cache
+	newCache(c *gateway.Client, o observation.Options, enqueue Woken) cache
 }
 
 // A cache is one collection at one gateway.
@@ -88,7 +89,7 @@ type sharedList interface {
 	Interested() int
 }
 
-func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, wake Woken) cache {
+func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, enqueue Woken) cache {
 	source := c.source(client)
 	source.SameFailure = sameFailure
 	if source.Get != nil {
@@ -97,26 +98,26 @@ func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, 
 	if source.Same == nil {
 		source.Same = func(a, b *T) bool { return reflect.DeepEqual(a, b) }
 	}
-	o.Wake = func(cause observation.Cause, who []types.NamespacedName) { wake(c.subscriber, cause, who) }
+	o.Wake = func(cause observation.Cause, names []types.NamespacedName) { enqueue(c.subscriber, cause, names) }
 	return cache{sharedList: observation.New(source, o), subscriber: c.subscriber, lookup: c.lookup}
 }
 
 // get returns an object and subscribes the managed resource to its changes. A collection that
 // has no cache is read live.
 func (c *collection[T]) get(ctx context.Context, g *Gateway, l Look, key string) (*T, error) {
-	o := g.link.observed
+	o := g.gate.caches
 	shared, ok := o.all()[c].sharedList.(*observation.Shared[T])
 	if !ok {
 		return c.getLive(ctx, g.Client, key)
 	}
-	answered := waiting(ctx)
-	defer answered()
-	who := Looker{c.subscriber, l.Who}
+	endWait := beginWait(ctx)
+	defer endWait()
+	subscriber := Looker{c.subscriber, l.Who}
 	if c.lookup == referenced {
-		g.link.pool.lookers.move(who, o)
+		g.gate.pool.subscribers.move(subscriber, o)
 		return shared.Get(ctx, l.Who, key, l.Need)
 	}
-	g.link.pool.lookers.look(who, o)
+	g.gate.pool.subscribers.subscribe(subscriber, o)
 	// A resource has one object of its own, so a subscription under another key ends.
 	for _, other := range o.caches {
 		if other.subscriber == c.subscriber && other.lookup != c.lookup && other.lookup != referenced {
@@ -140,22 +141,22 @@ func (c *collection[T]) getLive(ctx context.Context, client *gateway.Client, key
 	return nil, err
 }
 
-// observed holds the caches of one gateway. It is nil if caching is off.
-type observed struct {
+// cacheSet contains the caches of one gateway. It is nil if caching is off.
+type cacheSet struct {
 	caches map[cacheable]cache
 }
 
-// observe creates all caches at once, since a cache that was created later would miss a write
+// newCacheSet creates all caches at once, since a cache that was created later would miss a write
 // in flight. A cache reads nothing until it has a subscriber.
-func observe(c *gateway.Client, interval time.Duration, now func() time.Time, wake Woken) *observed {
-	o := &observed{caches: map[cacheable]cache{}}
+func newCacheSet(c *gateway.Client, interval time.Duration, now func() time.Time, enqueue Woken) *cacheSet {
+	o := &cacheSet{caches: map[cacheable]cache{}}
 	for _, declared := range collections {
-		o.caches[declared] = declared.newCache(c, observation.Options{Interval: interval, Clock: passiveClock(now)}, wake)
+		o.caches[declared] = declared.newCache(c, observation.Options{Interval: interval, Clock: passiveClock(now)}, enqueue)
 	}
 	return o
 }
 
-func (o *observed) all() map[cacheable]cache {
+func (o *cacheSet) all() map[cacheable]cache {
 	if o == nil {
 		return nil
 	}
@@ -163,7 +164,7 @@ func (o *observed) all() map[cacheable]cache {
 }
 
 // writing marks an object's cached copy as stale, from now until done is called.
-func (o *observed) writing(call gateway.Call) (done func()) {
+func (o *cacheSet) writing(call gateway.Call) (done func()) {
 	if call.ID != "" && call.Verb.Writes() {
 		for _, c := range o.all() {
 			if c.subscriber == call.Kind && c.lookup == ownByID {
@@ -174,7 +175,7 @@ func (o *observed) writing(call gateway.Call) (done func()) {
 	return func() {}
 }
 
-func (o *observed) refresh(ctx context.Context) {
+func (o *cacheSet) refresh(ctx context.Context) {
 	var wg sync.WaitGroup
 	for _, c := range o.all() {
 		wg.Go(func() { c.Refresh(ctx) })
@@ -183,7 +184,7 @@ func (o *observed) refresh(ctx context.Context) {
 }
 
 // ages returns the age of each kind's cache, if the cache has subscribers.
-func (o *observed) ages() map[gateway.Kind]time.Duration {
+func (o *cacheSet) ages() map[gateway.Kind]time.Duration {
 	out := map[gateway.Kind]time.Duration{}
 	for _, c := range o.all() {
 		if age, ok := c.Age(); ok && c.lookup == ownByID {
@@ -194,28 +195,28 @@ func (o *observed) ages() map[gateway.Kind]time.Duration {
 }
 
 // forget ends all subscriptions of a managed resource.
-func (o *observed) forget(who Looker) {
+func (o *cacheSet) forget(subscriber Looker) {
 	for _, c := range o.all() {
-		if c.subscriber == who.Kind {
-			c.Forget(who.Name)
+		if c.subscriber == subscriber.Kind {
+			c.Forget(subscriber.Name)
 		}
 	}
 }
 
-// Observed tells whether one reading of the gateway serves all who look at it.
-func (g *Gateway) Observed() bool { return g.link.observed != nil }
+// Observed reports whether reads from the gateway are cached and shared.
+func (g *Gateway) Observed() bool { return g.gate.caches != nil }
 
-// A passiveClock tells the time.
+// A passiveClock adapts a function to clock.PassiveClock.
 type passiveClock func() time.Time
 
-// Now is the time.
+// Now returns the current time.
 func (c passiveClock) Now() time.Time { return c() }
 
-// Since is how long ago a time was.
+// Since returns the time elapsed since t.
 func (c passiveClock) Since(t time.Time) time.Duration { return c().Sub(t) }
 
-// sameFailure tells whether two calls were answered with the same status, or both not at all. Their
-// words may differ in what they were about.
+// sameFailure reports whether two calls failed with the same HTTP status, or both without a
+// response. Messages are not compared, since they name the object that was called.
 func sameFailure(a, b error) bool {
 	x, y := gateway.AsError(a), gateway.AsError(b)
 	return x == nil || y == nil || x.HTTPStatus == y.HTTPStatus

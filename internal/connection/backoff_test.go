@@ -36,8 +36,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// together makes n calls at once and returns how many failed for each reason.
-func together(n int, call func() error) map[gateway.Reason]int {
+// concurrently makes n calls at once and returns how many failed for each reason.
+func concurrently(n int, call func() error) map[gateway.Reason]int {
 	var (
 		group sync.WaitGroup
 		mu    sync.Mutex
@@ -56,8 +56,7 @@ func together(n int, call func() error) map[gateway.Reason]int {
 }
 
 // contract: A4
-// case: F5
-func TestRetryAfterHoldsTheEndpoint(t *testing.T) {
+func TestRetryAfterAppliesToTheEndpoint(t *testing.T) {
 	ctx := context.Background()
 	var calls atomic.Int64
 	var limit atomic.Bool
@@ -71,7 +70,7 @@ func TestRetryAfterHoldsTheEndpoint(t *testing.T) {
 		ok(w, r)
 	})
 	other := serve(t, ok)
-	w := newWorld(t, creds("x"), config(s.URL), config(s.URL+"/", named("twin"), without), config(other.URL, named("other"), without))
+	w := newFixture(t, creds("x"), config(s.URL), config(s.URL+"/", named("twin"), without), config(other.URL, named("other"), without))
 	twin, err := w.For(ctx, Ref{Kind: v1alpha1.ProviderConfigKind, Name: "twin"}, "team")
 	if err != nil {
 		t.Fatal(err)
@@ -87,7 +86,7 @@ func TestRetryAfterHoldsTheEndpoint(t *testing.T) {
 	}
 	limit.Store(false)
 	calls.Store(0)
-	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 50}, together(50, func() error { return twin.Probe(ctx) })); diff != "" {
+	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 50}, concurrently(50, func() error { return twin.Probe(ctx) })); diff != "" {
 		t.Errorf("another configuration of the endpoint: -want, +got:\n%s", diff)
 	}
 	if err := elsewhere.Probe(ctx); err != nil {
@@ -112,7 +111,6 @@ func TestRetryAfterHoldsTheEndpoint(t *testing.T) {
 }
 
 // contract: A4
-// case: W4
 func TestDeadGatewayCostsOneProbe(t *testing.T) {
 	ctx := context.Background()
 	var calls atomic.Int64
@@ -124,17 +122,17 @@ func TestDeadGatewayCostsOneProbe(t *testing.T) {
 		}
 		ok(w, r)
 	})
-	w := newWorld(t, creds("x"), config(s.URL), config(s.URL, named("twin"), without))
+	w := newFixture(t, creds("x"), config(s.URL), config(s.URL, named("twin"), without))
 	g := w.must(t)
 	dead.Store(true)
-	together(10, func() error { return g.Probe(ctx) })
+	concurrently(10, func() error { return g.Probe(ctx) })
 	if h, _ := w.Health(teamRef()); h.Reachable != (Finding{StatusFalse, "Unanswered", "connection closed before an answer"}) {
 		t.Errorf("health of a dead gateway: %+v", h.Reachable)
 	}
 	for _, after := range []time.Duration{0, time.Second, time.Second, 4 * time.Second} {
 		w.clock.advance(after)
 		calls.Store(0)
-		got := together(50, func() error { return g.Probe(ctx) })
+		got := concurrently(50, func() error { return g.Probe(ctx) })
 		want := map[gateway.Reason]int{gateway.ReasonHeldOff: 50}
 		if n := calls.Load(); n > 1 || (after > time.Second && n != 1) {
 			t.Errorf("after %v: want at most one probe, got %d", after, n)
@@ -154,7 +152,7 @@ func TestDeadGatewayCostsOneProbe(t *testing.T) {
 	if err := g.Probe(ctx); err != nil {
 		t.Errorf("the gateway is back: %v", err)
 	}
-	if diff := cmp.Diff(map[gateway.Reason]int{"": 20}, together(20, func() error { return g.Probe(ctx) })); diff != "" {
+	if diff := cmp.Diff(map[gateway.Reason]int{"": 20}, concurrently(20, func() error { return g.Probe(ctx) })); diff != "" {
 		t.Errorf("healed: -want, +got:\n%s", diff)
 	}
 	if h, _ := w.Health(teamRef()); h.Reachable.Status != StatusTrue {
@@ -165,7 +163,7 @@ func TestDeadGatewayCostsOneProbe(t *testing.T) {
 // Lists that go unanswered must not use up the tries of a revocation, which begins with a read.
 //
 // contract: A4, S23
-func TestUnansweredListLeavesATry(t *testing.T) {
+func TestListTimeoutAllowsOneRevocation(t *testing.T) {
 	ctx := t.Context()
 	var dead atomic.Bool
 	s := serve(t, func(w http.ResponseWriter, r *http.Request) {
@@ -174,17 +172,17 @@ func TestUnansweredListLeavesATry(t *testing.T) {
 		}
 		ok(w, r)
 	})
-	w := newWorld(t, creds("x"), config(s.URL))
+	w := newFixture(t, creds("x"), config(s.URL))
 	g := w.must(t)
 	list := func() error { _, err := g.ListSubscriptionPlans(ctx); return err }
 	get := func() error { _, err := g.GetSubscription(ForRevocation(ctx), "x"); return err }
 
 	dead.Store(true)
-	together(strikesToDeath, list)
+	concurrently(failureThreshold, list)
 	if _, err := g.GetSubscription(ctx, "x"); gateway.ReasonOf(err) != gateway.ReasonHeldOff {
 		t.Errorf("want other reads held off, got %v", err)
 	}
-	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 49, gateway.ReasonUnanswered: 1}, together(50, get)); diff != "" {
+	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 49, gateway.ReasonUnanswered: 1}, concurrently(50, get)); diff != "" {
 		t.Errorf("while nothing is answered: -want, +got:\n%s", diff)
 	}
 
@@ -199,14 +197,14 @@ func TestUnansweredListLeavesATry(t *testing.T) {
 }
 
 // contract: A4, A5
-func TestOneBadConfigHoldsOffNobodyElse(t *testing.T) {
+func TestBackoffIsPerProviderConfig(t *testing.T) {
 	ctx := context.Background()
 	ca, wrong := newAuthority(t, "ca"), newAuthority(t, "wrong")
 	s := serveTLS(t, ca, nil, ok)
 	trusting := func(bundle string) func(*v1alpha1.ProviderConfig) {
 		return func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = &v1alpha1.TLSSettings{CABundle: &bundle} }
 	}
-	w := newWorld(t, creds("x"), config(s.URL, trusting(ca.pem)), config(s.URL, named("bad"), trusting(wrong.pem)))
+	w := newFixture(t, creds("x"), config(s.URL, trusting(ca.pem)), config(s.URL, named("bad"), trusting(wrong.pem)))
 	bad, err := w.For(ctx, Ref{Kind: v1alpha1.ProviderConfigKind, Name: "bad"}, "team")
 	if err != nil {
 		t.Fatal(err)
@@ -224,7 +222,7 @@ func TestBreaker(t *testing.T) {
 	c := &clock{t: time.Unix(0, 0)}
 	random := 0.5
 	b := &breaker{now: c.now, random: func() float64 { return random }}
-	try := func(v verdict) bool {
+	try := func(v liveness) bool {
 		leave, _, _ := b.enter()
 		if leave != nil {
 			leave(v, "gone")
@@ -232,10 +230,10 @@ func TestBreaker(t *testing.T) {
 		}
 		return leave != nil
 	}
-	if !try(unanswered) || b.wait() != 0 {
+	if !try(noResponse) || b.wait() != 0 {
 		t.Error("one slow call must not hold others back")
 	}
-	if !try(alive) || !try(unanswered) || b.wait() != 0 {
+	if !try(alive) || !try(noResponse) || b.wait() != 0 {
 		t.Error("an answer must wipe out a strike")
 	}
 	early, _, _ := b.enter()
@@ -246,7 +244,7 @@ func TestBreaker(t *testing.T) {
 	waits := []time.Duration{}
 	for range 9 {
 		waits = append(waits, b.wait())
-		early(unanswered, "x") // Was under way before: no longer wait for it.
+		early(noResponse, "x") // Was under way before: no longer wait for it.
 		if try(alive) {
 			t.Error("must be held off")
 		}
@@ -268,8 +266,8 @@ func TestBreaker(t *testing.T) {
 	if _, wait, why := b.enter(); wait != maxBackoff || why != "gone" {
 		t.Errorf("while a probe is under way: %v, %q", wait, why)
 	}
-	probe(noVerdict, "")
-	if !try(noVerdict) {
+	probe(inconclusive, "")
+	if !try(inconclusive) {
 		t.Error("must be let through")
 	}
 	late(alive, "")
@@ -287,7 +285,6 @@ func TestBreaker(t *testing.T) {
 }
 
 // contract: C1
-// case: A2
 func TestOAuth2(t *testing.T) {
 	ctx := context.Background()
 	ca := newAuthority(t, "ca")
@@ -314,7 +311,7 @@ func TestOAuth2(t *testing.T) {
 		}
 		ok(w, r)
 	})
-	w := newWorld(t, creds(secretValue+"\n"), config(gw.URL, func(c *v1alpha1.ProviderConfig) {
+	w := newFixture(t, creds(secretValue+"\n"), config(gw.URL, func(c *v1alpha1.ProviderConfig) {
 		c.Spec.TLS = &v1alpha1.TLSSettings{CABundle: &ca.pem}
 		c.Spec.Credentials = v1alpha1.Credentials{
 			Source: v1alpha1.CredentialsOAuth2ClientCredentials,
@@ -325,7 +322,7 @@ func TestOAuth2(t *testing.T) {
 		}
 	}))
 	g := w.must(t)
-	if diff := cmp.Diff(map[gateway.Reason]int{"": 20}, together(20, func() error { return g.Probe(ctx) })); diff != "" {
+	if diff := cmp.Diff(map[gateway.Reason]int{"": 20}, concurrently(20, func() error { return g.Probe(ctx) })); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 	if n := issued.Load(); n != 1 {
@@ -357,7 +354,7 @@ func TestOAuth2(t *testing.T) {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 	asked := calls.Load()
-	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 20}, together(20, func() error { return g.Probe(ctx) })); diff != "" {
+	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 20}, concurrently(20, func() error { return g.Probe(ctx) })); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 	if calls.Load() != asked {
@@ -394,7 +391,7 @@ func TestOAuth2NoAnswer(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, creds(secretValue), config("http://gw.invalid", func(c *v1alpha1.ProviderConfig) {
+			w := newFixture(t, creds(secretValue), config("http://gw.invalid", func(c *v1alpha1.ProviderConfig) {
 				c.Spec.Credentials = v1alpha1.Credentials{
 					Source: v1alpha1.CredentialsOAuth2ClientCredentials,
 					OAuth2: &v1alpha1.OAuth2Credentials{
@@ -422,7 +419,7 @@ func TestOAuth2HasADeadline(t *testing.T) {
 	release := make(chan struct{})
 	defer close(release)
 	idp := serve(t, func(http.ResponseWriter, *http.Request) { <-release })
-	w := newWorld(t, creds("x"), config("http://gw.invalid", func(c *v1alpha1.ProviderConfig) {
+	w := newFixture(t, creds("x"), config("http://gw.invalid", func(c *v1alpha1.ProviderConfig) {
 		c.Spec.Timeout = &metav1.Duration{Duration: 50 * time.Millisecond}
 		c.Spec.Credentials = v1alpha1.Credentials{
 			Source: v1alpha1.CredentialsOAuth2ClientCredentials,

@@ -32,23 +32,23 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
-// An observedWorld is a pool that reads an emulated gateway for all.
-type observedWorld struct {
-	*world
+// An cacheFixture is a pool that reads an emulated gateway for all.
+type cacheFixture struct {
+	*fixture
 	*emulator.Server
 
 	mu    sync.Mutex
 	woken []string
 }
 
-func newObservedWorld(t *testing.T) *observedWorld {
+func newCacheFixture(t *testing.T) *cacheFixture {
 	t.Helper()
 	g, err := emulator.Start(t.Context(), emulator.Options{Generation: emulator.InPlace})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(g.Close)
-	w := &observedWorld{world: newWorld(t, config(g.URL(), without)), Server: g}
+	w := &cacheFixture{fixture: newFixture(t, config(g.URL(), without)), Server: g}
 	w.o.DriftInterval = 30 * time.Second
 	w.o.Woken = func(of gateway.Kind, cause observation.Cause, who []types.NamespacedName) {
 		w.mu.Lock()
@@ -60,11 +60,13 @@ func newObservedWorld(t *testing.T) *observedWorld {
 	return w
 }
 
-func look(name string) Look { return Look{Who: types.NamespacedName{Namespace: "team", Name: name}} }
+func cachedRead(name string) Look {
+	return Look{Who: types.NamespacedName{Namespace: "team", Name: name}}
+}
 
 // tick reads what is due.
-func (w *observedWorld) tick(ctx context.Context) []string {
-	for _, o := range w.observed() {
+func (w *cacheFixture) tick(ctx context.Context) []string {
+	for _, o := range w.activeCaches() {
 		o.refresh(ctx)
 	}
 	w.mu.Lock()
@@ -79,9 +81,8 @@ func (w *observedWorld) tick(ctx context.Context) []string {
 // object changed.
 //
 // contract: A10, S30
-// case: F12
 func TestObserve(t *testing.T) {
-	w := newObservedWorld(t)
+	w := newCacheFixture(t)
 	w.AddAPI("books")
 	plan, _ := w.AddPlan("Gold")
 	var ids []string
@@ -96,14 +97,14 @@ func TestObserve(t *testing.T) {
 	gw := w.must(t)
 	for range 3 {
 		for _, id := range ids {
-			if s, err := gw.ObserveSubscription(t.Context(), look(id), id); err != nil || s.ID != id {
+			if s, err := gw.ObserveSubscription(t.Context(), cachedRead(id), id); err != nil || s.ID != id {
 				t.Fatalf("%v, %v", s, err)
 			}
 		}
-		if p, err := gw.ObserveSubscriptionPlan(t.Context(), look("gold"), plan.ID); err != nil || p.PlanName != "Gold" {
+		if p, err := gw.ObserveSubscriptionPlan(t.Context(), cachedRead("gold"), plan.ID); err != nil || p.PlanName != "Gold" {
 			t.Fatalf("%v, %v", p, err)
 		}
-		if a, err := gw.ObserveRestAPI(t.Context(), look("books"), "books"); err != nil || a.Metadata.Name != "books" || !a.Listed {
+		if a, err := gw.ObserveRestAPI(t.Context(), cachedRead("books"), "books"); err != nil || a.Metadata.Name != "books" || !a.Listed {
 			t.Fatalf("%v, %v", a, err)
 		}
 		if woken := w.tick(t.Context()); len(woken) > 0 {
@@ -127,28 +128,28 @@ func TestObserve(t *testing.T) {
 //
 // contract: A10
 func TestObserveOwnWrite(t *testing.T) {
-	w := newObservedWorld(t)
+	w := newCacheFixture(t)
 	w.AddAPI("books")
 	gw := w.must(t)
-	if _, err := gw.ObserveSubscription(t.Context(), look("s"), "acme"); !gateway.IsNotFound(err) {
+	if _, err := gw.ObserveSubscription(t.Context(), cachedRead("s"), "acme"); !gateway.IsNotFound(err) {
 		t.Fatalf("it is not there yet: %v", err)
 	}
 	if _, err := gw.CreateSubscription(t.Context(), gateway.SubscriptionCreate{ExternalRefID: "acme", APIID: "books", SubscriptionToken: "token"}); err != nil {
 		t.Fatal(err)
 	}
-	if s, err := gw.ObserveSubscription(t.Context(), look("s"), "acme"); err != nil || s.Status != "ACTIVE" {
+	if s, err := gw.ObserveSubscription(t.Context(), cachedRead("s"), "acme"); err != nil || s.Status != "ACTIVE" {
 		t.Fatalf("it was created: %v, %v", s, err)
 	}
 	if _, err := gw.UpdateSubscription(t.Context(), "acme", gateway.SubscriptionUpdate{Status: "INACTIVE"}); err != nil {
 		t.Fatal(err)
 	}
-	if s, err := gw.ObserveSubscription(t.Context(), look("s"), "acme"); err != nil || s.Status != "INACTIVE" {
+	if s, err := gw.ObserveSubscription(t.Context(), cachedRead("s"), "acme"); err != nil || s.Status != "INACTIVE" {
 		t.Errorf("it was changed: %v, %v", s, err)
 	}
 	if err := gw.DeleteSubscription(t.Context(), "acme"); err != nil {
 		t.Fatal(err)
 	}
-	if s, err := gw.ObserveSubscription(t.Context(), look("s"), "acme"); !gateway.IsNotFound(err) {
+	if s, err := gw.ObserveSubscription(t.Context(), cachedRead("s"), "acme"); !gateway.IsNotFound(err) {
 		t.Errorf("it was deleted: %v, %v", s, err)
 	}
 }
@@ -157,37 +158,37 @@ func TestObserveOwnWrite(t *testing.T) {
 // elsewhere, or is gone.
 //
 // contract: A7
-func TestObserveThroughOne(t *testing.T) {
-	w := newObservedWorld(t)
+func TestSubscribesThroughOneClient(t *testing.T) {
+	w := newCacheFixture(t)
 	w.AddAPI("books")
 	before := w.must(t)
-	if _, err := before.ObserveRestAPI(t.Context(), look("books"), "books"); err != nil {
+	if _, err := before.ObserveRestAPI(t.Context(), cachedRead("books"), "books"); err != nil {
 		t.Fatal(err)
 	}
-	pc := get(t, w.world, "team", "pc", &v1alpha1.ProviderConfig{})
+	pc := get(t, w.fixture, "team", "pc", &v1alpha1.ProviderConfig{})
 	pc.Spec.Endpoint, pc.Generation = w.URL()+"/", pc.Generation+1
 	pc.Spec.Timeout = nil
 	pc.Spec.TLS = &v1alpha1.TLSSettings{InsecureSkipVerify: true}
 	w.update(t, pc)
 	after := w.must(t)
-	if before.link == after.link {
+	if before.gate == after.gate {
 		t.Fatal("it is the same connection")
 	}
 	if woken, want := w.tick(t.Context()), []string{"RestApi books reconnected"}; !slices.Equal(woken, want) {
 		t.Errorf("nobody reads for it any more; woken: %v, want %v", woken, want)
 	}
-	if len(w.sites) != 1 {
-		t.Errorf("%d endpoints are remembered", len(w.sites))
+	if len(w.endpoints) != 1 {
+		t.Errorf("%d endpoints are remembered", len(w.endpoints))
 	}
-	who := Looker{gateway.KindRestAPI, look("books").Who}
-	if _, err := after.ObserveRestAPI(t.Context(), look("books"), "books"); err != nil || !w.Watches(who) {
+	who := Looker{gateway.KindRestAPI, cachedRead("books").Who}
+	if _, err := after.ObserveRestAPI(t.Context(), cachedRead("books"), "books"); err != nil || !w.Watches(who) {
 		t.Fatalf("it is not watched: %v", err)
 	}
 	w.LookAgain(who)
 	if w.Watches(who) {
 		t.Error("it is watched although nobody has looked again")
 	}
-	if n := before.link.observed.caches[restAPIs].Interested(); n != 0 {
+	if n := before.gate.caches.caches[restAPIs].Interested(); n != 0 {
 		t.Errorf("%d look through the former connection", n)
 	}
 	w.Ignore(who)
@@ -204,13 +205,13 @@ func TestObserveThroughOne(t *testing.T) {
 //
 // contract: C2
 func TestObserveWithoutConfig(t *testing.T) {
-	w := newObservedWorld(t)
+	w := newCacheFixture(t)
 	w.AddAPI("books")
 	gw := w.must(t)
-	if _, err := gw.ObserveRestAPI(t.Context(), look("books"), "books"); err != nil {
+	if _, err := gw.ObserveRestAPI(t.Context(), cachedRead("books"), "books"); err != nil {
 		t.Fatal(err)
 	}
-	pc := get(t, w.world, "team", "pc", &v1alpha1.ProviderConfig{})
+	pc := get(t, w.fixture, "team", "pc", &v1alpha1.ProviderConfig{})
 	says := func(ca *v1alpha1.TLSSettings) {
 		pc.Spec.TLS, pc.Generation = ca, pc.Generation+1
 		w.update(t, pc)
@@ -238,12 +239,12 @@ func TestObserveWithoutConfig(t *testing.T) {
 // gateway, and no Subscription can refer to one that has recorded another.
 //
 // contract: A10, S36
-func TestAPIsAreWokenByGatewayID(t *testing.T) {
-	w := newObservedWorld(t)
+func TestNewGatewayIDEnqueuesAPIs(t *testing.T) {
+	w := newCacheFixture(t)
 	gw := w.must(t)
 	w.AddAPI("books")
 	w.AddPlan("Gold")
-	if _, err := gw.ObserveRestAPI(t.Context(), look("books"), "books"); err != nil {
+	if _, err := gw.ObserveRestAPI(t.Context(), cachedRead("books"), "books"); err != nil {
 		t.Fatal(err)
 	}
 	wakes := func(reason string, want ...string) {
@@ -266,7 +267,7 @@ func TestAPIsAreWokenByGatewayID(t *testing.T) {
 //
 // contract: A10, S25
 func TestObservePlanID(t *testing.T) {
-	w := newObservedWorld(t)
+	w := newCacheFixture(t)
 	gw := w.must(t)
 	finds := func(reason string, l Look, name, want string, lists int) {
 		t.Helper()
@@ -285,27 +286,27 @@ func TestObservePlanID(t *testing.T) {
 		}
 	}
 	gold, _ := w.AddPlan("Gold")
-	w.LookAgain(Looker{gateway.KindSubscription, look("a").Who})
-	finds("Nothing is read yet.", look("a"), "Gold", gold.ID, 1)
-	if w.Watches(Looker{gateway.KindSubscription, look("a").Who}) {
+	w.LookAgain(Looker{gateway.KindSubscription, cachedRead("a").Who})
+	finds("Nothing is read yet.", cachedRead("a"), "Gold", gold.ID, 1)
+	if w.Watches(Looker{gateway.KindSubscription, cachedRead("a").Who}) {
 		t.Error("who has looked at a plan's name alone is said to be woken for its subscription")
 	}
-	finds("What is missing takes no list of its own.", look("b"), "Silver", "", 0)
+	finds("What is missing takes no list of its own.", cachedRead("b"), "Silver", "", 0)
 	wakes("Nothing changed.", 1)
 
 	silver, _ := w.AddPlan("Silver")
 	wakes("A plan has come.", 1, "Subscription b vanished")
-	finds("It is in that list.", look("b"), "Silver", silver.ID, 0)
+	finds("It is in that list.", cachedRead("b"), "Silver", silver.ID, 0)
 
 	w.Do(http.MethodPut, "/subscription-plans/"+gold.ID, map[string]any{"planName": "Old"})
 	gold, _ = w.AddPlan("Gold")
 	wakes("The name is another plan's.", 1, "Subscription a changed")
 
 	w.clock.advance(time.Second)
-	finds("Somebody waits.", look("a").Closer(), "Gold", gold.ID, 1)
+	finds("Somebody waits.", cachedRead("a").Closer(), "Gold", gold.ID, 1)
 
 	for _, name := range []string{"a", "b"} {
-		w.Ignore(Looker{gateway.KindSubscription, look(name).Who})
+		w.Ignore(Looker{gateway.KindSubscription, cachedRead(name).Who})
 	}
 	wakes("Nobody is left.", 0)
 }
@@ -314,9 +315,9 @@ func TestObservePlanID(t *testing.T) {
 //
 // contract: A10
 func TestOutageHasAnotherCause(t *testing.T) {
-	w := newObservedWorld(t)
+	w := newCacheFixture(t)
 	plan, _ := w.AddPlan("Gold")
-	if _, err := w.must(t).ObserveSubscriptionPlan(t.Context(), look("gold"), plan.ID); err != nil {
+	if _, err := w.must(t).ObserveSubscriptionPlan(t.Context(), cachedRead("gold"), plan.ID); err != nil {
 		t.Fatal(err)
 	}
 	for _, step := range []struct {
@@ -343,21 +344,21 @@ func TestOutageHasAnotherCause(t *testing.T) {
 
 // A kind without a cache is read live, and its writes and subscribers are ignored.
 func TestKindWithoutCache(t *testing.T) {
-	w := newObservedWorld(t)
+	w := newCacheFixture(t)
 	w.AddAPI("books")
 	g := w.must(t)
 	unlisted := &collection[ObservedRestAPI]{subscriber: "Unlisted", source: restAPIs.source}
-	if api, err := unlisted.get(t.Context(), g, look("books"), "books"); err != nil || api.Metadata.Name != "books" {
+	if api, err := unlisted.get(t.Context(), g, cachedRead("books"), "books"); err != nil || api.Metadata.Name != "books" {
 		t.Errorf("get: %v, %v", api, err)
 	}
-	g.link.observed.writing(gateway.Call{Kind: "Unlisted", Verb: gateway.VerbDelete, ID: "books"})()
-	g.link.observed.forget(Looker{Kind: "Unlisted", Name: look("books").Who})
+	g.gate.caches.writing(gateway.Call{Kind: "Unlisted", Verb: gateway.VerbDelete, ID: "books"})()
+	g.gate.caches.forget(Looker{Kind: "Unlisted", Name: cachedRead("books").Who})
 }
 
 // Without a cache, a kind would cost a request per resource and poll.
 func TestEveryManagedKindHasCache(t *testing.T) {
 	cached := map[gateway.Kind]int{}
-	for _, c := range newObservedWorld(t).must(t).link.observed.caches {
+	for _, c := range newCacheFixture(t).must(t).gate.caches.caches {
 		if c.lookup == ownByID {
 			cached[c.subscriber]++
 		}

@@ -35,7 +35,7 @@ import (
 
 // Every answer with a subscription in it tells the generation, also after an upgrade or a
 // rollback under the same address.
-func TestGenerationIsLearntFromAnyAnswer(t *testing.T) {
+func TestGenerationIsDetectedFromAnyResponse(t *testing.T) {
 	calls := map[string]func(ctx context.Context, g *Gateway, id string) error{
 		"Get": func(ctx context.Context, g *Gateway, id string) error {
 			_, err := g.GetSubscription(ctx, id)
@@ -58,7 +58,7 @@ func TestGenerationIsLearntFromAnyAnswer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := emulate(t, emulator.Options{})
 			s.AddAPI("api")
-			w := newWorld(t, creds("x"), config(s.URL()), config(s.URL(), named("twin"), without),
+			w := newFixture(t, creds("x"), config(s.URL()), config(s.URL(), named("twin"), without),
 				config(s.URL(), named("declared"), without, func(c *v1alpha1.ProviderConfig) {
 					c.Spec.Gateway = &v1alpha1.GatewaySettings{Generation: v1alpha1.GatewayGenerationInPlace}
 				}))
@@ -110,7 +110,7 @@ func TestPlanFailure(t *testing.T) {
 			s.AddSubscription(emulator.Subscription{APIHandle: "api"}, "token")
 			s.Inject(emulator.Always(emulator.Match{Method: http.MethodPut}, emulator.Status(500, "Failed to update subscription plan")))
 			s.Inject(emulator.Always(emulator.Match{Method: http.MethodDelete}, emulator.Status(500, "Failed to delete subscription plan")))
-			g := newWorld(t, creds("x"), config(s.URL())).must(t)
+			g := newFixture(t, creds("x"), config(s.URL())).must(t)
 			if _, err := g.ListSubscriptions(t.Context(), gateway.SubscriptionFilter{}); err != nil {
 				t.Fatal(err)
 			}
@@ -131,7 +131,7 @@ func TestGatewayID(t *testing.T) {
 	s := serve(t, func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = fmt.Fprintf(w, `{"subscriptionPlans":[{"id":"p","gatewayId":%q}],"count":1}`, *id.Load())
 	})
-	w := newWorld(t, creds("x"), config(s.URL))
+	w := newFixture(t, creds("x"), config(s.URL))
 	g := w.must(t)
 	read := func() []string {
 		if _, err := g.ListSubscriptionPlans(ctx); err != nil {
@@ -157,7 +157,7 @@ func TestGatewayID(t *testing.T) {
 	}
 }
 
-func TestSeed(t *testing.T) {
+func TestGatewayFromStatus(t *testing.T) {
 	known := v1alpha1.GatewayStatus{ID: "g", Generation: v1alpha1.GatewayGenerationLegacy}
 	cases := map[string]struct {
 		reason string
@@ -170,7 +170,7 @@ func TestSeed(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			g := newWorld(t, creds("x"), config("http://gw", tc.status)).must(t)
+			g := newFixture(t, creds("x"), config("http://gw", tc.status)).must(t)
 			if diff := cmp.Diff(tc.want, []string{g.GatewayID(), string(g.Generation())}); diff != "" {
 				t.Errorf("\n%s\n-want, +got:\n%s", tc.reason, diff)
 			}
@@ -182,9 +182,9 @@ func TestSeed(t *testing.T) {
 // have written it.
 //
 // contract: A5
-func TestSeedIsNobodyElses(t *testing.T) {
+func TestGatewayFromStatusIsNotShared(t *testing.T) {
 	forged := config("http://gw", named("forged"), without, seeded(1, v1alpha1.GatewayStatus{ID: "g", Generation: v1alpha1.GatewayGenerationInPlace}))
-	w := newWorld(t, creds("x"), forged, config("http://gw"))
+	w := newFixture(t, creds("x"), forged, config("http://gw"))
 	theirs, err := w.For(context.Background(), Ref{Kind: v1alpha1.ProviderConfigKind, Name: "forged"}, "team")
 	if err != nil {
 		t.Fatal(err)
@@ -197,14 +197,13 @@ func TestSeedIsNobodyElses(t *testing.T) {
 	}
 	knows("its own", theirs, "g", "InPlace")
 	knows("another's", w.must(t), "", "")
-	theirs.link.site.identify("g")
+	theirs.gate.endpoint.setGatewayID("g")
 	knows("The same gateway answers.", theirs, "g", "InPlace")
-	theirs.link.site.identify("h")
+	theirs.gate.endpoint.setGatewayID("h")
 	knows("Another gateway answers.", theirs, "h", "")
 }
 
 // contract: C3
-// case: F7, F11
 func TestHealth(t *testing.T) {
 	type step struct {
 		status int
@@ -244,7 +243,7 @@ func TestHealth(t *testing.T) {
 				w.WriteHeader(now.Load().status)
 				_, _ = io.WriteString(w, now.Load().body)
 			})
-			w := newWorld(t, creds("x"), config(s.URL))
+			w := newFixture(t, creds("x"), config(s.URL))
 			g := w.must(t)
 			for _, st := range tc.steps {
 				now.Store(&st)
@@ -282,7 +281,7 @@ func TestForbiddenNamesKinds(t *testing.T) {
 		w.WriteHeader(http.StatusForbidden)
 		_, _ = io.WriteString(w, `{"code":"forbidden","message":"forbidden"}`)
 	})
-	w := newWorld(t, creds("x"), config(s.URL))
+	w := newFixture(t, creds("x"), config(s.URL))
 	g := w.must(t)
 	_, _ = g.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
 	_, _ = g.ListSubscriptionPlans(ctx)

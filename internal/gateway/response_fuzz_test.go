@@ -39,7 +39,6 @@ import (
 // after writing it.
 //
 // contract: S29
-// case: G6, G10
 func FuzzDecode(f *testing.F) {
 	for _, s := range []string{
 		`{"id":1}`, `{"spec":{"operations":[{}]}}`, `{"throttleLimitCount":1e999999999}`, `{"metadata":[]}`, `null`, `{}{}`,
@@ -132,7 +131,6 @@ func asText(secret string) []string {
 // gateway is to be left alone; a success names the object asked for.
 //
 // contract: S13, S29, S31, A2, A4, A7
-// case: A14, A15, D3, F5
 func FuzzAnswer(f *testing.F) {
 	// Where the answer says ECHO it gives back what was sent, in one of several
 	// forms. A token bears a mark that the provider's own words do not.
@@ -247,7 +245,6 @@ func nameOf[T any](o *T, err error, id func(*T) string) (string, error) {
 }
 
 // contract: A4
-// case: F5
 func FuzzParseRetryAfter(f *testing.F) {
 	for _, s := range []string{"30", "-5", "1e9", "nan", "0x1p-2", "599.9999999999999", "1_0", "Fri, 31 Dec 9999 23:59:59 GMT", "Thu, 01 Jan 1970 00:00:01 GMT"} {
 		f.Add(s, int64(0))

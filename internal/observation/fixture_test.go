@@ -62,9 +62,9 @@ type call struct {
 	answer chan answer
 }
 
-// world of readings and the gateway they are of. It lives in a bubble, so that a test
+// fixture of readings and the gateway they are of. It lives in a bubble, so that a test
 // can wait until everybody waits.
-type world struct {
+type fixture struct {
 	t     testing.TB
 	clock *clocktesting.FakePassiveClock
 	r     *Shared[thing]
@@ -84,8 +84,8 @@ type world struct {
 	onWake   func(Cause, []types.NamespacedName)
 }
 
-func newWorld(t testing.TB, objects ...thing) *world {
-	w := &world{
+func newFixture(t testing.TB, objects ...thing) *fixture {
+	w := &fixture{
 		t:       t,
 		clock:   clocktesting.NewFakePassiveClock(time.Unix(1000, 0)),
 		objects: map[string]thing{},
@@ -129,7 +129,7 @@ func newWorld(t testing.TB, objects ...thing) *world {
 	return w
 }
 
-func (w *world) put(objects ...thing) {
+func (w *fixture) put(objects ...thing) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, o := range objects {
@@ -137,20 +137,20 @@ func (w *world) put(objects ...thing) {
 	}
 }
 
-func (w *world) remove(id string) {
+func (w *fixture) remove(id string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	delete(w.objects, id)
 }
 
 // crowd the gateway with objects of others.
-func (w *world) crowd(n int) {
+func (w *fixture) crowd(n int) {
 	for k := range n {
 		w.put(thing{ID: fmt.Sprintf("other-%d", k)})
 	}
 }
 
-func (w *world) call(ctx context.Context, id string) answer {
+func (w *fixture) call(ctx context.Context, id string) answer {
 	w.mu.Lock()
 	name := "list"
 	if id != "" {
@@ -180,7 +180,7 @@ func (w *world) call(ctx context.Context, id string) answer {
 }
 
 // now is what the gateway answers at the moment.
-func (w *world) now(id string) answer {
+func (w *fixture) now(id string) answer {
 	o, there := w.objects[id]
 	switch {
 	case id == "" && w.failList != nil:
@@ -196,33 +196,33 @@ func (w *world) now(id string) answer {
 }
 
 // read what the gateway would answer to a call now.
-func (w *world) read(c *call) answer {
+func (w *fixture) read(c *call) answer {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.now(c.id)
 }
 
 // holding makes calls wait, or no longer.
-func (w *world) holding(hold bool) {
+func (w *fixture) holding(hold bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.hold = hold
 }
 
-func (w *world) failing(err error) {
+func (w *fixture) failing(err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.failList = err
 }
 
-func (w *world) failingGet(id string, err error) {
+func (w *fixture) failingGet(id string, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.failGet[id] = err
 }
 
 // under returns the calls that wait for an answer, once everybody waits.
-func (w *world) under() []*call {
+func (w *fixture) under() []*call {
 	synctest.Wait()
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -230,7 +230,7 @@ func (w *world) under() []*call {
 }
 
 // only returns the one call that waits for an answer.
-func (w *world) only() *call {
+func (w *fixture) only() *call {
 	w.t.Helper()
 	held := w.under()
 	if len(held) != 1 {
@@ -240,7 +240,7 @@ func (w *world) only() *call {
 }
 
 // give an answer, and wait for what comes of it.
-func (w *world) give(c *call, a answer) {
+func (w *fixture) give(c *call, a answer) {
 	w.mu.Lock()
 	w.held = slices.DeleteFunc(w.held, func(o *call) bool { return o == c })
 	w.mu.Unlock()
@@ -248,7 +248,7 @@ func (w *world) give(c *call, a answer) {
 	synctest.Wait()
 }
 
-func (w *world) after(d time.Duration) { w.clock.SetTime(w.clock.Now().Add(d)) }
+func (w *fixture) after(d time.Duration) { w.clock.SetTime(w.clock.Now().Add(d)) }
 
 func named(who string) types.NamespacedName {
 	return types.NamespacedName{Namespace: "team", Name: who}
@@ -262,21 +262,21 @@ func show(x *thing, err error) string {
 }
 
 // get what a managed resource is served.
-func (w *world) get(who, id string, need Need) string {
+func (w *fixture) get(who, id string, need Need) string {
 	return show(w.r.Get(w.t.Context(), named(who), id, need))
 }
 
 // asking is get for when it has to wait.
-func (w *world) asking(ctx context.Context, who, id string, need Need) chan string {
+func (w *fixture) asking(ctx context.Context, who, id string, need Need) chan string {
 	answer := make(chan string, 1)
 	go func() { answer <- show(w.r.Get(ctx, named(who), id, need)) }()
 	synctest.Wait()
 	return answer
 }
 
-func (w *world) refresh() { w.r.Refresh(w.t.Context()) }
+func (w *fixture) refresh() { w.r.Refresh(w.t.Context()) }
 
-func (w *world) write(o thing) {
+func (w *fixture) write(o thing) {
 	done := w.r.Writing(o.ID)
 	w.put(o)
 	done()
@@ -291,7 +291,7 @@ func want[V any](t testing.TB, reason string, want, got V) {
 }
 
 // wantCalls there were since it was asked last, in any order.
-func (w *world) wantCalls(reason string, calls ...string) {
+func (w *fixture) wantCalls(reason string, calls ...string) {
 	w.t.Helper()
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -302,7 +302,7 @@ func (w *world) wantCalls(reason string, calls ...string) {
 }
 
 // wantWoken there were since it was asked last.
-func (w *world) wantWoken(reason string, woken ...string) {
+func (w *fixture) wantWoken(reason string, woken ...string) {
 	w.t.Helper()
 	w.mu.Lock()
 	defer w.mu.Unlock()
