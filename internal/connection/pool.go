@@ -18,13 +18,9 @@ package connection
 
 import (
 	"context"
-	"crypto/tls"
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"net"
-	"net/http"
-	"strings"
 	"sync"
 	"time"
 
@@ -40,7 +36,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
 // Options of a Pool. Live, Cache and Metadata are required.
@@ -284,24 +279,6 @@ func partial(kind string) *metav1.PartialObjectMetadata {
 	return m
 }
 
-// version identifies the current state of a provider config and its dependencies, from their
-// metadata alone.
-func (p *Pool) version(ctx context.Context, s settings) (string, error) {
-	var b strings.Builder
-	fmt.Fprintf(&b, "%s/%d", s.uid, s.generation)
-	for _, d := range s.dependencies() {
-		m := partial(d.Kind)
-		if err := p.o.Metadata.Get(ctx, types.NamespacedName{Namespace: d.Namespace, Name: d.Name}, m); err != nil {
-			if !kerrors.IsNotFound(err) {
-				return "", errors.Wrapf(err, "%s: cannot read the metadata of %s \"%s/%s\"", s.ref, d.Kind, d.Namespace, d.Name)
-			}
-			m = partial(d.Kind)
-		}
-		fmt.Fprintf(&b, ",%s/%s/%s@%s/%s", d.Kind, d.Namespace, d.Name, m.UID, m.ResourceVersion)
-	}
-	return b.String(), nil
-}
-
 func (p *Pool) entry(ref Ref) *entry {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -311,167 +288,6 @@ func (p *Pool) entry(ref Ref) *entry {
 		p.entries[ref] = e
 	}
 	return e
-}
-
-// cachedResult returns an entry's client or error, and whether that result is for the given
-// version.
-func (p *Pool) cachedResult(e *entry, version string) (*Gateway, error, bool) { //nolint:revive // The error is a result here.
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return e.gateway, e.err, e.version == version
-}
-
-func (p *Pool) connect(ctx context.Context, s settings) (*Gateway, error) {
-	version, err := p.version(ctx, s)
-	if err != nil {
-		return nil, err
-	}
-	e := p.entry(s.ref)
-	if g, err, ok := p.cachedResult(e, version); ok {
-		return g, err
-	}
-	e.building.Lock()
-	defer e.building.Unlock()
-	if g, err, ok := p.cachedResult(e, version); ok {
-		return g, err
-	}
-	m, config, err := readClientConfig(ctx, p.o.Live, s)
-	if err != nil && ProblemOf(err) == "" {
-		// Do not cache an API server failure: it says nothing about this version.
-		return nil, err
-	}
-	before := p.cachesOf(e)
-	g, err := p.storeResult(e, s, version, m, config, err)
-	if before != nil && before != p.cachesOf(e) {
-		// The old caches are no longer refreshed, so their subscribers would miss every change at
-		// the gateway.
-		for kind, names := range p.subscribers.byKind(before) {
-			p.o.Woken(kind, Reconnected, names)
-		}
-	}
-	return g, err
-}
-
-// Reconnected is the cause for enqueuing the subscribers of a client that was replaced, or whose
-// gateway reported a new ID.
-const Reconnected observation.Cause = "reconnected"
-
-// cachesOf returns the caches of an entry's last good client, or nil.
-func (p *Pool) cachesOf(e *entry) *cacheSet {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if e.lastGood == nil {
-		return nil
-	}
-	return e.lastGood.gate.caches
-}
-
-// storeResult stores the client, or the error, for a version of a provider config.
-func (p *Pool) storeResult(e *entry, s settings, version string, m clientConfig, config *tls.Config, problem error) (*Gateway, error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	e.version, e.err, e.gateway = version, problem, nil
-	old := e.lastGood
-	if problem != nil {
-		if old != nil && old.Endpoint() != m.endpoint {
-			// The endpoint has changed, so deletes must not fall back to the old client.
-			e.lastGood, e.lastWorking = nil, nil
-			old.gate.transport.CloseIdleConnections()
-			p.pruneEndpoints()
-		}
-		return nil, problem
-	}
-	g := &Gateway{ref: s.ref, version: version, invocationURL: s.invocationURL(), declared: s.declared()}
-	if old != nil && e.clientConfig == m {
-		// The change does not affect the client, so keep the client and its caches.
-		g.Client, g.gate = old.Client, old.gate
-	} else {
-		g.gate = p.newGate(e, s, m, config)
-		g.Client = gateway.New(p.clientOptions(g.gate, s, m))
-		if p.o.DriftInterval > 0 {
-			g.gate.caches = newCacheSet(g.Client, p.o.DriftInterval, p.o.Now, p.o.Woken)
-		}
-		if old != nil {
-			old.gate.transport.CloseIdleConnections()
-		}
-		p.o.Logger.Debug("Built a gateway client", "config", s.ref.String(), "endpoint", m.endpoint.String())
-	}
-	if s.fromStatus != nil {
-		g.statusID, g.statusGeneration = s.fromStatus.ID, generationOf(s.fromStatus.Generation)
-	}
-	if old != nil && old.gate.succeeded.Load() {
-		e.lastWorking = old
-	}
-	if e.lastWorking != nil && e.lastWorking.Endpoint() != g.Endpoint() {
-		e.lastWorking = nil
-	}
-	e.clientConfig, e.gateway, e.lastGood, e.settings = m, g, g, s
-	p.pruneEndpoints()
-	return g, nil
-}
-
-// newGate returns the gate for a new client. The caller must hold mu.
-func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config) *gate {
-	state, ok := p.endpoints[m.endpoint]
-	if !ok {
-		state = &endpointState{now: p.o.Now}
-		p.endpoints[m.endpoint] = state
-	}
-	e.health.setEndpoint(m.endpoint.String())
-	l := &gate{
-		pool: p, ref: s.ref, endpoint: state, health: e.health,
-		breaker:   &breaker{now: p.o.Now, random: p.o.Random},
-		transport: transportFor(config),
-	}
-	if m.source == v1alpha1.CredentialsOAuth2ClientCredentials {
-		timeout := s.timeout()
-		if timeout <= 0 {
-			timeout = gateway.DefaultTimeout
-		}
-		l.tokens = newTokenSource(m, tokenTransport(m, config), timeout, p.o.Now, p.o.Random)
-	} else {
-		l.secretHint = m.secretHint
-	}
-	return l
-}
-
-func (p *Pool) clientOptions(l *gate, s settings, m clientConfig) gateway.Options {
-	o := gateway.Options{
-		Endpoint: m.endpoint, Transport: l.transport, Gate: l, Timeout: s.timeout(),
-		UserAgent: p.o.UserAgent, Now: p.o.Now,
-	}
-	if m.secret != "" {
-		o.Secrets = []gateway.Secret{m.secret}
-	}
-	switch m.source {
-	case v1alpha1.CredentialsBasic:
-		o.Authorizer = gateway.AuthorizerFunc(func(r *http.Request) error {
-			r.SetBasicAuth(m.username, m.secret.Reveal())
-			return nil
-		})
-	case v1alpha1.CredentialsBearerToken:
-		o.Authorizer = gateway.AuthorizerFunc(func(r *http.Request) error {
-			r.Header.Set("Authorization", "Bearer "+m.secret.Reveal())
-			return nil
-		})
-	case v1alpha1.CredentialsOAuth2ClientCredentials:
-		o.Authorizer = l.tokens
-	case v1alpha1.CredentialsNone:
-	}
-	return o
-}
-
-func transportFor(config *tls.Config) *http.Transport {
-	return &http.Transport{
-		Proxy:               http.ProxyFromEnvironment,
-		DialContext:         (&net.Dialer{Timeout: gateway.DefaultTimeout, KeepAlive: 30 * time.Second}).DialContext,
-		TLSClientConfig:     config,
-		TLSHandshakeTimeout: gateway.DefaultTimeout,
-		ForceAttemptHTTP2:   true,
-		MaxIdleConns:        64,
-		MaxIdleConnsPerHost: 32,
-		IdleConnTimeout:     90 * time.Second,
-	}
 }
 
 // isCurrent reports whether a gate belongs to its provider config's current client.

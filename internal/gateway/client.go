@@ -17,17 +17,11 @@ limitations under the License.
 package gateway
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
-	"fmt"
-	"io"
 	"net/http"
-	"net/http/httptrace"
 	"net/url"
 	"strconv"
-	"strings"
 	"sync/atomic"
 	"time"
 )
@@ -136,114 +130,6 @@ func (c *Client) Endpoint() Endpoint { return c.o.Endpoint }
 // Timeout returns the time limit of a call.
 func (c *Client) Timeout() time.Duration { return c.o.Timeout }
 
-// resource describes a kind to the client.
-type resource[T any] struct {
-	kind Kind
-	// path of the collection, relative to the endpoint.
-	path string
-	// list is the JSON field that contains the objects in a list response.
-	list string
-	id   func(*T) string
-	// gatewayInfo extracts the gateway's ID and generation from an object.
-	gatewayInfo func(*T) Outcome
-}
-
-// payload is the body of a request.
-type payload interface {
-	// wire returns the value to marshal for the gateway at a location, with secrets in clear text.
-	wire(at Endpoint) any
-	secrets() []Secret
-}
-
-func listAll[T any](ctx context.Context, c *Client, r resource[T], query url.Values) ([]T, error) {
-	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbList}, r.path, query, nil)
-	if err != nil {
-		return nil, err
-	}
-	out, err := decodeList[T](resp.body, r.list)
-	if err != nil {
-		return nil, resp.finish(err, Outcome{})
-	}
-	var info Outcome
-	for i := 0; i < len(out) && info.GatewayID == ""; i++ {
-		info = r.gatewayInfo(&out[i])
-	}
-	return out, resp.finish(nil, info)
-}
-
-func getOne[T any](ctx context.Context, c *Client, r resource[T], id string) (*T, error) {
-	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbGet, ID: id}, r.path, nil, nil)
-	if err != nil {
-		return nil, err
-	}
-	return decodeOne(resp, r, &id)
-}
-
-// createOne creates an object. requestedID only labels the call and its errors. If wantID is not
-// nil, the response must have that ID.
-func createOne[T any](ctx context.Context, c *Client, r resource[T], requestedID string, body payload, wantID *string) (*T, error) {
-	call := Call{Kind: r.kind, Verb: VerbCreate, ID: requestedID}
-	if wantID != nil {
-		if err := checkPathID(*wantID); err != nil {
-			return nil, c.unsafeIDError(call, err)
-		}
-	}
-	resp, err := c.do(ctx, call, r.path, nil, body)
-	if err != nil {
-		return nil, err
-	}
-	return decodeOne(resp, r, wantID)
-}
-
-func updateOne[T any](ctx context.Context, c *Client, r resource[T], id string, body payload) (*T, error) {
-	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbUpdate, ID: id}, r.path, nil, body)
-	if err != nil {
-		return nil, err
-	}
-	return decodeOne(resp, r, &id)
-}
-
-// deleteOne accepts an empty response, but not a response that is not JSON: a proxy's login page
-// does not mean that the object was deleted.
-func deleteOne[T any](ctx context.Context, c *Client, r resource[T], id string) error {
-	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbDelete, ID: id}, r.path, nil, nil)
-	if err != nil {
-		return err
-	}
-	if len(bytes.TrimSpace(resp.body)) == 0 {
-		return resp.finish(nil, Outcome{})
-	}
-	m, err := decodeObject(resp.body)
-	if err != nil {
-		return resp.finish(err, Outcome{})
-	}
-	if deletedID, ok := text(m["id"]); ok && deletedID != id {
-		return resp.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
-	}
-	return resp.finish(nil, Outcome{})
-}
-
-// decodeOne decodes a response with one object. If wantID is not nil, the object must have exactly
-// that ID: a database may match ABC for abc.
-func decodeOne[T any](a *response, r resource[T], wantID *string) (*T, error) {
-	m, err := decodeObject(a.body)
-	if err != nil {
-		return nil, a.finish(err, Outcome{})
-	}
-	out := new(T)
-	fill(out, m)
-	switch id := r.id(out); {
-	case id == "":
-		return nil, a.finish(errors.New("the answer holds no ID"), Outcome{})
-	case checkPathID(id) != nil:
-		// The object could never be read, updated or deleted.
-		return nil, a.finish(errors.New("the answer holds an ID that cannot be used in a URL"), Outcome{})
-	case wantID != nil && id != *wantID:
-		return nil, a.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
-	}
-	return out, a.finish(nil, r.gatewayInfo(out))
-}
-
 // response is a 2xx response whose body has not been validated yet.
 type response struct {
 	client *Client
@@ -277,19 +163,6 @@ func (c *Client) unsafeIDError(call Call, cause error) *Error {
 	e.Reason, e.Subject = ReasonUnsafeID, SubjectID
 	e.Message, e.Cause = "the ID cannot be used in a URL: "+cause.Error(), cause
 	return e
-}
-
-func method(v Verb) string {
-	switch v {
-	case VerbCreate:
-		return http.MethodPost
-	case VerbUpdate:
-		return http.MethodPut
-	case VerbDelete:
-		return http.MethodDelete
-	case VerbList, VerbGet, VerbProbe:
-	}
-	return http.MethodGet
 }
 
 // request is a call with its path, query and body.
@@ -371,153 +244,4 @@ func (c *Client) send(parent, ctx context.Context, at Endpoint, r request) (*res
 		return nil, e
 	}
 	return c.roundTrip(parent, ctx, r.call, u, content, r.body)
-}
-
-// roundTrip makes one request. parent is the caller's context, and ctx adds the timeout to it.
-func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, content []byte, body payload) (*response, *Error) {
-	fail := c.newError(call)
-
-	req, err := http.NewRequestWithContext(ctx, method(call.Verb), u.String(), http.NoBody)
-	if err != nil {
-		fail.Reason, fail.Message, fail.Cause = ReasonInvalid, "the request cannot be built", err
-		return nil, fail
-	}
-	if content != nil {
-		req.Body = io.NopCloser(bytes.NewReader(content))
-		req.GetBody = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }
-		req.ContentLength = int64(len(content))
-		// No charset: with one, the gateway would parse the body as YAML.
-		req.Header.Set("Content-Type", "application/json")
-	}
-	req.Header.Set("Accept", "application/json")
-	if c.o.UserAgent != "" {
-		req.Header.Set("User-Agent", c.o.UserAgent)
-	}
-	if c.o.Authorizer != nil {
-		if err := c.o.Authorizer.Authorize(req); err != nil {
-			return nil, c.credentialsError(parent, fail, err)
-		}
-	}
-
-	var connected atomic.Bool
-	req = req.WithContext(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
-		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
-	}))
-	resp, err := c.http.Do(req)
-	if err != nil {
-		fail.Sent = connected.Load() || !neverSent(err)
-		return nil, c.noResponseError(parent, fail, err)
-	}
-	defer func() {
-		// Drain the body, so that the connection can be reused.
-		_, _ = io.Copy(io.Discard, io.LimitReader(resp.Body, 256<<10))
-		_ = resp.Body.Close()
-	}()
-	fail.Sent, fail.HTTPStatus, fail.deprecated = true, resp.StatusCode, resp.Header.Get("Deprecation") != ""
-	limited, err := io.ReadAll(io.LimitReader(resp.Body, c.o.MaxBody+1))
-	if err != nil {
-		return nil, c.noResponseError(parent, fail, err)
-	}
-	if int64(len(limited)) > c.o.MaxBody {
-		fail.Reason = ReasonBadAnswer
-		fail.Message = fmt.Sprintf("the answer is larger than %d bytes", c.o.MaxBody)
-		return nil, fail
-	}
-	if resp.StatusCode >= 200 && resp.StatusCode <= 299 {
-		return &response{client: c, call: call, status: resp.StatusCode, body: limited, deprecated: fail.deprecated}, nil
-	}
-	c.describeFailure(fail, resp, limited, c.redactor(req, body, content))
-	return nil, fail
-}
-
-// redactor returns a redactor for every secret in a request.
-func (c *Client) redactor(req *http.Request, body payload, content []byte) redactor {
-	var credentials, tokens []string
-	for _, s := range c.o.Secrets {
-		credentials = append(credentials, s.Reveal())
-	}
-	if body != nil {
-		for _, s := range body.secrets() {
-			tokens = append(tokens, s.Reveal())
-		}
-	}
-	if header := req.Header.Get("Authorization"); header != "" {
-		credentials = append(credentials, header)
-		if _, value, found := strings.Cut(header, " "); found {
-			credentials = append(credentials, value)
-		}
-	}
-	if _, password, ok := req.BasicAuth(); ok {
-		credentials = append(credentials, password)
-	}
-	return newRedactor(credentials, tokens, string(content))
-}
-
-// credentialsError describes a failure to obtain credentials. No request was sent.
-func (c *Client) credentialsError(parent context.Context, fail *Error, err error) *Error {
-	fail.Cause = err
-	if parent.Err() != nil {
-		fail.Reason, fail.Message = ReasonUnanswered, "the call was cancelled"
-		fail.Cause = errors.Join(parent.Err(), err)
-		return fail
-	}
-	fail.Reason, fail.Message = ReasonUnauthorized, "no credentials: "+err.Error()
-	if e := AsError(err); e != nil {
-		fail.Reason, fail.Message, fail.RetryAfter = e.Reason, e.Message, e.RetryAfter
-	}
-	return fail
-}
-
-func (c *Client) noResponseError(parent context.Context, fail *Error, err error) *Error {
-	fail.Reason, fail.Cause = ReasonUnanswered, err
-	fail.HTTPStatus = 0
-	fail.Message = DescribeNetworkError(err, c.o.Timeout)
-	if parent.Err() != nil {
-		fail.Message = "the call was cancelled"
-		if errors.Is(parent.Err(), context.DeadlineExceeded) {
-			fail.Message = "no answer before the caller's deadline"
-		}
-		fail.Cause = errors.Join(parent.Err(), err)
-	}
-	return fail
-}
-
-// describeFailure fills in an error from a response that is not 2xx.
-func (c *Client) describeFailure(fail *Error, resp *http.Response, body []byte, red redactor) {
-	if d, ok := ParseRetryAfter(resp.Header.Get("Retry-After"), c.o.Now()); ok &&
-		(resp.StatusCode == http.StatusTooManyRequests || resp.StatusCode == http.StatusServiceUnavailable) {
-		fail.RetryAfter = d
-	}
-	if resp.StatusCode < 400 {
-		fail.Reason = ReasonBadAnswer
-		fail.Message = "the gateway answered " + strconv.Itoa(resp.StatusCode)
-		if resp.StatusCode >= 300 {
-			fail.Message += ", a redirect"
-			if host := hostOf(resp.Header.Get("Location")); host != "" {
-				fail.Message += " to " + red.clean(host, nil)
-			}
-			fail.Message += "; redirects are not followed, so the endpoint must name the gateway itself"
-		}
-		return
-	}
-	env, isEnvelope := readEnvelope(resp.StatusCode, body)
-	// The format of authentication failures identifies the gateway only with a 401 or 403.
-	fail.Envelope = isEnvelope && (!env.auth || resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden)
-	fail.Reason, fail.Subject = classify(fail.Kind, fail.Verb, resp.StatusCode, env, fail.Envelope)
-	// Trim a trailing colon, which is left when the cause was empty or was removed by clean.
-	fail.Message = strings.TrimRight(red.clean(env.message, ephemeral), ":;, ")
-	for _, f := range env.fields {
-		fail.FieldErrors = append(fail.FieldErrors, FieldError{
-			Field: red.clean(f.Field, ephemeral), Message: red.clean(f.Message, ephemeral),
-		})
-	}
-	if fail.Reason == ReasonBadAnswer {
-		message := "the gateway answered " + statusLine(resp.StatusCode)
-		if resp.StatusCode == http.StatusNotFound && !isEnvelope {
-			message += ", but not in its own form; does the endpoint's path lead to the management API?"
-		} else if fail.Message != "" {
-			message += ": " + fail.Message
-		}
-		fail.Message = message
-	}
 }

@@ -1,0 +1,132 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"net/url"
+)
+
+// resource describes a kind to the client.
+type resource[T any] struct {
+	kind Kind
+	// path of the collection, relative to the endpoint.
+	path string
+	// list is the JSON field that contains the objects in a list response.
+	list string
+	id   func(*T) string
+	// gatewayInfo extracts the gateway's ID and generation from an object.
+	gatewayInfo func(*T) Outcome
+}
+
+// payload is the body of a request.
+type payload interface {
+	// wire returns the value to marshal for the gateway at a location, with secrets in clear text.
+	wire(at Endpoint) any
+	secrets() []Secret
+}
+
+func listAll[T any](ctx context.Context, c *Client, r resource[T], query url.Values) ([]T, error) {
+	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbList}, r.path, query, nil)
+	if err != nil {
+		return nil, err
+	}
+	out, err := decodeList[T](resp.body, r.list)
+	if err != nil {
+		return nil, resp.finish(err, Outcome{})
+	}
+	var info Outcome
+	for i := 0; i < len(out) && info.GatewayID == ""; i++ {
+		info = r.gatewayInfo(&out[i])
+	}
+	return out, resp.finish(nil, info)
+}
+
+func getOne[T any](ctx context.Context, c *Client, r resource[T], id string) (*T, error) {
+	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbGet, ID: id}, r.path, nil, nil)
+	if err != nil {
+		return nil, err
+	}
+	return decodeOne(resp, r, &id)
+}
+
+// createOne creates an object. requestedID only labels the call and its errors. If wantID is not
+// nil, the response must have that ID.
+func createOne[T any](ctx context.Context, c *Client, r resource[T], requestedID string, body payload, wantID *string) (*T, error) {
+	call := Call{Kind: r.kind, Verb: VerbCreate, ID: requestedID}
+	if wantID != nil {
+		if err := checkPathID(*wantID); err != nil {
+			return nil, c.unsafeIDError(call, err)
+		}
+	}
+	resp, err := c.do(ctx, call, r.path, nil, body)
+	if err != nil {
+		return nil, err
+	}
+	return decodeOne(resp, r, wantID)
+}
+
+func updateOne[T any](ctx context.Context, c *Client, r resource[T], id string, body payload) (*T, error) {
+	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbUpdate, ID: id}, r.path, nil, body)
+	if err != nil {
+		return nil, err
+	}
+	return decodeOne(resp, r, &id)
+}
+
+// deleteOne accepts an empty response, but not a response that is not JSON: a proxy's login page
+// does not mean that the object was deleted.
+func deleteOne[T any](ctx context.Context, c *Client, r resource[T], id string) error {
+	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbDelete, ID: id}, r.path, nil, nil)
+	if err != nil {
+		return err
+	}
+	if len(bytes.TrimSpace(resp.body)) == 0 {
+		return resp.finish(nil, Outcome{})
+	}
+	m, err := decodeObject(resp.body)
+	if err != nil {
+		return resp.finish(err, Outcome{})
+	}
+	if deletedID, ok := text(m["id"]); ok && deletedID != id {
+		return resp.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
+	}
+	return resp.finish(nil, Outcome{})
+}
+
+// decodeOne decodes a response with one object. If wantID is not nil, the object must have exactly
+// that ID: a database may match ABC for abc.
+func decodeOne[T any](a *response, r resource[T], wantID *string) (*T, error) {
+	m, err := decodeObject(a.body)
+	if err != nil {
+		return nil, a.finish(err, Outcome{})
+	}
+	out := new(T)
+	fill(out, m)
+	switch id := r.id(out); {
+	case id == "":
+		return nil, a.finish(errors.New("the answer holds no ID"), Outcome{})
+	case checkPathID(id) != nil:
+		// The object could never be read, updated or deleted.
+		return nil, a.finish(errors.New("the answer holds an ID that cannot be used in a URL"), Outcome{})
+	case wantID != nil && id != *wantID:
+		return nil, a.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
+	}
+	return out, a.finish(nil, r.gatewayInfo(out))
+}
