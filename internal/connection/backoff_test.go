@@ -94,7 +94,7 @@ func TestRetryAfterAppliesToTheEndpoint(t *testing.T) {
 	}
 	w.clock.advance(gateway.MaxRetryAfter - 3*time.Second)
 	held := g.Probe(ctx)
-	want := "cannot reach the gateway at " + s.URL + gateway.DefaultBasePath + ": the gateway asked to be left alone for a while (429 with Retry-After)"
+	want := "cannot reach the gateway at " + s.URL + gateway.DefaultBasePath + ": calls are paused at the gateway's request (429 with Retry-After)"
 	if diff := cmp.Diff(want, fmt.Sprint(held)); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
@@ -386,7 +386,7 @@ func TestOAuth2NoAnswer(t *testing.T) {
 		reason gateway.Reason
 	}{
 		"Gone":     {gone.URL, "connection refused", gateway.ReasonUnavailable},
-		"HTML":     {html.URL, "the authorization server's answer holds none", gateway.ReasonUnauthorized},
+		"HTML":     {html.URL, "the authorization server's response contains no token", gateway.ReasonUnauthorized},
 		"Redirect": {redirect.URL, "the authorization server answered 307", gateway.ReasonUnauthorized},
 	}
 	for name, tc := range cases {

@@ -132,14 +132,14 @@ func (r *reader) value(ctx context.Context, k keyRef, description string, clean 
 	name := types.NamespacedName{Namespace: k.Namespace, Name: k.Name}
 	v, ok := data[k.key]
 	if !ok {
-		return "", r.settings.configError(ProblemReferenceMissing, fmt.Sprintf("%s %q has no key %q; it must hold %s", k.Kind, name, k.key, hint))
+		return "", r.settings.configError(ProblemReferenceMissing, fmt.Sprintf("%s %q has no key %q; it must contain %s", k.Kind, name, k.key, hint))
 	}
 	v, err = clean(v)
 	if errors.Is(err, savedtext.ErrBlank) {
-		return "", r.settings.configError(ProblemInvalid, fmt.Sprintf("%s %q is empty under key %q; it must hold %s there", k.Kind, name, k.key, description))
+		return "", r.settings.configError(ProblemInvalid, fmt.Sprintf("%s %q is empty under key %q; it must contain %s there", k.Kind, name, k.key, description))
 	}
 	if err != nil {
-		return "", r.settings.configError(ProblemInvalid, fmt.Sprintf("%s must hold %s: %s", k, description, err))
+		return "", r.settings.configError(ProblemInvalid, fmt.Sprintf("%s must contain %s: %s", k, description, err))
 	}
 	return v, nil
 }
@@ -190,7 +190,7 @@ func (r *reader) tls(ctx context.Context, m *clientConfig) (*tls.Config, error) 
 	s := r.settings
 	config := &tls.Config{
 		MinVersion:         tls.VersionTLS12,
-		InsecureSkipVerify: s.insecure, //nolint:gosec // Asked for by name in the configuration, and nowhere the default.
+		InsecureSkipVerify: s.insecure, //nolint:gosec // Only if the provider config sets insecureSkipVerify.
 	}
 	if err := r.authorities(ctx, m, config); err != nil {
 		return nil, err
@@ -209,7 +209,7 @@ func (r *reader) tls(ctx context.Context, m *clientConfig) (*tls.Config, error) 
 	pair, err := tls.X509KeyPair([]byte(cert), []byte(key))
 	if err != nil {
 		name := types.NamespacedName{Namespace: s.clientCert.Namespace, Name: s.clientCert.Name}
-		return nil, s.configError(ProblemInvalid, fmt.Sprintf("Secret %q holds no usable pair of certificate and private key under keys %q and %q: %s", name, tlsCertKey, tlsKeyKey, err))
+		return nil, s.configError(ProblemInvalid, fmt.Sprintf("Secret %q contains no usable pair of certificate and private key under keys %q and %q: %s", name, tlsCertKey, tlsKeyKey, err))
 	}
 	config.Certificates = []tls.Certificate{pair}
 	m.cert, m.key = gateway.Secret(cert), gateway.Secret(key)
@@ -252,7 +252,7 @@ func (r *reader) authorities(ctx context.Context, m *clientConfig, config *tls.C
 		pool, err = parseBundle(bundle)
 	}
 	if err != nil {
-		return s.configError(ProblemInvalid, where+" must hold CA certificates in PEM: "+err.Error())
+		return s.configError(ProblemInvalid, where+" must contain CA certificates in PEM: "+err.Error())
 	}
 	config.RootCAs, m.ca = pool, bundle
 	return nil
@@ -270,7 +270,7 @@ func parseBundle(bundle string) (*x509.CertPool, error) {
 			break
 		}
 		if block.Type != "CERTIFICATE" {
-			return nil, errors.Errorf("it holds a block of type %q", block.Type)
+			return nil, errors.Errorf("it contains a block of type %q", block.Type)
 		}
 		cert, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {
@@ -281,13 +281,13 @@ func parseBundle(bundle string) (*x509.CertPool, error) {
 	}
 	switch {
 	case begun == 0:
-		return nil, errors.New("it holds no certificate")
+		return nil, errors.New("it contains no certificate")
 	case certificates != begun:
 		return nil, errors.New("one of its blocks is damaged or cut off")
 	}
 	for line := range strings.Lines(string(rest)) {
 		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
-			return nil, errors.New("it holds something else after the last certificate")
+			return nil, errors.New("it contains other text after the last certificate")
 		}
 	}
 	return pool, nil

@@ -72,7 +72,7 @@ func (s *endpointState) setRetryAfter(d time.Duration, status int) {
 	until := s.now().Add(min(d, gateway.MaxRetryAfter))
 	if until.After(s.until) {
 		s.until = until
-		s.message = "the gateway asked to be left alone for a while (" + strconv.Itoa(status) + " with Retry-After)"
+		s.message = "calls are paused at the gateway's request (" + strconv.Itoa(status) + " with Retry-After)"
 	}
 }
 

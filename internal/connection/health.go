@@ -213,7 +213,7 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 	case gateway.ReasonReadOnly:
 		// The gateway refuses writes before it authenticates, so this says nothing about the
 		// credentials.
-		h.findings.Writable = Finding{Status: StatusFalse, Reason: "ReadOnly", Message: messageOr(e, "the gateway takes no changes")}
+		h.findings.Writable = Finding{Status: StatusFalse, Reason: "ReadOnly", Message: messageOr(e, "the gateway is read-only")}
 	case gateway.ReasonUnanswered, gateway.ReasonBadAnswer, gateway.ReasonUnavailable, gateway.ReasonUnsupportedVersion:
 		h.unreachable(e, e.Reason)
 	case gateway.ReasonRateLimited:

@@ -45,7 +45,7 @@ func checkTokenURL(s string) error {
 	case err != nil || u.Host == "" || (!strings.EqualFold(u.Scheme, "http") && !strings.EqualFold(u.Scheme, "https")):
 		return errors.New("it must be a URL such as https://login.example.org/oauth2/token")
 	case u.User != nil:
-		return errors.New("it must not hold a user name or password")
+		return errors.New("it must not contain a user name or password")
 	default:
 		return nil
 	}
@@ -154,7 +154,7 @@ func (t *tokenSource) describe(err error) *gateway.Error {
 			e.Message += t.secretHint
 		}
 	case err == nil || strings.HasPrefix(err.Error(), "oauth2:"):
-		e.Message = prefix + "the authorization server's answer holds none"
+		e.Message = prefix + "the authorization server's response contains no token"
 	default:
 		e.Reason = gateway.ReasonUnavailable
 		e.Message = prefix + gateway.DescribeNetworkError(err, t.timeout) + tokenTLSAdvice(err)

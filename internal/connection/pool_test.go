@@ -300,34 +300,34 @@ func TestConfigErrors(t *testing.T) {
 			`ProviderConfig "team/pc": it does not exist; create it, or name another in spec.providerConfigRef`, ProblemConfigMissing,
 		},
 		"NoSecret": {
-			"What is missing and what it must hold is named.",
+			"What is missing and what it must contain is named.",
 			[]client.Object{config(end)},
 			`ProviderConfig "team/pc": Secret "team/creds" does not exist; create it with the password under key "password"`, ProblemReferenceMissing,
 		},
 		"NoKey": {
 			"The missing key is named.",
 			[]client.Object{config(end), secretObject("team", "creds", map[string]string{"Password": secretValue})},
-			`ProviderConfig "team/pc": Secret "team/creds" has no key "password"; it must hold the password under key "password"`, ProblemReferenceMissing,
+			`ProviderConfig "team/pc": Secret "team/creds" has no key "password"; it must contain the password under key "password"`, ProblemReferenceMissing,
 		},
 		"Empty": {
 			"An empty password is refused.",
 			[]client.Object{config(end), creds("")},
-			`ProviderConfig "team/pc": Secret "team/creds" is empty under key "password"; it must hold the password there`, ProblemInvalid,
+			`ProviderConfig "team/pc": Secret "team/creds" is empty under key "password"; it must contain the password there`, ProblemInvalid,
 		},
 		"Blank": {
 			"A password of line ends is empty.",
 			[]client.Object{config(end), creds(" \r\n")},
-			`ProviderConfig "team/pc": Secret "team/creds" is empty under key "password"; it must hold the password there`, ProblemInvalid,
+			`ProviderConfig "team/pc": Secret "team/creds" is empty under key "password"; it must contain the password there`, ProblemInvalid,
 		},
 		"LineBreak": {
 			"A line break in the middle is refused.",
 			[]client.Object{config(end), creds("s3cret-\nPassw0rd")},
-			`ProviderConfig "team/pc": key "password" of Secret "team/creds" must hold the password: it has several lines, with a line break in the middle; it must be one line`, ProblemInvalid,
+			`ProviderConfig "team/pc": key "password" of Secret "team/creds" must contain the password: it has several lines, with a line break in the middle; it must be one line`, ProblemInvalid,
 		},
 		"Userinfo": {
 			"Credentials in the URL are refused and not shown.",
 			[]client.Object{config("https://admin:" + secretValue + "@gw"), creds("x")},
-			`ProviderConfig "team/pc": spec.endpoint: the endpoint must not hold a user name or password; put them into spec.credentials`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.endpoint: the endpoint must not contain a user name or password; put them into spec.credentials`, ProblemInvalid,
 		},
 		"Username": {
 			"A user name with a colon would be cut.",
@@ -352,37 +352,37 @@ func TestConfigErrors(t *testing.T) {
 					OAuth2: &v1alpha1.OAuth2Credentials{OAuth2Settings: v1alpha1.OAuth2Settings{TokenURL: "https://u:" + secretValue + "@idp", ClientID: "c"}},
 				}
 			})},
-			`ProviderConfig "team/pc": spec.credentials.oauth2.tokenURL: it must not hold a user name or password`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.credentials.oauth2.tokenURL: it must not contain a user name or password`, ProblemInvalid,
 		},
 		"EmptyBundle": {
 			"An empty bundle never means the system's authorities.",
 			[]client.Object{config(end, inline("")), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must hold CA certificates in PEM: it is blank`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: it is blank`, ProblemInvalid,
 		},
 		"JunkBundle": {
 			"Junk is refused.",
 			[]client.Object{config(end, inline("junk")), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must hold CA certificates in PEM: it holds no certificate`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: it contains no certificate`, ProblemInvalid,
 		},
 		"TrailingJunk": {
 			"Junk behind a certificate is refused.",
 			[]client.Object{config(end, inline(ca.pem+"junk")), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must hold CA certificates in PEM: it holds something else after the last certificate`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: it contains other text after the last certificate`, ProblemInvalid,
 		},
 		"CutBundle": {
 			"A bundle that was cut off is refused.",
 			[]client.Object{config(end, inline(ca.pem+other.pem[:len(other.pem)-40])), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must hold CA certificates in PEM: one of its blocks is damaged or cut off`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: one of its blocks is damaged or cut off`, ProblemInvalid,
 		},
 		"KeyInBundle": {
 			"A private key does not belong there.",
 			[]client.Object{config(end, inline(ca.pem+key)), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must hold CA certificates in PEM: it holds a block of type "EC PRIVATE KEY"`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: it contains a block of type "EC PRIVATE KEY"`, ProblemInvalid,
 		},
 		"NotACertificate": {
 			"A block must be what it says.",
 			[]client.Object{config(end, inline("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n")), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must hold CA certificates in PEM: certificate number 1 cannot be read`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: certificate number 1 cannot be read`, ProblemInvalid,
 		},
 		"EmptySecretBundle": {
 			"So it is from a Secret.",
@@ -390,7 +390,7 @@ func TestConfigErrors(t *testing.T) {
 				config(end, withTLS(v1alpha1.TLSSettings{CASecretRef: &v1alpha1.SecretKeyReference{Name: "ca"}})), creds("x"),
 				secretObject("team", "ca", map[string]string{"ca.crt": "\n"}),
 			},
-			`ProviderConfig "team/pc": Secret "team/ca" is empty under key "ca.crt"; it must hold CA certificates in PEM there`, ProblemInvalid,
+			`ProviderConfig "team/pc": Secret "team/ca" is empty under key "ca.crt"; it must contain CA certificates in PEM there`, ProblemInvalid,
 		},
 		"NoConfigMap": {
 			"A missing ConfigMap is named.",
@@ -408,7 +408,7 @@ func TestConfigErrors(t *testing.T) {
 				config(end, withTLS(v1alpha1.TLSSettings{ClientCertSecretRef: &v1alpha1.SecretReference{Name: "tls"}})), creds("x"),
 				secretObject("team", "tls", map[string]string{"tls.crt": cert, "tls.key": key}),
 			},
-			`ProviderConfig "team/pc": Secret "team/tls" holds no usable pair of certificate and private key under keys "tls.crt" and "tls.key": tls: private key does not match public key`, ProblemInvalid,
+			`ProviderConfig "team/pc": Secret "team/tls" contains no usable pair of certificate and private key under keys "tls.crt" and "tls.key": tls: private key does not match public key`, ProblemInvalid,
 		},
 	}
 	for name, tc := range cases {

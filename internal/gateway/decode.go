@@ -79,12 +79,12 @@ func decodeList[T any](body []byte, name string) ([]T, error) {
 	case list == nil:
 		return nil, noList(name)
 	case n > int64(len(list)):
-		return nil, errors.New("the answer holds fewer objects than it says there are")
+		return nil, errors.New("the answer contains fewer objects than it says there are")
 	}
 	return list, nil
 }
 
-func noList(name string) error { return fmt.Errorf("the answer holds no list named %s", name) }
+func noList(name string) error { return fmt.Errorf("the answer contains no list named %s", name) }
 
 // eachMember calls read with the name of each member of the decoder's single JSON object. read must
 // consume the value.
@@ -125,7 +125,7 @@ func decodeItems[T any](dec *json.Decoder, name string) ([]T, error) {
 		err := dec.Decode(&item)
 		fields, ok := item.(map[string]any)
 		if err != nil || !ok {
-			return nil, errors.New("the answer's list holds something that is not an object")
+			return nil, errors.New("the answer's list contains a value that is not an object")
 		}
 		var o T
 		fill(&o, fields)

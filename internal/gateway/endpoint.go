@@ -61,13 +61,13 @@ func ParseEndpoint(s string) (Endpoint, error) {
 	}
 	switch {
 	case u.User != nil || strings.Contains(u.Opaque, "@"):
-		return Endpoint{}, errors.New("the endpoint must not hold a user name or password; put them into spec.credentials")
+		return Endpoint{}, errors.New("the endpoint must not contain a user name or password; put them into spec.credentials")
 	case u.Opaque != "":
 		return Endpoint{}, errors.New("the endpoint must name a host after http:// or https://")
 	case u.RawQuery != "" || u.ForceQuery:
-		return Endpoint{}, errors.New("the endpoint must not hold a query (the part after a question mark)")
+		return Endpoint{}, errors.New("the endpoint must not contain a query (the part after a question mark)")
 	case strings.Contains(s, "#"):
-		return Endpoint{}, errors.New("the endpoint must not hold a fragment (the part after a number sign)")
+		return Endpoint{}, errors.New("the endpoint must not contain a fragment (the part after a number sign)")
 	}
 	host, err := normaliseHost(u, scheme)
 	if err != nil {
@@ -87,7 +87,7 @@ func normaliseHost(u *url.URL, scheme string) (string, error) {
 		return "", errors.New("the endpoint must name a host after http:// or https://")
 	}
 	if strings.ContainsAny(name, "%@ \t/\\") && !strings.Contains(name, ":") {
-		return "", errors.New("the endpoint's host holds characters that a host name cannot have")
+		return "", errors.New("the endpoint's host contains characters that a host name cannot have")
 	}
 	if strings.Contains(name, ":") {
 		addr, err := netip.ParseAddr(name)
@@ -115,16 +115,16 @@ func normalisePath(u *url.URL) (string, error) {
 		return DefaultBasePath, nil
 	}
 	if u.RawPath != "" || strings.ContainsAny(u.Path, "\\%;") {
-		return "", errors.New("the endpoint's path must not hold escaped characters, backslashes or semicolons")
+		return "", errors.New("the endpoint's path must not contain escaped characters, backslashes or semicolons")
 	}
 	for _, r := range u.Path {
 		if r < ' ' || r == 0x7f {
-			return "", errors.New("the endpoint's path must not hold control characters")
+			return "", errors.New("the endpoint's path must not contain control characters")
 		}
 	}
 	for segment := range strings.SplitSeq(u.Path, "/") {
 		if segment == "." || segment == ".." {
-			return "", errors.New("the endpoint's path must not hold . or .. segments")
+			return "", errors.New("the endpoint's path must not contain . or .. segments")
 		}
 	}
 	return (&url.URL{Path: path.Clean(u.Path)}).EscapedPath(), nil
@@ -173,20 +173,20 @@ func checkPathID(id string) error {
 		case strings.TrimSpace(id) == "":
 			return errors.New("it is blank")
 		case id == "." || id == "..":
-			return errors.New("it is a path segment of its own meaning")
+			return errors.New("it is . or .., which have a special meaning in a path")
 		case strings.ContainsAny(id, `/\`):
-			return errors.New("it holds a slash or a backslash, escaped or not")
+			return errors.New("it contains a slash or a backslash, escaped or not")
 		case strings.TrimSpace(id) != id:
 			return errors.New("it begins or ends with white space")
 		case strings.ContainsFunc(id, isControl):
-			return errors.New("it holds a control character or is not valid UTF-8")
+			return errors.New("it contains a control character or is not valid UTF-8")
 		}
 		decoded, err := url.PathUnescape(id)
 		if err != nil || decoded == id {
-			return nil //nolint:nilerr // Not decodable: nobody can decode it into something else.
+			return nil //nolint:nilerr // No proxy can decode it into another ID.
 		}
 		if seen == 8 {
-			return errors.New("it is escaped many times over")
+			return errors.New("it is percent-encoded too many times")
 		}
 		id = decoded
 	}

@@ -108,7 +108,7 @@ func (e *Error) advice() string {
 	case e.Kind == KindRestAPI && slices.ContainsFunc(e.FieldErrors, func(f FieldError) bool {
 		return f.Field == "version" && strings.Contains(f.Message, apiVersion110)
 	}):
-		return "for gateway 1.1.0 the path of the configuration's endpoint must be empty or end in " + basePath110
+		return "for gateway 1.1.0 the path of the provider config's spec.endpoint must be empty or end in " + basePath110
 	default:
 		return ""
 	}

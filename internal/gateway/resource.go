@@ -105,7 +105,7 @@ func deleteOne[T any](ctx context.Context, c *Client, r resource[T], id string) 
 		return resp.finish(err, Outcome{})
 	}
 	if deletedID, ok := text(m["id"]); ok && deletedID != id {
-		return resp.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
+		return resp.finish(errors.New("the answer is about a different object than the one requested"), Outcome{})
 	}
 	return resp.finish(nil, Outcome{})
 }
@@ -121,12 +121,12 @@ func decodeOne[T any](a *response, r resource[T], wantID *string) (*T, error) {
 	fill(out, m)
 	switch id := r.id(out); {
 	case id == "":
-		return nil, a.finish(errors.New("the answer holds no ID"), Outcome{})
+		return nil, a.finish(errors.New("the answer contains no ID"), Outcome{})
 	case checkPathID(id) != nil:
 		// The object could never be read, updated or deleted.
-		return nil, a.finish(errors.New("the answer holds an ID that cannot be used in a URL"), Outcome{})
+		return nil, a.finish(errors.New("the answer contains an ID that cannot be used in a URL"), Outcome{})
 	case wantID != nil && id != *wantID:
-		return nil, a.finish(errors.New("the answer is about another object than the one asked for"), Outcome{})
+		return nil, a.finish(errors.New("the answer is about a different object than the one requested"), Outcome{})
 	}
 	return out, a.finish(nil, r.gatewayInfo(out))
 }

@@ -184,7 +184,7 @@ func (c *Client) describeFailure(fail *Error, resp *http.Response, body []byte, 
 	if fail.Reason == ReasonBadAnswer {
 		message := "the gateway answered " + statusLine(resp.StatusCode)
 		if resp.StatusCode == http.StatusNotFound && !isEnvelope {
-			message += ", but not in its own form; does the endpoint's path lead to the management API?"
+			message += ", but not in its own error format; check that the endpoint's path leads to the management API"
 		} else if fail.Message != "" {
 			message += ": " + fail.Message
 		}

@@ -35,11 +35,11 @@ func newConnections() *connections {
 	return &connections{
 		states: func() []connection.State { return nil },
 		reachable: prometheus.NewDesc(namespace+"_gateway_reachable",
-			"Whether the gateway of a configuration answers, 1 or 0; nothing while that is unknown or the configuration cannot be used.", config, nil),
+			"1 if a provider config's gateway responds, else 0. Absent while that is unknown or the provider config is unusable.", config, nil),
 		authenticated: prometheus.NewDesc(namespace+"_gateway_authenticated",
-			"Whether the gateway of a configuration knows the credentials, 1 or 0; nothing while that is unknown or the configuration cannot be used.", config, nil),
+			"1 if a provider config's gateway accepts the credentials, else 0. Absent while that is unknown or the provider config is unusable.", config, nil),
 		age: prometheus.V2.NewDesc(namespace+"_observation_age_seconds",
-			"How long ago what managed resources look at was read, for that which was read the longest ago; nothing while nobody looks.",
+			"Age of the oldest cached gateway object of a kind. Absent while no managed resource reads from the cache.",
 			prometheus.UnconstrainedLabels(append(config, labelKind)), nil, prometheus.WithUnit("seconds")),
 	}
 }

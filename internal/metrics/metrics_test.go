@@ -317,14 +317,14 @@ func TestConnections(t *testing.T) {
 	r := register(t, New("v1"), func() []connection.State { return now })
 	now = two()
 	want := `
-# HELP apiplatform_gateway_authenticated Whether the gateway of a configuration knows the credentials, 1 or 0; nothing while that is unknown or the configuration cannot be used.
+# HELP apiplatform_gateway_authenticated 1 if a provider config's gateway accepts the credentials, else 0. Absent while that is unknown or the provider config is unusable.
 # TYPE apiplatform_gateway_authenticated gauge
 apiplatform_gateway_authenticated{config_kind="ClusterProviderConfig",config_name="default",config_namespace=""} 0
-# HELP apiplatform_gateway_reachable Whether the gateway of a configuration answers, 1 or 0; nothing while that is unknown or the configuration cannot be used.
+# HELP apiplatform_gateway_reachable 1 if a provider config's gateway responds, else 0. Absent while that is unknown or the provider config is unusable.
 # TYPE apiplatform_gateway_reachable gauge
 apiplatform_gateway_reachable{config_kind="ClusterProviderConfig",config_name="default",config_namespace=""} 1
 apiplatform_gateway_reachable{config_kind="ProviderConfig",config_name="pc",config_namespace="team"} 0
-# HELP apiplatform_observation_age_seconds How long ago what managed resources look at was read, for that which was read the longest ago; nothing while nobody looks.
+# HELP apiplatform_observation_age_seconds Age of the oldest cached gateway object of a kind. Absent while no managed resource reads from the cache.
 # TYPE apiplatform_observation_age_seconds gauge
 apiplatform_observation_age_seconds{config_kind="ClusterProviderConfig",config_name="default",config_namespace="",kind="RestApi"} 1
 apiplatform_observation_age_seconds{config_kind="ClusterProviderConfig",config_name="default",config_namespace="",kind="Subscription"} 90

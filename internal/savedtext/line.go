@@ -63,20 +63,20 @@ func Suspect(text string) error {
 	for _, r := range text {
 		switch {
 		case r == utf8.RuneError:
-			return errors.New("it holds the replacement character U+FFFD, left by a wrong encoding; type the value again")
+			return errors.New("it contains the replacement character U+FFFD, left by a wrong encoding; type the value again")
 		case unicode.IsControl(r):
 			return controlCharacter(r)
 		case isInvisible(r):
-			return fmt.Errorf("it holds the invisible character %U, such as a zero-width space or byte order mark; type the value again", r)
+			return fmt.Errorf("it contains the invisible character %U, such as a zero-width space or byte order mark; type the value again", r)
 		case strings.ContainsRune("\u2028\u2029", r):
 			return fmt.Errorf("it has several lines, separated by %U; keep only the line with the value", r)
 		case unicode.IsSpace(r) && r != ' ':
-			return fmt.Errorf("it holds the no-break or typographic space %U; type the value again", r)
+			return fmt.Errorf("it contains the no-break or typographic space %U; type the value again", r)
 		}
 	}
 	return nil
 }
 
 func controlCharacter(r rune) error {
-	return fmt.Errorf("it holds the control character %U; remove that", r)
+	return fmt.Errorf("it contains the control character %U; remove that character", r)
 }

@@ -57,7 +57,7 @@ func decode(raw string) (string, error) {
 		text = string(runes)
 	}
 	if strings.ContainsRune(text, 0) {
-		return "", errors.New("it holds a NUL byte, so it is binary, UTF-32 or partly UTF-16; save it as UTF-8 text")
+		return "", errors.New("it contains a NUL byte, so it is binary, UTF-32 or partly UTF-16; save it as UTF-8 text")
 	}
 	text = strings.TrimFunc(strings.TrimPrefix(text, bomMisread), isPadding)
 	if text == "" {
