@@ -70,5 +70,5 @@ func expressionUnder(path string, value any) string {
 
 // ExpressionDenied is the message for a template expression that the provider config forbids.
 func ExpressionDenied(path, configKind, configName string) string {
-	return fmt.Sprintf("%s holds a template expression ({{ … }}), which can read the environment and the secrets of the gateway, and %s %q denies those: remove it, or have spec.templateExpressions of the %[2]s set to Allow", path, configKind, configName)
+	return fmt.Sprintf("%s contains a template expression ({{ … }}), which can read the gateway's environment and secrets, and %s %q denies those; remove the expression, or set spec.templateExpressions of the %[2]s to Allow", path, configKind, configName)
 }

@@ -144,7 +144,7 @@ func TestDeletedDuringCreateOfOtherKinds(t *testing.T) {
 					})
 					w.delete(o)
 					if late {
-						w.says(o, xpv2.TypeSynced, corev1.ConditionFalse, "waiting until a create whose answer was lost must be over")
+						w.says(o, xpv2.TypeSynced, corev1.ConditionFalse, "waiting for an earlier create: its response was lost")
 					}
 					w.stop()
 					close(release)

@@ -28,24 +28,24 @@ type words struct {
 }
 
 func (w words) notObservable(key string) string {
-	return fmt.Sprintf("there is no %s %q at the gateway that this object may observe", w.noun, key)
+	return fmt.Sprintf("the gateway has no %s %q, or another resource owns it; check the spec and the annotation crossplane.io/external-name", w.noun, key)
 }
 
 func (w words) notCreatable(key string) string {
-	return fmt.Sprintf("there is no %s %q at the gateway, and spec.managementPolicies do not allow to create it", w.noun, key)
+	return fmt.Sprintf("the gateway has no %s %q; add Create to spec.managementPolicies to have it created", w.noun, key)
 }
 
 func (w words) otherCreatePending() string {
-	return fmt.Sprintf("a create under the former %s or at the former endpoint was not answered, and may still be carried out", w.nameField)
+	return fmt.Sprintf("waiting for an earlier create with another %s or endpoint: its response was lost, and it may still take effect", w.nameField)
 }
 
 func (w words) gatewayChanged() string {
-	return fmt.Sprintf("the configuration leads to another gateway than the one that holds this %[1]s, and the %[1]s is not there. "+
-		"Point the configuration back, or confirm the new endpoint in its annotation apiplatform.crossplane.io/accept-gateway to have the %[1]s created there; one that is being deleted is then left where it was", w.noun)
+	return fmt.Sprintf("the provider config now leads to another gateway, which does not have this %[1]s. "+
+		"Restore the endpoint, or set the provider config's annotation apiplatform.crossplane.io/accept-gateway to the new endpoint to have the %[1]s created there; if this object is being deleted, the %[1]s then stays at the old gateway", w.noun)
 }
 
 func (w words) externalNameChanged(from, to string) string {
-	return fmt.Sprintf("the annotation crossplane.io/external-name cannot be changed from %q to %q once the %s exists; set it back, or delete this object and create another one", from, to, w.noun)
+	return fmt.Sprintf("the annotation crossplane.io/external-name cannot be changed from %q to %q once the %s exists; restore the annotation, or delete this object and create another one", from, to, w.noun)
 }
 
 // handleTaken does not name the owner, which may be another tenant.
@@ -58,24 +58,24 @@ func (w words) takeoverNeedsUpdate(handle string) string {
 }
 
 func (w words) formerOwner(handle string) string {
-	return fmt.Sprintf("the %[1]s %[2]q at the gateway bears the mark that this object left in another cluster or namespace, or under another --cluster-id; set spec.adoptionPolicy to Takeover to go on with it here, "+
+	return fmt.Sprintf("the %[1]s %[2]q at the gateway names this object as its owner, but with another cluster, namespace or --cluster-id; set spec.adoptionPolicy to Takeover to manage it from here, "+
 		"or run the provider with the --cluster-id that the %[1]s's annotation apiplatform.crossplane.io/owner begins with", w.noun, handle)
 }
 
 // takenOver asks for a step by hand, because two clusters would otherwise take turns for ever.
 func (w words) takenOver(handle string) string {
-	return fmt.Sprintf("somebody else has taken over the %s %q at the gateway since this object held it; to take it back, set spec.adoptionPolicy to Takeover and remove the annotation gateway.apiplatform.crossplane.io/baseline of this object", w.noun, handle)
+	return fmt.Sprintf("another owner has taken over the %s %q at the gateway; to take it back, set spec.adoptionPolicy to Takeover and remove the annotation gateway.apiplatform.crossplane.io/baseline of this object", w.noun, handle)
 }
 
 func (w words) takenAtOtherGateway(handle string) string {
-	return fmt.Sprintf("the configuration leads to another gateway than the one that holds this %[1]s, and the %[1]s %[2]q there is somebody else's; point the configuration back, "+
-		"or confirm the new endpoint in its annotation apiplatform.crossplane.io/accept-gateway", w.noun, handle)
+	return fmt.Sprintf("the provider config now leads to another gateway, where the %[1]s %[2]q has another owner; restore the endpoint, "+
+		"or set the provider config's annotation apiplatform.crossplane.io/accept-gateway to the new endpoint", w.noun, handle)
 }
 
 // notImportable is the same for an object that is missing, has another name or has another
 // owner, so that a tenant cannot probe for other tenants' objects.
 func (w words) notImportable(id, name string) string {
-	return fmt.Sprintf("there is no %[1]s with the ID %[2]q and the name %[3]q at the gateway that this object could hold; correct %[4]s or the annotation crossplane.io/external-name, or remove the annotation to have a %[1]s created", w.noun, id, name, w.nameField)
+	return fmt.Sprintf("there is no %[1]s with the ID %[2]q and the name %[3]q at the gateway that this object can import; correct %[4]s or the annotation crossplane.io/external-name, or remove the annotation to have a %[1]s created", w.noun, id, name, w.nameField)
 }
 
 func (w words) nameTaken(name string) string {

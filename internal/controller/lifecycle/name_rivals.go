@@ -118,7 +118,7 @@ func (s nameScheme[M, O, D]) createdByRival(ctx context.Context, mg M, o observa
 	}
 	if waits && meta.WasDeleted(mg) {
 		// If the object is not the rival's, it has to be deleted with this resource.
-		return false, kind.After(errors.New("an older object asked for what was found as well"), olderPoll)
+		return false, kind.After(errors.Errorf("waiting for an older %s, whose unconfirmed create may have made this %s", s.def.GroupVersionKind.Kind, s.def.Noun), olderPoll)
 	}
 	return waits, nil
 }

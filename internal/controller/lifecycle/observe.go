@@ -131,7 +131,7 @@ func (e *external[M, O, D]) refuse(ctx context.Context, mg M, o observation[M, O
 // confirmGone returns nil once a deleted resource can leave nothing behind.
 func (e *external[M, O, D]) confirmGone(mg M, o observation[M, O]) error {
 	if a := o.attempt; pending(a) && (o.object == nil || cmp.Or(o.identity.Name, o.identity.ID) != a.AskedID) {
-		if err := waitFor(e.createWindow(mg), "waiting until a create whose answer was lost must be over"); err != nil {
+		if err := waitFor(e.createWindow(mg), "waiting for an earlier create: its response was lost, and it may still take effect"); err != nil {
 			return err
 		}
 	}
