@@ -133,8 +133,9 @@ test: tools ## Run all tests (TESTFLAGS='-run …' selects some)
 	exit $$status
 
 .PHONY: test-long
-test-long: tools ## Run the crash tests at every write of the provider; make test runs a sample
+test-long: tools ## Run every crash point and every field value, where make test runs a sample
 	$(TESTENV) CRASH_ALL=1 go $(GOTEST) -count=1 -v -timeout 4h $(TESTFLAGS) ./test/crash
+	$(TESTENV) WALK_ALL=1 go $(GOTEST) -count=1 -timeout 1h -run '^TestWalk$$' $(TESTFLAGS) ./test/contract
 
 .PHONY: bench
 bench: tools ## Benchmark the provider with N=1000 subscriptions (BENCH_STRICT=1 fails on a missed goal; see docs/performance.md)

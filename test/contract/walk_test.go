@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"os"
 	"reflect"
 	"regexp"
 	"slices"
@@ -55,7 +56,8 @@ const stepsAtOnce = 60
 // be refused by the gateway, but once the good spec is back, so is what it asks for,
 // as if nothing had happened: the same object at the gateway, and ready.
 //
-// What fields there are is read from the CRDs, so that a new one is walked too.
+// What fields there are is read from the CRDs, so that a new one is walked too. make test tries
+// a sample of the values, and make test-long all of them.
 //
 // contract: A1, A3, S15, S16, S24, S25, R4, R5, P2, P3, C2, C6, A6
 // case: H1, W13, W15, W16, F10, G7
@@ -395,10 +397,23 @@ func TestConfigsAlike(t *testing.T) {
 	}
 }
 
+// sample keeps every fourth step, and each value that the gateway refuses.
+func sample(steps []step) (kept []step) {
+	for i, s := range steps {
+		if i%4 == 0 || s.value.what == "refused" {
+			kept = append(kept, s)
+		}
+	}
+	return kept
+}
+
 func (ps paths) walk(t *testing.T, s *setting) {
 	for _, p := range ps {
 		t.Run(p.specimen.name, func(t *testing.T) {
 			t.Parallel()
+			if os.Getenv("WALK_ALL") == "" {
+				p.steps = sample(p.steps)
+			}
 			total := len(p.steps)
 			t.Cleanup(func() {
 				t.Logf("%d values: %d were refused, %d stored", total, p.refused, p.stored)
