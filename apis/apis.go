@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package apis holds all kinds a user of the provider writes.
+// Package apis contains the provider's API types.
 package apis
 
 import (

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package v1alpha1 holds how the provider reaches a gateway: ProviderConfig,
-// ClusterProviderConfig and the record of who uses them.
+// Package v1alpha1 contains the types that configure the connection to a gateway:
+// ProviderConfig, ClusterProviderConfig and ProviderConfigUsage.
 //
 // +kubebuilder:object:generate=true
 // +groupName=apiplatform.crossplane.io

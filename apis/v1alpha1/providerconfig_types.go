@@ -38,11 +38,11 @@ const AnnotationAcceptGateway = "apiplatform.crossplane.io/accept-gateway"
 
 // Condition types of a ProviderConfig and a ClusterProviderConfig, beside Ready.
 const (
-	// TypeReachable tells whether the gateway answers at all.
+	// TypeReachable says whether the gateway responds.
 	TypeReachable xpv2.ConditionType = "Reachable"
-	// TypeAuthenticated tells whether the gateway knows the credentials.
+	// TypeAuthenticated says whether the gateway accepts the credentials.
 	TypeAuthenticated xpv2.ConditionType = "Authenticated"
-	// TypeAuthorized tells whether the credentials may manage subscriptions.
+	// TypeAuthorized says whether the credentials may manage subscriptions.
 	TypeAuthorized xpv2.ConditionType = "Authorized"
 	// TypeWritable tells whether the gateway accepts changes. It is False for a
 	// gateway that runs in immutable mode and is configured from files.
@@ -55,7 +55,7 @@ type GatewayGeneration string
 
 // Generations of gateways.
 const (
-	// GatewayGenerationAuto means that the provider finds out by itself.
+	// GatewayGenerationAuto lets the provider detect the generation.
 	GatewayGenerationAuto GatewayGeneration = "Auto"
 	// GatewayGenerationLegacy gateways choose the ID of a subscription
 	// themselves and can change nothing but its status.
@@ -91,11 +91,12 @@ type GatewaySettings struct {
 // +kubebuilder:validation:Enum=Allow;Deny
 type TemplateExpressionsPolicy string
 
-// What becomes of RestApis with template expressions.
+// Policies for template expressions.
 const (
 	// TemplateExpressionsAllow passes them to the gateway, which evaluates them.
 	TemplateExpressionsAllow TemplateExpressionsPolicy = "Allow"
-	// TemplateExpressionsDeny writes no RestApi that has any.
+	// TemplateExpressionsDeny refuses to write a RestApi that contains template
+	// expressions.
 	TemplateExpressionsDeny TemplateExpressionsPolicy = "Deny"
 )
 

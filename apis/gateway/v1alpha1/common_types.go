@@ -24,34 +24,31 @@ import (
 
 // Annotations the provider keeps on managed resources, and those a user may set.
 const (
-	// AnnotationCreateAttempt records what a managed resource asked the gateway to
-	// create, from before the request until its answer was stored.
+	// AnnotationCreateAttempt records a pending create, from before the request is sent
+	// until its result is stored.
 	AnnotationCreateAttempt = Group + "/create-attempt"
-	// AnnotationBaseline records what a managed resource holds at the gateway and
-	// the values of its immutable fields.
+	// AnnotationBaseline records the gateway object that a managed resource owns, and the
+	// values of its immutable fields.
 	AnnotationBaseline = Group + "/baseline"
-	// AnnotationTokenMemory records which version of a Secret held the token that
-	// was in force when the subscription was created.
+	// AnnotationTokenMemory records the version of the Secret whose token the subscription
+	// was created with.
 	AnnotationTokenMemory = Group + "/token-memory"
 	// AnnotationRotateToken asks for a new generated token. Any new value rotates
 	// once.
 	AnnotationRotateToken = Group + "/rotate-token"
 )
 
-// AnnotationOwner is an annotation at the gateway that tells which managed
-// resource owns an API there: cluster/namespace/name.
+// AnnotationOwner is an annotation on an API at the gateway. It names the owning managed
+// resource as cluster/namespace/name.
 const AnnotationOwner = "apiplatform.crossplane.io/owner"
 
 // Condition types of managed resources, beside Ready and Synced.
 const (
-	// TypeApplied tells whether what the spec asks for is in force at the gateway,
-	// and if not why.
+	// TypeApplied says whether the spec is applied at the gateway, and if not, why.
 	TypeApplied xpv2.ConditionType = "Applied"
-	// TypeTokenInForce tells whether the token of a subscription is the one in
-	// force at the gateway.
+	// TypeTokenInForce says whether the gateway has the Subscription's desired token.
 	TypeTokenInForce xpv2.ConditionType = "TokenInForce"
-	// TypeContested is True while somebody else keeps changing the object at the
-	// gateway.
+	// TypeContested is True while another client keeps changing the object at the gateway.
 	TypeContested xpv2.ConditionType = "Contested"
 	// TypeDrifted is True on an object that is only observed and that differs from
 	// its spec.
@@ -77,16 +74,17 @@ const (
 	ReasonGatewayUnavailable xpv2.ConditionReason = "GatewayUnavailable"
 )
 
-// An Origin tells how a managed resource came by what it holds at the gateway.
+// An Origin says how a managed resource came to own its gateway object.
 type Origin string
 
 // Origins.
 const (
 	// OriginCreated objects were created by the managed resource.
 	OriginCreated Origin = "Created"
-	// OriginAdopted objects were there and were taken over by a create.
+	// OriginAdopted objects already existed, and were adopted instead of created.
 	OriginAdopted Origin = "Adopted"
-	// OriginImported objects were there and were named by external-name.
+	// OriginImported objects already existed, and were named by the external-name
+	// annotation.
 	OriginImported Origin = "Imported"
 )
 

@@ -14,8 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package v1alpha1 holds what the provider manages at a gateway: RestApi,
-// SubscriptionPlan, Subscription and LlmProviderTemplate.
+// Package v1alpha1 contains the managed resources, which represent objects at a gateway.
 //
 // +kubebuilder:object:generate=true
 // +groupName=gateway.apiplatform.crossplane.io

@@ -16,8 +16,8 @@ limitations under the License.
 
 package v1alpha1
 
-// The runtime tells in status which reconcile request it handled last, if it finds
-// these methods, which are not generated.
+// With these methods, which are not generated, crossplane-runtime records the last handled
+// reconcile request in status.
 
 // GetLastHandledReconcileAt of this RestApi.
 func (mg *RestApi) GetLastHandledReconcileAt() string { return mg.Status.GetLastHandledReconcileAt() }

@@ -31,11 +31,10 @@ type RestApiAdoptionPolicy string //nolint:revive // Named as the gateway names 
 
 // Adoption policies of a RestApi.
 const (
-	// RestApiAdoptionNever leaves an API that is already there alone and reports
-	// the conflict.
+	// RestApiAdoptionNever reports a conflict and leaves the existing API unchanged.
 	RestApiAdoptionNever RestApiAdoptionPolicy = "Never" //nolint:revive // Named as the gateway names it.
-	// RestApiAdoptionTakeover takes over an API that is already there, whoever
-	// owns it, and replaces its specification.
+	// RestApiAdoptionTakeover adopts an existing API, regardless of its owner, and
+	// replaces its specification.
 	RestApiAdoptionTakeover RestApiAdoptionPolicy = "Takeover" //nolint:revive // Named as the gateway names it.
 )
 

@@ -30,11 +30,12 @@ type SubscriptionAdoptionPolicy string
 
 // Adoption policies of a Subscription.
 const (
-	// SubscriptionAdoptIfUnique adopts the subscription with the asked-for ID, or
-	// the only one the application has on the API.
+	// SubscriptionAdoptIfUnique adopts the subscription with the requested ID, or the
+	// application's only subscription to the API.
 	SubscriptionAdoptIfUnique SubscriptionAdoptionPolicy = "IfUnique"
-	// SubscriptionAdoptIfProven adopts the subscription with the asked-for ID, or
-	// one that accepts our token, or on a legacy gateway the only one on the API.
+	// SubscriptionAdoptIfProven adopts the subscription with the requested ID, a
+	// subscription that has the desired token, or on a legacy gateway the API's only
+	// subscription.
 	SubscriptionAdoptIfProven SubscriptionAdoptionPolicy = "IfProven"
 	// SubscriptionAdoptNever adopts nothing.
 	SubscriptionAdoptNever SubscriptionAdoptionPolicy = "Never"
@@ -51,8 +52,8 @@ const (
 	SubscriptionRevoked  SubscriptionStatusValue = "REVOKED"
 )
 
-// DefaultTokenKey is the key of a token Secret that is read when none is named,
-// and the key of a connection Secret that holds the token.
+// DefaultTokenKey is the default key of a token Secret, and the token's key in a
+// connection Secret.
 const DefaultTokenKey = "token"
 
 // A TokenSecretReference names the key of a Secret that contains a subscription's

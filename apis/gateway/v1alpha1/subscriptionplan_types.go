@@ -30,11 +30,11 @@ type SubscriptionPlanAdoptionPolicy string
 
 // Adoption policies of a SubscriptionPlan.
 const (
-	// SubscriptionPlanAdoptionNever leaves a plan that is already there alone and
-	// reports the conflict.
+	// SubscriptionPlanAdoptionNever reports a conflict and leaves the existing plan
+	// unchanged.
 	SubscriptionPlanAdoptionNever SubscriptionPlanAdoptionPolicy = "Never"
-	// SubscriptionPlanAdoptionIfUnique takes over a plan that is already there,
-	// unless another managed resource holds it, and applies the spec to it.
+	// SubscriptionPlanAdoptionIfUnique adopts an existing plan and applies the spec to it,
+	// unless another managed resource owns the plan.
 	SubscriptionPlanAdoptionIfUnique SubscriptionPlanAdoptionPolicy = "IfUnique"
 )
 

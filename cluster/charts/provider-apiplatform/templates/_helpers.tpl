@@ -2,7 +2,7 @@
 {{- default .Chart.Name .Values.nameOverride | trunc 53 | trimSuffix "-" }}
 {{- end }}
 
-{{- /* A release that is called like the chart does not get the name twice. */ -}}
+{{- /* Do not repeat the chart's name if the release's name contains it. */ -}}
 {{- define "provider-apiplatform.fullname" -}}
 {{- if .Values.fullnameOverride }}
 {{- .Values.fullnameOverride | trunc 53 | trimSuffix "-" }}
@@ -49,7 +49,7 @@ app.kubernetes.io/part-of: provider-apiplatform
 {{- default (include "provider-apiplatform.fullname" .) .Values.provider.leaderElectionId }}
 {{- end }}
 
-{{- /* The flags of the provider, from what is set under provider. A new one needs no
+{{- /* Turns each value under provider into a flag, so that a new flag needs no
 change here. */ -}}
 {{- define "provider-apiplatform.args" -}}
 {{- $lease := dict "leaderElectionNamespace" (include "provider-apiplatform.leaseNamespace" .) "leaderElectionId" (include "provider-apiplatform.lease" .) }}
@@ -57,7 +57,7 @@ change here. */ -}}
 {{- if not .Values.provider.leaderElection }}{{ $flags = omit $flags "leaderElectionNamespace" "leaderElectionId" }}{{ end }}
 {{- range $name, $value := $flags }}
 {{- if kindIs "slice" $value }}{{ $value = join "," $value }}{{ end }}
-{{- /* A large number would be written with an exponent. */}}
+{{- /* Helm would print a large float with an exponent. */}}
 {{- if kindIs "float64" $value }}{{ $value = int64 $value }}{{ end }}
 {{- if ne (toString $value) "" }}
 - {{ printf "--%s=%v" (kebabcase $name) $value | quote }}
@@ -68,7 +68,7 @@ change here. */ -}}
 {{- end }}
 {{- end }}
 
-{{- /* The port of an address, or nothing where nothing is served. */ -}}
+{{- /* The port of a bind address, or empty if the address is "0". */ -}}
 {{- define "provider-apiplatform.port" -}}
 {{- if ne . "0" }}{{ splitList ":" . | last }}{{ end }}
 {{- end }}
@@ -82,7 +82,7 @@ change here. */ -}}
 {{- with .Values.provider.metricsBindAddress }}{{ if and (ne . "0") (not (include "provider-apiplatform.isLoopback" .)) }}true{{ end }}{{ end }}
 {{- end }}
 
-{{- /* What the schema cannot say, since it is about several values. */ -}}
+{{- /* Checks across several values, which the schema cannot express. */ -}}
 {{- define "provider-apiplatform.check" -}}
 {{- if and (not .Values.serviceAccount.create) (not .Values.serviceAccount.name) }}
 {{- fail "serviceAccount.create is false, so serviceAccount.name must name the one that the provider has: it may read every Secret, so it is none that other pods have too" }}

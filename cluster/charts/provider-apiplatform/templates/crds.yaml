@@ -1,6 +1,7 @@
-{{- /* Templates, and not files under crds/, since Helm never upgrades those. That they
-are never deleted either is said by annotations: with them would go every subscription,
-at the gateways too. They are inserted as text: what is generated stays as it is. */ -}}
+{{- /* The CRDs are templates because Helm never upgrades files under crds/. Annotations
+keep Helm and Argo CD from deleting them, which would delete every subscription,
+also at the gateways. The annotations are inserted as text, so that the generated
+YAML stays unchanged. */ -}}
 {{- if .Values.crds.install }}
 {{- $annotations := mergeOverwrite (deepCopy .Values.crds.annotations) (dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/sync-options" "Prune=false,Delete=false") }}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}

@@ -13,7 +13,7 @@ spec:
     matchLabels:
       {{- include "provider-apiplatform.selectorLabels" $ | nindent 6 }}
   policyTypes: [Ingress, Egress]
-  # The kubelet, which probes, is on the same node and always let through.
+  # The kubelet's probes come from the same node, which is always allowed.
   {{- if or (and $metrics .metricsFrom) .extraIngress }}
   ingress:
     {{- if and $metrics .metricsFrom }}

@@ -1,7 +1,8 @@
-{{- /* What the provider may do, and nothing more: test/chart compares it with what the
-API server was asked for. Who holds what at a gateway is known for all namespaces, and a
-ClusterProviderConfig reads Secrets of any, so it reads in all of them. What it writes in
-a namespace is a role of its own, which provider.watchNamespaces can confine. */ -}}
+{{- /* The provider's minimal permissions: test/chart compares them with the requests that
+the API server received. The provider reads in all namespaces, because ownership of
+gateway objects spans namespaces and a ClusterProviderConfig may refer to a Secret
+in any. Namespaced writes have a separate role, which provider.watchNamespaces can
+restrict. */ -}}
 {{- if .Values.rbac.create }}
 {{- $name := include "provider-apiplatform.fullname" . }}
 {{- $lease := include "provider-apiplatform.lease" . }}
@@ -18,24 +19,24 @@ rules:
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
   verbs: [get, list, watch]
-# A finalizer keeps it while it is used.
+# For the finalizer that protects a ClusterProviderConfig in use.
 - apiGroups: [apiplatform.crossplane.io]
   resources: [clusterproviderconfigs]
   verbs: [patch]
 - apiGroups: [apiplatform.crossplane.io]
   resources: [clusterproviderconfigs/status]
   verbs: [update]
-# Tokens, credentials and CA certificates. They are watched by their metadata alone, and
-# the content is read of those that an object or a configuration refers to.
+# Tokens, credentials and CA certificates. The provider watches only metadata, and reads
+# the content only if a managed resource or a provider config refers to it.
 - apiGroups: [""]
   resources: [secrets, configmaps]
   verbs: [get, list, watch]
-# Their labels, for spec.allowedNamespaces; and the UID of kube-system, which names the
-# cluster unless provider.clusterId does.
+# Namespace labels for spec.allowedNamespaces, and the UID of kube-system, which
+# identifies the cluster unless provider.clusterId is set.
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list, watch]
-# Each kind is looked after once its definition is there.
+# Each controller starts once its CRD exists.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   verbs: [get, list, watch]
@@ -63,8 +64,8 @@ rules:
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources: [llmprovidertemplates/status, restapis/status, subscriptionplans/status, subscriptions/status]
   verbs: [update, patch]
-# Nothing is written there. Where the API server has OwnerReferencesPermissionEnforcement,
-# as OpenShift's has, it is what it takes to create what they own.
+# Never written. With OwnerReferencesPermissionEnforcement, as on OpenShift, the provider
+# needs this permission to create objects that managed resources own.
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources: [llmprovidertemplates/finalizers, restapis/finalizers, subscriptionplans/finalizers, subscriptions/finalizers]
   verbs: [update]

@@ -10,6 +10,6 @@ metadata:
   annotations:
     {{- toYaml . | nindent 4 }}
   {{- end }}
-# The pods ask for the token themselves.
+# The Deployment's pods opt in to the token.
 automountServiceAccountToken: false
 {{- end }}

@@ -1,6 +1,6 @@
-{{- /* For people who declare objects in a namespace. None of them may write status, by
-which the provider knows what is whose, or records of use; or read or write a
-ClusterProviderConfig. Secrets are a matter of other roles. */ -}}
+{{- /* Roles for users who manage resources in a namespace. None may write status, from
+which the provider determines ownership, write ProviderConfigUsages, or access
+ClusterProviderConfigs. Grant access to Secrets through other roles. */ -}}
 {{- if .Values.tenantRoles.create }}
 {{- $name := include "provider-apiplatform.fullname" . }}
 {{- range $role := list "view" "edit" "admin" }}
@@ -27,7 +27,7 @@ rules:
   verbs: [create, update, patch, delete, deletecollection]
 {{- end }}
 {{- if eq $role "admin" }}
-# It says where the provider sends requests to, so it is not for everybody who edits.
+# A ProviderConfig decides where the provider sends requests, so editors may not write it.
 - apiGroups: [apiplatform.crossplane.io]
   resources: [providerconfigs]
   verbs: [create, update, patch, delete, deletecollection]
