@@ -23,19 +23,19 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
-// cleanUpTimeout is how long the provider may take to delete all that was created.
+// cleanUpTimeout is how long the provider may take to delete the sandbox's objects.
 const cleanUpTimeout = time.Minute
 
-// cleanUp removes from a real gateway all that was created through the sandbox, also by its user.
-// An emulated gateway ends with the sandbox.
-func (t *tale) cleanUp(ctx context.Context, n *narrator) error {
+// cleanUp deletes from a real gateway every object created through the sandbox, including the
+// user's. An emulated gateway needs no cleanup.
+func (t *scenario) cleanUp(ctx context.Context, n *runner) error {
 	if t.box.Emulator != nil {
 		return nil
 	}
-	// Also, and above all, when the context has ended.
+	// Cleanup usually runs after Ctrl-C has canceled the context.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanUpTimeout)
 	defer cancel()
-	err := n.tell(ctx, []step{{name: "Clean up the gateway", say: func(ctx context.Context) ([]string, error) {
+	err := n.run(ctx, []step{{name: "Clean up the gateway", report: func(ctx context.Context) ([]string, error) {
 		kept, err := t.box.CleanUp(ctx)
 		lines := []string{"gateway: the APIs, plans and subscriptions that the sandbox's objects created are deleted"}
 		for _, name := range kept {

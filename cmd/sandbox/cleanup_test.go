@@ -79,7 +79,7 @@ func TestCleanUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(box.Stop)
-	tale, err := newTale(box)
+	scenario, err := newScenario(box)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -87,23 +87,23 @@ func TestCleanUp(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	steps := tale.steps()[:1]
+	steps := scenario.steps()[:1]
 	for _, o := range objects {
-		s := step{name: o.GetName(), do: func(ctx context.Context) error { return tale.kube.Create(ctx, o) }, within: 4 * soon}
+		s := step{name: o.GetName(), do: func(ctx context.Context) error { return scenario.kube.Create(ctx, o) }, within: 4 * stepTimeout}
 		if o.GetNamespace() != "" {
-			s.until = func(ctx context.Context) error { return tale.ready(ctx, o) }
+			s.until = func(ctx context.Context) error { return scenario.ready(ctx, o) }
 		}
 		steps = append(steps, s)
 	}
-	if err := (&narrator{out: io.Discard, failed: box.Failed}).tell(ctx, steps); err != nil {
+	if err := (&runner{out: io.Discard, failed: box.Failed}).run(ctx, steps); err != nil {
 		t.Fatal(err)
 	}
-	if err := tale.kube.Patch(ctx, objects[2], client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`))); err != nil {
+	if err := scenario.kube.Patch(ctx, objects[2], client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`))); err != nil {
 		t.Fatal(err)
 	}
 
 	var out strings.Builder
-	if err := tale.cleanUp(ctx, &narrator{out: &out}); err != nil {
+	if err := scenario.cleanUp(ctx, &runner{out: &out}); err != nil {
 		t.Fatal(err)
 	}
 	if apis := gw.APIs(); len(apis) != 1 || apis[0].Handle != "theirs" || len(gw.Plans())+len(gw.Subscriptions()) != 0 {

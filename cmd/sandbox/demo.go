@@ -57,36 +57,35 @@ const (
 )
 
 const (
-	// soon is how long what the provider does at once may take.
-	soon = 15 * time.Second
-	// drift is how long it may take until what somebody did at the gateway is
-	// set back.
-	drift = 20 * time.Second
+	// stepTimeout bounds a change that the provider applies immediately.
+	stepTimeout = 15 * time.Second
+	// driftTimeout bounds the correction of drift, which waits for a poll.
+	driftTimeout = 20 * time.Second
 )
 
-// A tale of a subscription, told on a sandbox.
-type tale struct {
+// A scenario takes the quickstart's Subscription through its life cycle on a sandbox.
+type scenario struct {
 	box        *sandbox.Sandbox
 	kube       client.Client
 	gateway    *gateway.Client
 	quickstart []*unstructured.Unstructured
 
-	// apis and plans are the names at the gateway that are about to be used.
+	// apis and plans are the names that the scenario uses at the gateway.
 	apis, plans []string
 
-	// subscriptionID at the gateway.
+	// subscriptionID is the ID at the gateway.
 	subscriptionID string
 	// legacy gateways cannot change plan and token in place.
 	legacy bool
-	// tokens that consumers send: the one in force, and the one before.
+	// token and oldToken are the current and the previous subscription token.
 	token, oldToken string
-	// changed is when the gateway was last seen to change the subscription.
+	// changed is the subscription's updatedAt when it became ready.
 	changed time.Time
-	// refusal of the edit that had to be refused.
+	// refusal is the API server's error for the edit of an immutable field.
 	refusal string
 }
 
-func newTale(box *sandbox.Sandbox) (*tale, error) {
+func newScenario(box *sandbox.Sandbox) (*scenario, error) {
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, apis.AddToScheme} {
 		if err := add(scheme); err != nil {
@@ -114,74 +113,72 @@ func newTale(box *sandbox.Sandbox) (*tale, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &tale{box: box, kube: kube, gateway: g, quickstart: objects, apis: []string{apiName}, plans: []string{bronze, gold}}, nil
+	return &scenario{box: box, kube: kube, gateway: g, quickstart: objects, apis: []string{apiName}, plans: []string{bronze, gold}}, nil
 }
 
-// steps of the tale.
-func (t *tale) steps() []step {
+func (t *scenario) steps() []step {
 	return []step{
 		{
 			name:   "Apply the quickstart: a ClusterProviderConfig, two plans, an API, a token Secret and a Subscription",
 			do:     t.apply,
 			until:  t.allReady,
-			within: 2 * soon,
-			say:    t.whatTheGatewayHolds,
+			within: 2 * stepTimeout,
+			report: t.reportGateway,
 		},
 		{
 			name:   "Change the plan from Bronze to Gold",
 			skip:   t.inPlaceOnly,
-			do:     t.upgrade,
+			do:     t.changePlan,
 			until:  t.planIs("Gold"),
-			within: soon,
-			say:    t.theSubscription("same ID, same token"),
+			within: stepTimeout,
+			report: t.reportSubscription("same ID, same token"),
 		},
 		{
 			name:   "Rotate the token by editing its Secret",
 			skip:   t.inPlaceOnly,
 			do:     t.rotate,
 			until:  t.tokenRotated,
-			within: soon,
-			say:    t.aboutTokens("the old token is refused, the new token is accepted"),
+			within: stepTimeout,
+			report: t.reportTokens("the old token is refused, the new token is accepted"),
 		},
 		{
 			name:   "Cause drift: deactivate the subscription directly on the gateway",
-			do:     t.switchOff,
+			do:     t.deactivate,
 			until:  t.statusIs(gateway.SubscriptionActive),
-			within: drift,
-			say:    t.theSubscription("the provider corrected the drift"),
+			within: driftTimeout,
+			report: t.reportSubscription("the provider corrected the drift"),
 		},
 		{
-			name: "Try to change applicationId, which is immutable",
-			do:   t.illegalEdit,
-			say:  t.refused,
+			name:   "Try to change applicationId, which is immutable",
+			do:     t.editImmutableField,
+			report: t.reportRefusal,
 		},
 		{
 			name:   "Delete the unused plan",
 			do:     t.deleteSparePlan,
 			until:  t.sparePlanGone,
-			within: soon,
-			say:    t.whatTheGatewayHolds,
+			within: stepTimeout,
+			report: t.reportGateway,
 		},
 		{
 			name:   "Revoke the subscription, in an edit that also names the deleted plan",
 			do:     t.revokeWithoutPlan,
 			until:  t.revokedWithoutPlan,
-			within: soon,
-			say:    t.revoked,
+			within: stepTimeout,
+			report: t.reportRevoked,
 		},
 		{
 			name:   "Delete all objects",
 			do:     t.deleteAll,
 			until:  t.allGone,
-			within: 2 * soon,
-			say:    t.nothingLeft,
+			within: 2 * stepTimeout,
+			report: t.reportDeleted,
 		},
 	}
 }
 
-// apply the quickstart, with the endpoint and the credentials of the sandbox's
-// gateway in the place of those in the example.
-func (t *tale) apply(ctx context.Context) error {
+// apply applies the quickstart, with the endpoint and credentials of the sandbox's gateway.
+func (t *scenario) apply(ctx context.Context) error {
 	for _, o := range t.quickstart {
 		o := o.DeepCopy()
 		var err error
@@ -206,9 +203,9 @@ func (t *tale) apply(ctx context.Context) error {
 	return nil
 }
 
-// allReady tells whether all of the quickstart is Ready, and remembers what
-// the gateway made of it.
-func (t *tale) allReady(ctx context.Context) error {
+// allReady checks that the quickstart's objects are Ready, then records the subscription's ID
+// and the gateway's generation.
+func (t *scenario) allReady(ctx context.Context) error {
 	for _, o := range t.quickstart {
 		if o.GetKind() == "Secret" {
 			continue
@@ -231,8 +228,8 @@ func (t *tale) allReady(ctx context.Context) error {
 	return nil
 }
 
-// ready tells whether an object is Ready, else what it says about itself.
-func (t *tale) ready(ctx context.Context, o *unstructured.Unstructured) error {
+// ready returns an error with the object's conditions unless it is Ready.
+func (t *scenario) ready(ctx context.Context, o *unstructured.Unstructured) error {
 	got := o.DeepCopy()
 	if err := t.kube.Get(ctx, client.ObjectKeyFromObject(o), got); err != nil {
 		return err
@@ -249,13 +246,12 @@ func (t *tale) ready(ctx context.Context, o *unstructured.Unstructured) error {
 	}
 	what := "it has no conditions yet"
 	if len(status.Status.Conditions) > 0 {
-		what = sentence(status.Status.Conditions)
+		what = formatConditions(status.Status.Conditions)
 	}
 	return errors.Errorf("%s %s is not Ready: %s", o.GetKind(), o.GetName(), what)
 }
 
-// sentence that says what conditions say.
-func sentence(conditions []xpv2.Condition) string {
+func formatConditions(conditions []xpv2.Condition) string {
 	parts := make([]string, 0, len(conditions))
 	for _, c := range conditions {
 		part := fmt.Sprintf("%s=%s (%s)", c.Type, c.Status, c.Reason)
@@ -267,22 +263,22 @@ func sentence(conditions []xpv2.Condition) string {
 	return strings.Join(parts, ", ")
 }
 
-// inPlaceOnly says why a step is left out on a legacy gateway.
-func (t *tale) inPlaceOnly() string {
+// inPlaceOnly returns the reason to skip a step on a legacy gateway.
+func (t *scenario) inPlaceOnly() string {
 	if t.legacy {
 		return "gateways 1.1.0 and 1.2.0 cannot change a subscription's plan or token"
 	}
 	return ""
 }
 
-func (t *tale) upgrade(ctx context.Context) error {
+func (t *scenario) changePlan(ctx context.Context) error {
 	return t.edit(ctx, func(p *gatewayv1alpha1.SubscriptionParameters) {
 		p.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: gold}
 	})
 }
 
-// edit the subscription in Kubernetes, as a person with kubectl would.
-func (t *tale) edit(ctx context.Context, change func(*gatewayv1alpha1.SubscriptionParameters)) error {
+// edit patches the Subscription, as a user would with kubectl.
+func (t *scenario) edit(ctx context.Context, change func(*gatewayv1alpha1.SubscriptionParameters)) error {
 	sub := &gatewayv1alpha1.Subscription{}
 	if err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: subscriptionRef}, sub); err != nil {
 		return errors.Wrap(err, "cannot get the Subscription")
@@ -292,7 +288,7 @@ func (t *tale) edit(ctx context.Context, change func(*gatewayv1alpha1.Subscripti
 	return t.kube.Patch(ctx, sub, client.MergeFrom(before))
 }
 
-func (t *tale) planIs(name string) func(context.Context) error {
+func (t *scenario) planIs(name string) func(context.Context) error {
 	return func(ctx context.Context) error {
 		sub, plan, err := t.atGateway(ctx)
 		if err != nil {
@@ -305,7 +301,7 @@ func (t *tale) planIs(name string) func(context.Context) error {
 	}
 }
 
-func (t *tale) statusIs(status string) func(context.Context) error {
+func (t *scenario) statusIs(status string) func(context.Context) error {
 	return func(ctx context.Context) error {
 		sub, _, err := t.atGateway(ctx)
 		if err != nil {
@@ -319,7 +315,7 @@ func (t *tale) statusIs(status string) func(context.Context) error {
 }
 
 // atGateway returns the subscription at the gateway, and the name of its plan.
-func (t *tale) atGateway(ctx context.Context) (*gateway.Subscription, string, error) {
+func (t *scenario) atGateway(ctx context.Context) (*gateway.Subscription, string, error) {
 	sub, err := t.gateway.GetSubscription(ctx, t.subscriptionID)
 	if err != nil {
 		return nil, "", err
@@ -334,7 +330,7 @@ func (t *tale) atGateway(ctx context.Context) (*gateway.Subscription, string, er
 	return sub, plan.PlanName, nil
 }
 
-func (t *tale) theSubscription(remark string) func(context.Context) ([]string, error) {
+func (t *scenario) reportSubscription(remark string) func(context.Context) ([]string, error) {
 	return func(ctx context.Context) ([]string, error) {
 		sub, plan, err := t.atGateway(ctx)
 		if err != nil {
@@ -348,24 +344,24 @@ func describe(sub *gateway.Subscription, plan string) string {
 	return fmt.Sprintf("subscription %s of %s, plan %s, %s", sub.ID, sub.ApplicationID, plan, sub.Status)
 }
 
-// whatTheGatewayHolds of what the quickstart is about.
-func (t *tale) whatTheGatewayHolds(ctx context.Context) ([]string, error) {
-	held, err := t.held(ctx)
+// reportGateway describes the scenario's objects at the gateway, and checks the token.
+func (t *scenario) reportGateway(ctx context.Context) ([]string, error) {
+	found, err := t.gatewayObjects(ctx)
 	if err != nil {
 		return nil, err
 	}
-	lines := make([]string, 0, len(held)+1)
-	for _, h := range held {
+	lines := make([]string, 0, len(found)+1)
+	for _, h := range found {
 		lines = append(lines, "gateway: "+h)
 	}
-	about, err := t.aboutTokens("the token is accepted")(ctx)
+	about, err := t.reportTokens("the token is accepted")(ctx)
 	return append(lines, about...), err
 }
 
-// held lists what the gateway holds of all that the quickstart asks for, by
-// the names it asks for, whoever put it there.
-func (t *tale) held(ctx context.Context) ([]string, error) {
-	var held []string
+// gatewayObjects describes the gateway's objects that have the scenario's names, regardless of
+// who created them.
+func (t *scenario) gatewayObjects(ctx context.Context) ([]string, error) {
+	var found []string
 	all, err := t.gateway.ListRestAPIs(ctx)
 	if err != nil {
 		return nil, err
@@ -374,7 +370,7 @@ func (t *tale) held(ctx context.Context) ([]string, error) {
 	for _, a := range all {
 		if slices.Contains(t.apis, a.Metadata.Name) {
 			hasAPI = hasAPI || a.Metadata.Name == apiName
-			held = append(held, fmt.Sprintf("API %s at %s, allowing the plan names %s", a.Metadata.Name, a.Spec.Context, strings.Join(a.Spec.SubscriptionPlans, " and ")))
+			found = append(found, fmt.Sprintf("API %s at %s, allowing the plan names %s", a.Metadata.Name, a.Spec.Context, strings.Join(a.Spec.SubscriptionPlans, " and ")))
 		}
 	}
 	plans, err := t.gateway.ListSubscriptionPlans(ctx)
@@ -391,26 +387,27 @@ func (t *tale) held(ctx context.Context) ([]string, error) {
 		if p.ThrottleLimitCount != nil {
 			limit = fmt.Sprintf("%d calls per %s", *p.ThrottleLimitCount, strings.ToLower(p.ThrottleLimitUnit))
 		}
-		held = append(held, fmt.Sprintf("plan %s, %s", p.PlanName, limit))
+		found = append(found, fmt.Sprintf("plan %s, %s", p.PlanName, limit))
 	}
 	if !hasAPI {
-		return held, nil
+		return found, nil
 	}
 	subs, err := t.gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: apiName})
 	if gateway.IsAPIMissing(err) {
-		return held, nil
+		return found, nil
 	}
 	if err != nil {
 		return nil, err
 	}
 	for _, s := range subs {
-		held = append(held, describe(&s, names[s.SubscriptionPlanID]))
+		found = append(found, describe(&s, names[s.SubscriptionPlanID]))
 	}
-	return held, nil
+	return found, nil
 }
 
-// aboutTokens makes the remark where it was proved.
-func (t *tale) aboutTokens(remark string) func(context.Context) ([]string, error) {
+// reportTokens checks the tokens and returns the remark. Only the emulator has a data plane to
+// check.
+func (t *scenario) reportTokens(remark string) func(context.Context) ([]string, error) {
 	return func(context.Context) ([]string, error) {
 		if t.box.Emulator == nil {
 			return []string{"(not checked on a real gateway: " + remark + ")"}, nil
@@ -425,7 +422,7 @@ func (t *tale) aboutTokens(remark string) func(context.Context) ([]string, error
 	}
 }
 
-func (t *tale) rotate(ctx context.Context) error {
+func (t *scenario) rotate(ctx context.Context) error {
 	t.oldToken, t.token = t.token, "another-long-and-random-token"
 	secret := &corev1.Secret{}
 	if err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: tokenSecret}, secret); err != nil {
@@ -436,9 +433,9 @@ func (t *tale) rotate(ctx context.Context) error {
 	return errors.Wrap(t.kube.Patch(ctx, secret, client.MergeFrom(before)), "cannot edit the token Secret")
 }
 
-// tokenRotated asks the emulator; a real gateway shows no more than that the
-// subscription was changed.
-func (t *tale) tokenRotated(ctx context.Context) error {
+// tokenRotated tries both tokens on the emulator. A real gateway shows only that updatedAt has
+// advanced.
+func (t *scenario) tokenRotated(ctx context.Context) error {
 	if t.box.Emulator != nil {
 		if !t.box.Emulator.LetThrough(apiName, t.token) {
 			return errors.New("the new token is not let through")
@@ -458,7 +455,7 @@ func (t *tale) tokenRotated(ctx context.Context) error {
 	return nil
 }
 
-func (t *tale) switchOff(ctx context.Context) error {
+func (t *scenario) deactivate(ctx context.Context) error {
 	sub, err := t.gateway.UpdateSubscription(ctx, t.subscriptionID, gateway.SubscriptionUpdate{Status: gateway.SubscriptionInactive})
 	if err != nil {
 		return err
@@ -469,8 +466,8 @@ func (t *tale) switchOff(ctx context.Context) error {
 	return nil
 }
 
-// illegalEdit has to be refused, and the refusal has to name the field.
-func (t *tale) illegalEdit(ctx context.Context) error {
+// editImmutableField expects the API server to refuse the edit and to name the field.
+func (t *scenario) editImmutableField(ctx context.Context) error {
 	err := t.edit(ctx, func(p *gatewayv1alpha1.SubscriptionParameters) {
 		other := "mobile-app"
 		p.ApplicationID = &other
@@ -485,26 +482,26 @@ func (t *tale) illegalEdit(ctx context.Context) error {
 	return nil
 }
 
-func (t *tale) refused(ctx context.Context) ([]string, error) {
-	lines, err := t.theSubscription("unchanged")(ctx)
+func (t *scenario) reportRefusal(ctx context.Context) ([]string, error) {
+	lines, err := t.reportSubscription("unchanged")(ctx)
 	return append([]string{"API server: " + t.refusal}, lines...), err
 }
 
 // spare returns the object name and the plan name of the plan that the
 // subscription does not use.
-func (t *tale) spare() (object, plan string) {
+func (t *scenario) spare() (object, plan string) {
 	if t.legacy {
 		return gold, "Gold"
 	}
 	return bronze, "Bronze"
 }
 
-func (t *tale) deleteSparePlan(ctx context.Context) error {
+func (t *scenario) deleteSparePlan(ctx context.Context) error {
 	name, _ := t.spare()
 	return t.kube.Delete(ctx, &gatewayv1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}})
 }
 
-func (t *tale) sparePlanGone(ctx context.Context) error {
+func (t *scenario) sparePlanGone(ctx context.Context) error {
 	object, name := t.spare()
 	err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: object}, &gatewayv1alpha1.SubscriptionPlan{})
 	if err == nil {
@@ -525,7 +522,7 @@ func (t *tale) sparePlanGone(ctx context.Context) error {
 	return nil
 }
 
-func (t *tale) revokeWithoutPlan(ctx context.Context) error {
+func (t *scenario) revokeWithoutPlan(ctx context.Context) error {
 	name, _ := t.spare()
 	return t.edit(ctx, func(p *gatewayv1alpha1.SubscriptionParameters) {
 		revoked := gatewayv1alpha1.SubscriptionRevoked
@@ -534,7 +531,7 @@ func (t *tale) revokeWithoutPlan(ctx context.Context) error {
 	})
 }
 
-func (t *tale) revokedWithoutPlan(ctx context.Context) error {
+func (t *scenario) revokedWithoutPlan(ctx context.Context) error {
 	if err := t.statusIs(gateway.SubscriptionRevoked)(ctx); err != nil {
 		return err
 	}
@@ -551,8 +548,8 @@ func (t *tale) revokedWithoutPlan(ctx context.Context) error {
 	return nil
 }
 
-// applied returns what the Subscription says about whether it was applied.
-func (t *tale) applied(ctx context.Context) (xpv2.Condition, error) {
+// applied returns the Subscription's Applied condition.
+func (t *scenario) applied(ctx context.Context) (xpv2.Condition, error) {
 	sub := &gatewayv1alpha1.Subscription{}
 	if err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: subscriptionRef}, sub); err != nil {
 		return xpv2.Condition{}, err
@@ -560,22 +557,22 @@ func (t *tale) applied(ctx context.Context) (xpv2.Condition, error) {
 	return sub.GetCondition(gatewayv1alpha1.TypeApplied), nil
 }
 
-func (t *tale) revoked(ctx context.Context) ([]string, error) {
+func (t *scenario) reportRevoked(ctx context.Context) ([]string, error) {
 	remark := "revoked despite the missing plan; the token is refused"
 	if t.box.Emulator == nil {
 		remark = "revoked despite the missing plan; the token is not tried on a real gateway"
 	}
-	lines, err := t.theSubscription(remark)(ctx)
+	lines, err := t.reportSubscription(remark)(ctx)
 	if err != nil {
 		return nil, err
 	}
 	applied, err := t.applied(ctx)
-	return append(lines, "Subscription: "+sentence([]xpv2.Condition{applied})), err
+	return append(lines, "Subscription: "+formatConditions([]xpv2.Condition{applied})), err
 }
 
-// deleteAll at once, as kubectl delete -f would. In which order it goes is the
-// provider's business.
-func (t *tale) deleteAll(ctx context.Context) error {
+// deleteAll deletes all objects at once, like kubectl delete -f. The provider must order the
+// deletions at the gateway.
+func (t *scenario) deleteAll(ctx context.Context) error {
 	for _, o := range t.quickstart {
 		if err := t.kube.Delete(ctx, o.DeepCopy()); client.IgnoreNotFound(err) != nil {
 			return errors.Wrapf(err, "cannot delete %s %s", o.GetKind(), o.GetName())
@@ -584,7 +581,7 @@ func (t *tale) deleteAll(ctx context.Context) error {
 	return nil
 }
 
-func (t *tale) allGone(ctx context.Context) error {
+func (t *scenario) allGone(ctx context.Context) error {
 	for _, o := range t.quickstart {
 		got := o.DeepCopy()
 		err := t.kube.Get(ctx, client.ObjectKeyFromObject(o), got)
@@ -598,34 +595,34 @@ func (t *tale) allGone(ctx context.Context) error {
 			return err
 		}
 	}
-	held, err := t.held(ctx)
+	found, err := t.gatewayObjects(ctx)
 	if err != nil {
 		return err
 	}
-	if len(held) > 0 {
-		return errors.Errorf("the gateway still has: %s", strings.Join(held, "; "))
+	if len(found) > 0 {
+		return errors.Errorf("the gateway still has: %s", strings.Join(found, "; "))
 	}
 	return nil
 }
 
-func (t *tale) nothingLeft(context.Context) ([]string, error) {
+func (t *scenario) reportDeleted(context.Context) ([]string, error) {
 	return []string{"gateway: the demo's API, plans and subscription are gone"}, nil
 }
 
-// noStrangers makes sure that what is about to be created, changed and deleted
-// at the gateway is not somebody else's.
-func (t *tale) noStrangers(ctx context.Context) error {
-	held, err := t.held(ctx)
+// checkNamesFree keeps the scenario from changing or deleting objects that the gateway already
+// has.
+func (t *scenario) checkNamesFree(ctx context.Context) error {
+	found, err := t.gatewayObjects(ctx)
 	if err != nil {
 		return errors.Wrap(err, "cannot read from the gateway")
 	}
-	if len(held) > 0 {
-		return errors.Errorf("the gateway at %s already has objects with the names that the sandbox uses; delete them or use another gateway: %s", t.box.Gateway.URL, strings.Join(held, "; "))
+	if len(found) > 0 {
+		return errors.Errorf("the gateway at %s already has objects with the names that the sandbox uses; delete them or use another gateway: %s", t.box.Gateway.URL, strings.Join(found, "; "))
 	}
 	return nil
 }
 
-// readObjects from all YAML files in a folder, in the order of their names.
+// readObjects reads all YAML files in a folder, ordered by name.
 func readObjects(fsys fs.FS, dir string) ([]*unstructured.Unstructured, error) {
 	files, err := fs.Glob(fsys, path.Join(dir, "*.yaml"))
 	if err != nil {

@@ -92,20 +92,20 @@ func (d *demoCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer box.Stop()
-	tale, err := newTale(box)
+	t, err := newScenario(box)
 	if err != nil {
 		return err
 	}
-	if err := tale.noStrangers(ctx); err != nil {
+	if err := t.checkNamesFree(ctx); err != nil {
 		return err
 	}
-	n := &narrator{out: out, failed: box.Failed}
-	if err := n.tell(ctx, tale.steps()); err != nil {
+	n := &runner{out: out, failed: box.Failed}
+	if err := n.run(ctx, t.steps()); err != nil {
 		if ctx.Err() == nil {
 			path, tail := box.ProviderLog(12)
 			_, _ = fmt.Fprintf(out, "\nThe end of the provider's log (%s):\n%s\n", path, tail)
 		}
-		if cleanup := tale.cleanUp(ctx, n); cleanup != nil {
+		if cleanup := t.cleanUp(ctx, n); cleanup != nil {
 			err = errors.Join(err, cleanup)
 		}
 		return err
@@ -125,12 +125,12 @@ type sandboxCommand struct {
 	Packages string `help:"Folder with the packages for --core, as written by hack/xpkg.sh build." default:"_output/sandbox/packages" placeholder:"DIR"`
 }
 
-// A story is what a sandbox begins with.
-type story interface {
+// A setup is a scenario that prepares the sandbox for experiments.
+type setup interface {
 	steps() []step
-	invitation(ctx context.Context) string
-	noStrangers(ctx context.Context) error
-	cleanUp(ctx context.Context, n *narrator) error
+	instructions(ctx context.Context) string
+	checkNamesFree(ctx context.Context) error
+	cleanUp(ctx context.Context, n *runner) error
 }
 
 // Run the sandbox.
@@ -148,35 +148,35 @@ func (s *sandboxCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer box.Stop()
-	tale, chapters, err := s.story(box)
+	t, steps, err := s.setup(box)
 	if err != nil {
 		return err
 	}
-	if err := tale.noStrangers(ctx); err != nil {
+	if err := t.checkNamesFree(ctx); err != nil {
 		return err
 	}
-	n := &narrator{out: out, failed: box.Failed}
-	if err := n.tell(ctx, chapters); err != nil {
-		return errors.Join(err, tale.cleanUp(ctx, n))
+	n := &runner{out: out, failed: box.Failed}
+	if err := n.run(ctx, steps); err != nil {
+		return errors.Join(err, t.cleanUp(ctx, n))
 	}
-	_, _ = fmt.Fprint(out, tale.invitation(ctx))
+	_, _ = fmt.Fprint(out, t.instructions(ctx))
 	ticker := time.NewTicker(time.Second)
 	defer ticker.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			_, _ = fmt.Fprintln(out, "\nStopping the sandbox.")
-			return tale.cleanUp(ctx, n)
+			return t.cleanUp(ctx, n)
 		case <-ticker.C:
 			if err := box.Failed(); err != nil {
-				return errors.Join(err, tale.cleanUp(ctx, n))
+				return errors.Join(err, t.cleanUp(ctx, n))
 			}
 		}
 	}
 }
 
-// story of the sandbox, and those of its steps that are told.
-func (s *sandboxCommand) story(box *sandbox.Sandbox) (story, []step, error) {
+// setup returns the sandbox's scenario and the steps to run.
+func (s *sandboxCommand) setup(box *sandbox.Sandbox) (setup, []step, error) {
 	if s.Core {
 		t, err := newSelfService(box)
 		if err != nil {
@@ -184,11 +184,11 @@ func (s *sandboxCommand) story(box *sandbox.Sandbox) (story, []step, error) {
 		}
 		return t, t.steps(), nil
 	}
-	t, err := newTale(box)
+	t, err := newScenario(box)
 	if err != nil {
 		return nil, nil, err
 	}
-	// The first chapter of the tale is what there is to play with.
+	// Run only the step that applies the quickstart.
 	return t, t.steps()[:1], nil
 }
 
@@ -200,11 +200,10 @@ func main() {
 	os.Exit(run())
 }
 
-// run returns the exit code. What was started has been ended by then, however
-// it went.
+// run returns the exit code, after all child processes have stopped.
 func run() int {
 	ctrl.SetLogger(klog.Background())
-	// The second signal ends at once; on Linux all that was started ends too.
+	// A second signal exits immediately. On Linux the kernel then kills the child processes.
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
 	context.AfterFunc(ctx, stop)

@@ -37,22 +37,22 @@ const (
 	accessName  = "web-shop"
 )
 
-// A selfService is what there is to play with where Crossplane runs: a product that a
-// platform team offers, and a team that asked for access to it.
+// selfService is the scenario for a sandbox with Crossplane: a platform team offers a product,
+// and another team requests access.
 type selfService struct {
-	*tale
+	*scenario
 
 	product, access *unstructured.Unstructured
 	asked           time.Time
 }
 
 func newSelfService(box *sandbox.Sandbox) (*selfService, error) {
-	t, err := newTale(box)
+	t, err := newScenario(box)
 	if err != nil {
 		return nil, err
 	}
-	s := &selfService{tale: t}
-	// Of the quickstart, only how the gateway is reached.
+	s := &selfService{scenario: t}
+	// Keep only the quickstart's provider config and its Secret.
 	var gateway []*unstructured.Unstructured
 	for _, o := range t.quickstart {
 		if o.GetKind() == v1alpha1.ClusterProviderConfigKind || o.GetName() == passwordSecret {
@@ -91,14 +91,13 @@ func composedNames(product *unstructured.Unstructured, field string) []string {
 	return names
 }
 
-// steps of what is there to begin with.
 func (s *selfService) steps() []step {
 	return []step{
 		{
 			name:   "The platform team connects the gateway and offers a product: examples/quickstart/1-gateway.yaml, examples/access/product.yaml",
 			do:     func(ctx context.Context) error { return errors.Join(s.apply(ctx), s.applyOne(ctx, s.product)) },
 			until:  func(ctx context.Context) error { return s.ready(ctx, s.product) },
-			within: 4 * soon,
+			within: 4 * stepTimeout,
 		},
 		{
 			name: "A product team requests access: examples/access/access.yaml",
@@ -107,8 +106,8 @@ func (s *selfService) steps() []step {
 				return s.applyOne(ctx, s.access)
 			},
 			until:  s.hasSecret,
-			within: 2 * soon,
-			say:    s.whatTheTeamHas,
+			within: 2 * stepTimeout,
+			report: s.reportAccess,
 		},
 	}
 }
@@ -118,7 +117,7 @@ func (s *selfService) applyOne(ctx context.Context, o *unstructured.Unstructured
 	return errors.Wrapf(err, "cannot apply %s %s", o.GetKind(), o.GetName())
 }
 
-// hasSecret tells what the team's Secret still lacks.
+// hasSecret returns an error until the team's Secret is complete.
 func (s *selfService) hasSecret(ctx context.Context) error {
 	secret := &corev1.Secret{}
 	if err := s.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: accessName}, secret); err != nil {
@@ -132,7 +131,7 @@ func (s *selfService) hasSecret(ctx context.Context) error {
 	return nil
 }
 
-func (s *selfService) whatTheTeamHas(ctx context.Context) ([]string, error) {
+func (s *selfService) reportAccess(ctx context.Context) ([]string, error) {
 	secret := &corev1.Secret{}
 	if err := s.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: accessName}, secret); err != nil {
 		return nil, err
@@ -148,8 +147,8 @@ func (s *selfService) whatTheTeamHas(ctx context.Context) ([]string, error) {
 	}, nil
 }
 
-// invitation to play.
-func (s *selfService) invitation(ctx context.Context) string {
+// instructions suggests commands to try on the product and the access.
+func (s *selfService) instructions(ctx context.Context) string {
 	return fmt.Sprintf(`
 Crossplane is running, with the provider, function and configuration installed. In another terminal, run:
 

@@ -26,46 +26,46 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
-// pollInterval is how often a narrator looks whether something has come true.
+// pollInterval is how often a runner checks a step's condition.
 const pollInterval = 100 * time.Millisecond
 
-// A step of a story: what is done, and what has to come true thereafter.
+// A step is an action and the condition that must follow.
 type step struct {
-	// name says in one line what is about to be done.
+	// name describes the step in one line.
 	name string
-	// skip says why the step is left out. Empty: it is not. Optional.
+	// skip returns a reason to skip the step, or "". Optional.
 	skip func() string
-	// do it. Optional.
+	// do performs the action. Optional.
 	do func(ctx context.Context) error
-	// until it has come true: nil, or what is still missing. Optional.
+	// until returns an error while the condition is not met. Optional.
 	until func(ctx context.Context) error
-	// within which time it has to come true.
+	// within is the timeout for until.
 	within time.Duration
-	// say what there is to see now, in short lines. Optional.
-	say func(ctx context.Context) ([]string, error)
+	// report describes the result in short lines. Optional.
+	report func(ctx context.Context) ([]string, error)
 }
 
-// A narrator carries out steps and tells what happens.
-type narrator struct {
+// A runner runs steps and prints their progress.
+type runner struct {
 	out io.Writer
-	// failed returns why waiting is pointless: nil, or what broke. Optional.
+	// failed returns an error if the sandbox has broken, which ends the wait. Optional.
 	failed func() error
-	told   int
+	count  int
 }
 
-// tell the story: each step in turn, up to the first that does not come true.
-func (n *narrator) tell(ctx context.Context, steps []step) error {
+// run runs the steps in order, and stops at the first failure.
+func (n *runner) run(ctx context.Context, steps []step) error {
 	for _, s := range steps {
-		if err := n.play(ctx, s); err != nil {
-			return errors.Wrapf(err, "step %d (%s)", n.told, s.name)
+		if err := n.runStep(ctx, s); err != nil {
+			return errors.Wrapf(err, "step %d (%s)", n.count, s.name)
 		}
 	}
 	return nil
 }
 
-func (n *narrator) play(ctx context.Context, s step) error {
-	n.told++
-	n.printf("\n%d. %s\n", n.told, s.name)
+func (n *runner) runStep(ctx context.Context, s step) error {
+	n.count++
+	n.printf("\n%d. %s\n", n.count, s.name)
 	if s.skip != nil {
 		if why := s.skip(); why != "" {
 			n.printf("   skipped: %s\n", why)
@@ -83,8 +83,8 @@ func (n *narrator) play(ctx context.Context, s step) error {
 			return err
 		}
 	}
-	if s.say != nil {
-		lines, err := s.say(ctx)
+	if s.report != nil {
+		lines, err := s.report(ctx)
 		if err != nil {
 			return err
 		}
@@ -96,9 +96,9 @@ func (n *narrator) play(ctx context.Context, s step) error {
 	return nil
 }
 
-// wait until the step has come true. That what was true is said to be missing
-// while the time runs out is no excuse: it is asked once more at the end.
-func (n *narrator) wait(ctx context.Context, s step) error {
+// wait polls the step's condition. It checks once more after the deadline, so that a slow
+// check does not fail a condition that has been met since.
+func (n *runner) wait(ctx context.Context, s step) error {
 	deadline := time.NewTimer(s.within)
 	defer deadline.Stop()
 	ticker := time.NewTicker(pollInterval)
@@ -129,6 +129,6 @@ func (n *narrator) wait(ctx context.Context, s step) error {
 	}
 }
 
-func (n *narrator) printf(format string, args ...any) {
+func (n *runner) printf(format string, args ...any) {
 	_, _ = fmt.Fprintf(n.out, format, args...)
 }

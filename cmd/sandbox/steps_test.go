@@ -30,7 +30,7 @@ import (
 // seconds differ from run to run.
 var seconds = regexp.MustCompile(`\(\d+\.\d s\)`)
 
-func TestTell(t *testing.T) {
+func TestRunner(t *testing.T) {
 	errBoom := errors.New("boom")
 	fails := func(context.Context) error { return errBoom }
 	says := func(lines ...string) func(context.Context) ([]string, error) {
@@ -60,7 +60,7 @@ func TestTell(t *testing.T) {
 		"InTurn": {
 			reason: "Steps are told in turn, with what there is to see indented.",
 			steps: []step{
-				{name: "One", say: says("first", "second\nthird")},
+				{name: "One", report: says("first", "second\nthird")},
 				{name: "Two", until: comesTrue(), within: time.Minute},
 			},
 			want: want{out: "\n1. One\n   first\n   second\n   third\n   (? s)\n\n2. Two\n   (? s)\n"},
@@ -80,7 +80,7 @@ func TestTell(t *testing.T) {
 		},
 		"SayFails": {
 			reason: "What cannot be shown ends the story.",
-			steps:  []step{{name: "One", say: func(context.Context) ([]string, error) { return nil, errBoom }}},
+			steps:  []step{{name: "One", report: func(context.Context) ([]string, error) { return nil, errBoom }}},
 			want:   want{out: "\n1. One\n", err: "step 1 (One): boom"},
 		},
 		"NotInTime": {
@@ -98,7 +98,7 @@ func TestTell(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			var out bytes.Buffer
-			err := (&narrator{out: &out, failed: tc.failed}).tell(t.Context(), tc.steps)
+			err := (&runner{out: &out, failed: tc.failed}).run(t.Context(), tc.steps)
 			got := want{out: seconds.ReplaceAllString(out.String(), "(? s)")}
 			if err != nil {
 				got.err = err.Error()
@@ -110,14 +110,14 @@ func TestTell(t *testing.T) {
 	}
 }
 
-func TestTellInterrupted(t *testing.T) {
+func TestRunnerInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	looked := func(context.Context) error {
 		cancel()
 		return errors.New("not yet")
 	}
 	var out bytes.Buffer
-	err := (&narrator{out: &out}).tell(ctx, []step{{name: "One", until: looked, within: time.Hour}})
+	err := (&runner{out: &out}).run(ctx, []step{{name: "One", until: looked, within: time.Hour}})
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("tell(...): want it to end with the context, got: %v", err)
 	}

@@ -30,8 +30,8 @@ const (
 	schemeBearer = "Bearer "
 )
 
-// access decides who may do what. It can be changed while the gateway runs, as
-// credentials are rotated and gateways become read-only in real life.
+// access authenticates and authorizes requests. It can change at run time, to emulate rotated
+// credentials and a gateway that becomes read-only.
 type access struct {
 	mu        sync.RWMutex
 	users     []User
@@ -67,14 +67,14 @@ func (g *Gateway) SetImmutable(immutable bool) {
 	g.access.immutable = immutable
 }
 
-// refusal is a refusal by the layers before a handler.
+// A refusal is an error response from the middleware in front of a handler.
 type refusal struct {
 	status  int
 	code    string
 	message string
 }
 
-// refuse says why the request is refused, if it is.
+// refuse returns the refusal of a request, or nil if it is allowed.
 func (a *access) refuse(r *http.Request, allowed []Role) *refusal {
 	a.mu.RLock()
 	defer a.mu.RUnlock()

@@ -14,13 +14,12 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package emulator is a gateway to develop and test against: the management
-// API of a WSO2 API Platform gateway for REST APIs, subscription plans,
-// subscriptions and LLM provider templates, in memory, with the constraints, cascades,
-// misleading answers and normalisations of the real one, in both of its generations.
+// Package emulator is an in-memory management API of a WSO2 API Platform gateway, for
+// development and tests. It reproduces the constraints, cascades, misleading responses and
+// normalisations of both gateway generations.
 //
-// It judges its clients independently: it shares no types and no validation
-// with the provider's own client. It keeps hashes of subscription tokens only.
+// It shares no types or validation with the provider's client, so that it cannot repeat the
+// client's mistakes. It stores only hashes of subscription tokens.
 package emulator
 
 import (
@@ -34,17 +33,17 @@ import (
 	"time"
 )
 
-// BasePath is where the management API lives from version 1.2.0 on. The same routes also answer
-// without it, with headers that call them deprecated.
+// BasePath is the management API's path since version 1.2.0. The routes are also served
+// without it, with deprecation headers.
 const BasePath = "/api/management/v1"
 
-// CorrelationIDHeader names a request. A real gateway uses the value as the
-// primary key of the event that carries a write to its data plane, so a second
-// write under one value is stored but never deployed; so does this one.
+// CorrelationIDHeader identifies a request. A real gateway uses it as the primary key of the
+// event that carries a write to the data plane, so a second write with the same value is
+// stored but never deployed. The emulator does the same.
 const CorrelationIDHeader = "X-Correlation-Id"
 
-// maxBody bounds what is read of a request. Real gateways have no bound here;
-// the emulator has one far above what a test would send on purpose.
+// maxBody limits a request body. Real gateways have no such limit, so it is far above any
+// test's needs.
 const maxBody = 64 << 20
 
 // Generation says which of the two generations of gateways is emulated.
@@ -97,13 +96,12 @@ type Options struct {
 	// Version defaults to 1.2.0. Earlier ones are of the generation Legacy.
 	Version Version
 
-	// GatewayID is answered in the bodies of plans and subscriptions. It
-	// defaults to "emulated-gateway".
+	// GatewayID appears in responses about plans and subscriptions. It defaults to
+	// "emulated-gateway".
 	GatewayID string
 
-	// Users who may authenticate by basic authentication. A gateway with
-	// neither users nor bearer tokens authenticates nobody: every request is
-	// then allowed everything.
+	// Users of basic authentication. A gateway with neither users nor bearer tokens allows
+	// every request.
 	Users []User
 
 	// BearerTokens that are accepted, and the roles of their bearers.
@@ -125,12 +123,11 @@ type Options struct {
 	// ("v1") of each. Nil accepts every policy name in every major version.
 	Policies map[string][]string
 
-	// Env is what the template function env knows; all else is empty. Other
+	// Env holds the values of the template function env; other names are empty. Other
 	// templates are not rendered and pass validation.
 	Env map[string]string
 
-	// Faults are asked about every request, after those that were added by
-	// Inject.
+	// Faults are consulted for every request, after those added by Inject.
 	Faults Faults
 
 	// Now is the clock. It defaults to time.Now. Times that the gateway records
@@ -146,9 +143,8 @@ type Options struct {
 	JournalLimit int
 }
 
-// A Gateway is one emulated gateway: an http.Handler for its management API,
-// and accessors that let a test look into it and act as somebody else at the
-// gateway. It is safe for concurrent use.
+// A Gateway is an http.Handler for the management API, with accessors that let a test inspect
+// and change its state directly. It is safe for concurrent use.
 type Gateway struct {
 	options Options
 	mux     atomic.Pointer[http.ServeMux]
@@ -193,16 +189,16 @@ func New(o Options) *Gateway {
 	return g
 }
 
-// Close lets go of every request that a fault holds; they are dropped without
-// an answer. The gateway's content stays.
+// Close drops, without a response, every request that a fault is delaying. The gateway keeps
+// its content.
 func (g *Gateway) Close() {
 	g.close.Do(func() { close(g.closed) })
 }
 
 // ServeHTTP answers one request to the management API.
 func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	// The body is read before a fault may hold the request, so that a request
-	// whose client has gone meanwhile can still be carried out.
+	// Read the body before a fault delays the request, so that it can still be carried out
+	// after the client disconnects.
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	if err != nil {
 		body = nil
@@ -218,7 +214,7 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	fault := g.faults.ask(req)
 
 	if fault != nil && fault.Phase == BeforeCommit {
-		if !g.held(fault) {
+		if !g.awaitRelease(fault) {
 			g.journal.end(req, OutcomeCut, 0, false, true)
 			cut(w)
 			return
@@ -237,7 +233,7 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	committed := a.committed
 
 	if fault != nil && fault.Phase == AfterCommit {
-		if !g.held(fault) {
+		if !g.awaitRelease(fault) {
 			g.journal.end(req, OutcomeCut, 0, committed, true)
 			cut(w)
 			return
@@ -247,9 +243,8 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	g.finish(w, req, a, fault, committed)
 }
 
-// held waits as long as the fault holds the request, and reports whether it is
-// to go on.
-func (g *Gateway) held(f *Fault) bool {
+// awaitRelease blocks while the fault delays the request, and reports whether to continue.
+func (g *Gateway) awaitRelease(f *Fault) bool {
 	if f.Hold == nil {
 		return true
 	}
@@ -261,7 +256,7 @@ func (g *Gateway) held(f *Fault) bool {
 	}
 }
 
-// finish sends the answer, or cuts the connection if the fault says so.
+// finish sends the response, or closes the connection if the fault says so.
 func (g *Gateway) finish(w http.ResponseWriter, req Request, a *answer, f *Fault, committed bool) {
 	if f != nil && f.Cut {
 		g.journal.end(req, OutcomeCut, 0, committed, true)
@@ -273,11 +268,11 @@ func (g *Gateway) finish(w http.ResponseWriter, req Request, a *answer, f *Fault
 		w.Header()[k] = v
 	}
 	w.WriteHeader(a.status)
-	// A client that has gone does not read its answer; that is its affair.
+	// A write error only means that the client has disconnected.
 	_, _ = w.Write(a.body.Bytes()) //nolint:gosec // JSON of an emulator, not a page.
 }
 
-// cut ends the request without an answer.
+// cut closes the connection without a response.
 func cut(w http.ResponseWriter) {
 	if h, ok := w.(http.Hijacker); ok {
 		if c, _, err := h.Hijack(); err == nil {
@@ -288,7 +283,7 @@ func cut(w http.ResponseWriter) {
 	panic(http.ErrAbortHandler)
 }
 
-// An answer is what a handler answers, before faults have seen it.
+// An answer is a handler's buffered response, before faults are applied.
 type answer struct {
 	header    http.Header
 	status    int

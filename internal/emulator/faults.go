@@ -24,28 +24,26 @@ import (
 	"sync"
 )
 
-// Phase is the moment at which a fault strikes.
+// Phase is the point in a request at which a fault applies.
 type Phase int
 
 // The phases.
 const (
-	// BeforeCommit strikes before the gateway has done anything. If the fault
-	// has an answer of its own, nothing is done at all.
+	// BeforeCommit applies before the request is carried out. If the fault has its own
+	// response, the request is not carried out at all.
 	BeforeCommit Phase = iota
 
-	// AfterCommit strikes when the request has been carried out and only its
-	// answer is missing.
+	// AfterCommit applies after the request is carried out, before the response is sent.
 	AfterCommit
 )
 
-// A Fault is what goes wrong with one request.
+// A Fault describes the failure of one request.
 type Fault struct {
-	// Phase at which it strikes.
+	// Phase at which the fault applies.
 	Phase Phase
 
-	// Hold keeps the request waiting at its phase until the channel is closed
-	// or the gateway is. A client that goes away meanwhile changes nothing: the
-	// request is still carried out.
+	// Hold delays the request at its phase until the channel or the gateway is closed. The
+	// request is still carried out if the client disconnects meanwhile.
 	Hold <-chan struct{}
 
 	// Cut ends the connection without an answer.
@@ -68,26 +66,25 @@ type Fault struct {
 	Rewrite func(object map[string]any)
 }
 
-// Before returns the fault, striking before the request is carried out.
+// Before returns the fault with the phase BeforeCommit.
 func (f Fault) Before() Fault {
 	f.Phase = BeforeCommit
 	return f
 }
 
-// After returns the fault, striking after the request was carried out.
+// After returns the fault with the phase AfterCommit.
 func (f Fault) After() Fault {
 	f.Phase = AfterCommit
 	return f
 }
 
-// Held returns the fault, striking only once the channel is closed.
+// Held returns the fault, delayed until the channel is closed.
 func (f Fault) Held(release <-chan struct{}) Fault {
 	f.Hold = release
 	return f
 }
 
-// answers says whether the fault stands in the place of carrying out the
-// request.
+// answers reports whether the fault replaces the request's handling.
 func (f *Fault) answers() bool {
 	return f.Cut || f.Status != 0 || f.Body != nil || f.Echo
 }
@@ -231,28 +228,28 @@ func SetField(name string, value any) Fault {
 // WrongID carries the request out and answers with another ID.
 func WrongID(id string) Fault { return SetField("id", id) }
 
-// Faults decide what goes wrong.
+// Faults choose the fault for each request.
 type Faults interface {
-	// Fault returns what goes wrong with the request; nil means nothing.
+	// Fault returns the request's fault, or nil.
 	Fault(r Request) *Fault
 }
 
-// FaultFunc is a function that decides what goes wrong.
+// FaultFunc adapts a function to Faults.
 type FaultFunc func(r Request) *Fault
 
 // Fault calls the function.
 func (f FaultFunc) Fault(r Request) *Fault { return f(r) }
 
-// FailNext lets the next n requests that match fail.
+// FailNext fails the next n matching requests.
 func FailNext(n int, m Match, f Fault) Faults {
 	return &failNext{left: n, match: m, fault: f}
 }
 
-// FailOnce lets the next request that matches fail.
+// FailOnce fails the next matching request.
 func FailOnce(m Match, f Fault) Faults { return FailNext(1, m, f) }
 
-// While lets every request fail that matches while the condition holds. The
-// condition may be called by several requests at once.
+// While fails matching requests while the condition is true. The condition may be called
+// concurrently.
 func While(condition func() bool, m Match, f Fault) Faults {
 	return FaultFunc(func(r Request) *Fault {
 		if !m.Matches(r) || !condition() {
@@ -262,7 +259,7 @@ func While(condition func() bool, m Match, f Fault) Faults {
 	})
 }
 
-// Always lets every request fail that matches.
+// Always fails every matching request.
 func Always(m Match, f Fault) Faults {
 	return While(func() bool { return true }, m, f)
 }
@@ -287,7 +284,7 @@ func (f *failNext) Fault(r Request) *Fault {
 	return &f.fault
 }
 
-// faultSet asks what was injected, oldest first, then the option's.
+// faultSet consults the injected faults, oldest first, then Options.Faults.
 type faultSet struct {
 	mu       sync.Mutex
 	injected []*injected

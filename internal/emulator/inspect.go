@@ -65,8 +65,8 @@ type Plan struct {
 type Subscription struct {
 	ID string
 
-	// ExternalRefID is the ID that its creator asked for and got. An in-place gateway's answers
-	// have the field in any case.
+	// ExternalRefID is the ID that the client requested and was given. An in-place gateway's
+	// responses always have the field.
 	ExternalRefID string
 
 	// APIID is the internal ID of the API, APIHandle its handle.
@@ -202,9 +202,8 @@ func (s *store) snapshotOf(row *subscriptionRow) Subscription {
 	return out
 }
 
-// LetThrough reports whether the data plane lets a call to the API pass that
-// carries the token: there is an ACTIVE subscription with it, and the API is
-// deployed.
+// LetThrough reports whether the data plane accepts a call with the token: the API is
+// deployed, and an ACTIVE subscription has the token.
 func (g *Gateway) LetThrough(apiHandle, token string) bool {
 	g.store.mu.Lock()
 	defer g.store.mu.Unlock()
@@ -245,7 +244,7 @@ func (g *Gateway) GatewayID() string {
 	return g.store.gatewayID
 }
 
-// SetGatewayID makes this another gateway under the same address.
+// SetGatewayID emulates another gateway at the same address.
 func (g *Gateway) SetGatewayID(id string) {
 	g.store.mu.Lock()
 	defer g.store.mu.Unlock()
@@ -266,11 +265,9 @@ func (g *Gateway) Clear() {
 	g.store.clear()
 }
 
-// Do carries out a request as somebody else at the gateway: whatever roles,
-// immutable mode and faults say, and without a trace in the journal. The path
-// is relative to the base path; the body may be anything that marshals to
-// JSON, or nil. It returns the status code and the answer, which is nil if the
-// answer has no JSON object.
+// Do carries out a request as another client, bypassing roles, immutable mode, faults and the
+// journal. The path is relative to the base path, and the body is nil or marshals to JSON. It
+// returns the status code and the response's JSON object, if any.
 func (g *Gateway) Do(method, path string, body any) (int, map[string]any) {
 	var b []byte
 	if body != nil {
@@ -386,8 +383,8 @@ func (g *Gateway) AddSubscription(s Subscription, token string) (Subscription, b
 	return g.store.snapshotOf(row), true
 }
 
-// EditSubscription changes a subscription by hand: status, plan, application
-// and billing IDs, to anything at all, known to the gateway or not.
+// EditSubscription changes a subscription's status, plan, application and billing IDs
+// directly, even to values that the gateway does not know.
 func (g *Gateway) EditSubscription(id string, edit func(*Subscription)) bool {
 	g.store.mu.Lock()
 	defer g.store.mu.Unlock()
@@ -399,7 +396,7 @@ func (g *Gateway) EditSubscription(id string, edit func(*Subscription)) bool {
 	edit(&s)
 	row.status, row.planID, row.applicationID = s.Status, given(s.SubscriptionPlanID), given(s.ApplicationID)
 	row.billingCustomerID, row.billingSubscriptionID = given(s.BillingCustomerID), given(s.BillingSubscriptionID)
-	row.updatedAt = g.store.stamp()
+	row.updatedAt = g.store.nextUpdatedAt()
 	g.store.publish("", id)
 	return true
 }
@@ -409,9 +406,8 @@ func (g *Gateway) SetSubscriptionStatus(id, status string) bool {
 	return g.EditSubscription(id, func(s *Subscription) { s.Status = status })
 }
 
-// SetSubscriptionToken changes the token of a subscription by hand, without a
-// trace but its change stamp. It reports false if another subscription to the
-// API has the token.
+// SetSubscriptionToken changes a subscription's token directly; only updatedAt shows the
+// change. It reports false if another subscription to the API has the token.
 func (g *Gateway) SetSubscriptionToken(id, token string) bool {
 	g.store.mu.Lock()
 	defer g.store.mu.Unlock()
@@ -424,7 +420,7 @@ func (g *Gateway) SetSubscriptionToken(id, token string) bool {
 	if g.store.checkSubscription(&changed, false) != nil {
 		return false
 	}
-	changed.updatedAt = g.store.stamp()
+	changed.updatedAt = g.store.nextUpdatedAt()
 	*row = changed
 	g.store.publish("", id)
 	return true

@@ -92,7 +92,7 @@ type Request struct {
 	// CorrelationIDGiven says whether the client sent a correlation ID.
 	CorrelationIDGiven bool
 
-	// body is for the fault that echoes it, and nothing else.
+	// body is only for Fault.Echo.
 	body []byte
 }
 
@@ -122,7 +122,7 @@ type Record struct {
 	// Committed says whether the gateway changed something.
 	Committed bool
 
-	// Faulted says whether a fault had a hand in it.
+	// Faulted says whether a fault was applied.
 	Faulted bool
 }
 
@@ -138,7 +138,7 @@ type Match struct {
 	// Lists selects only requests that list objects.
 	Lists bool
 
-	// Where decides on what the other fields have selected.
+	// Where further filters the requests that the other fields select.
 	Where func(Request) bool
 }
 
@@ -155,7 +155,7 @@ func (m Match) Matches(r Request) bool {
 	return m.Where == nil || m.Where(r)
 }
 
-// CountKey is what requests are counted by.
+// CountKey groups requests in Counts.
 type CountKey struct {
 	Method  string
 	Kind    Kind
@@ -262,14 +262,13 @@ func (g *Gateway) Requests(m Match) []Record {
 	return out
 }
 
-// Count returns how many requests have arrived that match, of those that are
-// still remembered.
+// Count returns how many requests in the journal match.
 func (g *Gateway) Count(m Match) int {
 	return len(g.Requests(m))
 }
 
-// Writes returns how many requests for a change have arrived, of those that
-// are still remembered, whether or not they changed anything.
+// Writes returns how many requests in the journal are writes, whether or not they changed
+// anything.
 func (g *Gateway) Writes() int {
 	return g.Count(Match{Writes: true})
 }
@@ -294,8 +293,8 @@ func (g *Gateway) Changed() <-chan struct{} {
 	return g.journal.changed
 }
 
-// ResetJournal forgets all requests and counters. Numbering begins anew, but
-// for requests that are still being answered.
+// ResetJournal forgets all requests and counters. Numbering restarts, except for requests in
+// flight.
 func (g *Gateway) ResetJournal() {
 	g.journal.mu.Lock()
 	defer g.journal.mu.Unlock()

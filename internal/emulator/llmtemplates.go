@@ -148,7 +148,7 @@ func (g *Gateway) createTemplate(w http.ResponseWriter, r *http.Request) {
 		fail(w, http.StatusConflict, fmt.Sprintf("configuration already exists: template with handle '%s' already exists", handle))
 		return
 	}
-	now := s.stamp()
+	now := s.nextUpdatedAt()
 	s.templates[handle] = &templateRow{seq: s.next(), doc: doc, createdAt: now, updatedAt: now}
 	committed(w)
 	out := s.templates[handle].document(s.version)
@@ -183,7 +183,7 @@ func (g *Gateway) updateTemplate(w http.ResponseWriter, r *http.Request) {
 	case version != oldVersion:
 		refuse("version", oldVersion, version, "version is immutable")
 	default:
-		t.doc, t.updatedAt = doc, g.store.stamp()
+		t.doc, t.updatedAt = doc, g.store.nextUpdatedAt()
 		committed(w)
 		out := t.document(g.store.version)
 		out.Status.UpdatedAt = ptr(earlier(t.updatedAt))

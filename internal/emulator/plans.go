@@ -32,8 +32,8 @@ const (
 	statusRevoked  = "REVOKED"
 )
 
-// planRequest is the body of a creation or a change. A change merges: what is absent stays as
-// it is, and so does what is null unless the gateway can clear it.
+// planRequest is the body of a create or update. An update merges: absent fields stay, and so
+// do null fields unless the gateway can clear them.
 type planRequest struct {
 	PlanName           *string             `json:"planName"`
 	BillingPlan        nullable[string]    `json:"billingPlan"`
@@ -72,7 +72,7 @@ func (g *Gateway) planResponse(p *planRow) planResponse {
 	return out
 }
 
-// checkPlan returns what is wrong with the throttle limits or the status.
+// checkPlan returns the error message for invalid throttle limits or status, or "".
 func checkPlan(req planRequest) string {
 	count := req.ThrottleLimitCount.value != nil
 	unit := value(req.ThrottleLimitUnit.value) != ""
@@ -112,7 +112,7 @@ func (p *planRow) merge(req planRequest) {
 	}
 }
 
-// clearNulls removes what a change sends as null, and a blank billing plan.
+// clearNulls clears the fields that an update sends as null, and a blank billing plan.
 func (p *planRow) clearNulls(req planRequest) {
 	if req.BillingPlan.null || strings.TrimSpace(value(p.billingPlan)) == "" {
 		p.billingPlan = nil
@@ -129,7 +129,7 @@ func (g *Gateway) clearsPlanNulls() bool {
 	return g.store.generation == InPlace && !g.options.IgnorePlanNulls
 }
 
-// overflows reports whether the database has no room for the request's limit.
+// overflows reports whether the request's limit overflows its database column.
 func (g *Gateway) overflows(req planRequest) bool {
 	return g.options.ThrottleLimit32Bit && value(req.ThrottleLimitCount.value) > math.MaxInt32
 }
@@ -177,7 +177,7 @@ func (g *Gateway) createPlan(w http.ResponseWriter, r *http.Request) {
 		fail(w, http.StatusConflict, "Subscription plan already exists")
 		return
 	}
-	row.seq, row.createdAt = s.next(), s.stamp()
+	row.seq, row.createdAt = s.next(), s.nextUpdatedAt()
 	row.updatedAt = row.createdAt
 	s.plans[row.id] = row
 	s.publish(eventKey(r), row.id)
@@ -237,7 +237,7 @@ func (g *Gateway) updatePlan(w http.ResponseWriter, r *http.Request) {
 		fail(w, http.StatusConflict, "A subscription plan with this name already exists")
 		return
 	}
-	// A legacy gateway does not tell a clash of names from its own faults.
+	// A legacy gateway reports a name conflict as an internal error.
 	if taken || g.overflows(req) {
 		fail(w, http.StatusInternalServerError, "Failed to update subscription plan")
 		return
@@ -247,7 +247,7 @@ func (g *Gateway) updatePlan(w http.ResponseWriter, r *http.Request) {
 	if g.clearsPlanNulls() {
 		p.clearNulls(req)
 	}
-	p.updatedAt = s.stamp()
+	p.updatedAt = s.nextUpdatedAt()
 	s.publish(eventKey(r), p.id)
 	committed(w)
 	out := g.planResponse(p)
@@ -287,8 +287,7 @@ func (s *store) planRefusal(planID string, a *apiRow) string {
 	if plans == nil || len(*plans) == 0 {
 		return ""
 	}
-	// Plan names are unique by letter case, but enabled on an API without
-	// regard to it.
+	// Plan names are case-sensitive, but an API's list of plans is matched case-insensitively.
 	if !slices.ContainsFunc(*plans, func(n string) bool { return strings.EqualFold(n, p.planName) }) {
 		return fmt.Sprintf("Subscription plan %q is not enabled for this API", p.planName)
 	}

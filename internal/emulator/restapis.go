@@ -138,8 +138,8 @@ type vhosts struct {
 	Sandbox *string `json:"sandbox,omitempty"`
 }
 
-// artifactID is an annotation by which a creation picks the internal ID of the
-// API, be it new or another API's.
+// artifactID is an annotation with which a create chooses the API's internal ID, even that of
+// another API.
 const artifactID = "gateway.api-platform.wso2.com/artifact-id"
 
 var uuidRule = regexp.MustCompile(`^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$`)
@@ -188,7 +188,7 @@ func (g *Gateway) createAPI(w http.ResponseWriter, r *http.Request) {
 		fail(w, http.StatusInternalServerError, "Failed to create configuration")
 		return
 	}
-	// A creation deploys, whatever its deploymentState says.
+	// A create always deploys, regardless of deploymentState.
 	row := &apiRow{uuid: uuid, doc: doc, deployed: true}
 	if !g.valid(w, row) {
 		return
@@ -197,10 +197,10 @@ func (g *Gateway) createAPI(w http.ResponseWriter, r *http.Request) {
 		failAPI(w, err, "create")
 		return
 	}
-	now := s.stamp()
+	now := s.nextUpdatedAt()
 	row.seq, row.createdAt, row.updatedAt, row.deployedAt = s.next(), now, now, now.Truncate(time.Millisecond)
-	// A creation under the internal ID of another API replaces that, and renames
-	// it. Its subscriptions stay.
+	// A create with another API's internal ID replaces and renames that API. Its subscriptions
+	// stay.
 	if old, exists := s.apis[uuid]; exists {
 		row.seq, row.createdAt = old.seq, old.createdAt
 	}
@@ -267,7 +267,7 @@ func (g *Gateway) updateAPI(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	*a = changed
-	a.updatedAt = s.stamp()
+	a.updatedAt = s.nextUpdatedAt()
 	a.deployedAt = a.updatedAt.Truncate(time.Millisecond)
 	s.publish(eventKey(r), a.uuid)
 	committed(w)
@@ -288,7 +288,7 @@ func (g *Gateway) deleteAPI(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusOK, message{Status: "success", Message: "RestAPI deleted successfully", ID: handle})
 }
 
-// valid answers with what is wrong with the API, if anything is.
+// valid reports whether the API is valid, and otherwise writes the error response.
 func (g *Gateway) valid(w http.ResponseWriter, row *apiRow) bool {
 	g.store.version.dropUnknown(&row.doc.Spec)
 	doc := row.doc
@@ -319,7 +319,7 @@ func failAPI(w http.ResponseWriter, err error, verb string) {
 	fail(w, http.StatusInternalServerError, "Failed to "+verb+" configuration")
 }
 
-// document is the API as it is answered.
+// document returns the API as it appears in responses.
 func (a *apiRow) document() restAPI {
 	doc := a.doc
 	doc.Status = &apiStatus{

@@ -30,7 +30,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// message is the gateway's usual answer without content: an error, mostly.
+// message is the gateway's envelope for responses without an object, mostly errors.
 type message struct {
 	Errors  []fieldError `json:"errors,omitempty"`
 	ID      string       `json:"id,omitempty"`
@@ -96,8 +96,8 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 	return mux
 }
 
-// guard refuses what is not allowed, and serialises the rest, as the one
-// connection of a gateway to its database does.
+// guard authorizes requests and serialises them, as a gateway's single database connection
+// does.
 func (g *Gateway) guard(v Version, allowed []Role, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if no := g.access.refuse(r, allowed); no != nil {
@@ -141,7 +141,7 @@ func fail(w http.ResponseWriter, status int, text string) {
 	writeJSON(w, status, message{Status: "error", Message: text})
 }
 
-// committed marks the answer as one to a request that changed something.
+// committed records that the request changed the store.
 func committed(w http.ResponseWriter) {
 	if a, ok := w.(*answer); ok {
 		a.committed = true
@@ -179,7 +179,7 @@ func decodeFlat(r *http.Request, body []byte, into any) error {
 	}
 }
 
-// nullable is a field of a request that tells null from absent.
+// nullable is a request field that distinguishes null from absent.
 type nullable[T any] struct {
 	value *T
 	null  bool
@@ -239,10 +239,10 @@ func repeated(w http.ResponseWriter, q url.Values, names ...string) bool {
 
 func ptr[T any](v T) *T { return &v }
 
-// earlier is the time that the answer to a creation shows: gateways take it a
-// few microseconds before the one that they store.
+// earlier returns the time in a create's response, which gateways take a few microseconds
+// before the stored time.
 func earlier(t time.Time) time.Time { return t.Add(-7 * time.Microsecond) }
 
-// unrounded is the time that the answer to a write shows of a subscription or a plan: the one
-// that is stored is rounded, as finely as the database does it.
+// unrounded returns the time in the response to a write of a subscription or plan. The
+// database rounds the stored time.
 func unrounded(t time.Time) time.Time { return t.Add(-400 * time.Nanosecond) }

@@ -42,8 +42,8 @@ type Listen struct {
 	// Address defaults to a free port on 127.0.0.1.
 	Address string
 
-	// TLS serves HTTPS with a certificate of a CA of the server's own. Gateways
-	// have no such option; it stands for the proxy in front of one.
+	// TLS serves HTTPS with a certificate from the server's own CA. Gateways have no such
+	// option; it emulates a proxy in front.
 	TLS bool
 
 	// ClientCertificates, with TLS, refuses clients without a certificate of
@@ -114,7 +114,7 @@ func (g *Gateway) Serve(ctx context.Context, l Listen) (*Server, error) {
 	}
 	go func() {
 		defer close(s.done)
-		// Serve returns when the server is closed; then there is nothing to say.
+		// Serve always returns an error when the server is closed.
 		_ = s.http.Serve(listener)
 	}()
 	s.stop = context.AfterFunc(ctx, s.shut)
@@ -235,8 +235,8 @@ type authority struct {
 	pem  []byte
 }
 
-// Certificates are checked by clients on the real clock, so their dates are
-// fixed and wide rather than taken from an injected one.
+// Clients check certificates against the real clock, so the dates are fixed and wide instead
+// of following Options.Now.
 var (
 	notBefore = time.Date(2020, time.January, 1, 0, 0, 0, 0, time.UTC)
 	notAfter  = time.Date(2099, time.January, 1, 0, 0, 0, 0, time.UTC)

@@ -26,14 +26,14 @@ import (
 	"time"
 )
 
-// What the database of a gateway refuses.
+// Constraint violations of the gateway's database.
 var (
 	errNotFound   = errors.New("not found")
 	errConflict   = errors.New("conflict")
 	errForeignKey = errors.New("foreign key constraint failed")
 )
 
-// nameConflictError says which API holds a name already.
+// nameConflictError names the API that already has a name.
 type nameConflictError struct{ message string }
 
 func (e nameConflictError) Error() string { return e.message }
@@ -99,8 +99,8 @@ type subscriptionRow struct {
 	updatedAt             time.Time
 }
 
-// store is the database: rows, unique keys, foreign keys and cascades, and
-// beside them the copy of it that the data plane works with.
+// store emulates the database, with its unique keys, foreign keys and cascades, and the data
+// plane's copy of it.
 type store struct {
 	mu         sync.Mutex
 	generation Generation
@@ -144,8 +144,8 @@ func (s *store) clear() {
 	s.planeSubs = map[string]subscriptionRow{}
 }
 
-// stamp returns the time of a change. It never returns a time twice.
-func (s *store) stamp() time.Time {
+// nextUpdatedAt returns the time of a change. It never returns a time twice.
+func (s *store) nextUpdatedAt() time.Time {
 	t := s.now()
 	if !t.After(s.last) {
 		t = s.last.Add(time.Microsecond)
@@ -159,8 +159,8 @@ func (s *store) next() uint64 {
 	return s.seq
 }
 
-// publish tells the data plane of changes to the rows with the given IDs.
-// Lost changes are made good by the next event that arrives.
+// publish sends changes of the given rows to the data plane. The next event that arrives also
+// delivers any lost changes.
 func (s *store) publish(correlationID string, ids ...string) {
 	for _, id := range ids {
 		s.undeliv[id] = struct{}{}

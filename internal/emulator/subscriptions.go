@@ -26,8 +26,8 @@ import (
 	"time"
 )
 
-// conflictMessage is the one answer for a taken ID and a taken token. That of legacy gateways
-// is misleading: applications have nothing to do with it.
+// conflictMessage is the same for a duplicate ID and a duplicate token. On legacy gateways it
+// wrongly blames the application.
 func (s *store) conflictMessage() string {
 	if s.generation == InPlace {
 		return "The subscription conflicts with an existing subscription"
@@ -154,7 +154,7 @@ func (g *Gateway) createSubscription(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusCreated, out)
 }
 
-// newSubscription makes a row of a request, or says why not.
+// newSubscription validates a request and converts it to a row.
 func (g *Gateway) newSubscription(req subscriptionRequest) (*subscriptionRow, *refusal) {
 	s := g.store
 	bad := func(message string) (*subscriptionRow, *refusal) {
@@ -205,7 +205,7 @@ func (s *store) insertSubscription(row *subscriptionRow, correlationID string) e
 	if err := s.checkSubscription(row, true); err != nil {
 		return err
 	}
-	row.seq, row.createdAt = s.next(), s.stamp()
+	row.seq, row.createdAt = s.next(), s.nextUpdatedAt()
 	row.updatedAt = row.createdAt
 	s.subs[row.id] = row
 	s.publish(correlationID, row.id)
@@ -265,7 +265,7 @@ func (g *Gateway) updateSubscription(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	changed.updatedAt = s.stamp()
+	changed.updatedAt = s.nextUpdatedAt()
 	*row = changed
 	s.publish(eventKey(r), row.id)
 	committed(w)

@@ -43,7 +43,7 @@ var (
 // healthPrefix is reserved for the router's own probes.
 const healthPrefix = "/_gateway-health"
 
-// report collects what is wrong.
+// report collects validation errors.
 type report struct {
 	errs []fieldError
 	// lenient skips the rules that came with 1.2.0.

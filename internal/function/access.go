@@ -29,8 +29,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// Names of what an APIAccess composes. The Usage has the product's name in it: it is never
-// changed to protect another product, since only its deletion ends the protection.
+// Composition names of an APIAccess's resources. The Usage's name includes the product: a
+// Usage is never repointed at another product, because only deleting it lifts the protection.
 const (
 	nameSubscription = "subscription"
 	prefixUsage      = "usage-of-"
@@ -66,47 +66,48 @@ const (
 	keyURL            = "url"
 )
 
-// An accessCase is what is known when an APIAccess is judged.
-type accessCase struct {
-	// Name and Namespace of what the team wrote: the APIAccess or the claim. Namespace
-	// is empty if there is no claim.
+// accessFacts are the input of decideAccess.
+type accessFacts struct {
+	// Name and Namespace are those of the APIAccess, or of its claim. Namespace is empty if a
+	// legacy composite has no claim.
 	Name, Namespace string
 	// CompositeName is the name of the composite resource: the APIAccess itself, or the
 	// one that Crossplane made for the claim.
 	CompositeName string
 	Spec          accessSpec
 	Status        accessStatus
-	// RotateToken is the annotation that asks for a new token.
+	// RotateToken is the value of the annotation that requests a new token.
 	RotateToken string
-	// Product that is referred to, nil if there is none or it was not looked up yet.
+	// Product is the referenced APIProduct, or nil if it is missing or not looked up yet.
 	Product  *product
 	LookedUp bool
-	// HeldAPI is the RestApi that a deployed Subscription is to, if that is not the one
-	// that its spec refers to: a create that was not answered in time came to it.
-	HeldAPI *unstructured.Unstructured
+	// DeployedAPI is the RestApi that the subscription belongs to at the gateway, if the spec
+	// refers to another. That happens when the spec changes while the outcome of a create is
+	// unknown.
+	DeployedAPI *unstructured.Unstructured
 	// Plans are the SubscriptionPlans of the namespace, if needsPlanLookup.
 	Plans []*unstructured.Unstructured
-	// Observed are the composed resources that there are, by their composition names.
+	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
 }
 
-// A product as an APIAccess sees it.
+// A product is the part of an APIProduct that an APIAccess needs.
 type product struct {
 	Deleting bool
 	Spec     productSpec
 	Status   productStatus
 }
 
-// A target is what a Subscription is for, in the product's words and as the objects
-// that these are.
+// A target is a Subscription's product, API and plan, both by their names in the product and
+// by the names of their managed resources.
 type target struct {
 	Product, API, Plan    string
 	APIObject, PlanObject string
 	ProviderConfigRef     map[string]any
 }
 
-// judgeAccess says what becomes of an APIAccess.
-func judgeAccess(c accessCase) verdict {
+// decideAccess returns the desired resources, status and conditions of an APIAccess.
+func decideAccess(c accessFacts) decision {
 	sub := c.Observed[nameSubscription]
 	t, accepted := c.target(sub)
 	secret, token, refused := c.secrets(sub, t)
@@ -120,39 +121,39 @@ func judgeAccess(c accessCase) verdict {
 		c.Namespace = cmp.Or(c.Namespace, sub.Object.GetNamespace())
 	}
 
-	spec, held, more := c.forProvider(*t, sub)
-	if len(held) > 0 && accepted.Status == isTrue {
+	spec, unchanged, cleared := c.forProvider(*t, sub)
+	if len(unchanged) > 0 && accepted.Status == isTrue {
 		accepted = notAccepted(reasonImmutable, fmt.Sprintf(
-			"%s cannot be changed once the subscription is at the gateway, and stays as it was; set it back, or delete this object and create another one, which gets another token", list(held)))
+			"%s cannot be changed once the subscription is at the gateway, and stays as it was; set it back, or delete this object and create another one, which gets another token", list(unchanged)))
 	}
 	if token != nil {
 		spec["subscriptionTokenSecretRef"] = token
 	}
 
 	desired := c.subscription(*t, spec, secret)
-	ready, applied := judgeManaged(desired, sub)
+	ready, applied := managedState(desired, sub)
 	published := published(secret, token != nil, sub)
 	usage := prefixUsage + t.Product
 
-	v := verdict{
+	v := decision{
 		Composed: map[string]desiredResource{
 			nameSubscription: {Object: desired, Ready: ready && published.Status == isTrue},
 			usage:            {Object: c.usage(*t), Ready: isReady(c.Observed[usage])},
 		},
-		Conditions: []condition{accepted, c.inWords(applied, *t, sub), published, tokenInForce(sub)},
+		Conditions: []condition{accepted, c.explainApplied(applied, *t, sub), published, tokenInForce(sub)},
 	}
-	// What is kept although something else is asked for is not what was asked for.
-	v.NotReady = refused != nil || len(held) > 0 || more || c.Spec.Plan != t.Plan || c.Spec.ProductRef.Name != t.Product || c.Spec.API != "" && c.Spec.API != t.API
-	v.Waiting = accepted.Status != isTrue || !ready || more
+	// An access is not ready while any part of its spec is refused or still to be applied.
+	v.NotReady = refused != nil || len(unchanged) > 0 || cleared || c.Spec.Plan != t.Plan || c.Spec.ProductRef.Name != t.Product || c.Spec.API != "" && c.Spec.API != t.API
+	v.Waiting = accepted.Status != isTrue || !ready || cleared
 	v.Soon = ready && published.Status != isTrue
 	c.setStatus(&v, *t, secret, token != nil, sub, accepted, applied)
 	avoidInvalidNames(c.CompositeName, v.Composed)
 	return v
 }
 
-// noAccess is the verdict on an APIAccess that has no Subscription and gets none.
-func noAccess(accepted condition) verdict {
-	return verdict{
+// noAccess is the decision for an APIAccess that has no Subscription and is refused one.
+func noAccess(accepted condition) decision {
+	return decision{
 		Composed: map[string]desiredResource{},
 		NotReady: true,
 		Waiting:  true,
@@ -170,90 +171,91 @@ func notAccepted(reason, message string) condition {
 	return condition{Type: TypeAccepted, Status: isFalse, Reason: reason, Message: message}
 }
 
-// target of the Subscription, and whether it is the one that is asked for. If that is
-// not to be had, it is what the Subscription has, and nil if there is none.
-func (c accessCase) target(sub *resource) (*target, condition) {
-	kept, atGateway := c.held(sub)
+// target returns the Subscription's target and the Accepted condition. If the requested target
+// is refused, it returns the current target, which is nil without a Subscription.
+func (c accessFacts) target(sub *resource) (*target, condition) {
+	current, atGateway := c.currentTarget(sub)
 	applied := c.appliedPlan(sub)
-	no := func(reason, format string, a ...any) (*target, condition) {
+	refuse := func(reason, format string, a ...any) (*target, condition) {
 		message := fmt.Sprintf(format, a...)
-		if kept != nil {
-			message += fmt.Sprintf("; until then this access keeps API %q and plan %q", kept.API, cmp.Or(applied.Name, kept.Plan))
+		if current != nil {
+			message += fmt.Sprintf("; until then this access keeps API %q and plan %q", current.API, cmp.Or(applied.Name, current.Plan))
 		}
-		return kept, notAccepted(reason, message)
+		return current, notAccepted(reason, message)
 	}
 
 	name := c.Spec.ProductRef.Name
 	switch {
 	case c.Namespace == "":
-		return no(reasonClaimMissing, "this object belongs to no claim, so there is no namespace to compose in; create a claim, an APIAccess of the group %s, instead", LegacyGroup)
+		return refuse(reasonClaimMissing, "this object belongs to no claim, so there is no namespace to compose in; create a claim, an APIAccess of the group %s, instead", LegacyGroup)
 	case !c.LookedUp:
-		return kept, condition{Type: TypeAccepted, Status: isUnknown, Reason: reasonLookingUp, Message: "the product is being looked up"}
+		return current, condition{Type: TypeAccepted, Status: isUnknown, Reason: reasonLookingUp, Message: "the product is being looked up"}
 	case c.Product == nil:
-		return no(reasonProductMissing, "there is no APIProduct %q in namespace %q; name one that is there in spec.productRef, or have the platform team create it", name, c.Namespace)
-	case c.Product.Deleting && kept == nil:
-		return no(reasonProductDeleting, "the APIProduct %q is being deleted and takes no new accesses; name another one in spec.productRef", name)
-	case !atGateway && c.takesTokenAlong(kept):
-		return no(reasonOwnTokenDenied, ownTokenDenied, name)
+		return refuse(reasonProductMissing, "there is no APIProduct %q in namespace %q; name one that is there in spec.productRef, or have the platform team create it", name, c.Namespace)
+	case c.Product.Deleting && current == nil:
+		return refuse(reasonProductDeleting, "the APIProduct %q is being deleted and takes no new accesses; name another one in spec.productRef", name)
+	case !atGateway && c.bringsDeniedToken(current):
+		return refuse(reasonOwnTokenDenied, ownTokenDenied, name)
 	}
 
-	same := kept != nil && kept.Product == name
+	same := current != nil && current.Product == name
 	t := &target{Product: name, API: c.Spec.API, Plan: c.Spec.Plan, ProviderConfigRef: c.Product.Spec.ProviderConfigRef}
 	var withdrawn []string
 
 	apis := apiNames(c.Product.Spec)
 	switch {
 	case t.API == "" && same:
-		t.API = kept.API
+		t.API = current.API
 	case t.API == "" && len(apis) == 1:
 		t.API = apis[0]
 	case t.API == "":
-		return no(reasonAPINotNamed, "the APIProduct %q has several APIs; name one of them in spec.api: %s", name, list(apis))
+		return refuse(reasonAPINotNamed, "the APIProduct %q has several APIs; name one of them in spec.api: %s", name, list(apis))
 	}
 	switch {
 	case slices.Contains(apis, t.API):
 		t.APIObject = objectName(name, t.API)
-	case same && kept.API == t.API:
-		t.APIObject = kept.APIObject
+	case same && current.API == t.API:
+		t.APIObject = current.APIObject
 		withdrawn = append(withdrawn, fmt.Sprintf("API %q (it has %s)", t.API, list(apis)))
 	default:
-		return no(reasonAPIUnknown, "the APIProduct %q has no API %q; name one of these in spec.api: %s", name, t.API, list(apis))
+		return refuse(reasonAPIUnknown, "the APIProduct %q has no API %q; name one of these in spec.api: %s", name, t.API, list(apis))
 	}
-	if atGateway && t.APIObject != kept.APIObject && t.APIObject != heldAPI(sub) {
-		return no(reasonImmutable, "the API cannot be changed from %q of product %q once the subscription is at the gateway; set spec.api and spec.productRef back, or delete this object and create another one, which gets another token", kept.API, kept.Product)
+	if atGateway && t.APIObject != current.APIObject && t.APIObject != deployedAPIHandle(sub) {
+		return refuse(reasonImmutable, "the API cannot be changed from %q of product %q once the subscription is at the gateway; set spec.api and spec.productRef back, or delete this object and create another one, which gets another token", current.API, current.Product)
 	}
 
 	i := slices.IndexFunc(c.Product.Spec.Plans, func(p productPlan) bool { return p.Name == t.Plan })
-	keptPlanObject, keptPlan := planInUse(t.Plan, kept, applied)
+	usedPlanObject, planUsed := planInUse(t.Plan, current, applied)
 	switch {
 	case i >= 0:
 		t.PlanObject = planObject(name, c.Product.Spec.Plans[i])
-	case same && keptPlan:
-		t.PlanObject = keptPlanObject
+	case same && planUsed:
+		t.PlanObject = usedPlanObject
 		withdrawn = append(withdrawn, fmt.Sprintf("plan %q (it offers %s)", t.Plan, list(planNames(c.Product.Spec))))
 	default:
-		return no(reasonPlanUnknown, "the APIProduct %q offers no plan %q; choose one of these in spec.plan: %s", name, t.Plan, list(planNames(c.Product.Spec)))
+		return refuse(reasonPlanUnknown, "the APIProduct %q offers no plan %q; choose one of these in spec.plan: %s", name, t.Plan, list(planNames(c.Product.Spec)))
 	}
 
 	accepted := condition{Type: TypeAccepted, Status: isTrue, Reason: reasonAccepted}
-	var says []string
-	if atGateway && len(kept.ProviderConfigRef) > 0 && !(within(kept.ProviderConfigRef, t.ProviderConfigRef) && within(t.ProviderConfigRef, kept.ProviderConfigRef)) {
-		// Elsewhere it would be neither found nor suspended.
+	var notes []string
+	if atGateway && len(current.ProviderConfigRef) > 0 && !(isSubset(current.ProviderConfigRef, t.ProviderConfigRef) && isSubset(t.ProviderConfigRef, current.ProviderConfigRef)) {
+		// At another gateway the subscription could be neither found nor suspended.
 		accepted.Reason = reasonGatewayKept
-		says = append(says, fmt.Sprintf("the APIProduct %q names %s by now; this access stays with %s, where its subscription is",
-			name, configName(t.ProviderConfigRef), configName(kept.ProviderConfigRef)))
-		t.ProviderConfigRef = kept.ProviderConfigRef
+		notes = append(notes, fmt.Sprintf("the APIProduct %q names %s by now; this access stays with %s, where its subscription is",
+			name, configName(t.ProviderConfigRef), configName(current.ProviderConfigRef)))
+		t.ProviderConfigRef = current.ProviderConfigRef
 	}
 	if len(withdrawn) > 0 {
 		accepted.Reason = reasonWithdrawn
-		says = append(says, fmt.Sprintf("the APIProduct %q no longer has %s; this access keeps it until its owner chooses another one", name, list(withdrawn)))
+		notes = append(notes, fmt.Sprintf("the APIProduct %q no longer has %s; this access keeps it until its owner chooses another one", name, list(withdrawn)))
 	}
-	accepted.Message = strings.Join(says, "; ")
+	accepted.Message = strings.Join(notes, "; ")
 	return t, accepted
 }
 
-// planInUse returns the SubscriptionPlan of a name that the Subscription asks for or has at the
-// gateway. The latter lets a change that is not applied be taken back, also to a withdrawn plan.
+// planInUse returns the SubscriptionPlan for a plan name that the Subscription has in its spec
+// or at the gateway. The latter lets a user revert an unapplied change, even to a withdrawn
+// plan.
 func planInUse(name string, asked *target, applied appliedPlan) (object string, ok bool) {
 	if asked != nil && asked.Plan == name {
 		return asked.PlanObject, true
@@ -261,15 +263,16 @@ func planInUse(name string, asked *target, applied appliedPlan) (object string, 
 	return applied.Object, applied.Name == name && applied.Object != ""
 }
 
-// takesTokenAlong tells whether an access would bring a token of its own from the product that
-// it has to one that allows none.
-func (c accessCase) takesTokenAlong(from *target) bool {
+// bringsDeniedToken reports whether an access would move its own token to a product that does
+// not allow own tokens.
+func (c accessFacts) bringsDeniedToken(from *target) bool {
 	return from != nil && from.Product != c.Spec.ProductRef.Name && c.Spec.TokenSecretRef != nil && c.Product.Spec.OwnTokens != ownTokensAllow
 }
 
-// held is what a Subscription has, and whether it is at the gateway. Of one that is, the
-// spec can ask for another API than it has: it was changed before a create was answered.
-func (c accessCase) held(sub *resource) (*target, bool) {
+// currentTarget returns the target that a Subscription has now, and whether the Subscription
+// is deployed. The deployed API overrides the spec's, which may have changed while the outcome
+// of a create was unknown.
+func (c accessFacts) currentTarget(sub *resource) (*target, bool) {
 	if sub == nil {
 		return nil, false
 	}
@@ -282,24 +285,24 @@ func (c accessCase) held(sub *resource) (*target, bool) {
 		PlanObject:        text(o.Object, "spec", "forProvider", "subscriptionPlanIdRef", "name"),
 		ProviderConfigRef: fields(o.Object, "spec", "providerConfigRef"),
 	}
-	if c.HeldAPI != nil {
-		t.Product, t.API, t.APIObject = c.HeldAPI.GetLabels()[LabelProduct], "", c.HeldAPI.GetName()
+	if c.DeployedAPI != nil {
+		t.Product, t.API, t.APIObject = c.DeployedAPI.GetLabels()[LabelProduct], "", c.DeployedAPI.GetName()
 	}
-	// Marks that somebody removed: the objects' names say nearly the same.
+	// If the label or annotations were removed, derive the names from the referenced objects.
 	t.Product = cmp.Or(t.Product, beforeLastDot(t.APIObject))
 	t.API = cmp.Or(t.API, afterLastDot(t.APIObject))
 	t.Plan = cmp.Or(t.Plan, afterLastDot(t.PlanObject))
 	return t, deployed(sub)
 }
 
-// deployed tells whether a Subscription is at the gateway.
+// deployed reports whether a Subscription exists at the gateway.
 func deployed(sub *resource) bool {
 	return sub != nil && flag(sub.Object.Object, "status", "deployed")
 }
 
-// heldAPI is the handle of the API that a deployed Subscription is to, as the gateway
-// says. A RestApi has its own name as its handle, unless somebody chose another one.
-func heldAPI(sub *resource) string {
+// deployedAPIHandle returns the handle of the API that the gateway reports for a deployed
+// Subscription. A RestApi's handle defaults to its name.
+func deployedAPIHandle(sub *resource) string {
 	if !deployed(sub) {
 		return ""
 	}
@@ -314,9 +317,9 @@ func afterLastDot(s string) string {
 	return s[strings.LastIndexByte(s, '.')+1:]
 }
 
-// forProvider is what is asked of the gateway, which fields have another value than is
-// asked for, since they cannot change any more, and whether one is yet to follow.
-func (c accessCase) forProvider(t target, sub *resource) (spec map[string]any, unchanged []string, more bool) {
+// forProvider returns the Subscription's spec.forProvider, the immutable fields whose
+// requested value is refused, and whether a field was cleared to be set by the next reconcile.
+func (c accessFacts) forProvider(t target, sub *resource) (spec map[string]any, unchanged []string, cleared bool) {
 	status := v1alpha1.SubscriptionActive
 	if c.Spec.Suspended {
 		status = v1alpha1.SubscriptionInactive
@@ -328,94 +331,95 @@ func (c accessCase) forProvider(t target, sub *resource) (spec map[string]any, u
 	if t.PlanObject != "" {
 		spec["subscriptionPlanIdRef"] = map[string]any{"name": t.PlanObject}
 	}
-	for _, f := range []struct{ there, here, value string }{
+	for _, f := range []struct{ field, specPath, value string }{
 		{"applicationId", "spec.application", c.Spec.Application},
 		{"externalRefId", "spec.externalRefId", c.Spec.ExternalRefID},
 		{"billingCustomerId", "spec.billingCustomerId", c.Spec.BillingCustomerID},
 		{"billingSubscriptionId", "spec.billingSubscriptionId", c.Spec.BillingSubscriptionID},
 	} {
-		value, what := f.value, changes
+		value, action := f.value, fieldSet
 		if deployed(sub) {
-			value, what = settle(f.there, f.value, sub)
+			value, action = resolveImmutable(f.field, f.value, sub)
 		}
-		switch what {
-		case stays:
-			unchanged = append(unchanged, f.here)
-		case clears:
-			more = true
-		case changes:
+		switch action {
+		case fieldKeep:
+			unchanged = append(unchanged, f.specPath)
+		case fieldClear:
+			cleared = true
+		case fieldSet:
 		}
 		if value != "" {
-			spec[f.there] = value
+			spec[f.field] = value
 		}
 	}
-	return spec, unchanged, more
+	return spec, unchanged, cleared
 }
 
-// What is decided of a field that cannot change at the gateway.
-type decision int
+// A fieldAction says how to treat a field that is immutable at the gateway.
+type fieldAction int
 
 const (
-	// changes to what is asked for, which it may be already.
-	changes decision = iota
-	// stays as it is, although something else is asked for.
-	stays
-	// clears, to change next time.
-	clears
+	// fieldSet accepts the request, which may already be met.
+	fieldSet fieldAction = iota
+	// fieldKeep refuses the request and keeps the current value.
+	fieldKeep
+	// fieldClear clears the field, so that the next reconcile can set it.
+	fieldClear
 )
 
-// settle a field of a deployed Subscription, which has to stay what it was created with: a
-// spec that asks for something else holds up everything but a suspension. Mostly that is
-// what the spec says, unless it was changed before a create was answered. Then the
-// provider says so, and what is asked for is how it is set back.
-func settle(field, asked string, sub *resource) (value string, d decision) {
+// resolveImmutable chooses the value of an immutable field of a deployed Subscription. A value
+// that differs from the gateway's blocks every change but a suspension, so the Subscription's
+// current value normally stays. If that value changed while the outcome of a create was
+// unknown, the provider reports ImmutableField, and the requested value is accepted as the
+// correction.
+func resolveImmutable(field, asked string, sub *resource) (value string, d fieldAction) {
 	o := sub.Object.Object
-	is, has := text(o, "spec", "forProvider", field), text(o, "status", "atProvider", field)
+	current, observed := text(o, "spec", "forProvider", field), text(o, "status", "atProvider", field)
 	applied, _ := conditionOf(sub.Object, TypeApplied)
-	wrong := applied.Status == isFalse && applied.Reason == reasonImmutable
+	mismatch := applied.Status == isFalse && applied.Reason == reasonImmutable
 	switch {
-	case asked == is:
-		return is, changes
-	case asked == "" && is == has && text(o, "status", "atProvider", "origin") == string(v1alpha1.OriginImported):
-		// The provider filled it in.
-		return is, changes
-	case !wrong && (asked == "" || asked != has):
-		return is, stays
-	case is != "" && asked != "":
-		// The API server refuses to change it at once, and with it all else.
-		return "", clears
+	case asked == current:
+		return current, fieldSet
+	case asked == "" && current == observed && text(o, "status", "atProvider", "origin") == string(v1alpha1.OriginImported):
+		// The provider late-initialized the field.
+		return current, fieldSet
+	case !mismatch && (asked == "" || asked != observed):
+		return current, fieldKeep
+	case current != "" && asked != "":
+		// The API server refuses a direct change, and with it the whole update.
+		return "", fieldClear
 	default:
-		return asked, changes
+		return asked, fieldSet
 	}
 }
 
-// secrets are the name of the team's Secret, the reference to a token of their own (nil
-// if one is generated), and why not the ones that are asked for, if so.
-func (c accessCase) secrets(sub *resource, t *target) (name string, token map[string]any, refused *condition) {
-	var there map[string]any
+// secrets returns the name of the team's Secret, the reference to the team's own token (nil
+// for a generated token), and a refusal if the spec's values cannot be used.
+func (c accessFacts) secrets(sub *resource, t *target) (name string, token map[string]any, refused *condition) {
+	var currentRef map[string]any
 	name = cmp.Or(c.Spec.SecretName, c.Name)
 	if sub != nil {
 		o := sub.Object.Object
-		there = fields(o, "spec", "forProvider", "subscriptionTokenSecretRef")
+		currentRef = fields(o, "spec", "forProvider", "subscriptionTokenSecretRef")
 		// The claim may be gone, and its name with it.
 		name = cmp.Or(name, text(o, "spec", "writeConnectionSecretToRef", "name"))
 	}
 	ref := c.Spec.TokenSecretRef
-	// A product speaks for its own accesses only.
+	// A product's ownTokens applies only to accesses to that product.
 	allowed := c.Product != nil && c.Product.Spec.OwnTokens == ownTokensAllow && (t == nil || t.Product == c.Spec.ProductRef.Name)
-	no := func(reason, format string, a ...any) *condition {
+	refuse := func(reason, format string, a ...any) *condition {
 		return new(notAccepted(reason, fmt.Sprintf(format, a...)))
 	}
 	switch {
 	case ref == nil:
 		return name, nil, nil
 	case ref.Name == name:
-		refused = no(reasonSecretNameTaken, "spec.tokenSecretRef names Secret %q, to which token, subscription ID and URL are to be written; name another one to write to in spec.secretName", name)
+		refused = refuse(reasonSecretNameTaken, "spec.tokenSecretRef names Secret %q, to which token, subscription ID and URL are to be written; name another one to write to in spec.secretName", name)
 		if sub != nil {
-			return text(sub.Object.Object, "spec", "writeConnectionSecretToRef", "name"), there, refused
+			return text(sub.Object.Object, "spec", "writeConnectionSecretToRef", "name"), currentRef, refused
 		}
-	case !allowed && (text(there, "name") != ref.Name || cmp.Or(text(there, "key"), keyToken) != cmp.Or(ref.Key, keyToken)):
-		return name, there, no(reasonOwnTokenDenied, ownTokenDenied, c.Spec.ProductRef.Name)
+	case !allowed && (text(currentRef, "name") != ref.Name || cmp.Or(text(currentRef, "key"), keyToken) != cmp.Or(ref.Key, keyToken)):
+		return name, currentRef, refuse(reasonOwnTokenDenied, ownTokenDenied, c.Spec.ProductRef.Name)
 	}
 	token = map[string]any{"name": ref.Name}
 	if ref.Key != "" {
@@ -424,14 +428,15 @@ func (c accessCase) secrets(sub *resource, t *target) (name string, token map[st
 	return name, token, refused
 }
 
-// ownTokensAllow is what lets accesses to a product have tokens of their owners' own.
+// ownTokensAllow is the value of a product's spec.ownTokens that lets teams supply their
+// tokens.
 const ownTokensAllow = "Allow"
 
 const ownTokenDenied = "the APIProduct %q takes no tokens of your own; remove spec.tokenSecretRef to have one generated, or have the platform team set spec.ownTokens of the product to " + ownTokensAllow
 
-// subscription that is composed. Crossplane names it, so that it is never one that
-// somebody else made.
-func (c accessCase) subscription(t target, forProvider map[string]any, secret string) map[string]any {
+// subscription returns the desired Subscription. Crossplane generates its name, so that it
+// never takes over an existing Subscription.
+func (c accessFacts) subscription(t target, forProvider map[string]any, secret string) map[string]any {
 	annotations := map[string]any{AnnotationAPI: t.API, AnnotationPlan: t.Plan}
 	if c.RotateToken != "" {
 		annotations[v1alpha1.AnnotationRotateToken] = c.RotateToken
@@ -439,8 +444,8 @@ func (c accessCase) subscription(t target, forProvider map[string]any, secret st
 	spec := map[string]any{
 		"forProvider":                forProvider,
 		"writeConnectionSecretToRef": map[string]any{"name": secret},
-		// Whoever may ask for an access shall not come by what somebody else has: IDs are
-		// no secrets, and who adopts a subscription gives it another token.
+		// Requesting an access must not take over another team's subscription: IDs are not
+		// secret, and adoption replaces the token.
 		"adoptionPolicy": string(v1alpha1.SubscriptionAdoptNever),
 	}
 	if len(t.ProviderConfigRef) > 0 {
@@ -458,11 +463,10 @@ func (c accessCase) subscription(t target, forProvider map[string]any, secret st
 	}
 }
 
-// usage keeps the product from being deleted for as long as the Subscription is there: the
-// gateway deletes a subscription together with its API. It is used by the Subscription and
-// not by the APIAccess: that one waits for what it composes when it is deleted in the
-// foreground, and the Usage would wait for it.
-func (c accessCase) usage(t target) map[string]any {
+// usage blocks the product's deletion while the Subscription exists, because the gateway
+// deletes subscriptions together with their API. The using resource is the Subscription: in a
+// foreground deletion, the APIAccess and its Usage would wait for each other.
+func (c accessFacts) usage(t target) map[string]any {
 	return map[string]any{
 		"apiVersion": usageAPIVersion,
 		"kind":       usageKind,
@@ -483,33 +487,34 @@ func (c accessCase) usage(t target) map[string]any {
 	}
 }
 
-// usageName is what Crossplane refuses the deletion of a product with, so it tells whose
-// access it is. It is another one for another product: a Usage that is deleted goes only
-// after a while, and one that was applied onto it would go with it.
+// usageName names the access, because Crossplane shows the name when it refuses to delete the
+// product. The name differs by product: a deleted Usage lingers, and a new Usage applied under
+// its name would be deleted with it.
 func usageName(composite, product string) string {
 	sum := sha256.Sum256([]byte(product))
 	return fmt.Sprintf("apiaccess-%s-%x", composite, sum[:4])
 }
 
-// published tells whether the team's Secret is there, and what happens if it is deleted.
+// published returns the SecretPublished condition, which also explains what deleting the
+// Secret does.
 func published(secret string, own bool, sub *resource) condition {
 	p := condition{Type: TypeSecretPublished, Status: isFalse, Reason: reasonNotPublished}
-	again := "a new token then replaces the old one, except on a legacy gateway: there the old token stays valid until this access is suspended or deleted, and the Secret gets none"
+	onDelete := "a new token then replaces the old one, except on a legacy gateway: there the old token stays valid until this access is suspended or deleted, and the Secret gets none"
 	if own {
-		again = "the token stays the same"
+		onDelete = "the token stays the same"
 	}
 	if sub != nil && text(sub.Object.Object, "spec", "writeConnectionSecretToRef", "name") == secret &&
 		sub.Keys[keyToken] && sub.Keys[keySubscriptionID] && sub.Keys[keyAPIID] {
 		p.Status, p.Reason = isTrue, reasonPublished
-		p.Message = fmt.Sprintf("Secret %q has token, subscriptionId, apiId and, where the gateway's address is known, url. If it is deleted it is written again; %s", secret, again)
+		p.Message = fmt.Sprintf("Secret %q has token, subscriptionId, apiId and, where the gateway's address is known, url. If it is deleted it is written again; %s", secret, onDelete)
 		return p
 	}
-	p.Message = fmt.Sprintf("Secret %q does not have token, subscriptionId and apiId yet; it is written once the gateway has the subscription, and again after it was deleted; %s", secret, again)
+	p.Message = fmt.Sprintf("Secret %q does not have token, subscriptionId and apiId yet; it is written once the gateway has the subscription, and again after it was deleted; %s", secret, onDelete)
 	return p
 }
 
-// tokenInForce passes on what a Subscription says of its token. It is there each time, or
-// what was said of a Subscription that is gone would stay.
+// tokenInForce copies the Subscription's TokenInForce condition. It always returns a
+// condition, because Crossplane would otherwise keep that of a deleted Subscription.
 func tokenInForce(sub *resource) condition {
 	if sub != nil {
 		if c, ok := conditionOf(sub.Object, TypeTokenInForce); ok {
@@ -520,7 +525,7 @@ func tokenInForce(sub *resource) condition {
 	return condition{Type: TypeTokenInForce, Status: isUnknown, Reason: reasonUnknown, Message: "nothing is known of the token yet"}
 }
 
-// inOurTerms puts what a Subscription says of its fields into those of an APIAccess.
+// inOurTerms translates a Subscription's field paths to those of an APIAccess.
 var inOurTerms = strings.NewReplacer(
 	"spec.writeConnectionSecretToRef", "spec.secretName",
 	"spec.forProvider.subscriptionTokenSecretRef", "spec.tokenSecretRef",
@@ -532,9 +537,10 @@ var inOurTerms = strings.NewReplacer(
 	"spec.forProvider.apiId", "spec.api",
 )
 
-// inWords says who has to do what about what a Subscription says.
-func (c accessCase) inWords(applied condition, t target, sub *resource) condition {
-	said := inOurTerms.Replace(applied.Message)
+// explainApplied rewrites the Subscription's Applied condition to say which team must act, and
+// how.
+func (c accessFacts) explainApplied(applied condition, t target, sub *resource) condition {
+	detail := inOurTerms.Replace(applied.Message)
 	object := "the Subscription"
 	if sub != nil {
 		object = fmt.Sprintf("Subscription %q", sub.Object.GetName())
@@ -544,31 +550,32 @@ func (c accessCase) inWords(applied condition, t target, sub *resource) conditio
 		applied.Message = fmt.Sprintf("application %q has access to API %q of product %q under plan %q", c.Spec.Application, t.API, t.Product, t.Plan)
 		if c.Spec.Suspended {
 			applied.Reason = reasonSuspended
-			applied.Message = "suspended: the gateway refuses calls with its token; set spec.suspended to false to let them through again" + c.productWarns(t)
+			applied.Message = "suspended: the gateway refuses calls with its token; set spec.suspended to false to let them through again" + c.productWarning(t)
 		}
-		if said != "" {
-			applied.Message += "; " + said
+		if detail != "" {
+			applied.Message += "; " + detail
 		}
 	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused:
-		// Not in the Subscription's words, which are for those who may edit it.
+		// The Subscription's own message suggests edits that the owner of an access cannot
+		// make.
 		applied.Message = "the subscription ID or the token that this access asks for is taken at the gateway: choose another spec.externalRefId or another token. " +
 			"If what is there ought to be this one's, the platform team can have it adopted, by the annotation crossplane.io/external-name of " + object
 	case v1alpha1.ReasonAPIMissing, v1alpha1.ReasonPlanPending, v1alpha1.ReasonPlanMissing:
-		applied.Message = said + c.productSays(t)
+		applied.Message = detail + c.productProblems(t)
 	case reasonReconcileError:
 		applied.Message = fmt.Sprintf("it cannot be carried out for now; what was in force at the gateway stays so, and it is tried again by itself. If it lasts, the platform team has to look at %s and %s: %s",
-			object, configName(t.ProviderConfigRef), said)
+			object, configName(t.ProviderConfigRef), detail)
 	case v1alpha1.ReasonGatewayUnavailable:
 		applied.Message = fmt.Sprintf("the gateway of product %q cannot be asked; what was in force there stays so, and it is tried again by itself. If it lasts, the platform team has to look at %s: %s",
-			t.Product, configName(t.ProviderConfigRef), said)
+			t.Product, configName(t.ProviderConfigRef), detail)
 	case v1alpha1.ReasonTokenSecretMissing:
-		applied.Message = "the owner of this access has to create the Secret with the token: " + said
+		applied.Message = "the owner of this access has to create the Secret with the token: " + detail
 	case v1alpha1.ReasonLegacyGateway:
-		applied.Message = "the owner of this access: set plan or token back, or delete this object and create another one, which gets another token; the platform team: upgrade the gateway. " + said
+		applied.Message = "the owner of this access: set plan or token back, or delete this object and create another one, which gets another token; the platform team: upgrade the gateway. " + detail
 	case v1alpha1.ReasonAmbiguousAttempt, v1alpha1.ReasonGatewayChanged, v1alpha1.ReasonNewerBaseline:
-		applied.Message = fmt.Sprintf("the platform team has to decide, on %s: %s", object, said)
+		applied.Message = fmt.Sprintf("the platform team has to decide, on %s: %s", object, detail)
 	default:
-		applied.Message = said
+		applied.Message = detail
 	}
 	if c.Spec.Suspended && sub != nil && text(sub.Object.Object, "status", "atProvider", "status") == string(v1alpha1.SubscriptionActive) && applied.Status != isTrue {
 		applied.Message = "not suspended yet, the token is still accepted; " + applied.Message
@@ -576,20 +583,21 @@ func (c accessCase) inWords(applied condition, t target, sub *resource) conditio
 	return applied
 }
 
-// hasProductOf tells whether the product at hand is that of a target: it is the one that is
-// asked for, and an access that is refused a move stays with another.
-func (c accessCase) hasProductOf(t target) bool {
+// hasProductOf reports whether c.Product is the target's product. It is not after a refused
+// move to another product.
+func (c accessFacts) hasProductOf(t target) bool {
 	return c.Product != nil && t.Product == c.Spec.ProductRef.Name
 }
 
-// productSays is what the product says about an API or plan that is waited for.
-func (c accessCase) productSays(t target) string {
+// productProblems returns the product's explanation of why the target's API or plan is not
+// ready.
+func (c accessFacts) productProblems(t target) string {
 	if !c.hasProductOf(t) {
 		return ""
 	}
-	var says []string
+	var notes []string
 	for _, of := range []struct {
-		what, name string
+		kind, name string
 		parts      []partStatus
 	}{
 		{"API", t.API, c.Product.Status.APIs},
@@ -597,19 +605,19 @@ func (c accessCase) productSays(t target) string {
 	} {
 		for _, p := range of.parts {
 			if p.Name == of.name && !p.Ready {
-				says = append(says, fmt.Sprintf("%s %q is not ready: %s", of.what, p.Name, cmp.Or(p.Message, "no reason is given")))
+				notes = append(notes, fmt.Sprintf("%s %q is not ready: %s", of.kind, p.Name, cmp.Or(p.Message, "no reason is given")))
 			}
 		}
 	}
-	if len(says) == 0 {
+	if len(notes) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(". The platform team finds in APIProduct %q: %s", t.Product, strings.Join(says, "; "))
+	return fmt.Sprintf(". The platform team finds in APIProduct %q: %s", t.Product, strings.Join(notes, "; "))
 }
 
-// productWarns is what the product says of an API although that is ready, such as that it
-// takes no token to call it.
-func (c accessCase) productWarns(t target) string {
+// productWarning returns the product's warning about a ready API, for example that it needs no
+// token.
+func (c accessFacts) productWarning(t target) string {
 	if !c.hasProductOf(t) {
 		return ""
 	}
@@ -621,7 +629,7 @@ func (c accessCase) productWarns(t target) string {
 	return ""
 }
 
-// configName of a provider configuration.
+// configName formats a providerConfigRef for a message.
 func configName(ref map[string]any) string {
 	if len(ref) == 0 {
 		return "the provider configuration"

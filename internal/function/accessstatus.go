@@ -50,9 +50,10 @@ func isTrueNow(r *resource, conditionType string) bool {
 	return c.Status == isTrue
 }
 
-// appliedPlan returns the plan at the gateway, whatever the access or its Subscription ask for.
-func (c accessCase) appliedPlan(sub *resource) appliedPlan {
-	asked, atGateway := c.held(sub)
+// appliedPlan returns the plan at the gateway, regardless of the specs of the access and its
+// Subscription.
+func (c accessFacts) appliedPlan(sub *resource) appliedPlan {
+	asked, atGateway := c.currentTarget(sub)
 	switch {
 	case !atGateway:
 		return appliedPlan{}
@@ -80,7 +81,7 @@ func (c accessCase) appliedPlan(sub *resource) appliedPlan {
 }
 
 // planName returns the name under which a product offers, or offered, a SubscriptionPlan.
-func (c accessCase) planName(asked target, plan *unstructured.Unstructured) string {
+func (c accessFacts) planName(asked target, plan *unstructured.Unstructured) string {
 	object := plan.GetName()
 	if object == asked.PlanObject {
 		return asked.Plan
@@ -100,7 +101,7 @@ func (c accessCase) planName(asked target, plan *unstructured.Unstructured) stri
 
 // appliedSecret returns the Secret that consumers read, and the source of the token that the
 // gateway has. Until a change of either is applied, they stay what the status last said.
-func (c accessCase) appliedSecret(sub *resource, askedName string, askedOwn bool) (name, token string) {
+func (c accessFacts) appliedSecret(sub *resource, askedName string, askedOwn bool) (name, token string) {
 	source := map[bool]string{true: tokenOwn, false: tokenGenerated}
 	name, token = askedName, source[askedOwn]
 	if !deployed(sub) {
@@ -118,14 +119,14 @@ func (c accessCase) appliedSecret(sub *resource, askedName string, askedOwn bool
 }
 
 // setStatus reports what is applied at the gateway, and records an event if the token was replaced.
-func (c accessCase) setStatus(v *verdict, t target, askedSecret string, askedOwn bool, sub *resource, accepted, applied condition) {
+func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedOwn bool, sub *resource, accepted, applied condition) {
 	name, token := c.appliedSecret(sub, askedSecret, askedOwn)
 	secret := map[string]any{"name": name, "token": token}
 	v.Status = map[string]any{"api": t.API, "secret": secret}
 
 	generated := token == tokenGenerated
 	if generated && c.Status.Secret.UID != "" {
-		// Kept while no other one is known, or nobody would notice that it is another one.
+		// Keep the last UID until a new one is known, or a replacement would go unnoticed.
 		secret["uid"] = c.Status.Secret.UID
 	}
 

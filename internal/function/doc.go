@@ -14,30 +14,26 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package function is the composition function behind APIProduct and APIAccess. A
-// request says what is asked for and what there is, the response what there shall be
-// and how to tell of it; nothing is kept between requests, and nothing is called.
+// Package function is the composition function behind APIProduct and APIAccess. It keeps no
+// state between requests and calls no other service.
 //
-// An APIProduct becomes a RestApi for each of its APIs and a SubscriptionPlan for each
-// plan that it defines. Their names are those of product and API or plan, so that their
-// order does not matter; a Usage keeps each RestApi from being deleted by hand. An APIAccess
-// becomes a Subscription, whose connection Secret is the one Secret that a team gets, and
-// a Usage that keeps its product from being deleted.
+// An APIProduct composes a RestApi for each API and a SubscriptionPlan for each plan that it
+// defines. They are named after the product and the API or plan, so their order does not
+// matter. A Usage protects each RestApi from manual deletion. An APIAccess composes a
+// Subscription, whose connection Secret is the only Secret that a team gets, and a Usage that
+// protects the product.
 //
-// product.go and access.go judge. They are pure functions over what function.go read
-// from the request, and know nothing of protocol buffers.
+// decideProduct and decideAccess are pure functions of the facts that function.go reads from
+// the request. They do not use protocol buffers.
 //
-// What they must never do is lose a Subscription. Whatever is missing from the desired
-// state is deleted, at the gateway too, and calls with its token are refused from then
-// on. So a Subscription that exists is always desired, whether its product is there or
-// not, offers its plan still or not, or the APIAccess now asks for something that it
-// cannot have: then it keeps the API and plan it has, as its status tells if it is at
-// the gateway, and conditions say what is not
-// done and who can do what about it. Taking access away is never held up by that: it can
-// be suspended all the while. In the same way an API or a plan that its product no
-// longer has is kept for as long as an access uses it.
+// They must never drop a Subscription: Crossplane deletes any resource that is missing from
+// the desired state, and the gateway then refuses the token. An existing Subscription
+// therefore stays desired even if its product or plan is gone, or the APIAccess requests
+// something impossible. It keeps its API and plan, and conditions say what was refused and who
+// can fix it. Suspension still works in all these cases. Likewise, an API or plan that is
+// removed from its product is kept while an access uses it.
 //
-// No token gets into a response. Crossplane hands the content of connection Secrets to
-// a function, also of one that is somebody else's; of those that have the ID of their
-// Subscription, only the URL is looked at, and which keys there are.
+// No response contains a token. Crossplane passes in the content of any Secret that a
+// Subscription names, even another team's. The function uses only Secrets that contain the
+// Subscription's ID, and takes from them only the URL and the key names.
 package function

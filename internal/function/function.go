@@ -32,25 +32,25 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// How long a response is good for if nothing changes. A core that watches what a
-// function asked for calls it at once when something does; others ask after this time.
+// How long a response stays valid. If Crossplane watches the required resources, it calls the
+// function as soon as one changes; otherwise it calls after this time.
 const (
 	ttlSettled = 10 * time.Minute
 	ttlWaiting = time.Minute
-	// ttlUnresponsive is for a core that drops events for five minutes, a suspension among
-	// them. A handful of quick edits is enough for that.
+	// ttlUnresponsive applies while Crossplane drops a composite's events, including a
+	// suspension. A few quick edits make it do so for five minutes.
 	ttlUnresponsive = 10 * time.Second
-	// ttlSoon is for the cache of Secrets, which nobody watches, to catch up.
+	// ttlSoon waits for Crossplane's cache of Secrets, whose changes trigger no reconcile.
 	ttlSoon = 5 * time.Second
 )
 
 // Names of requirements.
 const (
-	requireProduct    = "product"
-	requireAccesses   = "accesses"
-	requireHeldAPI    = "held-api"
-	requirePlans      = "plans"
-	requirePlanPrefix = "plan-"
+	requireProduct     = "product"
+	requireAccesses    = "accesses"
+	requireDeployedAPI = "held-api"
+	requirePlans       = "plans"
+	requirePlanPrefix  = "plan-"
 )
 
 // A Function composes APIProducts and APIAccesses.
@@ -58,8 +58,8 @@ type Function struct {
 	fnv1.UnimplementedFunctionRunnerServiceServer
 }
 
-// RunFunction says what a composite resource is composed of. What cannot be understood is
-// a fatal result, after which Crossplane changes nothing.
+// RunFunction returns the desired state of a composite resource. A request that it cannot
+// decode gets a fatal result, so that Crossplane changes nothing.
 func (*Function) RunFunction(_ context.Context, req *fnv1.RunFunctionRequest) (*fnv1.RunFunctionResponse, error) {
 	rsp := response.To(req, ttlSettled)
 	if err := run(req, rsp); err != nil {
@@ -88,7 +88,7 @@ func runProduct(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr 
 	if err := decode(xr, p); err != nil {
 		return err
 	}
-	c := productCase{
+	c := productFacts{
 		Name:          p.Metadata.Name,
 		Namespace:     p.Metadata.Namespace,
 		Spec:          p.Spec,
@@ -96,9 +96,9 @@ func runProduct(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr 
 		Plans:         map[string]*resource{},
 		PlansLookedUp: map[string]bool{},
 	}
-	if c.asksForAccesses() {
-		// All of the namespace: who uses an API or a plan need not be composed, nor be of
-		// this product, nor have the label still.
+	if c.needsAccessLookup() {
+		// Require all Subscriptions of the namespace: one that uses an API or plan may not be
+		// composed, may belong to another product, or may have lost its label.
 		require(rsp, requireAccesses, &fnv1.ResourceSelector{
 			ApiVersion: v1alpha1.SchemeGroupVersion.String(),
 			Kind:       v1alpha1.SubscriptionKind,
@@ -124,7 +124,7 @@ func runProduct(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr 
 			c.Plans[plan.Name] = &resource{Object: found[0]}
 		}
 	}
-	return respond(req, rsp, judgeProduct(c))
+	return respond(req, rsp, decideProduct(c))
 }
 
 func runAccess(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr map[string]any) error {
@@ -132,7 +132,7 @@ func runAccess(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr m
 	if err := decode(xr, a); err != nil {
 		return err
 	}
-	c := accessCase{
+	c := accessFacts{
 		Name:          a.Metadata.Name,
 		Namespace:     a.Metadata.Namespace,
 		CompositeName: a.Metadata.Name,
@@ -142,7 +142,7 @@ func runAccess(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr m
 		Observed:      observed(req),
 	}
 	if text(xr, "kind") == kindLegacyAccess {
-		// What a team wrote, and where, is the claim.
+		// The team knows the access by the claim's name and namespace.
 		c.Name, c.Namespace = text(xr, "spec", "claimRef", "name"), text(xr, "spec", "claimRef", "namespace")
 	}
 	if c.Namespace != "" {
@@ -163,18 +163,18 @@ func runAccess(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr m
 		}
 	}
 	if sub := c.Observed[nameSubscription]; sub != nil {
-		if handle := heldAPI(sub); handle != "" && handle != text(sub.Object.Object, "spec", "forProvider", "apiIdRef", "name") {
+		if handle := deployedAPIHandle(sub); handle != "" && handle != text(sub.Object.Object, "spec", "forProvider", "apiIdRef", "name") {
 			namespace := sub.Object.GetNamespace()
-			require(rsp, requireHeldAPI, &fnv1.ResourceSelector{
+			require(rsp, requireDeployedAPI, &fnv1.ResourceSelector{
 				ApiVersion: v1alpha1.SchemeGroupVersion.String(),
 				Kind:       v1alpha1.RestApiKind,
 				Namespace:  &namespace,
 				Match:      &fnv1.ResourceSelector_MatchName{MatchName: handle},
 			})
-			found, known := required(req, requireHeldAPI)
+			found, known := required(req, requireDeployedAPI)
 			c.LookedUp = c.LookedUp && known
 			if len(found) > 0 {
-				c.HeldAPI = found[0]
+				c.DeployedAPI = found[0]
 			}
 		}
 	}
@@ -187,36 +187,36 @@ func runAccess(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr m
 		})
 		c.Plans, _ = required(req, requirePlans)
 	}
-	return respond(req, rsp, judgeAccess(c))
+	return respond(req, rsp, decideAccess(c))
 }
 
-// observed composed resources. Of their connection details only the URL is taken; the
-// others are secret, and only that they are there is.
+// observed returns the composed resources. Of their connection details it keeps only the URL
+// and the key names, because the other values are secret.
 func observed(req *fnv1.RunFunctionRequest) map[string]*resource {
 	all := map[string]*resource{}
 	for name, r := range req.GetObserved().GetResources() {
-		one := &resource{Object: &unstructured.Unstructured{Object: r.GetResource().AsMap()}, Keys: map[string]bool{}}
-		all[name] = one
+		res := &resource{Object: &unstructured.Unstructured{Object: r.GetResource().AsMap()}, Keys: map[string]bool{}}
+		all[name] = res
 		details := r.GetConnectionDetails()
-		if !areOf(details, one.Object) {
+		if !writtenBy(details, res.Object) {
 			continue
 		}
 		for k, v := range details {
-			one.Keys[k] = len(v) > 0
+			res.Keys[k] = len(v) > 0
 		}
-		one.URL = string(details[keyURL])
+		res.URL = string(details[keyURL])
 	}
 	return all
 }
 
-// areOf tells whether connection details are what a Subscription wrote. Crossplane reads
-// the Secret that its spec names, whoever wrote that, and a team may name any.
-func areOf(details map[string][]byte, subscription *unstructured.Unstructured) bool {
+// writtenBy reports whether the Subscription wrote the connection details. Crossplane reads
+// whichever Secret the spec names, and a team may name any Secret.
+func writtenBy(details map[string][]byte, subscription *unstructured.Unstructured) bool {
 	id := text(subscription.Object, "status", "atProvider", "id")
 	return id != "" && string(details[keySubscriptionID]) == id
 }
 
-// require that Crossplane looks something up.
+// require asks Crossplane to look up resources.
 func require(rsp *fnv1.RunFunctionResponse, name string, s *fnv1.ResourceSelector) {
 	if rsp.GetRequirements() == nil {
 		rsp.Requirements = &fnv1.Requirements{}
@@ -227,7 +227,7 @@ func require(rsp *fnv1.RunFunctionResponse, name string, s *fnv1.ResourceSelecto
 	rsp.Requirements.Resources[name] = s
 }
 
-// required resources that were found, and whether they were looked up at all.
+// required returns the resources that Crossplane found, and whether it has looked them up yet.
 func required(req *fnv1.RunFunctionRequest, name string) ([]*unstructured.Unstructured, bool) {
 	found, ok := req.GetRequiredResources()[name]
 	var all []*unstructured.Unstructured
@@ -237,8 +237,8 @@ func required(req *fnv1.RunFunctionRequest, name string) ([]*unstructured.Unstru
 	return all, ok
 }
 
-// respond with a verdict, beside what earlier steps of the pipeline desire.
-func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v verdict) error {
+// respond adds a decision to the desired state of earlier pipeline steps.
+func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v decision) error {
 	if rsp.GetDesired() == nil {
 		rsp.Desired = &fnv1.State{}
 	}
@@ -263,24 +263,24 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v verd
 		xr = &fnv1.Resource{}
 		rsp.Desired.Composite = xr
 	}
-	is := xr.GetResource().AsMap()
-	status := fields(is, "status")
+	desired := xr.GetResource().AsMap()
+	status := fields(desired, "status")
 	if status == nil {
 		status = map[string]any{}
 	}
 	maps.Copy(status, v.Status)
-	is["status"] = status
-	if _, ok := is["apiVersion"]; !ok {
+	desired["status"] = status
+	if _, ok := desired["apiVersion"]; !ok {
 		of := req.GetObserved().GetComposite().GetResource().AsMap()
-		is["apiVersion"], is["kind"] = of["apiVersion"], of["kind"]
+		desired["apiVersion"], desired["kind"] = of["apiVersion"], of["kind"]
 	}
-	s, err := structpb.NewStruct(is)
+	s, err := structpb.NewStruct(desired)
 	if err != nil {
 		return errors.Wrap(err, "cannot encode the status of the composite resource")
 	}
 	xr.Resource = s
 	if v.NotReady {
-		// Otherwise Crossplane says so of the composed resources, and names them.
+		// Otherwise leave readiness to Crossplane, whose message names the unready resources.
 		xr.Ready = fnv1.Ready_READY_FALSE
 	}
 

@@ -132,7 +132,7 @@ func TestOwnTokens(t *testing.T) {
 					forProvider["subscriptionTokenSecretRef"] = tc.has
 				}
 				sub := &resource{Object: &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"forProvider": forProvider}}}}
-				_, got, refused := accessCase{Name: "web-shop", Product: of, Spec: accessSpec{TokenSecretRef: tc.asks}}.secrets(sub, nil)
+				_, got, refused := accessFacts{Name: "web-shop", Product: of, Spec: accessSpec{TokenSecretRef: tc.asks}}.secrets(sub, nil)
 				if diff := cmp.Diff(tc.want, got); diff != "" || (refused != nil) != tc.denied {
 					t.Errorf("%s\nrefused: %v, want %t; -want, +got:\n%s", tc.reason, refused, tc.denied, diff)
 				}
@@ -202,13 +202,13 @@ func TestOpenToAll(t *testing.T) {
 // An access that stays with its product is not told what another one says of an API of the
 // same name.
 func TestOtherProductSaysNothing(t *testing.T) {
-	c := accessCase{Product: &product{}}
+	c := accessFacts{Product: &product{}}
 	c.Spec.ProductRef.Name = "asked"
 	c.Product.Status.APIs = []partStatus{{Name: "v1", Ready: true, Message: "open to all"}}
 	c.Product.Status.Plans = []partStatus{{Name: "gold", Message: "refused"}}
 	for name, told := range map[string]bool{"asked": true, "kept": false} {
 		at := target{Product: name, API: "v1", Plan: "gold"}
-		if says, warns := c.productSays(at), c.productWarns(at); says != "" != told || warns != "" != told {
+		if says, warns := c.productProblems(at), c.productWarning(at); says != "" != told || warns != "" != told {
 			t.Errorf("an access to %q is told %q and %q", name, says, warns)
 		}
 	}
@@ -226,7 +226,7 @@ func TestOutage(t *testing.T) {
 
 	for state, warns := range map[string]bool{"ACTIVE": true, "INACTIVE": false} {
 		sub := &resource{Object: &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"atProvider": map[string]any{"status": state}}}}}
-		got := accessCase{Spec: accessSpec{Suspended: true}}.inWords(condition{Status: isUnknown, Reason: down.reason}, target{}, sub)
+		got := accessFacts{Spec: accessSpec{Suspended: true}}.explainApplied(condition{Status: isUnknown, Reason: down.reason}, target{}, sub)
 		if strings.HasPrefix(got.Message, "not suspended yet") != warns {
 			t.Errorf("last seen %s: %s", state, got.Message)
 		}

@@ -29,7 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// Names of what an APIProduct composes.
+// Composition names of an APIProduct's resources.
 const (
 	prefixAPI      = "api-"
 	prefixAPIUsage = "usage-of-api-"
@@ -54,18 +54,18 @@ const (
 	reasonOwnPlan     = "OwnPlan"
 )
 
-// A productCase is what is known when an APIProduct is judged.
-type productCase struct {
+// productFacts are the input of decideProduct.
+type productFacts struct {
 	Name, Namespace string
 	Spec            productSpec
-	// Observed are the composed resources that there are, by their composition names.
+	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
-	// Accesses are the Subscriptions of its namespace, to this product or not. They are
-	// only asked for while something is withdrawn.
+	// Accesses are all Subscriptions of the namespace. They are looked up only while an API or
+	// plan is withdrawn.
 	Accesses []*unstructured.Unstructured
 	LookedUp bool
-	// Plans that are there already, by the names that the product gives them, nil if
-	// there is none; PlansLookedUp says for which of them that is known.
+	// Plans holds the referenced SubscriptionPlans that exist, by their names in the product.
+	// PlansLookedUp says which references Crossplane has looked up.
 	Plans         map[string]*resource
 	PlansLookedUp map[string]bool
 }
@@ -76,13 +76,13 @@ type part struct {
 	ready        bool
 	reason       string
 	message      string
-	// withdrawn parts are no longer in the spec, and kept for a reason.
+	// withdrawn says why the part is kept after its removal from the spec.
 	withdrawn string
 }
 
-// judgeProduct says what becomes of an APIProduct.
-func judgeProduct(c productCase) verdict {
-	v := verdict{Composed: map[string]desiredResource{}}
+// decideProduct returns the desired resources, status and conditions of an APIProduct.
+func decideProduct(c productFacts) decision {
+	v := decision{Composed: map[string]desiredResource{}}
 	withdrawn := c.withdrawn()
 	refs := c.planRefs(withdrawn)
 
@@ -96,10 +96,11 @@ func judgeProduct(c productCase) verdict {
 	}
 	for _, p := range c.Spec.Plans {
 		if p.SubscriptionPlanRef != nil {
-			one := v.own(c, c.reference(p))
-			// It is none of what is composed, by which Crossplane would judge.
-			v.NotReady = v.NotReady || !one.ready
-			plans = append(plans, one)
+			entry := v.keepComposedPlan(c, c.reference(p))
+			// Crossplane derives readiness only from composed resources, and this plan is
+			// referenced.
+			v.NotReady = v.NotReady || !entry.ready
+			plans = append(plans, entry)
 			continue
 		}
 		name, object := prefixPlan+p.Name, objectName(c.Name, p.Name)
@@ -116,22 +117,22 @@ func judgeProduct(c productCase) verdict {
 	}
 	for _, name := range slices.Sorted(maps.Keys(withdrawn.apis)) {
 		r := c.Observed[name]
-		spec := c.asItWas(r)
+		spec := c.observedSpec(r)
 		spec["forProvider"] = with(fields(r.Object.Object, "spec", "forProvider"), "subscriptionPlanRefs", refs)
 		apis = append(apis, v.compose(name, r, c.object(v1alpha1.RestApiKind, r.Object.GetName(), spec), part{
 			name: strings.TrimPrefix(name, prefixAPI), object: r.Object.GetName(), withdrawn: withdrawn.apis[name].why}))
-		if !withdrawn.apis[name].goes {
+		if !withdrawn.apis[name].deleting {
 			c.protect(&v, prefixAPIUsage+strings.TrimPrefix(name, prefixAPI), v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, r.Object.GetName(), apiReason(c.Name))
 		}
 	}
 	for _, object := range slices.Sorted(maps.Keys(withdrawn.plans)) {
-		one := part{name: afterLastDot(object), object: object, withdrawn: withdrawn.plans[object], ready: true}
+		entry := part{name: afterLastDot(object), object: object, withdrawn: withdrawn.plans[object], ready: true}
 		if name, r := c.composedPlan(object); r != nil {
-			spec := c.asItWas(r)
+			spec := c.observedSpec(r)
 			spec["forProvider"] = fields(r.Object.Object, "spec", "forProvider")
-			one = v.compose(name, r, c.object(v1alpha1.SubscriptionPlanKind, object, spec), one)
+			entry = v.compose(name, r, c.object(v1alpha1.SubscriptionPlanKind, object, spec), entry)
 		}
-		plans = append(plans, one)
+		plans = append(plans, entry)
 	}
 	byName := func(a, b part) int {
 		return cmp.Or(strings.Compare(a.object, b.object), strings.Compare(a.name, b.name))
@@ -150,7 +151,7 @@ func judgeProduct(c productCase) verdict {
 	v.Conditions = []condition{
 		summary(TypeAPIsReady, "API", apis),
 		summary(TypePlansReady, "plan", plans),
-		told(apis, plans),
+		withdrawnCondition(apis, plans),
 		protected,
 	}
 	v.Status = map[string]any{
@@ -164,11 +165,11 @@ func judgeProduct(c productCase) verdict {
 	return v
 }
 
-// compose something, and say how it is.
-func (v *verdict) compose(name string, r *resource, desired map[string]any, p part) part {
-	ready, applied := judgeManaged(desired, r)
+// compose adds a desired resource, and returns p with the resource's readiness and message.
+func (v *decision) compose(name string, r *resource, desired map[string]any, p part) part {
+	ready, applied := managedState(desired, r)
 	v.Composed[name] = desiredResource{Object: desired, Ready: ready}
-	// Of what is in force a message is a warning.
+	// If the resource is applied, its message is a warning.
 	p.ready, p.message = ready, inProductsTerms.Replace(planOfAPI.ReplaceAllString(applied.Message, ""))
 	if !ready || applied.Status != isTrue {
 		p.reason = applied.Reason
@@ -180,11 +181,12 @@ func (v *verdict) compose(name string, r *resource, desired map[string]any, p pa
 	return p
 }
 
-// planOfAPI is a field that only a RestApi has: all of its plans are the product's.
+// planOfAPI matches a RestApi's field path that has no counterpart in a product, whose APIs
+// all offer every plan.
 var planOfAPI = regexp.MustCompile(`spec\.forProvider\.subscriptionPlanRefs\[\d+\]: `)
 
-// inProductsTerms puts what an API or plan says to those who edit it into what can be done
-// about it in an APIProduct.
+// inProductsTerms translates the remedies in messages of a RestApi or SubscriptionPlan to
+// edits of the APIProduct.
 var inProductsTerms = strings.NewReplacer(
 	"choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces", "give the API or the product another name",
 	", or set the annotation crossplane.io/external-name to that API's handle if this object is to replace or import it", "",
@@ -195,8 +197,9 @@ var inProductsTerms = strings.NewReplacer(
 	"baseline of this object", "baseline of its RestApi",
 )
 
-// object that is composed under a name that is for ever: an API's name is its handle.
-func (c productCase) object(kind, name string, spec map[string]any) map[string]any {
+// object returns a composed resource. Its name must never change, because a RestApi's name is
+// its handle.
+func (c productFacts) object(kind, name string, spec map[string]any) map[string]any {
 	return map[string]any{
 		"apiVersion": v1alpha1.SchemeGroupVersion.String(),
 		"kind":       kind,
@@ -209,8 +212,8 @@ func (c productCase) object(kind, name string, spec map[string]any) map[string]a
 	}
 }
 
-// managed is what the specs of all managed resources of a product say.
-func (c productCase) managed(adoptionPolicy string) map[string]any {
+// managed returns the spec fields that all managed resources of a product share.
+func (c productFacts) managed(adoptionPolicy string) map[string]any {
 	spec := map[string]any{}
 	if len(c.Spec.ProviderConfigRef) > 0 {
 		spec["providerConfigRef"] = c.Spec.ProviderConfigRef
@@ -221,8 +224,9 @@ func (c productCase) managed(adoptionPolicy string) map[string]any {
 	return spec
 }
 
-// asItWas is the same for what is no longer in the product's spec.
-func (c productCase) asItWas(r *resource) map[string]any {
+// observedSpec returns the same fields as managed, unchanged, for a resource that the product
+// no longer defines.
+func (c productFacts) observedSpec(r *resource) map[string]any {
 	spec := map[string]any{}
 	if ref := fields(r.Object.Object, "spec", "providerConfigRef"); ref != nil {
 		spec["providerConfigRef"] = ref
@@ -233,63 +237,65 @@ func (c productCase) asItWas(r *resource) map[string]any {
 	return spec
 }
 
-// reference to a plan that is there already.
-func (c productCase) reference(p productPlan) part {
-	one := part{name: p.Name, object: p.SubscriptionPlanRef.Name}
+// reference returns the state of a referenced SubscriptionPlan.
+func (c productFacts) reference(p productPlan) part {
+	entry := part{name: p.Name, object: p.SubscriptionPlanRef.Name}
 	r := c.Plans[p.Name]
 	switch {
 	case !c.PlansLookedUp[p.Name]:
-		one.reason, one.message = reasonLookingUp, "it is being looked up"
+		entry.reason, entry.message = reasonLookingUp, "it is being looked up"
 	case r == nil:
-		one.reason = string(v1alpha1.ReasonPlanMissing)
-		one.message = fmt.Sprintf("there is no SubscriptionPlan %q in namespace %q; create it, or name another one in subscriptionPlanRef", one.object, c.Namespace)
+		entry.reason = string(v1alpha1.ReasonPlanMissing)
+		entry.message = fmt.Sprintf("there is no SubscriptionPlan %q in namespace %q; create it, or name another one in subscriptionPlanRef", entry.object, c.Namespace)
 	default:
 		var applied condition
-		one.ready, applied = judgeManaged(nil, r)
-		if !one.ready || applied.Status != isTrue {
-			one.reason, one.message = applied.Reason, applied.Message
+		entry.ready, applied = managedState(nil, r)
+		if !entry.ready || applied.Status != isTrue {
+			entry.reason, entry.message = applied.Reason, applied.Message
 		}
 	}
-	return one
+	return entry
 }
 
-// own keeps a plan that the product composed and now only refers to. It would be deleted
-// otherwise, and gone for good as soon as the last access left it.
-func (v *verdict) own(c productCase, one part) part {
-	name, r := c.composedPlan(one.object)
+// keepComposedPlan keeps composing a plan that the product used to define and now only refers
+// to. Otherwise Crossplane would delete the plan, and it would be lost once its last access
+// left.
+func (v *decision) keepComposedPlan(c productFacts, entry part) part {
+	name, r := c.composedPlan(entry.object)
 	if r == nil || slices.ContainsFunc(c.Spec.Plans, func(p productPlan) bool { return p.SubscriptionPlanRef == nil && prefixPlan+p.Name == name }) {
-		return one
+		return entry
 	}
-	spec := c.asItWas(r)
+	spec := c.observedSpec(r)
 	spec["forProvider"] = fields(r.Object.Object, "spec", "forProvider")
-	one = v.compose(name, r, c.object(v1alpha1.SubscriptionPlanKind, one.object, spec), one)
-	one.ready, one.reason = false, reasonOwnPlan
-	one.message = fmt.Sprintf("SubscriptionPlan %q is composed by this product and would be deleted if that only referred to it, so it is kept as it was; give plan %q its forProvider back and drop subscriptionPlanRef. Other products can refer to it all the same", one.object, strings.TrimPrefix(name, prefixPlan))
-	return one
+	entry = v.compose(name, r, c.object(v1alpha1.SubscriptionPlanKind, entry.object, spec), entry)
+	entry.ready, entry.reason = false, reasonOwnPlan
+	entry.message = fmt.Sprintf("SubscriptionPlan %q is composed by this product and would be deleted if that only referred to it, so it is kept as it was; give plan %q its forProvider back and drop subscriptionPlanRef. Other products can refer to it all the same", entry.object, strings.TrimPrefix(name, prefixPlan))
+	return entry
 }
 
-// apiReason is with which words Crossplane refuses to delete an API.
+// apiReason is the message with which Crossplane refuses to delete a RestApi.
 func apiReason(product string) string {
 	return fmt.Sprintf("It is part of APIProduct %q, and its subscriptions would be deleted together with it; take it out of that product's spec.apis instead", product)
 }
 
-// withdrawals are what is no longer in the spec and still there, and why it is kept:
-// APIs by their composition names, plans by their object's names.
+// withdrawals are the APIs and plans that are kept after their removal from the spec, with the
+// reasons. APIs are keyed by composition name, plans by object name.
 type withdrawals struct {
 	apis  map[string]withdrawnAPI
 	plans map[string]string
 }
 
-// A withdrawnAPI is kept for a reason. One that goes is kept until its Usage is gone.
+// A withdrawnAPI is an API that is kept. If deleting is set, it is kept only until its Usage
+// is gone.
 type withdrawnAPI struct {
-	why  string
-	goes bool
+	why      string
+	deleting bool
 }
 
 func (w withdrawals) any() bool { return len(w.apis)+len(w.plans) > 0 }
 
-// offered are the object names of the plans that are in the spec.
-func (c productCase) offered() map[string]bool {
+// offered returns the object names of the plans in the spec.
+func (c productFacts) offered() map[string]bool {
 	names := map[string]bool{}
 	for _, p := range c.Spec.Plans {
 		names[planObject(c.Name, p)] = true
@@ -297,13 +303,13 @@ func (c productCase) offered() map[string]bool {
 	return names
 }
 
-// suspects are what is no longer in the spec and still there.
-func (c productCase) suspects() (apis, plans []string) {
-	wanted, offered, seen := map[string]bool{}, c.offered(), map[string]bool{}
+// removed returns the observed APIs and plans that are no longer in the spec.
+func (c productFacts) removed() (apis, plans []string) {
+	desired, offered, seen := map[string]bool{}, c.offered(), map[string]bool{}
 	for _, a := range c.Spec.APIs {
-		wanted[prefixAPI+a.Name] = true
+		desired[prefixAPI+a.Name] = true
 	}
-	suspect := func(object string) {
+	addIfRemoved := func(object string) {
 		if object != "" && !offered[object] && !seen[object] {
 			seen[object] = true
 			plans = append(plans, object)
@@ -313,16 +319,16 @@ func (c productCase) suspects() (apis, plans []string) {
 		r := c.Observed[name]
 		switch {
 		case strings.HasPrefix(name, prefixPlan):
-			suspect(r.Object.GetName())
+			addIfRemoved(r.Object.GetName())
 		case strings.HasPrefix(name, prefixAPI):
-			if !wanted[name] {
+			if !desired[name] {
 				apis = append(apis, name)
 			}
-			// A plan that is not the product's own shows only in what its APIs offer.
+			// A referenced plan is observed only through the APIs that offer it.
 			refs, _, _ := unstructured.NestedSlice(r.Object.Object, "spec", "forProvider", "subscriptionPlanRefs")
 			for _, ref := range refs {
 				if m, ok := ref.(map[string]any); ok {
-					suspect(text(m, "name"))
+					addIfRemoved(text(m, "name"))
 				}
 			}
 		}
@@ -330,18 +336,18 @@ func (c productCase) suspects() (apis, plans []string) {
 	return apis, plans
 }
 
-// asksForAccesses tells whether it depends on the accesses what becomes of a product.
-func (c productCase) asksForAccesses() bool {
-	apis, plans := c.suspects()
+// needsAccessLookup reports whether the decision depends on the namespace's Subscriptions.
+func (c productFacts) needsAccessLookup() bool {
+	apis, plans := c.removed()
 	return len(apis)+len(plans) > 0
 }
 
-// withdrawn is what is kept although it is no longer in the spec, since it is used or
-// might be. An API would take its subscriptions along, and a subscription whose plan its
-// API does not list can no longer be changed.
-func (c productCase) withdrawn() withdrawals {
+// withdrawn returns the removed APIs and plans that are, or may be, still in use. Deleting an
+// API would delete its subscriptions, and a subscription cannot be updated once its API stops
+// listing its plan.
+func (c productFacts) withdrawn() withdrawals {
 	w := withdrawals{apis: map[string]withdrawnAPI{}, plans: map[string]string{}}
-	apis, plans := c.suspects()
+	apis, plans := c.removed()
 	for _, name := range apis {
 		object := c.Observed[name].Object.GetName()
 		n := c.users(usesAPI(object))
@@ -351,7 +357,7 @@ func (c productCase) withdrawn() withdrawals {
 		case !c.LookedUp:
 			w.apis[name] = withdrawnAPI{why: "it is not known yet whether an access uses it"}
 		case c.Observed[prefixAPIUsage+strings.TrimPrefix(name, prefixAPI)] != nil:
-			w.apis[name] = withdrawnAPI{why: "nobody uses it, so it is about to be deleted", goes: true}
+			w.apis[name] = withdrawnAPI{why: "nobody uses it, so it is about to be deleted", deleting: true}
 		}
 	}
 	for _, object := range plans {
@@ -367,9 +373,8 @@ func (c productCase) withdrawn() withdrawals {
 	return w
 }
 
-// users are how many Subscriptions refer to something or have it. What one has can be
-// something else than what it asks for, and is what it would lose.
-func (c productCase) users(uses func(s map[string]any) bool) int {
+// users counts the Subscriptions that match uses.
+func (c productFacts) users(uses func(s map[string]any) bool) int {
 	n := 0
 	for _, s := range c.Accesses {
 		if uses(s.Object) {
@@ -379,8 +384,8 @@ func (c productCase) users(uses func(s map[string]any) bool) int {
 	return n
 }
 
-// usesAPI tells of a Subscription whether it asks for an API or has it, or an unanswered
-// create may give it.
+// usesAPI matches Subscriptions that name the API in their spec, at the gateway or in a
+// pending create. These can differ, and each would be lost with the API.
 func usesAPI(object string) func(s map[string]any) bool {
 	return func(s map[string]any) bool {
 		return text(s, "spec", "forProvider", "apiIdRef", "name") == object ||
@@ -390,8 +395,8 @@ func usesAPI(object string) func(s map[string]any) bool {
 	}
 }
 
-// usesPlan tells of a Subscription whether it asks for a plan or has it. What a plan is at
-// the gateway is known of one that the product composed.
+// usesPlan matches Subscriptions that have the plan in their spec or at the gateway. The
+// plan's ID and name at the gateway are known only if the product composed it, as r.
 func usesPlan(object string, r *resource) func(s map[string]any) bool {
 	var id, name string
 	if r != nil {
@@ -405,8 +410,9 @@ func usesPlan(object string, r *resource) func(s map[string]any) bool {
 	}
 }
 
-// composedPlan of an object's name, nil if the product did not compose it.
-func (c productCase) composedPlan(object string) (string, *resource) {
+// composedPlan returns the composition name and resource of a SubscriptionPlan, or nil if the
+// product did not compose it.
+func (c productFacts) composedPlan(object string) (string, *resource) {
 	for _, name := range slices.Sorted(maps.Keys(c.Observed)) {
 		if r := c.Observed[name]; strings.HasPrefix(name, prefixPlan) && r.Object.GetName() == object {
 			return name, r
@@ -415,9 +421,9 @@ func (c productCase) composedPlan(object string) (string, *resource) {
 	return "", nil
 }
 
-// planRefs that each API of a product has: the plans it offers, and those that are
-// still used.
-func (c productCase) planRefs(w withdrawals) []any {
+// planRefs returns the plans for each of the product's APIs: those offered, and those
+// withdrawn but in use.
+func (c productFacts) planRefs(w withdrawals) []any {
 	names := c.offered()
 	for object := range w.plans {
 		names[object] = true
@@ -429,8 +435,8 @@ func (c productCase) planRefs(w withdrawals) []any {
 	return refs
 }
 
-// protect an object from deletion.
-func (c productCase) protect(v *verdict, name, apiVersion, kind, object, reason string) {
+// protect composes a Usage that blocks an object's deletion.
+func (c productFacts) protect(v *decision, name, apiVersion, kind, object, reason string) {
 	v.Composed[name] = desiredResource{
 		Object: map[string]any{
 			"apiVersion": usageAPIVersion,
@@ -445,37 +451,37 @@ func (c productCase) protect(v *verdict, name, apiVersion, kind, object, reason 
 	}
 }
 
-// summary of the APIs or of the plans.
-func summary(t, what string, parts []part) condition {
-	var not, warnings []string
+// summary returns the ApisReady or PlansReady condition.
+func summary(t, kind string, parts []part) condition {
+	var problems, warnings []string
 	for _, p := range parts {
 		if !p.ready || p.reason != "" {
-			not = append(not, fmt.Sprintf("%s %q: %s: %s", what, p.name, p.reason, p.message))
+			problems = append(problems, fmt.Sprintf("%s %q: %s: %s", kind, p.name, p.reason, p.message))
 		} else if p.message != "" {
-			warnings = append(warnings, fmt.Sprintf("%s %q: %s", what, p.name, p.message))
+			warnings = append(warnings, fmt.Sprintf("%s %q: %s", kind, p.name, p.message))
 		}
 	}
 	unavailable := string(v1alpha1.ReasonGatewayUnavailable)
-	if len(not) > 0 && !slices.ContainsFunc(parts, func(p part) bool { return !p.ready || p.reason != "" && p.reason != unavailable }) {
-		// All were ready when last seen, and one says what each would.
-		return condition{Type: t, Status: isUnknown, Reason: unavailable, Message: not[0]}
+	if len(problems) > 0 && !slices.ContainsFunc(parts, func(p part) bool { return !p.ready || p.reason != "" && p.reason != unavailable }) {
+		// All parts were ready before the outage, so one message stands for all.
+		return condition{Type: t, Status: isUnknown, Reason: unavailable, Message: problems[0]}
 	}
-	if len(not) > 0 {
-		return condition{Type: t, Status: isFalse, Reason: reasonNotReady, Message: strings.Join(not, "; ")}
+	if len(problems) > 0 {
+		return condition{Type: t, Status: isFalse, Reason: reasonNotReady, Message: strings.Join(problems, "; ")}
 	}
 	return condition{Type: t, Status: isTrue, Reason: reasonReady, Message: strings.Join(warnings, "; ")}
 }
 
-// told is the condition that tells what is kept.
-func told(apis, plans []part) condition {
+// withdrawnCondition lists the APIs and plans that are kept after their removal from the spec.
+func withdrawnCondition(apis, plans []part) condition {
 	var kept []string
 	for _, of := range []struct {
-		what  string
+		kind  string
 		parts []part
 	}{{"API", apis}, {"plan", plans}} {
 		for _, p := range of.parts {
 			if p.withdrawn != "" {
-				kept = append(kept, fmt.Sprintf("%s %q is kept: %s", of.what, p.name, p.withdrawn))
+				kept = append(kept, fmt.Sprintf("%s %q is kept: %s", of.kind, p.name, p.withdrawn))
 			}
 		}
 	}
@@ -495,23 +501,24 @@ func readyOf(parts []part) int {
 	return n
 }
 
-// statusOf parts, of which object is the managed resource's kind.
+// statusOf returns status.apis or status.plans. object is the key for the managed resource's
+// name.
 func statusOf(parts []part, object string) []any {
 	all := make([]any, 0, len(parts))
 	for _, p := range parts {
-		one := map[string]any{"name": p.name, "ready": p.ready, object: p.object}
+		entry := map[string]any{"name": p.name, "ready": p.ready, object: p.object}
 		if p.message != "" {
-			one["message"] = p.message
+			entry["message"] = p.message
 		}
 		if p.withdrawn != "" {
-			one["withdrawn"] = true
+			entry["withdrawn"] = true
 		}
-		all = append(all, one)
+		all = append(all, entry)
 	}
 	return all
 }
 
-// planObject is the name of the SubscriptionPlan that a plan of a product is.
+// planObject returns the name of the SubscriptionPlan behind a product's plan.
 func planObject(product string, p productPlan) string {
 	if p.SubscriptionPlanRef != nil {
 		return p.SubscriptionPlanRef.Name
@@ -537,7 +544,7 @@ func planNames(s productSpec) []string {
 	return names
 }
 
-// with one more field.
+// with returns a copy of m in which k is set to v.
 func with(m map[string]any, k string, v any) map[string]any {
 	c := maps.Clone(m)
 	if c == nil {

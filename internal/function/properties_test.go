@@ -226,7 +226,7 @@ func TestSubscriptionIsNeverLost(t *testing.T) {
 }
 
 // An access is ready only if it has what it asks for.
-func TestReadyIsWhatIsAskedFor(t *testing.T) {
+func TestReadyOnlyWhenSpecIsApplied(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		req := someAccess(t, rapid.Bool().Draw(t, "existing"))
 		rsp := runFunction(t, req)
@@ -248,7 +248,7 @@ func TestReadyIsWhatIsAskedFor(t *testing.T) {
 				t.Errorf("it is ready with %q and asks for %q", of.has, of.asked)
 			}
 		}
-		if !within(shall["spec"], req.GetObserved().GetResources()["subscription"].GetResource().AsMap()["spec"]) {
+		if !isSubset(shall["spec"], req.GetObserved().GetResources()["subscription"].GetResource().AsMap()["spec"]) {
 			t.Error("it is ready, and its Subscription is yet to be changed")
 		}
 	})
@@ -256,7 +256,7 @@ func TestReadyIsWhatIsAskedFor(t *testing.T) {
 
 // All conditions are there each time, so that none that is over stays; each says something,
 // and nothing holds a token.
-func TestTold(t *testing.T) {
+func TestConditionsAreReported(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var req *fnv1.RunFunctionRequest
 		want := []string{TypeAccepted, TypeApplied, TypeSecretPublished, TypeTokenInForce}
@@ -333,7 +333,7 @@ func someProduct(t *rapid.T) *fnv1.RunFunctionRequest {
 // What is used stays: an API for each access to it, and the plan of each access in the
 // list of every API. As long as the accesses are not known, all stays. Beyond that, an
 // API offers just what is in the spec.
-func TestWhatIsUsedStays(t *testing.T) {
+func TestUsedAPIsAndPlansAreKept(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		req := someProduct(t)
 		rsp := runFunction(t, req)
@@ -447,7 +447,7 @@ func TestOrder(t *testing.T) {
 
 // Once what is desired is there, the same is desired again: no pass undoes what the one
 // before did. Only an API that nobody uses takes two, since its Usage goes before it does.
-func TestSettles(t *testing.T) {
+func TestConverges(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var req *fnv1.RunFunctionRequest
 		if rapid.Bool().Draw(t, "access") {
@@ -481,7 +481,7 @@ func TestSettles(t *testing.T) {
 
 // Nothing that is composed ever has the name of something else that was: Crossplane would
 // apply the one onto the other, which may be on its way out.
-func TestNamesAreTheirOwn(t *testing.T) {
+func TestNamesAreUnique(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		names := map[string]string{}
 		for range 2 {

@@ -34,22 +34,22 @@ const (
 	kindLegacyAccess = "XAPIAccess"
 )
 
-// Marks on what is composed.
+// Labels and annotations of composed resources.
 const (
-	// LabelProduct names the product that something was composed for.
+	// LabelProduct names the product that a resource was composed for.
 	LabelProduct = Group + "/product"
-	// AnnotationAPI and AnnotationPlan are what a Subscription was composed for, in the
-	// product's words.
+	// AnnotationAPI and AnnotationPlan record a Subscription's API and plan, by their names in
+	// the product.
 	AnnotationAPI  = Group + "/api"
 	AnnotationPlan = Group + "/plan"
 )
 
-// A named object of the same namespace.
+// named refers to an object in the same namespace.
 type named struct {
 	Name string `json:"name"`
 }
 
-// A productSpec is what an APIProduct asks for.
+// A productSpec is the spec of an APIProduct.
 type productSpec struct {
 	ProviderConfigRef map[string]any `json:"providerConfigRef,omitempty"`
 	APIs              []productAPI   `json:"apis"`
@@ -58,14 +58,14 @@ type productSpec struct {
 	Protected         bool           `json:"protected,omitempty"`
 }
 
-// A productAPI is an API of a product. What it is at the gateway is passed through.
+// A productAPI is an API of a product. ForProvider is passed through to the RestApi.
 type productAPI struct {
 	Name           string         `json:"name"`
 	AdoptionPolicy string         `json:"adoptionPolicy,omitempty"`
 	ForProvider    map[string]any `json:"forProvider"`
 }
 
-// A productPlan is a plan that a product offers: one of its own, or one that is there.
+// A productPlan is a plan that a product defines or refers to.
 type productPlan struct {
 	Name                string         `json:"name"`
 	SubscriptionPlanRef *named         `json:"subscriptionPlanRef,omitempty"`
@@ -73,20 +73,20 @@ type productPlan struct {
 	ForProvider         map[string]any `json:"forProvider,omitempty"`
 }
 
-// A productStatus is what an APIProduct says of its APIs and plans.
+// A productStatus is the status of an APIProduct.
 type productStatus struct {
 	APIs  []partStatus `json:"apis,omitempty"`
 	Plans []partStatus `json:"plans,omitempty"`
 }
 
-// A partStatus is what an APIProduct says of one API or plan.
+// A partStatus is the status of one API or plan.
 type partStatus struct {
 	Name    string `json:"name"`
 	Ready   bool   `json:"ready"`
 	Message string `json:"message,omitempty"`
 }
 
-// An accessSpec is what an APIAccess asks for.
+// An accessSpec is the spec of an APIAccess.
 type accessSpec struct {
 	ProductRef            named           `json:"productRef"`
 	API                   string          `json:"api,omitempty"`
@@ -106,7 +106,7 @@ type tokenSecretRef struct {
 	Key  string `json:"key,omitempty"`
 }
 
-// An accessStatus is what an APIAccess said last, as far as that matters.
+// An accessStatus is the part of an APIAccess's status that the next request reads back.
 type accessStatus struct {
 	Secret struct {
 		Name  string `json:"name,omitempty"`
@@ -115,7 +115,7 @@ type accessStatus struct {
 	} `json:"secret"`
 }
 
-// A composite resource.
+// A compositeResource is an observed APIProduct or APIAccess.
 type compositeResource[Spec, Status any] struct {
 	Metadata struct {
 		Name              string            `json:"name"`
@@ -127,7 +127,7 @@ type compositeResource[Spec, Status any] struct {
 	Status Status `json:"status"`
 }
 
-// decode an object, whose fields that nobody looks at do not matter.
+// decode converts an object to a struct, ignoring unknown fields.
 func decode(from map[string]any, into any) error {
 	b, err := json.Marshal(from)
 	if err != nil {
@@ -136,8 +136,8 @@ func decode(from map[string]any, into any) error {
 	return errors.Wrap(json.Unmarshal(b, into), "cannot understand an object that Crossplane sent; are function and configuration of the same version?")
 }
 
-// objectName of an API or a plan of a product. A dot cannot be in the name of either, so
-// no two pairs have the same one.
+// objectName names the managed resource of a product's API or plan. API and plan names cannot
+// contain a dot, so the result is unique.
 func objectName(product, part string) string {
 	return product + "." + part
 }

@@ -32,7 +32,7 @@ const (
 	isUnknown = "Unknown"
 )
 
-// Conditions and reasons of composite resources, beside those that are passed on.
+// Condition types and reasons of the composite resources.
 const (
 	typeReady  = "Ready"
 	typeSynced = "Synced"
@@ -40,22 +40,23 @@ const (
 	// resource, since there were too many.
 	typeResponsive = "Responsive"
 
-	// TypeAccepted tells whether what an APIAccess asks for is to be had.
+	// TypeAccepted says whether the spec of an APIAccess can be granted.
 	TypeAccepted = "Accepted"
-	// TypeApplied tells whether it is in force at the gateway.
+	// TypeApplied says whether the spec is applied at the gateway.
 	TypeApplied = string(v1alpha1.TypeApplied)
-	// TypeTokenInForce tells whether the token in the Secret is the one in force.
+	// TypeTokenInForce says whether the gateway has the token that is in the Secret.
 	TypeTokenInForce = string(v1alpha1.TypeTokenInForce)
-	// TypeSecretPublished tells whether a team's Secret is there.
+	// TypeSecretPublished says whether the team's Secret exists.
 	TypeSecretPublished = "SecretPublished"
 
-	// TypeAPIsReady and TypePlansReady tell whether all that an APIProduct consists of
-	// is at the gateway.
+	// TypeAPIsReady and TypePlansReady say whether all APIs and plans of an APIProduct are
+	// ready.
 	TypeAPIsReady  = "ApisReady"
 	TypePlansReady = "PlansReady"
-	// TypeWithdrawn is True while an APIProduct keeps what it no longer has.
+	// TypeWithdrawn is True while an APIProduct keeps an API or plan that was removed from its
+	// spec.
 	TypeWithdrawn = "Withdrawn"
-	// TypeProtected tells whether an APIProduct can be deleted.
+	// TypeProtected says whether spec.protected blocks the deletion of an APIProduct.
 	TypeProtected = "Protected"
 
 	reasonCreating       = "Creating"
@@ -72,41 +73,42 @@ type condition struct {
 	Message string
 }
 
-// An event that tells of something that happened once.
+// An event is recorded as a warning on the composite resource and its claim.
 type event struct {
 	Reason  string
 	Message string
 }
 
-// A resource is something composed, as it is in the cluster.
+// A resource is an observed resource.
 type resource struct {
 	Object *unstructured.Unstructured
-	// Keys of its connection Secret, and of what is in there the URL. Both are empty if
-	// somebody else wrote that Secret.
+	// Keys and URL come from the connection Secret. Both are empty unless this resource wrote
+	// that Secret.
 	Keys map[string]bool
 	URL  string
 }
 
-// A desiredResource is something that shall be composed.
+// A desiredResource is a resource to compose.
 type desiredResource struct {
 	Object map[string]any
 	Ready  bool
 }
 
-// A verdict is what shall be, and what to tell of it.
-type verdict struct {
+// A decision is the desired state of a composite resource, with its status, conditions and
+// events.
+type decision struct {
 	Composed   map[string]desiredResource
 	Status     map[string]any
 	Conditions []condition
 	Events     []event
-	// NotReady is true if something is missing that is none of Composed.
+	// NotReady makes the composite unready even if all of Composed is ready.
 	NotReady bool
-	// Waiting is true as long as something is about to change, and Soon if nobody will
-	// say when it does.
+	// Waiting shortens the response's TTL while a change is expected. Soon shortens it
+	// further, for a change that triggers no reconcile.
 	Waiting, Soon bool
 }
 
-// conditionOf an object, if it is about what the object's spec says now.
+// conditionOf returns an object's condition, unless it is from an older generation.
 func conditionOf(o *unstructured.Unstructured, t string) (condition, bool) {
 	all, _, _ := unstructured.NestedSlice(o.Object, "status", "conditions")
 	for _, one := range all {
@@ -115,7 +117,7 @@ func conditionOf(o *unstructured.Unstructured, t string) (condition, bool) {
 			continue
 		}
 		if g, ok := number(c["observedGeneration"]); ok {
-			if is, ok := number(fields(o.Object, "metadata")["generation"]); ok && g < is {
+			if observed, ok := number(fields(o.Object, "metadata")["generation"]); ok && g < observed {
 				return condition{}, false
 			}
 		}
@@ -125,7 +127,7 @@ func conditionOf(o *unstructured.Unstructured, t string) (condition, bool) {
 	return condition{}, false
 }
 
-// number of a JSON value, which is a float64 once it was in a protocol buffer.
+// number converts a JSON number, which protocol buffers turn into a float64.
 func number(v any) (float64, bool) {
 	switch n := v.(type) {
 	case float64:
@@ -137,20 +139,20 @@ func number(v any) (float64, bool) {
 	}
 }
 
-// judgeManaged says of a managed resource whether it is what is desired, and ready, and
-// what it says about that.
-func judgeManaged(desired map[string]any, r *resource) (ready bool, applied condition) {
-	told := func(status, reason, message string) (bool, condition) {
+// managedState returns whether a managed resource matches the desired state and is ready, and
+// its Applied condition.
+func managedState(desired map[string]any, r *resource) (ready bool, applied condition) {
+	result := func(status, reason, message string) (bool, condition) {
 		return ready, condition{Type: TypeApplied, Status: status, Reason: reason, Message: message}
 	}
 	if r == nil {
-		return told(isUnknown, reasonCreating, "it is being created")
+		return result(isUnknown, reasonCreating, "it is being created")
 	}
 	if r.Object.GetDeletionTimestamp() != nil {
-		return told(isFalse, reasonDeleting, "somebody deletes it; it is created again once it is gone")
+		return result(isFalse, reasonDeleting, "somebody deletes it; it is created again once it is gone")
 	}
-	if !within(desired["spec"], r.Object.Object["spec"]) || !within(desired["metadata"], r.Object.Object["metadata"]) {
-		return told(isUnknown, reasonPending, "it is about to be changed; if that does not happen, the events of this object say why")
+	if !isSubset(desired["spec"], r.Object.Object["spec"]) || !isSubset(desired["metadata"], r.Object.Object["metadata"]) {
+		return result(isUnknown, reasonPending, "it is about to be changed; if that does not happen, the events of this object say why")
 	}
 
 	isReady, _ := conditionOf(r.Object, typeReady)
@@ -161,19 +163,19 @@ func judgeManaged(desired map[string]any, r *resource) (ready bool, applied cond
 	case hasApplied && isApplied.Status != isTrue:
 		return ready, isApplied
 	case isSynced.Status == isFalse:
-		// Such as a provider configuration that is missing, about which nothing else is
-		// said. What was said before of the gateway may still be so.
-		return told(isUnknown, reasonReconcileError, isSynced.Message)
+		// Some errors, such as a missing provider config, appear only in Synced. The last
+		// Applied condition may still hold, so the status is Unknown.
+		return result(isUnknown, reasonReconcileError, isSynced.Message)
 	case hasApplied:
 		return ready, isApplied
 	case ready:
-		return told(isTrue, string(v1alpha1.ReasonApplied), "")
+		return result(isTrue, string(v1alpha1.ReasonApplied), "")
 	default:
-		return told(isUnknown, reasonPending, "the provider has not said anything about it yet")
+		return result(isUnknown, reasonPending, "the provider has not said anything about it yet")
 	}
 }
 
-// isReady tells whether an object says so.
+// isReady reports whether a resource is Ready and not being deleted.
 func isReady(r *resource) bool {
 	if r == nil || r.Object.GetDeletionTimestamp() != nil {
 		return false
@@ -181,67 +183,67 @@ func isReady(r *resource) bool {
 	return isTrueNow(r, typeReady)
 }
 
-// within tells whether all of what is desired is in what there is. There can be more:
-// defaults, and what others set.
-func within(desired, is any) bool {
+// isSubset reports whether observed contains all of desired. It may contain more, such as
+// defaults and fields that others set.
+func isSubset(desired, observed any) bool {
 	switch d := desired.(type) {
 	case nil:
 		return true
 	case map[string]any:
-		m, ok := is.(map[string]any)
+		m, ok := observed.(map[string]any)
 		if !ok {
-			return len(d) == 0 && is == nil
+			return len(d) == 0 && observed == nil
 		}
 		for k, v := range d {
-			if !within(v, m[k]) {
+			if !isSubset(v, m[k]) {
 				return false
 			}
 		}
 		return true
 	case []any:
-		l, ok := is.([]any)
+		l, ok := observed.([]any)
 		if !ok || len(l) != len(d) {
-			return len(d) == 0 && is == nil
+			return len(d) == 0 && observed == nil
 		}
 		for i := range d {
-			if !within(d[i], l[i]) {
+			if !isSubset(d[i], l[i]) {
 				return false
 			}
 		}
 		return true
 	default:
 		if n, ok := number(desired); ok {
-			m, ok := number(is)
+			m, ok := number(observed)
 			return ok && m == n
 		}
-		return desired == is
+		return desired == observed
 	}
 }
 
-// text at a path of an object, empty if there is none.
+// text returns the string at a path, or "".
 func text(o map[string]any, path ...string) string {
 	s, _, _ := unstructured.NestedString(o, path...)
 	return s
 }
 
-// fields at a path of an object, nil if there are none.
+// fields returns the map at a path, or nil.
 func fields(o map[string]any, path ...string) map[string]any {
 	m, _, _ := unstructured.NestedMap(o, path...)
 	return m
 }
 
-// flag at a path of an object, false if there is none.
+// flag returns the boolean at a path, or false.
 func flag(o map[string]any, path ...string) bool {
 	b, _, _ := unstructured.NestedBool(o, path...)
 	return b
 }
 
-// list names for a sentence.
+// list joins names for a message.
 func list(names []string) string {
 	return strings.Join(names, ", ")
 }
 
-// count things for a sentence.
+// count formats a number with its singular or plural noun.
 func count(n int, one, more string) string {
 	if n == 1 {
 		return "1 " + one

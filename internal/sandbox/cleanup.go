@@ -65,7 +65,7 @@ func (s *Sandbox) CleanUp(ctx context.Context) (kept []string, err error) {
 			if wasThereBefore(mg) && !slices.Contains(kept, name) {
 				kept = append(kept, name)
 			}
-			// A conflict with the provider's own write passes by the next round.
+			// The next round retries after a conflict with the provider's own write.
 			if err := remove(ctx, kube, mg); client.IgnoreNotFound(err) != nil && ctx.Err() == nil {
 				name += " (" + err.Error() + ")"
 			}

@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package sandbox is everything a person needs to see the provider at work,
-// started and stopped as one thing: a control plane, a gateway (emulated, or a
-// real one), and the provider itself as it is shipped.
+// Package sandbox starts and stops a control plane, a gateway (emulated or real) and the
+// provider's binary together.
 package sandbox
 
 import (
@@ -51,8 +50,8 @@ const (
 	// credentials of cluster-scoped configurations.
 	Namespace = "crossplane-system"
 
-	// packageVersion is that of the packages that are installed here, whatever they were
-	// built as: one that satisfies what they ask of one another.
+	// packageVersion is the tag of the installed packages, regardless of their build version.
+	// It satisfies their dependencies on each other.
 	packageVersion = "v0.1.0"
 
 	// readyTimeout bounds how long the provider may take to be ready.
@@ -61,7 +60,7 @@ const (
 	stopGrace = 10 * time.Second
 )
 
-// A Gateway is where a management API is, and whom to be there.
+// A Gateway is the address and credentials of a management API.
 type Gateway struct {
 	// URL of the management API, with or without its base path.
 	URL string
@@ -86,18 +85,18 @@ type Options struct {
 	NoControllers bool
 	// ProviderArgs are added to the provider's arguments.
 	ProviderArgs []string
-	// Packages is a folder with the packages of this project. With it, Crossplane's core
-	// is started, and installs the configuration from there with all that it depends on:
-	// the provider is the one of its package. Default: the provider runs by itself.
+	// Packages is a folder with this project's packages. If set, the sandbox starts
+	// Crossplane, which installs the configuration and its dependencies, including the
+	// provider. Default: the provider runs standalone.
 	Packages string
-	// LogDir is where the provider's output goes, and stays. Default:
-	// provider-apiplatform/logs in the user's cache folder.
+	// LogDir keeps the provider's log. Default: provider-apiplatform/logs in the user's cache
+	// folder.
 	LogDir string
-	// Log is told in short lines what happens. Default: nobody.
+	// Log receives progress lines. Default: discarded.
 	Log io.Writer
 }
 
-// A Sandbox is a provider at work.
+// A Sandbox is a running provider with its control plane and gateway.
 type Sandbox struct {
 	// ControlPlane the provider works for.
 	ControlPlane *controlplane.ControlPlane
@@ -175,7 +174,7 @@ func (s *Sandbox) start(ctx context.Context, o Options) (err error) {
 	return s.startProvider(ctx, o)
 }
 
-// startCrossplane, and install the configuration.
+// startCrossplane starts Crossplane and installs the configuration.
 func (s *Sandbox) startCrossplane(ctx context.Context, o Options) (err error) {
 	s.Crossplane, err = crossplane.Start(ctx, crossplane.Options{
 		ControlPlane: s.ControlPlane,
@@ -200,17 +199,17 @@ func describe(g emulator.Generation) string {
 	return "an unreleased in-place gateway"
 }
 
-// providerArgs are those of any provider here.
+// providerArgs apply to both the standalone and the packaged provider.
 func providerArgs() []string {
 	return []string{
 		"--debug",
-		// Nobody wants to watch a minute go by.
+		// Poll often, so that drift is corrected while the user watches.
 		"--poll=2s",
 		"--min-poll=1s",
 	}
 }
 
-// createNamespace that an installation of Crossplane would have created.
+// createNamespace creates the namespace that Crossplane's installation would.
 func (s *Sandbox) createNamespace(ctx context.Context) error {
 	kube, err := kubernetes.NewForConfig(s.ControlPlane.RESTConfig())
 	if err != nil {
@@ -226,7 +225,7 @@ func (s *Sandbox) startEmulator(ctx context.Context, g emulator.Generation) (err
 		g = emulator.InPlace
 	}
 	s.Gateway = Gateway{Username: "admin", Password: "admin"}
-	// It ends with Stop, not with the context, as all else does.
+	// Like the other components, the emulator runs until Stop, not until the context ends.
 	s.Emulator, err = emulator.Start(context.WithoutCancel(ctx), emulator.Options{
 		Generation: g,
 		Users:      []emulator.User{{Name: s.Gateway.Username, Password: s.Gateway.Password, Roles: []emulator.Role{emulator.RoleAdmin}}},
@@ -321,7 +320,7 @@ func probe(ctx context.Context, client *http.Client, url string) error {
 	return nil
 }
 
-// relative path, where that is shorter to read.
+// relative shortens a path below the working directory.
 func (s *Sandbox) relative(path string) string {
 	if wd, err := os.Getwd(); err == nil {
 		if rel, err := filepath.Rel(wd, path); err == nil && !strings.HasPrefix(rel, "..") {
@@ -331,8 +330,7 @@ func (s *Sandbox) relative(path string) string {
 	return path
 }
 
-// Failed returns why the sandbox cannot work any more: a process of it ended by
-// itself. Nil while all is well.
+// Failed returns an error if a process of the sandbox has exited.
 func (s *Sandbox) Failed() error {
 	if s.Crossplane != nil {
 		return errors.Join(s.Crossplane.Failed(), s.ControlPlane.Failed())
@@ -351,14 +349,14 @@ func (s *Sandbox) ProviderLog(lines int) (path, tail string) {
 // ProviderMemory returns how many bytes of memory the provider has resident.
 func (s *Sandbox) ProviderMemory(ctx context.Context) (int64, error) {
 	pid := strconv.Itoa(s.provider.PID())
-	if status, err := os.ReadFile(filepath.Join("/proc", pid, "status")); err == nil { //nolint:gosec // A number of our own.
+	if status, err := os.ReadFile(filepath.Join("/proc", pid, "status")); err == nil { //nolint:gosec // The PID of our child process.
 		for line := range strings.Lines(string(status)) {
 			if rest, ok := strings.CutPrefix(line, "VmRSS:"); ok {
 				return kibibytes(strings.TrimSuffix(strings.TrimSpace(rest), " kB"))
 			}
 		}
 	}
-	out, err := exec.CommandContext(ctx, "ps", "-o", "rss=", "-p", pid).Output() //nolint:gosec // A number of our own.
+	out, err := exec.CommandContext(ctx, "ps", "-o", "rss=", "-p", pid).Output() //nolint:gosec // The PID of our child process.
 	if err != nil {
 		return 0, errors.Wrap(err, "cannot ask for the provider's memory")
 	}

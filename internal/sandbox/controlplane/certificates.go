@@ -30,8 +30,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
-// validity of certificates. A control plane lives for minutes, a sandbox
-// perhaps for days.
+// validity is the lifetime of certificates. A sandbox may run for days.
 const validity = 365 * 24 * time.Hour
 
 // An authority issues the certificates of one control plane.
@@ -82,8 +81,7 @@ func (a *authority) server() (*pair, error) {
 	return a.sign(template)
 }
 
-// client issues a certificate that the API server takes as the given user, in
-// the given groups.
+// client issues a certificate that authenticates the given user and groups.
 func (a *authority) client(user string, groups ...string) (*pair, error) {
 	template, err := certificateTemplate(pkix.Name{CommonName: user, Organization: groups})
 	if err != nil {

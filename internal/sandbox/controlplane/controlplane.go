@@ -14,11 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package controlplane runs a Kubernetes control plane on this machine: etcd,
-// an API server, and the few controllers that make deletion real. It needs no
-// container runtime and no privileges, starts in seconds, keeps everything in
-// one folder, and leaves nothing behind. It is what the contract tests and the
-// demo run on.
+// Package controlplane runs etcd, an API server and the controllers that deletion needs, for
+// the contract tests and the demo. It needs no container runtime or privileges, starts in
+// seconds, and keeps all its files in one folder.
 package controlplane
 
 import (
@@ -45,13 +43,12 @@ import (
 )
 
 const (
-	// startTimeout bounds how long a control plane may take to become ready. It
-	// takes seconds; a busy machine must not make it fail.
+	// startTimeout is generous, so that a start of a few seconds does not fail on a busy
+	// machine.
 	startTimeout = 2 * time.Minute
-	// pollInterval is how often readiness is asked for.
+	// pollInterval is how often readiness is checked.
 	pollInterval = 50 * time.Millisecond
-	// portTries is how often another port is tried when one turned out to be
-	// taken.
+	// portTries is how many ports are tried if the chosen port is already in use.
 	portTries = 8
 	// etcdClientURL and etcdPeerURL are Unix sockets in the control plane's folder, where all its
 	// processes run: no port can be taken, and other users cannot connect. etcd 3.4, which
@@ -67,22 +64,21 @@ type Options struct {
 	// Dir holds data, certificates and logs. Default: a temporary folder, which
 	// Stop removes. A given folder is created if absent and kept.
 	Dir string
-	// CRDs are files or folders whose custom resource definitions are installed
-	// before the garbage collector starts. It looks for new kinds only twice a
-	// minute, so owner references to kinds installed later take that long to be
-	// acted upon.
+	// CRDs are files or folders with CRDs to install before the garbage collector starts. It
+	// discovers new kinds only every 30 seconds, which delays garbage collection for kinds
+	// installed later.
 	CRDs []string
 	// NoControllers leaves out kube-controller-manager, which envtest's releases lack. Owned
 	// objects and deleted namespaces are then never removed.
 	NoControllers bool
 
-	// APIServerArgs are added to the arguments of the API server, for what a test wants
-	// to be different, such as an audit log.
+	// APIServerArgs are extra arguments for the API server, for example to enable an audit
+	// log.
 	APIServerArgs []string
-	// Log is told in short lines what happens. Default: nobody.
+	// Log receives progress lines. Default: discarded.
 	Log io.Writer
 
-	// pickPort for the API server. Default: FreePort.
+	// pickPort chooses the API server's port. Default: FreePort.
 	pickPort func(context.Context) (int, error)
 }
 
@@ -107,7 +103,7 @@ func Start(ctx context.Context, o Options) (*ControlPlane, error) {
 	if c.log == nil {
 		c.log = io.Discard
 	}
-	// Finding may build, which takes as long as it takes.
+	// This may build binaries, so it is outside the timeout.
 	if err := o.Binaries.find(ctx, !o.NoControllers); err != nil {
 		return nil, err
 	}
@@ -152,14 +148,12 @@ func (c *ControlPlane) start(ctx context.Context, o Options) error {
 	return nil
 }
 
-// RESTConfig returns a new configuration of a client that may do everything,
-// without a client-side rate limit.
+// RESTConfig returns a new admin client configuration, without a client-side rate limit.
 func (c *ControlPlane) RESTConfig() *rest.Config {
 	return rest.CopyConfig(c.admin)
 }
 
-// ConfigFor returns the configuration of a client that acts as the given user,
-// in the given groups. What it may do is up to RBAC.
+// ConfigFor returns a client configuration for the given user and groups, subject to RBAC.
 func (c *ControlPlane) ConfigFor(user string, groups ...string) (*rest.Config, error) {
 	p, err := c.authority.client(user, groups...)
 	if err != nil {
@@ -168,15 +162,13 @@ func (c *ControlPlane) ConfigFor(user string, groups ...string) (*rest.Config, e
 	return c.configFor(p), nil
 }
 
-// Kubeconfig returns the path of a kubeconfig file of a user who may do
-// everything.
+// Kubeconfig returns the path of an admin kubeconfig.
 func (c *ControlPlane) Kubeconfig() string { return filepath.Join(c.dir, "kubeconfig") }
 
 // Dir returns the folder with data, certificates and logs.
 func (c *ControlPlane) Dir() string { return c.dir }
 
-// Failed returns why the control plane cannot work any more: a process of it
-// ended by itself. Nil while all is well.
+// Failed returns an error if a process of the control plane has exited.
 func (c *ControlPlane) Failed() error {
 	for _, p := range c.processes() {
 		if err := p.Err(); err != nil {
@@ -190,9 +182,8 @@ func (c *ControlPlane) Failed() error {
 // temporary folder is removed. It may be called more than once.
 func (c *ControlPlane) Stop() {
 	c.once.Do(func() {
-		// In the order in which they depend on one another, so that none fills
-		// its log with complaints. There is nothing worth a clean shutdown:
-		// what was written to the store survives the end of a process.
+		// Stop clients before their servers, so that none logs connection errors. No grace
+		// period is needed: etcd's writes survive a kill.
 		for _, p := range c.processes() {
 			p.Stop(0)
 		}
@@ -214,7 +205,7 @@ func (c *ControlPlane) processes() []*process.Process {
 
 func (c *ControlPlane) path(name string) string { return filepath.Join(c.dir, name) }
 
-// prepare the folder, the certificates and the keys.
+// prepare creates the folder, the certificates and the keys.
 func (c *ControlPlane) prepare() error {
 	if c.dir == "" {
 		dir, err := os.MkdirTemp("", "apiplatform-")
@@ -258,7 +249,7 @@ func (c *ControlPlane) prepare() error {
 
 func (c *ControlPlane) startEtcd(ctx context.Context, binary string) (*process.Process, error) {
 	for _, url := range []string{etcdClientURL, etcdPeerURL} {
-		// Left behind when the last user of a kept folder was killed.
+		// A killed run leaves its sockets in a kept folder.
 		_ = os.Remove(c.path(strings.TrimPrefix(url, "unix://")))
 	}
 	return process.Start(ctx, process.Options{
@@ -274,15 +265,14 @@ func (c *ControlPlane) startEtcd(ctx context.Context, binary string) (*process.P
 			"--listen-peer-urls=" + etcdPeerURL,
 			"--initial-advertise-peer-urls=" + etcdPeerURL,
 			"--initial-cluster=sandbox=" + etcdPeerURL,
-			// Losing data in a power cut is fine here, waiting for a disk is not.
+			// Speed matters more here than surviving a power cut.
 			"--unsafe-no-fsync",
 			"--log-level=warn",
 		},
 	})
 }
 
-// startAPIServer, on another port if the picked one was taken by somebody else
-// in the meantime.
+// startAPIServer retries on another port if another process took the chosen port first.
 func (c *ControlPlane) startAPIServer(ctx context.Context, o Options) error {
 	for try := 1; ; try++ {
 		port, err := o.pickPort(ctx)
@@ -335,7 +325,7 @@ func (c *ControlPlane) apiServerArgs(port int) []string {
 		"--service-cluster-ip-range=10.0.0.0/24",
 		"--authorization-mode=RBAC",
 		"--anonymous-auth=false",
-		// Pods never run here, so nothing has to be put into them.
+		// No pods run here, so these plugins are not needed.
 		"--disable-admission-plugins=ServiceAccount,DefaultStorageClass,StorageObjectInUseProtection,TaintNodesByCondition",
 		"--enable-priority-and-fairness=false",
 		"--max-requests-inflight=0",
@@ -345,9 +335,9 @@ func (c *ControlPlane) apiServerArgs(port int) []string {
 	}
 }
 
-// waitReady until the API server says so.
+// waitReady polls the API server's /readyz.
 func (c *ControlPlane) waitReady(ctx context.Context) error {
-	// Somebody else who has the port may never answer.
+	// If another process has the port, it may never respond.
 	cfg := c.RESTConfig()
 	cfg.Timeout = time.Second
 	client, err := rest.HTTPClientFor(cfg)
@@ -394,8 +384,8 @@ func (c *ControlPlane) ready(ctx context.Context, client *http.Client) error {
 	return nil
 }
 
-// startControllerManager with the controllers without which namespaces and
-// owned objects would never go away, and roles made of others would grant nothing.
+// startControllerManager starts only the controllers that the sandbox needs, chiefly to delete
+// namespaces and owned objects and to aggregate ClusterRoles.
 func (c *ControlPlane) startControllerManager(ctx context.Context, binary string) (*process.Process, error) {
 	return process.Start(ctx, process.Options{
 		Name:    binaries.ControllerManager,
@@ -439,13 +429,13 @@ func (c *ControlPlane) writeKubeconfig() error {
 	return errors.Wrap(clientcmd.WriteToFile(*cfg, c.Kubeconfig()), "cannot write the kubeconfig")
 }
 
-// FreePort picks a port below those that the kernel hands out by itself, so
-// that no outgoing connection takes it between now and its use.
+// FreePort picks a port below the ephemeral range, so that no outgoing connection takes it
+// before it is used.
 func FreePort(ctx context.Context) (int, error) {
 	const first, last = 12000, 30000
 	var lc net.ListenConfig
 	for range 100 {
-		port := first + rand.IntN(last-first) //nolint:gosec // Two control planes must not meet; nobody must not guess.
+		port := first + rand.IntN(last-first) //nolint:gosec // Random only to avoid collisions.
 		l, err := lc.Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
 		if err != nil {
 			continue

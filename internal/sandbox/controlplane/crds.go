@@ -94,8 +94,8 @@ func apply(ctx context.Context, client apiextensions.CustomResourceDefinitionInt
 	return errors.Wrapf(err, "cannot update the definition of %s", crd.GetName())
 }
 
-// waitServed until the definition is established and discovery knows it: in
-// between, requests are answered with 404.
+// waitServed waits until the CRD is established and in discovery. Until then, requests get
+// 404.
 func waitServed(ctx context.Context, client apiextensions.CustomResourceDefinitionInterface, disco discovery.DiscoveryInterface, crd *apiextensionsv1.CustomResourceDefinition) error {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
@@ -115,7 +115,7 @@ func waitServed(ctx context.Context, client apiextensions.CustomResourceDefiniti
 	}
 }
 
-// notServed says what is still missing, in words.
+// notServed returns why the CRD is not served yet, or "".
 func notServed(ctx context.Context, client apiextensions.CustomResourceDefinitionInterface, disco discovery.DiscoveryInterface, crd *apiextensionsv1.CustomResourceDefinition) (string, error) {
 	got, err := client.Get(ctx, crd.GetName(), metav1.GetOptions{})
 	if err != nil {
@@ -160,7 +160,7 @@ func serves(list *metav1.APIResourceList, plural string) bool {
 	return false
 }
 
-// readCRDs from files and folders; folders are searched to the bottom.
+// readCRDs reads CRDs from files and, recursively, from folders.
 func readCRDs(paths ...string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	var crds []*apiextensionsv1.CustomResourceDefinition
 	for _, path := range paths {

@@ -14,11 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package crossplane runs Crossplane's core on a control plane of this machine, and is
-// to it what a cluster would be: a registry that packages are pulled from, a kubelet
-// that runs what packages deploy, out of their images and under exactly the rights that
-// Crossplane grants them, and the names under which functions are reached. It needs no
-// container runtime, no privileges and no names in /etc/hosts.
+// Package crossplane runs Crossplane's core on a local control plane, with stand-ins for the
+// rest of a cluster: a package registry, a kubelet that runs each package's image with exactly
+// the RBAC that Crossplane grants, and a proxy that resolves the Services of functions. It
+// needs no container runtime, privileges or entries in /etc/hosts.
 package crossplane
 
 import (
@@ -55,24 +54,23 @@ const (
 	// Namespace that Crossplane is installed in, and that packages run in.
 	Namespace = "crossplane-system"
 
-	// Organisation that the packages of this project belong to, at any registry.
+	// Organisation owns this project's packages in every registry.
 	Organisation = "crossplane-contrib"
 
 	// publicRegistry is where users find packages.
 	publicRegistry = "xpkg.crossplane.io"
 
-	// startTimeout bounds how long core may take to be ready. It takes seconds; a busy
-	// machine must not make it fail.
+	// startTimeout is generous, so that a start of a few seconds does not fail on a busy
+	// machine.
 	startTimeout = 2 * time.Minute
-	// pollInterval is how often readiness is asked for, and how often the kubelet looks
-	// what it is to run.
+	// pollInterval is how often readiness is checked and the kubelet syncs.
 	pollInterval = 100 * time.Millisecond
-	// stopGrace is how long what was started may take to end.
+	// stopGrace is how long a process may take to exit.
 	stopGrace = 10 * time.Second
-	// tokenLife is longer than anything runs here.
+	// tokenLife, in seconds, outlasts a sandbox.
 	tokenLife = 24 * 60 * 60
 
-	// fieldManager of what Crossplane's chart has.
+	// fieldManager owns the objects that the sandbox applies.
 	fieldManager = "sandbox"
 )
 
@@ -84,7 +82,7 @@ const (
 	toolHelm  = "helm"
 )
 
-// Names of what Crossplane's chart installs.
+// Names of objects in Crossplane's chart.
 const (
 	serviceAccountCore = "crossplane"
 	serviceAccountRBAC = "rbac-manager"
@@ -94,8 +92,8 @@ const (
 	secretTLSClient    = "crossplane-tls-client"
 )
 
-// CRDs returns the folder with the custom resource definitions of Crossplane's core,
-// for the options of a control plane: its garbage collector knows them from the start.
+// CRDs returns the folder with Crossplane's CRDs. Pass it in the control plane's options, so
+// that the garbage collector knows these kinds from the start.
 func CRDs(ctx context.Context) (string, error) {
 	core, err := controlplane.FindBinary(ctx, toolCore)
 	if err != nil {
@@ -116,11 +114,11 @@ type Options struct {
 	// The kubelet adds them: an ImageConfig would overrule the DeploymentRuntimeConfig that a
 	// user names in the Provider. Default: none.
 	ProviderArgs []string
-	// Log is told in short lines what happens. Default: nobody.
+	// Log receives progress lines. Default: discarded.
 	Log io.Writer
 }
 
-// A Crossplane is a running core, and what packages run in.
+// A Crossplane is a running core with its registry, kubelet and Service proxy.
 type Crossplane struct {
 	plane *controlplane.ControlPlane
 	dir   string
@@ -150,7 +148,7 @@ func Start(ctx context.Context, o Options) (*Crossplane, error) {
 	if c.logs == "" {
 		c.logs = c.path("logs")
 	}
-	// Finding may build, which takes as long as it takes.
+	// This may build tools, so it is outside the timeout.
 	helm := ""
 	for name, path := range map[string]*string{toolCore: &c.core, toolCrane: &c.crane, toolXpkg: &c.xpkg, toolHelm: &helm} {
 		found, err := controlplane.FindBinary(ctx, name)
@@ -214,9 +212,8 @@ func (c *Crossplane) path(elements ...string) string {
 	return filepath.Join(append([]string{c.dir}, elements...)...)
 }
 
-// installChart applies what Crossplane's chart installs beside its Deployments: service
-// accounts, exactly their rights, and empty Secrets for certificates. The Service of its
-// webhooks leads to this machine.
+// installChart applies Crossplane's chart without its Deployments: service accounts, RBAC and
+// empty Secrets for certificates. It points the webhook Service at localhost.
 func (c *Crossplane) installChart(ctx context.Context, helm string, webhooks int) error {
 	rendered, err := c.run(ctx, helm, "template", "crossplane", filepath.Join(filepath.Dir(c.core), "cluster", "charts", "crossplane"), "--namespace="+Namespace)
 	if err != nil {
@@ -224,8 +221,8 @@ func (c *Crossplane) installChart(ctx context.Context, helm string, webhooks int
 	}
 	objects := []*unstructured.Unstructured{
 		{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": Namespace}}},
-		// An API server without a network of pods reaches it by a name that is not of
-		// the cluster; its certificate is for the Service.
+		// Without a pod network, the API server reaches the webhooks through an ExternalName.
+		// The certificate still names the Service.
 		{Object: map[string]any{"apiVersion": "v1", "kind": "Service", "metadata": map[string]any{"namespace": Namespace, "name": webhookService}, "spec": map[string]any{
 			"type": "ExternalName", "externalName": "localhost", "ports": []any{map[string]any{"port": int64(webhooks)}},
 		}}},
@@ -253,8 +250,8 @@ func (c *Crossplane) apply(ctx context.Context, objects ...*unstructured.Unstruc
 	return nil
 }
 
-// configure core to pull from the registry of this machine what users find in that of
-// Crossplane, so that what they apply, and what packages depend on, is the same here.
+// configure redirects pulls from the public registry to the local one, so that manifests and
+// package dependencies work unchanged.
 func (c *Crossplane) configure(ctx context.Context) error {
 	return c.apply(ctx, &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "pkg.crossplane.io/v1beta1", "kind": "ImageConfig", "metadata": map[string]any{"name": "sandbox-registry"},
@@ -265,14 +262,14 @@ func (c *Crossplane) configure(ctx context.Context) error {
 	}})
 }
 
-// initialize does what the init container of core does.
+// initialize runs the command of core's init container.
 func (c *Crossplane) initialize(ctx context.Context, webhooks int) error {
 	kubeconfig, err := c.kubeconfig(ctx, Namespace, serviceAccountCore)
 	if err != nil {
 		return err
 	}
 	cluster := filepath.Join(filepath.Dir(c.core), "cluster")
-	cmd := exec.CommandContext(ctx, c.core, "core", "init", "--activation=*") //nolint:gosec // What the repository built.
+	cmd := exec.CommandContext(ctx, c.core, "core", "init", "--activation=*") //nolint:gosec // A tool built from this repository.
 	cmd.Env = append(os.Environ(),
 		"CRDS_PATH="+filepath.Join(cluster, "crds"),
 		"WEBHOOK_CONFIGS_PATH="+filepath.Join(cluster, "webhookconfigurations"),
@@ -288,7 +285,7 @@ func (c *Crossplane) initialize(ctx context.Context, webhooks int) error {
 	)
 	out, err := cmd.CombinedOutput()
 	if ctx.Err() != nil {
-		return errors.Wrap(ctx.Err(), "cannot initialize") // Whatever it said of its end.
+		return errors.Wrap(ctx.Err(), "cannot initialize") // The output only reports the kill.
 	}
 	return errors.Wrapf(err, "cannot initialize: %s", lastLines(out))
 }
@@ -336,7 +333,7 @@ func (c *Crossplane) startCore(ctx context.Context, webhooks int) error {
 	return wait(ctx, core, func(ctx context.Context) error { return probe(ctx, url) })
 }
 
-// startProcess of core, as a service account.
+// startProcess runs the core binary as a service account.
 func (c *Crossplane) startProcess(ctx context.Context, serviceAccount, name string, env []string, args ...string) (*process.Process, error) {
 	kubeconfig, err := c.kubeconfig(ctx, Namespace, serviceAccount)
 	if err != nil {
@@ -345,7 +342,7 @@ func (c *Crossplane) startProcess(ctx context.Context, serviceAccount, name stri
 	return c.startTool(ctx, name, c.core, append(env, "KUBECONFIG="+kubeconfig), args...)
 }
 
-// startTool whose end is the end of all.
+// startTool starts a process whose exit makes Failed return an error.
 func (c *Crossplane) startTool(ctx context.Context, name, path string, env []string, args ...string) (*process.Process, error) {
 	log := filepath.Join(c.logs, name+".log")
 	if err := os.Remove(log); err != nil && !os.IsNotExist(err) {
@@ -359,8 +356,8 @@ func (c *Crossplane) startTool(ctx context.Context, name, path string, env []str
 	return p, nil
 }
 
-// kubeconfig writes that of a service account, whose token it asks for as a kubelet
-// does, and returns its path.
+// kubeconfig requests a service account token, as a kubelet does, and returns the path of a
+// kubeconfig that uses it.
 func (c *Crossplane) kubeconfig(ctx context.Context, namespace, serviceAccount string) (string, error) {
 	life := int64(tokenLife)
 	token, err := c.clients.CoreV1().ServiceAccounts(namespace).CreateToken(ctx, serviceAccount,
@@ -381,7 +378,7 @@ func (c *Crossplane) kubeconfig(ctx context.Context, namespace, serviceAccount s
 	return path, errors.Wrapf(clientcmd.WriteToFile(*cfg, path), "cannot write the kubeconfig of the service account %s", serviceAccount)
 }
 
-// writeSecret to files of a folder, as they are mounted into a pod.
+// writeSecret writes a Secret's keys to files, like a volume mount.
 func (c *Crossplane) writeSecret(ctx context.Context, namespace, name, dir string) error {
 	s := &corev1.Secret{}
 	if err := c.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, s); err != nil {
@@ -398,10 +395,10 @@ func (c *Crossplane) writeSecret(ctx context.Context, namespace, name, dir strin
 	return nil
 }
 
-// run a tool to its end, and return what it says.
+// run runs a tool and returns its standard output.
 func (c *Crossplane) run(ctx context.Context, path string, args ...string) ([]byte, error) {
 	var stdout, stderr bytes.Buffer
-	cmd := exec.CommandContext(ctx, path, args...) //nolint:gosec // What the repository built.
+	cmd := exec.CommandContext(ctx, path, args...) //nolint:gosec // A tool built from this repository.
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	if err := cmd.Run(); err != nil {
 		if ctx.Err() != nil {
@@ -412,8 +409,7 @@ func (c *Crossplane) run(ctx context.Context, path string, args ...string) ([]by
 	return stdout.Bytes(), nil
 }
 
-// Failed returns why Crossplane cannot work any more: a process of core ended by
-// itself. Nil while all is well.
+// Failed returns an error if a process of core or the registry has exited.
 func (c *Crossplane) Failed() error {
 	for _, p := range c.running {
 		if err := p.Err(); err != nil {
@@ -431,8 +427,8 @@ func (c *Crossplane) StopCore() {
 	c.running = nil
 }
 
-// Stop ends core and all that packages run, and returns once they are gone. It may be
-// called more than once.
+// Stop stops core and all package processes, and waits for them to exit. It may be called more
+// than once.
 func (c *Crossplane) Stop() {
 	c.once.Do(func() {
 		if c.kubelet != nil {
@@ -445,7 +441,7 @@ func (c *Crossplane) Stop() {
 	})
 }
 
-// wait until a process does what is expected of it.
+// wait polls ready until it succeeds, the process exits or the context ends.
 func wait(ctx context.Context, p *process.Process, ready func(context.Context) error) error {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
@@ -464,7 +460,7 @@ func wait(ctx context.Context, p *process.Process, ready func(context.Context) e
 	}
 }
 
-// probe whether a URL answers that all is well.
+// probe returns an error unless the URL responds with 200.
 func probe(ctx context.Context, url string) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
@@ -484,7 +480,6 @@ func probe(ctx context.Context, url string) error {
 	return nil
 }
 
-// lastLines of what a tool said.
 func lastLines(out []byte) string {
 	const most = 10
 	lines := strings.Split(strings.TrimSpace(string(out)), "\n")

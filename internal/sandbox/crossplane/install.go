@@ -31,10 +31,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// installTimeout bounds how long a package and all that it depends on may take.
+// installTimeout bounds the installation of a package and its dependencies.
 const installTimeout = 3 * time.Minute
 
-// What packages define, beside the packages themselves, and when that is of use.
+// installed maps the kinds that an installation creates to the condition that makes each
+// usable.
 var installed = map[schema.GroupVersionKind]xpv2.ConditionType{
 	{Group: "pkg.crossplane.io", Version: "v1", Kind: "Provider"}:                                  "Healthy",
 	{Group: "pkg.crossplane.io", Version: "v1", Kind: "Function"}:                                  "Healthy",
@@ -71,7 +72,7 @@ func (c *Crossplane) Install(ctx context.Context, o *unstructured.Unstructured) 
 	}
 }
 
-// allInstalled tells what is not of use yet.
+// allInstalled returns an error for the first package or definition that is not usable yet.
 func (c *Crossplane) allInstalled(ctx context.Context, o *unstructured.Unstructured) error {
 	for gvk, condition := range installed {
 		l := &unstructured.UnstructuredList{}
@@ -83,7 +84,7 @@ func (c *Crossplane) allInstalled(ctx context.Context, o *unstructured.Unstructu
 			return errors.Errorf("%s %s is not there", o.GetKind(), o.GetName())
 		}
 		for i := range l.Items {
-			if err := has(&l.Items[i], condition); err != nil {
+			if err := checkCondition(&l.Items[i], condition); err != nil {
 				return err
 			}
 		}
@@ -91,8 +92,8 @@ func (c *Crossplane) allInstalled(ctx context.Context, o *unstructured.Unstructu
 	return nil
 }
 
-// has tells what an object says if it has not a condition.
-func has(o *unstructured.Unstructured, condition xpv2.ConditionType) error {
+// checkCondition returns an error unless the object's condition is True.
+func checkCondition(o *unstructured.Unstructured, condition xpv2.ConditionType) error {
 	var of struct {
 		Status xpv2.ConditionedStatus `json:"status"`
 	}
@@ -105,7 +106,7 @@ func has(o *unstructured.Unstructured, condition xpv2.ConditionType) error {
 	return nil
 }
 
-// packages that run.
+// packages returns the names of the running packages.
 func (c *Crossplane) packages() []string {
 	var names []string
 	for name := range c.Pods() {
@@ -115,7 +116,7 @@ func (c *Crossplane) packages() []string {
 	return names
 }
 
-// Configuration returns the one of this project, in a version.
+// Configuration returns this project's Configuration at the given version.
 func Configuration(version string) *unstructured.Unstructured {
 	const name = "configuration-apiplatform"
 	o := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"package": publicRegistry + "/" + Organisation + "/" + name + ":" + version}}}

@@ -51,17 +51,15 @@ const (
 const portGRPC = "grpc"
 
 const (
-	// firstRestart is how long a kubelet waits before it starts what has ended again;
-	// each further time twice as long, up to lastRestart.
+	// The restart back-off of an exited process doubles from firstRestart up to lastRestart.
 	firstRestart = 250 * time.Millisecond
 	lastRestart  = 10 * time.Second
 )
 
-// A kubelet runs what the Deployments in Namespace say, one pod for each: the program
-// in the image, with the arguments, the environment and the Secrets that are written
-// there, as the service account that is named there. It tells the Deployment whether
-// that is available. What a pod has of its own and a process has not, addresses and
-// file systems, is made up for by other ports and other paths.
+// A kubelet runs one process for each Deployment in Namespace, with the Deployment's image,
+// arguments, environment, Secrets and service account, and writes the Deployment's status.
+// Processes share the host's network and file system, so the kubelet substitutes ports and
+// paths.
 type kubelet struct {
 	c            *Crossplane
 	providerArgs []string
@@ -72,20 +70,20 @@ type kubelet struct {
 	done   chan struct{}
 }
 
-// A pod is what runs for a Deployment.
+// A pod is the process of a Deployment.
 type pod struct {
 	name     string
 	template string
 	log      string
 	labels   map[string]string
 	ports    map[string]string
-	// probe whether it is ready. It never is as long as it cannot even be started.
+	// probe checks readiness. It is not called while the process cannot be started.
 	probe func(context.Context) error
 
-	process  *process.Process
-	problem  error
-	restarts int
-	again    time.Time
+	process   *process.Process
+	problem   error
+	restarts  int
+	restartAt time.Time
 }
 
 // start the kubelet. It ends with stop, not with the context.
@@ -120,52 +118,52 @@ func (k *kubelet) stop() {
 	wg.Wait()
 }
 
-// sync what runs with what is to run.
+// sync starts and stops processes to match the Deployments.
 func (k *kubelet) sync(ctx context.Context) {
 	deployments, err := k.c.clients.AppsV1().Deployments(Namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
-		return // There is a next time.
+		return // The next sync retries.
 	}
-	wanted := map[string]*appsv1.Deployment{}
+	desired := map[string]*appsv1.Deployment{}
 	for i := range deployments.Items {
 		d := &deployments.Items[i]
 		if d.DeletionTimestamp == nil && (d.Spec.Replicas == nil || *d.Spec.Replicas > 0) {
-			wanted[d.Name] = d
+			desired[d.Name] = d
 			continue
 		}
-		k.tell(ctx, d, nil, "")
+		k.updateStatus(ctx, d, nil, "")
 	}
 	for name, p := range k.snapshot() {
-		if d, ok := wanted[name]; !ok || hash(d) != p.template {
+		if d, ok := desired[name]; !ok || hash(d) != p.template {
 			p.process.Stop(stopGrace)
 			k.set(name, nil)
 		}
 	}
-	for name, d := range wanted {
+	for name, d := range desired {
 		p := k.pod(name)
 		if p == nil {
-			// A Deployment that is made anew may have the name that another had.
+			// A recreated Deployment may reuse a name, so the log's name includes the UID.
 			log := filepath.Join(k.c.logs, fmt.Sprintf("%s-%s.log", name, d.UID))
 			p = &pod{name: name, template: hash(d), log: log, labels: d.Spec.Template.Labels}
 			k.set(name, p)
 		}
-		k.keep(ctx, d, p)
+		k.ensureRunning(ctx, d, p)
 		problem := p.ready(ctx)
-		k.tell(ctx, d, p, problem)
+		k.updateStatus(ctx, d, p, problem)
 	}
 }
 
-// keep a pod running.
-func (k *kubelet) keep(ctx context.Context, d *appsv1.Deployment, p *pod) {
+// ensureRunning starts the pod's process, or restarts it after the back-off.
+func (k *kubelet) ensureRunning(ctx context.Context, d *appsv1.Deployment, p *pod) {
 	if p.process != nil && p.process.Err() == nil {
 		return
 	}
 	if p.process != nil && p.problem == nil {
 		p.problem = p.process.Err()
-		p.again = time.Now().Add(min(firstRestart<<min(p.restarts, 10), lastRestart))
+		p.restartAt = time.Now().Add(min(firstRestart<<min(p.restarts, 10), lastRestart))
 		_, _ = fmt.Fprintf(k.c.log, "%s: %v\n", p.name, p.problem)
 	}
-	if time.Now().Before(p.again) {
+	if time.Now().Before(p.restartAt) {
 		return
 	}
 	if p.process != nil {
@@ -177,13 +175,13 @@ func (k *kubelet) keep(ctx context.Context, d *appsv1.Deployment, p *pod) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if err != nil {
-		p.problem, p.again = err, time.Now().Add(time.Second)
+		p.problem, p.restartAt = err, time.Now().Add(time.Second)
 		return
 	}
 	p.process, p.problem = started, nil
 }
 
-// ready tells what a pod still lacks. Nothing if it is empty.
+// ready returns why the pod is not ready, or "".
 func (p *pod) ready(ctx context.Context) string {
 	if p.problem != nil {
 		return p.problem.Error()
@@ -241,8 +239,8 @@ func (k *kubelet) run(ctx context.Context, d *appsv1.Deployment, p *pod) (*proce
 	})
 }
 
-// arguments of a pod's program on this machine. Those that say where to listen are left
-// out, since they would count more than what listen tells it.
+// arguments drops the bind-address flags, which would override the environment from listen,
+// and adds providerArgs for this project's provider.
 func (k *kubelet) arguments(p *pod, args []string) []string {
 	args = slices.DeleteFunc(args, func(arg string) bool { return strings.Contains(arg, "-bind-address=") })
 	if strings.HasSuffix(p.labels[labelProvider], "provider-apiplatform") {
@@ -251,8 +249,8 @@ func (k *kubelet) arguments(p *pod, args []string) []string {
 	return args
 }
 
-// listen finds ports for a pod, and returns the environment that tells its program of
-// them. In a pod of its own it would have those that it listens on by default.
+// listen picks free ports and returns the environment that configures them. The default ports
+// would collide on a shared host.
 func (p *pod) listen(ctx context.Context) (ports map[string]string, env []string, err error) {
 	var free [2]string
 	for i := range free {
@@ -278,8 +276,8 @@ func (p *pod) listen(ctx context.Context) (ports map[string]string, env []string
 	return nil, []string{"HEALTH_PROBE_BIND_ADDRESS=" + main, "METRICS_BIND_ADDRESS=" + metrics}, nil
 }
 
-// mount the Secrets that a container mounts, and return where each of its paths is on
-// this machine.
+// mount writes a container's Secret volumes to disk, and returns the local folder for each
+// mount path.
 func (k *kubelet) mount(ctx context.Context, d *appsv1.Deployment, container corev1.Container) (map[string]string, error) {
 	mounts := map[string]string{}
 	for _, m := range container.VolumeMounts {
@@ -297,7 +295,7 @@ func (k *kubelet) mount(ctx context.Context, d *appsv1.Deployment, container cor
 	return mounts, nil
 }
 
-// environment of a container.
+// environment resolves a container's variables, and replaces mount paths with local folders.
 func environment(d *appsv1.Deployment, container corev1.Container, mounts map[string]string) []string {
 	values := map[string]string{}
 	env := make([]string, 0, len(container.Env))
@@ -318,7 +316,7 @@ func environment(d *appsv1.Deployment, container corev1.Container, mounts map[st
 	return env
 }
 
-// field of a pod.
+// field resolves a downward API field path.
 func field(d *appsv1.Deployment, path string) string {
 	if label, ok := strings.CutPrefix(path, "metadata.labels['"); ok {
 		return d.Spec.Template.Labels[strings.TrimSuffix(label, "']")]
@@ -334,8 +332,8 @@ func field(d *appsv1.Deployment, path string) string {
 	return ""
 }
 
-// tell a Deployment whether what it wants is available.
-func (k *kubelet) tell(ctx context.Context, d *appsv1.Deployment, p *pod, problem string) {
+// updateStatus reports in a Deployment's status whether its pod is available.
+func (k *kubelet) updateStatus(ctx context.Context, d *appsv1.Deployment, p *pod, problem string) {
 	status := appsv1.DeploymentStatus{ObservedGeneration: d.Generation}
 	available := appsv1.DeploymentCondition{Type: appsv1.DeploymentAvailable, Status: corev1.ConditionTrue, Reason: "MinimumReplicasAvailable", Message: "Deployment has minimum availability."}
 	switch {
@@ -354,7 +352,7 @@ func (k *kubelet) tell(ctx context.Context, d *appsv1.Deployment, p *pod, proble
 	available.LastUpdateTime = metav1.Now()
 	available.LastTransitionTime = available.LastUpdateTime
 	status.Conditions = []appsv1.DeploymentCondition{available}
-	// It is told anew with the next look if it could not be told.
+	// The next sync retries a failed update.
 	_ = retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		now, err := k.c.clients.AppsV1().Deployments(d.Namespace).Get(ctx, d.Name, metav1.GetOptions{})
 		if err != nil {
@@ -366,7 +364,7 @@ func (k *kubelet) tell(ctx context.Context, d *appsv1.Deployment, p *pod, proble
 	})
 }
 
-// resolve the host and port of a Service to where a pod of it listens.
+// resolve returns the local address of a Service's pod, or "".
 func (k *kubelet) resolve(ctx context.Context, host, port string) string {
 	name, namespace, _ := strings.Cut(host, ".")
 	namespace, _, _ = strings.Cut(namespace, ".")
@@ -392,7 +390,7 @@ func (k *kubelet) resolve(ctx context.Context, host, port string) string {
 	return ""
 }
 
-// Pod tells of what runs for a package: nil if nothing does.
+// A Pod describes the process of a package.
 type Pod struct {
 	// Name of the Deployment.
 	Name string
@@ -400,11 +398,11 @@ type Pod struct {
 	LogPath string
 	// PID of the process. 0 before it was first started.
 	PID int
-	// Restarts is how often it ended by itself and was started again.
+	// Restarts counts the restarts after the process exited.
 	Restarts int
 }
 
-// Pods tells what runs, by the name of the package.
+// Pods returns the pods by package name.
 func (c *Crossplane) Pods() map[string]Pod {
 	c.kubelet.mu.Lock()
 	defer c.kubelet.mu.Unlock()
@@ -445,7 +443,7 @@ func (k *kubelet) set(name string, p *pod) {
 	k.pods[name] = p
 }
 
-// hash of what a Deployment runs.
+// hash identifies a Deployment's pod template.
 func hash(d *appsv1.Deployment) string {
 	content, err := json.Marshal(d.Spec.Template)
 	if err != nil {

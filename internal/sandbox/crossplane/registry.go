@@ -39,8 +39,7 @@ type registry struct {
 	address string
 }
 
-// startRegistry on this machine alone. It speaks plain HTTP, which core accepts of an
-// address of the own machine.
+// startRegistry serves plain HTTP, which core accepts on a loopback address.
 func (c *Crossplane) startRegistry(ctx context.Context) (*registry, error) {
 	port, err := controlplane.FreePort(ctx)
 	if err != nil {
@@ -54,8 +53,7 @@ func (c *Crossplane) startRegistry(ctx context.Context) (*registry, error) {
 	return &registry{address: address}, wait(ctx, p, func(ctx context.Context) error { return probe(ctx, "http://"+address+"/v2/") })
 }
 
-// Registry returns the address of the registry that packages are pulled from, for the
-// beginning of their names.
+// Registry returns the local registry's address, which prefixes package names.
 func (c *Crossplane) Registry() string { return c.registry.address }
 
 // Push the files of a package, one for each architecture, to a repository of the
@@ -66,8 +64,8 @@ func (c *Crossplane) Push(ctx context.Context, repository, tag string, files ...
 	return name, errors.Wrapf(err, "cannot push the package %s", repository)
 }
 
-// PushAll pushes the packages in a folder, which are named after their repository and,
-// if anything runs in them, an architecture.
+// PushAll pushes the packages in a folder. Each file is named after its repository and, if the
+// package has a runtime, its architecture.
 func (c *Crossplane) PushAll(ctx context.Context, dir, tag string) error {
 	files, err := filepath.Glob(filepath.Join(dir, "*.xpkg"))
 	if err != nil {
@@ -92,7 +90,7 @@ func (c *Crossplane) PushAll(ctx context.Context, dir, tag string) error {
 	return nil
 }
 
-// An image whose files lie on this machine.
+// An image is unpacked in a local folder.
 type image struct {
 	root       string
 	entrypoint []string
@@ -100,7 +98,7 @@ type image struct {
 	env        []string
 }
 
-// pull an image: its files, for this machine's platform, and how it is run.
+// pull unpacks an image for the host's architecture, and reads its configuration.
 func (c *Crossplane) pull(ctx context.Context, name string) (*image, error) {
 	platform := "--platform=linux/" + runtime.GOARCH
 	digest, err := c.run(ctx, c.crane, "digest", platform, name)
@@ -132,15 +130,15 @@ func (c *Crossplane) pull(ctx context.Context, name string) (*image, error) {
 	if err != nil {
 		return nil, errors.Wrapf(err, "cannot pull %s", name)
 	}
-	// Nobody must take a folder for complete that is not.
-	half := i.root + ".half"
-	if err := os.RemoveAll(half); err != nil {
+	// Unpack under another name, so that a partial folder is never taken for an image.
+	partial := i.root + ".half"
+	if err := os.RemoveAll(partial); err != nil {
 		return nil, errors.Wrapf(err, "cannot unpack %s", name)
 	}
-	if err := unpack(bytes.NewReader(files), half); err != nil {
+	if err := unpack(bytes.NewReader(files), partial); err != nil {
 		return nil, errors.Wrapf(err, "cannot unpack %s", name)
 	}
-	return i, errors.Wrapf(os.Rename(half, i.root), "cannot unpack %s", name)
+	return i, errors.Wrapf(os.Rename(partial, i.root), "cannot unpack %s", name)
 }
 
 // unpack the regular files of an archive.
@@ -152,7 +150,7 @@ func unpack(archive io.Reader, dir string) error {
 	if err != nil {
 		return err
 	}
-	defer root.Close() //nolint:errcheck // What it was opened for has been done or has failed.
+	defer root.Close() //nolint:errcheck // Each file is closed and checked separately.
 	for files := tar.NewReader(archive); ; {
 		header, err := files.Next()
 		if errors.Is(err, io.EOF) {
@@ -172,7 +170,7 @@ func unpack(archive io.Reader, dir string) error {
 		if err != nil {
 			return err
 		}
-		if _, err := io.Copy(f, files); err != nil { //nolint:gosec // Images of packages are not chosen by strangers here.
+		if _, err := io.Copy(f, files); err != nil { //nolint:gosec // The sandbox runs only trusted images.
 			return errors.Join(err, f.Close())
 		}
 		if err := f.Close(); err != nil {

@@ -25,17 +25,16 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
-// services are what the names of a cluster's Services are to a pod: a way to where the
-// Service is served. Core is told of them as of a proxy, which gRPC asks for a
-// connection to a name that need not mean anything on this machine.
+// services is an HTTP CONNECT proxy that stands in for cluster DNS. Core uses it as
+// HTTPS_PROXY, so gRPC passes it Service names that the host cannot resolve.
 type services struct {
 	url    string
 	server *http.Server
 	done   chan struct{}
 }
 
-// startServices that lead to where resolve says a host and port are served. It returns
-// nothing for what is no Service.
+// startServices starts the proxy. resolve returns the local address of a Service, or "" for
+// any other host.
 func startServices(ctx context.Context, resolve func(ctx context.Context, host, port string) string) (*services, error) {
 	var lc net.ListenConfig
 	listener, err := lc.Listen(ctx, "tcp", "127.0.0.1:0")
@@ -55,20 +54,19 @@ func startServices(ctx context.Context, resolve func(ctx context.Context, host, 
 		}
 		to := resolve(r.Context(), host, port)
 		if to == "" {
-			// Not a Service, or one that nothing runs for; the rest of the world is
-			// where it always is.
+			// Not a Service with a pod: connect to the requested address.
 			to = r.Host
 		}
 		connect(w, r, to)
 	})}
 	go func() {
 		defer close(s.done)
-		_ = s.server.Serve(listener) // It ends with an error by design.
+		_ = s.server.Serve(listener) // Serve always returns an error.
 	}()
 	return s, nil
 }
 
-// connect the client of a request with an address, until one of them has enough.
+// connect tunnels the client's connection to an address until either side closes.
 func connect(w http.ResponseWriter, r *http.Request, to string) {
 	dialer := net.Dialer{Timeout: stopGrace}
 	server, err := dialer.DialContext(r.Context(), "tcp", to)
@@ -76,7 +74,7 @@ func connect(w http.ResponseWriter, r *http.Request, to string) {
 		http.Error(w, err.Error(), http.StatusBadGateway)
 		return
 	}
-	defer server.Close() //nolint:errcheck // Both sides have said what they had to say.
+	defer server.Close() //nolint:errcheck // The tunnel has ended.
 	hijacker, ok := w.(http.Hijacker)
 	if !ok {
 		http.Error(w, "this connection cannot be handed on", http.StatusInternalServerError)
@@ -87,7 +85,7 @@ func connect(w http.ResponseWriter, r *http.Request, to string) {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
-	defer client.Close() //nolint:errcheck // Both sides have said what they had to say.
+	defer client.Close() //nolint:errcheck // The tunnel has ended.
 	if _, err := io.WriteString(client, "HTTP/1.1 200 Connection established\r\n\r\n"); err != nil {
 		return
 	}
@@ -104,6 +102,6 @@ func connect(w http.ResponseWriter, r *http.Request, to string) {
 }
 
 func (s *services) stop() {
-	_ = s.server.Close() // What is connected has ended or is of no use any more.
+	_ = s.server.Close() // Open connections are no longer needed.
 	<-s.done
 }

@@ -29,8 +29,8 @@ import (
 	kyaml "sigs.k8s.io/yaml"
 )
 
-// Parse the objects in YAML documents, in their order, without those that are empty. A
-// key that is there twice is an error.
+// Parse returns the objects of the non-empty YAML documents, in order. A duplicate key is an
+// error.
 func Parse(content []byte) ([]*unstructured.Unstructured, error) {
 	var objects []*unstructured.Unstructured
 	documents := yaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content)))
@@ -46,7 +46,7 @@ func Parse(content []byte) ([]*unstructured.Unstructured, error) {
 		if err != nil {
 			return nil, err
 		}
-		// Not all of it need have a kind, and whole numbers stay whole.
+		// Decode into the map, so that kind is optional. Integers stay integers.
 		o := &unstructured.Unstructured{}
 		if err := json.Unmarshal(raw, &o.Object); err != nil {
 			return nil, err

@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package process starts and stops child processes that must not outlive their
-// parent: each has a process group of its own, which Stop ends as a whole, and
-// on Linux the kernel ends it if the parent is killed before it could.
+// Package process runs child processes that must not outlive their parent. Each has its own
+// process group, which Stop kills. On Linux the kernel kills the child if the parent dies
+// first.
 package process
 
 import (
@@ -32,7 +32,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
-// Options say what to start.
+// Options configure a process.
 type Options struct {
 	// Name of the process in errors.
 	Name string
@@ -72,9 +72,8 @@ func Start(ctx context.Context, o Options) (*Process, error) {
 	p := &Process{name: o.Name, log: o.LogPath, done: make(chan struct{})}
 	started := make(chan error, 1)
 	go func() {
-		// The kernel's parent-death signal goes out when the thread that forked
-		// ends, not when the process does: this one must stay until the child
-		// is gone.
+		// The kernel sends the parent-death signal when the forking thread exits, not the
+		// process, so this thread must outlive the child.
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
 
@@ -109,7 +108,7 @@ func (p *Process) LogPath() string { return p.log }
 // Done is closed once the process has ended.
 func (p *Process) Done() <-chan struct{} { return p.done }
 
-// Err tells how the process ended and what it said last. Nil while it runs.
+// Err returns the exit status and the last log lines, or nil while the process runs.
 func (p *Process) Err() error {
 	select {
 	case <-p.done:
@@ -123,9 +122,8 @@ func (p *Process) Err() error {
 	return errors.Errorf("%s ended (%s); its last lines:\n%s", p.name, how, p.Tail(15))
 }
 
-// Stop asks the process to end, ends its whole group once the grace period is
-// over, and returns when it is gone. No grace period ends it at once. Stop may
-// be called more than once, and on nil.
+// Stop sends SIGTERM, kills the process group after the grace period, and waits for the exit.
+// A zero grace period kills immediately. Stop may be called more than once, and on nil.
 func (p *Process) Stop(grace time.Duration) {
 	if p == nil {
 		return
@@ -143,7 +141,7 @@ func (p *Process) Stop(grace time.Duration) {
 	<-p.done
 }
 
-// signal the whole group, and tell whether the process was still there.
+// signal signals the process group, and reports whether the process was still running.
 func (p *Process) signal(s syscall.Signal) bool {
 	select {
 	case <-p.done:

@@ -26,8 +26,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries"
 )
 
-// invitation suggests commands to try on the quickstart.
-func (t *tale) invitation(ctx context.Context) string {
+// instructions suggests commands to try on the quickstart.
+func (t *scenario) instructions(ctx context.Context) string {
 	return fmt.Sprintf(`
 The quickstart is applied. In another terminal, run:
 
@@ -42,8 +42,8 @@ Ctrl-C stops the sandbox.
 `, t.shellSetup(ctx), subscriptionRef, t.curlUser(), apiName)
 }
 
-// shellSetup is the commands that point kubectl and curl at the sandbox.
-func (t *tale) shellSetup(ctx context.Context) string {
+// shellSetup returns the commands that point kubectl and curl at the sandbox.
+func (t *scenario) shellSetup(ctx context.Context) string {
 	lines := "  export KUBECONFIG=" + shellWord(t.box.ControlPlane.Kubeconfig()) + "\n" +
 		"  export GATEWAY=" + shellWord(t.gateway.Location().String()) + "\n"
 	if _, err := exec.LookPath("kubectl"); err == nil {
@@ -57,7 +57,7 @@ func (t *tale) shellSetup(ctx context.Context) string {
 }
 
 // curlUser includes the password only for the emulator, where it is no secret.
-func (t *tale) curlUser() string {
+func (t *scenario) curlUser() string {
 	if t.box.Emulator != nil {
 		return t.box.Gateway.Username + ":" + t.box.Gateway.Password
 	}
