@@ -21,17 +21,11 @@ limitations under the License.
 package crossplane
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"io"
-	"net"
-	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -46,7 +40,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
 )
 
@@ -212,35 +205,6 @@ func (c *Crossplane) path(elements ...string) string {
 	return filepath.Join(append([]string{c.dir}, elements...)...)
 }
 
-// installChart applies Crossplane's chart without its Deployments: service accounts, RBAC and
-// empty Secrets for certificates. It points the webhook Service at localhost.
-func (c *Crossplane) installChart(ctx context.Context, helm string, webhooks int) error {
-	rendered, err := c.run(ctx, helm, "template", "crossplane", filepath.Join(filepath.Dir(c.core), "cluster", "charts", "crossplane"), "--namespace="+Namespace)
-	if err != nil {
-		return errors.Wrap(err, "cannot render Crossplane's chart")
-	}
-	objects := []*unstructured.Unstructured{
-		{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": Namespace}}},
-		// Without a pod network, the API server reaches the webhooks through an ExternalName.
-		// The certificate still names the Service.
-		{Object: map[string]any{"apiVersion": "v1", "kind": "Service", "metadata": map[string]any{"namespace": Namespace, "name": webhookService}, "spec": map[string]any{
-			"type": "ExternalName", "externalName": "localhost", "ports": []any{map[string]any{"port": int64(webhooks)}},
-		}}},
-	}
-	chart, err := manifest.Parse(rendered)
-	if err != nil {
-		return errors.Wrap(err, "cannot read Crossplane's chart")
-	}
-	for _, u := range chart {
-		switch u.GetKind() {
-		case "", "Deployment", "Service":
-		default:
-			objects = append(objects, u)
-		}
-	}
-	return c.apply(ctx, objects...)
-}
-
 func (c *Crossplane) apply(ctx context.Context, objects ...*unstructured.Unstructured) error {
 	for _, o := range objects {
 		if err := c.kube.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), client.FieldOwner(fieldManager), client.ForceOwnership); err != nil {
@@ -248,112 +212,6 @@ func (c *Crossplane) apply(ctx context.Context, objects ...*unstructured.Unstruc
 		}
 	}
 	return nil
-}
-
-// configure redirects pulls from the public registry to the local one, so that manifests and
-// package dependencies work unchanged.
-func (c *Crossplane) configure(ctx context.Context) error {
-	return c.apply(ctx, &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "pkg.crossplane.io/v1beta1", "kind": "ImageConfig", "metadata": map[string]any{"name": "sandbox-registry"},
-		"spec": map[string]any{
-			"matchImages":  []any{map[string]any{"prefix": publicRegistry}},
-			"rewriteImage": map[string]any{"prefix": c.registry.address},
-		},
-	}})
-}
-
-// initialize runs the command of core's init container.
-func (c *Crossplane) initialize(ctx context.Context, webhooks int) error {
-	kubeconfig, err := c.kubeconfig(ctx, Namespace, serviceAccountCore)
-	if err != nil {
-		return err
-	}
-	cluster := filepath.Join(filepath.Dir(c.core), "cluster")
-	cmd := exec.CommandContext(ctx, c.core, "core", "init", "--activation=*") //nolint:gosec // A tool built from this repository.
-	cmd.Env = append(os.Environ(),
-		"CRDS_PATH="+filepath.Join(cluster, "crds"),
-		"WEBHOOK_CONFIGS_PATH="+filepath.Join(cluster, "webhookconfigurations"),
-		"KUBECONFIG="+kubeconfig,
-		"POD_NAMESPACE="+Namespace,
-		"POD_SERVICE_ACCOUNT="+serviceAccountCore,
-		"WEBHOOK_SERVICE_NAME="+webhookService,
-		"WEBHOOK_SERVICE_NAMESPACE="+Namespace,
-		"WEBHOOK_SERVICE_PORT="+strconv.Itoa(webhooks),
-		"TLS_CA_SECRET_NAME="+secretRootCA,
-		"TLS_SERVER_SECRET_NAME="+secretTLSServer,
-		"TLS_CLIENT_SECRET_NAME="+secretTLSClient,
-	)
-	out, err := cmd.CombinedOutput()
-	if ctx.Err() != nil {
-		return errors.Wrap(ctx.Err(), "cannot initialize") // The output only reports the kill.
-	}
-	return errors.Wrapf(err, "cannot initialize: %s", lastLines(out))
-}
-
-// startCore starts core and its RBAC manager, each as the service account that the
-// chart has for it.
-func (c *Crossplane) startCore(ctx context.Context, webhooks int) error {
-	for _, name := range []string{secretTLSServer, secretTLSClient} {
-		if err := c.writeSecret(ctx, Namespace, name, c.path(name)); err != nil {
-			return err
-		}
-	}
-	metrics, err := controlplane.FreePort(ctx)
-	if err != nil {
-		return err
-	}
-	health, err := controlplane.FreePort(ctx)
-	if err != nil {
-		return err
-	}
-	core, err := c.startProcess(ctx, serviceAccountCore, "crossplane", []string{
-		"HTTPS_PROXY=" + c.services.url,
-		"NO_PROXY=127.0.0.1,localhost",
-		"POD_NAMESPACE=" + Namespace,
-		"POD_SERVICE_ACCOUNT=" + serviceAccountCore,
-	},
-		"core", "start", "--debug",
-		"--package-runtime=Deployment",
-		"--cache-dir="+c.path("packages"),
-		"--webhook-port="+strconv.Itoa(webhooks),
-		"--metrics-port="+strconv.Itoa(metrics),
-		"--health-probe-port="+strconv.Itoa(health),
-		"--tls-server-secret-name="+secretTLSServer,
-		"--tls-server-certs-dir="+c.path(secretTLSServer),
-		"--tls-client-secret-name="+secretTLSClient,
-		"--tls-client-certs-dir="+c.path(secretTLSClient),
-	)
-	if err != nil {
-		return err
-	}
-	if _, err := c.startProcess(ctx, serviceAccountRBAC, "rbac-manager", nil, "rbac", "start", "--debug"); err != nil {
-		return err
-	}
-	url := "http://" + net.JoinHostPort("127.0.0.1", strconv.Itoa(health)) + "/readyz"
-	return wait(ctx, core, func(ctx context.Context) error { return probe(ctx, url) })
-}
-
-// startProcess runs the core binary as a service account.
-func (c *Crossplane) startProcess(ctx context.Context, serviceAccount, name string, env []string, args ...string) (*process.Process, error) {
-	kubeconfig, err := c.kubeconfig(ctx, Namespace, serviceAccount)
-	if err != nil {
-		return nil, err
-	}
-	return c.startTool(ctx, name, c.core, append(env, "KUBECONFIG="+kubeconfig), args...)
-}
-
-// startTool starts a process whose exit makes Failed return an error.
-func (c *Crossplane) startTool(ctx context.Context, name, path string, env []string, args ...string) (*process.Process, error) {
-	log := filepath.Join(c.logs, name+".log")
-	if err := os.Remove(log); err != nil && !os.IsNotExist(err) {
-		return nil, errors.Wrap(err, "cannot remove the log of the last run")
-	}
-	p, err := process.Start(ctx, process.Options{Name: name, Path: path, Args: args, Dir: c.dir, LogPath: log, Env: env})
-	if err != nil {
-		return nil, err
-	}
-	c.running = append(c.running, p)
-	return p, nil
 }
 
 // kubeconfig requests a service account token, as a kubelet does, and returns the path of a
@@ -395,20 +253,6 @@ func (c *Crossplane) writeSecret(ctx context.Context, namespace, name, dir strin
 	return nil
 }
 
-// run runs a tool and returns its standard output.
-func (c *Crossplane) run(ctx context.Context, path string, args ...string) ([]byte, error) {
-	var stdout, stderr bytes.Buffer
-	cmd := exec.CommandContext(ctx, path, args...) //nolint:gosec // A tool built from this repository.
-	cmd.Stdout, cmd.Stderr = &stdout, &stderr
-	if err := cmd.Run(); err != nil {
-		if ctx.Err() != nil {
-			return nil, errors.Wrapf(ctx.Err(), "%s %s", filepath.Base(path), args[0])
-		}
-		return nil, errors.Wrapf(err, "%s %s: %s", filepath.Base(path), args[0], lastLines(stderr.Bytes()))
-	}
-	return stdout.Bytes(), nil
-}
-
 // Failed returns an error if a process of core or the registry has exited.
 func (c *Crossplane) Failed() error {
 	for _, p := range c.running {
@@ -439,49 +283,4 @@ func (c *Crossplane) Stop() {
 			c.services.stop()
 		}
 	})
-}
-
-// wait polls ready until it succeeds, the process exits or the context ends.
-func wait(ctx context.Context, p *process.Process, ready func(context.Context) error) error {
-	ticker := time.NewTicker(pollInterval)
-	defer ticker.Stop()
-	for {
-		err := ready(ctx)
-		if err == nil {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return errors.Wrapf(ctx.Err(), "it did not become ready: %v; its last lines:\n%s", err, p.Tail(15))
-		case <-p.Done():
-			return p.Err()
-		case <-ticker.C:
-		}
-	}
-}
-
-// probe returns an error unless the URL responds with 200.
-func probe(ctx context.Context, url string) error {
-	ctx, cancel := context.WithTimeout(ctx, time.Second)
-	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
-	if err != nil {
-		return err
-	}
-	req.Close = true
-	rsp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		return err
-	}
-	defer rsp.Body.Close()
-	if rsp.StatusCode != http.StatusOK {
-		return errors.Errorf("%s answered %s", url, rsp.Status)
-	}
-	return nil
-}
-
-func lastLines(out []byte) string {
-	const most = 10
-	lines := strings.Split(strings.TrimSpace(string(out)), "\n")
-	return strings.Join(lines[max(0, len(lines)-most):], "\n")
 }

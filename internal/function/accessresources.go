@@ -1,0 +1,203 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// forProvider returns the Subscription's spec.forProvider, the immutable fields whose
+// requested value is refused, and whether a field was cleared to be set by the next reconcile.
+func (c accessFacts) forProvider(t target, sub *resource) (spec map[string]any, unchanged []string, cleared bool) {
+	status := v1alpha1.SubscriptionActive
+	if c.Spec.Suspended {
+		status = v1alpha1.SubscriptionInactive
+	}
+	spec = map[string]any{
+		"apiIdRef": map[string]any{"name": t.APIObject},
+		"status":   string(status),
+	}
+	if t.PlanObject != "" {
+		spec["subscriptionPlanIdRef"] = map[string]any{"name": t.PlanObject}
+	}
+	for _, f := range []struct{ field, specPath, value string }{
+		{"applicationId", "spec.application", c.Spec.Application},
+		{"externalRefId", "spec.externalRefId", c.Spec.ExternalRefID},
+		{"billingCustomerId", "spec.billingCustomerId", c.Spec.BillingCustomerID},
+		{"billingSubscriptionId", "spec.billingSubscriptionId", c.Spec.BillingSubscriptionID},
+	} {
+		value, action := f.value, fieldSet
+		if deployed(sub) {
+			value, action = resolveImmutable(f.field, f.value, sub)
+		}
+		switch action {
+		case fieldKeep:
+			unchanged = append(unchanged, f.specPath)
+		case fieldClear:
+			cleared = true
+		case fieldSet:
+		}
+		if value != "" {
+			spec[f.field] = value
+		}
+	}
+	return spec, unchanged, cleared
+}
+
+// A fieldAction says how to treat a field that is immutable at the gateway.
+type fieldAction int
+
+const (
+	// fieldSet accepts the request, which may already be met.
+	fieldSet fieldAction = iota
+	// fieldKeep refuses the request and keeps the current value.
+	fieldKeep
+	// fieldClear clears the field, so that the next reconcile can set it.
+	fieldClear
+)
+
+// resolveImmutable chooses the value of an immutable field of a deployed Subscription. A value
+// that differs from the gateway's blocks every change but a suspension, so the Subscription's
+// current value normally stays. If that value changed while the outcome of a create was
+// unknown, the provider reports ImmutableField, and the requested value is accepted as the
+// correction.
+func resolveImmutable(field, asked string, sub *resource) (value string, d fieldAction) {
+	o := sub.Object.Object
+	current, observed := text(o, "spec", "forProvider", field), text(o, "status", "atProvider", field)
+	applied, _ := conditionOf(sub.Object, TypeApplied)
+	mismatch := applied.Status == isFalse && applied.Reason == reasonImmutable
+	switch {
+	case asked == current:
+		return current, fieldSet
+	case asked == "" && current == observed && text(o, "status", "atProvider", "origin") == string(v1alpha1.OriginImported):
+		// The provider late-initialized the field.
+		return current, fieldSet
+	case !mismatch && (asked == "" || asked != observed):
+		return current, fieldKeep
+	case current != "" && asked != "":
+		// The API server refuses a direct change, and with it the whole update.
+		return "", fieldClear
+	default:
+		return asked, fieldSet
+	}
+}
+
+// secrets returns the name of the team's Secret, the reference to the team's own token (nil
+// for a generated token), and a refusal if the spec's values cannot be used.
+func (c accessFacts) secrets(sub *resource, t *target) (name string, token map[string]any, refused *condition) {
+	var currentRef map[string]any
+	name = cmp.Or(c.Spec.SecretName, c.Name)
+	if sub != nil {
+		o := sub.Object.Object
+		currentRef = fields(o, "spec", "forProvider", "subscriptionTokenSecretRef")
+		// The claim may be gone, and its name with it.
+		name = cmp.Or(name, text(o, "spec", "writeConnectionSecretToRef", "name"))
+	}
+	ref := c.Spec.TokenSecretRef
+	// A product's ownTokens applies only to accesses to that product.
+	allowed := c.Product != nil && c.Product.Spec.OwnTokens == ownTokensAllow && (t == nil || t.Product == c.Spec.ProductRef.Name)
+	refuse := func(reason, format string, a ...any) *condition {
+		return new(notAccepted(reason, fmt.Sprintf(format, a...)))
+	}
+	switch {
+	case ref == nil:
+		return name, nil, nil
+	case ref.Name == name:
+		refused = refuse(reasonSecretNameTaken, "spec.tokenSecretRef names Secret %q, to which token, subscription ID and URL are to be written; name another one to write to in spec.secretName", name)
+		if sub != nil {
+			return text(sub.Object.Object, "spec", "writeConnectionSecretToRef", "name"), currentRef, refused
+		}
+	case !allowed && (text(currentRef, "name") != ref.Name || cmp.Or(text(currentRef, "key"), keyToken) != cmp.Or(ref.Key, keyToken)):
+		return name, currentRef, refuse(reasonOwnTokenDenied, ownTokenDenied, c.Spec.ProductRef.Name)
+	}
+	token = map[string]any{"name": ref.Name}
+	if ref.Key != "" {
+		token["key"] = ref.Key
+	}
+	return name, token, refused
+}
+
+// ownTokensAllow is the value of a product's spec.ownTokens that lets teams supply their
+// tokens.
+const ownTokensAllow = "Allow"
+
+const ownTokenDenied = "the APIProduct %q takes no tokens of your own; remove spec.tokenSecretRef to have one generated, or have the platform team set spec.ownTokens of the product to " + ownTokensAllow
+
+// subscription returns the desired Subscription. Crossplane generates its name, so that it
+// never takes over an existing Subscription.
+func (c accessFacts) subscription(t target, forProvider map[string]any, secret string) map[string]any {
+	annotations := map[string]any{AnnotationAPI: t.API, AnnotationPlan: t.Plan}
+	if c.RotateToken != "" {
+		annotations[v1alpha1.AnnotationRotateToken] = c.RotateToken
+	}
+	spec := map[string]any{
+		"forProvider":                forProvider,
+		"writeConnectionSecretToRef": map[string]any{"name": secret},
+		// Requesting an access must not take over another team's subscription: IDs are not
+		// secret, and adoption replaces the token.
+		"adoptionPolicy": string(v1alpha1.SubscriptionAdoptNever),
+	}
+	if len(t.ProviderConfigRef) > 0 {
+		spec["providerConfigRef"] = t.ProviderConfigRef
+	}
+	return map[string]any{
+		"apiVersion": v1alpha1.SchemeGroupVersion.String(),
+		"kind":       v1alpha1.SubscriptionKind,
+		"metadata": map[string]any{
+			"namespace":   c.Namespace,
+			"labels":      map[string]any{LabelProduct: t.Product},
+			"annotations": annotations,
+		},
+		"spec": spec,
+	}
+}
+
+// usage blocks the product's deletion while the Subscription exists, because the gateway
+// deletes subscriptions together with their API. The using resource is the Subscription: in a
+// foreground deletion, the APIAccess and its Usage would wait for each other.
+func (c accessFacts) usage(t target) map[string]any {
+	return map[string]any{
+		"apiVersion": usageAPIVersion,
+		"kind":       usageKind,
+		"metadata":   map[string]any{"name": usageName(c.CompositeName, t.Product), "namespace": c.Namespace},
+		"spec": map[string]any{
+			"of": map[string]any{
+				"apiVersion":  Group + "/" + Version,
+				"kind":        kindProduct,
+				"resourceRef": map[string]any{"name": t.Product},
+			},
+			"by": map[string]any{
+				"apiVersion":       v1alpha1.SchemeGroupVersion.String(),
+				"kind":             v1alpha1.SubscriptionKind,
+				"resourceSelector": map[string]any{"matchControllerRef": true},
+			},
+			"reason": fmt.Sprintf("APIAccess %q is an access to it; have that deleted first", c.Name),
+		},
+	}
+}
+
+// usageName names the access, because Crossplane shows the name when it refuses to delete the
+// product. The name differs by product: a deleted Usage lingers, and a new Usage applied under
+// its name would be deleted with it.
+func usageName(composite, product string) string {
+	sum := sha256.Sum256([]byte(product))
+	return fmt.Sprintf("apiaccess-%s-%x", composite, sum[:4])
+}

@@ -1,0 +1,92 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// summary returns the ApisReady or PlansReady condition.
+func summary(t, kind string, parts []part) condition {
+	var problems, warnings []string
+	for _, p := range parts {
+		if !p.ready || p.reason != "" {
+			problems = append(problems, fmt.Sprintf("%s %q: %s: %s", kind, p.name, p.reason, p.message))
+		} else if p.message != "" {
+			warnings = append(warnings, fmt.Sprintf("%s %q: %s", kind, p.name, p.message))
+		}
+	}
+	unavailable := string(v1alpha1.ReasonGatewayUnavailable)
+	if len(problems) > 0 && !slices.ContainsFunc(parts, func(p part) bool { return !p.ready || p.reason != "" && p.reason != unavailable }) {
+		// All parts were ready before the outage, so one message stands for all.
+		return condition{Type: t, Status: isUnknown, Reason: unavailable, Message: problems[0]}
+	}
+	if len(problems) > 0 {
+		return condition{Type: t, Status: isFalse, Reason: reasonNotReady, Message: strings.Join(problems, "; ")}
+	}
+	return condition{Type: t, Status: isTrue, Reason: reasonReady, Message: strings.Join(warnings, "; ")}
+}
+
+// withdrawnCondition lists the APIs and plans that are kept after their removal from the spec.
+func withdrawnCondition(apis, plans []part) condition {
+	var kept []string
+	for _, of := range []struct {
+		kind  string
+		parts []part
+	}{{"API", apis}, {"plan", plans}} {
+		for _, p := range of.parts {
+			if p.withdrawn != "" {
+				kept = append(kept, fmt.Sprintf("%s %q is kept: %s", of.kind, p.name, p.withdrawn))
+			}
+		}
+	}
+	if len(kept) == 0 {
+		return condition{Type: TypeWithdrawn, Status: isFalse, Reason: reasonNothing}
+	}
+	return condition{Type: TypeWithdrawn, Status: isTrue, Reason: reasonInUse, Message: strings.Join(kept, "; ")}
+}
+
+func readyOf(parts []part) int {
+	n := 0
+	for _, p := range parts {
+		if p.ready {
+			n++
+		}
+	}
+	return n
+}
+
+// statusOf returns status.apis or status.plans. object is the key for the managed resource's
+// name.
+func statusOf(parts []part, object string) []any {
+	all := make([]any, 0, len(parts))
+	for _, p := range parts {
+		entry := map[string]any{"name": p.name, "ready": p.ready, object: p.object}
+		if p.message != "" {
+			entry["message"] = p.message
+		}
+		if p.withdrawn != "" {
+			entry["withdrawn"] = true
+		}
+		all = append(all, entry)
+	}
+	return all
+}

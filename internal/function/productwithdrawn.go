@@ -1,0 +1,183 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// withdrawals are the APIs and plans that are kept after their removal from the spec, with the
+// reasons. APIs are keyed by composition name, plans by object name.
+type withdrawals struct {
+	apis  map[string]withdrawnAPI
+	plans map[string]string
+}
+
+// A withdrawnAPI is an API that is kept. If deleting is set, it is kept only until its Usage
+// is gone.
+type withdrawnAPI struct {
+	why      string
+	deleting bool
+}
+
+func (w withdrawals) any() bool { return len(w.apis)+len(w.plans) > 0 }
+
+// offered returns the object names of the plans in the spec.
+func (c productFacts) offered() map[string]bool {
+	names := map[string]bool{}
+	for _, p := range c.Spec.Plans {
+		names[planObject(c.Name, p)] = true
+	}
+	return names
+}
+
+// removed returns the observed APIs and plans that are no longer in the spec.
+func (c productFacts) removed() (apis, plans []string) {
+	desired, offered, seen := map[string]bool{}, c.offered(), map[string]bool{}
+	for _, a := range c.Spec.APIs {
+		desired[prefixAPI+a.Name] = true
+	}
+	addIfRemoved := func(object string) {
+		if object != "" && !offered[object] && !seen[object] {
+			seen[object] = true
+			plans = append(plans, object)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(c.Observed)) {
+		r := c.Observed[name]
+		switch {
+		case strings.HasPrefix(name, prefixPlan):
+			addIfRemoved(r.Object.GetName())
+		case strings.HasPrefix(name, prefixAPI):
+			if !desired[name] {
+				apis = append(apis, name)
+			}
+			// A referenced plan is observed only through the APIs that offer it.
+			refs, _, _ := unstructured.NestedSlice(r.Object.Object, "spec", "forProvider", "subscriptionPlanRefs")
+			for _, ref := range refs {
+				if m, ok := ref.(map[string]any); ok {
+					addIfRemoved(text(m, "name"))
+				}
+			}
+		}
+	}
+	return apis, plans
+}
+
+// needsAccessLookup reports whether the decision depends on the namespace's Subscriptions.
+func (c productFacts) needsAccessLookup() bool {
+	apis, plans := c.removed()
+	return len(apis)+len(plans) > 0
+}
+
+// withdrawn returns the removed APIs and plans that are, or may be, still in use. Deleting an
+// API would delete its subscriptions, and a subscription cannot be updated once its API stops
+// listing its plan.
+func (c productFacts) withdrawn() withdrawals {
+	w := withdrawals{apis: map[string]withdrawnAPI{}, plans: map[string]string{}}
+	apis, plans := c.removed()
+	for _, name := range apis {
+		object := c.Observed[name].Object.GetName()
+		n := c.users(usesAPI(object))
+		switch {
+		case n > 0:
+			w.apis[name] = withdrawnAPI{why: fmt.Sprintf("%s: have their owners delete them, or put the API back into spec.apis", count(n, "access uses it", "accesses use it"))}
+		case !c.LookedUp:
+			w.apis[name] = withdrawnAPI{why: "it is not known yet whether an access uses it"}
+		case c.Observed[prefixAPIUsage+strings.TrimPrefix(name, prefixAPI)] != nil:
+			w.apis[name] = withdrawnAPI{why: "nobody uses it, so it is about to be deleted", deleting: true}
+		}
+	}
+	for _, object := range plans {
+		_, composed := c.composedPlan(object)
+		n := c.users(usesPlan(object, composed))
+		switch {
+		case n > 0:
+			w.plans[object] = fmt.Sprintf("%s: have their owners choose another plan, or put it back into spec.plans", count(n, "access uses it", "accesses use it"))
+		case !c.LookedUp:
+			w.plans[object] = "it is not known yet whether an access uses it"
+		}
+	}
+	return w
+}
+
+// users counts the Subscriptions that match uses.
+func (c productFacts) users(uses func(s map[string]any) bool) int {
+	n := 0
+	for _, s := range c.Accesses {
+		if uses(s.Object) {
+			n++
+		}
+	}
+	return n
+}
+
+// usesAPI matches Subscriptions that name the API in their spec, at the gateway or in a
+// pending create. These can differ, and each would be lost with the API.
+func usesAPI(object string) func(s map[string]any) bool {
+	return func(s map[string]any) bool {
+		return text(s, "spec", "forProvider", "apiIdRef", "name") == object ||
+			text(s, "spec", "forProvider", "apiId") == object ||
+			text(s, "status", "atProvider", "apiId") == object ||
+			text(s, "status", "createAttempt", "apiId") == object
+	}
+}
+
+// usesPlan matches Subscriptions that have the plan in their spec or at the gateway. The
+// plan's ID and name at the gateway are known only if the product composed it, as r.
+func usesPlan(object string, r *resource) func(s map[string]any) bool {
+	var id, name string
+	if r != nil {
+		id, name = text(r.Object.Object, "status", "atProvider", "id"), text(r.Object.Object, "status", "atProvider", "planName")
+	}
+	return func(s map[string]any) bool {
+		return text(s, "spec", "forProvider", "subscriptionPlanIdRef", "name") == object ||
+			id != "" && text(s, "spec", "forProvider", "subscriptionPlanId") == id ||
+			id != "" && text(s, "status", "atProvider", "subscriptionPlanId") == id ||
+			name != "" && text(s, "spec", "forProvider", "subscriptionPlanName") == name
+	}
+}
+
+// composedPlan returns the composition name and resource of a SubscriptionPlan, or nil if the
+// product did not compose it.
+func (c productFacts) composedPlan(object string) (string, *resource) {
+	for _, name := range slices.Sorted(maps.Keys(c.Observed)) {
+		if r := c.Observed[name]; strings.HasPrefix(name, prefixPlan) && r.Object.GetName() == object {
+			return name, r
+		}
+	}
+	return "", nil
+}
+
+// planRefs returns the plans for each of the product's APIs: those offered, and those
+// withdrawn but in use.
+func (c productFacts) planRefs(w withdrawals) []any {
+	names := c.offered()
+	for object := range w.plans {
+		names[object] = true
+	}
+	refs := make([]any, 0, len(names))
+	for _, n := range slices.Sorted(maps.Keys(names)) {
+		refs = append(refs, map[string]any{"name": n})
+	}
+	return refs
+}

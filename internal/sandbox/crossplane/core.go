@@ -1,0 +1,154 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package crossplane
+
+import (
+	"context"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+)
+
+// installChart applies Crossplane's chart without its Deployments: service accounts, RBAC and
+// empty Secrets for certificates. It points the webhook Service at localhost.
+func (c *Crossplane) installChart(ctx context.Context, helm string, webhooks int) error {
+	rendered, err := c.run(ctx, helm, "template", "crossplane", filepath.Join(filepath.Dir(c.core), "cluster", "charts", "crossplane"), "--namespace="+Namespace)
+	if err != nil {
+		return errors.Wrap(err, "cannot render Crossplane's chart")
+	}
+	objects := []*unstructured.Unstructured{
+		{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": Namespace}}},
+		// Without a pod network, the API server reaches the webhooks through an ExternalName.
+		// The certificate still names the Service.
+		{Object: map[string]any{"apiVersion": "v1", "kind": "Service", "metadata": map[string]any{"namespace": Namespace, "name": webhookService}, "spec": map[string]any{
+			"type": "ExternalName", "externalName": "localhost", "ports": []any{map[string]any{"port": int64(webhooks)}},
+		}}},
+	}
+	chart, err := manifest.Parse(rendered)
+	if err != nil {
+		return errors.Wrap(err, "cannot read Crossplane's chart")
+	}
+	for _, u := range chart {
+		switch u.GetKind() {
+		case "", "Deployment", "Service":
+		default:
+			objects = append(objects, u)
+		}
+	}
+	return c.apply(ctx, objects...)
+}
+
+// configure redirects pulls from the public registry to the local one, so that manifests and
+// package dependencies work unchanged.
+func (c *Crossplane) configure(ctx context.Context) error {
+	return c.apply(ctx, &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "pkg.crossplane.io/v1beta1", "kind": "ImageConfig", "metadata": map[string]any{"name": "sandbox-registry"},
+		"spec": map[string]any{
+			"matchImages":  []any{map[string]any{"prefix": publicRegistry}},
+			"rewriteImage": map[string]any{"prefix": c.registry.address},
+		},
+	}})
+}
+
+// initialize runs the command of core's init container.
+func (c *Crossplane) initialize(ctx context.Context, webhooks int) error {
+	kubeconfig, err := c.kubeconfig(ctx, Namespace, serviceAccountCore)
+	if err != nil {
+		return err
+	}
+	cluster := filepath.Join(filepath.Dir(c.core), "cluster")
+	cmd := exec.CommandContext(ctx, c.core, "core", "init", "--activation=*") //nolint:gosec // A tool built from this repository.
+	cmd.Env = append(os.Environ(),
+		"CRDS_PATH="+filepath.Join(cluster, "crds"),
+		"WEBHOOK_CONFIGS_PATH="+filepath.Join(cluster, "webhookconfigurations"),
+		"KUBECONFIG="+kubeconfig,
+		"POD_NAMESPACE="+Namespace,
+		"POD_SERVICE_ACCOUNT="+serviceAccountCore,
+		"WEBHOOK_SERVICE_NAME="+webhookService,
+		"WEBHOOK_SERVICE_NAMESPACE="+Namespace,
+		"WEBHOOK_SERVICE_PORT="+strconv.Itoa(webhooks),
+		"TLS_CA_SECRET_NAME="+secretRootCA,
+		"TLS_SERVER_SECRET_NAME="+secretTLSServer,
+		"TLS_CLIENT_SECRET_NAME="+secretTLSClient,
+	)
+	out, err := cmd.CombinedOutput()
+	if ctx.Err() != nil {
+		return errors.Wrap(ctx.Err(), "cannot initialize") // The output only reports the kill.
+	}
+	return errors.Wrapf(err, "cannot initialize: %s", lastLines(out))
+}
+
+// startCore starts core and its RBAC manager, each as the service account that the
+// chart has for it.
+func (c *Crossplane) startCore(ctx context.Context, webhooks int) error {
+	for _, name := range []string{secretTLSServer, secretTLSClient} {
+		if err := c.writeSecret(ctx, Namespace, name, c.path(name)); err != nil {
+			return err
+		}
+	}
+	metrics, err := controlplane.FreePort(ctx)
+	if err != nil {
+		return err
+	}
+	health, err := controlplane.FreePort(ctx)
+	if err != nil {
+		return err
+	}
+	core, err := c.startProcess(ctx, serviceAccountCore, "crossplane", []string{
+		"HTTPS_PROXY=" + c.services.url,
+		"NO_PROXY=127.0.0.1,localhost",
+		"POD_NAMESPACE=" + Namespace,
+		"POD_SERVICE_ACCOUNT=" + serviceAccountCore,
+	},
+		"core", "start", "--debug",
+		"--package-runtime=Deployment",
+		"--cache-dir="+c.path("packages"),
+		"--webhook-port="+strconv.Itoa(webhooks),
+		"--metrics-port="+strconv.Itoa(metrics),
+		"--health-probe-port="+strconv.Itoa(health),
+		"--tls-server-secret-name="+secretTLSServer,
+		"--tls-server-certs-dir="+c.path(secretTLSServer),
+		"--tls-client-secret-name="+secretTLSClient,
+		"--tls-client-certs-dir="+c.path(secretTLSClient),
+	)
+	if err != nil {
+		return err
+	}
+	if _, err := c.startProcess(ctx, serviceAccountRBAC, "rbac-manager", nil, "rbac", "start", "--debug"); err != nil {
+		return err
+	}
+	url := "http://" + net.JoinHostPort("127.0.0.1", strconv.Itoa(health)) + "/readyz"
+	return wait(ctx, core, func(ctx context.Context) error { return probe(ctx, url) })
+}
+
+// startProcess runs the core binary as a service account.
+func (c *Crossplane) startProcess(ctx context.Context, serviceAccount, name string, env []string, args ...string) (*process.Process, error) {
+	kubeconfig, err := c.kubeconfig(ctx, Namespace, serviceAccount)
+	if err != nil {
+		return nil, err
+	}
+	return c.startTool(ctx, name, c.core, append(env, "KUBECONFIG="+kubeconfig), args...)
+}
