@@ -36,7 +36,6 @@ import (
 // nothing of any kind is created again, given up or changed because of it.
 //
 // contract: S31, A1, A11
-// case: F7, F11, W4
 func TestNothingOfAnyKindIsGone(t *testing.T) {
 	for name, fault := range map[string]emulator.Fault{
 		"401": emulator.Denied(http.StatusUnauthorized), "403": emulator.Denied(http.StatusForbidden), "405": emulator.Status(http.StatusMethodNotAllowed, "immutable"),
@@ -111,7 +110,6 @@ func TestNothingOfAnyKindIsGone(t *testing.T) {
 // and one that only has the same name is not deleted in its place.
 //
 // contract: S33, P1, R2, A11
-// case: C8, D8
 func TestDeletedDuringCreateOfOtherKinds(t *testing.T) {
 	kinds := map[string]struct {
 		kind   emulator.Kind

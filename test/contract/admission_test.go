@@ -33,7 +33,6 @@ import (
 // with words that name the field.
 //
 // contract: S2, S16, S25, S27
-// case: F10
 func TestSubscriptionAdmission(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {

@@ -37,7 +37,6 @@ import (
 // gone.
 //
 // contract: S7, S12, S18, S34
-// case: C10
 func TestObserverHolds(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
@@ -79,7 +78,6 @@ func TestObserverHolds(t *testing.T) {
 // and the user says which it is.
 //
 // contract: S11, S32, A11
-// case: D6, D8
 func TestAmbiguousAttempt(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
@@ -168,7 +166,6 @@ func TestAmbiguousAttemptDeleted(t *testing.T) {
 // where nothing may be filled in.
 //
 // contract: S18, S19
-// case: D10, G2
 func TestImportWaitsAndTells(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		clock := &steppedClock{}
@@ -234,7 +231,6 @@ func (w *world) leftAlone(clock *steppedClock, o resource.Managed, told string, 
 // noticed.
 //
 // contract: S9, A3
-// case: C5, F4
 func TestConflictIsCured(t *testing.T) {
 	for name, cure := range map[string]func(w *world, s *gatewayv1alpha1.Subscription){
 		"OtherID": func(w *world, s *gatewayv1alpha1.Subscription) {

@@ -35,7 +35,6 @@ import (
 // a human's time.
 //
 // contract: S11, S13, S31
-// case: D3, D6, C7
 func TestLostAnswer(t *testing.T) {
 	post := emulator.Match{Method: "POST", Kind: emulator.Subscriptions}
 	for name, fault := range map[string]emulator.Fault{
@@ -72,7 +71,6 @@ func TestLostAnswer(t *testing.T) {
 // or not, leaves exactly what the spec asks for.
 //
 // contract: S3, S11
-// case: D1, D2, D8
 func TestRestartDuringCreate(t *testing.T) {
 	for name, change := range map[string]func(w *world, s *gatewayv1alpha1.Subscription){
 		"Unchanged": func(*world, *gatewayv1alpha1.Subscription) {},
@@ -122,7 +120,6 @@ func TestRestartDuringCreate(t *testing.T) {
 // What is there already is adopted if it is provably ours, and only then.
 //
 // contract: S7, S8, S9, S10
-// case: W2, C5, C16
 func TestAdopt(t *testing.T) {
 	mine := emulator.Subscription{ID: "mine", APIHandle: "api", ApplicationID: " app-one ", Status: "ACTIVE"}
 	type want struct {
@@ -235,7 +232,6 @@ func TestAdopt(t *testing.T) {
 // and the other touches nothing, not even when it is deleted.
 //
 // contract: S12
-// case: C10
 func TestTwoForOneID(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
@@ -276,7 +272,6 @@ func TestTwoForOneID(t *testing.T) {
 // Many subscriptions in one apply are as many subscriptions.
 //
 // contract: S6, S11
-// case: B10, W3
 func TestMany(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		const n = 50
@@ -308,7 +303,6 @@ func TestMany(t *testing.T) {
 // once when one of them changes.
 //
 // contract: A3, S14
-// case: F4
 func TestRefusedWithReferencesIsHeld(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		plan, api := w.plan("gold", "Gold"), w.api("api", "Bronze")
@@ -487,7 +481,6 @@ func TestMissingAtGateway(t *testing.T) {
 // A gateway that refuses is not asked again and again.
 //
 // contract: A3, S14
-// case: F4
 func TestRefusedIsHeld(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")

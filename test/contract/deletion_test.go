@@ -54,7 +54,6 @@ func (w *world) stays(s *gatewayv1alpha1.Subscription, texts ...string) {
 // the object is deleted then nothing is left at the gateway.
 //
 // contract: S11, S33, A11
-// case: C8, D1, D8
 func TestDeletedDuringCreate(t *testing.T) {
 	post := emulator.Match{Method: http.MethodPost, Kind: emulator.Subscriptions}
 	cases := map[string]struct {
@@ -150,7 +149,6 @@ func (w *world) prodded(objects ...resource.Managed) {
 // says that it will do something.
 //
 // contract: S31, S33
-// case: E5, E6, E8
 func TestSlowDelete(t *testing.T) {
 	cases := map[string]struct {
 		reason string

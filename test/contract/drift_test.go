@@ -38,7 +38,6 @@ import (
 // What somebody changes at the gateway is set back.
 //
 // contract: S22, S30
-// case: W8, H2
 func TestDrift(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		gold, _ := w.gw.AddPlan("Gold")
@@ -95,7 +94,6 @@ func TestDrift(t *testing.T) {
 // gateway under its ID, with its token.
 //
 // contract: S3, S30
-// case: W7
 func TestVanished(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.BillingCustomerID = ptr("customer") })
@@ -132,7 +130,6 @@ func TestVanished(t *testing.T) {
 // Only the gateway's own 404 means that a subscription is gone.
 //
 // contract: S31, A3
-// case: F11, W4
 func TestNotReadableIsNotGone(t *testing.T) {
 	for name, fault := range map[string]emulator.Fault{
 		"400": emulator.Status(400, "no"), "401": emulator.Denied(401), "403": emulator.Denied(403), "500": emulator.Status(500, "no"),
@@ -182,7 +179,6 @@ func TestNotReadableIsNotGone(t *testing.T) {
 // that is stays visible.
 //
 // contract: S23, S24
-// case: W15, H1
 func TestStatusFirst(t *testing.T) {
 	cases := map[string]struct {
 		spoil  func(w *world, s *gatewayv1alpha1.Subscription)
@@ -245,7 +241,6 @@ func TestStatusFirst(t *testing.T) {
 // said, once asked for, and not tried again.
 //
 // contract: S4, S28
-// case: W11
 func TestLegacyGateway(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		gold := w.plan("gold", "Gold")
@@ -303,7 +298,6 @@ func TestLegacyGateway(t *testing.T) {
 // kept by restarts and repairs, and rotates when asked to.
 //
 // contract: S27
-// case: A9
 func TestGeneratedToken(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
@@ -386,7 +380,6 @@ func TestGeneratedToken(t *testing.T) {
 // that is somebody else's.
 //
 // contract: S27
-// case: A7, A9
 func TestConnectionSecret(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) {
@@ -432,7 +425,6 @@ func TestConnectionSecret(t *testing.T) {
 // References are waited for before there is anything, and followed afterwards.
 //
 // contract: S24, S25
-// case: W17, B6
 func TestReferences(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s := w.subscription("one", "", func(s *gatewayv1alpha1.Subscription) {
@@ -477,7 +469,6 @@ func TestReferences(t *testing.T) {
 // All that belongs together may be applied at once, whatever of it comes first.
 //
 // contract: S24, S25, A6
-// case: W17
 func TestAnyOrder(t *testing.T) {
 	t.Parallel()
 	for first := range 5 {
@@ -509,7 +500,6 @@ func TestAnyOrder(t *testing.T) {
 // nothing.
 //
 // contract: S18, S19
-// case: D10, H6
 func TestImport(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
@@ -551,7 +541,6 @@ func TestImport(t *testing.T) {
 // same as what does not fit.
 //
 // contract: S18, S32, A5
-// case: C9
 func TestImportOfAStranger(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
@@ -588,7 +577,6 @@ func TestImportOfAStranger(t *testing.T) {
 // An object that only observes never writes, and says what differs.
 //
 // contract: S34
-// case: H5
 func TestObserveOnly(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")

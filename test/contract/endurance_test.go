@@ -36,7 +36,6 @@ import (
 // and not given up either.
 //
 // contract: S30, A3
-// case: G11
 func TestVanishesAgainAndAgain(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		clock := &steppedClock{}
@@ -99,7 +98,6 @@ func TestVanishesAgainAndAgain(t *testing.T) {
 // more access waits with it.
 //
 // contract: S23, S24, S25
-// case: W15
 func TestRevocationWaitsAMinuteForAPlan(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		clock := &steppedClock{}
@@ -250,7 +248,6 @@ func TestPaused(t *testing.T) {
 // gives it back once.
 //
 // contract: A1
-// case: H1
 func TestReadyDoesNotFlicker(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s := w.subscribed("one")

@@ -164,7 +164,6 @@ func TestEvents(t *testing.T) {
 // there is anything, nor what is refused afterwards.
 //
 // contract: A1, A3, A8
-// case: F4, H1
 func TestRefusalIsToldRarely(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")

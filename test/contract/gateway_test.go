@@ -75,7 +75,6 @@ func (w *world) holds(o client.Object, id string) {
 // it asked, but not for ever; and nothing else is.
 //
 // contract: A4
-// case: F5
 func TestRetryAfter(t *testing.T) {
 	cases := map[string]struct {
 		status int
@@ -244,7 +243,6 @@ func TestHangingGateway(t *testing.T) {
 // it was as soon as it answers.
 //
 // contract: A3
-// case: W4
 func TestOutage(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		var all []resource.Managed
@@ -426,7 +424,6 @@ func TestDeleteWhileGatewayChanged(t *testing.T) {
 // poll, also by a provider that was started anew.
 //
 // contract: A10, C3
-// case: F12
 func TestManyIdle(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		const poll = time.Second
@@ -502,7 +499,6 @@ func (w *world) versions() map[string]string {
 // change, and drops the second change under one.
 //
 // contract: A7
-// case: F13
 func TestNoCorrelationID(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		p, a := w.plan("gold", "Gold"), w.api("books", "Gold")

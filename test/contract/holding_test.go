@@ -34,7 +34,6 @@ import (
 // it is gone.
 //
 // contract: C4, P5
-// case: B8, W10
 func TestEditsAreNoUsers(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		bronze, gold := w.plan("bronze", "Bronze"), w.plan("gold", "Gold")
@@ -87,7 +86,6 @@ func TestEditsAreNoUsers(t *testing.T) {
 // allows it, and a policy changes nothing of what is held already.
 //
 // contract: S7, S8, S10
-// case: W2
 func TestAdoptionPolicyChanges(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")

@@ -33,7 +33,6 @@ import (
 // or deleted is what was held.
 //
 // contract: S1, S3, S4, S23, S32
-// case: C9
 func TestExternalNameStays(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		s := w.subscribed("one")
@@ -103,7 +102,6 @@ func TestExternalNameStays(t *testing.T) {
 // created, and leads to nothing of anybody else's.
 //
 // contract: S3, S5
-// case: F10
 func TestExternalNameThatIsNoID(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")

@@ -35,7 +35,6 @@ import (
 // poll: tokens, plans, APIs, credentials, and what somebody asks for.
 //
 // contract: S25, S26, S27, A3, A6
-// case: A8, W5, W17, A9
 func TestNoticedWithoutAPoll(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.reconfigure(func(o *controller.Options) { o.Poll, o.Resync = 10*time.Hour, 10*time.Hour })
@@ -126,7 +125,6 @@ func TestNoticedWithoutAPoll(t *testing.T) {
 // other one for its sake.
 //
 // contract: A10, S30
-// case: H9
 func TestOwnInterval(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.reconfigure(func(o *controller.Options) { o.Poll, o.Resync = 10*time.Hour, 10*time.Hour })
@@ -153,7 +151,6 @@ func TestOwnInterval(t *testing.T) {
 // is, whether anything else happens to it or not.
 //
 // contract: S30, S35
-// case: H2
 func TestChangedWhilePaused(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s := w.subscribed("one")
@@ -203,7 +200,6 @@ func (w *world) active(id string) {
 // anything nor is written against without end.
 //
 // contract: S29, R4, P3
-// case: G6, G10, G11
 func TestUnexpectedAnswers(t *testing.T) {
 	reads := func(change func(o map[string]any)) emulator.Faults {
 		return emulator.Always(emulator.Match{Method: http.MethodGet}, emulator.Rewrite(change))

@@ -276,7 +276,6 @@ func TestOAuth2(t *testing.T) {
 // is presented where the gateway wants one.
 //
 // contract: C1
-// case: F2, F3
 func TestTLS(t *testing.T) {
 	bundle := v1alpha1.SecretKeyReference{Name: "ca", Key: "ca.crt"}
 	for name, tls := range map[string]func(ca string) *v1alpha1.TLSSettings{
@@ -329,7 +328,6 @@ func TestTLS(t *testing.T) {
 }
 
 // contract: C1
-// case: F3
 func TestInsecureSkipVerify(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		gw := w.gateway(emulator.Options{}, emulator.Listen{TLS: true})
@@ -359,7 +357,6 @@ func TestInsecureSkipVerify(t *testing.T) {
 // trusted is no proof that anything is gone.
 //
 // contract: C1, A6, S31
-// case: F2
 func TestCARotation(t *testing.T) {
 	for _, from := range []string{"Secret", "ConfigMap"} {
 		t.Run(from, func(t *testing.T) {
@@ -422,7 +419,6 @@ func TestCARotation(t *testing.T) {
 // nothing is checked, or that the system's authorities will do.
 //
 // contract: C1, C2
-// case: F2
 func TestBundleRefused(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		gw := w.gateway(emulator.Options{}, emulator.Listen{TLS: true})
@@ -474,7 +470,6 @@ func TestBundleRefused(t *testing.T) {
 // with what is missing and where, and heals as soon as it is mended.
 //
 // contract: C2, A1, A6
-// case: A2, W5
 func TestCredentialsWrong(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		c, s := w.itsConfig(), w.subscribed("one")
@@ -544,7 +539,6 @@ func TestConfigMissing(t *testing.T) {
 // nothing else was tried.
 //
 // contract: A3, A6
-// case: W5, F7
 func TestHealsInSeconds(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s := w.subscribed("one")
@@ -570,7 +564,6 @@ func TestHealsInSeconds(t *testing.T) {
 // The status of a configuration says what its gateway lets it do.
 //
 // contract: C3, A3
-// case: F7, F11
 func TestHealth(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		role := func(r emulator.Role) {
@@ -857,7 +850,6 @@ func TestEndpointForms(t *testing.T) {
 // repeating a password.
 //
 // contract: C2, C6
-// case: A15
 func TestEndpointRefused(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		refused := func(c *v1alpha1.ProviderConfig, texts ...string) {
@@ -918,7 +910,6 @@ func TestEndpointRefused(t *testing.T) {
 // What replaces a configuration, its credentials or its endpoint is used at once.
 //
 // contract: A6, A7
-// case: F8
 func TestConfigReplaced(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s := w.subscribed("one")
@@ -988,7 +979,6 @@ func (w *world) vanish(o client.Object) {
 // the process remembers a way, it uses that.
 //
 // contract: C4, S32
-// case: W6
 func TestDeleteWithoutConfig(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s, given, known := w.subscribed("one"), w.subscribed("given"), w.subscribed("known")
@@ -1031,7 +1021,6 @@ func TestDeleteWithoutConfig(t *testing.T) {
 // Everything deleted in one go ends clean, in any order, and without complaints.
 //
 // contract: C4, S32
-// case: A18, B9, W10
 func TestDeleteTogether(t *testing.T) {
 	for name, order := range map[string][]int{"ConfigLast": {0, 1, 2, 3, 4}, "ConfigFirst": {4, 1, 0, 2, 3}, "Reverse": {4, 3, 2, 1, 0}, "SecretsFirst": {3, 2, 4, 0, 1}, "UsagesToo": {0, 1, 2, 3, 4}} {
 		t.Run(name, func(t *testing.T) {
@@ -1086,7 +1075,6 @@ func (w *world) warnings() []corev1.Event {
 // and managed resources in it, goes, and nothing of it is left at the gateway.
 //
 // contract: C4, S32
-// case: E2, A18
 func TestDeleteNamespace(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		p, a := w.plan("gold", "Gold"), w.api("books", "Gold")
@@ -1126,7 +1114,6 @@ func TestDeleteNamespace(t *testing.T) {
 // up what is at the gateway is one way out; another configuration is another.
 //
 // contract: C4, S32
-// case: E2, A18
 func TestDeleteNamespaceWithoutProvider(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		given, moved := w.subscribed("given"), w.subscribed("moved")
@@ -1166,7 +1153,6 @@ func TestDeleteNamespaceWithoutProvider(t *testing.T) {
 // What never got to a gateway goes without one.
 //
 // contract: S32
-// case: E1, E4
 func TestDeleteWhatNeverWas(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.gw.SetUsers([]emulator.User{{Name: "somebody", Password: "else"}}, nil)

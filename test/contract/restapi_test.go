@@ -134,7 +134,6 @@ func TestRestApiStranger(t *testing.T) {
 // its subscription.
 //
 // contract: S30
-// case: W7
 func TestRestApiDrift(t *testing.T) {
 	in(t, emulator.InPlace, func(_ *testing.T, w *world) {
 		a := w.api("books")
@@ -217,7 +216,6 @@ func (w *world) gatewayContext(handle string) any {
 // spec, and an edit that cures it is applied at once.
 //
 // contract: R5, A3
-// case: H1, F4
 func TestRestApiRefused(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, emulator.Options{Policies: map[string][]string{"set-headers": {"v1"}}})

@@ -35,7 +35,6 @@ import (
 // UIDs, hold what they held, whatever comes first.
 //
 // contract: S3, S12, S17, S18, A11
-// case: D10
 func TestRestored(t *testing.T) {
 	for name, keep := range map[string]func(annotation string) bool{
 		"Annotations": func(string) bool { return true },

@@ -35,7 +35,6 @@ import (
 // through, whether consumers or the provider are the first to know the new one.
 //
 // contract: S21, S26, S27
-// case: A11
 func TestNoGapInRotation(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s := w.subscribed("one")
@@ -116,7 +115,6 @@ func TestNoGapInRotation(t *testing.T) {
 // the token that is asked for, and locks nobody out for good.
 //
 // contract: S21, S26, S27
-// case: A6, A7, D7
 func TestInterruptedRotation(t *testing.T) {
 	for name, fault := range map[string]func(release <-chan struct{}) emulator.Fault{
 		"Cut":    func(<-chan struct{}) emulator.Fault { return emulator.Cut().After() },

@@ -198,7 +198,6 @@ func (h *hunt) look(when string, mayHold map[string][]string) {
 // password and no hash of one is anywhere but in the Secrets that are for them.
 //
 // contract: A2, S26, S27
-// case: A14, A15
 func TestNoSecretAnywhere(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		h := hunted(w)
@@ -293,7 +292,6 @@ func TestNoSecretAnywhere(t *testing.T) {
 // anywhere but in its Secret.
 //
 // contract: A2, C1
-// case: A14, A15
 func TestNoCredentialAnywhere(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		h := hunted(w)

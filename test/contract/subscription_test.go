@@ -31,7 +31,6 @@ import (
 // A straightforward create is one POST and no PUT, and then nothing is written.
 //
 // contract: S1, S3, S4, S6, A10
-// case: W12
 func TestCreate(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("chosen-id") })
@@ -63,7 +62,6 @@ func TestCreate(t *testing.T) {
 // A plan, a token and a status change in place, each by one PUT.
 //
 // contract: S15, S21, S26
-// case: A6, A7, A8, B5
 func TestChangeInPlace(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		bronze, gold := w.plan("bronze", "Bronze"), w.plan("gold", "Gold")
@@ -137,7 +135,6 @@ func TestChangeInPlace(t *testing.T) {
 // token are no rotation.
 //
 // contract: S26
-// case: W1, A1
 func TestSameTokenIsNoRotation(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s := w.subscribed("one")

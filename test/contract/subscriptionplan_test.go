@@ -38,7 +38,6 @@ func planRequests(method string) emulator.Match {
 }
 
 // contract: P1, P3, A10
-// case: G1
 func TestPlanIdle(t *testing.T) {
 	for name, stop := range map[string]*bool{"Absent": nil, "True": ptr(true), "False": ptr(false)} {
 		t.Run(name, func(t *testing.T) {
@@ -70,7 +69,6 @@ func TestPlanIdle(t *testing.T) {
 }
 
 // contract: P1
-// case: D1, D3, D6
 func TestPlanLostAnswer(t *testing.T) {
 	for name, fault := range map[string]emulator.Fault{
 		"Cut":       emulator.Cut().After(),
@@ -96,7 +94,6 @@ func TestPlanLostAnswer(t *testing.T) {
 // A restart between the create and the record of it leaves one plan.
 //
 // contract: P1
-// case: D1
 func TestPlanRestartDuringCreate(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		held := make(chan struct{})
@@ -119,7 +116,6 @@ func TestPlanRestartDuringCreate(t *testing.T) {
 }
 
 // contract: P1
-// case: W9
 func TestPlanStranger(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		before, _ := w.gw.AddPlan("Gold")
@@ -152,7 +148,6 @@ func TestPlanStranger(t *testing.T) {
 }
 
 // contract: S18, S19
-// case: H6
 func TestPlanImport(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		made, _ := w.gw.AddPlan("Gold")
@@ -193,7 +188,6 @@ func TestPlanImport(t *testing.T) {
 // A plan in use says so, and goes when its subscriptions are gone.
 //
 // contract: P5
-// case: W10, B1
 func TestPlanInUse(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		p := w.plan("gold", "Gold")
@@ -275,7 +269,6 @@ func TestPlanRename(t *testing.T) {
 }
 
 // contract: S30
-// case: W8
 func TestPlanDrift(t *testing.T) {
 	in(t, emulator.Legacy, func(_ *testing.T, w *world) {
 		p := w.plan("gold", "Gold")
@@ -302,7 +295,6 @@ func TestPlanDrift(t *testing.T) {
 // The API server refuses what no gateway takes.
 //
 // contract: P2, P3
-// case: W13, W16
 func TestPlanAdmission(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		for name, change := range map[string]func(*gatewayv1alpha1.SubscriptionPlanParameters){
@@ -348,7 +340,6 @@ func TestPlanAdmission(t *testing.T) {
 // The same bundle in any order converges.
 //
 // contract: S24, S25
-// case: W17
 func TestBundle(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		a := w.api("books")

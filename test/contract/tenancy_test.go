@@ -88,7 +88,6 @@ func (w *world) kept(o resource.Managed) string {
 // namespace, whatever its users write.
 //
 // contract: A5, A11, S7, S12, S17, S18, S32
-// case: C5, C9, C10
 func TestNeighbourSubscription(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		n := w.neighbour()
@@ -225,7 +224,6 @@ func TestNeighbourSubscription(t *testing.T) {
 // No plan can be taken over, changed, deleted or learnt of from another namespace.
 //
 // contract: A5, A11, P1
-// case: W9
 func TestNeighbourPlan(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		n := w.neighbour()
@@ -453,7 +451,6 @@ func (w *world) reaching(o client.Object, namespace string, path ...string) clie
 // A bad Secret or configuration is the trouble of those who use it.
 //
 // contract: A5
-// case: C1
 func TestBadNeighbours(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
@@ -605,7 +602,6 @@ func TestDefaultConfig(t *testing.T) {
 // going.
 //
 // contract: A11
-// case: C11
 func TestHandmadeSurvives(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		plan, _ := w.gw.AddPlan("Gold")

@@ -74,7 +74,6 @@ const (
 // pending create.
 //
 // contract: A9, S11, S12, S17, S26, S27, A11
-// case: H7, D1
 func TestUpgrade(t *testing.T) {
 	t.Parallel()
 	generations := recordedGenerations()

@@ -60,7 +60,6 @@ const stepsAtOnce = 60
 // a sample of the values, and make test-long all of them.
 //
 // contract: A1, A3, S15, S16, S24, S25, R4, R5, P2, P3, C2, C6, A6
-// case: H1, W13, W15, W16, F10, G7
 func TestWalk(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
@@ -137,7 +136,6 @@ func (r *reads) more(id string) func() bool {
 // the gateway refuses.
 //
 // contract: A1, A3, A11, S11, S14, S15, S24, S28, R1, P1
-// case: H1, E4
 func TestWalkFromTheStart(t *testing.T) {
 	t.Parallel()
 	for name, g := range map[string]emulator.Generation{"InPlace": emulator.InPlace, "Legacy": emulator.Legacy} {

@@ -60,7 +60,6 @@ func (f fate) String() string {
 // nothing that waits for a human; and what others made at the gateway is as it was.
 //
 // contract: S8, S11, S12, S18, S19, S23, S27, S33, R1, R2, P1, P4, P5, A11
-// case: D1, D2, C7, C8
 func TestKill(t *testing.T) {
 	t.Parallel()
 	for _, j := range journeys() {
@@ -223,7 +222,6 @@ func (c *scene) arrive(settled func() error) {
 // the process, and still leaves nothing behind.
 //
 // contract: S11, S33
-// case: C8
 func TestKilledWhileCreateIsDeleted(t *testing.T) {
 	t.Parallel()
 	for _, j := range journeys() {

@@ -202,7 +202,6 @@ func publishedAgain(c *scene) error {
 // provider works with what it saw, and does no harm.
 //
 // contract: S23, S26, S27, A3, A6
-// case: W5, A9, F8
 func TestLostEvent(t *testing.T) {
 	t.Parallel()
 	for _, l := range losses() {

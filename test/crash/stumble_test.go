@@ -309,7 +309,6 @@ func (s *stumble) meanwhile(j journey, settled func() error) {
 // very write.
 //
 // contract: S6, S8, S11, S12, S17, S26, S27, S33, R1, R2, P1, P4, P5, A10, A11
-// case: C7, D2, D5
 func TestStumble(t *testing.T) {
 	t.Parallel()
 	for _, j := range journeys() {

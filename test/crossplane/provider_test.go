@@ -76,7 +76,6 @@ spec:
 // them, and installed anew. It never has more rights than Crossplane grants it.
 //
 // contract: R6
-// case: B9
 func TestProvider(t *testing.T) {
 	w := in(t)
 	w.pushed()

@@ -20,8 +20,6 @@ limitations under the License.
 // A test names what it proves in its comment, or in a comment within it:
 //
 //	// contract: S12, A3
-//	// case: W11
 //
-// A contract tag lists numbers from the specification. A case tag lists numbers of
-// real-world scenarios, which this repository does not catalogue.
+// The tag lists numbers from the specification.
 package promises

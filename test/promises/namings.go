@@ -30,9 +30,7 @@ import (
 
 // A naming is a comment by which a test names what it proves.
 type naming struct {
-	at token.Position
-	// word is contract or case.
-	word    string
+	at      token.Position
 	numbers []string
 	// test is the function it stands at.
 	test string
@@ -44,9 +42,9 @@ const number = `[A-Z][1-9][0-9]*`
 
 var (
 	// wellFormed is how a naming is written.
-	wellFormed = regexp.MustCompile(`^// (contract|case): (` + number + `(?:, ` + number + `)*)$`)
+	wellFormed = regexp.MustCompile(`^// contract: (` + number + `(?:, ` + number + `)*)$`)
 	// meant is what somebody may write who means one.
-	meant = regexp.MustCompile(`(?i)^[/*\s]*(contract|case)s?\s*:|\b(contract|case)s?\s*:?\s*` + number + `\b`)
+	meant = regexp.MustCompile(`(?i)^[/*\s]*contracts?\s*:|\bcontracts?\s*:?\s*` + number + `\b`)
 )
 
 // namings of a test file, and what is wrong with those that are none.
@@ -66,12 +64,12 @@ func namings(fset *token.FileSet, f *ast.File) ([]naming, []error) {
 				match := wellFormed.FindStringSubmatch(line)
 				switch {
 				case match == nil:
-					wrong = append(wrong, fmt.Errorf("%s: %q should be a line such as %q or %q", at, strings.TrimSpace(line), "// contract: S12, A3", "// case: W11"))
+					wrong = append(wrong, fmt.Errorf("%s: %q should be a line such as %q", at, strings.TrimSpace(line), "// contract: S12, A3"))
 				case test == nil:
 					wrong = append(wrong, fmt.Errorf("%s: %q stands at no test", at, line))
 				default:
 					found = append(found, naming{
-						at: at, word: match[1], numbers: strings.Split(match[2], ", "),
+						at: at, numbers: strings.Split(match[1], ", "),
 						test: test.Name.Name, proves: !constrained(f) && !skips(test),
 					})
 				}

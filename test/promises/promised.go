@@ -74,9 +74,6 @@ func compare(numbers []string, named []naming) []error {
 	var wrong []error
 	proved, skipped := map[string]bool{}, map[string]string{}
 	for _, n := range named {
-		if n.word != "contract" {
-			continue
-		}
 		for _, p := range n.numbers {
 			if !slices.Contains(numbers, p) {
 				wrong = append(wrong, fmt.Errorf("%s: %s names %s, which is not promised", n.at, n.test, p))

@@ -87,7 +87,7 @@ func texts(errs []error) []string {
 }
 
 func TestNamings(t *testing.T) {
-	const shouldBe = ` should be a line such as "// contract: S12, A3" or "// case: W11"`
+	const shouldBe = ` should be a line such as "// contract: S12, A3"`
 	cases := map[string]struct {
 		reason string
 		source string
@@ -96,23 +96,23 @@ func TestNamings(t *testing.T) {
 	}{
 		"Comment": {
 			reason: "A test names what it proves in its comment.",
-			source: "// It works.\n//\n// contract: S1, A11\n// case: W11\nfunc TestX(t *testing.T) {}",
-			want:   []string{"TestX contract [S1 A11] true", "TestX case [W11] true"},
+			source: "// It works.\n//\n// contract: S1, A11\nfunc TestX(t *testing.T) {}",
+			want:   []string{"TestX [S1 A11] true"},
 		},
 		"Within": {
 			reason: "Or at one of its cases.",
 			source: "func TestX(t *testing.T) {\n\tfor range []string{\n\t\t// contract: S2\n\t\t\"a\",\n\t} {\n\t}\n}",
-			want:   []string{"TestX contract [S2] true"},
+			want:   []string{"TestX [S2] true"},
 		},
 		"Subtest": {
 			reason: "Or at a test within it.",
-			source: "func TestX(t *testing.T) {\n\t// case: W2\n\tt.Run(\"a\", func(t *testing.T) {})\n}",
-			want:   []string{"TestX case [W2] true"},
+			source: "func TestX(t *testing.T) {\n\t// contract: S2\n\tt.Run(\"a\", func(t *testing.T) {})\n}",
+			want:   []string{"TestX [S2] true"},
 		},
 		"Fuzz": {
 			reason: "The seeds of a fuzz test are tests.",
 			source: "// contract: S1\nfunc FuzzX(f *testing.F) {}",
-			want:   []string{"FuzzX contract [S1] true"},
+			want:   []string{"FuzzX [S1] true"},
 		},
 		"FuzzOfTests": {
 			reason: "But nothing that has the name alone.",
@@ -122,21 +122,21 @@ func TestNamings(t *testing.T) {
 		"Skipped": {
 			reason: "What may be skipped proves nothing.",
 			source: "// contract: S1\nfunc TestX(t *testing.T) {\n\tif true {\n\t\tt.Skip(\"why\")\n\t}\n}",
-			want:   []string{"TestX contract [S1] false"},
+			want:   []string{"TestX [S1] false"},
 		},
 		"Prose": {
 			reason: "Not every comment is about promises.",
 			source: "// In that case the contract of S1 says nothing: S2 does.\nfunc TestX(t *testing.T) {\n\tswitch {\n\tcase true: // S1\n\t}\n}",
 		},
 		"String":  {reason: "Nor is a text a comment.", source: "var x = `\n// contract: S1\n`"},
-		"OneLine": {reason: "Each word has a line.", source: "// contract: S1; case: W1\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// contract: S1; case: W1"` + shouldBe}},
-		"Comma":   {reason: "Also after a comma.", source: "// contract: S1, case: W1\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// contract: S1, case: W1"` + shouldBe}},
+		"OneLine": {reason: "A line has one tag.", source: "// contract: S1; contract: S2\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// contract: S1; contract: S2"` + shouldBe}},
+		"Comma":   {reason: "Also after a comma.", source: "// contract: S1, contract: S2\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// contract: S1, contract: S2"` + shouldBe}},
 		"NoSpace": {reason: "Numbers are set apart.", source: "// contract: S1,S2\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// contract: S1,S2"` + shouldBe}},
 		"Letters": {reason: "The word is small.", source: "// Contract: S1\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// Contract: S1"` + shouldBe}},
 		"Range":   {reason: "Each number is written out.", source: "// contract: S1-S4\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// contract: S1-S4"` + shouldBe}},
 		"Empty":   {reason: "Something is named.", source: "// contract:\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// contract:"` + shouldBe}},
 		"NoColon": {reason: "A colon is not forgotten.", source: "// contract S1\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// contract S1"` + shouldBe}},
-		"Zero":    {reason: "Numbers begin with one.", source: "// case: W01\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// case: W01"` + shouldBe}},
+		"Zero":    {reason: "Numbers begin with one.", source: "// contract: S01\nfunc TestX(t *testing.T) {}", wrong: []string{`x_test.go:3:1: "// contract: S01"` + shouldBe}},
 		"Block": {
 			reason: "It is a comment of lines.",
 			source: "/*\ncontract: S1\n*/\nfunc TestX(t *testing.T) {}",
@@ -176,7 +176,7 @@ func TestNamings(t *testing.T) {
 	}
 
 	got, wrong := parsed(t, "//go:build linux\n\npackage x\n\n// contract: S1\nfunc TestX(t *testing.T) {}\n")
-	if diff := cmp.Diff([]string{"TestX contract [S1] false"}, got); diff != "" || wrong != nil {
+	if diff := cmp.Diff([]string{"TestX [S1] false"}, got); diff != "" || wrong != nil {
 		t.Errorf("What is built here and there proves nothing.\n-want, +got:\n%s%v", diff, wrong)
 	}
 }
@@ -191,7 +191,7 @@ func parsed(t *testing.T, source string) (got, wrong []string) {
 	}
 	found, errs := namings(fset, f)
 	for _, n := range found {
-		got = append(got, fmt.Sprint(n.test, " ", n.word, " ", n.numbers, " ", n.proves))
+		got = append(got, fmt.Sprint(n.test, " ", n.numbers, " ", n.proves))
 	}
 	return got, texts(errs)
 }
@@ -228,7 +228,7 @@ func TestPromised(t *testing.T) {
 func TestCompare(t *testing.T) {
 	at := token.Position{Filename: "x_test.go", Line: 7, Column: 1}
 	contract := func(proves bool, numbers ...string) naming {
-		return naming{at: at, word: "contract", numbers: numbers, test: "TestX", proves: proves}
+		return naming{at: at, numbers: numbers, test: "TestX", proves: proves}
 	}
 	cases := map[string]struct {
 		reason  string
@@ -236,12 +236,11 @@ func TestCompare(t *testing.T) {
 		named   []naming
 		want    []string
 	}{
-		"Equal":    {reason: "All is proved and nothing else is named.", numbers: []string{"S1", "S2"}, named: []naming{contract(true, "S1", "S2"), contract(true, "S2")}},
-		"Missing":  {reason: "A promise needs a test.", numbers: []string{"S1", "S2"}, named: []naming{contract(true, "S1")}, want: []string{"no test names S2"}},
-		"Unknown":  {reason: "A test names what is promised.", numbers: []string{"S1"}, named: []naming{contract(true, "S1", "S9")}, want: []string{"x_test.go:7:1: TestX names S9, which is not promised"}},
-		"Skipped":  {reason: "A test that may not run is none.", numbers: []string{"S1"}, named: []naming{contract(false, "S1")}, want: []string{"S1 is named only by tests that may not run, such as TestX"}},
-		"Both":     {reason: "Unless another one does.", numbers: []string{"S1"}, named: []naming{contract(false, "S1"), contract(true, "S1")}},
-		"CaseOnly": {reason: "A case is no promise, and no promise a case.", numbers: []string{"S1"}, named: []naming{{at: at, word: "case", numbers: []string{"S1", "W1"}, test: "TestX", proves: true}}, want: []string{"no test names S1"}},
+		"Equal":   {reason: "All is proved and nothing else is named.", numbers: []string{"S1", "S2"}, named: []naming{contract(true, "S1", "S2"), contract(true, "S2")}},
+		"Missing": {reason: "A promise needs a test.", numbers: []string{"S1", "S2"}, named: []naming{contract(true, "S1")}, want: []string{"no test names S2"}},
+		"Unknown": {reason: "A test names what is promised.", numbers: []string{"S1"}, named: []naming{contract(true, "S1", "S9")}, want: []string{"x_test.go:7:1: TestX names S9, which is not promised"}},
+		"Skipped": {reason: "A test that may not run is none.", numbers: []string{"S1"}, named: []naming{contract(false, "S1")}, want: []string{"S1 is named only by tests that may not run, such as TestX"}},
+		"Both":    {reason: "Unless another one does.", numbers: []string{"S1"}, named: []naming{contract(false, "S1"), contract(true, "S1")}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -38,10 +38,8 @@ func ByTest(root string) (map[string][]string, error) {
 	}
 	by := map[string][]string{}
 	for _, n := range found {
-		if n.word == "contract" {
-			test := path.Dir(filepath.ToSlash(n.at.Filename)) + "." + n.test
-			by[test] = append(by[test], n.numbers...)
-		}
+		test := path.Dir(filepath.ToSlash(n.at.Filename)) + "." + n.test
+		by[test] = append(by[test], n.numbers...)
 	}
 	return by, nil
 }
