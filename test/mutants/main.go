@@ -14,16 +14,13 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command mutants proves that the tests notice when a guard is missing: it builds
-// the provider with one of them disabled at a time and runs the tests, of which at
-// least one must fail that names the promise which is broken.
+// Command mutants checks that the tests notice a missing guard. It disables one guard at a time,
+// and expects a test to fail that names the broken promise.
 //
 //	go run ./test/mutants [--check] [name…]
 //
-// It first checks that every mutant still applies to the code; --check stops there.
-//
-// Nothing in the working tree is changed: the compiler is given the altered file
-// in place of the real one.
+// It first checks that the functions and tests in mutants.go exist; --check stops there. The
+// working tree stays unchanged, because the compiler reads the mutated file from an overlay.
 package main
 
 import (
@@ -33,10 +30,10 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"os/signal"
-	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -50,212 +47,147 @@ func main() {
 	checkOnly := flag.Bool("check", false, "only check that the mutants still apply to the code")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
-	defer stop()
-	if err := run(ctx, flag.Args(), *checkOnly); err != nil {
+	err := run(ctx, flag.Args(), *checkOnly)
+	stop()
+	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
-		stop()
 		os.Exit(1)
 	}
 }
 
 func run(ctx context.Context, names []string, checkOnly bool) error {
-	chosen := mutants()
-	for _, n := range names {
-		if !slices.ContainsFunc(chosen, func(m mutant) bool { return m.name == n }) {
-			return fmt.Errorf("there is no mutant %q", n)
-		}
+	chosen, err := choose(mutants, names)
+	if err != nil {
+		return err
 	}
-	if len(names) > 0 {
-		chosen = slices.DeleteFunc(chosen, func(m mutant) bool { return !slices.Contains(names, m.name) })
-	}
-	if err := check(chosen); err != nil {
+	if err := check(".", chosen); err != nil {
 		return err
 	}
 	if checkOnly {
 		fmt.Printf("%d mutants apply\n", len(chosen))
 		return nil
 	}
-	named, err := promises.ByTest(".")
-	if err != nil {
+	if err := passUnmutated(ctx, chosen); err != nil {
 		return err
 	}
-	if err := sound(ctx, chosen); err != nil {
-		return err
-	}
-	survived := 0
+	noticed := 0
 	for _, m := range chosen {
-		began := time.Now()
-		killers, err := m.test(ctx, named)
+		start := time.Now()
+		test, err := m.try(ctx)
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		took := time.Since(began).Round(time.Second)
+		took := time.Since(start).Round(time.Second)
 		if err != nil {
-			survived++
-			fmt.Printf("%-22s SURVIVED  %s (%s)\n", m.name, err, took)
+			fmt.Printf("%-32s NOT NOTICED (%s): %s\n", m.name, took, err)
 			continue
 		}
-		fmt.Printf("%-22s breaks %-4s noticed by %s (%s)\n", m.name, m.promise, strings.Join(killers, ", "), took)
+		noticed++
+		fmt.Printf("%-32s breaks %-3s noticed by %s (%s)\n", m.name, m.promise, test, took)
 	}
-	if survived > 0 {
-		return fmt.Errorf("%d mutants survived", survived)
+	if noticed < len(chosen) {
+		return fmt.Errorf("only %d of %d mutants were noticed", noticed, len(chosen))
 	}
+	fmt.Printf("%d mutants were noticed\n", noticed)
 	return nil
 }
 
-// check reports every mutant that no longer applies to the code or repeats a name.
-func check(all []mutant) error {
-	var errs []error
-	seen := map[string]bool{}
-	for _, m := range all {
-		if seen[m.name] {
-			errs = append(errs, fmt.Errorf("two mutants are called %s", m.name))
+// choose returns the named mutants, or all if there are no names.
+func choose(all []mutant, names []string) ([]mutant, error) {
+	if len(names) == 0 {
+		return all, nil
+	}
+	var chosen []mutant
+	for _, name := range names {
+		i := slices.IndexFunc(all, func(m mutant) bool { return m.name == name })
+		if i < 0 {
+			return nil, fmt.Errorf("there is no mutant %q", name)
 		}
-		seen[m.name] = true
-		if _, err := m.source(m.file); err != nil {
-			errs = append(errs, fmt.Errorf("%s: %w", m.name, err))
+		chosen = append(chosen, all[i])
+	}
+	return chosen, nil
+}
+
+// check reports, without compiling, each mutant that does not apply to the module at root, or
+// whose test does not name its promise.
+func check(root string, all []mutant) error {
+	named, err := promises.ByTest(root)
+	if err != nil {
+		return err
+	}
+	var errs []error
+	for _, m := range all {
+		if _, _, err := m.apply(os.DirFS(root)); err != nil {
+			errs = append(errs, fmt.Errorf("mutant %s: %w", m.name, err))
+		}
+		test, _, _ := strings.Cut(m.test, "/")
+		if !slices.Contains(named[m.testPackage()+"."+test], m.promise) {
+			errs = append(errs, fmt.Errorf("mutant %s: %s has no %s that names %s", m.name, m.testPackage(), test, m.promise))
 		}
 	}
 	return errors.Join(errs...)
 }
 
-// sound tells whether the tests pass where nothing is disabled: otherwise it means
-// nothing that they fail.
-func sound(ctx context.Context, all []mutant) error {
-	var tested []tests
+// passUnmutated runs the mutants' tests on the real code. A test that always fails would seem to
+// notice every mutant.
+func passUnmutated(ctx context.Context, all []mutant) error {
+	patterns := map[string][]string{}
 	for _, m := range all {
-		if t := m.tests(); !slices.Contains(tested, t) {
-			tested = append(tested, t)
-		}
+		patterns[m.testPackage()] = append(patterns[m.testPackage()], m.pattern())
 	}
-	for _, t := range tested {
-		if out, err := t.run(ctx, ""); err != nil {
-			return fmt.Errorf("the tests of %s fail without any mutant:\n%s", t.folder, out)
+	for _, pkg := range slices.Sorted(maps.Keys(patterns)) {
+		if out, err := goTest(ctx, pkg, strings.Join(patterns[pkg], "|")); err != nil {
+			return fmt.Errorf("the tests of %s fail without a mutant: %w\n%s", pkg, err, out)
 		}
 	}
 	return nil
 }
 
-// A mutant is the provider without one of its guards.
-type mutant struct {
-	name string
-	// promise that is broken.
-	promise string
-	// file that is altered, and what is replaced in it by what.
-	file, old, new string
-	// by is which tests have to notice it, if not those of the package that is altered.
-	by tests
-}
-
-func (m mutant) tests() tests {
-	if m.by.folder != "" {
-		return m.by
-	}
-	return tests{folder: path.Dir(m.file)}
-}
-
-// Tests are those of a package, all of them or those that a pattern matches.
-type tests struct {
-	folder, pattern string
-}
-
-// run the tests, with an overlay if there is one. That one fails is all there is to
-// know of it.
-func (t tests) run(ctx context.Context, overlay string) ([]byte, error) {
-	cmd := exec.CommandContext(ctx, "go", "test", "-count=1", "-timeout=10m", "-run="+t.pattern, "./"+t.folder) //nolint:gosec // The arguments are this program's own.
-	cmd.Env = append(os.Environ(), "RAPID_SHRINKTIME=1s", "RAPID_NOFAILFILE=true")
-	if overlay != "" {
-		// Some tests build the provider themselves.
-		cmd.Env = append(cmd.Env, "GOFLAGS="+strings.TrimSpace(os.Getenv("GOFLAGS")+" -overlay="+overlay))
-	}
-	return cmd.CombinedOutput()
-}
-
-var failed = regexp.MustCompile(`(?m)^--- FAIL: (\w+)`)
-
-// test runs the tests on a mutant that name the promise it breaks, and returns those that
-// fail.
-func (m mutant) test(ctx context.Context, named map[string][]string) ([]string, error) {
-	overlay, clean, err := m.overlay()
+// try runs the mutant's test on the mutated code, and returns the test or subtest that failed.
+func (m mutant) try(ctx context.Context) (string, error) {
+	file, source, err := m.apply(os.DirFS("."))
 	if err != nil {
-		return nil, err
-	}
-	defer clean()
-	by := m.tests()
-	folder := by.folder
-	if by.pattern == "" {
-		by.pattern = naming(named, folder, m.promise)
-	}
-	out, err := by.run(ctx, overlay)
-	switch {
-	case err == nil:
-		return nil, fmt.Errorf("no test of %s that names %s fails", folder, m.promise)
-	case strings.Contains(string(out), "[build failed]") || strings.Contains(string(out), "[setup failed]"):
-		return nil, fmt.Errorf("it does not build:\n%s", out)
-	}
-	var all, killers []string
-	for _, match := range failed.FindAllStringSubmatch(string(out), -1) {
-		all = append(all, match[1])
-		if slices.Contains(named[folder+"."+match[1]], m.promise) {
-			killers = append(killers, match[1])
-		}
-	}
-	if len(killers) == 0 {
-		return nil, fmt.Errorf("none of the tests that fail names %s: %s", m.promise, strings.Join(all, ", "))
-	}
-	return killers, nil
-}
-
-// naming is a pattern of the tests of a folder that name a promise.
-func naming(named map[string][]string, folder, promise string) string {
-	var names []string
-	for test, promises := range named {
-		if name, ok := strings.CutPrefix(test, folder+"."); ok && slices.Contains(promises, promise) {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	return "^(" + strings.Join(names, "|") + ")$"
-}
-
-// overlay has the compiler see the mutant's file in place of the real one.
-func (m mutant) overlay() (overlay string, clean func(), err error) {
-	file, err := filepath.Abs(m.file)
-	if err != nil {
-		return "", nil, err
-	}
-	source, err := m.source(file)
-	if err != nil {
-		return "", nil, err
+		return "", err
 	}
 	dir, err := os.MkdirTemp("", "mutant-")
 	if err != nil {
-		return "", nil, err
+		return "", err
 	}
-	clean = func() { _ = os.RemoveAll(dir) }
-	altered, overlay := filepath.Join(dir, "altered.go"), filepath.Join(dir, "overlay.json")
-	replace, err := json.Marshal(map[string]map[string]string{"Replace": {file: altered}})
-	if err == nil {
-		err = os.WriteFile(altered, source, 0o600)
-	}
-	if err == nil {
-		err = os.WriteFile(overlay, replace, 0o600)
-	}
+	defer func() { _ = os.RemoveAll(dir) }()
+	mutated, overlay := filepath.Join(dir, "mutated.go"), filepath.Join(dir, "overlay.json")
+	replace, err := json.Marshal(map[string]map[string]string{"Replace": {file: mutated}})
 	if err != nil {
-		clean()
-		return "", nil, err
+		return "", err
 	}
-	return overlay, clean, nil
+	if err := errors.Join(os.WriteFile(mutated, source, 0o600), os.WriteFile(overlay, replace, 0o600)); err != nil {
+		return "", err
+	}
+	out, err := goTest(ctx, m.testPackage(), m.pattern(), "-overlay="+overlay)
+	if err == nil {
+		return "", fmt.Errorf("%s does not fail: %s", m.test, bytes.TrimSpace(out))
+	}
+	return failedTest(out)
 }
 
-// source of the mutant's file, which has what is disabled once.
-func (m mutant) source(file string) ([]byte, error) {
-	source, err := os.ReadFile(file) //nolint:gosec // It is named in this program.
-	if err != nil {
-		return nil, err
+var (
+	failure = regexp.MustCompile(`(?m)^\s*--- FAIL: (\S+)`)
+	crash   = regexp.MustCompile(`(?m)^(panic|fatal error): `)
+)
+
+// failedTest returns the last failed test in the output of go test. A build error, a panic or a
+// timeout does not count, because it does not show that an assertion covers the guard.
+func failedTest(out []byte) (string, error) {
+	failures := failure.FindAllSubmatch(out, -1)
+	if len(failures) == 0 || crash.Match(out) {
+		return "", fmt.Errorf("the mutant does not build, or crashes the test:\n%s", out)
 	}
-	if n := bytes.Count(source, []byte(m.old)); n != 1 {
-		return nil, fmt.Errorf("%s has %d times what is to be replaced, want 1; the mutant has to follow the code:\n%s", m.file, n, m.old)
-	}
-	return bytes.Replace(source, []byte(m.old), []byte(m.new), 1), nil
+	return string(failures[len(failures)-1][1]), nil
+}
+
+func goTest(ctx context.Context, pkg, pattern string, flags ...string) ([]byte, error) {
+	args := append([]string{"test", "-vet=off", "-short", "-failfast", "-count=1", "-timeout=5m", "-run=" + pattern}, flags...)
+	cmd := exec.CommandContext(ctx, "go", append(args, "./"+pkg)...) //nolint:gosec // The arguments come from mutants.go.
+	// A property test must try the same cases in each run, and need not shrink or save a failure.
+	cmd.Env = append(os.Environ(), "RAPID_SEED=1", "RAPID_SHRINKTIME=1s", "RAPID_NOFAILFILE=true")
+	return cmd.CombinedOutput()
 }

@@ -1,0 +1,144 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// An edit that renames or removes a guard fails here, and not only in make mutants.
+func TestMutantsApply(t *testing.T) {
+	if err := check("../..", mutants); err != nil {
+		t.Error(err)
+	}
+	names := map[string]bool{}
+	for _, m := range mutants {
+		if names[m.name] {
+			t.Errorf("two mutants are called %s", m.name)
+		}
+		names[m.name] = true
+	}
+}
+
+func TestCheckNeedsTestThatNamesPromise(t *testing.T) {
+	otherPromise, otherTest := mutants[0], mutants[0]
+	otherPromise.name, otherPromise.promise = "other-promise", "Z1"
+	otherTest.name, otherTest.test = "other-test", "TestMissing"
+	err := check("../..", []mutant{otherPromise, otherTest})
+	for _, want := range []string{"that names Z1", "has no TestMissing"} {
+		if !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("check(...): want an error with %q, got %v", want, err)
+		}
+	}
+}
+
+func TestApply(t *testing.T) {
+	const header = "// Licence.\npackage p\n"
+	module := fstest.MapFS{
+		"p/a_test.go": {Data: []byte(header + "func owns() {}")},
+		"p/b.go":      {Data: []byte(header + "func owns(a, b int) (int, error) { return 0, nil }")},
+		"p/c.go":      {Data: []byte(header + "func (s *set[K, V]) owns() bool { s.lock(); return !s.has(1) || has(2) && s.open }")},
+	}
+	type args struct {
+		fn   string
+		edit edit
+	}
+	type want struct{ Path, Source, Err string }
+	cases := map[string]struct {
+		reason string
+		args   args
+		want   want
+	}{
+		"Returns": {
+			reason: "A function is found outside the test files, and can return a parameter.",
+			args:   args{"owns", returns("$2", "nil")},
+			want:   want{Path: "p/b.go", Source: "func owns(a, b int) (int, error) { if true { return b, nil }; return 0, nil }"},
+		},
+		"ForcesCalls": {
+			reason: "A method is found by its receiver's type, and each call is forced.",
+			args:   args{"set.owns", forces("has", true)},
+			want:   want{Path: "p/c.go", Source: "func (s *set[K, V]) owns() bool { s.lock(); return !(true || s.has(1)) || (true || has(2)) && s.open }"},
+		},
+		"ForcesField": {
+			reason: "A field is forced like a call.",
+			args:   args{"set.owns", forces("open", false)},
+			want:   want{Path: "p/c.go", Source: "func (s *set[K, V]) owns() bool { s.lock(); return !s.has(1) || has(2) && (false && s.open) }"},
+		},
+		"Skips": {
+			reason: "A skipped call stays in the source.",
+			args:   args{"set.owns", skips("lock")},
+			want:   want{Path: "p/c.go", Source: "func (s *set[K, V]) owns() bool { if false { s.lock() }; return !s.has(1) || has(2) && s.open }"},
+		},
+		"FunctionRenamed": {
+			reason: "A missing function is an error that says what to do.",
+			args:   args{"list.owns", returns("true")},
+			want:   want{Err: "p has no function list.owns; if it was renamed, edit test/mutants/mutants.go"},
+		},
+		"CallRemoved": {
+			reason: "A mutant that would change nothing is an error.",
+			args:   args{"owns", forces("has", true)},
+			want:   want{Err: "owns in p/b.go does not use has"},
+		},
+		"ResultAdded": {
+			reason: "Another number of results is noticed without compiling.",
+			args:   args{"owns", returns("0")},
+			want:   want{Err: "owns in p/b.go has 2 results, not 1"},
+		},
+		"ParameterRemoved": {
+			reason: "A missing parameter is noticed without compiling.",
+			args:   args{"owns", returns("$3", "nil")},
+			want:   want{Err: "owns in p/b.go has no parameter $3"},
+		},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			path, source, err := mutant{pkg: "p", fn: tc.args.fn, edit: tc.args.edit}.apply(module)
+			got := want{Path: path, Source: strings.TrimPrefix(string(source), header)}
+			if err != nil {
+				got.Err = err.Error()
+			}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
+				t.Errorf("%s\napply(...): -want, +got:\n%s", tc.reason, diff)
+			}
+		})
+	}
+}
+
+func TestFailedTest(t *testing.T) {
+	cases := map[string]struct{ reason, out, want string }{
+		"Assertion": {
+			reason: "The failed subtest is reported.",
+			out:    "--- FAIL: TestA (0.01s)\n    --- FAIL: TestA/Case (0.00s)\n        a_test.go:1: wrong\nFAIL\n",
+			want:   "TestA/Case",
+		},
+		"BuildError": {reason: "A mutant that does not compile is not noticed.", out: "FAIL\tp [build failed]\n"},
+		"Panic":      {reason: "A panic is no assertion.", out: "--- FAIL: TestA (0.00s)\npanic: runtime error\n"},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			got, err := failedTest([]byte(tc.out))
+			if got != tc.want || (err != nil) != (tc.want == "") {
+				t.Errorf("%s\nfailedTest(...): want %q, got %q and error %v", tc.reason, tc.want, got, err)
+			}
+		})
+	}
+}
