@@ -175,10 +175,10 @@ func (t *scenario) rotate(ctx context.Context) error {
 func (t *scenario) tokenRotated(ctx context.Context) error {
 	if t.box.Emulator != nil {
 		if !t.box.Emulator.LetThrough(apiName, t.token) {
-			return errors.New("the new token is not let through")
+			return errors.New("the gateway refuses the new token")
 		}
 		if t.box.Emulator.LetThrough(apiName, t.oldToken) {
-			return errors.New("the old token is still let through")
+			return errors.New("the gateway still accepts the old token")
 		}
 		return nil
 	}
@@ -213,7 +213,7 @@ func (t *scenario) editImmutableField(ctx context.Context) error {
 		return errors.New("the edit was accepted")
 	}
 	if !kerrors.IsInvalid(err) || !strings.Contains(err.Error(), "applicationId") {
-		return errors.Wrap(err, "the edit was refused, but not for its application")
+		return errors.Wrap(err, "the edit was refused, but not because of applicationId")
 	}
 	t.refusal = err.Error()
 	return nil
@@ -268,14 +268,14 @@ func (t *scenario) revokedWithoutPlan(ctx context.Context) error {
 		return err
 	}
 	if t.box.Emulator != nil && t.box.Emulator.LetThrough(apiName, t.token) {
-		return errors.New("the token is still let through")
+		return errors.New("the gateway still accepts the token")
 	}
 	applied, err := t.applied(ctx)
 	if err != nil {
 		return err
 	}
 	if applied.Status == corev1.ConditionTrue {
-		return errors.New("the Subscription claims that all of it was applied")
+		return errors.New("the Subscription reports Applied=True although its plan is missing")
 	}
 	return nil
 }

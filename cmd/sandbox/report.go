@@ -111,10 +111,10 @@ func (t *scenario) reportTokens(remark string) func(context.Context) ([]string, 
 			return []string{"(not checked on a real gateway: " + remark + ")"}, nil
 		}
 		if !t.box.Emulator.LetThrough(apiName, t.token) {
-			return nil, errors.New("the gateway does not let a call with the token through")
+			return nil, errors.New("the gateway refuses the token")
 		}
 		if t.oldToken != "" && t.box.Emulator.LetThrough(apiName, t.oldToken) {
-			return nil, errors.New("the gateway still lets a call with the old token through")
+			return nil, errors.New("the gateway still accepts the old token")
 		}
 		return []string{"gateway: " + remark}, nil
 	}

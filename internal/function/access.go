@@ -114,7 +114,7 @@ func decideAccess(c accessFacts) decision {
 	spec, unchanged, cleared := c.forProvider(*t, sub)
 	if len(unchanged) > 0 && accepted.Status == isTrue {
 		accepted = notAccepted(reasonImmutable, fmt.Sprintf(
-			"%s cannot be changed once the subscription is at the gateway, and stays as it was; set it back, or delete this object and create another one, which gets another token", list(unchanged)))
+			"cannot change %s once the subscription is at the gateway; revert the edit, or delete and recreate this access, which replaces a generated token", list(unchanged)))
 	}
 	if token != nil {
 		spec["subscriptionTokenSecretRef"] = token
@@ -188,7 +188,7 @@ func tokenInForce(sub *resource) condition {
 			return c
 		}
 	}
-	return condition{Type: TypeTokenInForce, Status: isUnknown, Reason: reasonUnknown, Message: "nothing is known of the token yet"}
+	return condition{Type: TypeTokenInForce, Status: isUnknown, Reason: reasonUnknown, Message: "the state of the token is not known yet"}
 }
 
 // inOurTerms translates a Subscription's field paths to those of an APIAccess.
@@ -225,19 +225,19 @@ func (c accessFacts) explainApplied(applied condition, t target, sub *resource) 
 		// The Subscription's own message suggests edits that the owner of an access cannot
 		// make.
 		applied.Message = "the subscription ID or the token that this access asks for is taken at the gateway: choose another spec.externalRefId or another token. " +
-			"If what is there ought to be this one's, the platform team can have it adopted, by the annotation crossplane.io/external-name of " + object
+			"If the existing subscription belongs to this access, the platform team can import it with the annotation crossplane.io/external-name on " + object
 	case v1alpha1.ReasonAPIMissing, v1alpha1.ReasonPlanPending, v1alpha1.ReasonPlanMissing:
 		applied.Message = detail + c.productProblems(t)
 	case reasonReconcileError:
-		applied.Message = fmt.Sprintf("it cannot be carried out for now; what was in force at the gateway stays so, and it is tried again by itself. If it lasts, the platform team has to look at %s and %s: %s",
+		applied.Message = fmt.Sprintf("the spec cannot be applied at the moment; the gateway keeps its last applied state, and the provider retries. If this persists, the platform team has to look at %s and %s: %s",
 			object, configName(t.ProviderConfigRef), detail)
 	case v1alpha1.ReasonGatewayUnavailable:
-		applied.Message = fmt.Sprintf("the gateway of product %q cannot be asked; what was in force there stays so, and it is tried again by itself. If it lasts, the platform team has to look at %s: %s",
+		applied.Message = fmt.Sprintf("the gateway of product %q is unavailable; it keeps its last applied state, and the provider retries. If this persists, the platform team has to look at %s: %s",
 			t.Product, configName(t.ProviderConfigRef), detail)
 	case v1alpha1.ReasonTokenSecretMissing:
 		applied.Message = "the owner of this access has to create the Secret with the token: " + detail
 	case v1alpha1.ReasonLegacyGateway:
-		applied.Message = "the owner of this access: set plan or token back, or delete this object and create another one, which gets another token; the platform team: upgrade the gateway. " + detail
+		applied.Message = "the owner of this access has to revert the change of plan or token, or delete and recreate the access, which replaces a generated token. The Subscription reports: " + detail
 	case v1alpha1.ReasonAmbiguousAttempt, v1alpha1.ReasonGatewayChanged, v1alpha1.ReasonNewerBaseline:
 		applied.Message = fmt.Sprintf("the platform team has to decide, on %s: %s", object, detail)
 	default:
@@ -278,7 +278,7 @@ func (c accessFacts) productProblems(t target) string {
 	if len(notes) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(". The platform team finds in APIProduct %q: %s", t.Product, strings.Join(notes, "; "))
+	return fmt.Sprintf(". For the platform team, from APIProduct %q: %s", t.Product, strings.Join(notes, "; "))
 }
 
 // productWarning returns the product's warning about a ready API, for example that it needs no

@@ -24,7 +24,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// forProvider returns the Subscription's spec.forProvider, the immutable fields whose
+// forProvider returns the Subscription's spec.forProvider, a description of each field whose
 // requested value is refused, and whether a field was cleared to be set by the next reconcile.
 func (c accessFacts) forProvider(t target, sub *resource) (spec map[string]any, unchanged []string, cleared bool) {
 	status := v1alpha1.SubscriptionActive
@@ -50,7 +50,7 @@ func (c accessFacts) forProvider(t target, sub *resource) (spec map[string]any, 
 		}
 		switch action {
 		case fieldKeep:
-			unchanged = append(unchanged, f.specPath)
+			unchanged = append(unchanged, fmt.Sprintf("%s from %q to %q", f.specPath, value, f.value))
 		case fieldClear:
 			cleared = true
 		case fieldSet:
@@ -121,7 +121,7 @@ func (c accessFacts) secrets(sub *resource, t *target) (name string, token map[s
 	case ref == nil:
 		return name, nil, nil
 	case ref.Name == name:
-		refused = refuse(reasonSecretNameTaken, "spec.tokenSecretRef names Secret %q, to which token, subscription ID and URL are to be written; name another one to write to in spec.secretName", name)
+		refused = refuse(reasonSecretNameTaken, "spec.tokenSecretRef names Secret %q, which this access also writes its token, subscription ID and URL to; set spec.secretName to another name", name)
 		if sub != nil {
 			return text(sub.Object.Object, "spec", "writeConnectionSecretToRef", "name"), currentRef, refused
 		}
@@ -139,7 +139,7 @@ func (c accessFacts) secrets(sub *resource, t *target) (name string, token map[s
 // tokens.
 const ownTokensAllow = "Allow"
 
-const ownTokenDenied = "the APIProduct %q takes no tokens of your own; remove spec.tokenSecretRef to have one generated, or have the platform team set spec.ownTokens of the product to " + ownTokensAllow
+const ownTokenDenied = "the APIProduct %q does not allow own tokens; remove spec.tokenSecretRef to get a generated token, or ask the platform team to set spec.ownTokens of the product to " + ownTokensAllow
 
 // subscription returns the desired Subscription. Crossplane generates its name, so that it
 // never takes over an existing Subscription.

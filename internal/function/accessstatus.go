@@ -154,7 +154,7 @@ func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedO
 			secret["uid"] = uid
 			if c.Status.Secret.UID != "" && c.Status.Secret.UID != uid {
 				v.Events = append(v.Events, event{Reason: "TokenReplaced", Message: fmt.Sprintf(
-					"Secret %q was written anew with a newly generated token, since it or the subscription was deleted, or another name was given for it. The old token is no longer accepted: whoever uses it has to take over the new one", askedSecret)})
+					"Secret %q has a new generated token, because the Secret was deleted or renamed, or the subscription was deleted. The old token is no longer accepted: switch all clients to the new token", askedSecret)})
 			}
 		}
 		if applied.Status == isTrue {

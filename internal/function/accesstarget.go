@@ -39,7 +39,7 @@ func (c accessFacts) target(sub *resource) (*target, condition) {
 	refuse := func(reason, format string, a ...any) (*target, condition) {
 		message := fmt.Sprintf(format, a...)
 		if current != nil {
-			message += fmt.Sprintf("; until then this access keeps API %q and plan %q", current.API, cmp.Or(applied.Name, current.Plan))
+			message += fmt.Sprintf("; until then, this access keeps API %q and plan %q", current.API, cmp.Or(applied.Name, current.Plan))
 		}
 		return current, notAccepted(reason, message)
 	}
@@ -51,7 +51,7 @@ func (c accessFacts) target(sub *resource) (*target, condition) {
 	case !c.LookedUp:
 		return current, condition{Type: TypeAccepted, Status: isUnknown, Reason: reasonLookingUp, Message: "the product is being looked up"}
 	case c.Product == nil:
-		return refuse(reasonProductMissing, "there is no APIProduct %q in namespace %q; name one that is there in spec.productRef, or have the platform team create it", name, c.Namespace)
+		return refuse(reasonProductMissing, "there is no APIProduct %q in namespace %q; name an existing product in spec.productRef, or ask the platform team to create it", name, c.Namespace)
 	case c.Product.Deleting && current == nil:
 		return refuse(reasonProductDeleting, "the APIProduct %q is being deleted and takes no new accesses; name another one in spec.productRef", name)
 	case !atGateway && c.bringsDeniedToken(current):
@@ -81,7 +81,7 @@ func (c accessFacts) target(sub *resource) (*target, condition) {
 		return refuse(reasonAPIUnknown, "the APIProduct %q has no API %q; name one of these in spec.api: %s", name, t.API, list(apis))
 	}
 	if atGateway && t.APIObject != current.APIObject && t.APIObject != deployedAPIHandle(sub) {
-		return refuse(reasonImmutable, "the API cannot be changed from %q of product %q once the subscription is at the gateway; set spec.api and spec.productRef back, or delete this object and create another one, which gets another token", current.API, current.Product)
+		return refuse(reasonImmutable, "the API cannot be changed from %q of product %q once the subscription is at the gateway; revert spec.api and spec.productRef, or delete and recreate this access, which replaces a generated token", current.API, current.Product)
 	}
 
 	i := slices.IndexFunc(c.Product.Spec.Plans, func(p productPlan) bool { return p.Name == t.Plan })
@@ -101,7 +101,7 @@ func (c accessFacts) target(sub *resource) (*target, condition) {
 	if atGateway && len(current.ProviderConfigRef) > 0 && !(isSubset(current.ProviderConfigRef, t.ProviderConfigRef) && isSubset(t.ProviderConfigRef, current.ProviderConfigRef)) {
 		// At another gateway the subscription could be neither found nor suspended.
 		accepted.Reason = reasonGatewayKept
-		notes = append(notes, fmt.Sprintf("the APIProduct %q names %s by now; this access stays with %s, where its subscription is",
+		notes = append(notes, fmt.Sprintf("the APIProduct %q names %s now; this access stays with %s, where its subscription is",
 			name, configName(t.ProviderConfigRef), configName(current.ProviderConfigRef)))
 		t.ProviderConfigRef = current.ProviderConfigRef
 	}

@@ -140,7 +140,7 @@ func decideProduct(c productFacts) decision {
 	slices.SortFunc(apis, byName)
 	slices.SortFunc(plans, byName)
 
-	protected := condition{Type: TypeProtected, Status: isFalse, Reason: reasonUnprotected, Message: "it can be deleted once no access is left"}
+	protected := condition{Type: TypeProtected, Status: isFalse, Reason: reasonUnprotected, Message: "this product can be deleted once no access is left"}
 	if c.Spec.Protected {
 		protected = condition{Type: TypeProtected, Status: isTrue, Reason: reasonAsked, Message: "spec.protected is true; set it to false to be able to delete this product"}
 		c.protect(&v, nameProtection, Group+"/"+Version, kindProduct, c.Name, protected.Message)
@@ -175,7 +175,7 @@ func (v *decision) compose(name string, r *resource, desired map[string]any, p p
 		p.reason = applied.Reason
 	}
 	if applied.Reason == string(v1alpha1.ReasonGatewayUnavailable) {
-		p.message = fmt.Sprintf("the gateway cannot be asked; what is there stays as it is, and it is tried again by itself; if it lasts, look at %s: %s",
+		p.message = fmt.Sprintf("the gateway is unavailable; it keeps its last applied state, and the provider retries; if this persists, check %s: %s",
 			configName(fields(desired, "spec", "providerConfigRef")), applied.Message)
 	}
 	return p
@@ -269,7 +269,7 @@ func (v *decision) keepComposedPlan(c productFacts, entry part) part {
 	spec["forProvider"] = fields(r.Object.Object, "spec", "forProvider")
 	entry = v.compose(name, r, c.object(v1alpha1.SubscriptionPlanKind, entry.object, spec), entry)
 	entry.ready, entry.reason = false, reasonOwnPlan
-	entry.message = fmt.Sprintf("SubscriptionPlan %q is composed by this product and would be deleted if that only referred to it, so it is kept as it was; give plan %q its forProvider back and drop subscriptionPlanRef. Other products can refer to it all the same", entry.object, strings.TrimPrefix(name, prefixPlan))
+	entry.message = fmt.Sprintf("SubscriptionPlan %q is composed by this product and would be deleted if the product only referred to it, so it is kept unchanged; give plan %q its forProvider back and drop subscriptionPlanRef. Other products can still refer to it", entry.object, strings.TrimPrefix(name, prefixPlan))
 	return entry
 }
 

@@ -100,11 +100,11 @@ func (c productFacts) withdrawn() withdrawals {
 		n := c.users(usesAPI(object))
 		switch {
 		case n > 0:
-			w.apis[name] = withdrawnAPI{why: fmt.Sprintf("%s: have their owners delete them, or put the API back into spec.apis", count(n, "access uses it", "accesses use it"))}
+			w.apis[name] = withdrawnAPI{why: fmt.Sprintf("%s: ask their owners to delete them, or put the API back into spec.apis", count(n, "access uses it", "accesses use it"))}
 		case !c.LookedUp:
 			w.apis[name] = withdrawnAPI{why: "it is not known yet whether an access uses it"}
 		case c.Observed[prefixAPIUsage+strings.TrimPrefix(name, prefixAPI)] != nil:
-			w.apis[name] = withdrawnAPI{why: "nobody uses it, so it is about to be deleted", deleting: true}
+			w.apis[name] = withdrawnAPI{why: "no access uses it, so it is about to be deleted", deleting: true}
 		}
 	}
 	for _, object := range plans {
@@ -112,7 +112,7 @@ func (c productFacts) withdrawn() withdrawals {
 		n := c.users(usesPlan(object, composed))
 		switch {
 		case n > 0:
-			w.plans[object] = fmt.Sprintf("%s: have their owners choose another plan, or put it back into spec.plans", count(n, "access uses it", "accesses use it"))
+			w.plans[object] = fmt.Sprintf("%s: ask their owners to choose another plan, or put it back into spec.plans", count(n, "access uses it", "accesses use it"))
 		case !c.LookedUp:
 			w.plans[object] = "it is not known yet whether an access uses it"
 		}

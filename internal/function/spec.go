@@ -133,7 +133,7 @@ func decode(from map[string]any, into any) error {
 	if err != nil {
 		return errors.Wrap(err, "cannot encode an object that Crossplane sent")
 	}
-	return errors.Wrap(json.Unmarshal(b, into), "cannot understand an object that Crossplane sent; are function and configuration of the same version?")
+	return errors.Wrap(json.Unmarshal(b, into), "cannot decode an object that Crossplane sent; install the same version of the function and the configuration")
 }
 
 // objectName names the managed resource of a product's API or plan. API and plan names cannot

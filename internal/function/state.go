@@ -146,13 +146,13 @@ func managedState(desired map[string]any, r *resource) (ready bool, applied cond
 		return ready, condition{Type: TypeApplied, Status: status, Reason: reason, Message: message}
 	}
 	if r == nil {
-		return result(isUnknown, reasonCreating, "it is being created")
+		return result(isUnknown, reasonCreating, "the managed resource is being created")
 	}
 	if r.Object.GetDeletionTimestamp() != nil {
-		return result(isFalse, reasonDeleting, "somebody deletes it; it is created again once it is gone")
+		return result(isFalse, reasonDeleting, "the managed resource is being deleted, and will then be recreated")
 	}
 	if !isSubset(desired["spec"], r.Object.Object["spec"]) || !isSubset(desired["metadata"], r.Object.Object["metadata"]) {
-		return result(isUnknown, reasonPending, "it is about to be changed; if that does not happen, the events of this object say why")
+		return result(isUnknown, reasonPending, "the managed resource is about to be updated; if that does not happen, the events of this object say why")
 	}
 
 	isReady, _ := conditionOf(r.Object, typeReady)
@@ -171,7 +171,7 @@ func managedState(desired map[string]any, r *resource) (ready bool, applied cond
 	case ready:
 		return result(isTrue, string(v1alpha1.ReasonApplied), "")
 	default:
-		return result(isUnknown, reasonPending, "the provider has not said anything about it yet")
+		return result(isUnknown, reasonPending, "the provider has not reported on the managed resource yet")
 	}
 }
 

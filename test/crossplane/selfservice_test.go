@@ -444,7 +444,7 @@ spec:
 		w.says(late, "PlansReady", "GatewayUnavailable")
 		w.tells(ask, "Applied", "GatewayUnavailable", "the platform team has to look at")
 		w.tells(held, "Applied", "GatewayUnavailable", "")
-		w.tells(steady, "Applied", "GatewayUnavailable", "what was in force there stays so")
+		w.tells(steady, "Applied", "GatewayUnavailable", "it keeps its last applied state")
 		if conditions, err := w.conditions(steady); err != nil || conditions.GetCondition(ready).Status != corev1.ConditionTrue {
 			w.t.Errorf("not ready while the gateway is down: %v, %s", err, said(conditions))
 		}

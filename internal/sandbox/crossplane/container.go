@@ -57,7 +57,7 @@ func (k *kubelet) run(ctx context.Context, d *appsv1.Deployment, p *pod) (*proce
 		}
 	}
 	if len(command) == 0 {
-		return nil, errors.Errorf("the image %s does not say what to run", container.Image)
+		return nil, errors.Errorf("the image %s has no entrypoint or command", container.Image)
 	}
 	env := append(slices.Clone(i.env), environment(d, container, mounts)...)
 	env = append(env, "KUBECONFIG="+kubeconfig)

@@ -81,7 +81,7 @@ func (c *Crossplane) allInstalled(ctx context.Context, o *unstructured.Unstructu
 			return err
 		}
 		if gvk == o.GroupVersionKind() && len(l.Items) == 0 {
-			return errors.Errorf("%s %s is not there", o.GetKind(), o.GetName())
+			return errors.Errorf("%s %s does not exist", o.GetKind(), o.GetName())
 		}
 		for i := range l.Items {
 			if err := checkCondition(&l.Items[i], condition); err != nil {

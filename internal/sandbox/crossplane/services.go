@@ -44,7 +44,7 @@ func startServices(ctx context.Context, resolve func(ctx context.Context, host, 
 	s := &services{url: "http://" + listener.Addr().String(), done: make(chan struct{})}
 	s.server = &http.Server{ReadHeaderTimeout: stopGrace, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodConnect {
-			http.Error(w, "this leads to the Services of a cluster, and understands only CONNECT", http.StatusMethodNotAllowed)
+			http.Error(w, "this proxy for Services supports only CONNECT", http.StatusMethodNotAllowed)
 			return
 		}
 		host, port, err := net.SplitHostPort(r.Host)
@@ -77,7 +77,7 @@ func connect(w http.ResponseWriter, r *http.Request, to string) {
 	defer server.Close() //nolint:errcheck // The tunnel has ended.
 	hijacker, ok := w.(http.Hijacker)
 	if !ok {
-		http.Error(w, "this connection cannot be handed on", http.StatusInternalServerError)
+		http.Error(w, "cannot hijack the connection", http.StatusInternalServerError)
 		return
 	}
 	client, buffered, err := hijacker.Hijack()

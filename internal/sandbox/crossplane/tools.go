@@ -70,7 +70,7 @@ func wait(ctx context.Context, p *process.Process, ready func(context.Context) e
 		}
 		select {
 		case <-ctx.Done():
-			return errors.Wrapf(ctx.Err(), "it did not become ready: %v; its last lines:\n%s", err, p.Tail(15))
+			return errors.Wrapf(ctx.Err(), "the process did not become ready: %v; its last lines:\n%s", err, p.Tail(15))
 		case <-p.Done():
 			return p.Err()
 		case <-ticker.C:

@@ -26,15 +26,12 @@ status:
     status: "True"
     type: Responsive
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: there is no APIProduct "books" in namespace "default"; name one that
-      is there in spec.productRef, or have the platform team create it; until then
-      this access keeps API "v1" and plan "bronze"
+    message: there is no APIProduct "books" in namespace "default"; name an existing product in spec.productRef, or ask the platform team to create it; until then, this access keeps API "v1" and plan "bronze"
     reason: ProductMissing
     status: "False"
     type: Accepted
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: it is about to be changed; if that does not happen, the events of this
-      object say why
+    message: the managed resource is about to be updated; if that does not happen, the events of this object say why
     reason: Pending
     status: Unknown
     type: Applied
@@ -48,7 +45,7 @@ status:
     status: "False"
     type: SecretPublished
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: nothing is known of the token yet
+    message: the state of the token is not known yet
     reason: Unknown
     status: Unknown
     type: TokenInForce

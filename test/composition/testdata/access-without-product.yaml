@@ -19,8 +19,7 @@ status:
     status: "True"
     type: Responsive
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: there is no APIProduct "books" in namespace "default"; name one that
-      is there in spec.productRef, or have the platform team create it
+    message: there is no APIProduct "books" in namespace "default"; name an existing product in spec.productRef, or ask the platform team to create it
     reason: ProductMissing
     status: "False"
     type: Accepted
@@ -35,7 +34,7 @@ status:
     status: "False"
     type: SecretPublished
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: nothing is known of the token yet
+    message: the state of the token is not known yet
     reason: Unknown
     status: Unknown
     type: TokenInForce

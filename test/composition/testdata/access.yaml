@@ -30,7 +30,7 @@ status:
     status: "True"
     type: Accepted
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: it is being created
+    message: the managed resource is being created
     reason: Creating
     status: Unknown
     type: Applied
@@ -44,7 +44,7 @@ status:
     status: "False"
     type: SecretPublished
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: nothing is known of the token yet
+    message: the state of the token is not known yet
     reason: Unknown
     status: Unknown
     type: TokenInForce

@@ -74,11 +74,11 @@ spec:
     name: default
 status:
   apis:
-  - message: it is being created
+  - message: the managed resource is being created
     name: v1
     ready: false
     restApi: books.v1
-  - message: it is being created
+  - message: the managed resource is being created
     name: v2
     ready: false
     restApi: books.v2
@@ -88,14 +88,13 @@ status:
     status: "True"
     type: Responsive
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: 'API "v1": Creating: it is being created; API "v2": Creating: it is being
-      created'
+    message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating: the managed resource is being created'
     reason: NotReady
     status: "False"
     type: ApisReady
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: 'plan "bronze": Creating: it is being created; plan "gold": Creating:
-      it is being created'
+    message: 'plan "bronze": Creating: the managed resource is being created; plan "gold": Creating:
+      the managed resource is being created'
     reason: NotReady
     status: "False"
     type: PlansReady
@@ -104,7 +103,7 @@ status:
     status: "False"
     type: Withdrawn
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: it can be deleted once no access is left
+    message: this product can be deleted once no access is left
     reason: Unprotected
     status: "False"
     type: Protected
@@ -118,11 +117,11 @@ status:
     status: "False"
     type: Ready
   plans:
-  - message: it is being created
+  - message: the managed resource is being created
     name: bronze
     ready: false
     subscriptionPlan: books.bronze
-  - message: it is being created
+  - message: the managed resource is being created
     name: gold
     ready: false
     subscriptionPlan: books.gold

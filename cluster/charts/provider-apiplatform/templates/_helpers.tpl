@@ -85,19 +85,19 @@ change here. */ -}}
 {{- /* Checks across several values, which the schema cannot express. */ -}}
 {{- define "provider-apiplatform.check" -}}
 {{- if and (not .Values.serviceAccount.create) (not .Values.serviceAccount.name) }}
-{{- fail "serviceAccount.create is false, so serviceAccount.name must name the one that the provider has: it may read every Secret, so it is none that other pods have too" }}
+{{- fail "serviceAccount.create is false, so serviceAccount.name must name a service account for the provider: it can read every Secret, so do not share it with other pods" }}
 {{- end }}
 {{- if and (ne .Values.provider.metricsBindAddress "0") (eq (include "provider-apiplatform.port" .Values.provider.metricsBindAddress) (include "provider-apiplatform.port" .Values.provider.healthProbeBindAddress)) }}
 {{- fail "provider.metricsBindAddress and provider.healthProbeBindAddress have the same port" }}
 {{- end }}
 {{- if and (gt (int .Values.replicas) 1) (not .Values.provider.leaderElection) }}
-{{- fail "replicas is more than 1, so provider.leaderElection must be true: otherwise all of them work at once" }}
+{{- fail "replicas is more than 1, so provider.leaderElection must be true: otherwise all replicas reconcile at once" }}
 {{- end }}
 {{- if include "provider-apiplatform.isLoopback" .Values.provider.healthProbeBindAddress }}
 {{- fail "provider.healthProbeBindAddress is a loopback address, which the kubelet cannot reach: give it as :PORT, or as \"0\" to go without probes" }}
 {{- end }}
 {{- if and .Values.metrics.podMonitor.enabled (not (include "provider-apiplatform.servesMetrics" .)) }}
-{{- fail "metrics.podMonitor.enabled is true, but provider.metricsBindAddress lets nobody read metrics: give it as :PORT" }}
+{{- fail "metrics.podMonitor.enabled is true, but provider.metricsBindAddress is off or a loopback address: give it as :PORT" }}
 {{- end }}
 {{- with .Values.networkPolicy }}
 {{- if and .enabled (not .gateways) (not .extraEgress) }}

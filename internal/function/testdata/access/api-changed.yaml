@@ -22,8 +22,7 @@ args:
 want:
   conditions:
   - message: the API cannot be changed from "v1" of product "books" once the subscription
-      is at the gateway; set spec.api and spec.productRef back, or delete this object
-      and create another one, which gets another token; until then this access keeps
+      is at the gateway; revert spec.api and spec.productRef, or delete and recreate this access, which replaces a generated token; until then, this access keeps
       API "v1" and plan "bronze"
     reason: ImmutableField
     status: STATUS_CONDITION_FALSE

@@ -64,15 +64,13 @@ args:
 want:
   conditions:
   - message: the API cannot be changed from "v1" of product "books" once the subscription
-      is at the gateway; set spec.api and spec.productRef back, or delete this object
-      and create another one, which gets another token; until then this access keeps
+      is at the gateway; revert spec.api and spec.productRef, or delete and recreate this access, which replaces a generated token; until then, this access keeps
       API "v1" and plan "bronze"
     reason: ImmutableField
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: it is about to be changed; if that does not happen, the events of this
-      object say why
+  - message: the managed resource is about to be updated; if that does not happen, the events of this object say why
     reason: Pending
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -85,7 +83,7 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: SecretPublished
-  - message: nothing is known of the token yet
+  - message: the state of the token is not known yet
     reason: Unknown
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -25,14 +25,12 @@ args:
   xr: access
 want:
   conditions:
-  - message: the APIProduct "books" names ClusterProviderConfig "other" by now; this
-      access stays with ClusterProviderConfig "default", where its subscription is
+  - message: the APIProduct "books" names ClusterProviderConfig "other" now; this access stays with ClusterProviderConfig "default", where its subscription is
     reason: GatewayKept
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: not suspended yet, the token is still accepted; it is about to be changed;
-      if that does not happen, the events of this object say why
+  - message: not suspended yet, the token is still accepted; the managed resource is about to be updated; if that does not happen, the events of this object say why
     reason: Pending
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

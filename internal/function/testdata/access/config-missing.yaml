@@ -24,8 +24,7 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: 'it cannot be carried out for now; what was in force at the gateway stays
-      so, and it is tried again by itself. If it lasts, the platform team has to look
+  - message: 'the spec cannot be applied at the moment; the gateway keeps its last applied state, and the provider retries. If this persists, the platform team has to look
       at Subscription "web-shop-1a2b3c" and ClusterProviderConfig "default": connect
       failed: ClusterProviderConfig "default" does not exist'
     reason: ReconcileError
@@ -41,7 +40,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: SecretPublished
-  - message: nothing is known of the token yet
+  - message: the state of the token is not known yet
     reason: Unknown
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -43,9 +43,7 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
   - message: 'the subscription ID or the token that this access asks for is taken
-      at the gateway: choose another spec.externalRefId or another token. If what
-      is there ought to be this one''s, the platform team can have it adopted, by
-      the annotation crossplane.io/external-name of Subscription "web-shop-1a2b3c"'
+      at the gateway: choose another spec.externalRefId or another token. If the existing subscription belongs to this access, the platform team can import it with the annotation crossplane.io/external-name on Subscription "web-shop-1a2b3c"'
     reason: AdoptionRefused
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -59,7 +57,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: SecretPublished
-  - message: nothing is known of the token yet
+  - message: the state of the token is not known yet
     reason: Unknown
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

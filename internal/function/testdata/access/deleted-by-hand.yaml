@@ -24,7 +24,7 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: somebody deletes it; it is created again once it is gone
+  - message: the managed resource is being deleted, and will then be recreated
     reason: Deleting
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM

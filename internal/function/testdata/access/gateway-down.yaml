@@ -42,8 +42,7 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: 'the gateway of product "books" cannot be asked; what was in force there
-      stays so, and it is tried again by itself. If it lasts, the platform team has
+  - message: 'the gateway of product "books" is unavailable; it keeps its last applied state, and the provider retries. If this persists, the platform team has
       to look at ClusterProviderConfig "default": http://gateway: connection refused'
     reason: GatewayUnavailable
     status: STATUS_CONDITION_UNKNOWN
@@ -57,7 +56,7 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: SecretPublished
-  - message: nothing is known of the token yet
+  - message: the state of the token is not known yet
     reason: Unknown
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -20,15 +20,14 @@ args:
   xr: access
 want:
   conditions:
-  - message: spec.application cannot be changed once the subscription is at the gateway,
-      and stays as it was; set it back, or delete this object and create another one,
-      which gets another token
+  - message: cannot change spec.application from "web-shop" to "other"
+      once the subscription is at the gateway; revert the edit, or delete and recreate
+      this access, which replaces a generated token
     reason: ImmutableField
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: not suspended yet, the token is still accepted; it is about to be changed;
-      if that does not happen, the events of this object say why
+  - message: not suspended yet, the token is still accepted; the managed resource is about to be updated; if that does not happen, the events of this object say why
     reason: Pending
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -11,8 +11,7 @@ args:
   xr: access
 want:
   conditions:
-  - message: the APIProduct "books" takes no tokens of your own; remove spec.tokenSecretRef
-      to have one generated, or have the platform team set spec.ownTokens of the product to Allow
+  - message: the APIProduct "books" does not allow own tokens; remove spec.tokenSecretRef to get a generated token, or ask the platform team to set spec.ownTokens of the product to Allow
     reason: OwnTokenDenied
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -27,7 +26,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: SecretPublished
-  - message: nothing is known of the token yet
+  - message: the state of the token is not known yet
     reason: Unknown
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

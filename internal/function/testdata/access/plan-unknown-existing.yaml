@@ -22,13 +22,12 @@ args:
 want:
   conditions:
   - message: 'the APIProduct "books" offers no plan "silver"; choose one of these
-      in spec.plan: bronze, gold; until then this access keeps API "v1" and plan "bronze"'
+      in spec.plan: bronze, gold; until then, this access keeps API "v1" and plan "bronze"'
     reason: PlanUnknown
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: not suspended yet, the token is still accepted; it is about to be changed;
-      if that does not happen, the events of this object say why
+  - message: not suspended yet, the token is still accepted; the managed resource is about to be updated; if that does not happen, the events of this object say why
     reason: Pending
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -18,15 +18,12 @@ args:
   xr: access
 want:
   conditions:
-  - message: there is no APIProduct "books" in namespace "shop"; name one that is
-      there in spec.productRef, or have the platform team create it; until then this
-      access keeps API "v1" and plan "bronze"
+  - message: there is no APIProduct "books" in namespace "shop"; name an existing product in spec.productRef, or ask the platform team to create it; until then, this access keeps API "v1" and plan "bronze"
     reason: ProductMissing
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: not suspended yet, the token is still accepted; it is about to be changed;
-      if that does not happen, the events of this object say why
+  - message: not suspended yet, the token is still accepted; the managed resource is about to be updated; if that does not happen, the events of this object say why
     reason: Pending
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

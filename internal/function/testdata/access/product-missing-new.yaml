@@ -5,8 +5,7 @@ args:
   xr: access
 want:
   conditions:
-  - message: there is no APIProduct "books" in namespace "shop"; name one that is
-      there in spec.productRef, or have the platform team create it
+  - message: there is no APIProduct "books" in namespace "shop"; name an existing product in spec.productRef, or ask the platform team to create it
     reason: ProductMissing
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -21,7 +20,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: SecretPublished
-  - message: nothing is known of the token yet
+  - message: the state of the token is not known yet
     reason: Unknown
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -41,7 +41,7 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
   - message: 'spec.api names RestApi "books.v1", which is not at the gateway yet.
-      The platform team finds in APIProduct "books": API "v1" is not ready: the handle
+      For the platform team, from APIProduct "books": API "v1" is not ready: the handle
       "books.v1" is taken'
     reason: ApiMissing
     status: STATUS_CONDITION_FALSE
@@ -56,7 +56,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: SecretPublished
-  - message: nothing is known of the token yet
+  - message: the state of the token is not known yet
     reason: Unknown
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -25,8 +25,7 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: it is about to be changed; if that does not happen, the events of this
-      object say why
+  - message: the managed resource is about to be updated; if that does not happen, the events of this object say why
     reason: Pending
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -10,8 +10,7 @@ args:
   xr: access
 want:
   conditions:
-  - message: spec.tokenSecretRef names Secret "web-shop", to which token, subscription
-      ID and URL are to be written; name another one to write to in spec.secretName
+  - message: spec.tokenSecretRef names Secret "web-shop", which this access also writes its token, subscription ID and URL to; set spec.secretName to another name
     reason: SecretNameTaken
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -26,7 +25,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: SecretPublished
-  - message: nothing is known of the token yet
+  - message: the state of the token is not known yet
     reason: Unknown
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -120,9 +120,7 @@ want:
         matchName: books
         namespace: shop
   results:
-  - message: 'Secret "web-shop" was written anew with a newly generated token, since
-      it or the subscription was deleted, or another name was given for it. The old
-      token is no longer accepted: whoever uses it has to take over the new one'
+  - message: 'Secret "web-shop" has a new generated token, because the Secret was deleted or renamed, or the subscription was deleted. The old token is no longer accepted: switch all clients to the new token'
     reason: TokenReplaced
     severity: SEVERITY_WARNING
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -61,13 +61,13 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: PlansReady
-  - message: 'API "v2" is kept: 2 accesses use it: have their owners delete them,
+  - message: 'API "v2" is kept: 2 accesses use it: ask their owners to delete them,
       or put the API back into spec.apis'
     reason: InUse
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Withdrawn
-  - message: it can be deleted once no access is left
+  - message: this product can be deleted once no access is left
     reason: Unprotected
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM

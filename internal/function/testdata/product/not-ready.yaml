@@ -45,7 +45,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: ApisReady
-  - message: 'plan "bronze": GatewayUnavailable: the gateway cannot be asked; what is there stays as it is, and it is tried again by itself; if it lasts, look at ClusterProviderConfig "default": no answer'
+  - message: 'plan "bronze": GatewayUnavailable: the gateway is unavailable; it keeps its last applied state, and the provider retries; if this persists, check ClusterProviderConfig "default": no answer'
     reason: GatewayUnavailable
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -55,7 +55,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Withdrawn
-  - message: it can be deleted once no access is left
+  - message: this product can be deleted once no access is left
     reason: Unprotected
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -75,7 +75,7 @@ want:
             ready: true
             restApi: books.v2
           plans:
-          - message: 'the gateway cannot be asked; what is there stays as it is, and it is tried again by itself; if it lasts, look at ClusterProviderConfig "default": no answer'
+          - message: 'the gateway is unavailable; it keeps its last applied state, and the provider retries; if this persists, check ClusterProviderConfig "default": no answer'
             name: bronze
             ready: true
             subscriptionPlan: books.bronze

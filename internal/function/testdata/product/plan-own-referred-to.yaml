@@ -39,9 +39,7 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: ApisReady
   - message: 'plan "gold": OwnPlan: SubscriptionPlan "books.gold" is composed by this
-      product and would be deleted if that only referred to it, so it is kept as it
-      was; give plan "gold" its forProvider back and drop subscriptionPlanRef. Other
-      products can refer to it all the same'
+      product and would be deleted if the product only referred to it, so it is kept unchanged; give plan "gold" its forProvider back and drop subscriptionPlanRef. Other products can still refer to it'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -51,7 +49,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Withdrawn
-  - message: it can be deleted once no access is left
+  - message: this product can be deleted once no access is left
     reason: Unprotected
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -74,10 +72,8 @@ want:
           - name: bronze
             ready: true
             subscriptionPlan: books.bronze
-          - message: SubscriptionPlan "books.gold" is composed by this product and
-              would be deleted if that only referred to it, so it is kept as it was;
-              give plan "gold" its forProvider back and drop subscriptionPlanRef.
-              Other products can refer to it all the same
+          - message: SubscriptionPlan "books.gold" is composed by this product and would be deleted if the product only referred to it, so it is kept unchanged; give plan "gold" its forProvider back and drop subscriptionPlanRef.
+              Other products can still refer to it
             name: gold
             ready: false
             subscriptionPlan: books.gold

@@ -32,8 +32,7 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v2": Pending: it is about to be changed; if that does not happen,
-      the events of this object say why'
+  - message: 'API "v2": Pending: the managed resource is about to be updated; if that does not happen, the events of this object say why'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -43,13 +42,13 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: PlansReady
-  - message: 'plan "the-silver" is kept: 1 access uses it: have their owners choose
+  - message: 'plan "the-silver" is kept: 1 access uses it: ask their owners to choose
       another plan, or put it back into spec.plans'
     reason: InUse
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Withdrawn
-  - message: it can be deleted once no access is left
+  - message: this product can be deleted once no access is left
     reason: Unprotected
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -64,8 +63,7 @@ want:
           - name: v1
             ready: true
             restApi: books.v1
-          - message: it is about to be changed; if that does not happen, the events
-              of this object say why
+          - message: the managed resource is about to be updated; if that does not happen, the events of this object say why
             name: v2
             ready: false
             restApi: books.v2

@@ -15,8 +15,7 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v1": Creating: it is being created; API "v2": Creating: it is being
-      created'
+  - message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating: the managed resource is being created'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -31,7 +30,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Withdrawn
-  - message: it can be deleted once no access is left
+  - message: this product can be deleted once no access is left
     reason: Unprotected
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -43,11 +42,11 @@ want:
         kind: APIProduct
         status:
           apis:
-          - message: it is being created
+          - message: the managed resource is being created
             name: v1
             ready: false
             restApi: books.v1
-          - message: it is being created
+          - message: the managed resource is being created
             name: v2
             ready: false
             restApi: books.v2

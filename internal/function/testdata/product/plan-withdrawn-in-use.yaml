@@ -33,13 +33,13 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: PlansReady
-  - message: 'plan "bronze" is kept: 1 access uses it: have their owners choose another
+  - message: 'plan "bronze" is kept: 1 access uses it: ask their owners to choose another
       plan, or put it back into spec.plans'
     reason: InUse
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Withdrawn
-  - message: it can be deleted once no access is left
+  - message: this product can be deleted once no access is left
     reason: Unprotected
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -21,9 +21,7 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v1": Pending: it is about to be changed; if that does not happen,
-      the events of this object say why; API "v2": Pending: it is about to be changed;
-      if that does not happen, the events of this object say why'
+  - message: 'API "v1": Pending: the managed resource is about to be updated; if that does not happen, the events of this object say why; API "v2": Pending: the managed resource is about to be updated; if that does not happen, the events of this object say why'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -38,7 +36,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Withdrawn
-  - message: it can be deleted once no access is left
+  - message: this product can be deleted once no access is left
     reason: Unprotected
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -50,13 +48,11 @@ want:
         kind: APIProduct
         status:
           apis:
-          - message: it is about to be changed; if that does not happen, the events
-              of this object say why
+          - message: the managed resource is about to be updated; if that does not happen, the events of this object say why
             name: v1
             ready: false
             restApi: books.v1
-          - message: it is about to be changed; if that does not happen, the events
-              of this object say why
+          - message: the managed resource is about to be updated; if that does not happen, the events of this object say why
             name: v2
             ready: false
             restApi: books.v2
