@@ -100,7 +100,7 @@ func TestDeletedDuringCreate(t *testing.T) {
 						}
 						return nil
 					})
-					w.stays(s, "waiting until it can no longer do so")
+					w.stays(s, "the deletion waits until that create has expired")
 				}
 				if tc.kill {
 					w.stop()

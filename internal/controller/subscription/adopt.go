@@ -58,7 +58,7 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription, o obser
 	if b := o.baseline; b != nil && !o.create.unsettled && slices.ContainsFunc(there.listed, func(s gateway.Subscription) bool { return s.ID == b.ID && e.asRecorded(b, &s) }) {
 		e.closeAttempt(cr, o)
 		e.memory.conflict = ""
-		return kind.After(errors.New("a read missed the subscription, but the gateway still has it; it is read again"), lockPause)
+		return kind.After(errors.Errorf("a read missed subscription %q, but the gateway still has it; reading it again", b.ID), lockPause)
 	}
 	e.memory.obstacles = there.key()
 	candidate, needsProof := decideAdoption(adoptionFacts{
@@ -147,7 +147,7 @@ func conflict(cr *v1alpha1.Subscription, a *record.Attempt) *lifecycle.Problem {
 			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is Never; choose another spec.forProvider.externalRefId or another token, or allow adoption", a.AskedID)
 	}
 	return lifecycle.Problemf(v1alpha1.ReasonConflict,
-		"the ID %q or the token is taken at the gateway, and what has it cannot be shown to be this object's; choose another spec.forProvider.externalRefId or another token, or name the subscription to hold in the annotation crossplane.io/external-name", a.AskedID)
+		"the ID %q or the token is taken at the gateway by a subscription that this Subscription cannot adopt; choose another spec.forProvider.externalRefId or another token, or import your own subscription by setting the annotation crossplane.io/external-name to its ID", a.AskedID)
 }
 
 // obstacles are the subscriptions that a create could conflict with.

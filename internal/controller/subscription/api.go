@@ -130,7 +130,7 @@ func (e *external) checkAPI(ctx context.Context, d desiredState) error {
 }
 
 func (e *external) apiMissing(d desiredState) *lifecycle.Problem {
-	p := lifecycle.Problemf(v1alpha1.ReasonAPIMissing, "the gateway does not know the API %q; it is asked for once per poll until it is there; if the ID is wrong, correct spec.forProvider.apiId", d.APIID)
+	p := lifecycle.Problemf(v1alpha1.ReasonAPIMissing, "the gateway does not know the API %q; deploy the API or correct spec.forProvider.apiId; the provider checks again once per poll", d.APIID)
 	if d.APIProblem != nil {
 		// shouldRetry does not check the API of a reference that does not resolve.
 		return retryWithin(e.Options.PollInterval, p)

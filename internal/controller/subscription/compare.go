@@ -231,7 +231,7 @@ func decideUpdate(f updateFacts) update {
 		return update{Action: actionFull}
 	case anyDiffers && f.Lost && !(statusDiffers && d.revokes()):
 		return update{Contested: true, Problem: lifecycle.Problemf(v1alpha1.ReasonRefused,
-			"the gateway, or somebody there, keeps changing what was written to %s; it is written again at most every ten minutes", strings.Join(differs(d, f.Observed), ", "))}
+			"the gateway or another client keeps undoing updates, so they are sent at most every ten minutes: %s; stop that client, or change the spec to match", describeDifferences(d, f.Observed, differs(d, f.Observed)))}
 	case anyDiffers:
 		return update{Action: actionFull}
 	case externalWrite && f.Rewritten:
@@ -308,6 +308,22 @@ func (o observation) differences() []string {
 		fields = append(fields, "subscriptionToken")
 	}
 	return fields
+}
+
+// describeDifferences gives the desired and the observed value of each field, except of the token.
+func describeDifferences(d desiredState, s gateway.Subscription, fields []string) string {
+	var parts []string
+	for _, f := range fields {
+		switch f {
+		case fieldStatus:
+			parts = append(parts, fmt.Sprintf("the status should be %s, but the gateway has %q", d.Status, s.Status))
+		case fieldSubscriptionPlanID:
+			parts = append(parts, fmt.Sprintf("the subscriptionPlanId should be %q, but the gateway has %q", d.Plan.ID, s.SubscriptionPlanID))
+		default:
+			parts = append(parts, "the gateway may have another subscriptionToken")
+		}
+	}
+	return strings.Join(parts, "; ")
 }
 
 // drifted describes the external changes that an action is about to correct. It compares with the

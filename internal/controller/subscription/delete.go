@@ -89,7 +89,7 @@ func (e *external) findOwnedToDelete(ctx context.Context, cr *v1alpha1.Subscript
 		if err := checkGateway(b, e.at); err != nil {
 			return nil, err
 		}
-		e.Recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("the subscription %q at the gateway is not the one this object held; it is left alone", live.ID)))
+		e.Recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("subscription %q has another API or application than this Subscription recorded, so it is not deleted", live.ID)))
 		return nil, nil
 	}
 	if b.Endpoint != e.at.Endpoint || b.GatewayID != live.GatewayID {
@@ -142,7 +142,7 @@ func (e *external) findPendingToDelete(ctx context.Context, cr *v1alpha1.Subscri
 			return found, err
 		}
 		if wait := e.untilSettled(cr); wait > 0 {
-			return nil, kind.After(errors.New("the gateway did not answer whether it created the subscription; waiting until it can no longer do so"), wait)
+			return nil, kind.After(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the deletion waits until that create has expired", a.AskedID), wait)
 		}
 	}
 	return nil, nil

@@ -82,11 +82,11 @@ func problemOf(err error) *lifecycle.Problem {
 	switch reason, subject := gateway.ReasonOf(err), gateway.SubjectOf(err); {
 	case reason == gateway.ReasonConflict:
 		// The gateway's own message wrongly blames another subscription of the application.
-		return lifecycle.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token: another subscription to the API has it; choose another one")
+		return lifecycle.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token")
 	case gateway.IsAPIMissing(err):
-		return lifecycle.Problemf(v1alpha1.ReasonAPIMissing, "%v; it is tried again until the API is there", err)
+		return lifecycle.Problemf(v1alpha1.ReasonAPIMissing, "%v; deploy the API, or correct spec.forProvider.apiId", err)
 	case reason == gateway.ReasonMissingDependency && subject == gateway.SubjectPlan:
-		return lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "%v; the plan must exist at the gateway, be ACTIVE, and be one of the API's plans if the API names any", err)
+		return lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "%v; the plan must exist at the gateway, be ACTIVE, and be among the API's plans if the API lists any", err)
 	case rejected(err), reason == gateway.ReasonInUse:
 		return lifecycle.Problemf(v1alpha1.ReasonRefused, "%v", err)
 	}

@@ -48,7 +48,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 		return nil, in.desired.APIProblem
 	case !e.namesImport(cr) && !mayCreate:
 		cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
-		return reportAbsent(cr, "this object may not create a subscription, and names none that it could hold: name an existing one in the annotation crossplane.io/external-name, or add Create to spec.managementPolicies"), nil
+		return reportAbsent(cr, "this Subscription may not create a subscription, and names none to import; set the annotation crossplane.io/external-name to the ID of an existing subscription, or add Create to spec.managementPolicies"), nil
 	case !e.namesImport(cr):
 		return nil, nil
 	}
@@ -111,7 +111,7 @@ func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscrip
 		filled = lateInitialize(cr, live)
 		d.BillingCustomerID, d.BillingSubscriptionID = value(cr.Spec.ForProvider.BillingCustomerID), value(cr.Spec.ForProvider.BillingSubscriptionID)
 	} else if e.Policies.ShouldUpdate() && d.Plan.ID == "" && d.Plan.Problem == nil && live.SubscriptionPlanID != "" {
-		e.Recorder.Event(cr, event.Normal("PlanCleared", "The spec names no plan, so the plan the imported subscription has is taken away"))
+		e.Recorder.Event(cr, event.Normal("PlanCleared", fmt.Sprintf("The spec names no plan, so plan %q is removed from imported subscription %q", live.SubscriptionPlanID, live.ID)))
 	}
 	in.baseline = e.locate(record.Baseline{Fields: d.fields(), PlanChoice: d.Plan.Choice, LateInitialized: append(filled, fieldStatus)}, live)
 
@@ -135,7 +135,7 @@ func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscrip
 		cr.Status.Deployed, cr.Status.AtProvider = false, v1alpha1.SubscriptionObservation{}
 		return nil, err
 	}
-	e.Recorder.Event(cr, event.Normal("Imported", fmt.Sprintf("Subscription %q at the gateway is held from now on", live.ID)))
+	e.Recorder.Event(cr, event.Normal("Imported", fmt.Sprintf("Imported subscription %q from the gateway", live.ID)))
 	if err != nil {
 		return nil, err
 	}
@@ -194,7 +194,7 @@ func decideImport(d desiredState, id string, listed []gateway.Subscription) (*ga
 // reveals nothing about other tenants.
 func importRefused(api, id string) *lifecycle.Problem {
 	return lifecycle.Problemf(v1alpha1.ReasonImmutableField,
-		"API %q has no subscription %q that fits spec.forProvider; these must be those of the subscription that the annotation crossplane.io/external-name names: apiId, applicationId, and where given externalRefId, billingCustomerId and billingSubscriptionId", api, id)
+		"API %q has no unowned subscription %q that matches spec.forProvider; correct the annotation crossplane.io/external-name, or give the subscription's apiId and applicationId, and its externalRefId, billingCustomerId and billingSubscriptionId if you set them", api, id)
 }
 
 // describes reports whether a subscription has the spec's application, and the spec's other
@@ -249,8 +249,8 @@ func (e *external) refuseMistyped(ctx context.Context, cr *v1alpha1.Subscription
 	if d.ApplicationID != "" {
 		application = fmt.Sprintf("of application %q", d.ApplicationID)
 	}
-	return lifecycle.Problemf(v1alpha1.ReasonAdoptionRefused, mistypedPrefix+" %q, which the annotation crossplane.io/external-name names, but API %q has a subscription %s that no object owns%s; "+
-		"correct the annotation to import that one, or set spec.forProvider.externalRefId to the same ID to create a second one", id, d.APIID, application, hint)
+	return lifecycle.Problemf(v1alpha1.ReasonAdoptionRefused, mistypedPrefix+" %q, which the annotation crossplane.io/external-name names, but API %q has a subscription %s that no resource owns%s; "+
+		"correct the annotation to import that subscription, or set spec.forProvider.externalRefId to the same ID to create a second subscription", id, d.APIID, application, hint)
 }
 
 // lateInitializeAgain fills in the plan and the status of an import whose record is gone, and

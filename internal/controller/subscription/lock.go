@@ -117,8 +117,8 @@ func (e *external) awaitLock(ctx context.Context, cr *v1alpha1.Subscription, d d
 	return now, err
 }
 
-func lockHeld(lockName) error {
-	return kind.After(errors.New("waiting for another subscription of the same application to the same API to be created"), lockPause)
+func lockHeld(name lockName) error {
+	return kind.After(errors.Errorf("waiting for another Subscription's create for application %q and API %q", name.application, name.api), lockPause)
 }
 
 // pendingAfterRestart returns the other unpaused resources with a confirmed create under a lock,

@@ -84,7 +84,7 @@ func checkExternalName(b *record.Baseline, cr *v1alpha1.Subscription) *lifecycle
 		return nil
 	}
 	return lifecycle.Problemf(v1alpha1.ReasonImmutableField,
-		"the annotation crossplane.io/external-name cannot be changed from %q to %q: this object holds the former; set it back, or delete this object and create another one", b.ID, name)
+		"the annotation crossplane.io/external-name cannot be changed from %q to %q: it names the subscription that this Subscription owns; restore the annotation, or delete this Subscription and create another", b.ID, name)
 }
 
 // verifyOwned checks that a subscription with the recorded ID is this resource's, and returns the
@@ -127,7 +127,7 @@ func (e *external) relocate(ctx context.Context, cr *v1alpha1.Subscription, b *r
 	live, p := decideImport(desiredState{}.withBaseline(b), b.ID, listed)
 	if p != nil {
 		if reportsTokenApplied(cr) {
-			conditions.Set(cr, tokenUnsure("the gateway does not list the subscription that was held"))
+			conditions.Set(cr, tokenUnsure(fmt.Sprintf("the gateway does not list subscription %q under its recorded API and application", b.ID)))
 		}
 		if !e.confirmedByStatus(cr, b) {
 			return nil, unproven()
@@ -203,8 +203,8 @@ func checkGateway(b *record.Baseline, at target.Target) error {
 func gatewayChanged(b *record.Baseline, endpoint, gatewayID string) *lifecycle.Problem {
 	if b.Endpoint == endpoint {
 		return lifecycle.Problemf(v1alpha1.ReasonGatewayChanged,
-			"subscription %q is held at gateway %q, and gateway %q answers at %s now; bring the first one back, or confirm the new gateway by setting the config's annotation apiplatform.crossplane.io/accept-gateway to %s", b.ID, b.GatewayID, gatewayID, endpoint, endpoint)
+			"subscription %q is on gateway %q, but gateway %q answers at %s now; restore the first gateway, or accept the new gateway by setting the provider config's annotation apiplatform.crossplane.io/accept-gateway to %s", b.ID, b.GatewayID, gatewayID, endpoint, endpoint)
 	}
 	return lifecycle.Problemf(v1alpha1.ReasonGatewayChanged,
-		"subscription %q was held at %s and is not at %s, to which the provider config now leads; point the config back, or confirm the new gateway by setting the config's annotation apiplatform.crossplane.io/accept-gateway to %s", b.ID, b.Endpoint, endpoint, endpoint)
+		"subscription %q is recorded at %s, and was not found at the provider config's new endpoint %s; restore the endpoint, or accept the new gateway by setting the provider config's annotation apiplatform.crossplane.io/accept-gateway to %s", b.ID, b.Endpoint, endpoint, endpoint)
 }

@@ -362,11 +362,11 @@ func (e *external) reportLost(cr *v1alpha1.Subscription, b *record.Baseline) *li
 	if !confirmed {
 		return unproven()
 	}
-	return lifecycle.Problemf(v1alpha1.ReasonConflict, "another object holds the subscription that the annotation %s names; this one does nothing at the gateway; delete it, or remove that annotation and crossplane.io/external-name to have a subscription of its own created", v1alpha1.AnnotationBaseline)
+	return lifecycle.Problemf(v1alpha1.ReasonConflict, "another resource owns the subscription in the annotation %s, so this Subscription sends nothing to the gateway; delete this Subscription, or remove that annotation and crossplane.io/external-name to create a new subscription", v1alpha1.AnnotationBaseline)
 }
 
 // unproven refuses a baseline that status does not confirm. The message is the same for an absent,
 // mismatching or owned subscription, as any user can write a baseline to probe for subscriptions.
 func unproven() *lifecycle.Problem {
-	return lifecycle.Problemf(v1alpha1.ReasonConflict, "the subscription that the annotation %s names is not at the gateway as recorded, or another object holds it; this one does nothing at the gateway; correct or delete it, or remove that annotation and crossplane.io/external-name to have a subscription of its own created", v1alpha1.AnnotationBaseline)
+	return lifecycle.Problemf(v1alpha1.ReasonConflict, "the subscription in the annotation %s is not on the gateway as recorded, or another resource owns it, so this Subscription sends nothing to the gateway; correct the annotation, delete this Subscription, or remove that annotation and crossplane.io/external-name to create a new subscription", v1alpha1.AnnotationBaseline)
 }

@@ -111,9 +111,9 @@ func requestedID(cr *v1alpha1.Subscription, b *record.Baseline) (id string, pres
 	case b != nil:
 		return b.ID, false, nil
 	case name != "" && ref != "" && name != ref:
-		return "", false, lifecycle.Problemf(v1alpha1.ReasonConflict, "the annotation crossplane.io/external-name is %q and spec.forProvider.externalRefId is %q; both name the subscription at the gateway and must be equal; correct one or remove it", name, ref)
+		return "", false, lifecycle.Problemf(v1alpha1.ReasonConflict, "the annotation crossplane.io/external-name is %q, but spec.forProvider.externalRefId is %q; both set the subscription's ID, so make them equal or remove either", name, ref)
 	case name != "" && ref == "" && !validID.MatchString(name):
-		return "", false, lifecycle.Problemf(v1alpha1.ReasonRefused, "the annotation crossplane.io/external-name is %q, which is no ID of a subscription: it must be 1 to 64 letters, digits, dots, underscores and hyphens, and begin with a letter or digit; correct or remove it", name)
+		return "", false, lifecycle.Problemf(v1alpha1.ReasonRefused, "the annotation crossplane.io/external-name is %q, which is no valid subscription ID: an ID must be 1 to 64 letters, digits, dots, underscores and hyphens, and begin with a letter or digit; correct or remove the annotation", name)
 	}
 	return cmp.Or(ref, name, string(cr.GetUID())), name != "", nil
 }
@@ -128,7 +128,7 @@ func (e *external) tokenForCreate(ctx context.Context, cr *v1alpha1.Subscription
 	case t.problem != nil:
 		return token{}, t.problem
 	case t.state == tokenUnmanaged:
-		return token{}, lifecycle.Problemf(v1alpha1.ReasonTokenSecretMissing, "a subscription needs a token: name a Secret in spec.forProvider.subscriptionTokenSecretRef, or a Secret to write a generated one to in spec.writeConnectionSecretToRef")
+		return token{}, lifecycle.Problemf(v1alpha1.ReasonTokenSecretMissing, "a subscription needs a token: name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef to have a token generated")
 	case cr.GetWriteConnectionSecretToReference() == nil:
 		return t, nil
 	}
@@ -168,7 +168,7 @@ func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in
 		}
 		// On an in-place gateway, two creates of the same ID make one subscription.
 		if wait := e.untilSettled(cr); wait > 0 && !(same && e.inPlace()) {
-			return nil, kind.After(errors.New("the gateway did not answer an earlier create, and may still carry it out; what was edited since is asked for once it no longer can"), wait)
+			return nil, kind.After(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the next create waits until that create has expired", earlier.AskedID), wait)
 		}
 	}
 	exists, err := e.exists(ctx, a.AskedID)

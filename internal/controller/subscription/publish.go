@@ -163,7 +163,7 @@ func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscript
 // unwritable turns a lasting refusal to write a connection Secret into a problem.
 func unwritable(err error, name string) error {
 	if kerrors.IsInvalid(err) || kerrors.IsForbidden(err) {
-		return lifecycle.Problemf(v1alpha1.ReasonRefused, "connection Secret %q cannot be written: %v; allow it, or delete the Secret if it is immutable", name, err)
+		return lifecycle.Problemf(v1alpha1.ReasonRefused, "connection Secret %q cannot be written: %v; allow the provider to write the Secret, or delete the Secret if it is immutable", name, err)
 	}
 	return errors.Wrapf(err, "cannot write connection Secret %q", name)
 }
@@ -179,7 +179,7 @@ func leaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Sub
 	}
 	l := &v1alpha1.SubscriptionList{}
 	if err := cache.List(ctx, l, client.MatchingFields{kind.IndexSecret: cr.GetNamespace() + "/" + name}); err != nil {
-		return errors.Wrapf(err, "cannot tell who else names connection Secret %q", name)
+		return errors.Wrapf(err, "cannot list the other Subscriptions that name connection Secret %q", name)
 	}
 	for i := range l.Items {
 		if o := &l.Items[i]; o.GetUID() != cr.GetUID() && !meta.WasDeleted(o) && isWriter(o) {

@@ -189,7 +189,7 @@ func (e *external) storeBaseline(ctx context.Context, cr *v1alpha1.Subscription,
 	for _, k := range obsolete {
 		patch[k] = nil
 	}
-	return errors.Wrap(kind.PatchMetadata(ctx, e.Kube, cr, map[string]any{"annotations": patch}), "cannot record the subscription that is held")
+	return errors.Wrapf(kind.PatchMetadata(ctx, e.Kube, cr, map[string]any{"annotations": patch}), "cannot record the baseline of subscription %q", b.ID)
 }
 
 // needsStoring reports whether the annotations were removed or edited, or are the operator's.

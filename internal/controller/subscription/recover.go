@@ -66,9 +66,9 @@ func (e *external) recoverBeforeImport(ctx context.Context, cr *v1alpha1.Subscri
 	case found != nil && e.Policies.ShouldCreate():
 		return recovered(in, found), nil
 	case found != nil && found.ID != id:
-		e.Recorder.Event(cr, kind.LeftBehind(fmt.Errorf("an earlier create of this object made the subscription %q, another one is named in the annotation crossplane.io/external-name, and spec.managementPolicies do not let this object hold what it created", found.ID)))
+		e.Recorder.Event(cr, kind.LeftBehind(fmt.Errorf("an earlier create made subscription %q, but this Subscription imports %q and spec.managementPolicies lacks Create; delete the first subscription on the gateway, or import it with another Subscription", found.ID, id)))
 	case found == nil && ambiguous == nil && wait > 0:
-		return nil, kind.After(errors.New("the gateway did not answer an earlier create, and may still carry it out; what is named instead is looked at once it no longer can"), wait)
+		return nil, kind.After(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the import of %q waits until that create has expired", in.attempt.AskedID, id), wait)
 	}
 	return nil, nil
 }
@@ -108,13 +108,13 @@ func (e *external) findResult(ctx context.Context, cr *v1alpha1.Subscription, in
 	switch {
 	case ambiguous != nil && !confirmed:
 		// Its author must not learn the candidates' IDs.
-		return nil, lifecycle.Problemf(v1alpha1.ReasonAmbiguousAttempt, "the gateway's answer to a create was lost, and it cannot be told which subscription is its result; name the right one in the annotation crossplane.io/external-name, or remove the annotation %s to have one created", v1alpha1.AnnotationCreateAttempt), nil
+		return nil, lifecycle.Problemf(v1alpha1.ReasonAmbiguousAttempt, "the response to a create was lost, and several subscriptions may be its result; set the annotation crossplane.io/external-name to the right ID, or remove the annotation %s to create a new subscription", v1alpha1.AnnotationCreateAttempt), nil
 	case found == nil, !here && !confirmed:
 		return nil, ambiguous, nil
 	}
 	switch theirs, err := e.createdForOther(ctx, cr, in, found); {
 	case theirs && confirmed && here:
-		return nil, nil, kind.After(errors.New("an older object asked for what was found as well"), lockPause)
+		return nil, nil, kind.After(errors.New("waiting for an older Subscription, whose unconfirmed create may have made this subscription"), lockPause)
 	case theirs || err != nil:
 		return nil, nil, err
 	}
@@ -164,7 +164,7 @@ func (e *external) listCandidates(ctx context.Context, cr *v1alpha1.Subscription
 // awaitOtherCreates waits while a subscription may as well be the result of another resource's
 // create: a create in flight, or an older resource's create that an earlier process left pending.
 func (e *external) awaitOtherCreates(ctx context.Context, cr *v1alpha1.Subscription, a *record.Attempt, found *gateway.Subscription) error {
-	wait := kind.After(errors.New("another object's create is under way, and what was found may be its result"), lockPause)
+	wait := kind.After(errors.New("waiting for another Subscription, whose pending create may have made this subscription"), lockPause)
 	if e.reservedByOther(cr, found) || e.locks.heldByOther(cr.GetUID(), lockOf(a), e.now()) {
 		return wait
 	}
@@ -203,7 +203,7 @@ func decideRecovery(a *record.Attempt, born time.Time, listed []gateway.Subscrip
 	}
 	slices.Sort(ids)
 	return nil, lifecycle.Problemf(v1alpha1.ReasonAmbiguousAttempt,
-		"the gateway's answer to a create was lost, and any of the subscriptions %s may be its result; name the right one in the annotation crossplane.io/external-name, or delete those that nobody needs", strings.Join(ids, ", "))
+		"the response to a create was lost, and any of the subscriptions %s may be its result; set the annotation crossplane.io/external-name to the right ID, or delete the unused subscriptions on the gateway", strings.Join(ids, ", "))
 }
 
 // withoutResultsOf drops the subscriptions that did not exist yet when later creates were sent. The

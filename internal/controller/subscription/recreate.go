@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
@@ -42,7 +43,7 @@ func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription,
 	if !e.Policies.ShouldCreate() && !e.confirmedByStatus(cr, b) {
 		return false, nil, unproven()
 	}
-	conditions.Set(cr, tokenUnsure("the subscription is gone from the gateway"))
+	conditions.Set(cr, tokenUnsure(fmt.Sprintf("subscription %q was deleted on the gateway", b.ID)))
 	if err := at.Identify(ctx, e.Gateway, b.GatewayID); err != nil {
 		return false, nil, err
 	}
@@ -54,7 +55,7 @@ func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription,
 	}
 	if !e.Policies.ShouldCreate() {
 		// atProvider stays, so that a later recreate grants no more access than there was.
-		return false, reportAbsent(cr, "the subscription is gone from the gateway, and this object may not create it again: add Create to spec.managementPolicies, or delete this object"), nil
+		return false, reportAbsent(cr, fmt.Sprintf("subscription %q was deleted on the gateway, and this Subscription may not create it again; add Create to spec.managementPolicies, or delete this Subscription", b.ID)), nil
 	}
 	return at.MayBeAnother(b) && !e.inPlace(), nil, nil
 }

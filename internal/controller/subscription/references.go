@@ -141,18 +141,18 @@ func (e *external) resolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in
 	}
 	switch {
 	case api == nil && p.APIIDRef != nil:
-		return missing("spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; create it or correct the name", p.APIIDRef.Name, cr.GetNamespace())
+		return missing("spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; create the RestApi, or correct the name", p.APIIDRef.Name, cr.GetNamespace())
 	case api == nil && p.APIIDSelector != nil:
-		return missing("spec.forProvider.apiIdSelector matches no RestApi in namespace %q; create one or correct the selector", cr.GetNamespace())
+		return missing("spec.forProvider.apiIdSelector matches no RestApi in namespace %q; create a matching RestApi, or correct the selector", cr.GetNamespace())
 	case api == nil:
-		return missing("one of spec.forProvider.apiId, apiIdRef and apiIdSelector must be given")
+		return missing("one of spec.forProvider.apiId, apiIdRef and apiIdSelector is required")
 	case api.Status.AtProvider.ID == "":
-		return missing("waiting for RestApi %q in namespace %q to be at the gateway", api.GetName(), api.GetNamespace())
+		return missing("waiting for RestApi %q in namespace %q to be deployed", api.GetName(), api.GetNamespace())
 	case !e.deployedHere(api.Status.AtProvider.Endpoint):
-		return "", lifecycle.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s and this object at %s; a subscription and its API must be at the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, e.at.Endpoint), nil
+		return "", lifecycle.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, e.at.Endpoint), nil
 	case !e.at.Recorded(e.at.Endpoint, api.Status.AtProvider.GatewayID):
 		// An API with that handle on this gateway is a stranger's.
-		return missing("RestApi %q in namespace %q is deployed at another gateway than the one that answers at %s now; its condition Applied says what to do", api.GetName(), api.GetNamespace(), e.at.Endpoint)
+		return missing("RestApi %q in namespace %q is not deployed on the gateway that answers at %s now; see the RestApi's condition Applied", api.GetName(), api.GetNamespace(), e.at.Endpoint)
 	}
 	return api.Status.AtProvider.ID, nil, nil
 }
@@ -188,14 +188,14 @@ func (e *external) resolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b
 	}
 	switch {
 	case plan == nil && ref != nil:
-		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; create it, or name another or none", ref.Name, cr.GetNamespace())
+		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; create the SubscriptionPlan, or correct or remove the reference", ref.Name, cr.GetNamespace())
 	case plan == nil:
-		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; create one, or correct or remove the selector", cr.GetNamespace())
+		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; create a matching SubscriptionPlan, or correct or remove the selector", cr.GetNamespace())
 	case plan.Status.AtProvider.ID == "":
 		d.Pending = true
-		d.Problem = retryWithin(e.Options.PollInterval, lifecycle.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be at the gateway", plan.GetName(), plan.GetNamespace()))
+		d.Problem = retryWithin(e.Options.PollInterval, lifecycle.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be deployed", plan.GetName(), plan.GetNamespace()))
 	case !e.deployedHere(plan.Status.AtProvider.Endpoint):
-		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "SubscriptionPlan %q in namespace %q is deployed at %s and this object at %s; a subscription and its plan must be at the same endpoint", plan.GetName(), plan.GetNamespace(), plan.Status.AtProvider.Endpoint, e.at.Endpoint)
+		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "SubscriptionPlan %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", plan.GetName(), plan.GetNamespace(), plan.Status.AtProvider.Endpoint, e.at.Endpoint)
 	default:
 		d.ID = plan.Status.AtProvider.ID
 	}
@@ -209,7 +209,7 @@ func (e *external) planNamed(ctx context.Context, look connection.Look, name str
 	case err != nil:
 		return desiredPlan{Problem: problemOf(err)}
 	case id == "":
-		return desiredPlan{Problem: lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, and the gateway has no plan of that name; create it there, or name another or none", name)}
+		return desiredPlan{Problem: lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, but the gateway has no plan of that name; create the plan, or correct or remove the field", name)}
 	}
 	return desiredPlan{ID: id}
 }

@@ -120,7 +120,7 @@ func (e *external) listUnlessRevoking(ctx context.Context, in inputs, live *gate
 		return listed, nil, nil
 	}
 	// The next reconcile reports why the list fails.
-	return nil, revokeOnly(in, live, lifecycle.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway has another endpoint or ID than is recorded, and did not list the subscriptions of API %q, by which this one is recognised; it is asked again", api)), nil
+	return nil, revokeOnly(in, live, lifecycle.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway's endpoint or ID has changed, and listing the subscriptions of API %q to verify this subscription failed; the provider retries", api)), nil
 }
 
 // planNamedForRevocation looks up a plan for a revocation, which is better sent alone than late.
@@ -129,7 +129,7 @@ func (e *external) planNamedForRevocation(ctx context.Context, look connection.L
 	defer cancel()
 	plan := e.planNamed(ctx, look, name)
 	if plan.Problem != nil && ctx.Err() != nil {
-		plan.Problem = lifecycle.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway did not list its plans within %s; spec.forProvider.subscriptionPlanName is looked up again", listPatience)
+		plan.Problem = lifecycle.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway did not list its plans within %s; the provider looks up spec.forProvider.subscriptionPlanName again", listPatience)
 	}
 	return plan
 }

@@ -109,10 +109,10 @@ func (e *external) reportDrift(cr *v1alpha1.Subscription, o observation) *observ
 	}
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce, v1alpha1.TypeContested)
 	fields := o.differences()
-	conditions.Set(cr, xpv2.Available(), conditions.Drifted(fields))
 	if len(fields) == 0 {
-		conditions.Set(cr, conditions.Applied(""))
+		conditions.Set(cr, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(""))
 	} else {
+		conditions.Set(cr, xpv2.Available(), conditions.Drifted(fields).WithMessage(describeDifferences(o.desired, o.live, fields)))
 		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeApplied)
 	}
 	return &observation{result: managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}}
@@ -128,7 +128,7 @@ func (e *external) reportContested(cr *v1alpha1.Subscription, c xpv2.Condition) 
 
 // foreignWrites is the condition for recurring external writes that only updatedAt shows.
 func foreignWrites() xpv2.Condition {
-	return conditions.New(v1alpha1.TypeContested, corev1.ConditionTrue, reasonForeign, "somebody else keeps writing this subscription at the gateway; it is written again at most every ten minutes; find out who it is, or observe only")
+	return conditions.New(v1alpha1.TypeContested, corev1.ConditionTrue, reasonForeign, "another client keeps updating this subscription on the gateway, so the spec is sent again at most every ten minutes; stop that client, or set spec.managementPolicies to Observe")
 }
 
 func appliedReason(cr *v1alpha1.Subscription) xpv2.ConditionReason {
@@ -142,23 +142,23 @@ func (e *external) tokenCondition(o observation, accepted time.Time) xpv2.Condit
 	}
 	switch state := o.token.state; {
 	case o.update.Contested && o.update.Foreign:
-		return tokenUnsure("somebody else wrote this subscription at the gateway, and may have changed its token")
+		return tokenUnsure("another client updated this subscription on the gateway, and may have changed its token")
 	case state == tokenApplied && e.mayHaveOtherToken(accepted, &o.live):
 		return tokenWrittenOver()
 	case state == tokenApplied:
 		return tokenIsApplied()
 	case state == tokenChanged && e.legacy():
-		return notApplied(v1alpha1.ReasonLegacyGateway, "this gateway cannot change a token; the one in force is the one the subscription was created with")
+		return notApplied(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change a token, and still accepts the token that the subscription was created with")
 	case state == tokenChanged:
-		return notApplied(reasonNotApplied, "the token was changed and not yet accepted by the gateway")
+		return notApplied(reasonNotApplied, "the token was changed, and the gateway has not accepted the new token yet")
 	case state == tokenMissing:
 		return notApplied(v1alpha1.ReasonTokenSecretMissing, o.token.problem.Message)
 	case state == tokenUnknown:
-		return tokenUnsure("the gateway does not tell which token is in force, and it is not known which one was applied last")
+		return tokenUnsure("the gateway does not reveal tokens, and the provider does not know which token it applied last")
 	case e.legacy():
-		return tokenUnsure("the token was set by somebody else and is not known here; it goes on working, and this gateway cannot replace it")
+		return tokenUnsure("the token was set outside the provider; it stays valid, and this legacy gateway cannot replace it")
 	}
-	return tokenUnsure("the token was set by somebody else and is not known here; name a Secret in spec.forProvider.subscriptionTokenSecretRef, or a Secret to write to in spec.writeConnectionSecretToRef and ask for a new token with the annotation " + v1alpha1.AnnotationRotateToken)
+	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef and request a new token with the annotation " + v1alpha1.AnnotationRotateToken)
 }
 
 func tokenIsApplied() xpv2.Condition {
@@ -170,7 +170,7 @@ func tokenUnsure(why string) xpv2.Condition {
 }
 
 func tokenWrittenOver() xpv2.Condition {
-	return tokenUnsure("this subscription was written at the gateway since its token was last sent, and may have another one; it is sent again as soon as all of the spec can be")
+	return tokenUnsure("the subscription was updated on the gateway after its token was last sent, and may have another token; the token is sent again once the whole spec can be applied")
 }
 
 func reportsTokenApplied(cr *v1alpha1.Subscription) bool {

@@ -241,13 +241,13 @@ func readToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscriptio
 	raw, ok := s.Data[key]
 	switch {
 	case kerrors.IsNotFound(err):
-		return missing(lifecycle.Problemf(reason, "Secret %q, which should hold the token under key %q, does not exist in namespace %q; create it", name, key, cr.GetNamespace()))
+		return missing(lifecycle.Problemf(reason, "Secret %q, which should hold the token under key %q, does not exist in namespace %q; create the Secret", name, key, cr.GetNamespace()))
 	case err != nil && ctx.Err() != nil:
 		return token{}, errors.Wrapf(err, "cannot read Secret %q", name)
 	case err != nil:
 		return token{state: tokenMissing, unreadable: true, problem: lifecycle.Problemf(reason, "Secret %q in namespace %q cannot be read: %v", name, cr.GetNamespace(), err)}, nil
 	case !ok:
-		return missing(lifecycle.Problemf(reason, "Secret %q in namespace %q has no key %q, which should hold the token; add it, or name another in spec.forProvider.subscriptionTokenSecretRef.key", name, cr.GetNamespace(), key))
+		return missing(lifecycle.Problemf(reason, "Secret %q in namespace %q has no key %q, which should hold the token; add the key, or name another key in spec.forProvider.subscriptionTokenSecretRef.key", name, cr.GetNamespace(), key))
 	case generatesToken(cr) && !isConnectionSecretOf(s, cr):
 		// Another resource's token must not be sent.
 		return missing(foreignSecret(cr, name))
@@ -255,7 +255,7 @@ func readToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscriptio
 	value, err := savedtext.Token(string(raw))
 	switch {
 	case errors.Is(err, savedtext.ErrBlank):
-		return missing(lifecycle.Problemf(reason, "key %q of Secret %q in namespace %q is blank; it should hold the token", key, name, cr.GetNamespace()))
+		return missing(lifecycle.Problemf(reason, "key %q of Secret %q in namespace %q is blank; put the token there", key, name, cr.GetNamespace()))
 	case err != nil:
 		return missing(lifecycle.Problemf(reason, "key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), err))
 	}
@@ -267,7 +267,7 @@ func (e *external) cachedVersion(ctx context.Context, cr *v1alpha1.Subscription,
 	m := &metav1.PartialObjectMetadata{}
 	m.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 	if err := e.Cache.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, m); err != nil {
-		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot look at Secret %q", name)
+		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read the metadata of Secret %q", name)
 	}
 	return versionOf(m, key), nil
 }

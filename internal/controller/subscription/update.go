@@ -42,7 +42,7 @@ func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	after, err := e.apply(ctx, cr, o)
 	if fields := differs(o.desired, after); err != nil && len(fields) > 0 {
 		// Even if the gateway is unavailable now, these fields are known to differ.
-		conditions.Set(cr, conditions.Differs(fields))
+		conditions.Set(cr, xpv2.Unavailable().WithMessage(describeDifferences(o.desired, after, fields)))
 	}
 	err = reportError(cr, err, false)
 	e.noteTokenRivals(ctx, cr, o.baseline)
@@ -87,11 +87,11 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription, o obse
 			return e.putStatus(ctx, cr, o, err)
 		}
 		if !rotationRequested(cr) {
-			outcome := "it is replaced by a new one"
+			outcome := "a new token replaces it"
 			if e.legacy() {
-				outcome = "this gateway cannot replace it, so it stays valid until the subscription is revoked or deleted"
+				outcome = "this legacy gateway cannot replace the token, so it stays valid until the subscription is revoked or deleted"
 			}
-			e.Recorder.Event(cr, event.Warning("TokenLost", errors.New("the connection Secret no longer has the token that was generated; "+outcome)))
+			e.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q no longer has the generated token; %s", connectionSecretName(cr), outcome)))
 		}
 	}
 	after, err := e.put(ctx, o.baseline.ID, fullUpdate(o.desired, t))
@@ -124,7 +124,7 @@ func (e *external) recordUpdated(ctx context.Context, cr *v1alpha1.Subscription,
 	}
 	if o.update.Foreign && !e.memory.mayHaveWritten {
 		e.memory.rewritten = e.now()
-		e.Recorder.Event(cr, event.Normal("Rewritten", "Somebody else wrote this subscription at the gateway; it was written again"))
+		e.Recorder.Event(cr, event.Normal("Rewritten", "Another client updated the subscription on the gateway, so the spec was sent again"))
 	}
 	e.memory.mayHaveWritten = false
 	e.reportMutable(ctx, cr, o.desired, after)
@@ -151,7 +151,7 @@ func (e *external) recordToken(ctx context.Context, cr *v1alpha1.Subscription, b
 	conditions.Set(cr, tokenIsApplied())
 	if t.state == tokenChanged {
 		e.Options.Metrics.Rotated()
-		e.Recorder.Event(cr, event.Normal("TokenRotated", "The gateway accepts the new token and no longer the old one"))
+		e.Recorder.Event(cr, event.Normal("TokenRotated", "The gateway accepts the new token and no longer the old token"))
 	}
 	if !generatesToken(cr) {
 		e.memory.token, cr.Status.AtProvider.Token = e.mac(t.value), t.version
@@ -163,7 +163,7 @@ func (e *external) recordToken(ctx context.Context, cr *v1alpha1.Subscription, b
 	switch {
 	case !generatesToken(cr):
 	case err != nil:
-		const why = "a token was generated and is in force, but could not be handed out; another one is generated as soon as it can be"
+		const why = "the gateway accepted a generated token that could not be written to the connection Secret; another token is generated once the Secret is writable"
 		conditions.Set(cr, xpv2.Unavailable().WithMessage(why), tokenUnsure(why))
 	default:
 		// A generated token counts only once it is published. Until then each retry generates anew.
@@ -179,7 +179,7 @@ func checkIgnored(legacy, planKept, tokenChanges bool) *lifecycle.Problem {
 	case legacy && (planKept || tokenChanges):
 		return legacyProblem(planKept, tokenChanges)
 	case planKept:
-		return lifecycle.Problemf(v1alpha1.ReasonRefused, "the gateway accepted another subscriptionPlanId and kept the one it had")
+		return lifecycle.Problemf(v1alpha1.ReasonRefused, "the gateway accepted the new subscriptionPlanId, but kept the old plan; check the gateway's log, or revert the plan")
 	}
 	return nil
 }
@@ -193,7 +193,7 @@ func legacyProblem(plan, token bool) *lifecycle.Problem {
 		what = "the plan"
 	}
 	return lifecycle.Problemf(v1alpha1.ReasonLegacyGateway,
-		"this gateway cannot change %s of a subscription: it accepted the change and did nothing; upgrade the gateway, set the spec back, or delete this object and create another one, which gets another ID", what)
+		"this legacy gateway cannot change %s of a subscription, and ignored the update; upgrade the gateway, revert the change, or delete this object and create another, which gets a new ID", what)
 }
 
 // requestedChange identifies a change of plan and token, which a legacy gateway is sent only once.
@@ -233,11 +233,11 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, o o
 	if owned && reportsTokenApplied(cr) && !e.legacy() {
 		conditions.Set(cr, tokenWrittenOver())
 	}
-	why := "something it needs cannot be read or written now"
+	why := "a request to the Kubernetes API server failed"
 	if isProblem(cause) || gateway.ReasonOf(cause) != "" {
 		why = cause.Error()
 	}
-	e.Recorder.Event(cr, event.Normal("StatusApplied", fmt.Sprintf("The status alone was set to %s, since the rest cannot be applied: %s", status, why)))
+	e.Recorder.Event(cr, event.Normal("StatusApplied", fmt.Sprintf("Set only the status to %s, because plan and token cannot be applied: %s", status, why)))
 	live.Status = after.Status
 	return live, cause
 }
