@@ -32,8 +32,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// byHandLike is what somebody made by hand: on books, with a token, for an
-// application, and where the gateway lets choose under an ID.
+// byHandLike returns the fields of a subscription to books with a token, an application and a
+// requested ID.
 func byHandLike(token, application, id string) map[string]any {
 	fields := map[string]any{"apiId": "books", "subscriptionToken": token}
 	if application != "" {
@@ -45,10 +45,9 @@ func byHandLike(token, application, id string) map[string]any {
 	return fields
 }
 
-// What is in the way of a create is adopted only if it is provably ours to take.
+// A conflicting subscription is adopted only if it is provably this resource's.
 //
 // contract: S7, S8, S9, S10
-// case: C2, C5, C16, W2
 func TestAdopt(t *testing.T) {
 	type theirs struct {
 		token, application, id string
@@ -63,11 +62,11 @@ func TestAdopt(t *testing.T) {
 		adopts bool
 		// puts are sent to prove whose it is.
 		puts int
-		// token is in force afterwards, if it is known at all.
+		// token is applied afterwards, if it is known at all.
 		token corev1.ConditionStatus
 	}{
 		"InPlaceByID": {
-			reason: "The asked-for ID on our API, of our application, is ours to take.", generation: emulator.InPlace,
+			reason: "The requested ID on our API, of our application, is ours to take.", generation: emulator.InPlace,
 			theirs: theirs{"x", "app", "mine"}, change: []change{externalRef("mine")}, adopts: true, puts: 1, token: corev1.ConditionTrue,
 		},
 		"InPlaceByToken": {
@@ -146,15 +145,15 @@ func TestAdopt(t *testing.T) {
 
 				if tc.adopts {
 					cr := w.settle("s")
-					inForce(t, cr)
+					wantApplied(t, cr)
 					if got := baselineOf(t, cr).ID; got != id {
 						t.Errorf("%s: it holds %q, want %q", tc.reason, got, id)
 					}
 					if cr.Status.AtProvider.Origin != v1alpha1.OriginAdopted || w.h.Events.Count("Adopted") != 1 {
 						t.Errorf("%s: origin is %s, with %d events", tc.reason, cr.Status.AtProvider.Origin, w.h.Events.Count("Adopted"))
 					}
-					w.counted("apiplatform_adoptions_total", 1, "Subscription")
-					tokenInForceIs(t, cr, tc.token)
+					w.wantCount("apiplatform_adoptions_total", 1, "Subscription")
+					wantTokenCondition(t, cr, tc.token)
 					if !w.HoldsToken(id, secretToken) {
 						t.Errorf("%s: it has another token", tc.reason)
 					}
@@ -164,8 +163,8 @@ func TestAdopt(t *testing.T) {
 						want = v1alpha1.ReasonAdoptionRefused
 					}
 					for range 3 {
-						cr, err := w.pass("s")
-						refused(t, cr, err, want)
+						cr, err := w.reconcile("s")
+						wantRefused(t, cr, err, want)
 						if b := baselineOf(t, cr); b != nil {
 							t.Fatalf("%s: it holds %+v", tc.reason, b)
 						}
@@ -176,7 +175,7 @@ func TestAdopt(t *testing.T) {
 							}
 						}
 					}
-					w.counted("apiplatform_adoptions_total", 0, "Subscription")
+					w.wantCount("apiplatform_adoptions_total", 0, "Subscription")
 					if after := w.Subscriptions(); !equalSubscriptions(before, after) {
 						t.Errorf("%s: others were changed: %+v, %+v", tc.reason, before, after)
 					}
@@ -184,10 +183,10 @@ func TestAdopt(t *testing.T) {
 				if n := w.count(http.MethodPut); declared && tc.adopts && n != tc.puts || declared && !tc.adopts && n > 3*tc.puts {
 					t.Errorf("%s: %d PUTs", tc.reason, n)
 				}
-				w.silent(secretToken)
+				w.wantNoLeak(secretToken)
 
 				w.remove("s")
-				w.gone("s")
+				w.awaitGone("s")
 				if _, there := w.Subscription(id); there == tc.adopts {
 					t.Errorf("%s: after deletion it is there: %t", tc.reason, there)
 				}
@@ -208,11 +207,10 @@ func equalSubscriptions(a, b []emulator.Subscription) bool {
 	return true
 }
 
-// A create that meets something is told the same whether its ID or its token is taken, and
-// whoever has it.
+// A conflict has the same message whether the ID or the token is taken, and whoever the owner is.
 //
 // contract: S9
-func TestConflictTellsNothing(t *testing.T) {
+func TestConflictRevealsNothing(t *testing.T) {
 	held := func(changes ...change) func(w *world) {
 		return func(w *world) {
 			w.add(subscription("holder", append(changes, application("app"))...))
@@ -235,8 +233,8 @@ func TestConflictTellsNothing(t *testing.T) {
 				w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
 				take(w)
 				w.add(subscription("s", application("app"), externalRef("mine"), adopt(policy)))
-				cr, err := w.pass("s")
-				refused(t, cr, err, reason)
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, reason)
 				said[cr.GetCondition(xpv2.TypeSynced).Message] = name
 			}
 			if len(said) != 1 {
@@ -246,8 +244,8 @@ func TestConflictTellsNothing(t *testing.T) {
 	}
 }
 
-// Two clusters on one gateway do not see each other's subscriptions: one takes those of
-// the other for made by hand, unless it adopts none.
+// Two clusters on one gateway cannot see each other's resources. Each treats the other's
+// subscriptions as unowned, unless adoption is off.
 //
 // contract: A5, S10
 func TestTwoClusters(t *testing.T) {
@@ -260,25 +258,25 @@ func TestTwoClusters(t *testing.T) {
 			other.config(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Endpoint = w.URL() })
 
 			other.add(subscription("never", application("app"), adopt(v1alpha1.SubscriptionAdoptNever)))
-			cr, err := other.pass("never")
-			refused(t, cr, err, v1alpha1.ReasonAdoptionRefused)
+			cr, err := other.reconcile("never")
+			wantRefused(t, cr, err, v1alpha1.ReasonAdoptionRefused)
 			other.remove("never")
-			other.gone("never")
-			inForce(t, w.settle("s"))
+			other.awaitGone("never")
+			wantApplied(t, w.settle("s"))
 
 			other.add(subscription("takes", application("app")))
 			cr = other.settle("takes")
-			inForce(t, cr)
+			wantApplied(t, cr)
 			if at := cr.Status.AtProvider; at.Origin != v1alpha1.OriginAdopted || at.ID != before || w.only().ID != before {
 				t.Errorf("it holds %q, %s, want %q", at.ID, at.Origin, before)
 			}
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 		})
 	}
 }
 
-// A conflict with externalRefId is not tried again until something gives a reason;
-// one without is.
+// A conflicting create with externalRefId is repeated only after a change. Without externalRefId it
+// is retried.
 //
 // contract: S9
 func TestConflictIsNotRepeated(t *testing.T) {
@@ -299,8 +297,8 @@ func TestConflictIsNotRepeated(t *testing.T) {
 			stranger := w.byHand(byHandLike("x", "stranger", "mine"))
 			w.add(subscription("s", externalRef("mine"), application("app")))
 			for i := range 5 {
-				cr, err := w.pass("s")
-				refused(t, cr, err, v1alpha1.ReasonConflict)
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, v1alpha1.ReasonConflict)
 				if i == 2 {
 					w.restart()
 				}
@@ -309,7 +307,7 @@ func TestConflictIsNotRepeated(t *testing.T) {
 				t.Errorf("%d POSTs, want 1", n)
 			}
 			change(w, stranger)
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			if n := w.count(http.MethodPost); n != 2 {
 				t.Errorf("%d POSTs after there was a reason for another one, want 2", n)
 			}
@@ -321,8 +319,8 @@ func TestConflictIsNotRepeated(t *testing.T) {
 		w.byHand(byHandLike(secretToken, "stranger", ""))
 		w.add(subscription("s", application("app")))
 		for range 3 {
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonConflict)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonConflict)
 			if kind.IsPostponed(err) {
 				t.Errorf("it is tried again at a fixed time, and not less and less often: %v", err)
 			}
@@ -333,34 +331,33 @@ func TestConflictIsNotRepeated(t *testing.T) {
 	})
 }
 
-// What was in the way is adopted once who held it lets go of it.
+// A conflicting subscription is adopted once its owner orphans it.
 //
 // contract: S7, S9
-func TestConflictEndsWithItsHolder(t *testing.T) {
+func TestConflictEndsWhenOwnerLeaves(t *testing.T) {
 	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("holder", application("app")))
 	held := w.settle("holder").Status.AtProvider.ID
 	w.add(subscription("s", application("app"), externalRef("mine")))
 	for range 3 {
-		cr, err := w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonConflict)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonConflict)
 	}
 	if n := w.count(http.MethodPost); n > 3 {
-		t.Errorf("%d POSTs: the holder's, ours and the one that shows what the gateway is at most", n)
+		t.Errorf("%d POSTs: the owner's, ours and the one that shows what the gateway is at most", n)
 	}
 	w.edit("holder", policies(xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate, xpv2.ManagementActionLateInitialize))
 	w.remove("holder")
-	w.gone("holder")
+	w.awaitGone("holder")
 	if got := w.settle("s").Status.AtProvider.ID; got != held {
 		t.Errorf("it holds %q, want %q", got, held)
 	}
 }
 
-// What another object's create made, and was not heard of, is not adopted meanwhile: it
-// is found again by whom it was made for, be that one paused, or its gateway known by
-// another name.
+// The result of another resource's pending create is not adopted. That resource recovers it, even
+// if it is paused or uses an alias.
 //
 // contract: S7, S11, S12
-func TestMadeForAnother(t *testing.T) {
+func TestPendingResultIsNotAdopted(t *testing.T) {
 	for gname, g := range generations() {
 		for _, ref := range []string{"", "acme"} {
 			for name, elsewhere := range map[string]bool{"": false, "OtherName": true} {
@@ -378,7 +375,7 @@ func TestMadeForAnother(t *testing.T) {
 					w.wait(time.Second)
 					w.add(asks("s"))
 					w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-					if _, err := w.pass("s"); err == nil {
+					if _, err := w.reconcile("s"); err == nil {
 						t.Fatal("no error")
 					}
 					w.restart()
@@ -391,13 +388,13 @@ func TestMadeForAnother(t *testing.T) {
 					w.wait(time.Hour)
 					w.add(asks("late"))
 					for range 3 {
-						cr, err := w.pass("late")
-						refused(t, cr, err, v1alpha1.ReasonConflict)
+						cr, err := w.reconcile("late")
+						wantRefused(t, cr, err, v1alpha1.ReasonConflict)
 					}
 					w.config(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Endpoint = url })
-					inForce(t, w.settle("s"))
-					cr, err := w.pass("late")
-					refused(t, cr, err, v1alpha1.ReasonConflict)
+					wantApplied(t, w.settle("s"))
+					cr, err := w.reconcile("late")
+					wantRefused(t, cr, err, v1alpha1.ReasonConflict)
 					w.only()
 				})
 			}
@@ -405,76 +402,71 @@ func TestMadeForAnother(t *testing.T) {
 	}
 }
 
-// Who asks for an ID that is a stranger's keeps nobody else from it: not the one
-// whose it is, and not one that comes later.
+// Requesting a stranger's ID blocks neither its owner nor a later resource.
 //
 // contract: S12, A5
 func TestConflictReservesNothing(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("tok2", otherToken))
 	w.byHand(byHandLike(otherToken, "stranger", "theirs"))
 	w.add(subscription("squatter", externalRef("theirs"), application("app")))
-	cr, err := w.pass("squatter")
-	refused(t, cr, err, v1alpha1.ReasonConflict)
+	cr, err := w.reconcile("squatter")
+	wantRefused(t, cr, err, v1alpha1.ReasonConflict)
 
 	w.add(subscription("rightful", externalName("theirs"), application("stranger"), tokenIn("tok2")))
-	inForce(t, w.settle("rightful"))
+	wantApplied(t, w.settle("rightful"))
 
-	cr, err = w.pass("squatter")
-	refused(t, cr, err, v1alpha1.ReasonConflict)
+	cr, err = w.reconcile("squatter")
+	wantRefused(t, cr, err, v1alpha1.ReasonConflict)
 	w.remove("squatter")
-	w.gone("squatter")
+	w.awaitGone("squatter")
 	w.only()
 }
 
-// On a gateway that ignores the asked-for ID nobody is kept from asking for it
-// once the create is over.
+// A legacy gateway ignores the requested ID, so the ID is free again after the create.
 //
 // contract: S4, S12
-func TestLegacyReleasesAskedID(t *testing.T) {
+func TestLegacyReleasesRequestedID(t *testing.T) {
 	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), tokenSecret("tok2", otherToken),
 		subscription("a", externalRef("same")), subscription("b", externalRef("same"), tokenIn("tok2")))
-	inForce(t, w.settle("a"))
-	inForce(t, w.settle("b"))
+	wantApplied(t, w.settle("a"))
+	wantApplied(t, w.settle("b"))
 	if n := len(w.Subscriptions()); n != 2 {
 		t.Errorf("%d subscriptions, want 2", n)
 	}
 }
 
-// Of two objects that share a token on one API only the second one fails, and a
-// third one is not delayed, nor is one on another API.
+// Of two resources with the same token on one API, only the second fails. Other resources are not
+// delayed.
 //
 // contract: S7, S12
-// case: C1, C2, C3, C10
-func TestOnlyTheOffenderFails(t *testing.T) {
+func TestDuplicateTokenFailsOnlySecond(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), tokenSecret("tok3", otherToken))
 			w.addAPI("films")
 			w.add(subscription("s1", application("app")), subscription("s2", application("app")),
 				subscription("s3", application("app"), tokenIn("tok3")), subscription("s4", application("app"), api("films")))
-			inForce(t, w.settle("s1"))
-			cr, err := w.pass("s2")
-			refused(t, cr, err, v1alpha1.ReasonConflict)
-			inForce(t, w.settle("s3"))
-			inForce(t, w.settle("s4"))
-			inForce(t, w.settle("s1"))
-			cr, err = w.pass("s2")
-			refused(t, cr, err, v1alpha1.ReasonConflict)
+			wantApplied(t, w.settle("s1"))
+			cr, err := w.reconcile("s2")
+			wantRefused(t, cr, err, v1alpha1.ReasonConflict)
+			wantApplied(t, w.settle("s3"))
+			wantApplied(t, w.settle("s4"))
+			wantApplied(t, w.settle("s1"))
+			cr, err = w.reconcile("s2")
+			wantRefused(t, cr, err, v1alpha1.ReasonConflict)
 			w.remove("s2")
-			w.gone("s2")
+			w.awaitGone("s2")
 			if n := len(w.Subscriptions()); n != 3 {
 				t.Errorf("%d subscriptions, want 3", n)
 			}
-			w.silent(secretToken, otherToken)
+			w.wantNoLeak(secretToken, otherToken)
 		})
 	}
 }
 
-// What was answered with a conflict created nothing: whatever somebody makes
-// later is not taken for its result, and not deleted with the object.
+// A create that got a 409 made nothing, so a later subscription is neither recovered nor deleted.
 //
 // contract: S10, S11, S32, A11
-// case: C11
 func TestConflictCreatedNothing(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
@@ -482,14 +474,14 @@ func TestConflictCreatedNothing(t *testing.T) {
 			w.declareReal(g)
 			stranger := w.byHand(byHandLike(secretToken, "stranger", ""))
 			w.add(subscription("s", application("app"), adopt(v1alpha1.SubscriptionAdoptNever)))
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonAdoptionRefused)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonAdoptionRefused)
 
 			later := w.byHand(byHandLike("made later", "app", ""))
-			cr, err = w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonAdoptionRefused)
+			cr, err = w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonAdoptionRefused)
 			w.remove("s")
-			w.gone("s")
+			w.awaitGone("s")
 			for _, id := range []string{stranger, later} {
 				if _, ok := w.Subscription(id); !ok {
 					t.Errorf("%s was deleted", id)
@@ -499,11 +491,11 @@ func TestConflictCreatedNothing(t *testing.T) {
 	}
 }
 
-// An object that lost an ID to another one before it sent anything takes nothing
-// over when that one goes.
+// A resource that lost an ID before sending its create does not take over the subscription when the
+// winner goes.
 //
 // contract: S10, S11, S12
-func TestNeverSentTakesNothing(t *testing.T) {
+func TestUnsentCreateRecoversNothing(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("tok2", otherToken),
 		subscription("first", externalRef("same"), policies("Observe", "Create", "Update")),
 		subscription("second", externalRef("same"), tokenIn("tok2"), adopt(v1alpha1.SubscriptionAdoptNever)))
@@ -511,24 +503,24 @@ func TestNeverSentTakesNothing(t *testing.T) {
 	var during atomic.Bool
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost, Where: func(emulator.Request) bool {
 		if during.CompareAndSwap(false, true) {
-			_, _ = w.pass("second")
+			_, _ = w.reconcile("second")
 		}
 		return false
 	}}, emulator.Cut()))
-	inForce(t, w.settle("first"))
+	wantApplied(t, w.settle("first"))
 	w.remove("first")
-	w.gone("first")
+	w.awaitGone("first")
 	w.wait(time.Minute)
-	cr, err := w.pass("second")
-	refused(t, cr, err, v1alpha1.ReasonAdoptionRefused)
+	cr, err := w.reconcile("second")
+	wantRefused(t, cr, err, v1alpha1.ReasonAdoptionRefused)
 	w.remove("second")
-	w.gone("second")
+	w.awaitGone("second")
 	if got := w.only(); !w.HoldsToken(got.ID, secretToken) {
 		t.Error("what the first one left was changed")
 	}
 }
 
-// A proof is repeated after a crash, and anything but its success adopts nothing.
+// The proof by token is repeated after a crash, and only its success adopts.
 //
 // contract: S8
 func TestProofInterrupted(t *testing.T) {
@@ -536,19 +528,19 @@ func TestProofInterrupted(t *testing.T) {
 	id := w.byHand(byHandLike(secretToken, "app", "theirs"))
 	w.add(subscription("s", application("app")))
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
-	cr, err := w.pass("s")
+	cr, err := w.reconcile("s")
 	if err == nil || baselineOf(t, cr) != nil {
 		t.Fatalf("adopted although the proof was not answered: %v", err)
 	}
 	w.restart()
 	w.wait(time.Minute)
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	if got := baselineOf(t, w.stored("s")).ID; got != id {
 		t.Errorf("it holds %q, want %q", got, id)
 	}
 }
 
-// No request is sent only to find out the generation: reads tell it.
+// No request is sent only to learn the generation: ordinary reads reveal it.
 //
 // contract: S28
 func TestGenerationIsNotProbed(t *testing.T) {
@@ -557,8 +549,8 @@ func TestGenerationIsNotProbed(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken))
 			w.byHand(byHandLike(secretToken, "stranger", ""))
 			w.add(subscription("s", application("app")))
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonConflict)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonConflict)
 			if n := w.count(http.MethodPost); n != 1 {
 				t.Errorf("%d POSTs, want 1", n)
 			}
@@ -567,7 +559,7 @@ func TestGenerationIsNotProbed(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken))
 			id := w.byHand(byHandLike(secretToken, "app", ""))
 			w.add(subscription("s", externalName(id), application("app"), status(v1alpha1.SubscriptionInactive)))
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if n := w.count(http.MethodPut); n != 1 {
 				t.Errorf("%d PUTs, want 1", n)
 			}

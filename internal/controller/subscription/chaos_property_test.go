@@ -39,23 +39,19 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// Whatever the users of two tenants, thieves, strangers, faults and restarts do in
-// whatever order: in the end each of two gateways has what the specs ask of it, once;
-// nothing of anybody else's was touched, and no token got to where it does not belong.
+// After any sequence of edits, forgeries, external changes, faults and restarts, each of two
+// gateways has exactly the declared subscriptions. No other subscription was touched, and no token
+// reached another tenant or gateway.
 //
-// What the gateways have is what they would have had all been applied once and in
-// peace, but for this, which is lawful:
-//   - What was found again, adopted or imported keeps its ID.
-//   - What was late-initialised stays in the spec.
+// The result equals that of one undisturbed apply, with these exceptions:
+//   - A recovered, adopted or imported subscription keeps its ID.
+//   - Late-initialised fields stay in the spec.
 //   - A legacy gateway changes neither plan nor token (LegacyGateway).
-//   - Of several who ask for one ID, whoever came first has it (Conflict).
-//   - What came of a create that a legacy gateway did not answer is named where it
-//     cannot be told from others (AmbiguousAttempt, LeftBehind).
-//   - Who names what was made by hand and is nobody's gets it, also by a configuration
-//     that is led to its gateway later.
+//   - Of several resources that request one ID, the first gets it (Conflict).
+//   - An ambiguous result on a legacy gateway is reported (AmbiguousAttempt, LeftBehind).
+//   - An unowned subscription is imported, also through a config that points at its gateway later.
 //
 // contract: S11, S12, S13, S15, S17, S22, S23, S30, S31, S32, S33, S36, A2, A5, A10, A11
-// case: A6, B10, C7, C11, D1, D2, D6, E8, W3, W7, W8
 func TestChaos(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
@@ -78,7 +74,7 @@ func TestChaos(t *testing.T) {
 					"lose status":  c.loseStatusOf,
 					"strip":        c.strip,
 					"forge":        c.forge,
-					"lead astray":  c.leadAstray,
+					"lead astray":  c.misdirect,
 				})
 				c.calm()
 				c.check()
@@ -87,7 +83,7 @@ func TestChaos(t *testing.T) {
 	}
 }
 
-// A chaos is a world in which anything happens, and what its users want of it.
+// A chaos is a world with random events, and the specs that its users declared.
 type chaos struct {
 	*world
 
@@ -107,9 +103,9 @@ type chaos struct {
 	writes int
 }
 
-// A place is a gateway, the configuration that leads there, and who made what it has.
+// A place is a gateway, its provider config, and the creators of its subscriptions.
 type place struct {
-	site
+	testGateway
 
 	config xpv2.ProviderConfigReference
 	legacy bool
@@ -143,7 +139,7 @@ type declared struct {
 	// imported is true if it names one that was made by hand.
 	imported bool
 
-	// late is true if API or application were edited after they had been asked for.
+	// late is true if API or application were edited after they had been requested.
 	late bool
 }
 
@@ -152,10 +148,10 @@ func newChaos(t *rapid.T, g emulator.Generation) *chaos {
 	// Most of what passes see was read for all.
 	c.h.DriftInterval = 30 * time.Second
 	c.restart()
-	c.use(c.site, g, xpv2.ProviderConfigReference{Kind: configv1alpha1.ClusterProviderConfigKind, Name: "default"})
+	c.use(c.testGateway, g, xpv2.ProviderConfigReference{Kind: configv1alpha1.ClusterProviderConfigKind, Name: "default"})
 
 	g = draw(t, "other generation", emulator.InPlace, emulator.Legacy)
-	other := c.newSite(g, draw(t, "other gateway ID", c.GatewayID(), "another-gateway"))
+	other := c.newGateway(g, draw(t, "other gateway ID", c.GatewayID(), "another-gateway"))
 	for _, tenant := range tenants {
 		c.add(&configv1alpha1.ProviderConfig{
 			ObjectMeta: metav1.ObjectMeta{Namespace: tenant, Name: "other", Generation: 1},
@@ -170,12 +166,12 @@ func newChaos(t *rapid.T, g emulator.Generation) *chaos {
 }
 
 // use a gateway, which strangers use as well.
-func (c *chaos) use(s site, g emulator.Generation, config xpv2.ProviderConfigReference) {
+func (c *chaos) use(s testGateway, g emulator.Generation, config xpv2.ProviderConfigReference) {
 	s.addAPI("films")
 	for _, p := range []string{"Gold", "Silver"} {
 		s.addPlan(p)
 	}
-	p := &place{site: s, config: config, legacy: g == emulator.Legacy, makers: map[string]types.UID{}, handmade: sets.New[string]()}
+	p := &place{testGateway: s, config: config, legacy: g == emulator.Legacy, makers: map[string]types.UID{}, handmade: sets.New[string]()}
 	for i, api := range []string{"books", "films"} {
 		for _, app := range []string{"stranger", ""} {
 			id := s.byHand(map[string]any{"apiId": api, "subscriptionToken": fmt.Sprintf("strange-token-%d-%s", i, app), "applicationId": app})
@@ -199,9 +195,8 @@ func (c *chaos) use(s site, g emulator.Generation, config xpv2.ProviderConfigRef
 // somewhere is one of the places, the world's own being the busier one.
 func (c *chaos) somewhere(t *rapid.T) *place { return c.places[draw(t, "where", 0, 0, 1)] }
 
-// withinReach is what a new Subscription gets to. Astray it would be created where
-// nobody wants it.
-func (c *chaos) withinReach(t *rapid.T) *place {
+// reachable returns a gateway for a new Subscription, unless its config is misdirected.
+func (c *chaos) reachable(t *rapid.T) *place {
 	p := c.somewhere(t)
 	if c.astray && p == c.places[0] {
 		t.Skip("its configuration leads elsewhere")
@@ -209,7 +204,7 @@ func (c *chaos) withinReach(t *rapid.T) *place {
 	return p
 }
 
-// of a Subscription the place its configuration leads to.
+// of returns the gateway that a Subscription's config points at.
 func (c *chaos) of(cr *v1alpha1.Subscription) *place {
 	return c.places[slices.IndexFunc(c.places, func(p *place) bool { return p.config == *cr.GetProviderConfigReference() })]
 }
@@ -312,7 +307,7 @@ func (c *chaos) declare(t *rapid.T) {
 	}
 	own := clientKey(name).Name
 	d := &declared{
-		at:     c.withinReach(t),
+		at:     c.reachable(t),
 		app:    rapid.SampledFrom([]string{"app-a", "app-b", "app-of-" + own}).Draw(t, "application"),
 		api:    rapid.SampledFrom([]string{"books", "films"}).Draw(t, "api"),
 		plan:   rapid.SampledFrom(chaosPlans).Draw(t, "plan"),
@@ -418,7 +413,7 @@ func (c *chaos) edit(t *rapid.T) {
 		d.plan = "Gold"
 	}
 	if cr := c.stored(name); !d.imported && !held {
-		// Until it is deployed all may change, but what was asked for may be there.
+		// Until it is deployed all may change, but what was requested may be there.
 		d.late = attemptOf(c.t, cr) != nil || confirmedCreate(cr) != nil
 		d.api = rapid.SampledFrom([]string{"books", "films"}).Draw(t, "api")
 		d.app = rapid.SampledFrom([]string{"app-a", "app-b"}).Draw(t, "application")
@@ -447,7 +442,7 @@ func (c *chaos) reconcile(t *rapid.T) {
 	if c.stored(name) == nil {
 		t.Skip("nobody is there")
 	}
-	_, _ = c.pass(name)
+	_, _ = c.reconcileChecked(name)
 }
 
 // loseStatusOf a Subscription, as a restore does.
@@ -471,8 +466,8 @@ func (c *chaos) strip(t *rapid.T) {
 	}
 }
 
-// forge an object that says of itself all that another says, or that it did so at
-// another gateway, or delete one.
+// forge adds a resource with a copy of another's records, possibly for another gateway, or deletes
+// such a resource.
 func (c *chaos) forge(t *rapid.T) {
 	name := rapid.SampledFrom(thieves).Draw(t, "thief")
 	if c.stored(name) != nil {
@@ -485,21 +480,21 @@ func (c *chaos) forge(t *rapid.T) {
 	for k, v := range told {
 		told[k] = strings.ReplaceAll(v, from, to)
 	}
-	d.at, d.status = c.withinReach(t), rapid.SampledFrom(chaosStatus).Draw(t, "status")
+	d.at, d.status = c.reachable(t), rapid.SampledFrom(chaosStatus).Draw(t, "status")
 	c.ofThieves = append(c.ofThieves, c.giveToken(name, d.at))
 	c.add(subscription(name, d.spec(), c.newUID, tokenIn(clientKey(tokenSecretOf(name)).Name), func(cr *v1alpha1.Subscription) {
 		cr.Annotations = told
 	}))
 }
 
-// leadAstray has a configuration lead to the other gateway, or back. What it was used
-// for is there before: otherwise it would be asked of the other gateway, by rights.
-func (c *chaos) leadAstray(*rapid.T) {
+// misdirect points a config at the other gateway, or back. Its resources are deployed first, or
+// they would rightly be created on the other gateway.
+func (c *chaos) misdirect(*rapid.T) {
 	for _, name := range everybody {
 		if cr := c.stored(name); c.astray || cr == nil || c.of(cr) != c.places[0] {
 			continue
 		}
-		c.passes(name, 2)
+		c.reconcileRepeatedly(name, 2)
 		if cr := c.stored(name); cr != nil && !c.places[0].hasOnly(cr) {
 			return
 		}
@@ -572,16 +567,16 @@ func (c *chaos) something(t *rapid.T) (*place, emulator.Subscription) {
 
 func (c *chaos) writeThere(t *rapid.T) {
 	p, s := c.something(t)
-	if !p.legacy && c.seen(p, s) && rapid.Bool().Draw(t, "token") {
+	if !p.legacy && c.wasRead(p, s) && rapid.Bool().Draw(t, "token") {
 		p.SetSubscriptionToken(s.ID, c.token("strangers", p))
 		return
 	}
 	p.SetSubscriptionStatus(s.ID, string(rapid.SampledFrom(chaosStatus).Draw(t, "status")))
 }
 
-// seen tells whether a subscription was read since it was last written. What
-// somebody else writes before that cannot be told from what we wrote ourselves.
-func (c *chaos) seen(p *place, s emulator.Subscription) bool {
+// wasRead reports whether a subscription was read since its last write. An external write before
+// that read cannot be told from the provider's.
+func (c *chaos) wasRead(p *place, s emulator.Subscription) bool {
 	l := &v1alpha1.SubscriptionList{}
 	if err := c.kube.List(c.t.Context(), l); err != nil {
 		c.t.Fatal(err)
@@ -609,16 +604,16 @@ func (c *chaos) loseAPI(t *rapid.T) {
 	})
 }
 
-// pass over a Subscription. It may write what it made, and what nobody did who is
-// still there.
-func (c *chaos) pass(name string) (*v1alpha1.Subscription, error) {
+// reconcileChecked reconciles a Subscription, which may write only its own subscription and those
+// that no existing resource made.
+func (c *chaos) reconcileChecked(name string) (*v1alpha1.Subscription, error) {
 	before := c.stored(name)
 	// No two passes are at one moment.
 	c.wait(time.Millisecond)
 	for _, p := range c.places {
 		p.forgetGone()
 	}
-	after, err := c.world.pass(name)
+	after, err := c.world.reconcile(name)
 	for _, p := range c.places {
 		c.writes += p.attribute(before.GetUID())
 		if after == nil {
@@ -632,11 +627,12 @@ func (c *chaos) pass(name string) (*v1alpha1.Subscription, error) {
 	return after, err
 }
 
-// passes over a Subscription while it is there. They are quiet if none failed.
-func (c *chaos) passes(name string, n int) (quiet bool) {
+// reconcileRepeatedly reconciles a Subscription while it exists, and reports whether no reconcile
+// failed.
+func (c *chaos) reconcileRepeatedly(name string, n int) (quiet bool) {
 	quiet = true
 	for ; n > 0 && c.stored(name) != nil; n-- {
-		if _, err := c.pass(name); err != nil {
+		if _, err := c.reconcileChecked(name); err != nil {
 			quiet = false
 		}
 	}
@@ -682,7 +678,7 @@ func (p *place) forgetMaker(uid types.UID) {
 	}
 }
 
-// calm lets no more happen, and the provider do its work.
+// calm ends all faults, and lets the provider finish.
 func (c *chaos) calm() {
 	for _, p := range c.places {
 		p.ClearFaults()
@@ -718,7 +714,7 @@ func (c *chaos) settleAll() {
 		c.wait(11 * time.Minute)
 		before, quiet := c.writes, true
 		for _, name := range everybody {
-			quiet = c.passes(name, 3) && quiet
+			quiet = c.reconcileRepeatedly(name, 3) && quiet
 		}
 		if quiet && c.writes == before {
 			return
@@ -732,7 +728,7 @@ type spot struct {
 	id string
 }
 
-// check that all is as it should be.
+// check checks the final state.
 func (c *chaos) check() {
 	t := c.t
 	named := c.h.Events.Messages("LeftBehind")
@@ -764,7 +760,7 @@ func (c *chaos) check() {
 			t.Errorf("%s holds %s at %s", name, b.ID, b.Endpoint)
 		case b != nil:
 			held[is] = name
-			c.checkHeld(name, d, b.ID, ready, applied)
+			c.checkOwned(name, d, b.ID, ready, applied)
 		case applied.Reason == v1alpha1.ReasonAmbiguousAttempt && d.at.legacy:
 			named = append(named, applied.Message)
 		default:
@@ -791,8 +787,8 @@ func (c *chaos) check() {
 	c.checkTokens()
 }
 
-// checkHeld checks that a subscription is what is asked for.
-func (c *chaos) checkHeld(name string, d *declared, id string, ready bool, applied xpv2.Condition) {
+// checkOwned checks that a subscription matches its spec.
+func (c *chaos) checkOwned(name string, d *declared, id string, ready bool, applied xpv2.Condition) {
 	s, ok := d.at.Subscription(id)
 	if !ok {
 		c.t.Errorf("%s holds %s, which is not there: %s %s", name, id, applied.Reason, applied.Message)
@@ -809,9 +805,9 @@ func (c *chaos) checkHeld(name string, d *declared, id string, ready bool, appli
 	legacy := d.at.legacy && applied.Reason == v1alpha1.ReasonLegacyGateway
 	switch sure := c.stored(name).GetCondition(v1alpha1.TypeTokenInForce).Status == corev1.ConditionTrue; {
 	case inForce && !ready && !legacy:
-		c.t.Errorf("%s is as asked for, and not ready: %s %s", name, applied.Reason, applied.Message)
+		c.t.Errorf("%s is as requested, and not ready: %s %s", name, applied.Reason, applied.Message)
 	case !inForce && ready && (sure || !d.at.legacy || !plan):
-		c.t.Errorf("%s is ready, and not as asked for: wants %+v, has %+v", name, d, s)
+		c.t.Errorf("%s is ready, and not as requested: wants %+v, has %+v", name, d, s)
 	case !inForce && !ready && !legacy:
 		c.t.Errorf("%s wants %+v and has %+v: %s %s", name, d, s, applied.Reason, applied.Message)
 	}
@@ -835,7 +831,7 @@ func (c *chaos) checkIdle() {
 		if was.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
 			continue
 		}
-		_, _ = c.pass(name)
+		_, _ = c.reconcileChecked(name)
 		if diff := gocmp.Diff(was, c.stored(name), cmpopts.IgnoreFields(metav1.ObjectMeta{}, "ResourceVersion")); diff != "" {
 			c.t.Errorf("%s is idle and changes: -before, +after:\n%s", name, diff)
 		}
@@ -890,7 +886,7 @@ func (c *chaos) checkTokens() {
 			}
 		}
 	}
-	c.silent(all...)
+	c.wantNoLeak(all...)
 }
 
 func namesPlan(p v1alpha1.SubscriptionParameters) bool {

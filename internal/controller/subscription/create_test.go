@@ -41,11 +41,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A straightforward create is one POST; the next pass finds it up to date, and
-// nothing is written any more.
+// A plain create is one POST. The next reconcile finds the subscription up to date and writes
+// nothing.
 //
 // contract: S1, S3, S4, S6, S17, S22, S26, A10
-// case: D10, W12
 func TestCreate(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
@@ -54,7 +53,7 @@ func TestCreate(t *testing.T) {
 			w.add(subscription("s", planID(plan.ID), application("app"), func(cr *v1alpha1.Subscription) {
 				cr.Spec.ForProvider.BillingCustomerID, cr.Spec.ForProvider.BillingSubscriptionID = new("customer"), new("billing")
 			}))
-			if _, err := w.pass("s"); err != nil {
+			if _, err := w.reconcile("s"); err != nil {
 				t.Fatal(err)
 			}
 			after := w.stored("s")
@@ -65,12 +64,12 @@ func TestCreate(t *testing.T) {
 				return c.Get(ctx, k, o, opts...)
 			}})
 			for range 10 {
-				cr, err := w.pass("s")
+				cr, err := w.reconcile("s")
 				if err != nil {
 					t.Fatal(err)
 				}
-				inForce(t, cr)
-				tokenInForceIs(t, cr, corev1.ConditionTrue)
+				wantApplied(t, cr)
+				wantTokenCondition(t, cr, corev1.ConditionTrue)
 			}
 			if w.count(http.MethodPost) != 1 || w.Writes() != 1 {
 				t.Errorf("%d POSTs and %d writes, want 1 and 1", w.count(http.MethodPost), w.Writes())
@@ -104,24 +103,23 @@ func TestCreate(t *testing.T) {
 			if at.APIID != "books" || at.APIInternalID != a.InternalID || at.SubscriptionPlanID != plan.ID || at.Status != "ACTIVE" || at.Origin != v1alpha1.OriginCreated {
 				t.Errorf("status reports %+v", at)
 			}
-			w.silent(secretToken)
+			w.wantNoLeak(secretToken)
 		})
 	}
 }
 
-// What is asked for as an ID: externalRefId, else a preset external-name, else the
-// UID. What makes no sense is refused before any call.
+// A create requests externalRefId, else a preset external-name, else the UID. An invalid choice is
+// refused before any request.
 //
 // contract: S2, S3, S5
-// case: F10
-func TestAskedID(t *testing.T) {
+func TestCreateRequestsID(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		change []change
 		want   string
 		refuse xpv2.ConditionReason
 	}{
-		"UID":         {reason: "Without any wish it is the UID.", want: "uid-s"},
+		"UID":         {reason: "Without any spec it is the UID.", want: "uid-s"},
 		"ExternalRef": {reason: "externalRefId is the ID the user wants.", change: []change{externalRef("mine")}, want: "mine"},
 		"Preset":      {reason: "A preset external-name is too.", change: []change{externalName("preset")}, want: "preset"},
 		"Both":        {reason: "Equal ones do not contradict each other.", change: []change{externalRef("x"), externalName("x")}, want: "x"},
@@ -136,20 +134,20 @@ func TestAskedID(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", tc.change...))
-			cr, err := w.pass("s")
+			cr, err := w.reconcile("s")
 			if tc.refuse != "" {
-				refused(t, cr, err, tc.refuse)
+				wantRefused(t, cr, err, tc.refuse)
 				if n := len(w.Requests(emulator.Match{})); n != 0 {
 					t.Errorf("%s: %d requests, want none", tc.reason, n)
 				}
 				w.remove("s")
-				w.gone("s")
+				w.awaitGone("s")
 				if n := len(w.Requests(emulator.Match{})); n != 0 {
 					t.Errorf("%s: %d requests to delete it, want none", tc.reason, n)
 				}
 				return
 			}
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if got := w.only().ID; got != tc.want {
 				t.Errorf("%s: ID is %q, want %q", tc.reason, got, tc.want)
 			}
@@ -157,12 +155,11 @@ func TestAskedID(t *testing.T) {
 	}
 }
 
-// A create whose answer was lost is found again: there is one subscription, and
-// it is held, whatever was edited meanwhile.
+// A create whose response was lost is recovered, and leaves one subscription, whatever was edited
+// meanwhile.
 //
 // contract: S11, S13
-// case: C7, D1, D2, D3, D6
-func TestLostAnswer(t *testing.T) {
+func TestLostResponse(t *testing.T) {
 	faults := map[string]emulator.Fault{
 		"Cut":       emulator.Cut().After(),
 		"Status500": emulator.Status(http.StatusInternalServerError, "Failed to create subscription").After(),
@@ -187,7 +184,7 @@ func TestLostAnswer(t *testing.T) {
 				t.Run(gname+"/"+fname+"/"+bname, func(t *testing.T) {
 					w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
 					w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, f))
-					cr, err := w.pass("s")
+					cr, err := w.reconcile("s")
 					if err == nil || kind.IsRefusal(err) {
 						t.Fatalf("error is %v, want one that passes", err)
 					}
@@ -199,7 +196,7 @@ func TestLostAnswer(t *testing.T) {
 					}
 					b.do(w)
 					w.wait(time.Minute)
-					inForce(t, w.settle("s"))
+					wantApplied(t, w.settle("s"))
 					id := w.only().ID
 					if n := w.count(http.MethodPost); n != 1 {
 						t.Errorf("%d POSTs, want 1", n)
@@ -207,9 +204,9 @@ func TestLostAnswer(t *testing.T) {
 					if g == emulator.InPlace && !w.HoldsToken(id, b.token) {
 						t.Error("the token is not the one in the Secret")
 					}
-					w.silent(secretToken, otherToken)
+					w.wantNoLeak(secretToken, otherToken)
 					w.remove("s")
-					w.gone("s")
+					w.awaitGone("s")
 					if n := len(w.Subscriptions()); n != 0 {
 						t.Errorf("%d subscriptions left behind", n)
 					}
@@ -219,11 +216,11 @@ func TestLostAnswer(t *testing.T) {
 	}
 }
 
-// Fields that were edited while an answer was lost are edits of a deployed
-// object: what the attempt created is held, and never left behind.
+// An edit after a lost response is an edit of a deployed resource. The create's result is never
+// left behind.
 //
 // contract: S11, S15, S32
-func TestLostAnswerThenEdit(t *testing.T) {
+func TestLostResponseThenEdit(t *testing.T) {
 	edits := map[string]change{
 		"Application": application("other"),
 		"API":         api("films"),
@@ -238,15 +235,15 @@ func TestLostAnswerThenEdit(t *testing.T) {
 				}))
 				w.addAPI("films")
 				w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-				if _, err := w.pass("s"); err == nil {
+				if _, err := w.reconcile("s"); err == nil {
 					t.Fatal("no error although the answer was lost")
 				}
 				w.edit("s", edit)
-				if _, err := w.pass("s"); err != nil {
+				if _, err := w.reconcile("s"); err != nil {
 					t.Fatal(err)
 				}
-				cr, err := w.pass("s")
-				refused(t, cr, err, v1alpha1.ReasonImmutableField)
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 				want := map[string]string{"apiId": "books", "applicationId": "app", "externalRefId": "mine", "billingCustomerId": "customer"}
 				if diff := cmp.Diff(want, baselineOf(t, cr).Fields); diff != "" {
 					t.Errorf("the baseline is not what was created: -want, +got:\n%s", diff)
@@ -255,7 +252,7 @@ func TestLostAnswerThenEdit(t *testing.T) {
 					t.Errorf("it holds %q, and %q is there", baselineOf(t, cr).ID, got.ID)
 				}
 				w.remove("s")
-				w.gone("s")
+				w.awaitGone("s")
 				if n := len(w.Subscriptions()); n != 0 {
 					t.Errorf("%d subscriptions left behind", n)
 				}
@@ -264,12 +261,10 @@ func TestLostAnswerThenEdit(t *testing.T) {
 	}
 }
 
-// A process that is killed after the gateway accepted the POST, before anything
-// of it was stored, finds the subscription again, and so does one that learns
-// what its gateway can do only then.
+// A process that is killed right after the POST recovers the subscription, even if it learns the
+// gateway's generation only then.
 //
 // contract: S11
-// case: D1, D2, D5
 func TestKilledAfterPost(t *testing.T) {
 	for gname, g := range generations() {
 		for _, declared := range []bool{true, false} {
@@ -283,13 +278,13 @@ func TestKilledAfterPost(t *testing.T) {
 					w.declareReal(g)
 				}
 				w.h.RefuseWrites(func() bool { return len(w.Subscriptions()) > 0 })
-				_, _ = w.pass("s")
+				_, _ = w.reconcile("s")
 				if n := len(w.Subscriptions()); n != 1 {
 					t.Fatalf("%d subscriptions, want 1", n)
 				}
 				w.h.RefuseWrites(nil)
 				w.restart()
-				inForce(t, w.settle("s"))
+				wantApplied(t, w.settle("s"))
 				if w.only(); w.count(http.MethodPost) != 1 {
 					t.Errorf("%d POSTs, want 1", w.count(http.MethodPost))
 				}
@@ -298,23 +293,21 @@ func TestKilledAfterPost(t *testing.T) {
 	}
 }
 
-// A cache that shows the object as it was before the create leads to no second
-// one.
+// A cache that shows the resource from before the create causes no second create.
 //
 // contract: S11
-// case: D5
 func TestCacheLag(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s"))
 			before := w.stored("s")
-			if _, err := w.pass("s"); err != nil {
+			if _, err := w.reconcile("s"); err != nil {
 				t.Fatal(err)
 			}
 			unshow := w.h.ServeStale(before)
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			unshow()
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if w.only(); w.count(http.MethodPost) != 1 {
 				t.Errorf("%d POSTs, want 1", w.count(http.MethodPost))
 			}
@@ -322,11 +315,10 @@ func TestCacheLag(t *testing.T) {
 	}
 }
 
-// A create that takes effect after the client gave up, and after it was looked for
-// and not found, leads to no second subscription.
+// A create that takes effect after the client's timeout, and after a failed recovery, leads to no
+// second subscription.
 //
 // contract: S11
-// case: D8
 func TestLateCommit(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
@@ -336,7 +328,7 @@ func TestLateCommit(t *testing.T) {
 			})
 			release := make(chan struct{})
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Delay(release)))
-			if _, err := w.pass("s"); err == nil {
+			if _, err := w.reconcile("s"); err == nil {
 				t.Fatal("no error although there was no answer")
 			}
 			// The second POST meets the first one, which commits just before it.
@@ -348,7 +340,7 @@ func TestLateCommit(t *testing.T) {
 				return false
 			}}, emulator.Cut()))
 			w.wait(time.Minute)
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			w.only()
 			if n := w.count(http.MethodPost); n != 2 {
 				t.Errorf("%d POSTs, want 2", n)
@@ -375,11 +367,9 @@ func (w *world) until(condition func() bool) {
 	}
 }
 
-// What was refused for good is known to have created nothing: its deletion needs
-// no gateway.
+// A refused create made nothing, so deleting the resource needs no gateway.
 //
 // contract: S11, S14, S31, S32, A3
-// case: E1, E4, F4, F7
 func TestRefusedCreate(t *testing.T) {
 	cases := map[string]struct {
 		reason  string
@@ -403,7 +393,7 @@ func TestRefusedCreate(t *testing.T) {
 			if tc.fault != nil {
 				w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, *tc.fault))
 			}
-			cr, err := w.pass("s")
+			cr, err := w.reconcile("s")
 			if err == nil || kind.IsRefusal(err) != tc.refusal {
 				t.Fatalf("%s: error is %v", tc.reason, err)
 			}
@@ -420,7 +410,7 @@ func TestRefusedCreate(t *testing.T) {
 			if tc.closed {
 				w.ResetJournal()
 			}
-			w.gone("s")
+			w.awaitGone("s")
 			if n := w.Count(emulator.Match{Writes: true}); tc.closed && n != 0 {
 				t.Errorf("%s: %d writes to delete what never was", tc.reason, n)
 			}
@@ -431,11 +421,10 @@ func TestRefusedCreate(t *testing.T) {
 	}
 }
 
-// Of what is waited for before a create nothing is asked of the gateway in vain,
-// and once it is there the create succeeds.
+// A create sends no useless requests while it waits for a dependency, and succeeds once that
+// exists.
 //
 // contract: S14, S24, S25
-// case: W17
 func TestWaitsForDependencies(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -485,15 +474,15 @@ func TestWaitsForDependencies(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("blank", " \n"), subscription("s", tc.change...))
 			var messages []string
 			for range 3 {
-				cr, err := w.pass("s")
-				refused(t, cr, err, tc.want)
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, tc.want)
 				messages = append(messages, cr.GetCondition(v1alpha1.TypeApplied).Message)
 			}
 			if messages[0] != messages[2] {
 				t.Errorf("%s: the message changes while nothing happens: %q, %q", tc.reason, messages[0], messages[2])
 			}
 			tc.cure(w)
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			w.only()
 		})
 	}
@@ -540,10 +529,10 @@ func (w *world) deployPlan(name, id string) {
 	}
 }
 
-// An attempt is recorded before the POST, byte for byte the same on every retry.
+// A create is recorded before the POST, byte for byte the same on every retry.
 //
 // contract: S11
-func TestAttemptRecord(t *testing.T) {
+func TestPendingCreateRecord(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken))
@@ -554,7 +543,7 @@ func TestAttemptRecord(t *testing.T) {
 			w.Inject(emulator.FailNext(3, emulator.Match{Method: http.MethodPost}, emulator.Cut()))
 			var records []string
 			for range 3 {
-				cr, err := w.pass("s")
+				cr, err := w.reconcile("s")
 				if err == nil {
 					t.Fatal("no error")
 				}
@@ -578,16 +567,15 @@ func TestAttemptRecord(t *testing.T) {
 			if strings.Contains(records[0], secretToken) {
 				t.Error("the record holds the token")
 			}
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 		})
 	}
 }
 
-// Of too many that were there before the newest date is recorded, and stands for all:
-// what was created is found again all the same.
+// The newest creation time stands in for too many existing IDs, and recovery still works.
 //
 // contract: S11
-func TestTooManyKnown(t *testing.T) {
+func TestTooManyExistingIDs(t *testing.T) {
 	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken))
 	w.declareReal(emulator.Legacy)
 	var newest emulator.Subscription
@@ -596,7 +584,7 @@ func TestTooManyKnown(t *testing.T) {
 	}
 	w.add(subscription("s", application("app")))
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-	cr, err := w.pass("s")
+	cr, err := w.reconcile("s")
 	if err == nil {
 		t.Fatal("no error")
 	}
@@ -605,17 +593,16 @@ func TestTooManyKnown(t *testing.T) {
 	}
 	w.wait(2 * time.Minute)
 	cr = w.settle("s")
-	inForce(t, cr)
+	wantApplied(t, cr)
 	if id := baselineOf(t, cr).ID; !w.HoldsToken(id, secretToken) || len(w.Subscriptions()) != maxKnown+2 || w.count(http.MethodPost) != 1 {
 		t.Errorf("it holds %q among %d, after %d POSTs", id, len(w.Subscriptions()), w.count(http.MethodPost))
 	}
 }
 
-// Many subscriptions of one application to one API are created in one go, each
-// with its own token; where the gateway chooses IDs one is created at a time.
+// Many subscriptions of one application to one API are created, each with its own token. If the
+// gateway chooses IDs, they are created one at a time.
 //
 // contract: S11, S12
-// case: B10, W3
 func TestManyAtOnce(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
@@ -630,13 +617,13 @@ func TestManyAtOnce(t *testing.T) {
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
 			for range 6 {
 				for _, n := range names {
-					_, _ = w.pass(n)
+					_, _ = w.reconcile(n)
 				}
 				w.wait(time.Minute)
 			}
 			for _, n := range names {
 				cr := w.settle(n)
-				inForce(t, cr)
+				wantApplied(t, cr)
 				if id := baselineOf(t, cr).ID; !w.HoldsToken(id, "token-"+n) {
 					t.Errorf("%s holds %s, which has another token", n, id)
 				}
@@ -648,27 +635,27 @@ func TestManyAtOnce(t *testing.T) {
 	}
 }
 
-// A lost answer of one object is not taken for that of another which asks for
-// the same, not even by a process that has just started.
+// A resource does not recover the result of another resource's matching create, even right after a
+// restart.
 //
 // contract: S11, S12
-func TestTwoAttemptsOneLost(t *testing.T) {
+func TestTwoCreatesOneLost(t *testing.T) {
 	w := newWorld(t, emulator.Legacy, tokenSecret("tok-a", "token-a"), tokenSecret("tok-b", "token-b"),
 		subscription("a", application("app"), tokenIn("tok-a")), subscription("b", application("app"), tokenIn("tok-b")))
 	// b is looked at while a's create is under way.
 	var during atomic.Bool
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost, Where: func(emulator.Request) bool {
 		if during.CompareAndSwap(false, true) {
-			_, _ = w.pass("b")
+			_, _ = w.reconcile("b")
 		}
 		return true
 	}}, emulator.Cut().After()))
-	_, _ = w.pass("a")
+	_, _ = w.reconcile("a")
 	w.wait(time.Minute)
 	w.restart()
 	for range 4 {
-		_, _ = w.pass("b")
-		_, _ = w.pass("a")
+		_, _ = w.reconcile("b")
+		_, _ = w.reconcile("a")
 	}
 	for _, n := range []string{"a", "b"} {
 		cr := w.settle(n)
@@ -678,23 +665,23 @@ func TestTwoAttemptsOneLost(t *testing.T) {
 	}
 }
 
-// Where it was not recorded which subscriptions were there before an attempt, none
-// is taken for its result just because it looks alike.
+// If the record does not list the subscriptions that existed before, a similar subscription is not
+// recovered.
 //
 // contract: S11
-func TestUnrecordedAttemptTakesNothing(t *testing.T) {
+func TestRecordWithoutExistingIDsRecoversNothing(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app"), adopt(v1alpha1.SubscriptionAdoptNever)))
 	stranger := w.byHand(map[string]any{"apiId": "books", "subscriptionToken": "x", "applicationId": "app"})
 	w.declare(configv1alpha1.GatewayGenerationInPlace)
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-	if _, err := w.pass("s"); err == nil {
+	if _, err := w.reconcile("s"); err == nil {
 		t.Fatal("no error")
 	}
 	// The next process does not know what its gateway can do.
 	w.declare(configv1alpha1.GatewayGenerationAuto)
 	w.restart()
 	w.wait(time.Minute)
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	if id := baselineOf(t, w.stored("s")).ID; id == stranger {
 		t.Error("it took a stranger's subscription for its own")
 	}
@@ -703,43 +690,40 @@ func TestUnrecordedAttemptTakesNothing(t *testing.T) {
 	}
 }
 
-// Several subscriptions that could be the result of a lost create are not guessed
-// at; the external-name says which it is.
+// The provider does not guess among several possible results. The external-name decides.
 //
 // contract: S11
-func TestAmbiguousAttempt(t *testing.T) {
+func TestAmbiguousResult(t *testing.T) {
 	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", application("app")))
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-	if _, err := w.pass("s"); err == nil {
+	if _, err := w.reconcile("s"); err == nil {
 		t.Fatal("no error")
 	}
 	ours := w.only().ID
 	other := w.byHand(map[string]any{"apiId": "books", "subscriptionToken": "x", "applicationId": "app"})
 	w.wait(time.Minute)
-	cr, err := w.pass("s")
-	refused(t, cr, err, v1alpha1.ReasonAmbiguousAttempt)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonAmbiguousAttempt)
 	if n := w.count(http.MethodPost); n != 1 {
 		t.Errorf("%d POSTs, want 1", n)
 	}
 	w.edit("s", externalName(ours))
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	if got := baselineOf(t, w.stored("s")).ID; got != ours {
 		t.Errorf("it holds %q, want %q", got, ours)
 	}
 	w.remove("s")
-	w.gone("s")
+	w.awaitGone("s")
 	if got := w.only().ID; got != other {
 		t.Errorf("%q is left, want %q", got, other)
 	}
 }
 
-// An object whose create was not answered, and that cannot go on, does not keep
-// others of its application from being created for longer than its create can
-// still take effect.
+// A stuck resource's pending create delays the application's other creates for the settling time at
+// most.
 //
 // contract: S11, S12
-// case: B10, C1
-func TestStuckAttemptBlocksNobody(t *testing.T) {
+func TestStuckCreateBlocksBriefly(t *testing.T) {
 	stuck := map[string]func(w *world){
 		"SecretGone": func(w *world) { w.deleteSecret("tok-a") },
 		"Paused":     func(w *world) { w.edit("a", annotated(meta.AnnotationKeyReconciliationPaused, "true")) },
@@ -749,18 +733,18 @@ func TestStuckAttemptBlocksNobody(t *testing.T) {
 			w := newWorld(t, emulator.Legacy, tokenSecret("tok-a", "token-a"), tokenSecret("tok-b", "token-b"),
 				subscription("a", application("app"), tokenIn("tok-a")), subscription("b", application("app"), tokenIn("tok-b")))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-			if _, err := w.pass("a"); err == nil {
+			if _, err := w.reconcile("a"); err == nil {
 				t.Fatal("no error")
 			}
 			stick(w)
-			_, _ = w.pass("a")
-			if _, err := w.pass("b"); err == nil {
+			_, _ = w.reconcile("a")
+			if _, err := w.reconcile("b"); err == nil {
 				t.Error("b does not wait, although the result of a's create may still appear")
 			}
 			w.wait(2 * time.Minute)
-			_, _ = w.pass("a")
+			_, _ = w.reconcile("a")
 			cr := w.settle("b")
-			inForce(t, cr)
+			wantApplied(t, cr)
 			if !w.HoldsToken(baselineOf(t, cr).ID, "token-b") {
 				t.Error("b holds a subscription with another token")
 			}
@@ -768,12 +752,10 @@ func TestStuckAttemptBlocksNobody(t *testing.T) {
 	}
 }
 
-// A create that takes effect after the client gave up is found also if the spec
-// was edited meanwhile: it is ours whatever adoption is allowed. What was edited
-// is not asked for as long as that may be.
+// A late create is recovered under any adoption policy, even after an edit. The edited spec waits
+// until that create has settled.
 //
 // contract: S10, S11
-// case: D8
 func TestLateCommitThenEdit(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
@@ -785,12 +767,12 @@ func TestLateCommitThenEdit(t *testing.T) {
 			})
 			release := make(chan struct{})
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Delay(release)))
-			if _, err := w.pass("s"); err == nil {
+			if _, err := w.reconcile("s"); err == nil {
 				t.Fatal("no error although there was no answer")
 			}
 			w.edit("s", planID(plan.ID))
 			for range 3 {
-				if _, err := w.pass("s"); err == nil {
+				if _, err := w.reconcile("s"); err == nil {
 					t.Error("it goes on although the first create may still take effect")
 				}
 				w.wait(time.Second)
@@ -801,14 +783,14 @@ func TestLateCommitThenEdit(t *testing.T) {
 			close(release)
 			w.until(func() bool { return len(w.Subscriptions()) == 1 })
 			for range 3 {
-				_, _ = w.pass("s")
+				_, _ = w.reconcile("s")
 			}
 			cr := w.stored("s")
 			if b := baselineOf(t, cr); b == nil || b.ID != w.only().ID {
 				t.Errorf("it holds %+v", b)
 			}
 			w.remove("s")
-			w.gone("s")
+			w.awaitGone("s")
 			if n := len(w.Subscriptions()); n != 0 {
 				t.Errorf("%d left behind", n)
 			}
@@ -816,37 +798,37 @@ func TestLateCommitThenEdit(t *testing.T) {
 	}
 }
 
-// One that was kept from looking into its unanswered create takes nothing that
-// another one created after it could take effect itself.
+// A stuck resource does not recover a subscription that another resource created after the settling
+// time.
 //
 // contract: S11, S12
-func TestStuckAttemptTakesNothing(t *testing.T) {
+func TestStuckCreateRecoversNothingLater(t *testing.T) {
 	for name, restart := range map[string]func(w *world){"": func(*world) {}, "Restarted": func(w *world) { w.restart() }} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.Legacy, tokenSecret("tok-a", "token-a"), tokenSecret("tok-b", "token-b"),
 				subscription("a", application("app"), tokenIn("tok-a")), subscription("b", application("app"), tokenIn("tok-b")))
 			w.declareReal(emulator.Legacy)
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-			if _, err := w.pass("a"); err == nil {
+			if _, err := w.reconcile("a"); err == nil {
 				t.Fatal("no error")
 			}
 			w.deleteSecret("tok-a")
 			w.wait(5 * time.Minute)
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-			if _, err := w.pass("b"); err == nil {
+			if _, err := w.reconcile("b"); err == nil {
 				t.Fatal("no error")
 			}
 			restart(w)
 			w.add(tokenSecret("tok-a", "token-a"))
 			w.wait(time.Second)
 			for range 2 {
-				_, _ = w.pass("a")
-				_, _ = w.pass("b")
+				_, _ = w.reconcile("a")
+				_, _ = w.reconcile("b")
 				w.wait(2 * time.Minute)
 			}
 			for _, n := range []string{"a", "b"} {
 				cr := w.settle(n)
-				inForce(t, cr)
+				wantApplied(t, cr)
 				if !w.HoldsToken(baselineOf(t, cr).ID, "token-"+n) {
 					t.Errorf("%s holds a subscription with another token", n)
 				}

@@ -65,13 +65,13 @@ func drawListed(t *rapid.T) []gateway.Subscription {
 
 func drawDesired(t *rapid.T) desiredState {
 	w := desiredState{
-		ExternalRefID:         draw(t, "wished ref", "", "asked"),
-		APIID:                 draw(t, "wished API", "books", "films", ""),
-		ApplicationID:         draw(t, "wished application", "", "app"),
-		BillingCustomerID:     draw(t, "wished customer", "", "customer"),
-		BillingSubscriptionID: draw(t, "wished billing", "", "billing"),
-		Status:                draw(t, "wished status", "", "ACTIVE", "INACTIVE", "REVOKED"),
-		Plan:                  desiredPlan{ID: draw(t, "wished plan", "", "gold")},
+		ExternalRefID:         draw(t, "desired ref", "", "asked"),
+		APIID:                 draw(t, "desired API", "books", "films", ""),
+		ApplicationID:         draw(t, "desired application", "", "app"),
+		BillingCustomerID:     draw(t, "desired customer", "", "customer"),
+		BillingSubscriptionID: draw(t, "desired billing", "", "billing"),
+		Status:                draw(t, "desired status", "", "ACTIVE", "INACTIVE", "REVOKED"),
+		Plan:                  desiredPlan{ID: draw(t, "desired plan", "", "gold")},
 	}
 	switch draw(t, "plan problem", "", "", "gone", "pending") {
 	case "gone":
@@ -88,8 +88,8 @@ func drawDesired(t *rapid.T) desiredState {
 	return w
 }
 
-func drawHeld(t *rapid.T) func(string) bool {
-	return heldIs(rapid.SliceOf(rapid.SampledFrom([]string{"asked", "a", "b", "c"})).Draw(t, "held")...)
+func drawTaken(t *rapid.T) func(string) bool {
+	return takenAre(rapid.SliceOf(rapid.SampledFrom([]string{"asked", "a", "b", "c"})).Draw(t, "held")...)
 }
 
 func drawUpdateFacts(t *rapid.T) updateFacts {
@@ -119,7 +119,7 @@ func drawUpdateFacts(t *rapid.T) updateFacts {
 }
 
 // contract: S1, S21, S22, S23, S24, S28, S29
-func TestJudgeUpdateInvariants(t *testing.T) {
+func TestDecideUpdateInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
 		c := drawUpdateFacts(t)
@@ -144,11 +144,11 @@ func TestJudgeUpdateInvariants(t *testing.T) {
 		check(c.Renamed == nil || u.Problem == c.Renamed, "another name is complained about")
 		check(!stranded && c.Desired.Plan.Problem == nil || u.Problem != nil, "what cannot be is complained about")
 		check(u.Waiting == waits, "only for a plan that is about to be there is there anything to wait for")
-		check(!u.Foreign || !c.Accepted.IsZero() && !sameMillisecond(c.Accepted, c.Observed.UpdatedAt), "somebody else wrote only if the stamp is another one than the known one")
+		check(!u.Foreign || !c.Accepted.IsZero() && !sameMillisecond(c.Accepted, c.Observed.UpdatedAt), "somebody else wrote only if updatedAt is another one than the known one")
 		check(!c.Legacy || !u.Foreign && (u.Action != actionFull || !c.SentAlready || differs && !planDiffers), "a legacy gateway is sent plan and token once")
 		inForce := !stranded && c.Desired.Plan.Problem == nil && !differs && !planDiffers && (c.Token == tokenApplied || c.Token == tokenUnmanaged)
-		check(!inForce || !c.Accepted.IsZero() && !sameMillisecond(c.Accepted, c.Observed.UpdatedAt) || reflect.DeepEqual(u, update{}), "nothing is done about what is in force")
-		check(!reflect.DeepEqual(u, update{}) || inForce || !stranded && !differs && !planDiffers && c.Legacy && c.Token == tokenUnknown, "nothing is done only about what is in force")
+		check(!inForce || !c.Accepted.IsZero() && !sameMillisecond(c.Accepted, c.Observed.UpdatedAt) || reflect.DeepEqual(u, update{}), "nothing is done about what is applied")
+		check(!reflect.DeepEqual(u, update{}) || inForce || !stranded && !differs && !planDiffers && c.Legacy && c.Token == tokenUnknown, "nothing is done only about what is applied")
 		check(reflect.DeepEqual(u, decideUpdate(c)), "the same is judged the same")
 
 		// What was decided is done, and everybody else keeps still.
@@ -177,7 +177,7 @@ func TestJudgeUpdateInvariants(t *testing.T) {
 }
 
 // contract: S7, S8, S9, S10
-func TestJudgeAdoptionInvariants(t *testing.T) {
+func TestDecideAdoptionInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
 		listed := drawListed(t)
@@ -187,7 +187,7 @@ func TestJudgeAdoptionInvariants(t *testing.T) {
 			RequestedID:     "asked",
 			Generation:      draw(t, "generation", connection.GenerationLegacy, connection.GenerationInPlace, connection.GenerationUnknown),
 			RequestedExists: rapid.Bool().Draw(t, "exists"),
-			Listed:          listed, Taken: drawHeld(t),
+			Listed:          listed, Taken: drawTaken(t),
 		}
 		s, proof := decideAdoption(c)
 		check := func(ok bool, rule string) {
@@ -224,7 +224,7 @@ func TestJudgeAdoptionInvariants(t *testing.T) {
 }
 
 // contract: S11
-func TestJudgeAttemptInvariants(t *testing.T) {
+func TestDecideRecoveryInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
 		a := &record.Attempt{
@@ -237,7 +237,7 @@ func TestJudgeAttemptInvariants(t *testing.T) {
 			Known: draw(t, "known", nil, []string{}, []string{"a"}, []string{"a", "b"},
 				[]string{time.Unix(2, 0).UTC().Format(time.RFC3339Nano)}),
 		}
-		listed, inPlace, held := drawListed(t), rapid.Bool().Draw(t, "in place"), drawHeld(t)
+		listed, inPlace, held := drawListed(t), rapid.Bool().Draw(t, "in place"), drawTaken(t)
 		asked := time.Unix(rapid.Int64Range(0, 1000).Draw(t, "asked"), 0)
 		s, p := decideRecovery(a, asked, listed, inPlace, held)
 		check := func(ok bool, rule string) {
@@ -256,15 +256,15 @@ func TestJudgeAttemptInvariants(t *testing.T) {
 		}
 		check(!held(s.ID), "what is held is not ours")
 		check(!slices.Contains(a.Known, s.ID), "what was there before is not ours")
-		check(s.ID != a.AskedID || a.AbsentBefore, "nor if it has the asked-for ID")
+		check(s.ID != a.AskedID || a.AbsentBefore, "nor if it has the requested ID")
 		check(s.ID == a.AskedID || !inPlace && a.Known != nil, "with another ID it is ours only where the gateway chooses them, and what was there is known")
 		check(strings.TrimSpace(s.ApplicationID) == a.ApplicationID && s.SubscriptionPlanID == a.PlanID &&
-			s.BillingCustomerID == a.BillingCustomerID && s.BillingSubscriptionID == a.BillingSubscriptionID, "it is what was asked for, in all that can be read")
+			s.BillingCustomerID == a.BillingCustomerID && s.BillingSubscriptionID == a.BillingSubscriptionID, "it is what was requested, in all that can be read")
 	})
 }
 
 // contract: S7, S18, A5
-func TestJudgeImportInvariants(t *testing.T) {
+func TestDecideImportInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
 		w, listed, id := drawDesired(t), drawListed(t), draw(t, "id", "asked", "a", "nowhere")
@@ -288,8 +288,7 @@ func TestJudgeImportInvariants(t *testing.T) {
 	})
 }
 
-// Whether a wish describes a subscription does not depend on which of them has a
-// value.
+// Whether a spec describes a subscription does not depend on which of the two has a value.
 //
 // contract: S7, S18
 func TestDescribesIsSymmetric(t *testing.T) {
@@ -314,7 +313,7 @@ func TestDescribesIsSymmetric(t *testing.T) {
 }
 
 // contract: S15, S16, S17
-func TestJudgeIdentityInvariants(t *testing.T) {
+func TestCheckImmutableInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
 		w, got := drawDesired(t), drawSubscription(t, "id")
@@ -348,8 +347,7 @@ func TestJudgeIdentityInvariants(t *testing.T) {
 	})
 }
 
-// What a later attempt may have created is not taken for the result of an earlier
-// one, and nothing else is left out.
+// The possible results of later creates are dropped, and nothing else is.
 //
 // contract: S11, S12
 func TestWithoutResultsOfInvariants(t *testing.T) {
@@ -379,7 +377,7 @@ func TestWithoutResultsOfInvariants(t *testing.T) {
 }
 
 // contract: S26, S27
-func TestJudgeTokenInvariants(t *testing.T) {
+func TestDecideTokenInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
 		flag := func(name string) bool { return rapid.Bool().Draw(t, name) }
@@ -397,11 +395,11 @@ func TestJudgeTokenInvariants(t *testing.T) {
 		check(!rotate || c.Generated, "a token that is the user's is never made here")
 		check(!rotate || c.RotationRequested || c.Missing, "nor is one replaced for no reason")
 		check(!rotate || c.RotationRequested || c.Known || !c.Deployed, "nor that of an import")
-		check(rotate || !c.RotationRequested || c.Unreadable, "a rotation that is asked for is done")
+		check(rotate || !c.RotationRequested || c.Unreadable, "a rotation that is requested is done")
 		check((s == tokenMissing) == (c.Unreadable || c.Missing && !c.Generated), "a token is missing only if it cannot be read, or the user has to bring it")
 		check(!c.Unreadable || !rotate, "what cannot be read is not replaced")
 		check(s != tokenChanged || c.RotationRequested || c.Missing || c.Comparable || c.Ignored, "nothing is known to have changed that cannot be compared")
-		check(s != tokenApplied || c.Comparable && c.Equal, "it is in force only if it is the one that was applied")
+		check(s != tokenApplied || c.Comparable && c.Equal, "it is applied only if it is the one that was applied")
 		check(s != tokenUnmanaged || c.Deployed && c.Generated && c.Missing && !c.Known, "none is managed only for an import")
 	})
 }

@@ -42,9 +42,9 @@ func reasonOf(p *lifecycle.Problem) xpv2.ConditionReason {
 	return p.Reason
 }
 
-func noneHeld(string) bool { return false }
+func noneTaken(string) bool { return false }
 
-func heldIs(ids ...string) func(string) bool {
+func takenAre(ids ...string) func(string) bool {
 	return func(id string) bool {
 		for _, h := range ids {
 			if h == id {
@@ -56,7 +56,7 @@ func heldIs(ids ...string) func(string) bool {
 }
 
 // contract: S15, S16, S17, S19, S24
-func TestJudgeIdentity(t *testing.T) {
+func TestCheckImmutable(t *testing.T) {
 	full := map[string]string{"externalRefId": "ref", "apiId": "books", "applicationId": "app", "billingCustomerId": "customer", "billingSubscriptionId": "billing"}
 	wished := desiredState{ExternalRefID: "ref", APIID: "books", ApplicationID: "app", BillingCustomerID: "customer", BillingSubscriptionID: "billing"}
 	with := func(change func(*desiredState)) desiredState {
@@ -139,8 +139,7 @@ func TestJudgeIdentity(t *testing.T) {
 }
 
 // contract: S7, S18, A5
-// case: C9
-func TestJudgeImport(t *testing.T) {
+func TestDecideImport(t *testing.T) {
 	there := gateway.Subscription{ID: "id", ExternalRefID: "id", ApplicationID: "app", BillingCustomerID: "customer", BillingSubscriptionID: "billing"}
 	cases := map[string]struct {
 		reason string
@@ -183,8 +182,7 @@ func TestJudgeImport(t *testing.T) {
 }
 
 // contract: S11
-// case: D1, D6, C7
-func TestJudgeAttempt(t *testing.T) {
+func TestDecideRecovery(t *testing.T) {
 	day := func(d int) time.Time { return time.Date(2026, time.August, d, 0, 0, 0, 0, time.UTC) }
 	asked := record.Attempt{AskedID: "asked", AbsentBefore: true, APIID: "books", ApplicationID: "app", PlanID: "plan", BillingCustomerID: "customer", BillingSubscriptionID: "billing", Known: []string{"known"}}
 	like := func(id string, change ...func(*gateway.Subscription)) gateway.Subscription {
@@ -209,10 +207,10 @@ func TestJudgeAttempt(t *testing.T) {
 		problem xpv2.ConditionReason
 	}{
 		"Nothing":     {reason: "Nothing was created.", a: asked},
-		"ByID":        {reason: "An in-place gateway gave it the asked-for ID.", a: asked, listed: []gateway.Subscription{like("other"), like("asked")}, inPlace: true, want: "asked"},
+		"ByID":        {reason: "An in-place gateway gave it the requested ID.", a: asked, listed: []gateway.Subscription{like("other"), like("asked")}, inPlace: true, want: "asked"},
 		"ByIDUnknown": {reason: "So may one of which nothing is known.", a: asked, listed: []gateway.Subscription{like("asked")}, want: "asked"},
 		"ByFields":    {reason: "A legacy gateway chose the ID.", a: asked, listed: []gateway.Subscription{like("known"), like("new")}, want: "new"},
-		"ByIDFirst":   {reason: "The asked-for ID leaves no doubt.", a: asked, listed: []gateway.Subscription{like("new"), like("asked")}, want: "asked"},
+		"ByIDFirst":   {reason: "The requested ID leaves no doubt.", a: asked, listed: []gateway.Subscription{like("new"), like("asked")}, want: "asked"},
 		"InPlaceNotByFields": {
 			reason: "An in-place gateway does not choose IDs.", a: asked, listed: []gateway.Subscription{like("new")}, inPlace: true,
 		},
@@ -230,16 +228,16 @@ func TestJudgeAttempt(t *testing.T) {
 			reason: "Where nothing was, it is what came.",
 			a:      attempt(func(a *record.Attempt) { a.Known = []string{} }), listed: []gateway.Subscription{like("new")}, want: "new",
 		},
-		"HeldByID":     {reason: "What others hold is not ours.", a: asked, listed: []gateway.Subscription{like("asked")}, inPlace: true, held: heldIs("asked")},
-		"HeldByFields": {reason: "Not on a legacy gateway either.", a: asked, listed: []gateway.Subscription{like("theirs"), like("new")}, held: heldIs("theirs"), want: "new"},
+		"HeldByID":     {reason: "What others hold is not ours.", a: asked, listed: []gateway.Subscription{like("asked")}, inPlace: true, held: takenAre("asked")},
+		"HeldByFields": {reason: "Not on a legacy gateway either.", a: asked, listed: []gateway.Subscription{like("theirs"), like("new")}, held: takenAre("theirs"), want: "new"},
 		"Application":  {reason: "Another application's is not ours.", a: asked, listed: []gateway.Subscription{like("asked", func(s *gateway.Subscription) { s.ApplicationID = "other" })}},
 		"Trimmed":      {reason: "Blanks around an application do not count.", a: asked, listed: []gateway.Subscription{like("asked", func(s *gateway.Subscription) { s.ApplicationID = " app " })}, want: "asked"},
-		"Plan":         {reason: "One with another plan is not what was asked for.", a: asked, listed: []gateway.Subscription{like("asked", func(s *gateway.Subscription) { s.SubscriptionPlanID = "other" })}},
+		"Plan":         {reason: "One with another plan is not what was requested.", a: asked, listed: []gateway.Subscription{like("asked", func(s *gateway.Subscription) { s.SubscriptionPlanID = "other" })}},
 		"Customer":     {reason: "Nor one of another customer.", a: asked, listed: []gateway.Subscription{like("asked", func(s *gateway.Subscription) { s.BillingCustomerID = "other" })}},
 		"Billing":      {reason: "Nor one that is billed elsewhere.", a: asked, listed: []gateway.Subscription{like("new", func(s *gateway.Subscription) { s.BillingSubscriptionID = "" })}},
 		"Ambiguous":    {reason: "One of several is not guessed at.", a: asked, listed: []gateway.Subscription{like("b"), like("a")}, problem: v1alpha1.ReasonAmbiguousAttempt},
 		"AmbiguousButHeld": {
-			reason: "Of those others hold none counts.", a: asked, listed: []gateway.Subscription{like("b"), like("a")}, held: heldIs("a"), want: "b",
+			reason: "Of those others hold none counts.", a: asked, listed: []gateway.Subscription{like("b"), like("a")}, held: takenAre("a"), want: "b",
 		},
 		"Older": {
 			reason: "What is older than the object that asked is not its result, whatever its record says.",
@@ -262,7 +260,7 @@ func TestJudgeAttempt(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			if tc.held == nil {
-				tc.held = noneHeld
+				tc.held = noneTaken
 			}
 			got, p := decideRecovery(&tc.a, day(5), tc.listed, tc.inPlace, tc.held)
 			id := ""
@@ -280,8 +278,7 @@ func TestJudgeAttempt(t *testing.T) {
 }
 
 // contract: S7, S8, S9, S10
-// case: C5, W2
-func TestJudgeAdoption(t *testing.T) {
+func TestDecideAdoption(t *testing.T) {
 	const (
 		legacy, inPlace, unknown = connection.GenerationLegacy, connection.GenerationInPlace, connection.GenerationUnknown
 		unique, proven, never    = v1alpha1.SubscriptionAdoptIfUnique, v1alpha1.SubscriptionAdoptIfProven, v1alpha1.SubscriptionAdoptNever
@@ -304,7 +301,7 @@ func TestJudgeAdoption(t *testing.T) {
 		"Nothing":  {reason: "There is nothing to adopt."},
 		"Stranger": {reason: "A stranger's is not ours.", listed: []gateway.Subscription{theirs}},
 		"AskedID": {
-			reason: "The asked-for ID of our application is ours everywhere.", listed: []gateway.Subscription{theirs, ours("asked"), ours("other")}, exists: true,
+			reason: "The requested ID of our application is ours everywhere.", listed: []gateway.Subscription{theirs, ours("asked"), ours("other")}, exists: true,
 			want: map[connection.Generation]map[v1alpha1.SubscriptionAdoptionPolicy]want{
 				legacy: {unique: {ID: "asked"}, proven: {ID: "asked"}}, inPlace: {unique: {ID: "asked"}, proven: {ID: "asked"}}, unknown: {unique: {ID: "asked"}, proven: {ID: "asked"}},
 			},
@@ -312,7 +309,7 @@ func TestJudgeAdoption(t *testing.T) {
 		"AskedIDOfStranger": {
 			reason: "But not a stranger's.", listed: []gateway.Subscription{{ID: "asked", ApplicationID: "stranger"}}, exists: true,
 		},
-		"AskedIDHeld": {reason: "Nor one that is held.", listed: []gateway.Subscription{ours("asked")}, exists: true, held: heldIs("asked")},
+		"AskedIDHeld": {reason: "Nor one that is held.", listed: []gateway.Subscription{ours("asked")}, exists: true, held: takenAre("asked")},
 		"AskedIDBilling": {
 			reason: "Nor one that is billed to another customer.", listed: []gateway.Subscription{{ID: "asked", ApplicationID: "app", BillingCustomerID: "other"}}, exists: true,
 		},
@@ -339,10 +336,10 @@ func TestJudgeAdoption(t *testing.T) {
 			reason: "If it was the ID that collided, the token proves nothing.", listed: []gateway.Subscription{ours("only")}, exists: true,
 			want: map[connection.Generation]map[v1alpha1.SubscriptionAdoptionPolicy]want{legacy: {unique: {ID: "only"}, proven: {ID: "only"}}},
 		},
-		"OnlyHeld": {reason: "What is held is not adopted.", listed: []gateway.Subscription{ours("only")}, held: heldIs("only")},
+		"OnlyHeld": {reason: "What is held is not adopted.", listed: []gateway.Subscription{ours("only")}, held: takenAre("only")},
 		"Two":      {reason: "One of two is not guessed at.", listed: []gateway.Subscription{ours("a"), ours("b")}},
 		"TwoOneHeld": {
-			reason: "Not even if the other one is held.", listed: []gateway.Subscription{ours("a"), ours("b")}, held: heldIs("a"),
+			reason: "Not even if the other one is held.", listed: []gateway.Subscription{ours("a"), ours("b")}, held: takenAre("a"),
 		},
 		"Billing": {reason: "One that is billed to another customer does not fit.", listed: []gateway.Subscription{{ID: "only", ApplicationID: "app", BillingCustomerID: "other"}}},
 		"Trimmed": {
@@ -358,7 +355,7 @@ func TestJudgeAdoption(t *testing.T) {
 				t.Run(strings.Join([]string{name, string(g), string(p)}, "/"), func(t *testing.T) {
 					held := tc.held
 					if held == nil {
-						held = noneHeld
+						held = noneTaken
 					}
 					c, proof := decideAdoption(adoptionFacts{
 						Policy: p, Generation: g, RequestedID: "asked", RequestedExists: tc.exists, Listed: tc.listed, Taken: held,
@@ -378,12 +375,11 @@ func TestJudgeAdoption(t *testing.T) {
 }
 
 // contract: S1, S21, S22, S23, S24, S28, S29
-// case: W15, H2, G11
-func TestJudgeUpdate(t *testing.T) {
+func TestDecideUpdate(t *testing.T) {
 	stamp := time.Date(2026, time.August, 1, 12, 0, 0, 5_000_000, time.UTC)
 	moved, identity, missing, gone, pending := lifecycle.Problemf(v1alpha1.ReasonImmutableField, "moved"), lifecycle.Problemf(v1alpha1.ReasonImmutableField, "identity"), lifecycle.Problemf(v1alpha1.ReasonTokenSecretMissing, "missing"),
 		lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "gone"), lifecycle.Problemf(v1alpha1.ReasonPlanPending, "pending")
-	// inForce is what is known when all is in force and nothing happens.
+	// inForce is what is known when all is applied and nothing happens.
 	inForce := updateFacts{
 		Desired:  desiredState{Status: "ACTIVE", Plan: desiredPlan{ID: "gold"}},
 		Observed: gateway.Subscription{ID: "id", Status: "ACTIVE", SubscriptionPlanID: "gold", UpdatedAt: stamp},
@@ -394,7 +390,7 @@ func TestJudgeUpdate(t *testing.T) {
 		change func(*updateFacts)
 		want   update
 	}{
-		"InForce":        {reason: "All is in force.", change: func(*updateFacts) {}, want: update{}},
+		"InForce":        {reason: "All is applied.", change: func(*updateFacts) {}, want: update{}},
 		"Status":         {reason: "Another status is set back.", change: func(c *updateFacts) { c.Observed.Status = "REVOKED" }, want: update{Action: actionFull}},
 		"StatusUnset":    {reason: "An absent status leaves it alone.", change: func(c *updateFacts) { c.Desired.Status, c.Observed.Status = "", "REVOKED" }, want: update{}},
 		"Plan":           {reason: "So is another plan.", change: func(c *updateFacts) { c.Observed.SubscriptionPlanID = "silver" }, want: update{Action: actionFull}},
@@ -494,7 +490,7 @@ func TestJudgeUpdate(t *testing.T) {
 	}
 }
 
-// waitsFor a plan while a status is asked for.
+// waitsFor a plan while a status is requested.
 func waitsFor(p *lifecycle.Problem, status string, since time.Duration) func(*updateFacts) {
 	return func(c *updateFacts) {
 		c.Desired.Plan, c.Desired.Status, c.PlanPendingFor = desiredPlan{Problem: p, Pending: true}, status, since
@@ -502,7 +498,7 @@ func waitsFor(p *lifecycle.Problem, status string, since time.Duration) func(*up
 }
 
 // contract: S32, S36
-func TestJudgeAbsence(t *testing.T) {
+func TestCheckGateway(t *testing.T) {
 	b := &record.Baseline{ID: "id", Endpoint: "https://a/api", GatewayID: "gw"}
 	cases := map[string]struct {
 		reason string
@@ -530,7 +526,7 @@ func TestJudgeAbsence(t *testing.T) {
 }
 
 // contract: S22
-func TestSameStamp(t *testing.T) {
+func TestSameMillisecond(t *testing.T) {
 	base := time.Date(2026, time.August, 1, 12, 0, 0, 5_000_000, time.UTC)
 	cases := map[string]struct {
 		reason string
@@ -555,7 +551,7 @@ func TestSameStamp(t *testing.T) {
 }
 
 // contract: S2, S3, S5
-func TestAskedIDOf(t *testing.T) {
+func TestRequestedID(t *testing.T) {
 	type want struct {
 		ID     string
 		Preset bool
@@ -567,7 +563,7 @@ func TestAskedIDOf(t *testing.T) {
 		b      *record.Baseline
 		want   want
 	}{
-		"UID":      {reason: "Without a wish it is the UID.", want: want{ID: "uid-s"}},
+		"UID":      {reason: "Without a spec it is the UID.", want: want{ID: "uid-s"}},
 		"Ref":      {reason: "externalRefId comes first.", change: []change{externalRef("x")}, want: want{ID: "x"}},
 		"Preset":   {reason: "Then a preset external-name.", change: []change{externalName("x")}, want: want{ID: "x", Preset: true}},
 		"Both":     {reason: "They may be equal.", change: []change{externalRef("x"), externalName("x")}, want: want{ID: "x", Preset: true}},
@@ -590,8 +586,7 @@ func TestAskedIDOf(t *testing.T) {
 }
 
 // contract: S26, S27
-// case: A9, W1
-func TestJudgeToken(t *testing.T) {
+func TestDecideToken(t *testing.T) {
 	type want struct {
 		State  tokenState
 		Rotate bool
@@ -601,7 +596,7 @@ func TestJudgeToken(t *testing.T) {
 		c      tokenFacts
 		want   want
 	}{
-		"Equal":               {reason: "The same token in another version of its Secret is in force.", c: tokenFacts{Deployed: true, Known: true, Comparable: true, Equal: true}, want: want{State: tokenApplied}},
+		"Equal":               {reason: "The same token in another version of its Secret is applied.", c: tokenFacts{Deployed: true, Known: true, Comparable: true, Equal: true}, want: want{State: tokenApplied}},
 		"Changed":             {reason: "Another one is not.", c: tokenFacts{Deployed: true, Known: true, Comparable: true}, want: want{State: tokenChanged}},
 		"Restarted":           {reason: "A process that applied none cannot tell.", c: tokenFacts{Deployed: true, Known: true}, want: want{State: tokenUnknown}},
 		"Missing":             {reason: "A token that should be there and is not is missing.", c: tokenFacts{Deployed: true, Known: true, Missing: true, Comparable: true}, want: want{State: tokenMissing}},
@@ -633,12 +628,12 @@ func TestDrifted(t *testing.T) {
 		action action
 		want   []string
 	}{
-		"Status":    {reason: "It was as asked for, and no longer is.", last: revoked, got: gateway.Subscription{Status: "ACTIVE", SubscriptionPlanID: "gold"}, action: actionFull, want: []string{`status to "ACTIVE"`}},
+		"Status":    {reason: "It was as requested, and no longer is.", last: revoked, got: gateway.Subscription{Status: "ACTIVE", SubscriptionPlanID: "gold"}, action: actionFull, want: []string{`status to "ACTIVE"`}},
 		"Both":      {reason: "So can both.", last: revoked, got: gateway.Subscription{Status: "ACTIVE"}, action: actionFull, want: []string{`status to "ACTIVE"`, `subscriptionPlanId to ""`}},
 		"Alone":     {reason: "What is not sent is not set back.", last: revoked, got: gateway.Subscription{Status: "ACTIVE"}, action: actionStatus, want: []string{`status to "ACTIVE"`}},
 		"NotNow":    {reason: "Nor is anything while nothing is sent.", last: revoked, got: gateway.Subscription{Status: "ACTIVE"}, action: actionNone},
 		"Edited":    {reason: "What the gateway had before is not what anybody changed there.", last: v1alpha1.SubscriptionObservation{Status: "ACTIVE", SubscriptionPlanID: "silver"}, got: gateway.Subscription{Status: "ACTIVE", SubscriptionPlanID: "silver"}, action: actionFull},
-		"Helped":    {reason: "What is asked for by now needs no setting back.", last: v1alpha1.SubscriptionObservation{Status: "ACTIVE", SubscriptionPlanID: "gold"}, got: gateway.Subscription{Status: "REVOKED", SubscriptionPlanID: "gold"}, action: actionFull},
+		"Helped":    {reason: "What is requested by now needs no setting back.", last: v1alpha1.SubscriptionObservation{Status: "ACTIVE", SubscriptionPlanID: "gold"}, got: gateway.Subscription{Status: "REVOKED", SubscriptionPlanID: "gold"}, action: actionFull},
 		"FirstLook": {reason: "It is not known what was there before.", last: v1alpha1.SubscriptionObservation{ID: "another", Status: "REVOKED"}, got: gateway.Subscription{Status: "ACTIVE", SubscriptionPlanID: "gold"}, action: actionFull},
 		"Adopted":   {reason: "Nor of what is held and was not looked at.", got: gateway.Subscription{Status: "ACTIVE", SubscriptionPlanID: "silver"}, action: actionFull},
 	}
@@ -653,8 +648,7 @@ func TestDrifted(t *testing.T) {
 }
 
 // contract: S28, A1
-// case: W11
-func TestJudgeAnswer(t *testing.T) {
+func TestCheckIgnored(t *testing.T) {
 	cases := map[string]struct {
 		reason         string
 		generation     connection.Generation
@@ -678,7 +672,7 @@ func TestJudgeAnswer(t *testing.T) {
 }
 
 // contract: S23
-func TestJudgeRevocation(t *testing.T) {
+func TestRevocationPending(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		args   revocationFacts

@@ -33,11 +33,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// Nothing a user did to a spec, a Secret, a plan or an API stands in the way of
-// deletion, which ends what is held and nothing else.
+// No change to a spec, Secret, plan or API blocks a deletion, which deletes only the owned
+// subscription.
 //
 // contract: S1, S32, S33, A11
-// case: A18, B5, E5, E8
 func TestDelete(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -52,7 +51,7 @@ func TestDelete(t *testing.T) {
 		"ExternalNameGone": {reason: "Also without an annotation.", before: func(w *world) {
 			w.edit("s", func(cr *v1alpha1.Subscription) { meta.RemoveAnnotations(cr, meta.AnnotationKeyExternalName) })
 		}},
-		"AlreadyGone":  {reason: "What is gone is gone.", before: func(w *world) { w.deleteByHand(w.held()) }},
+		"AlreadyGone":  {reason: "What is gone is gone.", before: func(w *world) { w.deleteByHand(w.ownedID()) }},
 		"APIGone":      {reason: "So is what went with its API.", before: func(w *world) { w.DeleteAPI("books") }},
 		"Restarted":    {reason: "All that is needed is stored.", before: func(w *world) { w.restart() }},
 		"RefGone":      {reason: "References are not followed.", before: func(w *world) { w.edit("s", planRef("nowhere")) }},
@@ -67,13 +66,13 @@ func TestDelete(t *testing.T) {
 				w := newWorld(t, g, tokenSecret("tok", secretToken))
 				stranger := w.byHand(byHandLike("x", "app", "stranger"))
 				w.add(subscription("s", application("app")))
-				inForce(t, w.settle("s"))
+				wantApplied(t, w.settle("s"))
 				tc.before(w)
 				writes := w.count(http.MethodPost) + w.count(http.MethodPut)
 				w.remove("s")
 				failed := 0
 				for range 4 {
-					cr, err := w.pass("s")
+					cr, err := w.reconcile("s")
 					if cr == nil {
 						break
 					}
@@ -105,19 +104,17 @@ func TestDelete(t *testing.T) {
 	}
 }
 
-// held is the ID that Subscription s holds.
-func (w *world) held() string { return baselineOf(w.t, w.stored("s")).ID }
+// ownedID is the ID that Subscription s owns.
+func (w *world) ownedID() string { return baselineOf(w.t, w.stored("s")).ID }
 
 func (w *world) failDelete(f emulator.Fault) {
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodDelete}, f))
 }
 
-// What holds nothing touches nothing when it is deleted, whatever its annotations
-// say.
+// A resource that owns nothing deletes nothing, whatever its annotations say.
 //
 // contract: S7, S17, S18, S32, A5, A8, A11
-// case: C9, C11
-func TestDeleteHoldsNothing(t *testing.T) {
+func TestDeleteOwnsNothing(t *testing.T) {
 	forged := func(b record.Baseline) change {
 		return func(cr *v1alpha1.Subscription) { record.WriteBaseline(cr, b) }
 	}
@@ -160,9 +157,9 @@ func TestDeleteHoldsNothing(t *testing.T) {
 				// Else it would be gone before anybody looks.
 				cr.Finalizers = []string{managed.FinalizerName}
 			})...))
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			w.remove("s")
-			w.gone("s")
+			w.awaitGone("s")
 			if _, ok := w.Subscription(stranger); !ok {
 				t.Errorf("%s: a stranger's subscription was deleted", tc.reason)
 			}
@@ -176,27 +173,25 @@ func TestDeleteHoldsNothing(t *testing.T) {
 	}
 }
 
-// While it is open whether a create took effect, the object stays until that is
-// certain.
+// A deleted resource stays until the outcome of its create is certain.
 //
 // contract: S33
-// case: C8, D8
-func TestDeleteWhileAttemptIsOpen(t *testing.T) {
+func TestDeleteWhileCreatePending(t *testing.T) {
 	for gname, g := range generations() {
 		t.Run(gname, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-			if _, err := w.pass("s"); err == nil {
+			if _, err := w.reconcile("s"); err == nil {
 				t.Fatal("no error")
 			}
 			w.remove("s")
-			if cr, err := w.pass("s"); cr == nil || err == nil {
+			if cr, err := w.reconcile("s"); cr == nil || err == nil {
 				t.Fatal("the object is gone although its create may still take effect")
 			}
 			// Now it does.
 			late := map[string]any{"apiId": "books", "subscriptionToken": secretToken, "applicationId": "app", "externalRefId": "uid-s"}
 			w.byHand(late)
-			w.gone("s")
+			w.awaitGone("s")
 			if n := len(w.Subscriptions()); n != 0 {
 				t.Errorf("%d subscriptions left behind", n)
 			}
@@ -205,25 +200,25 @@ func TestDeleteWhileAttemptIsOpen(t *testing.T) {
 	t.Run("NothingComes", func(t *testing.T) {
 		w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
 		w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-		_, _ = w.pass("s")
+		_, _ = w.reconcile("s")
 		w.remove("s")
-		_, _ = w.pass("s")
+		_, _ = w.reconcile("s")
 		w.wait(59 * time.Second)
-		if cr, _ := w.pass("s"); cr == nil {
+		if cr, _ := w.reconcile("s"); cr == nil {
 			t.Error("it went before time-out and 30 s were over")
 		}
 		w.wait(2 * time.Second)
-		if cr, err := w.pass("s"); cr != nil {
+		if cr, err := w.reconcile("s"); cr != nil {
 			t.Errorf("it does not go: %v", err)
 		}
 	})
 	t.Run("Ambiguous", func(t *testing.T) {
 		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", application("app")))
 		w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-		_, _ = w.pass("s")
+		_, _ = w.reconcile("s")
 		w.byHand(byHandLike("x", "app", ""))
 		w.remove("s")
-		w.gone("s")
+		w.awaitGone("s")
 		if n := len(w.Subscriptions()); n != 2 {
 			t.Errorf("%d subscriptions, want 2: none of them may be guessed at", n)
 		}
@@ -236,8 +231,8 @@ func TestDeleteWhileAttemptIsOpen(t *testing.T) {
 	})
 }
 
-// What a gateway lacks that was replaced under its address is not created there,
-// before anything else of it was read either.
+// A subscription is not recreated on a gateway that was replaced at the same endpoint, even before
+// any other read.
 //
 // contract: S36
 func TestReplacedGateway(t *testing.T) {
@@ -249,8 +244,8 @@ func TestReplacedGateway(t *testing.T) {
 			w.SetGatewayID("another")
 			w.deleteByHand(held)
 			for range 2 {
-				cr, err := w.pass("s")
-				refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, v1alpha1.ReasonGatewayChanged)
 			}
 			if n := len(w.Subscriptions()); n != 0 {
 				t.Errorf("%d subscriptions, want none", n)
@@ -258,16 +253,15 @@ func TestReplacedGateway(t *testing.T) {
 			w.config(func(c *configv1alpha1.ClusterProviderConfig) {
 				meta.AddAnnotations(c, map[string]string{configv1alpha1.AnnotationAcceptGateway: w.Endpoint()})
 			})
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 		})
 	}
 }
 
-// What is deleted where its gateway goes by another name is gone once it is not there
-// any more.
+// A deletion through an alias ends once the subscription is gone there.
 //
 // contract: S32, S33
-func TestDeletedUnderAnotherName(t *testing.T) {
+func TestDeleteThroughAlias(t *testing.T) {
 	for gname, g := range generations() {
 		t.Run(gname, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s"))
@@ -277,7 +271,7 @@ func TestDeletedUnderAnotherName(t *testing.T) {
 			})
 			w.remove("s")
 			w.restart()
-			w.gone("s")
+			w.awaitGone("s")
 			if n := len(w.Subscriptions()); n != 0 {
 				t.Errorf("%d are left behind", n)
 			}
@@ -289,14 +283,13 @@ func TestDeletedUnderAnotherName(t *testing.T) {
 // same name.
 func (w *world) move(g emulator.Generation, id string) *emulator.Server {
 	w.t.Helper()
-	other := w.newSite(g, id).Server
+	other := w.newGateway(g, id).Server
 	w.h.Use(other)
 	return other
 }
 
-// A config that was pointed at another gateway neither fills nor empties it, nor
-// makes what is held at the first one forgotten, whatever that gateway calls
-// itself.
+// Pointing a config at another gateway creates and deletes nothing there, and forgets nothing on
+// the first, whatever ID that gateway reports.
 //
 // contract: S32, S36
 func TestGatewayChanged(t *testing.T) {
@@ -313,13 +306,13 @@ func TestGatewayChanged(t *testing.T) {
 				}
 				// By the answer to this one it is learnt what the new gateway calls itself.
 				w.add(tokenSecret("tok2", otherToken), subscription("n", tokenIn("tok2")))
-				inForce(t, w.settle("n"))
+				wantApplied(t, w.settle("n"))
 				for range 2 {
-					cr, err := w.pass("s")
-					refused(t, cr, err, v1alpha1.ReasonGatewayChanged)
+					cr, err := w.reconcile("s")
+					wantRefused(t, cr, err, v1alpha1.ReasonGatewayChanged)
 				}
 				w.remove("d")
-				if cr, err := w.pass("d"); cr == nil || err == nil {
+				if cr, err := w.reconcile("d"); cr == nil || err == nil {
 					t.Errorf("it was deleted although the gateway that holds it was not asked: %v", err)
 				}
 				if n := len(other.Subscriptions()); n != 1 {
@@ -328,11 +321,11 @@ func TestGatewayChanged(t *testing.T) {
 				w.config(func(c *configv1alpha1.ClusterProviderConfig) {
 					meta.AddAnnotations(c, map[string]string{configv1alpha1.AnnotationAcceptGateway: other.Endpoint()})
 				})
-				inForce(t, w.settle("s"))
+				wantApplied(t, w.settle("s"))
 				if b := baselineOf(t, w.stored("s")); b.Endpoint != other.Endpoint() || len(other.Subscriptions()) != 2 {
 					t.Errorf("baseline is %+v, and the new gateway has %+v", b, other.Subscriptions())
 				}
-				w.gone("d")
+				w.awaitGone("d")
 			})
 		}
 	}
@@ -343,7 +336,7 @@ func TestGatewayChanged(t *testing.T) {
 		if status, _ := other.Do(http.MethodPost, "/subscriptions", byHandLike(secretToken, "", "uid-s")); status != http.StatusCreated {
 			t.Fatal("cannot create it by hand")
 		}
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 		if b := baselineOf(t, w.stored("s")); b.Endpoint != other.Endpoint() || b.GatewayID != "another-gateway" {
 			t.Errorf("the baseline was not refreshed: %+v", b)
 		}
@@ -355,32 +348,31 @@ func TestGatewayChanged(t *testing.T) {
 		if status, _ := other.Do(http.MethodPost, "/subscriptions", byHandLike("x", "stranger", "same")); status != http.StatusCreated {
 			t.Fatal("cannot create it by hand")
 		}
-		cr, err := w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonImmutableField)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 		w.remove("s")
-		if cr, err := w.pass("s"); cr == nil || err == nil {
+		if cr, err := w.reconcile("s"); cr == nil || err == nil {
 			t.Errorf("it was deleted although the gateway that holds it was not asked: %v", err)
 		}
 		w.config(func(c *configv1alpha1.ClusterProviderConfig) {
 			meta.AddAnnotations(c, map[string]string{configv1alpha1.AnnotationAcceptGateway: other.Endpoint()})
 		})
-		w.gone("s")
+		w.awaitGone("s")
 		if n := len(other.Subscriptions()); n != 1 || other.Writes() != 0 {
 			t.Errorf("a stranger's subscription at another gateway: %d left, %d writes", n, other.Writes())
 		}
 	})
 }
 
-// A create that was not answered by one gateway is not looked for at another: what
-// looks alike there is not ours to delete.
+// A similar subscription on another gateway is not a pending create's result, and is not deleted.
 //
 // contract: S11, S33, S36, A11
-func TestOpenAttemptAtAnotherGateway(t *testing.T) {
+func TestPendingCreateAtAnotherGateway(t *testing.T) {
 	for gname, g := range generations() {
 		t.Run(gname, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", externalRef("same"), application("app")))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-			if _, err := w.pass("s"); err == nil {
+			if _, err := w.reconcile("s"); err == nil {
 				t.Fatal("no error")
 			}
 			other := w.move(g, "emulated-gateway")
@@ -388,7 +380,7 @@ func TestOpenAttemptAtAnotherGateway(t *testing.T) {
 				t.Fatal("cannot create it by hand")
 			}
 			w.remove("s")
-			w.gone("s")
+			w.awaitGone("s")
 			if n := len(other.Subscriptions()); n != 1 {
 				t.Error("a subscription at another gateway was deleted")
 			}
@@ -399,11 +391,10 @@ func TestOpenAttemptAtAnotherGateway(t *testing.T) {
 	}
 }
 
-// Of two objects that name one subscription in their baselines the one that holds
-// it goes on, and the other one does nothing at all.
+// Of two resources whose baselines name one subscription, the owner continues and the other does
+// nothing.
 //
 // contract: S12
-// case: C10
 func TestTwoBaselines(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
 	held := w.settle("s")
@@ -412,24 +403,24 @@ func TestTwoBaselines(t *testing.T) {
 	thief.CreationTimestamp.Time = held.CreationTimestamp.Add(-time.Hour)
 	w.add(thief)
 	for range 3 {
-		cr, err := w.pass("thief")
-		refused(t, cr, err, v1alpha1.ReasonConflict)
-		inForce(t, w.settle("s"))
+		cr, err := w.reconcile("thief")
+		wantRefused(t, cr, err, v1alpha1.ReasonConflict)
+		wantApplied(t, w.settle("s"))
 	}
 	if w.count(http.MethodPut) != 0 || w.only().Status != "ACTIVE" {
 		t.Error("the thief changed something")
 	}
 	w.ResetJournal()
 	w.remove("thief")
-	w.gone("thief")
+	w.awaitGone("thief")
 	if n := len(w.Requests(emulator.Match{})); n != 0 {
 		t.Errorf("%d requests to delete what is not held", n)
 	}
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	w.only()
 }
 
-// What a newer version recorded is not touched by this one, not even by deletion.
+// A newer provider's record is not acted on, not even by a deletion.
 //
 // contract: S17
 func TestNewerBaseline(t *testing.T) {
@@ -440,8 +431,8 @@ func TestNewerBaseline(t *testing.T) {
 			w.add(subscription("s", externalName(id), application("app"), annotated(key, fmt.Sprintf(`{"v":2,"id":%q,"askedId":%q}`, id, id))))
 			before := w.stored("s").GetAnnotations()
 			for range 2 {
-				cr, err := w.pass("s")
-				refused(t, cr, err, v1alpha1.ReasonNewerBaseline)
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, v1alpha1.ReasonNewerBaseline)
 				if fmt.Sprint(before) != fmt.Sprint(cr.GetAnnotations()) {
 					t.Errorf("annotations were written: %v", cr.GetAnnotations())
 				}
@@ -449,7 +440,7 @@ func TestNewerBaseline(t *testing.T) {
 			// The runtime puts its finalizer on what could be observed only.
 			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Finalizers = []string{"finalizer.managedresource.crossplane.io"} })
 			w.remove("s")
-			if cr, err := w.pass("s"); cr == nil || err == nil {
+			if cr, err := w.reconcile("s"); cr == nil || err == nil {
 				t.Errorf("it was deleted: %v", err)
 			}
 			if n := w.Writes(); n != 0 {
@@ -459,11 +450,10 @@ func TestNewerBaseline(t *testing.T) {
 	}
 }
 
-// Absence is only what the gateway itself calls so.
+// Only the gateway's own 404 means that a subscription is absent.
 //
 // contract: S31
-// case: F7, F11
-func TestNoAbsence(t *testing.T) {
+func TestOnlyGatewayReportsAbsence(t *testing.T) {
 	faults := map[string]emulator.Fault{
 		"Unauthorized": emulator.Denied(http.StatusUnauthorized), "Forbidden": emulator.Denied(http.StatusForbidden),
 		"MethodNotAllowed": emulator.Raw(http.StatusMethodNotAllowed, "text/plain", "no"),
@@ -478,7 +468,7 @@ func TestNoAbsence(t *testing.T) {
 			w.settle("s")
 			remove := w.Inject(emulator.Always(emulator.Match{Method: http.MethodGet, ID: "uid-s"}, f))
 			for range 2 {
-				cr, err := w.pass("s")
+				cr, err := w.reconcile("s")
 				if err == nil {
 					t.Fatal("no error")
 				}
@@ -494,12 +484,12 @@ func TestNoAbsence(t *testing.T) {
 				t.Errorf("%d POSTs, want 1", n)
 			}
 			w.remove("s")
-			if cr, _ := w.pass("s"); cr == nil {
+			if cr, _ := w.reconcile("s"); cr == nil {
 				t.Error("the finalizer was dropped")
 			}
 			remove()
 			w.wait(2 * time.Minute)
-			w.gone("s")
+			w.awaitGone("s")
 			if n := len(w.Subscriptions()); n != 0 {
 				t.Errorf("%d left", n)
 			}
@@ -507,23 +497,21 @@ func TestNoAbsence(t *testing.T) {
 	}
 }
 
-// What was about to be created again when the object was deleted is not left
-// behind either.
+// The result of a pending recreate is deleted with the resource too.
 //
 // contract: S30, S33
-// case: C8
 func TestDeleteWhileRecreating(t *testing.T) {
 	for gname, g := range generations() {
 		t.Run(gname+"/Committed", func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
 			w.settle("s")
-			w.deleteByHand(w.held())
+			w.deleteByHand(w.ownedID())
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-			if _, err := w.pass("s"); err == nil {
+			if _, err := w.reconcile("s"); err == nil {
 				t.Fatal("no error")
 			}
 			w.remove("s")
-			w.gone("s")
+			w.awaitGone("s")
 			if n := len(w.Subscriptions()); n != 0 {
 				t.Errorf("%d left behind", n)
 			}
@@ -531,17 +519,17 @@ func TestDeleteWhileRecreating(t *testing.T) {
 		t.Run(gname+"/Late", func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
 			w.settle("s")
-			w.deleteByHand(w.held())
+			w.deleteByHand(w.ownedID())
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-			if _, err := w.pass("s"); err == nil {
+			if _, err := w.reconcile("s"); err == nil {
 				t.Fatal("no error")
 			}
 			w.remove("s")
-			if cr, err := w.pass("s"); cr == nil || err == nil {
+			if cr, err := w.reconcile("s"); cr == nil || err == nil {
 				t.Error("it went although its create may still take effect")
 			}
 			w.byHand(byHandLike(secretToken, "app", "uid-s"))
-			w.gone("s")
+			w.awaitGone("s")
 			if n := len(w.Subscriptions()); n != 0 {
 				t.Errorf("%d left behind", n)
 			}

@@ -36,12 +36,10 @@ import (
 // observeOnly never writes to the gateway.
 var observeOnly = policies(xpv2.ManagementActionObserve) //nolint:gochecknoglobals // A constant.
 
-// A subscription is imported only if it is the one the spec describes. That it is
-// missing and that it does not fit read the same, in every word, also where it is
-// somebody else's.
+// An import has to match the spec. The message is the same for an absent, mismatching or owned
+// subscription.
 //
 // contract: S18, A5
-// case: C9, D10
 func TestImportCheck(t *testing.T) {
 	type theirs struct{ application, api string }
 	cases := map[string]struct {
@@ -78,12 +76,12 @@ func TestImportCheck(t *testing.T) {
 					}
 					if there && tc.held {
 						w.add(subscription("holder", externalName("theirs"), application("app")))
-						inForce(t, w.settle("holder"))
+						wantApplied(t, w.settle("holder"))
 					}
 					w.add(subscription("s", append([]change{externalName("theirs"), application("app"), k}, tc.change...)...))
 					writes := w.Writes()
 					for range 2 {
-						cr, err := w.pass("s")
+						cr, err := w.reconcile("s")
 						key := map[bool]string{true: "there", false: "missing"}[there]
 						if err != nil {
 							texts[key] = append(texts[key], err.Error())
@@ -117,7 +115,7 @@ func TestImportCheck(t *testing.T) {
 	}
 }
 
-// An object that may create learns that an ID is taken, and no more than that. It sends nothing.
+// A resource that may create learns only that the ID is taken, and sends nothing.
 //
 // contract: S18
 func TestRefusedImportThatMayCreate(t *testing.T) {
@@ -138,8 +136,8 @@ func TestRefusedImportThatMayCreate(t *testing.T) {
 		take(w)
 		writes := w.Writes()
 		w.add(subscription("s", externalName("theirs"), application("app"), status(v1alpha1.SubscriptionRevoked)))
-		cr, err := w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonImmutableField)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 		said[cr.GetCondition(xpv2.TypeSynced).Message] = name
 		if n := w.Writes() - writes; n != 0 {
 			t.Errorf("%s: %d writes", name, n)
@@ -150,11 +148,9 @@ func TestRefusedImportThatMayCreate(t *testing.T) {
 	}
 }
 
-// An import fills what the spec leaves open, once; afterwards an absent plan means
-// no plan.
+// An import fills absent fields once. Afterwards an absent plan means no plan.
 //
 // contract: S19, S20, S15
-// case: H6, G2
 func TestLateInitialize(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
 	plan := w.addPlan("Gold")
@@ -163,21 +159,21 @@ func TestLateInitialize(t *testing.T) {
 	w.byHand(fields)
 	w.add(subscription("s", externalName("theirs"), application("app"), observeOnly))
 
-	cr, err := w.pass("s")
+	cr, err := w.reconcile("s")
 	if err != nil {
 		t.Fatal(err)
 	}
-	inForceOnlyObserved(t, cr)
+	wantObserved(t, cr)
 	if baselineOf(t, cr) != nil || w.Writes() != 0 {
 		t.Error("something was recorded or written by observing only")
 	}
 
 	w.edit("s", policies(xpv2.ManagementActionAll), annotated(operatorAnnotations()[0], "x"))
-	if _, err := w.pass("s"); err != nil {
+	if _, err := w.reconcile("s"); err != nil {
 		t.Fatal(err)
 	}
 	cr = w.settle("s")
-	inForce(t, cr)
+	wantApplied(t, cr)
 	p := cr.Spec.ForProvider
 	if value(p.SubscriptionPlanID) != plan.ID || value(p.BillingCustomerID) != "customer" || p.BillingSubscriptionID != nil || *p.Status != v1alpha1.SubscriptionInactive || p.ExternalRefID != nil {
 		t.Errorf("spec was filled with %+v", p)
@@ -204,7 +200,7 @@ func TestLateInitialize(t *testing.T) {
 		cr.Spec.ForProvider.SubscriptionPlanID, cr.Spec.ForProvider.BillingCustomerID = nil, nil
 	})
 	cr = w.settle("s")
-	inForce(t, cr)
+	wantApplied(t, cr)
 	if got := w.only(); got.SubscriptionPlanID != "" || got.BillingCustomerID != "customer" {
 		t.Errorf("an absent plan means no plan: %+v", got)
 	}
@@ -214,7 +210,7 @@ func TestLateInitialize(t *testing.T) {
 }
 
 // contract: S19
-func TestWhatIsLateInitialized(t *testing.T) {
+func TestLateInitializedFields(t *testing.T) {
 	type parameters = v1alpha1.SubscriptionParameters
 	there := &gateway.Subscription{
 		ID: "id", ExternalRefID: "id", APIID: "api", ApplicationID: "app",
@@ -242,10 +238,10 @@ func TestWhatIsLateInitialized(t *testing.T) {
 	}
 }
 
-// Where a reference or a name says which plan it is, no ID is filled in beside it.
+// No plan ID is filled in if a reference or a name gives the plan.
 //
 // contract: S19
-func TestLateInitializeBesideReferences(t *testing.T) {
+func TestLateInitializeWithReferences(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		change change
@@ -265,7 +261,7 @@ func TestLateInitializeBesideReferences(t *testing.T) {
 			w.byHand(fields)
 			w.add(subscription("s", externalName("theirs"), application("app"), tc.change))
 			cr := w.settle("s")
-			inForce(t, cr)
+			wantApplied(t, cr)
 			if p := cr.Spec.ForProvider; p.SubscriptionPlanID != nil || value(p.BillingCustomerID) != "customer" {
 				t.Errorf("%s The spec was filled with %+v", tc.reason, p)
 			}
@@ -276,7 +272,7 @@ func TestLateInitializeBesideReferences(t *testing.T) {
 	}
 }
 
-func inForceOnlyObserved(t *testing.T, cr *v1alpha1.Subscription) {
+func wantObserved(t *testing.T, cr *v1alpha1.Subscription) {
 	t.Helper()
 	for _, c := range []xpv2.ConditionType{xpv2.TypeReady, xpv2.TypeSynced} {
 		if got := cr.GetCondition(c); got.Status != corev1.ConditionTrue {
@@ -285,8 +281,8 @@ func inForceOnlyObserved(t *testing.T, cr *v1alpha1.Subscription) {
 	}
 }
 
-// Without LateInitialize the spec is not touched, and an absent plan clears the
-// plan, which an event says before.
+// Without LateInitialize the spec is unchanged, and an absent plan removes the plan, after an
+// event.
 //
 // contract: S19
 func TestImportWithoutLateInitialize(t *testing.T) {
@@ -297,7 +293,7 @@ func TestImportWithoutLateInitialize(t *testing.T) {
 	w.byHand(fields)
 	w.add(subscription("s", externalName("theirs"), application("app"), policies("Observe", "Create", "Update", "Delete")))
 	cr := w.settle("s")
-	inForce(t, cr)
+	wantApplied(t, cr)
 	if p := cr.Spec.ForProvider; p.SubscriptionPlanID != nil || p.Status != nil {
 		t.Errorf("the spec was filled: %+v", p)
 	}
@@ -312,14 +308,14 @@ func TestImportWithoutLateInitialize(t *testing.T) {
 	w.DeleteAPI("books")
 	w.addAPI("books")
 	cr = w.settle("s")
-	inForce(t, cr)
+	wantApplied(t, cr)
 	if got := w.only(); got.Status != "REVOKED" {
 		t.Errorf("a revoked subscription was created again as %s", got.Status)
 	}
 }
 
-// A baseline that was lost, by a restore or an accident, is recorded again after a
-// check, without another subscription; an illegal edit stays refused.
+// A lost baseline is recorded again after a check, without a second subscription. A refused edit
+// stays refused.
 //
 // contract: S1, S17, S18
 func TestBaselineRestored(t *testing.T) {
@@ -330,15 +326,15 @@ func TestBaselineRestored(t *testing.T) {
 			strip := func(cr *v1alpha1.Subscription) { meta.RemoveAnnotations(cr, v1alpha1.AnnotationBaseline) }
 
 			w.edit("s", strip, application("other"))
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonImmutableField)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 			if n := w.Writes(); n != 1 {
 				t.Errorf("%d writes, want 1", n)
 			}
 
 			w.edit("s", application("app"))
 			cr = w.settle("s")
-			inForce(t, cr)
+			wantApplied(t, cr)
 			if got := baselineOf(t, cr); got.ID != held.ID {
 				t.Errorf("it holds %q, want %q", got.ID, held.ID)
 			}
@@ -346,22 +342,21 @@ func TestBaselineRestored(t *testing.T) {
 
 			w.edit("s", func(cr *v1alpha1.Subscription) { meta.RemoveAnnotations(cr, meta.AnnotationKeyExternalName) })
 			cr = w.settle("s")
-			inForce(t, cr)
+			wantApplied(t, cr)
 			if meta.GetExternalName(cr) != held.ID {
 				t.Error("a removed external-name is not restored")
 			}
 			w.edit("s", externalName("other"))
-			cr, err = w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonImmutableField)
+			cr, err = w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 		})
 	}
 }
 
-// An external-name that was changed keeps access from being given, and anything else
-// from being sent, but not access from being taken away.
+// After a change of the external-name, nothing is sent but a revocation.
 //
 // contract: S1, S23
-func TestMovedName(t *testing.T) {
+func TestChangedExternalName(t *testing.T) {
 	for gname, g := range generations() {
 		t.Run(gname, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app"), status(v1alpha1.SubscriptionInactive)))
@@ -370,8 +365,8 @@ func TestMovedName(t *testing.T) {
 				t.Helper()
 				w.edit("s", append(changes, externalName("other"))...)
 				for range 2 {
-					cr, err := w.pass("s")
-					refused(t, cr, err, v1alpha1.ReasonImmutableField)
+					cr, err := w.reconcile("s")
+					wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 				}
 				if got := w.only(); got.Status != want || w.count(http.MethodPut) != puts {
 					t.Errorf("it is %s after %d PUTs, want %s and %d", got.Status, w.count(http.MethodPut), want, puts)
@@ -384,8 +379,8 @@ func TestMovedName(t *testing.T) {
 			moved("REVOKED", 1, status(v1alpha1.SubscriptionRevoked))
 			moved("REVOKED", 1, status(v1alpha1.SubscriptionInactive), policies(xpv2.ManagementActionObserve, xpv2.ManagementActionCreate))
 			w.deleteByHand(held)
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonImmutableField)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 			if n := w.count(http.MethodPost); n != 1 {
 				t.Errorf("%d POSTs, want 1", n)
 			}
@@ -393,70 +388,69 @@ func TestMovedName(t *testing.T) {
 	}
 }
 
-// Two objects that only observe do not both hold one subscription, and one that
-// turns to another lets go of the first.
+// Two observe-only resources cannot own one subscription, and a resource that names another
+// subscription releases the first.
 //
 // contract: S12
-func TestObserversHold(t *testing.T) {
+func TestObserversAreOwners(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
 	w.byHand(byHandLike("x", "app", "one"))
 	w.byHand(byHandLike("y", "app", "two"))
 	w.add(subscription("a", externalName("one"), application("app"), observeOnly))
 	w.add(subscription("b", externalName("one"), application("app"), observeOnly))
 	for range 2 {
-		cr, err := w.pass("a")
+		cr, err := w.reconcile("a")
 		if err != nil {
 			t.Fatal(err)
 		}
-		inForceOnlyObserved(t, cr)
-		if _, err := w.pass("b"); err == nil {
+		wantObserved(t, cr)
+		if _, err := w.reconcile("b"); err == nil {
 			t.Error("both hold it")
 		}
 	}
 	w.edit("a", externalName("two"))
-	if _, err := w.pass("a"); err != nil {
+	if _, err := w.reconcile("a"); err != nil {
 		t.Fatal(err)
 	}
-	cr, err := w.pass("b")
+	cr, err := w.reconcile("b")
 	if err != nil {
 		t.Fatal("what one let go of the other cannot hold: ", err)
 	}
-	inForceOnlyObserved(t, cr)
+	wantObserved(t, cr)
 }
 
-// Drift is reported and left where the policies say so, without a secret.
+// Without Update, drift is reported and not corrected, and the report has no secret.
 //
 // contract: S34
-// case: H5, W8
 func TestDriftIsReported(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
 	w.byHand(byHandLike(secretToken, "app", "theirs"))
 	w.add(subscription("s", externalName("theirs"), application("app"), observeOnly, status(v1alpha1.SubscriptionActive)))
-	if _, err := w.pass("s"); err != nil {
+	if _, err := w.reconcile("s"); err != nil {
 		t.Fatal(err)
 	}
 	w.changeByHand("theirs", map[string]any{"status": "INACTIVE"})
-	cr, err := w.pass("s")
+	cr, err := w.reconcile("s")
 	if err != nil {
 		t.Fatal(err)
 	}
-	inForceOnlyObserved(t, cr)
+	wantObserved(t, cr)
 	if c := cr.GetCondition(v1alpha1.TypeDrifted); c.Status != corev1.ConditionTrue || !strings.Contains(c.Message, "status") {
 		t.Errorf("Drifted is %s: %s", c.Status, c.Message)
 	}
 	w.changeByHand("theirs", map[string]any{"status": "ACTIVE"})
-	cr, _ = w.pass("s")
+	cr, _ = w.reconcile("s")
 	if c := cr.GetCondition(v1alpha1.TypeDrifted); c.Status != corev1.ConditionFalse {
 		t.Errorf("Drifted is %s: %s", c.Status, c.Message)
 	}
 	if n := w.Writes(); n != 0 {
 		t.Errorf("%d writes", n)
 	}
-	w.silent(secretToken)
+	w.wantNoLeak(secretToken)
 }
 
-// What is only observed is found under its API once, and costs nothing from then on, nor after a
-// restart. If the API is another one by then, so is what it has.
+// An observed subscription is looked up under its API once, and then costs no request, even after a
+// restart. If the API was replaced, it is looked up again.
 //
 // contract: A10, S18
 func TestObservingCostsNothing(t *testing.T) {
@@ -468,7 +462,7 @@ func TestObservingCostsNothing(t *testing.T) {
 	look := func(want xpv2.ConditionReason) {
 		t.Helper()
 		w.wait(w.h.DriftInterval + time.Second)
-		cr, _ := w.pass("s")
+		cr, _ := w.reconcile("s")
 		if is := cr.GetCondition(v1alpha1.TypeApplied).Reason; is != want {
 			t.Errorf("Applied is %s, want %s", is, want)
 		}
@@ -500,7 +494,7 @@ func TestPolicies(t *testing.T) {
 			// Nothing is there.
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", policies(tc.Policies...)))
 			for range 3 {
-				cr, _ := w.pass("s")
+				cr, _ := w.reconcile("s")
 				if !tc.Create && cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
 					t.Error("Ready although there is nothing")
 				}
@@ -517,7 +511,7 @@ func TestPolicies(t *testing.T) {
 			w.byHand(byHandLike(secretToken, "app", "theirs"))
 			w.add(subscription("s", externalName("theirs"), application("app"), status(v1alpha1.SubscriptionRevoked), policies(tc.Policies...)))
 			for range 3 {
-				_, _ = w.pass("s")
+				_, _ = w.reconcile("s")
 			}
 			if got := w.only().Status; (got == "REVOKED") != tc.Update {
 				t.Errorf("its status is %s", got)
@@ -529,17 +523,17 @@ func TestPolicies(t *testing.T) {
 			}
 			w.deleteByHand("theirs")
 			for range 3 {
-				_, _ = w.pass("s")
+				_, _ = w.reconcile("s")
 			}
 			if n := len(w.Subscriptions()); (n == 1) != tc.Create {
 				t.Errorf("after it vanished there are %d", n)
 			}
 			if len(w.Subscriptions()) == 0 {
 				w.byHand(byHandLike(secretToken, "app", "theirs"))
-				_, _ = w.pass("s")
+				_, _ = w.reconcile("s")
 			}
 			w.remove("s")
-			w.gone("s")
+			w.awaitGone("s")
 			if n := len(w.Subscriptions()); (n == 0) != tc.Delete {
 				t.Errorf("after deletion there are %d", n)
 			}
@@ -550,23 +544,21 @@ func TestPolicies(t *testing.T) {
 	}
 }
 
-// What vanishes at the gateway comes back under its ID and with its token, and
-// one that keeps vanishing is not created again and again.
+// An externally deleted subscription is recreated with its ID and token, but not over and over.
 //
 // contract: S3, S30
-// case: W7
 func TestRecreate(t *testing.T) {
 	for gname, g := range generations() {
 		t.Run(gname, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
 			first := baselineOf(t, w.settle("s")).ID
 			w.DeleteAPI("books")
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonAPIMissing)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonAPIMissing)
 			w.addAPI("books")
 			for n := range 3 {
 				cr = w.settle("s")
-				inForce(t, cr)
+				wantApplied(t, cr)
 				if id := baselineOf(t, cr).ID; (id == first) != (g == emulator.InPlace) || !w.HoldsToken(id, secretToken) {
 					t.Errorf("it came back as %q with another ID or token", id)
 				}
@@ -577,22 +569,22 @@ func TestRecreate(t *testing.T) {
 					w.deleteByHand(baselineOf(t, cr).ID)
 				}
 			}
-			w.deleteByHand(w.held())
+			w.deleteByHand(w.ownedID())
 			posts := w.count(http.MethodPost)
 			for range 3 {
-				cr, err = w.pass("s")
-				refused(t, cr, err, v1alpha1.ReasonRefused)
+				cr, err = w.reconcile("s")
+				wantRefused(t, cr, err, v1alpha1.ReasonRefused)
 			}
 			if w.count(http.MethodPost) != posts {
 				t.Error("it is created again without a pause")
 			}
 			w.wait(11 * time.Minute)
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 		})
 	}
 }
 
-// An answer to a re-creation that is lost rotates nothing that was rotated before.
+// A lost response to a recreate does not repeat an earlier rotation.
 //
 // contract: S11, S27, S30
 func TestRecreateRotatesNothing(t *testing.T) {
@@ -601,20 +593,19 @@ func TestRecreateRotatesNothing(t *testing.T) {
 			w := newWorld(t, g, subscription("s", generated, annotated(v1alpha1.AnnotationRotateToken, "1")))
 			w.settle("s")
 			token := string(w.secret("conn").Data["token"])
-			w.deleteByHand(w.held())
+			w.deleteByHand(w.ownedID())
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			w.wait(time.Minute)
-			inForce(t, w.settle("s"))
-			if got := string(w.secret("conn").Data["token"]); got != token || !w.HoldsToken(w.held(), token) {
-				t.Error("the token was rotated although nobody asked for it")
+			wantApplied(t, w.settle("s"))
+			if got := string(w.secret("conn").Data["token"]); got != token || !w.HoldsToken(w.ownedID(), token) {
+				t.Error("the token was rotated although nobody requested it")
 			}
 		})
 	}
 }
 
-// A rotation that is asked for while a subscription is gone is done once it is
-// back.
+// A rotation that is requested while the subscription is gone happens once it is back.
 //
 // contract: S27, S30
 func TestRotateWhileGone(t *testing.T) {
@@ -626,20 +617,19 @@ func TestRotateWhileGone(t *testing.T) {
 			w.settle("s")
 			leaked := string(w.secret("conn").Data["token"])
 			w.DeleteAPI("books")
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "2"))
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			w.addAPI("books")
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if token := string(w.secret("conn").Data["token"]); token == leaked || w.LetThrough("books", leaked) || !w.LetThrough("books", token) {
-				t.Error("the old token is in force again")
+				t.Error("the old token is applied again")
 			}
 		})
 	}
 }
 
-// A subscription that comes back has a status that the gateway knows, whatever it
-// reported before.
+// A recreate sends a valid status, whatever the gateway reported before.
 //
 // contract: S29, S30
 func TestRecreateAfterUnknownStatus(t *testing.T) {
@@ -654,37 +644,36 @@ func TestRecreateAfterUnknownStatus(t *testing.T) {
 	w.settle("s")
 	remove()
 	w.deleteByHand("theirs")
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	w.only()
 }
 
-// A subscription that is named while it is open what a create came to does not
-// make that one forgotten.
+// Naming a subscription to import does not orphan the result of a pending create.
 //
 // contract: S11, S18
-func TestNamedWhileAttemptIsOpen(t *testing.T) {
+func TestImportWhileCreatePending(t *testing.T) {
 	for name, fault := range map[string]emulator.Fault{"Committed": emulator.Cut().After(), "Late": emulator.Cut()} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
 			w.add(subscription("s", application("app"), externalName("mine")))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, fault))
-			if _, err := w.pass("s"); err == nil {
+			if _, err := w.reconcile("s"); err == nil {
 				t.Fatal("no error")
 			}
 			theirs := w.byHand(byHandLike("x", "app", "other"))
 			w.edit("s", externalName("other"))
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			if name == "Late" {
 				w.byHand(byHandLike(secretToken, "app", "mine"))
 			}
 			w.wait(time.Second)
 			for range 3 {
-				_, _ = w.pass("s")
+				_, _ = w.reconcile("s")
 			}
 			w.wait(2 * time.Minute)
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			w.remove("s")
-			w.gone("s")
+			w.awaitGone("s")
 			if got := w.only(); got.ID != theirs {
 				t.Errorf("%q is left, want %q", got.ID, theirs)
 			}
@@ -694,12 +683,12 @@ func TestNamedWhileAttemptIsOpen(t *testing.T) {
 		w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
 		w.add(subscription("s", application("app"), externalName("mine")))
 		w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-		_, _ = w.pass("s")
+		_, _ = w.reconcile("s")
 		w.byHand(byHandLike("x", "app", "other"))
 		w.edit("s", externalName("other"))
 		w.wait(2 * time.Minute)
-		inForce(t, w.settle("s"))
-		if got := w.held(); got != "other" {
+		wantApplied(t, w.settle("s"))
+		if got := w.ownedID(); got != "other" {
 			t.Errorf("it holds %q", got)
 		}
 	})

@@ -50,8 +50,7 @@ func planSelector(cr *v1alpha1.Subscription) {
 	cr.Spec.ForProvider.SubscriptionPlanIDSelector = &v1alpha1.Selector{MatchLabels: map[string]string{"tier": "gold"}}
 }
 
-// A selector takes the object with the lowest name, and keeps to it for as long as
-// it matches, whatever comes later.
+// A selector chooses the lowest name, and keeps its choice while that matches.
 //
 // contract: S25
 func TestPlanSelector(t *testing.T) {
@@ -64,14 +63,14 @@ func TestPlanSelector(t *testing.T) {
 	}
 	has := func(name string) {
 		t.Helper()
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 		if got := w.only().SubscriptionPlanID; got != ids[name] {
 			t.Errorf("its plan is %q, want that of %s: %v", got, name, ids)
 		}
 	}
 	w.add(subscription("s", planSelector))
-	cr, err := w.pass("s")
-	refused(t, cr, err, v1alpha1.ReasonPlanMissing)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonPlanMissing)
 
 	add("n")
 	add("m")
@@ -99,7 +98,7 @@ func TestPlanSelector(t *testing.T) {
 	has("0")
 }
 
-// The API that a selector chose stays the API, whatever matches later.
+// A selector keeps its API, whatever matches later.
 //
 // contract: S15, S25
 func TestAPISelector(t *testing.T) {
@@ -108,20 +107,20 @@ func TestAPISelector(t *testing.T) {
 	w.add(subscription("s", func(cr *v1alpha1.Subscription) {
 		cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDSelector = nil, &v1alpha1.Selector{MatchLabels: map[string]string{"a": "b"}}
 	}))
-	cr, err := w.pass("s")
-	refused(t, cr, err, v1alpha1.ReasonAPIMissing)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonAPIMissing)
 	w.addRestAPI("n", "books")
 	label(w, &v1alpha1.RestApi{}, "n", "a", "b")
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	w.addRestAPI("m", "films")
 	label(w, &v1alpha1.RestApi{}, "m", "a", "b")
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	if got := w.only().APIHandle; got != "books" {
 		t.Errorf("it is on %s", got)
 	}
 }
 
-// What is on another gateway is refused, and keeps nobody from revoking.
+// A reference to another gateway is refused, and blocks no revocation.
 //
 // contract: S23, S25
 func TestReferencesElsewhere(t *testing.T) {
@@ -142,8 +141,8 @@ func TestReferencesElsewhere(t *testing.T) {
 		}
 		elsewhere(w, o, &o.Status.AtProvider.Endpoint)
 		w.edit("s", planRef("gold"), status(v1alpha1.SubscriptionRevoked))
-		cr, err := w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonPlanMissing)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonPlanMissing)
 		if got := w.only(); got.Status != "REVOKED" || got.SubscriptionPlanID != "" {
 			t.Errorf("at the gateway: %+v", got)
 		}
@@ -161,28 +160,28 @@ func TestReferencesElsewhere(t *testing.T) {
 		w.settle("s")
 		elsewhere(w, o, &o.Status.AtProvider.Endpoint)
 		w.edit("s", status(v1alpha1.SubscriptionRevoked))
-		cr, err := w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonRefused)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonRefused)
 		if got := w.only().Status; got != "REVOKED" {
 			t.Errorf("it is %s", got)
 		}
 		w.add(subscription("new", func(cr *v1alpha1.Subscription) {
 			cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = nil, &v1alpha1.Reference{Name: "books"}
 		}))
-		cr, err = w.pass("new")
-		refused(t, cr, err, v1alpha1.ReasonRefused)
+		cr, err = w.reconcile("new")
+		wantRefused(t, cr, err, v1alpha1.ReasonRefused)
 		w.only()
 
 		// Another gateway answers under its address, and has a stranger's API of that handle.
 		o.Status.AtProvider.Endpoint = w.stored("s").Status.AtProvider.Endpoint
 		elsewhere(w, o, &o.Status.AtProvider.GatewayID)
-		cr, err = w.pass("new")
-		refused(t, cr, err, v1alpha1.ReasonAPIMissing)
+		cr, err = w.reconcile("new")
+		wantRefused(t, cr, err, v1alpha1.ReasonAPIMissing)
 
 		// Nor is one that vanished created again to that.
 		w.DeleteSubscription(w.only().ID)
-		cr, err = w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonAPIMissing)
+		cr, err = w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonAPIMissing)
 		if n := len(w.Subscriptions()); n != 0 {
 			t.Errorf("%d subscriptions to a stranger's API", n)
 		}
@@ -238,11 +237,11 @@ func TestChoose(t *testing.T) {
 	}
 }
 
-// The causes that could cure a refusal change when what is referred to does, and
-// at no other time.
+// The input fingerprint changes with the referenced resources and the ID's owners, and at no other
+// time.
 //
 // contract: A3
-func TestCauses(t *testing.T) {
+func TestFingerprint(t *testing.T) {
 	w := newWorld(t, emulator.InPlace)
 	w.addRestAPI("books", "books")
 	w.addManagedPlan("gold", "")
@@ -303,18 +302,18 @@ func TestCauses(t *testing.T) {
 		}
 	})
 	holder := subscription("holder", func(cr *v1alpha1.Subscription) { record.WriteBaseline(cr, record.Baseline{ID: "wanted"}) })
-	changes("a holder of the ID", true, func() { w.add(holder) })
+	changes("an owner of the ID", true, func() { w.add(holder) })
 	changes("one that holds another", false, func() {
 		w.add(subscription("other", func(cr *v1alpha1.Subscription) { record.WriteBaseline(cr, record.Baseline{ID: "other"}) }))
 	})
-	changes("a holder that goes", true, func() {
+	changes("an owner that goes", true, func() {
 		if err := w.kube.Delete(t.Context(), holder); err != nil {
 			t.Fatal(err)
 		}
 	})
 }
 
-// A Subscription is found by what it refers to, uses and holds.
+// A Subscription is indexed by its references, its Secrets and its ID.
 //
 // contract: S25, S26, A6
 func TestIndexes(t *testing.T) {
@@ -332,7 +331,7 @@ func TestIndexes(t *testing.T) {
 		}),
 		subscription("named", externalName("id")),
 	)
-	w.report("attempts", v1alpha1.SubscriptionStatus{CreateAttempt: record.Vouch(w.stored("attempts"))})
+	w.setStatus("attempts", v1alpha1.SubscriptionStatus{CreateAttempt: record.Vouch(w.stored("attempts"))})
 	find := func(index, key string) []string {
 		l := &v1alpha1.SubscriptionList{}
 		if err := w.kube.List(t.Context(), l, client.MatchingFields{index: key}); err != nil {
@@ -369,8 +368,8 @@ func TestIndexes(t *testing.T) {
 	}
 }
 
-// All that name their plan share a list of plans: one for each poll, however many they are
-// and however often they look. Who misses the plan does not wait once it is there.
+// All resources that name a plan share one list of plans per poll. A resource that waits for its
+// plan continues once the plan exists.
 //
 // contract: A10, S25
 func TestNamedPlansCostNothing(t *testing.T) {
@@ -380,7 +379,7 @@ func TestNamedPlansCostNothing(t *testing.T) {
 	names := []string{"a", "b", "c", "d", "e"}
 	for _, name := range names {
 		w.add(tokenSecret(name, name), subscription(name, tokenIn(name), application(name), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
-		_, _ = w.pass(name)
+		_, _ = w.reconcile(name)
 	}
 	lists := func() {
 		t.Helper()
@@ -388,7 +387,7 @@ func TestNamedPlansCostNothing(t *testing.T) {
 		for range 31 {
 			w.wait(time.Second)
 			for _, name := range names {
-				_, _ = w.pass(name)
+				_, _ = w.reconcile(name)
 			}
 		}
 		if n := w.Count(emulator.Match{Kind: emulator.SubscriptionPlans}); n != 1 {
@@ -396,17 +395,17 @@ func TestNamedPlansCostNothing(t *testing.T) {
 		}
 	}
 	lists()
-	w.guarded("a", false)
+	w.wantRetry("a", false)
 	w.addPlan("Gold")
 	w.wait(w.h.PollInterval + time.Second)
-	w.guarded("a", true)
+	w.wantRetry("a", true)
 	for _, name := range names {
 		w.settle(name)
 	}
 	lists()
 }
 
-// Who was refused the plan of a name does not wait once the name is another plan's.
+// A refused resource is retried once its plan name means another plan.
 //
 // contract: S25, A3
 func TestRefusedPlanIsReplaced(t *testing.T) {
@@ -414,18 +413,18 @@ func TestRefusedPlanIsReplaced(t *testing.T) {
 	old, _ := w.AddPlan("Gold")
 	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"status": "INACTIVE"})
 	w.add(subscription("s", tokenIn("tok"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
-	if _, err := w.pass("s"); !kind.IsRefusal(err) {
+	if _, err := w.reconcile("s"); !kind.IsRefusal(err) {
 		t.Fatalf("want a refusal, got %v", err)
 	}
-	w.guarded("s", false)
+	w.wantRetry("s", false)
 
 	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"planName": "Old"})
 	w.addPlan("Gold")
 	w.wait(time.Minute)
-	w.guarded("s", true)
+	w.wantRetry("s", true)
 }
 
-// Status does not give the plan in force a name that is another plan's by now.
+// Status does not give the applied plan a name that is another plan's by now.
 //
 // contract: A1
 func TestNameOfAnotherPlan(t *testing.T) {
@@ -434,16 +433,16 @@ func TestNameOfAnotherPlan(t *testing.T) {
 	before := w.settle("s").Status.AtProvider.SubscriptionPlanName
 	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"planName": "Old"})
 	w.addPlan("Gold")
-	cr, _ := w.pass("s")
+	cr, _ := w.reconcile("s")
 	if after := cr.Status.AtProvider.SubscriptionPlanName; before != "Gold" || after != "" {
 		t.Errorf("it is %q, and then %q", before, after)
 	}
 }
 
-// Once a reference leads to another API, nobody answers for what has the handle of the first.
+// Once a reference resolves to another API, nothing is recreated under the first API's handle.
 //
 // contract: S30, R2
-func TestVanishedWhileReferenceLeadsElsewhere(t *testing.T) {
+func TestDeletedWhileReferenceChanged(t *testing.T) {
 	refersTo := func(name string) change {
 		return func(cr *v1alpha1.Subscription) {
 			cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = nil, &v1alpha1.Reference{Name: name}
@@ -455,13 +454,13 @@ func TestVanishedWhileReferenceLeadsElsewhere(t *testing.T) {
 	w.settle("s")
 	w.edit("s", refersTo("films"))
 	w.DeleteSubscription(w.only().ID)
-	cr, err := w.pass("s")
-	refused(t, cr, err, v1alpha1.ReasonImmutableField)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 	if n := len(w.Subscriptions()); n != 0 {
 		t.Errorf("%d subscriptions to what may be a stranger's API", n)
 	}
 
 	w.edit("s", refersTo("books"))
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	w.only()
 }

@@ -31,34 +31,34 @@ func (w *world) failLists(f emulator.Fault) (mend func()) {
 	return w.Inject(emulator.Always(emulator.Match{Lists: true}, f))
 }
 
-// Status may still tell of a revocation that was undone since: that is no reason not to send the next.
+// A revocation is sent even if status still shows an earlier revocation that was undone.
 //
 // contract: S23
-func TestRevocationThatStatusTellsOf(t *testing.T) {
+func TestRevocationDespiteStaleStatus(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionRevoked)))
 			w.settle("s")
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
 			w.edit("s", status(v1alpha1.SubscriptionActive))
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			back := w.Inject(emulator.Always(emulator.Match{}, emulator.Status(http.StatusServiceUnavailable, "no")))
 			w.edit("s", status(v1alpha1.SubscriptionRevoked))
-			if cr, _ := w.pass("s"); cr.Status.AtProvider.Status != "REVOKED" || w.only().Status != "ACTIVE" {
+			if cr, _ := w.reconcile("s"); cr.Status.AtProvider.Status != "REVOKED" || w.only().Status != "ACTIVE" {
 				t.Fatalf("want status to be wrong; it says %s", cr.Status.AtProvider.Status)
 			}
 			back()
 			w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
 			w.h.DriftInterval = time.Minute
 			w.restart()
-			if _, err := w.pass("s"); w.only().Status != "REVOKED" {
+			if _, err := w.reconcile("s"); w.only().Status != "REVOKED" {
 				t.Errorf("it is not revoked: %v", err)
 			}
 		})
 	}
 }
 
-// What was revoked long ago costs no call of its own while lists fail.
+// A subscription that was revoked long ago costs no request while lists fail.
 //
 // contract: A10
 func TestRevokedWaitsForLists(t *testing.T) {
@@ -68,16 +68,16 @@ func TestRevokedWaitsForLists(t *testing.T) {
 	w.h.DriftInterval = time.Minute
 	w.restart()
 	for range 2 {
-		if _, err := w.pass("s"); !obs.IsShared(err) {
+		if _, err := w.reconcile("s"); !obs.IsShared(err) {
 			t.Errorf("want the error of the list, got %v", err)
 		}
 	}
 }
 
-// By another name of the gateway it takes a list to hold a subscription, but none to revoke it.
+// Through an alias, verifying a subscription needs a list, but revoking it does not.
 //
 // contract: S23
-func TestRevocationByAnotherName(t *testing.T) {
+func TestRevocationThroughAlias(t *testing.T) {
 	for gname, g := range generations() {
 		for name, hangs := range map[string]bool{"Fails": false, "Hangs": true} {
 			t.Run(gname+"/"+name, func(t *testing.T) {
@@ -89,9 +89,9 @@ func TestRevocationByAnotherName(t *testing.T) {
 					f = emulator.Delay(t.Context().Done())
 				}
 				mend := w.failLists(f)
-				w.respelled("localhost")
+				w.useAlias("localhost")
 				w.edit("s", status(v1alpha1.SubscriptionRevoked))
-				cr, err := w.pass("s")
+				cr, err := w.reconcile("s")
 				if w.only().Status != "REVOKED" || err == nil {
 					t.Errorf("want it revoked, and to be looked at again; it is %s: %v", w.only().Status, err)
 				}
@@ -99,32 +99,32 @@ func TestRevocationByAnotherName(t *testing.T) {
 					t.Errorf("it is held at %s unchecked", b.Endpoint)
 				}
 				mend()
-				inForce(t, w.settle("s"))
+				wantApplied(t, w.settle("s"))
 			})
 		}
 	}
 }
 
-// That lists fail lets nobody revoke what does not fit his record.
+// Failing lists do not let a resource revoke a subscription that does not match its baseline.
 //
 // contract: S17
-func TestRevocationByARecordThatDoesNotFit(t *testing.T) {
+func TestRevocationNeedsMatchingBaseline(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app"), externalRef("acme")))
 	w.settle("s")
 	w.deleteByHand("acme")
 	w.byHand(byHandLike(otherToken, "stranger", "acme"))
 	w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
-	if _, err := w.pass("s"); w.only().Status != "ACTIVE" {
+	if _, err := w.reconcile("s"); w.only().Status != "ACTIVE" {
 		t.Errorf("a stranger's is revoked: %v", err)
 	}
 }
 
-// An update that was not answered may give access back after it was taken away. That is looked
-// for without a list, until it can no longer be.
+// An unanswered update may restore access after a revocation. The provider watches for that,
+// without lists, until the update has settled.
 //
 // contract: S23
-func TestRevocationIsOvertaken(t *testing.T) {
+func TestRevocationIsUndoneLate(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionInactive)))
@@ -134,31 +134,31 @@ func TestRevocationIsOvertaken(t *testing.T) {
 			w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().Before()))
 			w.edit("s", status(v1alpha1.SubscriptionActive))
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			w.edit("s", status(v1alpha1.SubscriptionRevoked))
 			w.settle("s")
 
 			w.wait(55 * time.Second)
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			w.changeByHand(id, map[string]any{"status": "ACTIVE"}) // It is carried out now.
 			w.wait(time.Minute)
-			w.guarded("s", true)
-			if _, err := w.pass("s"); w.only().Status != "REVOKED" {
+			w.wantRetry("s", true)
+			if _, err := w.reconcile("s"); w.only().Status != "REVOKED" {
 				t.Fatalf("it is not revoked again: %v", err)
 			}
 			w.settle("s")
 			w.wait(time.Minute)
-			if _, err := w.pass("s"); !obs.IsShared(err) {
+			if _, err := w.reconcile("s"); !obs.IsShared(err) {
 				t.Errorf("want it to wait for lists like all others, got %v", err)
 			}
 		})
 	}
 }
 
-// Gateways answer 500 also to what they will never take. Access is taken away then, but not given.
+// Gateways also answer 500 to invalid input. Access is then revoked, but not granted.
 //
 // contract: S23
-func TestRevocationBesideAFailure(t *testing.T) {
+func TestRevocationAfter500(t *testing.T) {
 	for from, to := range map[v1alpha1.SubscriptionStatusValue]v1alpha1.SubscriptionStatusValue{
 		v1alpha1.SubscriptionActive:   v1alpha1.SubscriptionRevoked,
 		v1alpha1.SubscriptionInactive: v1alpha1.SubscriptionActive,
@@ -169,10 +169,10 @@ func TestRevocationBesideAFailure(t *testing.T) {
 			w.setToken("tok", otherToken)
 			w.edit("s", status(to))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Status(http.StatusInternalServerError, "no")))
-			if _, err := w.pass("s"); err == nil || w.only().Status == "ACTIVE" {
+			if _, err := w.reconcile("s"); err == nil || w.only().Status == "ACTIVE" {
 				t.Errorf("want the failure, and no access; it is %s: %v", w.only().Status, err)
 			}
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if !w.HoldsToken("uid-s", otherToken) {
 				t.Error("the rest does not follow")
 			}

@@ -31,14 +31,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// holding is an API server that has one Secret.
-type holding struct {
+// oneSecret is an API server that has one Secret.
+type oneSecret struct {
 	client.Client
 
 	secret *corev1.Secret
 }
 
-func (h holding) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+func (h oneSecret) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 	h.secret.DeepCopyInto(o.(*corev1.Secret))
 	return nil
 }
@@ -47,7 +47,6 @@ func (h holding) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ .
 // exactly as it is sent, and content that is refused is not repeated.
 //
 // contract: S26, A2
-// case: A1
 func FuzzToken(f *testing.F) {
 	for _, s := range []string{
 		"abc", "abc\n", "\r\n abc\t", "", " \n", "\u0085\u00a0\u2003", "\u2028abc\u2029", "\ufeffabc", "\xff\xfea\x00", "a\nb", "a\x00b", "a\xffb", "\xff", "<&>\"'\\", "\u200b", "Zq~\x01",
@@ -61,7 +60,7 @@ func FuzzToken(f *testing.F) {
 	cr := subscription("s")
 	f.Fuzz(func(t *testing.T, content []byte) {
 		s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "s"}, Data: map[string][]byte{v1alpha1.DefaultTokenKey: content}}
-		got, err := readToken(t.Context(), holding{secret: s}, cr)
+		got, err := readToken(t.Context(), oneSecret{secret: s}, cr)
 		if err != nil {
 			t.Fatal(err)
 		}

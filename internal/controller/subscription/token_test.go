@@ -40,11 +40,10 @@ func keys(s *corev1.Secret) map[string]string {
 	return out
 }
 
-// A generated token is stored before the gateway has it, so that it cannot be
-// lost, and is the one that works; all of it is in the connection Secret.
+// A generated token is stored before the gateway gets it, so that it cannot be lost. The connection
+// Secret has all keys, and its token works.
 //
 // contract: S27
-// case: A9, D1
 func TestGeneratedToken(t *testing.T) {
 	for gname, g := range generations() {
 		t.Run(gname, func(t *testing.T) {
@@ -58,8 +57,8 @@ func TestGeneratedToken(t *testing.T) {
 				return false
 			}}, emulator.Cut()))
 			cr := w.settle("s")
-			inForce(t, cr)
-			tokenInForceIs(t, cr, corev1.ConditionTrue)
+			wantApplied(t, cr)
+			wantTokenCondition(t, cr, corev1.ConditionTrue)
 			if len(stored) < 40 {
 				t.Errorf("before the POST the Secret holds a token of %d characters", len(stored))
 			}
@@ -76,18 +75,17 @@ func TestGeneratedToken(t *testing.T) {
 			}
 			version := s.GetResourceVersion()
 			for range 5 {
-				inForce(t, w.settle("s"))
+				wantApplied(t, w.settle("s"))
 			}
 			if w.secret("conn").GetResourceVersion() != version || w.Writes() != 1 {
 				t.Error("something is written although nothing happens")
 			}
-			w.silent(stored)
+			w.wantNoLeak(stored)
 		})
 	}
 }
 
-// A create whose answer is lost uses the stored token again: it generates no
-// second one.
+// A create whose response was lost reuses the stored token.
 //
 // contract: S11, S27
 func TestGeneratedTokenSurvives(t *testing.T) {
@@ -95,33 +93,33 @@ func TestGeneratedTokenSurvives(t *testing.T) {
 		t.Run(gname, func(t *testing.T) {
 			w := newWorld(t, g, subscription("s", generated))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			token := string(w.secret("conn").Data["token"])
 			w.restart()
 			w.wait(time.Minute)
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if got := string(w.secret("conn").Data["token"]); got != token || !w.LetThrough("books", token) {
 				t.Error("the token is another one, or does not work")
 			}
-			w.silent(token)
+			w.wantNoLeak(token)
 		})
 	}
 }
 
-// A connection Secret that is somebody else's is refused before anything is sent.
+// A connection Secret that is not this resource's is refused before anything is sent.
 //
 // contract: S27, A5
 func TestForeignConnectionSecret(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("conn", "theirs"), subscription("s", generated))
-	cr, err := w.pass("s")
-	refused(t, cr, err, v1alpha1.ReasonRefused)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonRefused)
 	if n := w.Writes(); n != 0 || string(w.secret("conn").Data["token"]) != "theirs" {
 		t.Errorf("%d writes, or the Secret was changed", n)
 	}
 }
 
-// What one Subscription hands out is neither read nor written by another one that names the
-// same connection Secret, whoever of them brings the token.
+// A Subscription neither reads nor writes another Subscription's connection Secret, whichever of
+// them has a token Secret.
 //
 // contract: S27, A5
 func TestConnectionSecretOfAnother(t *testing.T) {
@@ -131,10 +129,10 @@ func TestConnectionSecretOfAnother(t *testing.T) {
 			w.settle("s")
 			before, writes := w.secret("conn"), w.Writes()
 			w.add(subscription("other", application("another"), shape))
-			cr, err := w.pass("other")
-			refused(t, cr, err, v1alpha1.ReasonRefused)
+			cr, err := w.reconcile("other")
+			wantRefused(t, cr, err, v1alpha1.ReasonRefused)
 			if n := w.Writes() - writes; n != 0 {
-				t.Errorf("the gateway was asked for %d writes", n)
+				t.Errorf("the gateway was requested %d writes", n)
 			}
 			if after := w.secret("conn"); after.GetResourceVersion() != before.GetResourceVersion() {
 				t.Errorf("the Secret was changed, and belongs to %v", after.GetOwnerReferences())
@@ -143,8 +141,8 @@ func TestConnectionSecretOfAnother(t *testing.T) {
 	}
 }
 
-// A generated token that is restored from a backup, where no Secret has an owner, is the one
-// in force. That of another subscription is nobody's.
+// A generated token in a restored Secret without an owner reference is the applied token, unless
+// the Secret names another subscription.
 //
 // contract: S27
 func TestRestoredConnectionSecret(t *testing.T) {
@@ -158,7 +156,7 @@ func TestRestoredConnectionSecret(t *testing.T) {
 				token := string(secret.Data["token"])
 				w.edit("s", policies(xpv2.ManagementActionObserve))
 				w.remove("s")
-				w.gone("s")
+				w.awaitGone("s")
 				w.deleteSecret("conn")
 				w.restart()
 
@@ -169,11 +167,11 @@ func TestRestoredConnectionSecret(t *testing.T) {
 				backup.ResourceVersion, backup.UID, backup.Finalizers, backup.Status = "", "uid-restored", nil, v1alpha1.SubscriptionStatus{}
 				w.add(secret, backup)
 				if another {
-					cr, err := w.pass("s")
-					refused(t, cr, err, v1alpha1.ReasonRefused)
+					cr, err := w.reconcile("s")
+					wantRefused(t, cr, err, v1alpha1.ReasonRefused)
 					return
 				}
-				inForce(t, w.settle("s"))
+				wantApplied(t, w.settle("s"))
 				if s := w.secret("conn"); string(s.Data["token"]) != token || !w.LetThrough("books", token) || len(s.OwnerReferences) != 1 {
 					t.Errorf("the token is another one, or does not work, or the Secret belongs to %v", s.OwnerReferences)
 				}
@@ -182,17 +180,15 @@ func TestRestoredConnectionSecret(t *testing.T) {
 	}
 }
 
-// A connection Secret that cannot be written does not stand in the way of taking
-// access away.
+// An unwritable connection Secret does not block a revocation.
 //
 // contract: S23
-// case: W15
 func TestForeignConnectionSecretRevoke(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("conn", "theirs"), subscription("s"))
 	w.settle("s")
 	w.edit("s", writesTo("conn"), status(v1alpha1.SubscriptionRevoked))
-	cr, err := w.pass("s")
-	refused(t, cr, err, v1alpha1.ReasonRefused)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonRefused)
 	if got := w.only().Status; got != "REVOKED" {
 		t.Errorf("the status is %s, want REVOKED", got)
 	}
@@ -201,48 +197,47 @@ func TestForeignConnectionSecretRevoke(t *testing.T) {
 	}
 }
 
-// The annotation rotates a generated token once per value. The new token is
-// published only once it is in force.
+// The annotation rotates a generated token once per value. The new token is published only once it
+// is applied.
 //
 // contract: S27
-// case: A7
 func TestRotate(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, subscription("s", generated))
 	w.settle("s")
 	first := string(w.secret("conn").Data["token"])
 	w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "1"))
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Status(http.StatusInternalServerError, "no")))
-	if _, err := w.pass("s"); err == nil {
+	if _, err := w.reconcile("s"); err == nil {
 		t.Fatal("no error")
 	}
 	if got := string(w.secret("conn").Data["token"]); got != first || !w.LetThrough("books", first) {
-		t.Error("a token was published that is not in force")
+		t.Error("a token was published that is not applied")
 	}
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	second := string(w.secret("conn").Data["token"])
 	if second == first || !w.LetThrough("books", second) || w.LetThrough("books", first) {
 		t.Error("the token was not rotated")
 	}
 	w.restart()
 	for range 3 {
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 	}
 	if got := string(w.secret("conn").Data["token"]); got != second {
 		t.Error("it was rotated twice")
 	}
 	w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "2"))
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	if got := string(w.secret("conn").Data["token"]); got == second || !w.LetThrough("books", got) {
 		t.Error("another value does not rotate it")
 	}
 	if n := w.h.Events.Count("TokenRotated"); n != 2 {
 		t.Errorf("%d events, want 2", n)
 	}
-	w.counted("apiplatform_token_rotations_total", 2)
-	w.silent(first, second)
+	w.wantCount("apiplatform_token_rotations_total", 2)
+	w.wantNoLeak(first, second)
 }
 
-// After a crash between the rotation and its publication it is repeated.
+// A rotation is repeated after a crash before its token was published.
 //
 // contract: S27
 func TestRotateInterrupted(t *testing.T) {
@@ -251,28 +246,27 @@ func TestRotateInterrupted(t *testing.T) {
 	first := string(w.secret("conn").Data["token"])
 	w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "1"))
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	w.restart()
 	w.wait(time.Minute)
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	got := string(w.secret("conn").Data["token"])
 	if got == first || !w.LetThrough("books", got) {
 		t.Error("the published token does not work")
 	}
 }
 
-// A generated token whose key is deleted is replaced, with a warning; a connection
-// Secret that repeats a token from elsewhere is only written again.
+// A deleted generated token is replaced, with a warning. A connection Secret that repeats a user's
+// token is only written again.
 //
 // contract: S27
-// case: A9
 func TestConnectionSecretDeleted(t *testing.T) {
 	t.Run("Generated", func(t *testing.T) {
 		w := newWorld(t, emulator.InPlace, subscription("s", generated))
 		w.settle("s")
 		first := string(w.secret("conn").Data["token"])
 		w.deleteSecret("conn")
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 		got := keys(w.secret("conn"))
 		if got["token"] == first || !w.LetThrough("books", got["token"]) || got["subscriptionId"] == "" || got["apiId"] == "" {
 			t.Error("the Secret does not hold a new token that works")
@@ -285,7 +279,7 @@ func TestConnectionSecretDeleted(t *testing.T) {
 		w := newWorld(t, emulator.InPlace, subscription("s", generated))
 		w.settle("s")
 		w.editSecret("conn", func(s *corev1.Secret) { delete(s.Data, "token") })
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 		if !w.LetThrough("books", string(w.secret("conn").Data["token"])) {
 			t.Error("the Secret does not hold a token that works")
 		}
@@ -295,18 +289,17 @@ func TestConnectionSecretDeleted(t *testing.T) {
 		w.settle("s")
 		w.deleteSecret("conn")
 		writes := w.Writes()
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 		if got := string(w.secret("conn").Data["token"]); got != secretToken || w.Writes() != writes {
 			t.Error("the Secret was not just written again")
 		}
 	})
 }
 
-// An edited token is in force at the gateway after one PUT, and nothing is sent
-// for what is no change of it.
+// An edited token is applied by one PUT. An edit of the Secret that leaves the token as it is sends
+// nothing.
 //
 // contract: S22, S26, S35
-// case: W1, A1, A6
 func TestTokenEdits(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -336,15 +329,15 @@ func TestTokenEdits(t *testing.T) {
 			for range 3 {
 				cr = w.settle("s")
 			}
-			inForce(t, cr)
-			tokenInForceIs(t, cr, corev1.ConditionTrue)
+			wantApplied(t, cr)
+			wantTokenCondition(t, cr, corev1.ConditionTrue)
 			if n := w.count(http.MethodPut); n != tc.puts {
 				t.Errorf("%s: %d PUTs, want %d", tc.reason, n, tc.puts)
 			}
 			if !w.HoldsToken("uid-s", tc.token) {
-				t.Errorf("%s: another token is in force", tc.reason)
+				t.Errorf("%s: another token is applied", tc.reason)
 			}
-			w.silent(secretToken, otherToken)
+			w.wantNoLeak(secretToken, otherToken)
 		})
 	}
 }
@@ -353,42 +346,41 @@ func TestTokenEdits(t *testing.T) {
 func (w *world) whilePaused(do func()) {
 	w.t.Helper()
 	w.edit("s", annotated(meta.AnnotationKeyReconciliationPaused, "true"))
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	do()
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	w.edit("s", func(cr *v1alpha1.Subscription) { meta.RemoveAnnotations(cr, meta.AnnotationKeyReconciliationPaused) })
 }
 
-// A legacy gateway is sent a change of token once, and it is never said to be in
-// force; nor does a change of status make an unknown token a known one.
+// A legacy gateway is sent a new token once, and that token is never reported as applied. A change
+// of status does not make an unknown token known.
 //
 // contract: S28, A1, S27
-// case: W11
 func TestLegacyToken(t *testing.T) {
 	t.Run("Rotated", func(t *testing.T) {
 		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", writesTo("conn")))
 		w.settle("s")
 		w.setToken("tok", otherToken)
 		for range 4 {
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonLegacyGateway)
-			tokenInForceIs(t, cr, corev1.ConditionFalse)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+			wantTokenCondition(t, cr, corev1.ConditionFalse)
 		}
 		w.editSecret("tok", func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })
 		for range 2 {
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
 		}
 		if n := w.count(http.MethodPut); n != 1 {
 			t.Errorf("%d PUTs, want 1", n)
 		}
 		if got := string(w.secret("conn").Data["token"]); got != secretToken {
-			t.Error("a token was published that is not in force")
+			t.Error("a token was published that is not applied")
 		}
 		w.setToken("tok", secretToken)
 		cr := w.settle("s")
-		inForce(t, cr)
-		tokenInForceIs(t, cr, corev1.ConditionTrue)
+		wantApplied(t, cr)
+		wantTokenCondition(t, cr, corev1.ConditionTrue)
 	})
 	t.Run("Restarted", func(t *testing.T) {
 		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s"))
@@ -396,20 +388,20 @@ func TestLegacyToken(t *testing.T) {
 		w.settle("s")
 		w.setToken("tok", otherToken)
 		for range 3 {
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonLegacyGateway)
-			tokenInForceIs(t, cr, corev1.ConditionFalse)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+			wantTokenCondition(t, cr, corev1.ConditionFalse)
 			w.restart()
 		}
 		if n := w.count(http.MethodPut); n != 1 {
 			t.Errorf("%d PUTs, want 1", n)
 		}
-		// Nor does a label make it the token in force.
+		// Nor does a label make it the token applied.
 		w.editSecret("tok", func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })
 		w.restart()
 		for range 2 {
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
 		}
 	})
 	t.Run("Upgraded", func(t *testing.T) {
@@ -419,14 +411,14 @@ func TestLegacyToken(t *testing.T) {
 		// Nobody says so, and what it is sent is taken.
 		w.SetGeneration(emulator.InPlace)
 		w.setToken("tok", otherToken)
-		cr, err := w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
 		w.setToken("tok", secretToken)
 		w.settle("s")
 		w.declare(configv1alpha1.GatewayGenerationInPlace)
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 		if !w.LetThrough("books", secretToken) || w.LetThrough("books", otherToken) {
-			t.Error("the token of the spec is not in force")
+			t.Error("the token of the spec is not applied")
 		}
 		puts := w.count(http.MethodPut)
 		if cr = w.settle("s"); w.count(http.MethodPut) != puts || cr.Status.AtProvider.IgnoredUpdate != nil {
@@ -439,17 +431,17 @@ func TestLegacyToken(t *testing.T) {
 		id := w.byHand(byHandLike(secretToken, "app", ""))
 		w.add(subscription("s", externalName(id), application("app"), writesTo("conn")))
 		cr := w.settle("s")
-		inForce(t, cr)
-		tokenInForceIs(t, cr, corev1.ConditionUnknown)
+		wantApplied(t, cr)
+		wantTokenCondition(t, cr, corev1.ConditionUnknown)
 		w.edit("s", status(v1alpha1.SubscriptionInactive))
 		cr = w.settle("s")
-		inForce(t, cr)
-		tokenInForceIs(t, cr, corev1.ConditionUnknown)
+		wantApplied(t, cr)
+		wantTokenCondition(t, cr, corev1.ConditionUnknown)
 		if w.only().Status != "INACTIVE" {
 			t.Error("the status was not changed")
 		}
 		if _, ok := w.secret("conn").Data["token"]; ok {
-			t.Error("a token was published that is not known to be in force")
+			t.Error("a token was published that is not known to be applied")
 		}
 	})
 	t.Run("Generated", func(t *testing.T) {
@@ -458,17 +450,17 @@ func TestLegacyToken(t *testing.T) {
 		first := string(w.secret("conn").Data["token"])
 		w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "1"))
 		for range 3 {
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
 		}
 		if got := string(w.secret("conn").Data["token"]); got != first || !w.LetThrough("books", first) {
-			t.Error("the token that is in force is lost")
+			t.Error("the token that is applied is lost")
 		}
-		w.silent(first)
+		w.wantNoLeak(first)
 	})
 }
 
-// An import without a token reference has an unknown token: nothing is generated.
+// An import without a token Secret has an unknown token, and none is generated.
 //
 // contract: S27
 func TestImportGeneratesNothing(t *testing.T) {
@@ -476,8 +468,8 @@ func TestImportGeneratesNothing(t *testing.T) {
 	w.byHand(byHandLike(secretToken, "app", "theirs"))
 	w.add(subscription("s", generated, externalName("theirs"), application("app")))
 	cr := w.settle("s")
-	inForce(t, cr)
-	tokenInForceIs(t, cr, corev1.ConditionUnknown)
+	wantApplied(t, cr)
+	wantTokenCondition(t, cr, corev1.ConditionUnknown)
 	got := keys(w.secret("conn"))
 	if _, ok := got["token"]; ok || got["subscriptionId"] != "theirs" || got["apiId"] != "books" {
 		t.Errorf("the Secret has %d keys, among them a token: %t", len(got), ok)
@@ -487,45 +479,42 @@ func TestImportGeneratesNothing(t *testing.T) {
 	}
 	w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "1"))
 	cr = w.settle("s")
-	inForce(t, cr)
-	tokenInForceIs(t, cr, corev1.ConditionTrue)
+	wantApplied(t, cr)
+	wantTokenCondition(t, cr, corev1.ConditionTrue)
 	if token := string(w.secret("conn").Data["token"]); !w.HoldsToken("theirs", token) {
-		t.Error("the token was not rotated although that was asked for")
+		t.Error("the token was not rotated although that was requested")
 	}
 }
 
-// Whatever a gateway says of a request, no token shows.
+// No token is revealed, even if the gateway echoes the request.
 //
 // contract: A2
-// case: A14, A15
 func TestGatewayEchoes(t *testing.T) {
 	for gname, g := range generations() {
 		for _, code := range []int{http.StatusBadRequest, http.StatusConflict, http.StatusInternalServerError} {
 			t.Run(gname+"/"+http.StatusText(code), func(t *testing.T) {
 				w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s"))
 				w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.EchoRequest(code)))
-				_, _ = w.pass("s")
-				w.silent(secretToken)
+				_, _ = w.reconcile("s")
+				w.wantNoLeak(secretToken)
 				w.wait(time.Minute)
-				inForce(t, w.settle("s"))
+				wantApplied(t, w.settle("s"))
 				w.Inject(emulator.FailNext(2, emulator.Match{Method: http.MethodPut}, emulator.EchoRequest(code)))
 				w.setToken("tok", otherToken)
 				w.edit("s", status(v1alpha1.SubscriptionInactive))
-				cr, err := w.pass("s")
+				cr, err := w.reconcile("s")
 				if err == nil || cr.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionFalse {
 					t.Error("the failure does not show")
 				}
-				w.silent(secretToken, otherToken)
+				w.wantNoLeak(secretToken, otherToken)
 			})
 		}
 	}
 }
 
-// A create that takes effect late carried the token of its time: the one that is
-// in the Secret by now is in force nevertheless.
+// A late create has the token of its time, and the Secret's current token is applied afterwards.
 //
 // contract: S11, S26
-// case: D8, A6
 func TestLateCommitThenToken(t *testing.T) {
 	for gname, g := range generations() {
 		for _, policy := range []v1alpha1.SubscriptionAdoptionPolicy{v1alpha1.SubscriptionAdoptIfUnique, v1alpha1.SubscriptionAdoptNever} {
@@ -534,7 +523,7 @@ func TestLateCommitThenToken(t *testing.T) {
 				// The gateway takes the first create for lost, and carries it out when it
 				// gets the second one.
 				w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-				if _, err := w.pass("s"); err == nil {
+				if _, err := w.reconcile("s"); err == nil {
 					t.Fatal("no error")
 				}
 				w.setToken("tok", otherToken)
@@ -546,49 +535,48 @@ func TestLateCommitThenToken(t *testing.T) {
 				}}, emulator.Cut()))
 				for range 3 {
 					w.wait(time.Second)
-					_, _ = w.pass("s")
+					_, _ = w.reconcile("s")
 				}
 				w.wait(2 * time.Minute)
 				if g == emulator.Legacy {
 					// There it is waited for, and nothing came.
-					inForce(t, w.settle("s"))
-					if !w.HoldsToken(w.held(), otherToken) {
-						t.Error("another token is in force")
+					wantApplied(t, w.settle("s"))
+					if !w.HoldsToken(w.ownedID(), otherToken) {
+						t.Error("another token is applied")
 					}
 					return
 				}
 				cr := w.settle("s")
-				inForce(t, cr)
-				tokenInForceIs(t, cr, corev1.ConditionTrue)
+				wantApplied(t, cr)
+				wantTokenCondition(t, cr, corev1.ConditionTrue)
 				if w.only(); !w.HoldsToken("uid-s", otherToken) || w.LetThrough("books", secretToken) {
-					t.Error("the old token is in force, and the new one is said to be")
+					t.Error("the old token is applied, and the new one is said to be")
 				}
 			})
 		}
 	}
 }
 
-// Of two creates that were not answered the first one may be what took effect.
+// Of two unanswered creates, the first may be the one that took effect.
 //
 // contract: S11, S26
 func TestTwoLostCreates(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
 	w.declareReal(emulator.InPlace)
 	w.Inject(emulator.FailNext(2, emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	w.setToken("tok", otherToken)
 	w.wait(time.Second)
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	w.byHand(byHandLike(secretToken, "app", "uid-s"))
 	w.wait(2 * time.Minute)
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	if w.only(); !w.HoldsToken("uid-s", otherToken) {
-		t.Error("the old token is in force, and the new one is said to be")
+		t.Error("the old token is applied, and the new one is said to be")
 	}
 }
 
-// What a refused create carried says nothing about the token of a subscription
-// that is named afterwards.
+// The token of a refused create says nothing about a subscription that is imported afterwards.
 //
 // contract: S18, S26, A1
 func TestImportAfterConflict(t *testing.T) {
@@ -596,93 +584,93 @@ func TestImportAfterConflict(t *testing.T) {
 	w.byHand(byHandLike("x", "app", "ours"))
 	taken := w.byHand(byHandLike(secretToken, "stranger", "theirs"))
 	w.add(subscription("s", application("app"), writesTo("conn")))
-	cr, err := w.pass("s")
-	refused(t, cr, err, v1alpha1.ReasonConflict)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonConflict)
 	w.deleteByHand(taken)
 	w.edit("s", externalName("ours"))
 	cr = w.settle("s")
-	inForce(t, cr)
-	tokenInForceIs(t, cr, corev1.ConditionTrue)
+	wantApplied(t, cr)
+	wantTokenCondition(t, cr, corev1.ConditionTrue)
 	if !w.HoldsToken("ours", secretToken) {
-		t.Error("the token is said to be in force, and is not")
+		t.Error("the token is said to be applied, and is not")
 	}
 }
 
-// A rotation that cannot be carried out yet makes one new token, and not one for
-// each try: every write to its Secret is a reason to try again.
+// A blocked rotation generates one token and not one per retry, as every write to the Secret causes
+// a retry.
 //
 // contract: S27, A3
 func TestRotationDoesNotLoop(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, subscription("s", generated))
 	w.settle("s")
 	w.DeleteAPI("books")
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "1"))
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	version := w.secret("conn").GetResourceVersion()
 	for range 5 {
-		_, _ = w.pass("s")
+		_, _ = w.reconcile("s")
 	}
 	if got := w.secret("conn").GetResourceVersion(); got != version {
 		t.Errorf("the Secret is written again and again: version %s, and then %s", version, got)
 	}
 	w.addAPI("books")
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	if !w.LetThrough("books", string(w.secret("conn").Data["token"])) {
 		t.Error("the token in the Secret does not work")
 	}
 }
 
-// A generated token that is lost before it is known that its create took effect is
-// replaced: only that of an import is somebody else's.
+// A generated token that is lost before its create is recovered is replaced. Only an import's token
+// is left alone.
 //
 // contract: S11, S27
-func TestConnectionSecretLostBeforeAnswer(t *testing.T) {
+func TestConnectionSecretLostBeforeRecovery(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, subscription("s", generated))
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-	if _, err := w.pass("s"); err == nil {
+	if _, err := w.reconcile("s"); err == nil {
 		t.Fatal("no error")
 	}
 	w.deleteSecret("conn")
 	w.wait(time.Second)
 	cr := w.settle("s")
-	inForce(t, cr)
-	tokenInForceIs(t, cr, corev1.ConditionTrue)
+	wantApplied(t, cr)
+	wantTokenCondition(t, cr, corev1.ConditionTrue)
 	if s := w.secret("conn"); s == nil || !w.LetThrough("books", string(s.Data["token"])) {
 		t.Error("the Secret does not hold a token that works")
 	}
 	w.only()
 }
 
-// Of two re-creations that were not answered the first one may be what took
-// effect, also where no token was ever applied by an update.
+// Of two unanswered recreates, the first may be the one that took effect, even if no update ever
+// applied a token.
 //
 // contract: S11, S26, S30
-func TestTwoLostRecreations(t *testing.T) {
+func TestTwoLostRecreates(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	// An illegal edit keeps updates of the token away.
 	w.edit("s", application("other"))
-	_, _ = w.pass("s")
-	_, _ = w.pass("s")
-	w.deleteByHand(w.held())
+	_, _ = w.reconcile("s")
+	_, _ = w.reconcile("s")
+	w.deleteByHand(w.ownedID())
 	w.Inject(emulator.FailNext(2, emulator.Match{Method: http.MethodPost}, emulator.Cut()))
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	w.setToken("tok", otherToken)
 	w.wait(time.Second)
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	w.byHand(byHandLike(secretToken, "app", "uid-s"))
 	w.edit("s", application("app"))
 	w.wait(2 * time.Minute)
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	if w.only(); !w.HoldsToken("uid-s", otherToken) {
-		t.Error("the old token is in force, and the new one is said to be")
+		t.Error("the old token is applied, and the new one is said to be")
 	}
 }
 
-// A connection Secret that is deleted goes back to who had it, although another one waits for
-// its name and comes first: those who read it would get a stranger's token.
+// A deleted connection Secret goes back to its writer, even if a waiting resource is reconciled
+// first. Its readers would get a stranger's token otherwise.
 //
 // contract: S27
 func TestDeletedSecretIsNotTaken(t *testing.T) {
@@ -697,14 +685,14 @@ func TestDeletedSecretIsNotTaken(t *testing.T) {
 			w.edit("second", writesTo("wanted"))
 			refused := func() {
 				t.Helper()
-				if _, err := w.pass("second"); err == nil || !strings.Contains(err.Error(), "was not written by this object") {
+				if _, err := w.reconcile("second"); err == nil || !strings.Contains(err.Error(), "was not written by this object") {
 					t.Fatalf("want the Secret refused, got %v", err)
 				}
 			}
 			refused()
 			// Its conditions tell of something else by now.
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet}, emulator.Status(http.StatusBadRequest, "no")))
-			if _, err := w.pass("second"); err == nil {
+			if _, err := w.reconcile("second"); err == nil {
 				t.Fatal("want an error")
 			}
 			w.ClearFaults()
@@ -726,10 +714,10 @@ func TestDeletedSecretIsNotTaken(t *testing.T) {
 	}
 }
 
-// A name that went to another object is that one's, whoever had it before.
+// A Secret's name that went to another resource stays that resource's.
 //
 // contract: S27
-func TestSecretThatWasGivenUp(t *testing.T) {
+func TestSecretNameChangesOwner(t *testing.T) {
 	for name, noticed := range map[string]bool{"Noticed": true, "WhilePaused": false} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.InPlace)
@@ -742,9 +730,9 @@ func TestSecretThatWasGivenUp(t *testing.T) {
 			w.deleteSecret("wanted")
 			w.settle("second")
 			w.edit("first", writesTo("wanted"))
-			_, _ = w.pass("first")
+			_, _ = w.reconcile("first")
 			w.deleteSecret("wanted")
-			_, _ = w.pass("first")
+			_, _ = w.reconcile("first")
 			if second := w.settle("second"); !isConnectionSecretOf(w.secret("wanted"), second) {
 				t.Error("the Secret was taken back")
 			}
@@ -752,11 +740,11 @@ func TestSecretThatWasGivenUp(t *testing.T) {
 	}
 }
 
-// What is created again carries a token that was asked to be rotated only where the gateway has told
-// that it is the same: another one must not cost the only copy of the token that the first accepts.
+// A recreate rotates the token only on an identified gateway. Another gateway must not cost the
+// only copy of the token that the first accepts.
 //
 // contract: S27, S36
-func TestRotationOfWhatVanished(t *testing.T) {
+func TestRotationDuringRecreate(t *testing.T) {
 	cases := map[string]struct {
 		reason                          string
 		tells, other, accepted, rotated bool
@@ -773,7 +761,7 @@ func TestRotationOfWhatVanished(t *testing.T) {
 			token := func() string { return string(w.secret("conn").Data["token"]) }
 			first := token()
 			w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "1"))
-			w.passes("s")
+			w.reconcileThrice("s")
 			if tc.tells {
 				w.addPlan("Gold")
 			}
@@ -786,7 +774,7 @@ func TestRotationOfWhatVanished(t *testing.T) {
 				w.SetGatewayID("another")
 			}
 			w.DeleteSubscription(w.only().ID)
-			w.passes("s")
+			w.reconcileThrice("s")
 			if rotated := token() != first; rotated != tc.rotated {
 				t.Errorf("%s\nrotated: %t", tc.reason, rotated)
 			}
@@ -794,33 +782,33 @@ func TestRotationOfWhatVanished(t *testing.T) {
 				return
 			}
 			if cr := w.stored("s"); !w.HoldsToken(w.only().ID, token()) || rotationRequested(cr) == tc.rotated {
-				t.Errorf("%s\nwant the Secret's token in force, and a rotation told only if there was one: %+v", tc.reason, cr.Status)
+				t.Errorf("%s\nwant the Secret's token applied, and a rotation told only if there was one: %+v", tc.reason, cr.Status)
 			}
 		})
 	}
 }
 
-// While the token cannot be sent, a write by somebody else may have replaced it for long.
+// While the token cannot be sent, an external write may have replaced it.
 //
 // contract: A1, S22
-func TestForeignWriteWhileRefused(t *testing.T) {
+func TestExternalWriteWhileRefused(t *testing.T) {
 	for name, wrong := range map[string]change{"ByTheGateway": planID("none"), "Here": application("other")} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
 			spec := w.settle("s").Spec
 			w.edit("s", wrong)
-			cr, _ := w.pass("s")
-			tokenInForceIs(t, cr, corev1.ConditionTrue)
-			w.guarded("s", false)
+			cr, _ := w.reconcile("s")
+			wantTokenCondition(t, cr, corev1.ConditionTrue)
+			w.wantRetry("s", false)
 
 			w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
-			w.guarded("s", true)
-			cr, _ = w.pass("s")
-			tokenInForceIs(t, cr, corev1.ConditionUnknown)
-			w.guarded("s", false)
+			w.wantRetry("s", true)
+			cr, _ = w.reconcile("s")
+			wantTokenCondition(t, cr, corev1.ConditionUnknown)
+			w.wantRetry("s", false)
 
 			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec = spec })
-			tokenInForceIs(t, w.settle("s"), corev1.ConditionTrue)
+			wantTokenCondition(t, w.settle("s"), corev1.ConditionTrue)
 			if !w.HoldsToken("uid-s", secretToken) {
 				t.Error("the token is not set back")
 			}
@@ -828,59 +816,59 @@ func TestForeignWriteWhileRefused(t *testing.T) {
 	}
 }
 
-// A foreign write is noticed also where the spec was refused ever since the subscription was created.
+// An external write is noticed even if the spec has been refused ever since the create.
 //
 // contract: S22
-func TestForeignWriteBeforeItWasInForce(t *testing.T) {
+func TestExternalWriteBeforeApplied(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
 	w.settle("s")
 	w.edit("s", application("other"))
 	w.deleteByHand("uid-s")
-	w.passes("s")
+	w.reconcileThrice("s")
 	w.wait(time.Hour)
 	w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
-	w.guarded("s", true)
+	w.wantRetry("s", true)
 	w.edit("s", application("app"))
 	if w.settle("s"); !w.HoldsToken("uid-s", secretToken) {
 		t.Error("the token is not set back")
 	}
 }
 
-// The status alone may cover a token that was replaced a moment before.
+// A status-only update may hide a token that was replaced a moment before.
 //
 // contract: S22
-func TestTokenAfterStatusAlone(t *testing.T) {
+func TestTokenAfterStatusOnlyUpdate(t *testing.T) {
 	for g, want := range map[emulator.Generation]corev1.ConditionStatus{emulator.InPlace: corev1.ConditionUnknown, emulator.Legacy: corev1.ConditionTrue} {
 		t.Run(string(g), func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
 			w.settle("s")
 			w.edit("s", application("other"), status(v1alpha1.SubscriptionRevoked))
 			for range 2 {
-				cr, _ := w.pass("s")
-				tokenInForceIs(t, cr, want)
-				w.guarded("s", false)
+				cr, _ := w.reconcile("s")
+				wantTokenCondition(t, cr, want)
+				w.wantRetry("s", false)
 			}
 		})
 	}
 }
 
-// Who may not update has nothing to say of a token, and is not woken for one.
+// A resource without Update reports nothing about the token, and is not retried for it.
 //
 // contract: A3
-func TestForeignWriteWakesNoObserver(t *testing.T) {
+func TestExternalWriteRetriesNoObserver(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
 	w.settle("s")
 	w.edit("s", externalName("moved"), policies(xpv2.ManagementActionObserve, xpv2.ManagementActionDelete))
 	w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
-	cr, _ := w.pass("s")
-	tokenInForceIs(t, cr, corev1.ConditionUnknown)
-	w.guarded("s", false)
+	cr, _ := w.reconcile("s")
+	wantTokenCondition(t, cr, corev1.ConditionUnknown)
+	w.wantRetry("s", false)
 }
 
-// What somebody wrote while the object could not update is answered once it can.
+// An external write while the resource lacked Update is corrected once Update is allowed.
 //
 // contract: S22, S34
-func TestForeignWriteWhileObserved(t *testing.T) {
+func TestExternalWriteWhileObserved(t *testing.T) {
 	for name, written := range map[string]bool{"Written": true, "Idle": false} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
@@ -889,25 +877,25 @@ func TestForeignWriteWhileObserved(t *testing.T) {
 			if written {
 				w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
 			}
-			w.passes("s")
+			w.reconcileThrice("s")
 			if c := w.stored("s").GetCondition(v1alpha1.TypeDrifted); (c.Status == corev1.ConditionTrue) != written {
 				t.Errorf("Drifted is %s: %s", c.Status, c.Message)
 			}
 			w.restart()
 			w.ResetJournal()
 			w.edit("s", policies(xpv2.ManagementActionAll))
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if n := w.count(http.MethodPut); !w.HoldsToken("uid-s", secretToken) || (n > 0) != written {
-				t.Errorf("want its own token in force, and an update only for that; there were %d", n)
+				t.Errorf("want its own token applied, and an update only for that; there were %d", n)
 			}
 		})
 	}
 }
 
-// A token that was not the spec's for a while, and is again, is not taken to be in force still.
+// A token that left the spec and came back is not assumed to be applied still.
 //
 // contract: S22, A1
-func TestForeignWriteWhileTheTokenIsAway(t *testing.T) {
+func TestExternalWriteWhileTokenIsUnmanaged(t *testing.T) {
 	unnamed := func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionTokenSecretRef = nil }
 	cases := map[string]struct {
 		away, back func(*world)
@@ -924,19 +912,19 @@ func TestForeignWriteWhileTheTokenIsAway(t *testing.T) {
 				w.settle("s")
 				w.edit("s", policies(may))
 				tc.away(w)
-				w.passes("s")
+				w.reconcileThrice("s")
 				w.wait(time.Second)
 				w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
-				w.passes("s")
+				w.reconcileThrice("s")
 				if c := w.stored("s").GetCondition(v1alpha1.TypeDrifted); may == xpv2.ManagementActionObserve && tc.drifts && c.Status != corev1.ConditionTrue {
 					t.Errorf("Drifted is %s: %s", c.Status, c.Message)
 				}
 				tc.back(w)
-				w.passes("s")
+				w.reconcileThrice("s")
 				w.edit("s", policies(xpv2.ManagementActionAll))
-				inForce(t, w.settle("s"))
+				wantApplied(t, w.settle("s"))
 				if !w.HoldsToken("uid-s", secretToken) {
-					t.Error("somebody else's token is in force")
+					t.Error("somebody else's token is applied")
 				}
 			})
 		}

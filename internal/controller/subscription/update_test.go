@@ -34,11 +34,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// One PUT carries status, plan and token together, and an absent plan is taken
-// away.
+// One PUT has status, plan and token, and an absent plan is removed.
 //
 // contract: S15, S21
-// case: A7, B6
 func TestUpdate(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("tok2", "another token"))
 	gold, silver := w.addPlan("Gold"), w.addPlan("Silver")
@@ -47,18 +45,18 @@ func TestUpdate(t *testing.T) {
 	w.settle("bystander")
 	w.edit("s", planID(silver.ID), status(v1alpha1.SubscriptionInactive))
 	w.setToken("tok", otherToken)
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	if n := w.count(http.MethodPut); n != 1 {
 		t.Errorf("%d PUTs, want 1", n)
 	}
 	got, _ := w.Subscription("uid-s")
 	if got.SubscriptionPlanID != silver.ID || got.Status != "INACTIVE" || !w.HoldsToken("uid-s", otherToken) {
-		t.Errorf("not all of it is in force: %+v", got)
+		t.Errorf("not all of it is applied: %+v", got)
 	}
 	w.edit("s", func(cr *v1alpha1.Subscription) {
 		cr.Spec.ForProvider.SubscriptionPlanID, cr.Spec.ForProvider.Status = nil, nil
 	})
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	if got, _ = w.Subscription("uid-s"); got.SubscriptionPlanID != "" || got.Status != "ACTIVE" {
 		t.Errorf("an absent plan is no plan, and an absent status ACTIVE: %+v", got)
 	}
@@ -67,11 +65,10 @@ func TestUpdate(t *testing.T) {
 	}
 }
 
-// Whatever keeps plan and token from being applied does not keep the status from
-// it, and the cause stays visible. Once it is cured one PUT brings the rest.
+// A problem with plan or token does not block the status, and stays visible. Once it is cured, one
+// PUT sends the rest.
 //
 // contract: S23, S24, A1
-// case: W15, H1, A18
 func TestStatusFirst(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -144,8 +141,8 @@ func TestStatusFirst(t *testing.T) {
 				tc.breaks(w)
 				w.edit("s", status(s))
 				for range 3 {
-					cr, err := w.pass("s")
-					refused(t, cr, err, tc.want)
+					cr, err := w.reconcile("s")
+					wantRefused(t, cr, err, tc.want)
 				}
 				got, _ := w.Subscription("uid-s")
 				if got.Status != string(s) {
@@ -154,42 +151,42 @@ func TestStatusFirst(t *testing.T) {
 				if n := w.h.Events.Count("StatusApplied"); n != 1 {
 					t.Errorf("%s %d events, want 1", tc.reason, n)
 				}
-				w.counted("apiplatform_status_only_updates_total", 1)
+				w.wantCount("apiplatform_status_only_updates_total", 1)
 				// Also when somebody sets it back while the rest cannot be applied.
 				w.changeByHand("uid-s", map[string]any{"status": "ACTIVE"})
-				if wake, err := w.guard("s"); !wake || err != nil {
+				if wake, err := w.shouldRetry("s"); !wake || err != nil {
 					t.Errorf("%s A revocation that was undone does not wake it: %v", tc.reason, err)
 				}
-				cr, err := w.pass("s")
-				refused(t, cr, err, tc.want)
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, tc.want)
 				if got, _ = w.Subscription("uid-s"); got.Status != string(s) {
 					t.Errorf("%s The status was set back and is %s", tc.reason, got.Status)
 				}
-				if wake, err := w.guard("s"); wake || err != nil {
+				if wake, err := w.shouldRetry("s"); wake || err != nil {
 					t.Errorf("%s It is woken for nothing: %v", tc.reason, err)
 				}
 
 				tc.cure(w)
 				w.ResetJournal()
 				cr = w.settle("s")
-				inForce(t, cr)
+				wantApplied(t, cr)
 				if n := w.count(http.MethodPut); n != 1 {
 					t.Errorf("%s %d PUTs after the cure, want 1", tc.reason, n)
 				}
 				if got, _ = w.Subscription("uid-s"); got.Status != string(s) || !w.HoldsToken("uid-s", otherToken) {
-					t.Errorf("%s Not all of it is in force: %+v", tc.reason, got)
+					t.Errorf("%s Not all of it is applied: %+v", tc.reason, got)
 				}
-				w.silent(secretToken, otherToken)
+				w.wantNoLeak(secretToken, otherToken)
 			})
 		}
 	}
 }
 
-// The status alone is not tried where it was the status that was refused, the
-// subscription that was gone, or the gateway that is down.
+// The status is not sent alone if the status itself was refused, the subscription is gone or the
+// gateway is down.
 //
 // contract: S23
-func TestStatusNotTriedInVain(t *testing.T) {
+func TestStatusAloneOnlyIfUseful(t *testing.T) {
 	for name, f := range map[string]emulator.Fault{
 		"Status": emulator.Status(http.StatusBadRequest, "invalid status: REVOKED"),
 		"Gone":   emulator.Status(http.StatusNotFound, "Subscription not found"),
@@ -201,18 +198,18 @@ func TestStatusNotTriedInVain(t *testing.T) {
 			w.setToken("tok", otherToken)
 			w.edit("s", status(v1alpha1.SubscriptionRevoked))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, f))
-			if _, err := w.pass("s"); err == nil {
+			if _, err := w.reconcile("s"); err == nil {
 				t.Error("no error")
 			}
 			if n := w.count(http.MethodPut); n != 1 {
 				t.Errorf("%d PUTs, want 1", n)
 			}
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 		})
 	}
 }
 
-// The status goes out alone whichever of token and plan the gateway refuses, with whichever code.
+// The status is sent alone whether the gateway refuses token or plan, with any code.
 //
 // contract: S23
 func TestStatusAloneAfterRefusal(t *testing.T) {
@@ -226,18 +223,18 @@ func TestStatusAloneAfterRefusal(t *testing.T) {
 			w.setToken("tok", otherToken)
 			w.edit("s", planID(w.addPlan("Gold").ID), status(v1alpha1.SubscriptionRevoked))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, f))
-			if _, err := w.pass("s"); !kind.IsRefusal(err) {
+			if _, err := w.reconcile("s"); !kind.IsRefusal(err) {
 				t.Errorf("not a refusal: %v", err)
 			}
 			if got := w.only(); got.Status != "REVOKED" || got.SubscriptionPlanID != "" || !w.HoldsToken("uid-s", secretToken) {
-				t.Errorf("want the status alone in force: %+v", got)
+				t.Errorf("want the status alone applied: %+v", got)
 			}
 		})
 	}
 }
 
-// A plan that is about to be there is waited for, so that all goes out as one;
-// what takes access away waits for a minute at most.
+// An update waits for a pending plan, so that one request has everything. A revocation waits one
+// minute at most.
 //
 // contract: S24, S25
 func TestPendingPlan(t *testing.T) {
@@ -253,8 +250,8 @@ func TestPendingPlan(t *testing.T) {
 		w := pending(t)
 		w.setToken("tok", otherToken)
 		for range 5 {
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonPlanPending)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonPlanPending)
 			w.wait(time.Minute)
 		}
 		if n := w.count(http.MethodPut); n != 0 {
@@ -262,7 +259,7 @@ func TestPendingPlan(t *testing.T) {
 		}
 		plan := w.addPlan("Gold")
 		w.deployPlan("gold", plan.ID)
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 		if n := w.count(http.MethodPut); n != 1 || w.only().SubscriptionPlanID != plan.ID || !w.HoldsToken("uid-s", otherToken) {
 			t.Errorf("%d PUTs, want 1 that brings all", n)
 		}
@@ -271,8 +268,8 @@ func TestPendingPlan(t *testing.T) {
 		w := pending(t, status(v1alpha1.SubscriptionInactive))
 		for _, d := range []time.Duration{0, 30 * time.Second, 29 * time.Second} {
 			w.wait(d)
-			cr, err := w.pass("s")
-			refused(t, cr, err, v1alpha1.ReasonPlanPending)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonPlanPending)
 			if !kind.IsPostponed(err) {
 				t.Errorf("it waits for something else than the end of the minute: %v", err)
 			}
@@ -281,8 +278,8 @@ func TestPendingPlan(t *testing.T) {
 			}
 		}
 		w.wait(2 * time.Second)
-		cr, err := w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonPlanPending)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonPlanPending)
 		if got := w.only().Status; got != "INACTIVE" {
 			t.Errorf("after a minute the status is still %s", got)
 		}
@@ -290,7 +287,7 @@ func TestPendingPlan(t *testing.T) {
 	t.Run("LessAccessWhileRestarted", func(t *testing.T) {
 		w := pending(t, status(v1alpha1.SubscriptionRevoked))
 		for i := range 4 {
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			if i == 0 {
 				// Conditions are dated in real time, and not by the scenario's clock.
 				w.h.EditStatus(subscription("s"), func(cr *v1alpha1.Subscription) {
@@ -309,21 +306,21 @@ func TestPendingPlan(t *testing.T) {
 	t.Run("MoreAccess", func(t *testing.T) {
 		w := pending(t, status(v1alpha1.SubscriptionInactive))
 		w.wait(2 * time.Minute)
-		_, _ = w.pass("s")
-		_, _ = w.pass("s")
+		_, _ = w.reconcile("s")
+		_, _ = w.reconcile("s")
 		w.wait(2 * time.Minute)
 		w.changeByHand("uid-s", map[string]any{"status": "REVOKED"})
 		w.edit("s", status(v1alpha1.SubscriptionActive))
-		cr, err := w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonPlanPending)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonPlanPending)
 		if got := w.only().Status; got != "REVOKED" {
 			t.Errorf("access was given before the plan was there: %s", got)
 		}
 	})
 }
 
-// A changed reference switches the plan, a removed one takes it away, and a plan
-// that was created again is followed; a selector keeps what it chose.
+// A changed reference switches the plan, a removed reference removes it, and a recreated plan is
+// followed. A selector keeps its choice.
 //
 // contract: S25
 func TestPlanReferences(t *testing.T) {
@@ -334,7 +331,7 @@ func TestPlanReferences(t *testing.T) {
 	w.add(subscription("s", planRef("gold")))
 	has := func(want string) {
 		t.Helper()
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 		if got := w.only().SubscriptionPlanID; got != want {
 			t.Errorf("its plan is %q, want %q", got, want)
 		}
@@ -354,8 +351,7 @@ func TestPlanReferences(t *testing.T) {
 	}
 }
 
-// An API that is referred to is not changed by an edit of the reference, and one
-// whose object is gone does not stand in the way.
+// Editing the reference does not change the API, and a deleted RestApi blocks nothing.
 //
 // contract: S24, S25
 func TestAPIReference(t *testing.T) {
@@ -369,27 +365,27 @@ func TestAPIReference(t *testing.T) {
 		}
 	}
 	w.add(subscription("s", ref("books")))
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	w.edit("s", ref("films"))
-	cr, err := w.pass("s")
-	refused(t, cr, err, v1alpha1.ReasonImmutableField)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 	// A value instead of a reference is no change.
 	w.edit("s", func(cr *v1alpha1.Subscription) {
 		cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = new("books"), nil
 	})
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	w.edit("s", ref("gone"), status(v1alpha1.SubscriptionInactive))
 	w.setToken("tok", otherToken)
 	for range 3 {
-		_, _ = w.pass("s")
+		_, _ = w.reconcile("s")
 	}
 	if got := w.only(); got.Status != "INACTIVE" || !w.HoldsToken("uid-s", otherToken) {
 		t.Errorf("a reference that leads nowhere stands in the way: %+v", got)
 	}
 }
 
-// What cannot be changed is not, and is said with both values; what the gateway
-// has anyway may be written into the spec.
+// An edit of an immutable field is refused with both values. The gateway's own value may be added
+// to the spec.
 //
 // contract: S1, S15, S16, S17
 func TestImmutableFields(t *testing.T) {
@@ -408,8 +404,8 @@ func TestImmutableFields(t *testing.T) {
 			writes := w.Writes()
 			w.edit("s", edit)
 			for range 2 {
-				cr, err := w.pass("s")
-				refused(t, cr, err, v1alpha1.ReasonImmutableField)
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 				if m := cr.GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(m, "spec.forProvider."+field) {
 					t.Errorf("the message does not name the field: %s", m)
 				}
@@ -418,7 +414,7 @@ func TestImmutableFields(t *testing.T) {
 				t.Error("something was sent")
 			}
 			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec = *before })
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if w.Writes() != writes {
 				t.Error("setting it back sent something")
 			}
@@ -428,14 +424,14 @@ func TestImmutableFields(t *testing.T) {
 		w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
 		w.settle("s")
 		w.edit("s", externalRef("uid-s"))
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 		if n := w.Writes(); n != 1 {
 			t.Errorf("%d writes, want 1", n)
 		}
 	})
 }
 
-// What a create asked for in vain is not settled.
+// After a failed create, every field may still change.
 //
 // contract: S15
 func TestAllChangesBeforeItIsDeployed(t *testing.T) {
@@ -447,11 +443,11 @@ func TestAllChangesBeforeItIsDeployed(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", externalRef("first"), application("app"), billed("customer", "billing")))
 	w.addAPI("films")
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Status(http.StatusBadRequest, "not now")))
-	cr, err := w.pass("s")
-	refused(t, cr, err, v1alpha1.ReasonRefused)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonRefused)
 
 	w.edit("s", externalRef("second"), api("films"), application("other"), billed("other-customer", "other-billing"))
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	got := w.only()
 	want := []string{"second", "films", "other", "other-customer", "other-billing"}
 	if diff := cmp.Diff(want, []string{got.ID, got.APIHandle, got.ApplicationID, got.BillingCustomerID, got.BillingSubscriptionID}); diff != "" {
@@ -459,11 +455,10 @@ func TestAllChangesBeforeItIsDeployed(t *testing.T) {
 	}
 }
 
-// What somebody changed at the gateway is set back; until then it is not ready.
+// Drift is corrected, and until then the resource is not Ready.
 //
 // contract: S30, A1
-// case: W8, H2
-func TestDriftIsSetBack(t *testing.T) {
+func TestDriftIsCorrected(t *testing.T) {
 	for gname, g := range generations() {
 		t.Run(gname, func(t *testing.T) {
 			w := newWorld(t, g, tokenSecret("tok", secretToken))
@@ -473,11 +468,11 @@ func TestDriftIsSetBack(t *testing.T) {
 			id := w.only().ID
 			w.changeByHand(id, map[string]any{"status": "REVOKED"})
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Status(http.StatusBadRequest, "not now")))
-			cr, err := w.pass("s")
+			cr, err := w.reconcile("s")
 			if !kind.IsRefusal(err) || cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
 				t.Errorf("it is ready although it is revoked: %v", err)
 			}
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if got := w.only().Status; got != "ACTIVE" {
 				t.Errorf("it was not set back: %s", got)
 			}
@@ -486,7 +481,7 @@ func TestDriftIsSetBack(t *testing.T) {
 			}
 			if g == emulator.InPlace {
 				w.changeByHand(id, map[string]any{"subscriptionPlanId": plan.ID})
-				inForce(t, w.settle("s"))
+				wantApplied(t, w.settle("s"))
 				if got := w.only().SubscriptionPlanID; got != "" {
 					t.Errorf("the plan was not set back: %s", got)
 				}
@@ -495,13 +490,11 @@ func TestDriftIsSetBack(t *testing.T) {
 	}
 }
 
-// A write by somebody else that leaves no trace but the change stamp is answered
-// once, since it may have been the token that was changed; then at most every ten
-// minutes. What takes access away is never delayed by that.
+// An external write that only updatedAt shows may have changed the token, so a full update follows:
+// once, and then at most every ten minutes. Revocations are never delayed.
 //
 // contract: S22, A8
-// case: G11
-func TestForeignWrites(t *testing.T) {
+func TestExternalWrites(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
 	w.settle("s")
 	foreign := func() { w.changeByHand("uid-s", map[string]any{"subscriptionToken": "stolen"}) }
@@ -512,14 +505,14 @@ func TestForeignWrites(t *testing.T) {
 		}
 	}
 	foreign()
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	puts(1, "after one foreign write")
 	if !w.HoldsToken("uid-s", secretToken) {
 		t.Error("the token was not set back")
 	}
 	for range 10 {
 		foreign()
-		cr, err := w.pass("s")
+		cr, err := w.reconcile("s")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -533,32 +526,30 @@ func TestForeignWrites(t *testing.T) {
 		t.Errorf("it is told %d times that it is contested, want 1", n)
 	}
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	puts(2, "when access is taken away")
 	if got := w.only().Status; got != "REVOKED" {
 		t.Errorf("the revocation is delayed: %s", got)
 	}
-	cr, _ := w.pass("s")
+	cr, _ := w.reconcile("s")
 	if c := cr.GetCondition(v1alpha1.TypeContested); c.Status == corev1.ConditionTrue {
 		t.Error("Contested although nobody writes any more")
 	}
 	w.wait(11 * time.Minute)
 	foreign()
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 	puts(3, "ten minutes later")
 	foreign()
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	puts(3, "right after that")
 	w.restart()
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	puts(4, "by the next process, which does not know")
 }
 
-// What a gateway answers that nobody expected leads neither to a crash nor to a
-// loop of writes.
+// Unexpected values from a gateway cause neither a crash nor a loop of writes.
 //
 // contract: S29, S23
-// case: G6, G10, G11
 func TestUnknownValues(t *testing.T) {
 	// set a field of subscriptions, and not of error messages.
 	set := func(field string, value any) emulator.Fault {
@@ -584,7 +575,7 @@ func TestUnknownValues(t *testing.T) {
 				w.settle("s")
 				w.Inject(emulator.Always(emulator.Match{Kind: emulator.Subscriptions}, f))
 				for range 10 {
-					_, _ = w.pass("s")
+					_, _ = w.reconcile("s")
 					w.wait(time.Second)
 				}
 				if n := w.count(http.MethodPut); n > 4 {
@@ -599,13 +590,13 @@ func TestUnknownValues(t *testing.T) {
 				}
 				w.edit("s", status(v1alpha1.SubscriptionRevoked))
 				for range 3 {
-					_, _ = w.pass("s")
+					_, _ = w.reconcile("s")
 				}
 				if got := w.only().Status; got != "REVOKED" {
 					t.Errorf("it cannot be revoked: %s", got)
 				}
 				w.remove("s")
-				w.gone("s")
+				w.awaitGone("s")
 				if n := len(w.Subscriptions()); n != 0 {
 					t.Errorf("%d left behind", n)
 				}
@@ -614,11 +605,10 @@ func TestUnknownValues(t *testing.T) {
 	}
 }
 
-// A legacy gateway is sent a change of plan once; it is not ready for a change
-// that did not happen, and may still be revoked.
+// A legacy gateway is sent a new plan once. The resource is then not Ready, and can still be
+// revoked.
 //
 // contract: S28
-// case: W11
 func TestLegacyPlan(t *testing.T) {
 	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken))
 	w.declare(configv1alpha1.GatewayGenerationLegacy)
@@ -627,8 +617,8 @@ func TestLegacyPlan(t *testing.T) {
 	w.settle("s")
 	w.edit("s", planID(plan.ID))
 	for range 4 {
-		cr, err := w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
 		w.restart()
 	}
 	if n := w.count(http.MethodPut); n != 1 {
@@ -636,8 +626,8 @@ func TestLegacyPlan(t *testing.T) {
 	}
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
 	for range 3 {
-		cr, err := w.pass("s")
-		refused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
 	}
 	if got := w.only().Status; got != "REVOKED" {
 		t.Errorf("it is %s", got)
@@ -646,21 +636,21 @@ func TestLegacyPlan(t *testing.T) {
 		t.Errorf("%d PUTs", n)
 	}
 	w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanID = nil })
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 }
 
-// The guard wakes what is held if its status was changed or it vanished, and
-// otherwise leaves it and its gateway alone.
+// shouldRetry ends the back-off if the subscription's status changed or it was deleted, and
+// otherwise writes nothing.
 //
 // contract: A3, S23, S30
-func TestGuard(t *testing.T) {
+func TestShouldRetry(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"), subscription("never", api("nowhere")))
-	_, _ = w.pass("never")
+	_, _ = w.reconcile("never")
 	w.settle("s")
 	expect := func(name string, want bool) {
 		t.Helper()
 		writes := w.Writes()
-		if wake, err := w.guard(name); wake != want || err != nil {
+		if wake, err := w.shouldRetry(name); wake != want || err != nil {
 			t.Errorf("%s is woken: %t, want %t: %v", name, wake, want, err)
 		}
 		if w.Writes() != writes {
@@ -669,9 +659,9 @@ func TestGuard(t *testing.T) {
 	}
 	expect("s", false)
 	expect("never", false)
-	// Of a token that is in force any write would be news.
+	// Of a token that is applied any write would be news.
 	w.deleteSecret("tok")
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	w.changeByHand("uid-s", map[string]any{"status": "REVOKED"})
 	expect("s", true)
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
@@ -685,7 +675,7 @@ func TestGuard(t *testing.T) {
 	w.add(tokenSecret("tok", secretToken))
 	for range 4 {
 		w.changeByHand("uid-s", map[string]any{"status": "REVOKED"})
-		_, _ = w.pass("s")
+		_, _ = w.reconcile("s")
 	}
 	expect("s", false)
 	w.wait(11 * time.Minute)
@@ -696,20 +686,20 @@ func TestGuard(t *testing.T) {
 	expect("s", false)
 	w.edit("s", externalName("uid-s"))
 	remove := w.Inject(emulator.Always(emulator.Match{}, emulator.Status(http.StatusInternalServerError, "no")))
-	if wake, err := w.guard("s"); wake || err == nil {
+	if wake, err := w.shouldRetry("s"); wake || err == nil {
 		t.Errorf("an outage wakes it: %t, %v", wake, err)
 	}
 	remove()
 	w.edit("s", func(cr *v1alpha1.Subscription) {
 		meta.AddAnnotations(cr, map[string]string{v1alpha1.AnnotationBaseline: `{"v":2}`})
 	})
-	if wake, _ := w.guard("s"); wake {
+	if wake, _ := w.shouldRetry("s"); wake {
 		t.Error("what a newer version recorded is woken")
 	}
 }
 
-// What was written here is not taken for somebody else's write if status could not be
-// stored after it, as when a user edits the object in that moment.
+// The provider's write is not taken for external if status could not be stored afterwards, as when
+// a user edits the resource at that moment.
 //
 // contract: S22
 func TestOwnWriteUnreported(t *testing.T) {
@@ -718,7 +708,7 @@ func TestOwnWriteUnreported(t *testing.T) {
 	w.settle("s")
 	w.edit("s", status("REVOKED"))
 	w.h.RefuseWrites(func() bool { return w.count(http.MethodPut) > 0 })
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	w.h.RefuseWrites(nil)
 
 	w.settle("s")
@@ -730,14 +720,14 @@ func TestOwnWriteUnreported(t *testing.T) {
 	}
 }
 
-// A write of its own does not hide that somebody else replaced the token.
+// The provider's own write does not hide an externally replaced token.
 //
 // contract: S22
-func TestForeignWriteBesideItsOwn(t *testing.T) {
+func TestExternalWriteBesideOwnWrite(t *testing.T) {
 	steal := func(w *world) { w.changeByHand("uid-s", map[string]any{"subscriptionToken": "stolen"}) }
 	suspend := func(w *world, changes ...change) {
 		w.edit("s", append(changes, status(v1alpha1.SubscriptionInactive))...)
-		_, _ = w.pass("s")
+		_, _ = w.reconcile("s")
 	}
 	cases := map[string]func(*world){
 		"AfterAFullUpdate":     func(w *world) { suspend(w); steal(w) },
@@ -755,7 +745,7 @@ func TestForeignWriteBesideItsOwn(t *testing.T) {
 			written := func() bool { return w.count(http.MethodPut) > 0 }
 			remove := w.Inject(emulator.While(written, emulator.Match{Method: http.MethodGet}, emulator.Status(http.StatusInternalServerError, "no")))
 			w.edit("s", status(v1alpha1.SubscriptionRevoked))
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			remove()
 			suspend(w, planRef("missing"))
 			steal(w)
@@ -775,7 +765,7 @@ func TestForeignWriteBesideItsOwn(t *testing.T) {
 			w.settle("s")
 			happens(w)
 			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanIDRef = nil })
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if !w.HoldsToken("uid-s", secretToken) {
 				t.Error("the token was not set back")
 			}
@@ -783,8 +773,8 @@ func TestForeignWriteBesideItsOwn(t *testing.T) {
 	}
 }
 
-// The pass that sends an edit tells all about it. If the next list had to, all that were edited
-// since the last one would write their status at once, and the next edit wait behind them.
+// The reconcile that sends an edit reports all of it. If the next list had to, all edited resources
+// would write status at once and delay the next edit.
 func TestEditIsReportedOnce(t *testing.T) {
 	cases := map[string]func(*world){
 		"Status": func(w *world) { w.edit("s", status(v1alpha1.SubscriptionInactive)) },
@@ -796,7 +786,7 @@ func TestEditIsReportedOnce(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
 			w.settle("s")
 			edit(w)
-			sent, err := w.pass("s")
+			sent, err := w.reconcile("s")
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -807,17 +797,17 @@ func TestEditIsReportedOnce(t *testing.T) {
 	}
 }
 
-// An update whose answer was lost is sent again, and nobody else is blamed for the change stamp that it
-// left: the one write in ten minutes is kept for who does replace the token.
+// An unanswered update is repeated, and its updatedAt is not taken for an external write, which
+// would use up the one correction in ten minutes.
 //
 // contract: S22
-func TestUnansweredUpdateIsNoForeignWrite(t *testing.T) {
+func TestUnansweredUpdateIsNoExternalWrite(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
 	w.settle("s")
 	for _, edit := range []change{status(v1alpha1.SubscriptionInactive), status(v1alpha1.SubscriptionActive)} {
 		w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
 		w.edit("s", edit)
-		inForce(t, w.settle("s"))
+		wantApplied(t, w.settle("s"))
 	}
 	if n := w.h.Events.Count("Rewritten") + w.h.Events.Count("Contested"); n != 0 {
 		t.Errorf("somebody else is blamed %d times", n)
@@ -829,10 +819,10 @@ func TestUnansweredUpdateIsNoForeignWrite(t *testing.T) {
 	}
 }
 
-// The full update that follows the status alone blames nobody, also in another process.
+// The full update after a status-only update reports no external write, even after a restart.
 //
 // contract: S22, S23
-func TestStatusAloneIsNoForeignWrite(t *testing.T) {
+func TestStatusAloneIsNoExternalWrite(t *testing.T) {
 	cases := map[string]struct{ lost, restarted bool }{"Answered": {}, "Lost": {lost: true}, "Restarted": {restarted: true}}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -842,12 +832,12 @@ func TestStatusAloneIsNoForeignWrite(t *testing.T) {
 				w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
 			}
 			w.edit("s", planRef("missing"), status(v1alpha1.SubscriptionInactive))
-			_, _ = w.pass("s")
+			_, _ = w.reconcile("s")
 			if tc.restarted {
 				w.restart()
 			}
 			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanIDRef = nil })
-			inForce(t, w.settle("s"))
+			wantApplied(t, w.settle("s"))
 			if puts, blamed := w.count(http.MethodPut), w.h.Events.Count("Rewritten"); puts != 2 || blamed != 0 {
 				t.Errorf("%d PUTs, want 2; somebody else is blamed %d times", puts, blamed)
 			}
@@ -856,12 +846,12 @@ func TestStatusAloneIsNoForeignWrite(t *testing.T) {
 }
 
 // contract: S22
-func TestForeignWriteAfterUpdateThatCameToNothing(t *testing.T) {
+func TestExternalWriteAfterFailedUpdate(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
 	w.settle("s")
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().Before()))
 	w.edit("s", status(v1alpha1.SubscriptionInactive))
-	_, _ = w.pass("s")
+	_, _ = w.reconcile("s")
 	w.edit("s", status(v1alpha1.SubscriptionActive))
 	w.settle("s")
 	w.changeByHand("uid-s", map[string]any{"subscriptionToken": "stolen"})
@@ -872,7 +862,7 @@ func TestForeignWriteAfterUpdateThatCameToNothing(t *testing.T) {
 	}
 }
 
-// A revocation or suspension that is sent again does not depend on lists.
+// Repeating a revocation or suspension does not depend on lists.
 //
 // contract: S23, A4, A10
 func TestRevocationWhileListsFail(t *testing.T) {
@@ -890,7 +880,7 @@ func TestRevocationWhileListsFail(t *testing.T) {
 			w.settle("s")
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().Before()))
 			w.edit("s", status(tc.asked))
-			if _, err := w.pass("s"); err == nil {
+			if _, err := w.reconcile("s"); err == nil {
 				t.Fatal("want the first try to fail")
 			}
 			w.Inject(emulator.While(func() bool { return true }, emulator.Match{Lists: true}, tc.fault))
@@ -900,9 +890,9 @@ func TestRevocationWhileListsFail(t *testing.T) {
 			w.add(subscription("other", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
 			for range 2 {
 				w.wait(2 * time.Minute)
-				_, _ = w.pass("other")
+				_, _ = w.reconcile("other")
 			}
-			if _, err := w.pass("s"); w.only().Status != string(tc.asked) {
+			if _, err := w.reconcile("s"); w.only().Status != string(tc.asked) {
 				t.Errorf("it is not %s: %v", tc.asked, err)
 			}
 		})
@@ -921,10 +911,10 @@ func TestRevocationWhilePlansHang(t *testing.T) {
 	w.Inject(emulator.While(func() bool { return true }, emulator.Match{Lists: true}, emulator.Delay(release)))
 	w.wait(time.Second)
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
-	_, err := w.pass("s")
+	_, err := w.reconcile("s")
 	close(release)
 	if got := w.only().Status; got != "REVOKED" || err == nil || !strings.Contains(err.Error(), "its plans within 2s") {
 		t.Errorf("want it revoked before the list times out; it is %s: %v", got, err)
 	}
-	inForce(t, w.settle("s"))
+	wantApplied(t, w.settle("s"))
 }

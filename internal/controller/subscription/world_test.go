@@ -65,8 +65,8 @@ func sorted[V any](m map[string]V) iter.Seq2[string, V] {
 // A tester is a test, or one run of a property.
 type tester = scenario.TB
 
-// A site is an emulated gateway with one API named books.
-type site struct {
+// A testGateway is an emulated gateway with one API named books.
+type testGateway struct {
 	*emulator.Server
 
 	t tester
@@ -74,7 +74,7 @@ type site struct {
 
 // A world is a scenario of Subscriptions. Its methods take the names of resources.
 type world struct {
-	site
+	testGateway
 
 	h    *scenario.Harness[*v1alpha1.Subscription]
 	kube client.Client
@@ -83,15 +83,15 @@ type world struct {
 	controller *controller
 }
 
-// In both generations of gateways.
+// generations are both generations of gateways.
 func generations() map[string]emulator.Generation {
 	return map[string]emulator.Generation{"InPlace": emulator.InPlace, "Legacy": emulator.Legacy}
 }
 
-// newSite starts another gateway, which reports the given ID if there is one.
-func (w *world) newSite(g emulator.Generation, id string) site {
+// newGateway starts another gateway, which reports the given ID if there is one.
+func (w *world) newGateway(g emulator.Generation, id string) testGateway {
 	w.t.Helper()
-	s := site{Server: w.h.NewGateway(emulator.Options{Generation: g, GatewayID: id}), t: w.t}
+	s := testGateway{Server: w.h.NewGateway(emulator.Options{Generation: g, GatewayID: id}), t: w.t}
 	s.addAPI("books")
 	return s
 }
@@ -109,7 +109,7 @@ func newWorldWith(t tester, o scenario.Options, objects ...client.Object) *world
 		w.controller = newController(o.Clock.Now)
 		return newKind(w.controller, kube)
 	}, o, objects...)
-	w.site, w.kube = site{Server: w.h.Gateway, t: t}, w.h.Kube
+	w.testGateway, w.kube = testGateway{Server: w.h.Gateway, t: t}, w.h.Kube
 	// Unless a test sets a poll interval, every reconcile checks for a missing API.
 	w.h.PollInterval = time.Nanosecond
 	// The settling times in these tests follow from the default timeout.
@@ -129,7 +129,7 @@ func (w *world) add(objects ...client.Object) {
 	w.h.Add(objects...)
 }
 
-func (s site) addAPI(handle string, plans ...string) emulator.API {
+func (s testGateway) addAPI(handle string, plans ...string) emulator.API {
 	s.t.Helper()
 	a, ok := s.AddAPI(handle, plans...)
 	if !ok {
@@ -138,7 +138,7 @@ func (s site) addAPI(handle string, plans ...string) emulator.API {
 	return a
 }
 
-func (s site) addPlan(name string) emulator.Plan {
+func (s testGateway) addPlan(name string) emulator.Plan {
 	s.t.Helper()
 	p, ok := s.AddPlan(name)
 	if !ok {
@@ -148,7 +148,7 @@ func (s site) addPlan(name string) emulator.Plan {
 }
 
 // byHand creates a subscription at the gateway as somebody else.
-func (s site) byHand(fields map[string]any) string {
+func (s testGateway) byHand(fields map[string]any) string {
 	s.t.Helper()
 	status, out := s.Do(http.MethodPost, "/subscriptions", fields)
 	id, _ := out["id"].(string)
@@ -159,14 +159,14 @@ func (s site) byHand(fields map[string]any) string {
 }
 
 // changeByHand changes a subscription at the gateway as somebody else.
-func (s site) changeByHand(id string, fields map[string]any) {
+func (s testGateway) changeByHand(id string, fields map[string]any) {
 	s.t.Helper()
 	if status, out := s.Do(http.MethodPut, "/subscriptions/"+id, fields); status != http.StatusOK {
 		s.t.Fatalf("cannot change a subscription by hand: %d %v", status, out)
 	}
 }
 
-func (s site) deleteByHand(id string) {
+func (s testGateway) deleteByHand(id string) {
 	s.t.Helper()
 	if status, out := s.Do(http.MethodDelete, "/subscriptions/"+id, nil); status != http.StatusNoContent {
 		s.t.Fatalf("cannot delete a subscription by hand: %d %v", status, out)
@@ -174,7 +174,7 @@ func (s site) deleteByHand(id string) {
 }
 
 // only is the one subscription at the gateway.
-func (s site) only() emulator.Subscription {
+func (s testGateway) only() emulator.Subscription {
 	s.t.Helper()
 	all := s.Subscriptions()
 	if len(all) != 1 {
@@ -347,17 +347,17 @@ func (w *world) remove(name string) {
 	w.h.Delete(subscription(name))
 }
 
-// pass reconciles a Subscription once. It returns the stored resource (nil if that is gone) and
+// reconcile reconciles a Subscription once. It returns the stored resource (nil if that is gone) and
 // the error of the external client.
-func (w *world) pass(name string) (*v1alpha1.Subscription, error) {
+func (w *world) reconcile(name string) (*v1alpha1.Subscription, error) {
 	w.t.Helper()
 	r := w.h.Run(clientKey(name))
 	return r.Stored, r.ExternalErr
 }
 
-// passUnread is a reconcile that creates or adopts, and whose first read of the result fails. Status
+// reconcileUnread is a reconcile that creates or adopts, and whose first read of the result fails. Status
 // then has the acknowledged create, and not yet the subscription.
-func (w *world) passUnread(name string) (*v1alpha1.Subscription, error) {
+func (w *world) reconcileUnread(name string) (*v1alpha1.Subscription, error) {
 	w.t.Helper()
 	var failed atomic.Bool
 	w.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {
@@ -368,17 +368,17 @@ func (w *world) passUnread(name string) (*v1alpha1.Subscription, error) {
 		return new(emulator.Status(http.StatusInternalServerError, "oops"))
 	}))
 	defer failed.Store(true)
-	return w.pass(name)
+	return w.reconcile(name)
 }
 
-// settle runs passes until one succeeds and leaves the gateway as it is.
+// settle reconciles until a reconcile succeeds without a write to the gateway.
 func (w *world) settle(name string) *v1alpha1.Subscription {
 	w.t.Helper()
 	var err error
 	for range 8 {
 		before := w.Writes()
 		var cr *v1alpha1.Subscription
-		if cr, err = w.pass(name); err == nil && w.Writes() == before && cr.Status.Deployed && cr.Status.AtProvider.APIInternalID != "" {
+		if cr, err = w.reconcile(name); err == nil && w.Writes() == before && cr.Status.Deployed && cr.Status.AtProvider.APIInternalID != "" {
 			return cr
 		}
 	}
@@ -386,13 +386,13 @@ func (w *world) settle(name string) *v1alpha1.Subscription {
 	return nil
 }
 
-// gone runs passes until a deleted Subscription is gone.
-func (w *world) gone(name string) {
+// awaitGone reconciles until a deleted Subscription is gone.
+func (w *world) awaitGone(name string) {
 	w.t.Helper()
 	var err error
 	for range 4 {
 		var cr *v1alpha1.Subscription
-		if cr, err = w.pass(name); cr == nil {
+		if cr, err = w.reconcile(name); cr == nil {
 			return
 		}
 		w.wait(2 * time.Minute)
@@ -403,36 +403,35 @@ func (w *world) gone(name string) {
 // wait lets time pass.
 func (w *world) wait(d time.Duration) { w.h.Advance(d) }
 
-// counted checks what a metric counts.
-func (w *world) counted(name string, want float64, labels ...string) {
+// wantCount checks the value of a counter.
+func (w *world) wantCount(name string, want float64, labels ...string) {
 	w.t.Helper()
 	if n := w.h.Counter(name, labels...); n != want {
 		w.t.Errorf("%s %v: %v are counted, want %v", name, labels, n, want)
 	}
 }
 
-// guard runs the guard of a Subscription that is left alone.
-func (w *world) guard(name string) (bool, error) {
+// shouldRetry reports whether a Subscription's blocked back-off would end.
+func (w *world) shouldRetry(name string) (bool, error) {
 	w.t.Helper()
 	return w.h.Guard(subscription(name))
 }
 
-// guarded checks whether the guard of a Subscription that is left alone lets it go.
-func (w *world) guarded(name string, want bool) {
+// wantRetry checks the result of shouldRetry.
+func (w *world) wantRetry(name string, want bool) {
 	w.t.Helper()
-	if is, err := w.guard(name); is != want || err != nil {
+	if is, err := w.shouldRetry(name); is != want || err != nil {
 		w.t.Errorf("is %s let go? %t, %v; want %t", name, is, err, want)
 	}
 }
 
 // count requests at the gateway.
-func (s site) count(method string) int {
+func (s testGateway) count(method string) int {
 	return s.Count(emulator.Match{Method: method, Kind: emulator.Subscriptions})
 }
 
-// silent fails the test if anything the provider wrote or said holds one of the
-// given secrets, or a hash of it.
-func (w *world) silent(secrets ...string) {
+// wantNoLeak fails the test if an error, event or resource has one of the secrets, or its hash.
+func (w *world) wantNoLeak(secrets ...string) {
 	w.t.Helper()
 	var said []string
 	for _, err := range w.h.Errors {
@@ -467,8 +466,8 @@ func (w *world) silent(secrets ...string) {
 	}
 }
 
-// inForce fails the test unless what a Subscription asks for is in force.
-func inForce(t tester, cr *v1alpha1.Subscription) {
+// wantApplied fails the test unless the spec of a Subscription is applied.
+func wantApplied(t tester, cr *v1alpha1.Subscription) {
 	t.Helper()
 	for _, c := range []xpv2.ConditionType{xpv2.TypeReady, xpv2.TypeSynced, v1alpha1.TypeApplied} {
 		if got := cr.GetCondition(c); got.Status != corev1.ConditionTrue {
@@ -483,16 +482,16 @@ func inForce(t tester, cr *v1alpha1.Subscription) {
 	}
 }
 
-// tokenInForceIs fails the test unless the condition has a status.
-func tokenInForceIs(t tester, cr *v1alpha1.Subscription, want corev1.ConditionStatus) {
+// wantTokenCondition checks the status of the condition TokenInForce.
+func wantTokenCondition(t tester, cr *v1alpha1.Subscription, want corev1.ConditionStatus) {
 	t.Helper()
 	if got := cr.GetCondition(v1alpha1.TypeTokenInForce); got.Status != want {
 		t.Errorf("TokenInForce is %s, want %s: %s %s", got.Status, want, got.Reason, got.Message)
 	}
 }
 
-// refused fails the test unless a pass was refused for a reason, and says so.
-func refused(t tester, cr *v1alpha1.Subscription, err error, reason xpv2.ConditionReason) {
+// wantRefused fails the test unless a reconcile was refused, and reports that reason.
+func wantRefused(t tester, cr *v1alpha1.Subscription, err error, reason xpv2.ConditionReason) {
 	t.Helper()
 	if !kind.IsRefusal(err) && !kind.IsPostponed(err) {
 		t.Errorf("not a refusal: %v", err)
@@ -509,7 +508,7 @@ func refused(t tester, cr *v1alpha1.Subscription, err error, reason xpv2.Conditi
 	}
 }
 
-// baselineOf is what a Subscription records of what it holds.
+// baselineOf returns the baseline of a Subscription.
 func baselineOf(t tester, cr *v1alpha1.Subscription) *record.Baseline {
 	t.Helper()
 	b, err := record.ReadBaseline(cr)
@@ -519,7 +518,7 @@ func baselineOf(t tester, cr *v1alpha1.Subscription) *record.Baseline {
 	return b
 }
 
-// attemptOf is what a Subscription records of a create.
+// attemptOf returns the record of a Subscription's last create.
 func attemptOf(t tester, cr *v1alpha1.Subscription) *record.Attempt {
 	t.Helper()
 	a, err := record.ReadAttempt(cr)
