@@ -27,7 +27,7 @@ type ClusterBasicCredentials struct {
 	// Name of a gateway user. Must not contain a colon.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[^:\x00-\x1f\x7f]+$')`,message="username must not hold a colon or control characters"
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[^:\x00-\x1f\x7f]+$')`,message="username must not contain a colon or control characters"
 	Username string `json:"username"`
 
 	// Secret key that contains the password. The provider removes a byte order mark
@@ -114,7 +114,7 @@ type ClusterTLSSettings struct {
 
 // A ClusterProviderConfigSpec configures the connection to a gateway and the
 // namespaces that may use it.
-// +kubebuilder:validation:XValidation:rule="!self.endpoint.contains('@')",fieldPath=".endpoint",reason=FieldValueForbidden,message="endpoint must not hold a user or password; give them in spec.credentials"
+// +kubebuilder:validation:XValidation:rule="!self.endpoint.contains('@')",fieldPath=".endpoint",reason=FieldValueForbidden,message="endpoint must not contain a user or password; give them in spec.credentials"
 type ClusterProviderConfigSpec struct {
 	ConnectionSettings `json:",inline"`
 

@@ -192,7 +192,7 @@ type ConnectionSettings struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[hH][tT][tT][pP][sS]?://')",reason=FieldValueForbidden,message="endpoint must begin with http:// or https://, for example https://gateway.example.org:9090"
-	// +kubebuilder:validation:XValidation:rule="!self.matches('[?#\\\\s]')",reason=FieldValueForbidden,message="endpoint must not hold a query, a fragment or white space"
+	// +kubebuilder:validation:XValidation:rule="!self.matches('[?#\\\\s]')",reason=FieldValueForbidden,message="endpoint must not contain a query, a fragment or white space"
 	Endpoint string `json:"endpoint"`
 
 	// Optional facts about the gateway: its generation and the URL that consumers
@@ -244,7 +244,7 @@ type BasicCredentials struct {
 	// Name of a gateway user. Must not contain a colon.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[^:\x00-\x1f\x7f]+$')`,message="username must not hold a colon or control characters"
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[^:\x00-\x1f\x7f]+$')`,message="username must not contain a colon or control characters"
 	Username string `json:"username"`
 
 	// Secret key that contains the password. The provider removes a byte order mark
@@ -330,7 +330,7 @@ type TLSSettings struct {
 }
 
 // A ProviderConfigSpec configures the connection to a gateway.
-// +kubebuilder:validation:XValidation:rule="!self.endpoint.contains('@')",fieldPath=".endpoint",reason=FieldValueForbidden,message="endpoint must not hold a user or password; give them in spec.credentials"
+// +kubebuilder:validation:XValidation:rule="!self.endpoint.contains('@')",fieldPath=".endpoint",reason=FieldValueForbidden,message="endpoint must not contain a user or password; give them in spec.credentials"
 type ProviderConfigSpec struct {
 	ConnectionSettings `json:",inline"`
 

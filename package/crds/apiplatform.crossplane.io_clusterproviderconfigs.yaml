@@ -156,7 +156,7 @@ spec:
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: username must not hold a colon or control characters
+                        - message: username must not contain a colon or control characters
                           rule: self.matches(r'^[^:\x00-\x1f\x7f]+$')
                     required:
                     - passwordSecretRef
@@ -295,7 +295,8 @@ spec:
                     https://gateway.example.org:9090
                   reason: FieldValueForbidden
                   rule: self.matches('^[hH][tT][tT][pP][sS]?://')
-                - message: endpoint must not hold a query, a fragment or white space
+                - message: endpoint must not contain a query, a fragment or white
+                    space
                   reason: FieldValueForbidden
                   rule: '!self.matches(''[?#\\s]'')'
               gateway:
@@ -455,7 +456,8 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .endpoint
-              message: endpoint must not hold a user or password; give them in spec.credentials
+              message: endpoint must not contain a user or password; give them in
+                spec.credentials
               reason: FieldValueForbidden
               rule: '!self.endpoint.contains(''@'')'
           status:

@@ -126,7 +126,7 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: planName must not begin or end with white space, nor
-                        hold line breaks
+                        contain line breaks
                       rule: self.matches(r'^[^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?$')
                   status:
                     description: |-

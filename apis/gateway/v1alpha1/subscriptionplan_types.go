@@ -69,7 +69,7 @@ type SubscriptionPlanParameters struct {
 	// rejected, because the gateway would trim it.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?$')`,message="planName must not begin or end with white space, nor hold line breaks"
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?$')`,message="planName must not begin or end with white space, nor contain line breaks"
 	PlanName string `json:"planName"`
 
 	// Name of the plan in your billing system, for example COMMERCIAL. The gateway
