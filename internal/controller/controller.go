@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package controller is the list of kinds the provider manages, and the manager
-// that runs their controllers.
+// Package controller lists the provider's kinds, and builds the manager that runs their
+// controllers.
 package controller
 
 import (
@@ -39,8 +39,7 @@ var optionalKinds = []optionalKind{
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "llmprovidertemplates"}, llmprovidertemplate.Setup},
 }
 
-// setup adds the controllers of all kinds to a manager. Each starts once its CRD
-// is there.
+// setup adds the controllers of all kinds to a manager. Each starts once its CRD is installed.
 func setup(ctx context.Context, mgr ctrl.Manager, o kind.Options, changes *providerconfig.Changes) error {
 	for _, add := range []func(ctrl.Manager, kind.Options) error{
 		restapi.Setup,

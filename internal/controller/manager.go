@@ -61,7 +61,7 @@ import (
 const (
 	leaseDuration = 60 * time.Second
 	renewDeadline = 50 * time.Second
-	// leaderElectionID names the lease, unless told otherwise.
+	// leaderElectionID is the default name of the lease.
 	leaderElectionID = "crossplane-leader-election-provider-apiplatform"
 
 	// workers limits the concurrent reconciles of a kind; one provider config gets an eighth of
@@ -76,34 +76,31 @@ type Options struct {
 	// its annotation crossplane.io/poll-interval says otherwise.
 	Poll time.Duration
 
-	// Resync is the longest a managed resource is not looked at, whatever that
+	// Resync is the longest time between two reconciles of a managed resource, whatever that
 	// annotation says.
 	Resync time.Duration
 
 	// MinPoll is the shortest interval that annotation can ask for.
 	MinPoll time.Duration
 
-	// MaxReconcileRate is how many reconciles a second all kinds together may do of what
-	// nobody waits for, and a fifth of how many requests a second may be made to the API
-	// server.
+	// MaxReconcileRate limits the background reconciles per second of all kinds together. The API
+	// server's client is limited to five times this rate.
 	MaxReconcileRate int
 
-	// WatchNamespaces are those whose managed resources are reconciled; all if
-	// empty. Who holds what is known for all.
+	// WatchNamespaces limits reconciling to these namespaces. Empty means all. Ownership is still
+	// checked across all namespaces.
 	WatchNamespaces []string
 
-	// ClusterID names this cluster in ownership marks at a gateway. If it is empty
-	// the UID of the namespace kube-system is used, or if the provider is Packaged
-	// that of the ConfigMap extension-apiserver-authentication in it.
+	// ClusterID identifies this cluster in owner annotations at a gateway. It defaults to the UID
+	// of the namespace kube-system or, if Packaged is true, of the ConfigMap
+	// extension-apiserver-authentication in that namespace.
 	ClusterID string
 
-	// Packaged tells that the provider was installed by Crossplane, which grants it
-	// its rights.
+	// Packaged is true if Crossplane installed the provider and grants its permissions.
 	Packaged bool
 
-	// LeaderElection lets one of several replicas work at a time. The lease is in
-	// LeaderElectionNamespace, or if that is empty in the provider's own, and is called
-	// LeaderElectionID, or if that is empty by the provider's own name.
+	// LeaderElection lets only one replica work at a time. The lease's namespace and name default
+	// to the provider's namespace and leaderElectionID.
 	LeaderElection          bool
 	LeaderElectionNamespace string
 	LeaderElectionID        string
@@ -118,19 +115,19 @@ type Options struct {
 	// ManagementPolicies lets spec.managementPolicies take effect.
 	ManagementPolicies bool
 
-	// ChangeLogger is told of every change at a gateway. Optional.
+	// ChangeLogger receives every change that the provider makes at a gateway. Optional.
 	ChangeLogger managed.ChangeLogger
 
 	// Version of the provider, for the User-Agent of calls to gateways.
 	Version string
 
-	// Clock tells the time; the system's if nil.
+	// Clock defaults to the system clock.
 	Clock clock.PassiveClock
 
 	// Logger of the provider.
 	Logger logr.Logger
 
-	// Registerer of metrics; the one that the manager serves if nil.
+	// Registerer defaults to the metrics registry that the manager serves.
 	Registerer prometheus.Registerer
 
 	// SkipNameValidation lets several managers run in one process, for tests.
@@ -159,16 +156,17 @@ func NewManager(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager,
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme:    scheme,
 		Logger:    o.Logger,
-		NewClient: kind.NewClient(writes, absent, ours),
+		NewClient: kind.NewClient(writes, absent, hasOwnStatus),
 		Cache: cache.Options{
-			DefaultTransform: lean,
+			DefaultTransform: trimForCache,
 			ByObject: map[client.Object]cache.ByObject{
 				&apiextensionsv1.CustomResourceDefinition{}: {Transform: customresourcesgate.TransformStripCRDSchema},
 				&corev1.Secret{}:    {Transform: versionOnly},
 				&corev1.ConfigMap{}: {Transform: versionOnly},
 			},
 		},
-		// What is secret, or large and rarely needed, is read when it is needed.
+		// Read Secrets and ConfigMaps on demand: they are confidential, or large and rarely
+		// needed.
 		Client:                        client.Options{Cache: &client.CacheOptions{DisableFor: []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}}}},
 		LeaderElection:                o.LeaderElection,
 		LeaderElectionID:              o.LeaderElectionID,
@@ -179,14 +177,14 @@ func NewManager(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager,
 		Metrics:                       server.Options{BindAddress: o.MetricsBindAddress},
 		HealthProbeBindAddress:        o.HealthProbeBindAddress,
 		PprofBindAddress:              o.PprofBindAddress,
-		// A replica that waits to lead has its caches filled by then.
+		// Fill the caches of a standby replica before it becomes the leader.
 		Controller: config.Controller{SkipNameValidation: &o.SkipNameValidation, EnableWarmup: new(true)},
 	})
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot create the manager")
 	}
-	// Being ready does not depend on a gateway: an outage there must not take the
-	// provider out of service.
+	// Readiness does not depend on a gateway, whose outage must not take the provider out of
+	// service.
 	if err := errors.Join(mgr.AddHealthzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("ping", healthz.Ping)); err != nil {
 		return nil, errors.Wrap(err, "cannot add probes")
 	}
@@ -195,22 +193,21 @@ func NewManager(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager,
 	if err != nil {
 		return nil, err
 	}
-	return &orderly{Manager: mgr, startup: ko.Startup}, setup(ctx, mgr, ko, changes)
+	return &orderlyManager{Manager: mgr, startup: ko.Startup}, setup(ctx, mgr, ko, changes)
 }
 
-// lean keeps no managed fields of anything, and of a ProviderConfigUsage, of which there is
-// one for each managed resource, only whose it is and what is used. Its CRD may not be there
-// yet, so it cannot have options of its own in the cache.
-func lean(o any) (any, error) {
+// trimForCache drops managed fields from every object. It also drops the labels and the resource
+// reference of a ProviderConfigUsage, because there is one usage per managed resource. That kind
+// cannot have its own cache options, because its CRD may not be installed yet.
+func trimForCache(o any) (any, error) {
 	if u, ok := o.(*v1alpha1.ProviderConfigUsage); ok {
 		u.Labels, u.ResourceReference = nil, xpv2.TypedReference{}
 	}
 	return cache.TransformStripManagedFields()(o)
 }
 
-// versionOnly keeps, of an object whose metadata is watched, what tells its versions
-// apart. Nothing else is looked at; and what kubectl applied has all that it holds, secret
-// or not, in an annotation.
+// versionOnly reduces watched metadata to the fields that identify a version. No other field is
+// read, and kubectl's last-applied annotation contains all of a Secret's data.
 func versionOnly(o any) (any, error) {
 	m, ok := o.(*metav1.PartialObjectMetadata)
 	if !ok {
@@ -221,15 +218,15 @@ func versionOnly(o any) (any, error) {
 	}}, nil
 }
 
-// An orderly manager ends only once no controller is being added.
-type orderly struct {
+// An orderlyManager delays its shutdown until no controller is being added.
+type orderlyManager struct {
 	ctrl.Manager
 
 	startup *kind.Startup
 }
 
-// Start the manager, until the context is done.
-func (m *orderly) Start(ctx context.Context) error {
+// Start runs the manager until the context is done.
+func (m *orderlyManager) Start(ctx context.Context) error {
 	running, end := context.WithCancel(context.WithoutCancel(ctx))
 	defer end()
 	stop := context.AfterFunc(ctx, func() {
@@ -250,8 +247,8 @@ func newScheme() (*runtime.Scheme, error) {
 	return s, nil
 }
 
-// ours tells whether an object is one whose status the provider writes.
-func ours(o client.Object) bool {
+// hasOwnStatus reports whether the provider writes an object's status.
+func hasOwnStatus(o client.Object) bool {
 	switch o.(type) {
 	case resource.Managed, *v1alpha1.ProviderConfig, *v1alpha1.ClusterProviderConfig:
 		return true
@@ -261,7 +258,7 @@ func ours(o client.Object) bool {
 
 func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.Writes, absent *kind.Absent) (kind.Options, *providerconfig.Changes, error) {
 	log := logging.NewLogrLogger(o.Logger)
-	if err := awaitRights(ctx, mgr.GetClient(), o.Logger); err != nil {
+	if err := awaitPermissions(ctx, mgr.GetClient(), o.Logger); err != nil {
 		return kind.Options{}, nil, err
 	}
 	if o.ClusterID == "" {
@@ -277,7 +274,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 	}
 	if !namespaces {
 		o.Logger.Info("namespaces may not be read: no ClusterProviderConfig with spec.allowedNamespaces admits any; examples/cluster/namespaces.yaml allows it")
-		if err := mgr.Add(unledRunnable(func(ctx context.Context) error { return awaitNamespaces(ctx, mgr.GetClient(), o.Logger) })); err != nil {
+		if err := mgr.Add(everyReplicaRunnable(func(ctx context.Context) error { return awaitNamespaces(ctx, mgr.GetClient(), o.Logger) })); err != nil {
 			return kind.Options{}, nil, errors.Wrap(err, "cannot wait for more rights")
 		}
 	}
@@ -295,7 +292,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 		changeLogs = &controller.ChangeLogOptions{ChangeLogger: o.ChangeLogger}
 	}
 
-	// One failure is enough to end; the others need nobody to listen.
+	// The first failure stops the manager, so later failures can be dropped.
 	failures := make(chan error, 1)
 	if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
 		select {
@@ -309,7 +306,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 	}
 
 	counts := metrics.New(o.Version)
-	changes, wakes := providerconfig.NewChanges(), &kind.Wakes{Metrics: counts}
+	changes, enqueuer := providerconfig.NewChanges(), &kind.Wakes{Metrics: counts}
 	ko := kind.Options{
 		Options: controller.Options{
 			Logger:                  log,
@@ -325,7 +322,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 		Namespaces:      o.WatchNamespaces,
 		ClusterID:       o.ClusterID,
 		NamespaceLabels: namespaces,
-		Wakes:           wakes,
+		Wakes:           enqueuer,
 		Users:           &kind.Users{},
 		Startup:         &kind.Startup{},
 		Writes:          writes,
@@ -350,7 +347,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 			UserAgent:     "provider-apiplatform/" + o.Version,
 			DriftInterval: o.Poll,
 			Called:        counts.Called,
-			Woken:         wakes.Wake,
+			Woken:         enqueuer.Wake,
 			OnChange:      changes.Tell,
 		}),
 	}
@@ -368,18 +365,18 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 	if !gated {
 		return ko, changes, requireCRDs(mgr.GetRESTMapper(), o.Packaged)
 	}
-	if err := mgr.Add(unledRunnable(func(ctx context.Context) error { return reportMissingCRDs(ctx, mgr.GetCache(), o.Logger, o.Packaged) })); err != nil {
+	if err := mgr.Add(everyReplicaRunnable(func(ctx context.Context) error { return reportMissingCRDs(ctx, mgr.GetCache(), o.Logger, o.Packaged) })); err != nil {
 		return ko, changes, errors.Wrap(err, "cannot report missing CRDs")
 	}
 	ko.Gate = new(gate.Gate[schema.GroupVersionKind])
 	return ko, changes, errors.Wrap(openGate(mgr, ko.Gate), "cannot wait for CRDs")
 }
 
-// An unledRunnable runs in every replica, whichever leads.
-type unledRunnable func(context.Context) error
+// An everyReplicaRunnable runs without leader election.
+type everyReplicaRunnable func(context.Context) error
 
-// Start it.
-func (r unledRunnable) Start(ctx context.Context) error { return r(ctx) }
+// Start calls the function.
+func (r everyReplicaRunnable) Start(ctx context.Context) error { return r(ctx) }
 
-// NeedLeaderElection says that it does not.
-func (unledRunnable) NeedLeaderElection() bool { return false }
+// NeedLeaderElection returns false.
+func (everyReplicaRunnable) NeedLeaderElection() bool { return false }

@@ -46,11 +46,11 @@ func (k optionalKind) add(ctx context.Context, mgr ctrl.Manager, o kind.Options)
 		return k.setup(mgr, o)
 	}
 	o.Logger.Info("Not reconciling a kind until the provider has "+lacks, "resource", k.resource.String())
-	return mgr.Add(unledRunnable(func(ctx context.Context) error { return k.await(ctx, mgr, o) }))
+	return mgr.Add(everyReplicaRunnable(func(ctx context.Context) error { return k.await(ctx, mgr, o) }))
 }
 
 func (k optionalKind) await(ctx context.Context, mgr ctrl.Manager, o kind.Options) error {
-	ticker := time.NewTicker(moreRightsInterval)
+	ticker := time.NewTicker(optionalPermissionInterval)
 	defer ticker.Stop()
 	for {
 		select {
@@ -69,7 +69,7 @@ func (k optionalKind) await(ctx context.Context, mgr ctrl.Manager, o kind.Option
 
 // lacks returns what keeps the kind's controller from running, or "".
 func (k optionalKind) lacks(ctx context.Context, mgr ctrl.Manager, o kind.Options) (string, error) {
-	allowed, err := may(ctx, mgr.GetClient(), k.resource.Group, k.resource.Resource, watching...)
+	allowed, err := may(ctx, mgr.GetClient(), k.resource.Group, k.resource.Resource, watchVerbs...)
 	if err != nil || !allowed {
 		return "permission to get, list and watch it in all namespaces; see examples/cluster/rbac.yaml", err
 	}

@@ -28,10 +28,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// openGate opens the gate to the controllers of those kinds that are served, in every
-// replica. The runtime's own takes a kind whose CRD is being deleted for one that is not:
-// its objects, which keep the CRD until they are gone, would never be seen off by a
-// provider that starts then, and whatever refers to them would wait for ever.
+// openGate starts the controllers of the served kinds, in every replica. The runtime's gate
+// treats a CRD that is being deleted as missing. A provider that started then would never
+// finalize the objects that keep that CRD, and resources that refer to them would wait for ever.
 func openGate(mgr ctrl.Manager, gate controller.Gate) error {
 	return ctrl.NewControllerManagedBy(mgr).
 		For(&apiextensionsv1.CustomResourceDefinition{}).
@@ -49,7 +48,7 @@ func openGate(mgr ctrl.Manager, gate controller.Gate) error {
 		}))
 }
 
-// served are the kinds of a CRD whose objects can be read and written.
+// served returns the kinds that an established CRD serves.
 func served(crd *apiextensionsv1.CustomResourceDefinition) []schema.GroupVersionKind {
 	for _, c := range crd.Status.Conditions {
 		if c.Type != apiextensionsv1.Established || c.Status != apiextensionsv1.ConditionTrue {

@@ -14,12 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package ownership tells who holds which object at a gateway.
+// Package ownership decides which managed resource owns a gateway object.
 //
-// What a managed resource holds is recorded in its own annotations; the cache is
-// the index. In between, from the moment an object is about to be created or
-// adopted until the cache shows the record of it, a claim in memory stands for
-// the record.
+// Each managed resource records the object that it owns in its annotations, which the cache
+// indexes. From just before a create or an adoption until the cache shows that record, an
+// in-memory reservation stands in for it.
 package ownership
 
 import (
@@ -33,25 +32,24 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// A Holding is an object at a gateway.
+// A Holding identifies an object at a gateway.
 type Holding struct {
 	// ID of the object.
 	ID string
 
-	// Endpoint through which it was seen, normalised.
+	// Endpoint is the normalised endpoint through which the object was observed.
 	Endpoint string
 
-	// GatewayID and Scope are how the gateway names itself and what the object
-	// belongs to there, its API for example. Together they suggest that a gateway is
-	// known by two endpoints. Any gateway can name itself like another one, though.
+	// GatewayID is the ID that the gateway reports, and Scope is the object's parent, such as its
+	// API. If both match, two endpoints probably lead to one gateway. This is no proof, because a
+	// gateway can report any ID.
 	GatewayID, Scope string
 
-	// Began is when it was created at the gateway; zero as long as it was not seen.
+	// Began is the object's creation time at the gateway, or zero if it was not observed yet.
 	Began time.Time
 }
 
-// Same tells whether two holdings are one object: the same ID on the same
-// gateway.
+// Same reports whether h and o are the same object: the same ID at the same gateway.
 func (h Holding) Same(o Holding) bool {
 	if h.ID != o.ID {
 		return false
@@ -62,7 +60,8 @@ func (h Holding) Same(o Holding) bool {
 	return h.GatewayID != "" && h.GatewayID == o.GatewayID && h.Scope != "" && h.Scope == o.Scope
 }
 
-// A Holder is a managed resource that holds an object.
+// A Holder is a managed resource whose records say that it owns an object, with the evidence for
+// that.
 type Holder struct {
 	Holding
 
@@ -72,65 +71,72 @@ type Holder struct {
 	// Created is when the managed resource was created.
 	Created metav1.Time
 
-	// Reported is true if its status, and not only its annotations, names the object. A
-	// user can write annotations, but not status.
+	// Reported is true if the resource's status names the object. Users can write annotations,
+	// but not status.
 	Reported bool
 
-	// Vouched is true if its status vouches for a create that may have made the object.
+	// Vouched is true if the status has a pending create that may have made the object.
 	Vouched bool
 
-	// Refused is true if its status says that it was refused the object,
-	// whatever its annotations say.
+	// Refused is true if the status says that the resource was refused the object, whatever its
+	// annotations say.
 	Refused bool
 
-	// Since is when, by its status, the object was created at the gateway, whatever
-	// endpoint that was seen at, to the microsecond.
+	// Since is the object's creation time according to the status, to the microsecond, at
+	// whichever endpoint it was observed.
 	Since *metav1.MicroTime
 }
 
-// BorneOut tells whether status, and not only annotations, speaks for a holder.
+// BorneOut reports whether status supports the ownership, and not only annotations.
 func (h Holder) BorneOut() bool { return h.Reported || h.Vouched }
 
-// HasSeen tells whether a holder has seen an object that was created at a time: only who
-// has knows that to the microsecond, whatever its gateway calls itself, and whatever
-// endpoint it was seen at.
+// HasSeen reports whether the resource has observed the object with this creation time. Only a
+// read of the object reveals that time to the microsecond, so a match holds whatever the
+// gateway's ID and endpoint.
 func (h Holder) HasSeen(created time.Time) bool {
 	return h.Since != nil && h.Since.Time.Equal(created.Truncate(time.Microsecond))
 }
 
-// Loses tells whether one of several others that hold the same object has a better
-// claim to it than the given holder. Only those of the same endpoint have any: what is
-// earned at another one can be told by whoever runs a gateway there. Of these the
-// incumbent wins, if there is one, then the one whose status names the object, then the
-// one whose create may have made it, then those that were not refused it, of these the
-// older, then the one with the lower UID.
-func Loses(self Holder, others []Holder, incumbent types.UID) bool {
+// Loses reports whether one of the others outranks self as the owner of an object. Only rivals at
+// the same endpoint count, because whoever runs another endpoint can fake its responses. The
+// order of precedence is:
+//
+//  1. The last known owner.
+//  2. A resource whose status names the object.
+//  3. A resource whose pending create may have made the object.
+//  4. A resource that was not refused the object.
+//  5. The older resource, then the lower UID.
+func Loses(self Holder, others []Holder, lastOwner types.UID) bool {
 	return slices.ContainsFunc(others, func(o Holder) bool {
-		return o.Endpoint == self.Endpoint && means(o, self) && cmp.Or(
-			before(o.UID == incumbent, self.UID == incumbent),
-			before(o.Reported, self.Reported),
-			before(o.Vouched, self.Vouched),
-			before(!o.Refused, !self.Refused),
+		return o.Endpoint == self.Endpoint && isRival(o, self) && cmp.Or(
+			trueFirst(o.UID == lastOwner, self.UID == lastOwner),
+			trueFirst(o.Reported, self.Reported),
+			trueFirst(o.Vouched, self.Vouched),
+			trueFirst(!o.Refused, !self.Refused),
 			byAge(o, self),
 		) < 0
 	})
 }
 
-// LosesAt tells whether one of several others has a better claim than the given holder
-// to an object that was found at an endpoint, and was created at a time. Other endpoints
-// may lead to the same gateway, but any gateway can call itself like another one. So
-// those come first who have seen the object, or were seen to hold it at that very
-// endpoint, unless what they held was another of that ID; then those whose status names
-// it at that endpoint; then those whose create, sent there, may have made it; then those
-// whose create, sent elsewhere, may have; then those with nothing but a record; and last
-// who was refused it, or earned something elsewhere. Of equals the one that was seen wins,
-// then the older, whichever endpoint it is looked at from.
-func LosesAt(endpoint string, created time.Time, self Holder, others []Holder, incumbent func(Holding) types.UID) bool {
-	seen := func(h Holder) bool { return incumbent(h.Holding) == h.UID }
+// LosesAt reports whether one of the others outranks self as the owner of the object found at an
+// endpoint with the given creation time. Other endpoints may lead to the same gateway, but a
+// gateway can report any ID, so the order of precedence is:
+//
+//  1. A resource that has observed this creation time, or the last known owner at this
+//     endpoint if its status has no creation time.
+//  2. A resource whose status names the object at this endpoint.
+//  3. A resource with a pending create at this endpoint.
+//  4. A resource with a pending create at another endpoint.
+//  5. A resource with only annotations.
+//  6. A resource that was refused the object, or whose status names it at another endpoint.
+//
+// Ties go to a last known owner, then to the older resource, so that all endpoints agree.
+func LosesAt(endpoint string, created time.Time, self Holder, others []Holder, lastOwner func(Holding) types.UID) bool {
+	isLastOwner := func(h Holder) bool { return lastOwner(h.Holding) == h.UID }
 	rank := func(h Holder) int {
 		here := h.Endpoint == endpoint
 		switch {
-		case h.HasSeen(created), here && seen(h) && h.Since == nil:
+		case h.HasSeen(created), here && isLastOwner(h) && h.Since == nil:
 			return 5
 		case here && h.Reported:
 			return 4
@@ -144,32 +150,32 @@ func LosesAt(endpoint string, created time.Time, self Holder, others []Holder, i
 		return 1
 	}
 	return slices.ContainsFunc(others, func(o Holder) bool {
-		return means(o, self) && cmp.Or(
+		return isRival(o, self) && cmp.Or(
 			cmp.Compare(rank(self), rank(o)),
-			before(seen(o), seen(self)),
+			trueFirst(isLastOwner(o), isLastOwner(self)),
 			byAge(o, self),
 		) < 0
 	})
 }
 
-// means tells whether another holder can mean what the given one does: nobody can mean an
-// ID that only somebody's UID names, unless the provider says so.
-func means(o, self Holder) bool { return self.ID != string(self.UID) || o.BorneOut() }
+// isRival reports whether o competes with self. If the ID is self's UID, it ignores rivals whose
+// status does not confirm them.
+func isRival(o, self Holder) bool { return self.ID != string(self.UID) || o.BorneOut() }
 
-// byAge compares by age, and of the same age by UID.
+// byAge orders by creation time, then by UID.
 func byAge(a, b Holder) int {
 	return cmp.Or(a.Created.Compare(b.Created.Time), cmp.Compare(a.UID, b.UID))
 }
 
-// Older tells whether one object was created before another. Of two of the same second
-// it is the one with the lower UID.
+// Older reports whether a was created before b. Within the same second, the lower UID counts as
+// older.
 func Older(a, b metav1.Object) bool {
 	of := func(o metav1.Object) Holder { return Holder{UID: o.GetUID(), Created: o.GetCreationTimestamp()} }
 	return byAge(of(a), of(b)) < 0
 }
 
-// before compares by whether something is true.
-func before(a, b bool) int {
+// trueFirst orders true before false.
+func trueFirst(a, b bool) int {
 	switch {
 	case a == b:
 		return 0
@@ -180,108 +186,105 @@ func before(a, b bool) int {
 	}
 }
 
-// Claims are objects that are being created or adopted. They count at the endpoint where
-// that is done, and elsewhere only if both have seen the object: what a gateway calls
-// itself is no reason to keep others from it.
+// Claims reserves the objects that are being created or adopted. A reservation applies at its own
+// endpoint. At another endpoint it applies only if both resources observed the same creation
+// time, because a gateway ID alone can be faked.
 type Claims struct {
 	mu sync.Mutex
-	// m are the claims to an ID, and by the IDs that a managed resource has claims to, or
-	// had until they ended by themselves.
-	m  map[string][]claim
-	by map[types.UID]sets.Set[string]
+	// byID has the reservations of each object ID. byUID has the IDs that each managed resource
+	// reserved, including expired reservations.
+	byID  map[string][]reservation
+	byUID map[types.UID]sets.Set[string]
 }
 
-type claim struct {
+type reservation struct {
 	Holding
 
 	uid types.UID
-	// until is when it ends by itself.
+	// until is when the reservation expires.
 	until time.Time
 }
 
-// about tells whether a claim is to what somebody else sees. What a create is answered with
-// is not yet rounded to what is read later.
-func (c claim) about(h Holding) bool {
-	began := !c.Began.IsZero() && !h.Began.IsZero() && c.Began.Sub(h.Began).Abs() <= time.Microsecond
-	return c.Same(h) && (c.Endpoint == h.Endpoint || began)
+// covers reports whether the reservation is for the given object. It allows a microsecond of
+// difference, because the time in a create's response is not yet rounded as in later reads.
+func (r reservation) covers(h Holding) bool {
+	sameCreation := !r.Began.IsZero() && !h.Began.IsZero() && r.Began.Sub(h.Began).Abs() <= time.Microsecond
+	return r.Same(h) && (r.Endpoint == h.Endpoint || sameCreation)
 }
 
-func (c claim) over(now time.Time) bool { return now.After(c.until) }
+func (r reservation) expired(now time.Time) bool { return now.After(r.until) }
 
-// claimed is how long a claim lasts to what is there, unless it is released: until then
-// the cache shows the record of it, or it could not be stored.
-const claimed = 5 * time.Minute
+// reservationTTL is the default lifetime of a reservation. By then the cache shows the record, or
+// storing the record has failed.
+const reservationTTL = 5 * time.Minute
 
-// Reserve an object for the managed resource with the given UID, which is about to record
-// it. It returns false if another one has it reserved. To reserve again what one has
-// reserved is no conflict.
-func (c *Claims) Reserve(uid types.UID, h Holding, now time.Time) bool {
-	return c.ReserveUntil(uid, h, now, now.Add(claimed))
+// Reserve reserves an object for a managed resource that is about to record it. It returns false
+// if another resource has reserved the object. A resource can renew its own reservation.
+func (r *Claims) Reserve(uid types.UID, h Holding, now time.Time) bool {
+	return r.ReserveUntil(uid, h, now, now.Add(reservationTTL))
 }
 
-// ReserveUntil reserves an object until a time: until a create that is not answered can
-// no longer take effect, for example, as nobody may ever look what came of it.
-func (c *Claims) ReserveUntil(uid types.UID, h Holding, now, until time.Time) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.m == nil {
-		c.m, c.by = map[string][]claim{}, map[types.UID]sets.Set[string]{}
+// ReserveUntil is Reserve with an expiry, such as the time after which a pending create can no
+// longer take effect. The expiry matters because the create's outcome may never be checked.
+func (r *Claims) ReserveUntil(uid types.UID, h Holding, now, until time.Time) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.byID == nil {
+		r.byID, r.byUID = map[string][]reservation{}, map[types.UID]sets.Set[string]{}
 	}
-	c.m[h.ID] = slices.DeleteFunc(c.m[h.ID], func(o claim) bool { return o.over(now) })
-	for i, o := range c.m[h.ID] {
-		if o.about(h) {
+	r.byID[h.ID] = slices.DeleteFunc(r.byID[h.ID], func(o reservation) bool { return o.expired(now) })
+	for i, o := range r.byID[h.ID] {
+		if o.covers(h) {
 			if o.uid == uid {
-				// More may be known of it now.
-				c.m[h.ID][i] = claim{Holding: h, uid: uid, until: until}
+				// The caller may know more about the object now, such as its creation time.
+				r.byID[h.ID][i] = reservation{Holding: h, uid: uid, until: until}
 			}
 			return o.uid == uid
 		}
 	}
-	c.m[h.ID] = append(c.m[h.ID], claim{Holding: h, uid: uid, until: until})
-	if c.by[uid] == nil {
-		c.by[uid] = sets.New[string]()
+	r.byID[h.ID] = append(r.byID[h.ID], reservation{Holding: h, uid: uid, until: until})
+	if r.byUID[uid] == nil {
+		r.byUID[uid] = sets.New[string]()
 	}
-	c.by[uid].Insert(h.ID)
+	r.byUID[uid].Insert(h.ID)
 	return true
 }
 
-// Reserved tells whether a managed resource other than the one with the given UID
-// has an object reserved.
-func (c *Claims) Reserved(h Holding, except types.UID, now time.Time) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return slices.ContainsFunc(c.m[h.ID], func(o claim) bool { return o.uid != except && o.about(h) && !o.over(now) })
+// Reserved reports whether a managed resource other than except has reserved an object.
+func (r *Claims) Reserved(h Holding, except types.UID, now time.Time) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.ContainsFunc(r.byID[h.ID], func(o reservation) bool { return o.uid != except && o.covers(h) && !o.expired(now) })
 }
 
-// Release an object a managed resource has reserved: it was not created after
-// all, or the record of it can be seen.
-func (c *Claims) Release(uid types.UID, h Holding) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.release(uid, h.ID, func(o claim) bool { return o.about(h) })
+// Release ends a reservation, because the create failed or the cache shows the record.
+func (r *Claims) Release(uid types.UID, h Holding) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.release(uid, h.ID, func(o reservation) bool { return o.covers(h) })
 }
 
-// ReleaseAll objects a managed resource has reserved: it is gone.
-func (c *Claims) ReleaseAll(uid types.UID) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for id := range c.by[uid] {
-		c.release(uid, id, func(claim) bool { return true })
+// ReleaseAll ends all reservations of a managed resource that is gone.
+func (r *Claims) ReleaseAll(uid types.UID) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for id := range r.byUID[uid] {
+		r.release(uid, id, func(reservation) bool { return true })
 	}
 }
 
-// release those claims of a managed resource to an ID that del says, while c is locked.
-func (c *Claims) release(uid types.UID, id string, del func(claim) bool) {
-	left := slices.DeleteFunc(c.m[id], func(o claim) bool { return o.uid == uid && del(o) })
+// release ends the resource's reservations of an ID that del selects. The caller must hold r.mu.
+func (r *Claims) release(uid types.UID, id string, del func(reservation) bool) {
+	left := slices.DeleteFunc(r.byID[id], func(o reservation) bool { return o.uid == uid && del(o) })
 	if len(left) > 0 {
-		c.m[id] = left
+		r.byID[id] = left
 	} else {
-		delete(c.m, id)
+		delete(r.byID, id)
 	}
-	if slices.ContainsFunc(left, func(o claim) bool { return o.uid == uid }) {
+	if slices.ContainsFunc(left, func(o reservation) bool { return o.uid == uid }) {
 		return
 	}
-	if c.by[uid].Delete(id); len(c.by[uid]) == 0 {
-		delete(c.by, uid)
+	if r.byUID[uid].Delete(id); len(r.byUID[uid]) == 0 {
+		delete(r.byUID, uid)
 	}
 }

@@ -71,13 +71,13 @@ func TestLoses(t *testing.T) {
 	cases := map[string]struct {
 		reason      string
 		self, other Holder
-		incumbent   types.UID
+		lastOwner   types.UID
 		want        bool
 	}{
 		"Older":             {reason: "Who was there first has it.", self: self, other: other("x", "e", false), want: true},
 		"Refused":           {reason: "Unless it was refused it before.", self: self, other: Holder{Holding: at("x", "e"), UID: "other", Created: old, Refused: true}},
-		"Incumbent":         {reason: "Unless this one was seen to have it.", self: self, other: other("x", "e", true), incumbent: "self"},
-		"IncumbentGone":     {reason: "One that holds it no longer counts no longer.", self: self, other: other("x", "e", false), incumbent: "gone", want: true},
+		"Incumbent":         {reason: "Unless this one was seen to have it.", self: self, other: other("x", "e", true), lastOwner: "self"},
+		"IncumbentGone":     {reason: "One that holds it no longer counts no longer.", self: self, other: other("x", "e", false), lastOwner: "gone", want: true},
 		"Reported":          {reason: "A tenant can copy an annotation but not a status.", self: reported, other: other("x", "e", false)},
 		"Vouched":           {reason: "Nor a create that status vouches for.", self: vouched, other: other("x", "e", false)},
 		"VouchedRefused":    {reason: "Which counts also for who was refused it before.", self: Holder{Holding: at("x", "e"), UID: "self", Created: young, Vouched: true, Refused: true}, other: other("x", "e", false)},
@@ -89,10 +89,10 @@ func TestLoses(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := Loses(tc.self, []Holder{tc.other}, tc.incumbent); got != tc.want {
+			if got := Loses(tc.self, []Holder{tc.other}, tc.lastOwner); got != tc.want {
 				t.Errorf("%s\nLoses(): want %t, got %t", tc.reason, tc.want, got)
 			}
-			if Loses(tc.self, nil, tc.incumbent) {
+			if Loses(tc.self, nil, tc.lastOwner) {
 				t.Error("it loses to nobody")
 			}
 		})
@@ -171,7 +171,7 @@ func TestLosesAt(t *testing.T) {
 // he knows when it was created.
 //
 // contract: S12
-func TestOneHasIt(t *testing.T) {
+func TestExactlyOneOwner(t *testing.T) {
 	created := time.Unix(100, 5_000_007)
 	then := metav1.NewMicroTime(time.UnixMilli(100_005))
 	rapid.Check(t, func(t *rapid.T) {
@@ -211,7 +211,7 @@ func TestOneHasIt(t *testing.T) {
 // gateway calls itself keeps nobody from anything.
 //
 // contract: S12, A5
-func TestClaimsElsewhere(t *testing.T) {
+func TestReservationsAtOtherEndpoints(t *testing.T) {
 	c := &Claims{}
 	began := time.Unix(1, 5)
 	at := func(endpoint string, began time.Time) Holding {
@@ -245,7 +245,7 @@ func TestClaimsElsewhere(t *testing.T) {
 // look what came of it.
 //
 // contract: S11
-func TestClaimsEnd(t *testing.T) {
+func TestReservationsExpire(t *testing.T) {
 	c := &Claims{}
 	h, until := Holding{ID: "x", Endpoint: "e"}, time.Unix(10, 0)
 	if !c.ReserveUntil("creator", h, time.Unix(1, 0), until) || c.Reserve("other", h, until) || !c.Reserved(h, "other", until) {
@@ -258,7 +258,7 @@ func TestClaimsEnd(t *testing.T) {
 }
 
 // contract: S12
-func TestIncumbents(t *testing.T) {
+func TestLastOwners(t *testing.T) {
 	at := func(id, endpoint string) Holding { return Holding{ID: id, Endpoint: endpoint} }
 	i := &Incumbents{}
 	check := func(reason string, h Holding, want types.UID) {
@@ -279,7 +279,7 @@ func TestIncumbents(t *testing.T) {
 	check("One that was replaced takes nobody with it.", at("y", "e"), "b")
 	i.Forget("b")
 	check("One that is gone is it no longer.", at("y", "e"), "")
-	if len(i.of)+len(i.by) != 0 {
+	if len(i.owners)+len(i.objects) != 0 {
 		t.Error("something is remembered for ever")
 	}
 }
@@ -302,7 +302,7 @@ func TestOneOfManyReserves(t *testing.T) {
 	}
 }
 
-func TestClaims(t *testing.T) {
+func TestReservations(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c, model := &Claims{}, map[Holding]types.UID{}
 		holding := rapid.Custom(func(t *rapid.T) Holding {

@@ -14,10 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package record reads and writes what a managed resource remembers of itself in
-// annotations: what it asked a gateway to create, and what it holds there.
-// Annotations survive a restore that drops status, and unlike status they are
-// stored when a create fails. Their names and fields are permanent.
+// Package record reads and writes the annotations in which a managed resource records the create
+// that it sent and the gateway object that it owns. Unlike status, annotations survive a restore
+// from backup, and are stored when a create fails. Their names and JSON fields are permanent.
 package record
 
 import (
@@ -34,33 +33,31 @@ import (
 // Version of the records this build writes and understands.
 const Version = 1
 
-// ErrNewer means that a record was written by a later version of the provider.
-// What it says is not understood, so nothing may be written because of it.
+// ErrNewer means that a later version of the provider wrote a record. This version cannot
+// interpret the record, so it must not write on its basis.
 var ErrNewer = errors.New("this object was last handled by a newer version of the provider; run that version or a later one")
 
-// An Outcome says what is known of the answer to a create.
+// An Outcome is the known result of a create. It is empty once the create is acknowledged.
 type Outcome string
 
 // The outcomes.
 const (
-	// Open means that the create may have succeeded.
+	// Open means that the create is pending: it may have succeeded.
 	Open Outcome = "open"
 	// Refused means that the create is known to have created nothing.
 	Refused Outcome = "refused"
 )
 
-// An Attempt is what a managed resource asked a gateway to create. It is stored
-// before the request is made.
+// An Attempt records a create. It is stored before the request is sent.
 type Attempt struct {
 	Version int `json:"v"`
-	// AskedID is the ID, or for kinds whose ID the gateway picks the unique name,
-	// that was asked for.
+	// AskedID is the requested ID, or the unique name if the gateway chooses the ID.
 	AskedID string `json:"askedId,omitempty"`
-	// Preset is whether the user asked for that ID.
+	// Preset is true if the user chose the ID.
 	Preset bool `json:"preset,omitempty"`
-	// AbsentBefore is whether nothing had that ID before the first request.
+	// AbsentBefore is true if no object had the ID before the first request.
 	AbsentBefore bool `json:"absentBefore,omitempty"`
-	// Endpoint that was asked.
+	// Endpoint is where the request is sent.
 	Endpoint string `json:"endpoint,omitempty"`
 
 	APIID                 string `json:"apiId,omitempty"`
@@ -68,42 +65,41 @@ type Attempt struct {
 	PlanID                string `json:"planId,omitempty"`
 	BillingCustomerID     string `json:"billingCustomerId,omitempty"`
 	BillingSubscriptionID string `json:"billingSubscriptionId,omitempty"`
-	// Known are the IDs that were there before and look like it. It is nil, and not
-	// empty, where the gateway was known not to choose IDs.
+	// Known has the IDs of the matching objects that existed before the create. It is nil, not
+	// empty, if the gateway was known not to choose IDs.
 	Known []string `json:"known,omitzero"`
 
 	Outcome Outcome `json:"outcome,omitempty"`
-	// Conflict stands for all that could make a create succeed which was refused since
-	// something was there already.
+	// Conflict is set after a conflict with an existing object. It is a fingerprint of the inputs
+	// whose change could let the create succeed.
 	Conflict string `json:"conflict,omitempty"`
 }
 
-// A Baseline is what a managed resource holds at a gateway.
+// A Baseline records the gateway object that a managed resource owns.
 type Baseline struct {
 	Version int `json:"v"`
 	// ID at the gateway: what GET, PUT and DELETE take.
 	ID string `json:"id"`
-	// Endpoint and GatewayID of the gateway that holds it.
+	// Endpoint and GatewayID identify the gateway that has the object.
 	Endpoint  string `json:"endpoint,omitempty"`
 	GatewayID string `json:"gatewayId,omitempty"`
 
-	// Mark that the object leaves on what it holds, for kinds that can.
+	// Mark is the value of the object's owner annotation, for kinds that have one.
 	Mark string `json:"mark,omitempty"`
 
 	APIInternalID string `json:"apiInternalId,omitempty"`
-	// Fields are the immutable ones, by name.
+	// Fields has the values of the immutable fields, by name.
 	Fields map[string]string `json:"fields,omitempty"`
 	// LateInitialized are the fields that were filled in from the gateway.
 	LateInitialized []string `json:"lateInitialized,omitempty"`
 	PlanChoice      string   `json:"planChoice,omitempty"`
 
-	// AskedAgain is true once what is held was to be created again, which may have left a copy
-	// at another gateway under the same endpoint.
+	// AskedAgain is true once the provider has tried to recreate the object, which may have left
+	// a copy at a different gateway behind the same endpoint.
 	AskedAgain bool `json:"askedAgain,omitempty"`
 }
 
-// ReadAttempt returns the attempt of an object, or nil if it has none that can
-// be read.
+// ReadAttempt returns the create-attempt annotation, or nil if it is missing or malformed.
 func ReadAttempt(o metav1.Object) (*Attempt, error) {
 	a := &Attempt{}
 	ok, err := read(o, v1alpha1.AnnotationCreateAttempt, a)
@@ -113,8 +109,7 @@ func ReadAttempt(o metav1.Object) (*Attempt, error) {
 	return a, nil
 }
 
-// ReadBaseline returns the baseline of an object, or nil if it has none that can
-// be read.
+// ReadBaseline returns the baseline annotation, or nil if it is missing or malformed.
 func ReadBaseline(o metav1.Object) (*Baseline, error) {
 	b := &Baseline{}
 	ok, err := read(o, v1alpha1.AnnotationBaseline, b)
@@ -122,14 +117,13 @@ func ReadBaseline(o metav1.Object) (*Baseline, error) {
 		return nil, err
 	}
 	if b.ID == "" {
-		return nil, nil //nolint:nilnil // Garbled is as good as absent.
+		return nil, nil //nolint:nilnil // A malformed record counts as absent.
 	}
 	return b, nil
 }
 
-// MayHold tells whether an object may hold something at a gateway: it recorded so,
-// or a create of its own may have succeeded, which its status knows too. What a later version
-// recorded counts.
+// MayHold reports whether a managed resource may own a gateway object: it has a baseline, a
+// pending create in its annotations or status, or a record from a later version.
 func MayHold(o metav1.Object, status *v1alpha1.CreateAttempt) bool {
 	b, err := ReadBaseline(o)
 	if err != nil || b != nil {
@@ -139,8 +133,8 @@ func MayHold(o metav1.Object, status *v1alpha1.CreateAttempt) bool {
 	return err != nil || a != nil && a.Outcome == Open || ReadVouched(o, status) != nil
 }
 
-// Vouch returns what status has to say so that it vouches for the attempt of an object:
-// nothing if it has none.
+// Vouch returns the status.createAttempt that confirms the create-attempt annotation, or nil if
+// there is no readable annotation.
 func Vouch(o metav1.Object) *v1alpha1.CreateAttempt {
 	a, err := ReadAttempt(o)
 	if err != nil || a == nil {
@@ -156,18 +150,19 @@ func Vouch(o metav1.Object) *v1alpha1.CreateAttempt {
 	return v
 }
 
-// near is how far the creation of an object may be, by the clock of its gateway, from
-// when it was about to be asked for for the last time.
-const near = 10 * time.Minute
+// maxCreateSkew is the largest accepted difference between the time a create was last sent and
+// the object's creation time on the gateway's clock.
+const maxCreateSkew = 10 * time.Minute
 
-// Near tells whether what was created at a time can be what was sent then. Where either
-// time is not known nothing is ruled out.
+// Near reports whether an object with the given creation time can be the result of the create v.
+// An unknown time rules nothing out.
 func Near(v *v1alpha1.CreateAttempt, created time.Time) bool {
-	return v != nil && (v.Time == nil || created.IsZero() || created.Sub(v.Time.Time).Abs() <= near)
+	return v != nil && (v.Time == nil || created.IsZero() || created.Sub(v.Time.Time).Abs() <= maxCreateSkew)
 }
 
-// LastSent is when the create that an object attempted was last about to be sent, as status
-// vouches for it, or where it does not, as the runtime noted, which a backup keeps.
+// LastSent returns a CreateAttempt with the time at which the create was last sent. It uses
+// status if status confirms the create, and otherwise the external-create-pending annotation,
+// which survives a restore.
 func LastSent(o metav1.Object, status *v1alpha1.CreateAttempt) *v1alpha1.CreateAttempt {
 	if ReadVouched(o, status) != nil {
 		return status
@@ -179,15 +174,14 @@ func LastSent(o metav1.Object, status *v1alpha1.CreateAttempt) *v1alpha1.CreateA
 	return noted
 }
 
-// Stale tells whether what status vouches for was asked so long ago that whoever asked has
-// found by now what came of it, be it by another name of the gateway.
+// Stale reports whether the create in status is so old that its resource must have found the
+// result by now, even through another endpoint of the gateway.
 func Stale(v *v1alpha1.CreateAttempt, now time.Time) bool {
 	return v != nil && v.Time != nil && now.Sub(v.Time.Time) > time.Hour
 }
 
-// ReadVouched returns the attempt of an object if it is open and status vouches for it, or
-// else nil. That its annotation was taken away means nothing, unless it is recorded what the
-// object holds: that may have come of it.
+// ReadVouched returns the pending create that status confirms, or nil. Removing the annotation
+// does not cancel the create, unless there is a baseline, which may be the create's result.
 func ReadVouched(o metav1.Object, status *v1alpha1.CreateAttempt) *Attempt {
 	if status == nil || status.Record == "" {
 		return nil
@@ -208,23 +202,21 @@ func ReadVouched(o metav1.Object, status *v1alpha1.CreateAttempt) *Attempt {
 	return a
 }
 
-// PutBack the annotation that records an attempt, in memory, if it was taken away and status
-// vouches for it.
+// PutBack restores a removed create-attempt annotation in memory, if status confirms the create.
 func PutBack(o metav1.Object, status *v1alpha1.CreateAttempt) {
 	if ReadVouched(o, status) != nil {
 		meta.AddAnnotations(o, map[string]string{v1alpha1.AnnotationCreateAttempt: status.Record})
 	}
 }
 
-// Refuse notes that the open attempt of an object is known to have created nothing, so
-// that status vouches for it no more.
+// Refuse records in memory that the pending create created nothing, and clears it from status.
 func Refuse(o metav1.Object, status **v1alpha1.CreateAttempt) {
 	if conclude(o, Refused) {
 		*status = nil
 	}
 }
 
-// Answer notes that it is known what the open attempt of an object led to.
+// Answer records in memory that the create is no longer pending, because its result is known.
 func Answer(o metav1.Object) { conclude(o, "") }
 
 func conclude(o metav1.Object, outcome Outcome) bool {
@@ -250,7 +242,7 @@ func decode(raw string, into any) (bool, error) {
 		V int `json:"v"`
 	}
 	if err := json.Unmarshal([]byte(raw), &version); err != nil || version.V < 1 {
-		return false, nil //nolint:nilerr // Garbled is as good as absent.
+		return false, nil //nolint:nilerr // A malformed record counts as absent.
 	}
 	if version.V > Version {
 		return false, ErrNewer
@@ -275,7 +267,7 @@ func WriteBaseline(o metav1.Object, b Baseline) {
 func write(o metav1.Object, key string, v any) {
 	raw, err := json.Marshal(v)
 	if err != nil {
-		// Texts, lists and maps of texts, numbers and booleans always encode.
+		// Strings, numbers, booleans, and slices and maps of strings always encode.
 		panic(err)
 	}
 	annotations := o.GetAnnotations()

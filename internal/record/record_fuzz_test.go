@@ -31,7 +31,6 @@ import (
 // this version that survives being written again, or of a later one, or absent.
 //
 // contract: S11, S17, A9
-// case: H7
 func FuzzRead(f *testing.F) {
 	for _, s := range []string{
 		`{"v":1,"id":"id","fields":{"apiId":"books"},"lateInitialized":["status"]}`, `{"v":1,"askedId":"a","known":[],"outcome":"open"}`,

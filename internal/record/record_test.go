@@ -125,7 +125,7 @@ func TestNear(t *testing.T) {
 // was there before.
 //
 // contract: S11, S12
-func TestVouch(t *testing.T) {
+func TestConfirmedByStatus(t *testing.T) {
 	o := &metav1.ObjectMeta{}
 	if v := Vouch(o); v != nil {
 		t.Errorf("it vouches for nothing: %+v", v)

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package conditions says what all kinds say in the same words.
+// Package conditions builds the conditions that all kinds share.
 package conditions
 
 import (
@@ -35,49 +35,47 @@ func New(t xpv2.ConditionType, status corev1.ConditionStatus, reason xpv2.Condit
 	return xpv2.Condition{Type: t, Status: status, LastTransitionTime: metav1.Now(), Reason: reason, Message: message}
 }
 
-// Applied says that the gateway has what the spec asks for. A note may say what
-// else there is to know.
+// Applied reports that the gateway matches the spec. The note is an optional message.
 func Applied(note string) xpv2.Condition {
 	return New(v1alpha1.TypeApplied, corev1.ConditionTrue, v1alpha1.ReasonApplied, note)
 }
 
-// NotApplied says that the gateway has not what the spec asks for, why, and what
-// to do.
+// NotApplied reports that the gateway does not match the spec. The message gives the cause and a
+// remedy.
 func NotApplied(reason xpv2.ConditionReason, message string) xpv2.Condition {
 	return New(v1alpha1.TypeApplied, corev1.ConditionFalse, reason, message)
 }
 
-// Unknown says that the gateway could not be asked, or its answer not be
-// understood.
+// Unknown reports that a request to the gateway failed, or that its response was unreadable.
 func Unknown(err error) xpv2.Condition {
 	return New(v1alpha1.TypeApplied, corev1.ConditionUnknown, v1alpha1.ReasonGatewayUnavailable, err.Error())
 }
 
-// Drifted says in which fields an object that is only observed differs from its
-// spec. It names fields and no values, which can be secret.
+// Drifted lists the fields in which an observe-only resource differs from its spec. It omits the
+// values, which can be secret.
 func Drifted(fields []string) xpv2.Condition {
 	if len(fields) == 0 {
 		return New(v1alpha1.TypeDrifted, corev1.ConditionFalse, "InSync", "")
 	}
-	return New(v1alpha1.TypeDrifted, corev1.ConditionTrue, "Drifted", somethingElse(fields))
+	return New(v1alpha1.TypeDrifted, corev1.ConditionTrue, "Drifted", differenceMessage(fields))
 }
 
-// Differs says that an object is not ready, since it is not what its spec asks for
-// in the given fields.
+// Differs reports that a resource is not ready, because the gateway differs from its spec in the
+// given fields.
 func Differs(fields []string) xpv2.Condition {
-	return xpv2.Unavailable().WithMessage(somethingElse(fields))
+	return xpv2.Unavailable().WithMessage(differenceMessage(fields))
 }
 
-func somethingElse(fields []string) string {
+func differenceMessage(fields []string) string {
 	return "the gateway has something else in " + strings.Join(fields, ", ")
 }
 
-// Contested says that somebody keeps changing the given fields back.
+// Contested reports that the gateway or another client keeps undoing writes to the given fields.
 func Contested(fields []string) xpv2.Condition {
 	return New(v1alpha1.TypeContested, corev1.ConditionTrue, "Contested", "the gateway, or somebody there, keeps changing what was written to "+strings.Join(fields, ", "))
 }
 
-// Vanishes says that what is created is deleted again and again, and names likely
+// Vanishes reports that the gateway object is repeatedly deleted externally, and names likely
 // causes.
 func Vanishes() xpv2.Condition {
 	return New(v1alpha1.TypeContested, corev1.ConditionTrue, "Vanishes", "what was created at the gateway was deleted there more than three times within an hour, so it is created again only every ten minutes; "+
@@ -91,8 +89,8 @@ func Set(mg resource.Managed, cs ...xpv2.Condition) {
 	}
 }
 
-// Explain why something is not ready. The runtime sets Creating itself, without a
-// message, and another one would only make the condition flip.
+// Explain adds a message to a Ready condition, unless its reason is Creating. The runtime sets
+// Creating without a message, so adding a message would make the condition flap.
 func Explain(ready xpv2.Condition, message string) xpv2.Condition {
 	if ready.Reason == xpv2.ReasonCreating {
 		return ready
@@ -108,8 +106,8 @@ func Count(n int, noun string) string {
 	return strconv.Itoa(n) + " " + noun
 }
 
-// Seconds is a time as status holds it. A finer one would differ from what was
-// stored, and so be written again and again.
+// Seconds truncates t to the precision of a metav1.Time. A finer time would differ from the
+// stored status, and cause a write on every reconcile.
 func Seconds(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil
@@ -118,7 +116,8 @@ func Seconds(t time.Time) *metav1.Time {
 	return &s
 }
 
-// Milliseconds is a time as status holds one that is to be recognised.
+// Milliseconds truncates t to milliseconds, for a time in status that is later compared with the
+// gateway's.
 func Milliseconds(t time.Time) *metav1.MicroTime {
 	if t.IsZero() {
 		return nil
@@ -127,7 +126,7 @@ func Milliseconds(t time.Time) *metav1.MicroTime {
 	return &m
 }
 
-// Microseconds is a time as status holds one that nobody is to guess.
+// Microseconds truncates t to microseconds, for a time in status that must be hard to guess.
 func Microseconds(t time.Time) *metav1.MicroTime {
 	if t.IsZero() {
 		return nil
@@ -136,15 +135,14 @@ func Microseconds(t time.Time) *metav1.MicroTime {
 	return &m
 }
 
-// RefusedAsTaken tells whether a status, or a managed resource, says that what was asked
-// for is taken at the gateway, and not to be had.
+// RefusedAsTaken reports whether the Applied condition says that the desired object already
+// exists at the gateway and cannot be adopted.
 func RefusedAsTaken(c resource.Conditioned) bool {
 	r := c.GetCondition(v1alpha1.TypeApplied).Reason
 	return r == v1alpha1.ReasonConflict || r == v1alpha1.ReasonAdoptionRefused
 }
 
-// Drop conditions of the given types from a status: they are about something
-// that is over.
+// Drop removes the conditions of the given types from a status.
 func Drop(s *xpv2.ConditionedStatus, types ...xpv2.ConditionType) {
 	kept := make([]xpv2.Condition, 0, len(s.Conditions))
 	for _, c := range s.Conditions {

@@ -14,9 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package contest notices when writing does not help: the gateway answers that it
-// took a change, and the next read shows it undone; or what was created is gone
-// again and again.
+// Package contest detects writes that do not last: the gateway accepts an update and the next
+// read shows it undone, or a created object is repeatedly deleted.
 package contest
 
 import (
@@ -29,19 +28,19 @@ import (
 )
 
 const (
-	// tries is how often in a row the same fields are written in vain.
-	tries = 3
-	// recreations are how often an hour an object is created again at once.
-	recreations = 3
-	// Pause is how long nothing is written after that, once more after each try.
+	// maxWrites is how many consecutive writes of the same fields may be undone before a pause.
+	maxWrites = 3
+	// maxRecreations is how many times an hour an object is recreated without a pause.
+	maxRecreations = 3
+	// Pause is the time between writes once either limit is reached.
 	Pause = 10 * time.Minute
 )
 
-// Contests remember, per managed resource, which writes did not last.
+// Contests tracks the writes that did not last, per managed resource.
 type Contests struct {
 	mu sync.Mutex
 	m  map[types.UID]contest
-	// recreated is when objects were created again, within the last hour.
+	// recreated has the times of the recreations within the last hour.
 	recreated map[types.UID][]time.Time
 }
 
@@ -66,56 +65,55 @@ func (c *Contests) Wrote(uid types.UID, generation int64, fields []string, now t
 	c.m[uid] = next
 }
 
-// Lost tells whether writing the given fields again is of no use for now.
+// Lost reports whether writes of the given fields are paused.
 func (c *Contests) Lost(uid types.UID, generation int64, fields []string, now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	was, ok := c.m[uid]
-	return ok && was.fields == strings.Join(fields, ",") && was.rests(generation, now)
+	return ok && was.fields == strings.Join(fields, ",") && was.paused(generation, now)
 }
 
-// Rests tells whether writing anything is of no use for now.
+// Rests reports whether writes are paused for this generation, whichever fields were undone.
 func (c *Contests) Rests(uid types.UID, generation int64, now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	was, ok := c.m[uid]
-	return ok && was.rests(generation, now)
+	return ok && was.paused(generation, now)
 }
 
-func (c contest) rests(generation int64, now time.Time) bool {
-	return c.generation == generation && c.writes >= tries && now.Before(c.last.Add(Pause))
+func (c contest) paused(generation int64, now time.Time) bool {
+	return c.generation == generation && c.writes >= maxWrites && now.Before(c.last.Add(Pause))
 }
 
-// Settled forgets what was written to a managed resource: it lasted.
+// Settled forgets the writes of a managed resource, because the last write lasted.
 func (c *Contests) Settled(uid types.UID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.m, uid)
 }
 
-// Recreated records that what a managed resource held was gone and was created
-// again.
+// Recreated records that a managed resource's object was deleted externally and created again.
 func (c *Contests) Recreated(uid types.UID, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.recreated == nil {
 		c.recreated = map[types.UID][]time.Time{}
 	}
-	c.recreated[uid] = append(lately(c.recreated[uid], now), now)
+	c.recreated[uid] = append(withinLastHour(c.recreated[uid], now), now)
 }
 
-// Vanishes tells whether what a managed resource holds is gone so often that
-// creating it again is of no use for now.
+// Vanishes reports whether recreation is paused, because the object was deleted externally too
+// often.
 func (c *Contests) Vanishes(uid types.UID, now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	times := lately(c.recreated[uid], now)
+	times := withinLastHour(c.recreated[uid], now)
 	if len(times) > 0 {
 		c.recreated[uid] = times
 	} else {
 		delete(c.recreated, uid)
 	}
-	return len(times) >= recreations && now.Before(times[len(times)-1].Add(Pause))
+	return len(times) >= maxRecreations && now.Before(times[len(times)-1].Add(Pause))
 }
 
 // Forget a managed resource that is gone.
@@ -126,6 +124,6 @@ func (c *Contests) Forget(uid types.UID) {
 	delete(c.recreated, uid)
 }
 
-func lately(times []time.Time, now time.Time) []time.Time {
+func withinLastHour(times []time.Time, now time.Time) []time.Time {
 	return slices.DeleteFunc(times, func(t time.Time) bool { return now.Sub(t) > time.Hour })
 }

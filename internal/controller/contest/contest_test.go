@@ -21,11 +21,11 @@ import (
 	"time"
 )
 
-func TestLost(t *testing.T) {
+func TestUpdatesPaused(t *testing.T) {
 	now := time.Unix(0, 0)
 	fields := []string{"spec.a"}
 	c := &Contests{}
-	for i := range tries {
+	for i := range maxWrites {
 		if c.Lost("u", 1, fields, now) {
 			t.Fatalf("lost after %d writes", i)
 		}
@@ -54,10 +54,10 @@ func TestLost(t *testing.T) {
 	}
 }
 
-func TestVanishes(t *testing.T) {
+func TestRecreationPaused(t *testing.T) {
 	now := time.Unix(0, 0)
 	c := &Contests{}
-	for i := range recreations {
+	for i := range maxRecreations {
 		if c.Vanishes("u", now) {
 			t.Fatalf("vanishes after %d", i)
 		}
@@ -82,7 +82,7 @@ func TestVanishes(t *testing.T) {
 // What was created again three times within an hour waits for ten minutes.
 //
 // contract: S30
-func TestVanishesWithinAnHour(t *testing.T) {
+func TestRecreationsCountForAnHour(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		// minutes at which it was created again, and at which it is gone once more.

@@ -35,30 +35,30 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// Absent are the kinds that others refer to and that are not activated: none of their
-// objects exists. Once one's CRD is there, it is indexed and watched as if it had
-// always been.
+// Absent tracks the referenced kinds whose CRDs are not activated. Reads of such a kind find no
+// objects, and its indexes and watches are added when its CRD appears.
 type Absent struct {
-	mu sync.RWMutex
-	of map[schema.GroupVersionKind]*arrival
+	mu      sync.RWMutex
+	waiting map[schema.GroupVersionKind]*deferredSetup
 }
 
-// An arrival is what is done once the CRD of a kind is there: index it, and only then
-// read and watch it.
-type arrival struct {
+// A deferredSetup is the work to do when a CRD appears. Indexes are added before the kind is read
+// or watched.
+type deferredSetup struct {
 	indexes []func() error
 	watches []func() error
 }
 
-// await the CRDs of those kinds that are not served, and return the others.
+// await marks the kinds that are not served as absent until their CRDs appear, and returns the
+// served kinds.
 func (a *Absent) await(o Options, kinds ...schema.GroupVersionKind) (served []schema.GroupVersionKind, err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for _, gvk := range kinds {
-		if a.of[gvk] != nil {
+		if a.waiting[gvk] != nil {
 			continue
 		}
-		// A provider that may not see which CRDs are there is told nothing of any.
+		// Without the right to watch CRDs, the provider would never learn that a CRD appeared.
 		if o.Gate == nil {
 			served = append(served, gvk)
 			continue
@@ -71,29 +71,29 @@ func (a *Absent) await(o Options, kinds ...schema.GroupVersionKind) (served []sc
 		if !apimeta.IsNoMatchError(err) {
 			return nil, err
 		}
-		if a.of == nil {
-			a.of = map[schema.GroupVersionKind]*arrival{}
+		if a.waiting == nil {
+			a.waiting = map[schema.GroupVersionKind]*deferredSetup{}
 		}
-		a.of[gvk] = &arrival{}
-		if err := o.Once(func() error { return a.arrive(gvk) }, gvk); err != nil {
+		a.waiting[gvk] = &deferredSetup{}
+		if err := o.Once(func() error { return a.activate(gvk) }, gvk); err != nil {
 			return nil, err
 		}
 	}
 	return served, nil
 }
 
-func (a *Absent) arrive(gvk schema.GroupVersionKind) error {
+func (a *Absent) activate(gvk schema.GroupVersionKind) error {
 	a.mu.Lock()
-	arrived := a.of[gvk]
-	for _, index := range arrived.indexes {
+	deferred := a.waiting[gvk]
+	for _, index := range deferred.indexes {
 		if err := index(); err != nil {
 			a.mu.Unlock()
 			return err
 		}
 	}
-	delete(a.of, gvk)
+	delete(a.waiting, gvk)
 	a.mu.Unlock()
-	for _, watch := range arrived.watches {
+	for _, watch := range deferred.watches {
 		if err := watch(); err != nil {
 			return err
 		}
@@ -101,18 +101,18 @@ func (a *Absent) arrive(gvk schema.GroupVersionKind) error {
 	return nil
 }
 
-// is tells whether an object, or a list, is of an absent kind.
-func (a *Absent) is(scheme *runtime.Scheme, o runtime.Object) (schema.GroupVersionKind, bool) {
+// includes reports whether an object or a list is of an absent kind.
+func (a *Absent) includes(scheme *runtime.Scheme, o runtime.Object) (schema.GroupVersionKind, bool) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
-	if len(a.of) == 0 {
+	if len(a.waiting) == 0 {
 		return schema.GroupVersionKind{}, false
 	}
 	gvk, err := apiutil.GVKForObject(o, scheme)
 	if err != nil {
 		return schema.GroupVersionKind{}, false
 	}
-	for absent := range a.of {
+	for absent := range a.waiting {
 		if gvk == absent || gvk == absent.GroupVersion().WithKind(absent.Kind+"List") {
 			return absent, true
 		}
@@ -120,23 +120,23 @@ func (a *Absent) is(scheme *runtime.Scheme, o runtime.Object) (schema.GroupVersi
 	return schema.GroupVersionKind{}, false
 }
 
-// later does something once the kind of an object is there: now if it is.
-func (a *Absent) later(scheme *runtime.Scheme, o client.Object, list func(*arrival) *[]func() error, do func() error) error {
+// whenServed calls do now if the object's kind is served, and otherwise when its CRD appears.
+func (a *Absent) whenServed(scheme *runtime.Scheme, o client.Object, list func(*deferredSetup) *[]func() error, do func() error) error {
 	gvk, err := apiutil.GVKForObject(o, scheme)
 	if err != nil {
 		return err
 	}
 	a.mu.Lock()
-	if to := a.of[gvk]; to != nil {
+	if deferred := a.waiting[gvk]; deferred != nil {
 		defer a.mu.Unlock()
-		*list(to) = append(*list(to), do)
+		*list(deferred) = append(*list(deferred), do)
 		return nil
 	}
 	a.mu.Unlock()
 	return do()
 }
 
-// An absentIndexer indexes absent kinds once they are there.
+// An absentIndexer defers the indexes of an absent kind until its CRD appears.
 type absentIndexer struct {
 	client.FieldIndexer
 
@@ -144,14 +144,14 @@ type absentIndexer struct {
 	scheme *runtime.Scheme
 }
 
-// IndexField of a kind.
+// IndexField adds an index once the kind is served.
 func (i absentIndexer) IndexField(ctx context.Context, o client.Object, field string, keys client.IndexerFunc) error {
-	return i.absent.later(i.scheme, o, func(a *arrival) *[]func() error { return &a.indexes }, func() error {
+	return i.absent.whenServed(i.scheme, o, func(a *deferredSetup) *[]func() error { return &a.indexes }, func() error {
 		return i.FieldIndexer.IndexField(ctx, o, field, keys)
 	})
 }
 
-// Watches are added to those every kind has.
+// Watches lets a kind add its own watches to the common ones.
 type Watches struct {
 	builder *builder.Builder
 	absent  *Absent
@@ -159,31 +159,31 @@ type Watches struct {
 	cache   cache.Cache
 }
 
-// Add a watch of a kind, from when that is there.
+// Add watches a kind, starting when that kind is served.
 func (w Watches) Add(o client.Object, h handler.EventHandler, p ...predicate.Predicate) {
-	if _, absent := w.absent.is(w.scheme, o); !absent {
+	if _, absent := w.absent.includes(w.scheme, o); !absent {
 		w.builder.Watches(o, h, builder.WithPredicates(p...))
 		return
 	}
-	of := source.Kind(w.cache, o, h, p...)
+	src := source.Kind(w.cache, o, h, p...)
 	w.builder.WatchesRawSource(source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-		return w.absent.later(w.scheme, o, func(a *arrival) *[]func() error { return &a.watches }, func() error {
-			return of.Start(ctx, queue)
+		return w.absent.whenServed(w.scheme, o, func(a *deferredSetup) *[]func() error { return &a.watches }, func() error {
+			return src.Start(ctx, queue)
 		})
 	}))
 }
 
-// Get an object. There is none of a kind that is absent.
-func (c *thriftyClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
-	if gvk, absent := c.absent.is(c.Scheme(), o); absent {
+// Get reads an object. It returns NotFound for an absent kind.
+func (c *trackingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+	if gvk, absent := c.absent.includes(c.Scheme(), o); absent {
 		return kerrors.NewNotFound(schema.GroupResource{Group: gvk.Group, Resource: gvk.Kind}, key.Name)
 	}
 	return c.Client.Get(ctx, key, o, opts...)
 }
 
-// List objects. There are none of a kind that is absent.
-func (c *thriftyClient) List(ctx context.Context, l client.ObjectList, opts ...client.ListOption) error {
-	if _, absent := c.absent.is(c.Scheme(), l); absent {
+// List lists objects. It finds none of an absent kind.
+func (c *trackingClient) List(ctx context.Context, l client.ObjectList, opts ...client.ListOption) error {
+	if _, absent := c.absent.includes(c.Scheme(), l); absent {
 		return nil
 	}
 	return c.Client.List(ctx, l, opts...)

@@ -44,7 +44,7 @@ func TestAbsent(t *testing.T) {
 	mapper.Add(apis, apimeta.RESTScopeNamespace)
 
 	a := &Absent{}
-	c := &thriftyClient{Client: s, writes: &Writes{}, absent: a, remembers: func(client.Object) bool { return false }}
+	c := &trackingClient{Client: s, writes: &Writes{}, absent: a, tracks: func(client.Object) bool { return false }}
 	o := Options{Options: controller.Options{Gate: new(gate.Gate[schema.GroupVersionKind])}, Startup: &Startup{}, Mapper: mapper, Absent: a, Fail: func(err error) { t.Error(err) }}
 	for range 2 { // More than one kind may refer to it.
 		served, err := a.await(o, apis, plans)
@@ -61,12 +61,12 @@ func TestAbsent(t *testing.T) {
 	note := func(what string, then func()) func() error {
 		return func() error { done = append(done, what); then(); return nil }
 	}
-	index := func(r *arrival) *[]func() error { return &r.indexes }
-	watch := func(r *arrival) *[]func() error { return &r.watches }
+	index := func(r *deferredSetup) *[]func() error { return &r.indexes }
+	watch := func(r *deferredSetup) *[]func() error { return &r.watches }
 	for _, err := range []error{
-		a.later(s.Scheme(), &gatewayv1alpha1.RestApi{}, index, note("apis are indexed", func() {})),
-		a.later(s.Scheme(), plan, watch, note("plans are watched", func() { close(there) })),
-		a.later(s.Scheme(), plan, index, note("plans are indexed", func() {})),
+		a.whenServed(s.Scheme(), &gatewayv1alpha1.RestApi{}, index, note("apis are indexed", func() {})),
+		a.whenServed(s.Scheme(), plan, watch, note("plans are watched", func() { close(there) })),
+		a.whenServed(s.Scheme(), plan, index, note("plans are indexed", func() {})),
 	} {
 		if err != nil {
 			t.Fatal(err)

@@ -31,8 +31,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// ownAnnotations are the annotations the provider and the runtime write. Nobody
-// else's are ever touched.
+// ownAnnotations are the annotations that the provider and the runtime write. The provider never
+// touches any other annotation.
 func ownAnnotations() []string {
 	return []string{
 		meta.AnnotationKeyExternalName,
@@ -45,23 +45,22 @@ func ownAnnotations() []string {
 	}
 }
 
-// Annotations write the annotations a create must not lose. The runtime's own
-// updater reads and updates through the cache and gives up after a few
-// conflicts; this one patches just those annotations, which needs no fresh read
-// and cannot conflict.
+// Annotations writes the annotations that a create must not lose. The runtime's updater reads
+// through the cache and gives up after a few conflicts. A merge patch of just these annotations
+// needs no fresh read and cannot conflict.
 type Annotations struct {
 	client client.Client
 }
 
-// UpdateCriticalAnnotations makes the provider's annotations at the API server
-// equal to those of o: what o lacks is removed. Everything else of o, and of the
-// object at the API server, stays as it is.
+// UpdateCriticalAnnotations makes the provider's annotations at the API server equal to those of
+// o, and removes the ones that o lacks. It leaves all other fields unchanged, in o and at the API
+// server.
 func (a *Annotations) UpdateCriticalAnnotations(ctx context.Context, o client.Object) error {
 	want := o.GetAnnotations()
 	patch := map[string]*string{}
 	for _, k := range ownAnnotations() {
 		if k == meta.AnnotationKeyExternalName && !nameIsRecorded(o) {
-			// It is the user's, who may have changed it meanwhile.
+			// The user set this external name, and may have changed it since the read.
 			continue
 		}
 		patch[k] = nil
@@ -72,8 +71,8 @@ func (a *Annotations) UpdateCriticalAnnotations(ctx context.Context, o client.Ob
 	return errors.Wrap(PatchMetadata(ctx, a.client, o, map[string]any{"annotations": patch}), "cannot update annotations")
 }
 
-// RecordHeld stores the external name, the baseline and the attempt of an object, and
-// ends a create that the process did not survive: nobody else would tell the runtime.
+// RecordHeld stores the external-name, baseline and create-attempt annotations. It also marks a
+// create that a crash interrupted as succeeded, which the runtime would otherwise never learn.
 func RecordHeld(ctx context.Context, c client.Client, o client.Object) error {
 	if meta.ExternalCreateIncomplete(o) {
 		meta.SetExternalCreateSucceeded(o, meta.GetExternalCreatePending(o))
@@ -87,31 +86,31 @@ func RecordHeld(ctx context.Context, c client.Client, o client.Object) error {
 	return PatchMetadata(ctx, c, o, map[string]any{"annotations": patch})
 }
 
-// RecordDeleted stores what is recorded of the create of an object, once what that made is
-// deleted: what looks like it from then on is another's.
+// RecordDeleted stores the create-attempt annotation after the created object was deleted, so
+// that a similar object that appears later is not mistaken for the result of that create.
 func RecordDeleted(ctx context.Context, c client.Client, o client.Object) error {
 	return errors.Wrap(PatchMetadata(ctx, c, o, map[string]any{
 		"annotations": map[string]string{gatewayv1alpha1.AnnotationCreateAttempt: o.GetAnnotations()[gatewayv1alpha1.AnnotationCreateAttempt]},
 	}), "cannot record that what was created is deleted")
 }
 
-// nameIsRecorded tells whether the external name is one that the provider recorded.
+// nameIsRecorded reports whether the external name is the ID in the baseline.
 func nameIsRecorded(o client.Object) bool {
 	b, err := record.ReadBaseline(o)
 	return err == nil && b != nil && b.ID == meta.GetExternalName(o)
 }
 
-// vouchedFor is how long a create may be sent again before status tells another time, which
-// has no more than seconds.
-const vouchedFor = time.Second
+// statusTimeResolution is the precision of the time in status.createAttempt. A create that is
+// resent sooner needs no new status write.
+const statusTimeResolution = time.Second
 
-// Vouch has the status of an object, of which a field is given, vouch for the attempt
-// that the object has in memory and that is stored: right before it is sent, so that
-// nothing that is not sent is vouched for. It fails if the object is not as it is at the
-// API server, which is when another attempt may be stored.
+// Vouch copies the create-attempt annotation, which must already be stored, into the given status
+// field and patches the status. Call it right before the request, so that status confirms no
+// create that was never sent. It fails if o is out of date, because the API server may then have
+// a different pending create.
 func Vouch(ctx context.Context, c client.Client, o client.Object, field **gatewayv1alpha1.CreateAttempt, now time.Time) error {
 	v := record.Vouch(o)
-	if was := *field; was != nil && v != nil && was.Time != nil && now.Sub(was.Time.Time).Abs() < vouchedFor && was.Record == v.Record {
+	if was := *field; was != nil && v != nil && was.Time != nil && now.Sub(was.Time.Time).Abs() < statusTimeResolution && was.Record == v.Record {
 		return nil
 	}
 	if v != nil {
@@ -119,7 +118,7 @@ func Vouch(ctx context.Context, c client.Client, o client.Object, field **gatewa
 	}
 	before := *field
 	*field = v
-	merge := map[string]any{"metadata": map[string]any{"uid": o.GetUID(), "resourceVersion": o.GetResourceVersion()}, "status": map[string]any{"createAttempt": replacing(v)}}
+	merge := map[string]any{"metadata": map[string]any{"uid": o.GetUID(), "resourceVersion": o.GetResourceVersion()}, "status": map[string]any{"createAttempt": createAttemptPatch(v)}}
 	err := patch(o, merge, func(written client.Object, p client.Patch) error {
 		return c.Status().Patch(ctx, written, p)
 	})
@@ -129,8 +128,8 @@ func Vouch(ctx context.Context, c client.Client, o client.Object, field **gatewa
 	return errors.Wrap(err, "cannot record what will be asked for")
 }
 
-// replacing is a merge patch that leaves nothing of an attempt that was vouched for before.
-func replacing(v *gatewayv1alpha1.CreateAttempt) any {
+// createAttemptPatch returns a merge patch that replaces every field of status.createAttempt.
+func createAttemptPatch(v *gatewayv1alpha1.CreateAttempt) any {
 	if v == nil {
 		return nil
 	}
@@ -146,11 +145,10 @@ func replacing(v *gatewayv1alpha1.CreateAttempt) any {
 	}
 }
 
-// PatchMetadata merges the given metadata into an object at the API server. Of
-// the answer only the resource version is taken over, so that a status which is
-// not written yet survives; and not even that if the spec was changed meanwhile,
-// so that nothing is written over an edit that was not seen. The patch applies only
-// to the object with o's UID.
+// PatchMetadata merges the given metadata into the object with o's UID. It copies only the
+// resource version from the response, so that unwritten status in o survives. If the spec changed
+// meanwhile, o keeps its old resource version, so that a later write cannot overwrite the unseen
+// edit.
 func PatchMetadata(ctx context.Context, c client.Client, o client.Object, metadata map[string]any) error {
 	metadata["uid"] = o.GetUID()
 	return patch(o, map[string]any{"metadata": metadata}, func(written client.Object, p client.Patch) error {

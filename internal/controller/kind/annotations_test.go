@@ -27,7 +27,7 @@ import (
 // when that is asked for later, or something else is.
 //
 // contract: S11, A10
-func TestVouch(t *testing.T) {
+func TestRecordCreateInStatus(t *testing.T) {
 	now := time.Date(2026, time.January, 1, 12, 0, 0, 0, time.UTC)
 	asked := record.Attempt{Version: record.Version, AskedID: "id", AbsentBefore: true, Endpoint: "e", Outcome: record.Open}
 	other := asked
@@ -80,7 +80,7 @@ func TestVouch(t *testing.T) {
 // object meanwhile is looked at first.
 //
 // contract: S11
-func TestVouchForWhatIsSeen(t *testing.T) {
+func TestRecordCreateInStatusNeedsCurrentObject(t *testing.T) {
 	s := newAPIServer(t, subscription())
 	o := stored(t, s)
 	edited := stored(t, s)

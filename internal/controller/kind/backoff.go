@@ -24,26 +24,26 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// A backoff grows with each call for the same object until it is forgotten. It
-// is our own since the work queue's is reset by every RequeueAfter, and so by a
-// rate limit under load.
+// A backoff is an exponential delay per managed resource. The work queue's own back-off does not
+// serve, because every RequeueAfter resets it, including those that rate limiting causes under
+// load.
 type backoff struct {
-	base, most time.Duration
-	factor     float64
+	base, limit time.Duration
+	factor      float64
 
 	mu sync.Mutex
 	n  map[types.UID]int
 }
 
-// afterFailures is the back-off of what fails for the moment.
-func afterFailures() *backoff { return &backoff{base: time.Second, most: time.Minute, factor: 2} }
+// newFailureBackoff returns the back-off for transient errors.
+func newFailureBackoff() *backoff { return &backoff{base: time.Second, limit: time.Minute, factor: 2} }
 
-// afterRequeues is the back-off of what the runtime wants another pass of, without an error.
-func afterRequeues() *backoff {
-	return &backoff{base: 10 * time.Millisecond, most: time.Minute, factor: 4}
+// newRequeueBackoff returns the back-off for requeues that the runtime requests without an error.
+func newRequeueBackoff() *backoff {
+	return &backoff{base: 10 * time.Millisecond, limit: time.Minute, factor: 4}
 }
 
-// next is how long to wait this time.
+// next returns the next delay.
 func (b *backoff) next(uid types.UID) time.Duration {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -52,8 +52,8 @@ func (b *backoff) next(uid types.UID) time.Duration {
 	}
 	d := float64(b.base)
 	for range b.n[uid] {
-		if d *= b.factor; d >= float64(b.most) {
-			d = float64(b.most)
+		if d *= b.factor; d >= float64(b.limit) {
+			d = float64(b.limit)
 			break
 		}
 	}
@@ -61,14 +61,13 @@ func (b *backoff) next(uid types.UID) time.Duration {
 	return jitter(time.Duration(d), 0.2)
 }
 
-// forget an object.
 func (b *backoff) forget(uid types.UID) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	delete(b.n, uid)
 }
 
-// jitter spreads a duration by the given share to both sides.
+// jitter varies d randomly by up to the given fraction in either direction.
 func jitter(d time.Duration, share float64) time.Duration {
-	return time.Duration(float64(d) * (1 + share*(2*rand.Float64()-1))) //nolint:gosec // Spreads load; nothing to guess.
+	return time.Duration(float64(d) * (1 + share*(2*rand.Float64()-1))) //nolint:gosec // Jitter needs no secure randomness.
 }

@@ -30,23 +30,23 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Writes remember the resource version of the last write to each object, so that
-// a reconcile can tell whether the cache shows that write yet.
+// Writes remembers the resource version of the last write to each object, so that a reconcile can
+// detect a stale cache.
 type Writes struct {
 	mu sync.Mutex
-	m  map[types.UID]written
+	m  map[types.UID]lastWrite
 }
 
-type written struct {
-	// version is none if the write was the end of the object: whatever the cache shows of
-	// it is older.
+type lastWrite struct {
+	// version is empty if the write removed the last finalizer of a deleted object. Every cached
+	// copy is then stale.
 	version string
-	// lag is how soon to look again for it.
+	// lag is the next requeue delay while the cache is stale.
 	lag time.Duration
 }
 
-// How soon an object is looked at again that the cache shows older than our last write to
-// it, doubled each time: a busy cache has better to do than to be asked.
+// The bounds of the requeue delay while the cache is stale. The delay doubles each time, to spare
+// a busy cache.
 const (
 	minLag = 20 * time.Millisecond
 	maxLag = 640 * time.Millisecond
@@ -59,18 +59,18 @@ func (w *Writes) record(o client.Object) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.m == nil {
-		w.m = map[types.UID]written{}
+		w.m = map[types.UID]lastWrite{}
 	}
-	is := written{version: o.GetResourceVersion(), lag: minLag}
+	is := lastWrite{version: o.GetResourceVersion(), lag: minLag}
 	if o.GetDeletionTimestamp() != nil && len(o.GetFinalizers()) == 0 {
 		is.version = ""
 	}
 	w.m[o.GetUID()] = is
 }
 
-// Lag is how soon to look again at an object that was read if it is older than our last
-// write to it, and nothing if it is not. It forgets the write once it was shown; one that
-// ended the object is remembered until the object is forgotten.
+// Lag returns a requeue delay if o is older than the provider's last write to it, and zero
+// otherwise. A write is forgotten once the cache shows it. A write that removed the object is
+// kept until Forget.
 func (w *Writes) Lag(o client.Object) time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -78,16 +78,15 @@ func (w *Writes) Lag(o client.Object) time.Duration {
 	if !ok {
 		return 0
 	}
-	if is.newer(o) {
-		w.m[o.GetUID()] = written{version: is.version, lag: min(2*is.lag, maxLag)}
+	if is.newerThan(o) {
+		w.m[o.GetUID()] = lastWrite{version: is.version, lag: min(2*is.lag, maxLag)}
 		return is.lag
 	}
 	delete(w.m, o.GetUID())
 	return 0
 }
 
-// newer tells whether an object that was read is older than the write.
-func (is written) newer(o client.Object) bool {
+func (is lastWrite) newerThan(o client.Object) bool {
 	if is.version == "" {
 		return true
 	}
@@ -102,68 +101,66 @@ func (w *Writes) Forget(uid types.UID) {
 	delete(w.m, uid)
 }
 
-// NewClient returns a constructor for the manager's client. The client drops a
-// status write that would change nothing, since the runtime writes status on
-// every pass, and records in w what it did write to the objects of the kinds
-// that remembers selects. It finds nothing of kinds that are absent.
-func NewClient(w *Writes, absent *Absent, remembers func(client.Object) bool) client.NewClientFunc {
+// NewClient returns a constructor for the manager's client. For the objects that tracks selects,
+// the client records each write in w, and skips status updates that change nothing, because the
+// runtime updates status on every reconcile. It finds no objects of absent kinds.
+func NewClient(w *Writes, absent *Absent, tracks func(client.Object) bool) client.NewClientFunc {
 	return func(cfg *rest.Config, o client.Options) (client.Client, error) {
 		c, err := client.New(cfg, o)
 		if err != nil {
 			return nil, err
 		}
-		return &thriftyClient{Client: c, writes: w, absent: absent, remembers: remembers}, nil
+		return &trackingClient{Client: c, writes: w, absent: absent, tracks: tracks}, nil
 	}
 }
 
-// A thriftyClient writes no status that is there already, and records writes.
-type thriftyClient struct {
+// A trackingClient records writes, and skips status updates that change nothing.
+type trackingClient struct {
 	client.Client
 
-	writes    *Writes
-	absent    *Absent
-	remembers func(client.Object) bool
+	writes *Writes
+	absent *Absent
+	tracks func(client.Object) bool
 }
 
-func (c *thriftyClient) wrote(o client.Object, err error) error {
-	if err == nil && c.remembers(o) {
+func (c *trackingClient) track(o client.Object, err error) error {
+	if err == nil && c.tracks(o) {
 		c.writes.record(o)
 	}
 	return err
 }
 
-// Patch an object.
-func (c *thriftyClient) Patch(ctx context.Context, o client.Object, p client.Patch, opts ...client.PatchOption) error {
-	return c.wrote(o, c.Client.Patch(ctx, o, p, opts...))
+// Patch patches an object and records the write.
+func (c *trackingClient) Patch(ctx context.Context, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+	return c.track(o, c.Client.Patch(ctx, o, p, opts...))
 }
 
-// Status returns a writer of status that drops what would change nothing.
-func (c *thriftyClient) Status() client.SubResourceWriter {
-	return &thriftyStatusWriter{SubResourceWriter: c.Client.Status(), client: c}
+// Status returns a status writer that skips updates that change nothing.
+func (c *trackingClient) Status() client.SubResourceWriter {
+	return &trackingStatusWriter{SubResourceWriter: c.Client.Status(), client: c}
 }
 
-type thriftyStatusWriter struct {
+type trackingStatusWriter struct {
 	client.SubResourceWriter
 
-	client *thriftyClient
+	client *trackingClient
 }
 
-// Update the status of an object, unless the cache holds the same version of it
-// with the same status.
-func (w *thriftyStatusWriter) Update(ctx context.Context, o client.Object, opts ...client.SubResourceUpdateOption) error {
+// Update writes the status, unless the cache has the same resource version with the same status.
+func (w *trackingStatusWriter) Update(ctx context.Context, o client.Object, opts ...client.SubResourceUpdateOption) error {
 	if same, err := w.unchanged(ctx, o); err == nil && same {
 		return nil
 	}
-	return w.client.wrote(o, w.SubResourceWriter.Update(ctx, o, opts...))
+	return w.client.track(o, w.SubResourceWriter.Update(ctx, o, opts...))
 }
 
-// Patch the status of an object.
-func (w *thriftyStatusWriter) Patch(ctx context.Context, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
-	return w.client.wrote(o, w.SubResourceWriter.Patch(ctx, o, p, opts...))
+// Patch patches the status and records the write.
+func (w *trackingStatusWriter) Patch(ctx context.Context, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
+	return w.client.track(o, w.SubResourceWriter.Patch(ctx, o, p, opts...))
 }
 
-func (w *thriftyStatusWriter) unchanged(ctx context.Context, o client.Object) (bool, error) {
-	if !w.client.remembers(o) {
+func (w *trackingStatusWriter) unchanged(ctx context.Context, o client.Object) (bool, error) {
+	if !w.client.tracks(o) {
 		return false, nil
 	}
 	cached, ok := o.DeepCopyObject().(client.Object)
@@ -176,13 +173,12 @@ func (w *thriftyStatusWriter) unchanged(ctx context.Context, o client.Object) (b
 	if cached.GetUID() != o.GetUID() || cached.GetResourceVersion() != o.GetResourceVersion() {
 		return false, nil
 	}
-	// The version is the same, so spec and metadata at the API server are too:
-	// only status can differ, whatever the rest of o was changed to in memory.
+	// This update writes only status, so changes to the rest of o in memory do not matter.
 	was, is := statusOf(cached), statusOf(o)
 	return was.IsValid() && is.IsValid() && equality.Semantic.DeepEqual(was.Interface(), is.Interface()), nil
 }
 
-// statusOf is the status of an object, as every kind of the provider has it.
+// statusOf returns the Status field, which every kind of the provider has.
 func statusOf(o runtime.Object) reflect.Value {
 	return reflect.Indirect(reflect.ValueOf(o)).FieldByName("Status")
 }

@@ -121,7 +121,6 @@ func stored(t *testing.T, c client.Reader) *gatewayv1alpha1.Subscription {
 // and nobody else's are touched; nothing else of the object is.
 //
 // contract: S1, S11
-// case: D2
 func TestAnnotations(t *testing.T) {
 	s := newAPIServer(t, subscription(func(o *gatewayv1alpha1.Subscription) {
 		o.Annotations = map[string]string{
@@ -260,7 +259,7 @@ func TestFinalizerOfACreate(t *testing.T) {
 	s := newAPIServer(t, subscription())
 	f := &finalizer{client: s}
 	o := stored(t, s)
-	if err := f.AddFinalizer(withPass(t.Context(), &pass{creating: true}), o); err != nil {
+	if err := f.AddFinalizer(withState(t.Context(), &reconcileState{creating: true}), o); err != nil {
 		t.Fatal(err)
 	}
 	if !meta.FinalizerExists(o, managed.FinalizerName) || len(s.calls) != 0 {
@@ -268,7 +267,7 @@ func TestFinalizerOfACreate(t *testing.T) {
 	}
 }
 
-func remembersSubscriptions(o client.Object) bool {
+func tracksSubscriptions(o client.Object) bool {
 	_, ok := o.(*gatewayv1alpha1.Subscription)
 	return ok
 }
@@ -276,7 +275,7 @@ func remembersSubscriptions(o client.Object) bool {
 // A status that is there already is not written again, and any other is.
 //
 // contract: A10
-func TestThriftyStatus(t *testing.T) {
+func TestUnchangedStatusIsNotWritten(t *testing.T) {
 	ready := func(o *gatewayv1alpha1.Subscription) { o.SetConditions(xpv2.Available()) }
 	cases := map[string]struct {
 		reason string
@@ -293,7 +292,7 @@ func TestThriftyStatus(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			s := newAPIServer(t, subscription(ready))
-			c := &thriftyClient{Client: s, writes: &Writes{}, absent: &Absent{}, remembers: remembersSubscriptions}
+			c := &trackingClient{Client: s, writes: &Writes{}, absent: &Absent{}, tracks: tracksSubscriptions}
 			o := stored(t, s)
 			tc.change(o)
 			if err := c.Status().Update(t.Context(), o); err != nil {
@@ -308,7 +307,7 @@ func TestThriftyStatus(t *testing.T) {
 	t.Run("StaleCache", func(t *testing.T) {
 		s := newAPIServer(t, subscription(ready))
 		cache := stored(t, s)
-		c := &thriftyClient{Client: stale{s, cache}, writes: &Writes{}, absent: &Absent{}, remembers: remembersSubscriptions}
+		c := &trackingClient{Client: stale{s, cache}, writes: &Writes{}, absent: &Absent{}, tracks: tracksSubscriptions}
 		// It was written since, and now is to be what the cache still shows.
 		o := stored(t, s)
 		o.SetConditions(xpv2.Unavailable())
@@ -325,7 +324,7 @@ func TestThriftyStatus(t *testing.T) {
 	})
 	t.Run("NotOurs", func(t *testing.T) {
 		s := newAPIServer(t, subscription(ready))
-		c := &thriftyClient{Client: s, writes: &Writes{}, absent: &Absent{}, remembers: func(client.Object) bool { return false }}
+		c := &trackingClient{Client: s, writes: &Writes{}, absent: &Absent{}, tracks: func(client.Object) bool { return false }}
 		if err := c.Status().Update(t.Context(), stored(t, s)); err != nil {
 			t.Fatal(err)
 		}
@@ -354,7 +353,6 @@ func (c stale) Get(ctx context.Context, key client.ObjectKey, o client.Object, o
 // failed is not.
 //
 // contract: S11
-// case: D5
 func TestWrites(t *testing.T) {
 	ways := map[string]func(ctx context.Context, c client.Client, o *gatewayv1alpha1.Subscription) error{
 		"Patch": func(ctx context.Context, c client.Client, o *gatewayv1alpha1.Subscription) error {
@@ -368,7 +366,7 @@ func TestWrites(t *testing.T) {
 	for name, write := range ways {
 		t.Run(name, func(t *testing.T) {
 			s, w := newAPIServer(t, subscription()), &Writes{}
-			c := &thriftyClient{Client: s, writes: w, absent: &Absent{}, remembers: remembersSubscriptions}
+			c := &trackingClient{Client: s, writes: w, absent: &Absent{}, tracks: tracksSubscriptions}
 			before := stored(t, s)
 			if w.Lag(before) != 0 {
 				t.Error("nothing was written, and something is waited for")
@@ -425,7 +423,7 @@ func TestWrites(t *testing.T) {
 				}
 			}
 			shown := stored(t, s)
-			f := &finalizer{client: &thriftyClient{Client: s, writes: w, absent: &Absent{}, remembers: remembersSubscriptions}}
+			f := &finalizer{client: &trackingClient{Client: s, writes: w, absent: &Absent{}, tracks: tracksSubscriptions}}
 			if err := f.RemoveFinalizer(t.Context(), stored(t, s)); err != nil {
 				t.Fatal(err)
 			}
@@ -458,7 +456,7 @@ func TestWrites(t *testing.T) {
 // contract: S27, A10
 func TestPublisherIsIdle(t *testing.T) {
 	s := newAPIServer(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "taken"}, Data: map[string][]byte{"token": []byte("theirs")}})
-	p := managed.NewAPILocalSecretPublisher(secretless{s}, s.Scheme())
+	p := managed.NewAPILocalSecretPublisher(secretlessClient{s}, s.Scheme())
 	for name, details := range map[string]managed.ConnectionDetails{"None": nil, "Empty": {}, "Some": {"token": []byte("x")}} {
 		for _, secret := range []string{"", "new", "taken"} {
 			o := subscription(func(o *gatewayv1alpha1.Subscription) {
@@ -479,7 +477,7 @@ func TestPublisherIsIdle(t *testing.T) {
 		t.Errorf("calls: -want, +got:\n%s", diff)
 	}
 	// All else is read as ever.
-	if err := (secretless{s}).Get(t.Context(), types.NamespacedName{Namespace: "ns", Name: "s"}, &gatewayv1alpha1.Subscription{}); !kerrors.IsNotFound(err) {
+	if err := (secretlessClient{s}).Get(t.Context(), types.NamespacedName{Namespace: "ns", Name: "s"}, &gatewayv1alpha1.Subscription{}); !kerrors.IsNotFound(err) {
 		t.Errorf("other kinds are passed on: %v", err)
 	}
 }

@@ -27,21 +27,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// ConfirmTimeout is how long what was created or updated is looked for before its
-// status is written without.
+// ConfirmTimeout bounds the read that follows a create or an update. After it, status is written
+// without the result.
 const ConfirmTimeout = 5 * time.Second
 
-// A confirming client looks at what a pass created before it writes the status. The
-// runtime would write that it is being created, and look only in the next pass, which
-// would write again; but a gateway has created what it says it has.
-type confirming[T resource.ModernManaged] struct {
+// A confirmingClient observes a newly created object before it writes the status. The runtime
+// would write Creating, observe in the next reconcile and write again. A gateway creates
+// synchronously, so one write is enough.
+type confirmingClient[T resource.ModernManaged] struct {
 	client.Client
 
 	confirm func(ctx context.Context, mg T)
 }
 
-// Status returns the writer of status.
-func (c confirming[T]) Status() client.SubResourceWriter {
+// Status returns a status writer that confirms creates.
+func (c confirmingClient[T]) Status() client.SubResourceWriter {
 	return confirmingWriter[T]{SubResourceWriter: c.Client.Status(), confirm: c.confirm}
 }
 
@@ -51,35 +51,36 @@ type confirmingWriter[T resource.ModernManaged] struct {
 	confirm func(ctx context.Context, mg T)
 }
 
-// Update the status of an object. What is not stored of a create is not confirmed.
+// Update writes the status. It confirms a create only if the runtime stored the create's result,
+// which Synced shows.
 func (w confirmingWriter[T]) Update(ctx context.Context, o client.Object, opts ...client.SubResourceUpdateOption) error {
-	if mg, ok := o.(T); ok && passOf(ctx).created && mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
+	if mg, ok := o.(T); ok && stateFrom(ctx).created && mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
 		w.confirm(ctx, mg)
 	}
 	return w.SubResourceWriter.Update(ctx, o, opts...)
 }
 
-// confirm that there is what was created, and tell what was seen. If there is more to do
-// about it, or nothing can be seen, the next pass does and tells that.
+// confirm observes the created object and copies the result into mg. If the read fails or more
+// work is needed, it leaves both to the next reconcile.
 func (c *Connector[T]) confirm(ctx context.Context, mg T) {
-	seen, ok := mg.DeepCopyObject().(T)
+	observed, ok := mg.DeepCopyObject().(T)
 	if !ok {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, ConfirmTimeout)
 	defer cancel()
-	env, err := c.Environment(ctx, seen)
+	env, err := c.Environment(ctx, observed)
 	if err != nil {
 		return
 	}
 	env.Look, env.Confirming = env.Look.Closer(), true
-	external, err := c.kind.Client(ctx, seen, env)
+	external, err := c.kind.Client(ctx, observed, env)
 	if err != nil {
 		return
 	}
-	o, err := external.Observe(ctx, seen)
-	mg.SetResourceVersion(seen.GetResourceVersion())
+	o, err := external.Observe(ctx, observed)
+	mg.SetResourceVersion(observed.GetResourceVersion())
 	if err == nil && o.ResourceExists && o.ResourceUpToDate && !o.ResourceLateInitialized {
-		reflect.ValueOf(mg).Elem().Set(reflect.ValueOf(seen).Elem())
+		reflect.ValueOf(mg).Elem().Set(reflect.ValueOf(observed).Elem())
 	}
 }

@@ -55,9 +55,9 @@ func TestConfirm(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t, subscription())
+			b := newFixture(t, subscription())
 			looks := 0
-			c := &Connector[*gatewayv1alpha1.Subscription]{environments: b.environments, kind: &Kind[*gatewayv1alpha1.Subscription]{
+			c := &Connector[*gatewayv1alpha1.Subscription]{environmentBuilder: b.environmentBuilder, kind: &Kind[*gatewayv1alpha1.Subscription]{
 				Client: func(_ context.Context, _ *gatewayv1alpha1.Subscription, env Environment) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
 					if env.Look != env.Look.Closer() {
 						t.Error("what was created is not looked at itself")
@@ -76,8 +76,8 @@ func TestConfirm(t *testing.T) {
 			if tc.failed {
 				o.SetConditions(xpv2.ReconcileError(errors.New("no")))
 			}
-			w := confirming[*gatewayv1alpha1.Subscription]{Client: b.kube, confirm: c.confirm}
-			if err := w.Status().Update(withPass(t.Context(), &pass{created: tc.created}), o); err != nil {
+			w := confirmingClient[*gatewayv1alpha1.Subscription]{Client: b.kube, confirm: c.confirm}
+			if err := w.Status().Update(withState(t.Context(), &reconcileState{created: tc.created}), o); err != nil {
 				t.Fatal(err)
 			}
 			want := xpv2.ReasonCreating

@@ -36,92 +36,91 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// A pass carries what one pass over a managed resource told about itself, from
-// the external client up to the reconciler that wraps the runtime's.
-type pass struct {
+// A reconcileState carries the outcome of one reconcile from the external client, through the
+// runtime's reconciler, to the scheduling reconciler that wraps it.
+type reconcileState struct {
 	err error
 
 	// read is the managed resource as the runtime read it.
 	read resource.Managed
 
-	// due is when a condition changes by the mere passing of time; zero if none does.
+	// due is when a condition will change just because time passes, or zero.
 	due time.Time
-	// settled is whether it was found that there is nothing to do.
+	// settled is true if Observe found nothing to do.
 	settled bool
-	// polls is whether it is looked at again after a poll all the same.
-	polls bool
-	// creating is whether the runtime stores next that a create is pending.
+	// keepPolling requests a requeue after the poll interval even if settled is true.
+	keepPolling bool
+	// creating is true if the runtime's next write marks a create as pending.
 	creating bool
-	// created is whether there is something since.
+	// created is true if Create succeeded.
 	created bool
-	// waits for the gateway.
-	waits waits
+	// gatewayWait measures how long the reconcile has been waiting for the gateway.
+	gatewayWait waitTimer
 }
 
-type passKey struct{}
+type stateKey struct{}
 
-func withPass(ctx context.Context, p *pass) context.Context {
-	return context.WithValue(ctx, passKey{}, p)
+func withState(ctx context.Context, state *reconcileState) context.Context {
+	return context.WithValue(ctx, stateKey{}, state)
 }
 
-// passOf is the pass of a context. What is told to one that is nobody's is lost.
-func passOf(ctx context.Context) *pass {
-	if p, ok := ctx.Value(passKey{}).(*pass); ok {
-		return p
+// stateFrom returns the context's reconcileState, or a throwaway value if the context has none.
+func stateFrom(ctx context.Context) *reconcileState {
+	if state, ok := ctx.Value(stateKey{}).(*reconcileState); ok {
+		return state
 	}
-	return &pass{}
+	return &reconcileState{}
 }
 
-// KeepPolling has the managed resource of a pass looked at again after a poll, although there is
-// nothing to do about it: it cannot count on being woken.
-func KeepPolling(ctx context.Context) { passOf(ctx).polls = true }
+// KeepPolling requeues the managed resource after the poll interval even if it is up to date.
+// Call it if a change at the gateway might not enqueue the resource.
+func KeepPolling(ctx context.Context) { stateFrom(ctx).keepPolling = true }
 
 // ReconcileAt has the managed resource reconciled again at the given time at the latest.
-func ReconcileAt(ctx context.Context, due time.Time) { passOf(ctx).due = due }
+func ReconcileAt(ctx context.Context, due time.Time) { stateFrom(ctx).due = due }
 
-// note the error of a pass, if it has one.
-func note(ctx context.Context, err error) {
+func recordError(ctx context.Context, err error) {
 	if err != nil {
-		passOf(ctx).err = err
+		stateFrom(ctx).err = err
 	}
 }
 
-// A Connector finds the gateway of a managed resource and hands it to the kind.
+// A Connector resolves a managed resource's gateway and builds the kind's external client.
 type Connector[T resource.ModernManaged] struct {
-	environments
+	environmentBuilder
 
 	kind  *Kind[T]
 	usage resource.ModernTracker
 }
 
-// Connector returns one for the kind.
+// Connector returns the kind's Connector.
 func (k *Kind[T]) Connector(kube client.Client, cache client.Reader, recorder event.Recorder, usage resource.ModernTracker, o Options) *Connector[T] {
-	return &Connector[T]{environments: environments{kube: kube, cache: cache, recorder: recorder, options: o}, kind: k, usage: usage}
+	return &Connector[T]{environmentBuilder: environmentBuilder{kube: kube, cache: cache, recorder: recorder, options: o}, kind: k, usage: usage}
 }
 
-// Connect a managed resource to its gateway.
+// Connect returns the external client for a managed resource.
 func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
 	if meta.WasDeleted(mg) && !c.kind.Holds(mg) {
-		return nothing[T]{}, nil
+		return noopClient[T]{}, nil
 	}
 	external, policies, err := c.connect(ctx, mg)
 	if connection.ProblemOf(err) != "" {
 		err = Refuse(err)
 	}
-	note(ctx, err)
+	recordError(ctx, err)
 	if err != nil {
-		// Nothing can be seen, so nothing is known.
+		// Without a connection, the state at the gateway is unknown.
 		conditions.Set(mg, conditions.Unknown(err))
 		return nil, err
 	}
-	return &noting[T]{TypedExternalClient: external, policies: policies, closer: c.closer, conflicted: func() {
+	return &recordingClient[T]{TypedExternalClient: external, policies: policies, liveClient: c.liveClient, onConflict: func() {
 		c.options.Metrics.Conflicted(gateway.Kind(c.kind.GroupVersionKind.Kind))
 	}}, nil
 }
 
 func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternalClient[T], managed.ManagementPoliciesChecker, error) {
 	if !meta.WasDeleted(mg) {
-		// The cache may not show yet what an earlier pass recorded.
+		// The cache may not yet show the usage that an earlier reconcile created.
 		if err := c.usage.Track(ctx, mg); err != nil && !kerrors.IsAlreadyExists(err) {
 			return nil, nil, errors.Wrap(err, "cannot record the use of a configuration")
 		}
@@ -131,16 +130,16 @@ func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternal
 		return nil, nil, err
 	}
 	if mg.GetCondition(gatewayv1alpha1.TypeApplied).Reason == gatewayv1alpha1.ReasonGatewayChanged {
-		// The first gateway may be back, and what was read for all be the other one's.
+		// The original gateway may be back, while the cached list is still the other gateway's.
 		env.Look = env.Look.Closer()
 	}
 	external, err := c.kind.Client(ctx, mg, env)
 	return external, env.Policies, err
 }
 
-// closer returns an external client that looks at the object itself, if the usual one
-// does not.
-func (c *Connector[T]) closer(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
+// liveClient returns an external client that makes live reads, or nil if the usual client already
+// does.
+func (c *Connector[T]) liveClient(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
 	env, err := c.Environment(ctx, mg)
 	if err != nil || !env.Gateway.Observed() || env.Look == env.Look.Closer() {
 		return nil, err
@@ -149,23 +148,23 @@ func (c *Connector[T]) closer(ctx context.Context, mg T) (managed.TypedExternalC
 	return c.kind.Client(ctx, mg, env)
 }
 
-// environments make the environment of each pass.
-type environments struct {
+// An environmentBuilder builds the Environment of each reconcile.
+type environmentBuilder struct {
 	kube     client.Client
 	cache    client.Reader
 	recorder event.Recorder
 	options  Options
 }
 
-// Environment of a pass over a managed resource.
-func (e environments) Environment(ctx context.Context, mg resource.ModernManaged) (Environment, error) {
+// Environment returns the environment for one reconcile of a managed resource.
+func (e environmentBuilder) Environment(ctx context.Context, mg resource.ModernManaged) (Environment, error) {
 	gw, err := gatewayFor(ctx, e.options.Gateways, mg)
 	if err != nil {
 		return Environment{}, err
 	}
 	return Environment{
 		Gateway:  gw,
-		Look:     lookOf(mg, e.options.MinPollInterval),
+		Look:     readOptionsFor(mg, e.options.MinPollInterval),
 		Kube:     e.kube,
 		Cache:    e.cache,
 		Recorder: e.recorder,
@@ -174,9 +173,9 @@ func (e environments) Environment(ctx context.Context, mg resource.ModernManaged
 	}, nil
 }
 
-// gatewayFor a managed resource. One that is being deleted may use the last
-// connection that worked, so that a configuration or Secret which is gone does
-// not keep it.
+// gatewayFor returns a managed resource's gateway. A resource that is being deleted falls back to
+// the last working connection, so that a missing provider config or Secret does not block the
+// deletion.
 func gatewayFor(ctx context.Context, gateways *connection.Pool, mg resource.ModernManaged) (*connection.Gateway, error) {
 	ref := ConfigOf(mg)
 	gw, err := gateways.For(ctx, ref, mg.GetNamespace())
@@ -194,45 +193,47 @@ func gatewayFor(ctx context.Context, gateways *connection.Pool, mg resource.Mode
 	return nil, fmt.Errorf("%w; what this object holds at the gateway is kept until that is mended: restore it, or give up what is there by removing Delete from spec.managementPolicies", err)
 }
 
-// noting is an external client that notes the errors of another.
-type noting[T resource.ModernManaged] struct {
+// A recordingClient wraps an external client, and records its errors and results in the
+// reconcileState.
+type recordingClient[T resource.ModernManaged] struct {
 	managed.TypedExternalClient[T]
 
 	policies managed.ManagementPoliciesChecker
 
-	// closer returns one that looks more closely, nil if there is none.
-	closer func(ctx context.Context, mg T) (managed.TypedExternalClient[T], error)
+	// liveClient returns a client that makes live reads, or nil if the wrapped client already
+	// does.
+	liveClient func(ctx context.Context, mg T) (managed.TypedExternalClient[T], error)
 
-	// conflicted is called when a managed resource begins to say that what it asks for is
-	// taken.
-	conflicted func()
+	// onConflict is called when a managed resource starts to report a conflict.
+	onConflict func()
 }
 
-// count a conflict that a managed resource tells of, if it did not before.
-func (n *noting[T]) count(mg T, before bool) {
+// countConflict counts a conflict unless the managed resource already reported it before the
+// call.
+func (n *recordingClient[T]) countConflict(mg T, before bool) {
 	if !before && conditions.RefusedAsTaken(mg) {
-		n.conflicted()
+		n.onConflict()
 	}
 }
 
-// Observe and note the error. What is about to be written is looked at itself before:
-// what was read for all is not of this moment. An import is, and another look would
-// not import any more.
-func (n *noting[T]) Observe(ctx context.Context, mg T) (managed.ExternalObservation, error) {
-	defer n.count(mg, conditions.RefusedAsTaken(mg))
+// Observe repeats a cached read as a live read before an update, because the cached list may be
+// stale. A late initialization is not repeated: it already comes from a live read, and a second
+// Observe would no longer report it.
+func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.ExternalObservation, error) {
+	defer n.countConflict(mg, conditions.RefusedAsTaken(mg))
 	o, err := n.TypedExternalClient.Observe(ctx, mg)
 	if err == nil && o.ResourceExists && !o.ResourceUpToDate && !o.ResourceLateInitialized {
-		o, err = n.lookCloser(ctx, mg, o)
+		o, err = n.observeLive(ctx, mg, o)
 	}
-	note(ctx, err)
-	p := passOf(ctx)
-	p.settled = err == nil && o.ResourceExists && o.ResourceUpToDate && !o.ResourceLateInitialized && settled(mg)
-	p.creating = err == nil && !o.ResourceExists && !meta.WasDeleted(mg) && n.policies.ShouldCreate()
+	recordError(ctx, err)
+	state := stateFrom(ctx)
+	state.settled = err == nil && o.ResourceExists && o.ResourceUpToDate && !o.ResourceLateInitialized && settled(mg)
+	state.creating = err == nil && !o.ResourceExists && !meta.WasDeleted(mg) && n.policies.ShouldCreate()
 	return o, err
 }
 
-func (n *noting[T]) lookCloser(ctx context.Context, mg T, o managed.ExternalObservation) (managed.ExternalObservation, error) {
-	c, err := n.closer(ctx, mg)
+func (n *recordingClient[T]) observeLive(ctx context.Context, mg T, o managed.ExternalObservation) (managed.ExternalObservation, error) {
+	c, err := n.liveClient(ctx, mg)
 	if err != nil || c == nil {
 		return o, err
 	}
@@ -240,53 +241,53 @@ func (n *noting[T]) lookCloser(ctx context.Context, mg T, o managed.ExternalObse
 	return c.Observe(ctx, mg)
 }
 
-// Create and note the error.
-func (n *noting[T]) Create(ctx context.Context, mg T) (managed.ExternalCreation, error) {
-	defer n.count(mg, conditions.RefusedAsTaken(mg))
+// Create records the error, and whether an object was created.
+func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.ExternalCreation, error) {
+	defer n.countConflict(mg, conditions.RefusedAsTaken(mg))
 	c, err := n.TypedExternalClient.Create(ctx, mg)
-	note(ctx, err)
-	passOf(ctx).created = err == nil
+	recordError(ctx, err)
+	stateFrom(ctx).created = err == nil
 	return c, err
 }
 
-// Update and note the error.
-func (n *noting[T]) Update(ctx context.Context, mg T) (managed.ExternalUpdate, error) {
-	defer n.count(mg, conditions.RefusedAsTaken(mg))
+// Update records the error.
+func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.ExternalUpdate, error) {
+	defer n.countConflict(mg, conditions.RefusedAsTaken(mg))
 	u, err := n.TypedExternalClient.Update(ctx, mg)
-	note(ctx, err)
+	recordError(ctx, err)
 	return u, err
 }
 
-// Delete and note the error.
-func (n *noting[T]) Delete(ctx context.Context, mg T) (managed.ExternalDelete, error) {
+// Delete records the error.
+func (n *recordingClient[T]) Delete(ctx context.Context, mg T) (managed.ExternalDelete, error) {
 	d, err := n.TypedExternalClient.Delete(ctx, mg)
-	note(ctx, err)
+	recordError(ctx, err)
 	return d, err
 }
 
-// nothing is the external client of a managed resource that is being deleted and
-// holds nothing at any gateway.
-type nothing[T resource.ModernManaged] struct{}
+// A noopClient is the external client of a managed resource that is being deleted and owns no
+// gateway object.
+type noopClient[T resource.ModernManaged] struct{}
 
-// Observe that there is nothing.
-func (nothing[T]) Observe(context.Context, T) (managed.ExternalObservation, error) {
+// Observe reports that the external resource does not exist.
+func (noopClient[T]) Observe(context.Context, T) (managed.ExternalObservation, error) {
 	return managed.ExternalObservation{}, nil
 }
 
 // Create is never called: the managed resource is being deleted.
-func (nothing[T]) Create(context.Context, T) (managed.ExternalCreation, error) {
+func (noopClient[T]) Create(context.Context, T) (managed.ExternalCreation, error) {
 	return managed.ExternalCreation{}, nil
 }
 
-// Update is never called: there is nothing.
-func (nothing[T]) Update(context.Context, T) (managed.ExternalUpdate, error) {
+// Update is never called: the external resource does not exist.
+func (noopClient[T]) Update(context.Context, T) (managed.ExternalUpdate, error) {
 	return managed.ExternalUpdate{}, nil
 }
 
-// Delete is never called: there is nothing.
-func (nothing[T]) Delete(context.Context, T) (managed.ExternalDelete, error) {
+// Delete is never called: the external resource does not exist.
+func (noopClient[T]) Delete(context.Context, T) (managed.ExternalDelete, error) {
 	return managed.ExternalDelete{}, nil
 }
 
 // Disconnect does nothing.
-func (nothing[T]) Disconnect(context.Context) error { return nil }
+func (noopClient[T]) Disconnect(context.Context) error { return nil }

@@ -14,20 +14,22 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package kind is the one way a kind of managed resource is wired.
+// Package kind wires and schedules the controller of a kind of managed resource.
 //
-// A kind describes itself with a Kind value and calls Setup. What follows is the
-// same for all: the runtime's managed reconciler with deterministic external
-// names, management policies, change logs and metrics, behind a wrapper that
+// A kind describes itself with a Kind value and calls Setup. Every kind gets crossplane-runtime's
+// managed reconciler, with deterministic external names, management policies, change logs and
+// metrics. A wrapper (reconcile.go) schedules that reconciler. The wrapper:
 //
-//   - waits until the cache shows what was last written, so that no decision is
-//     made on an object older than our own writes;
-//   - holds back a managed resource whose last reconcile was refused for good
-//     until something changes that could cure it (Refuse), and repeats one that
-//     failed for the moment with a back-off of its own;
-//   - wakes it when its Secrets, its configuration or what it refers to change.
+//   - waits until the cache shows the provider's last write (client.go);
+//   - rate-limits background reconciles (ratelimiter.go);
+//   - shares the workers fairly between gateways and namespaces (fairqueue.go);
+//   - retries a transient error with an exponential back-off (backoff.go);
+//   - retries an error that only a change can fix when an input changes, and otherwise
+//     rarely (blocked.go).
 //
-// An external client tells the wrapper what kind of failure it met by the error
-// it returns: Refuse for what only a change can cure, After for what is worth
-// another look at a certain time, and any other error for what passes.
+// A resource is enqueued when its Secrets, provider config or references change (watch.go), and
+// when its gateway object changes (enqueue.go).
+//
+// An external client selects the retry by the error that it returns: Refuse if only a change can
+// fix the error, After to retry at a given time, and any other error if it is transient.
 package kind

@@ -28,26 +28,26 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// Drifted tells what somebody changed at the gateway, and that it is about to be set
-// back.
+// Drifted returns the event for fields that were changed at the gateway and are about to be
+// corrected.
 func Drifted(changed []string) event.Event {
 	return event.Normal("Drifted", "Somebody changed "+strings.Join(changed, ", ")+" at the gateway; it is set back")
 }
 
-// WasInForce tells whether all that a managed resource asks for was in force when its gateway
-// could last be read: Ready keeps its last value while that is not so.
+// WasInForce reports whether the current spec was fully applied when the gateway was last
+// readable. It uses Ready, which keeps its value during an outage.
 func WasInForce(mg resource.Managed) bool {
 	ready := mg.GetCondition(xpv2.TypeReady)
 	return ready.Status == corev1.ConditionTrue && ready.ObservedGeneration == mg.GetGeneration()
 }
 
-// WasJudged tells whether a managed resource was looked at since it was last edited.
+// WasJudged reports whether the Applied condition is about the current generation.
 func WasJudged(mg resource.Managed) bool {
 	return mg.GetCondition(v1alpha1.TypeApplied).ObservedGeneration == mg.GetGeneration()
 }
 
-// WasWritten tells whether something was written at a gateway between two looks, by what
-// each says of its last change. Where either does not say it may have been.
+// WasWritten reports whether a gateway object may have been written between two reads, given the
+// updatedAt of each. It returns true if either time is missing.
 func WasWritten(before, now *metav1.Time) bool {
 	return before == nil || now == nil || before.Unix() != now.Unix()
 }

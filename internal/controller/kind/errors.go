@@ -23,68 +23,67 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// A refusal is an error that only a change can cure.
-type refusal struct {
+// A blockedError is an error that only a change can fix.
+type blockedError struct {
 	error
 
 	atMost time.Duration
 }
 
-func (r *refusal) Unwrap() error { return r.error }
+func (r *blockedError) Unwrap() error { return r.error }
 
-// Refuse marks an error as one that only a change of spec, Secret, plan,
-// configuration or gateway can cure. The managed resource is then left alone
-// until a cause changes, or for growing times that end at ten minutes.
+// Refuse marks an error that only a change of spec, Secret, plan, provider config or gateway can
+// fix. The managed resource enters the blocked back-off: it is retried when an input changes, and
+// otherwise at growing intervals of up to ten minutes.
 func Refuse(err error) error {
 	if err == nil {
 		return nil
 	}
-	return &refusal{error: err, atMost: maxHold}
+	return &blockedError{error: err, atMost: maxBlocked}
 }
 
-// RefuseAtMost is Refuse for what somebody else may cure at the gateway, unseen:
-// it is tried again after the given time at the latest.
+// RefuseAtMost is Refuse with a back-off of at most d, for an error that can be fixed at the
+// gateway without the provider noticing.
 func RefuseAtMost(err error, d time.Duration) error {
 	if err == nil {
 		return nil
 	}
-	return &refusal{error: err, atMost: min(d, maxHold)}
+	return &blockedError{error: err, atMost: min(d, maxBlocked)}
 }
 
-// IsRefusal tells whether an error was marked by Refuse.
+// IsRefusal reports whether an error was marked by Refuse.
 func IsRefusal(err error) bool {
-	var r *refusal
+	var r *blockedError
 	return errors.As(err, &r)
 }
 
-// postponed is an error that is worth another look at a certain time.
-type postponed struct {
+// A retryAfterError is an error to retry after a given delay.
+type retryAfterError struct {
 	error
 
 	after time.Duration
 }
 
-func (p *postponed) Unwrap() error { return p.error }
+func (p *retryAfterError) Unwrap() error { return p.error }
 
-// After marks an error as worth another look after the given time, which is ten
-// minutes at most.
+// After marks an error to be retried after d, which is capped at ten minutes.
 func After(err error, d time.Duration) error {
 	if err == nil {
 		return nil
 	}
-	return &postponed{error: err, after: min(max(d, 0), maxHold)}
+	return &retryAfterError{error: err, after: min(max(d, 0), maxBlocked)}
 }
 
-// IsPostponed tells whether an error was marked by After.
+// IsPostponed reports whether an error was marked by After.
 func IsPostponed(err error) bool {
-	var p *postponed
+	var p *retryAfterError
 	return errors.As(err, &p)
 }
 
-// retryAfter is when a failed reconcile shall be repeated, if the error says so:
-// either it was marked by After, or the gateway is held off.
+// retryAfter returns the retry delay that an error carries, either from After or because requests
+// to the gateway are paused.
 func retryAfter(err error) (time.Duration, bool) {
-	var p *postponed
+	var p *retryAfterError
 	if errors.As(err, &p) {
 		return p.after, true
 	}

@@ -26,27 +26,27 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// A finalizer adds and removes the runtime's finalizer by a patch of metadata, so
-// that what Observe put into status is still there when status is written. The
-// runtime's own updates the whole object and takes over the answer.
+// A finalizer adds and removes the runtime's finalizer with a metadata patch. The runtime's
+// implementation updates the whole object and decodes the response into it, which would discard
+// the status that Observe set.
 type finalizer struct {
 	client client.Client
 }
 
-// AddFinalizer to an object that lacks it. If a create is about to be stored as pending,
-// that write stores the finalizer too, before anything is asked of a gateway.
+// AddFinalizer adds the finalizer if it is missing. Before a create it saves a request: the write
+// that marks the create as pending stores the finalizer too, before the create is sent.
 func (f *finalizer) AddFinalizer(ctx context.Context, o resource.Object) error {
 	if meta.FinalizerExists(o, managed.FinalizerName) {
 		return nil
 	}
 	meta.AddFinalizer(o, managed.FinalizerName)
-	if passOf(ctx).creating {
+	if stateFrom(ctx).creating {
 		return nil
 	}
 	return errors.Wrap(f.patch(ctx, o), "cannot add finalizer")
 }
 
-// RemoveFinalizer from an object that has it.
+// RemoveFinalizer removes the finalizer if it is present.
 func (f *finalizer) RemoveFinalizer(ctx context.Context, o resource.Object) error {
 	if !meta.FinalizerExists(o, managed.FinalizerName) {
 		return nil
@@ -55,8 +55,8 @@ func (f *finalizer) RemoveFinalizer(ctx context.Context, o resource.Object) erro
 	return errors.Wrap(resource.IgnoreNotFound(f.patch(ctx, o)), "cannot remove finalizer")
 }
 
-// patch the list of finalizers. The resource version guards against dropping one
-// that somebody else added meanwhile.
+// patch writes the list of finalizers. The resource version prevents dropping a finalizer that
+// another controller added meanwhile.
 func (f *finalizer) patch(ctx context.Context, o resource.Object) error {
 	return PatchMetadata(ctx, f.client, o, map[string]any{
 		"finalizers":      o.GetFinalizers(),

@@ -42,16 +42,16 @@ import (
 )
 
 const (
-	// reconcileTimeout bounds what the runtime does in one pass over a managed
-	// resource. A gateway's time-out is at most one minute.
+	// reconcileTimeout bounds one call of the runtime's reconciler. A gateway's request timeout
+	// is at most one minute.
 	reconcileTimeout = 3 * time.Minute
 
-	// passTimeout bounds all of a pass. The runtime has some time to write status
-	// after its own ran out.
-	passTimeout = reconcileTimeout + time.Minute
+	// totalTimeout bounds a whole reconcile. It leaves the runtime time to write status after
+	// reconcileTimeout expires.
+	totalTimeout = reconcileTimeout + time.Minute
 )
 
-// Options are what all kinds have in common.
+// Options are the settings and services that all kinds share.
 type Options struct {
 	controller.Options
 
@@ -59,55 +59,54 @@ type Options struct {
 	// crossplane.io/poll-interval can ask for.
 	MinPollInterval time.Duration
 
-	// ResyncInterval is the longest a managed resource is not looked at.
+	// ResyncInterval is the longest time between two reconciles of a managed resource.
 	ResyncInterval time.Duration
 
-	// Namespaces are those whose managed resources are reconciled; all if empty.
+	// Namespaces limits reconciling to these namespaces. Empty means all.
 	Namespaces []string
 
-	// ClusterID names this cluster in ownership marks at the gateway.
+	// ClusterID identifies this cluster in owner annotations at the gateway.
 	ClusterID string
 
-	// NamespaceLabels tells that the labels of namespaces may be watched.
+	// NamespaceLabels is true if the provider may watch the labels of namespaces.
 	NamespaceLabels bool
 
 	// Gateways are the connections to gateways.
 	Gateways *connection.Pool
 
-	// Wakes bring what was seen at gateways to the kinds.
+	// Wakes enqueues managed resources when their gateway objects change.
 	Wakes *Wakes
 
-	// Users know which managed resources refer to a configuration.
+	// Users counts the managed resources that refer to a provider config.
 	Users *Users
 
-	// Writes are what the manager's client remembers of its writes.
+	// Writes has the last writes of the manager's client.
 	Writes *Writes
 
-	// Metrics count what happens.
+	// Metrics are the provider's Prometheus metrics.
 	Metrics *metrics.Metrics
 
-	// Clock tells the time.
+	// Clock is the source of the current time.
 	Clock clock.PassiveClock
 
-	// IndexConfigs indexes the configurations, whoever calls it first.
+	// IndexConfigs indexes the provider configs. Only the first call has an effect.
 	IndexConfigs func() error
 
-	// Mapper finds out which kinds the API server tells of.
+	// Mapper looks up kinds in the API server's discovery.
 	Mapper apimeta.RESTMapper
 
-	// Absent are the kinds that are not activated.
+	// Absent tracks the kinds that are not activated.
 	Absent *Absent
 
-	// Startup adds the controllers, as long as the manager does not end.
+	// Startup adds controllers unless the manager is stopping.
 	Startup *Startup
 
-	// Fail ends the provider: without one of its controllers it would seem to work.
+	// Fail stops the provider, which would look healthy even with a controller missing.
 	Fail func(error)
 }
 
-// Once the CRDs of the given kinds, and of the configurations that all kinds need,
-// are there, calls a function. If the provider may not see which CRDs are there, it
-// is called now.
+// Once calls a function when the CRDs of the given kinds and of the provider configs are served.
+// If the provider may not watch CRDs, it calls the function immediately.
 func (o Options) Once(call func() error, kinds ...schema.GroupVersionKind) error {
 	if o.Gate == nil {
 		return call()
@@ -122,8 +121,7 @@ func (o Options) Once(call func() error, kinds ...schema.GroupVersionKind) error
 	return nil
 }
 
-// An Environment is what an external client works with during one pass over a
-// managed resource.
+// An Environment has the dependencies of an external client for one reconcile.
 type Environment struct {
 	// Gateway the managed resource refers to.
 	Gateway *connection.Gateway
@@ -137,14 +135,14 @@ type Environment struct {
 	// Recorder of events about the managed resource.
 	Recorder event.Recorder
 
-	// Look is how the managed resource looks at the gateway.
+	// Look selects a cached or a live read of the gateway.
 	Look connection.Look
 
-	// Confirming means that the managed resource is as a pass leaves it: the cache may not
-	// show yet what was recorded.
+	// Confirming is true for the Observe that follows a create in the same reconcile. The cache
+	// may not yet show the annotations that the reconcile stored.
 	Confirming bool
 
-	// Policies the managed resource is under.
+	// Policies are the managed resource's management policies.
 	Policies managed.ManagementPoliciesChecker
 
 	// Options of the kind.
@@ -162,54 +160,51 @@ type Kind[T resource.ModernManaged] struct {
 	// NewList returns an empty list of managed resources.
 	NewList func() resource.ManagedList
 
-	// Client returns the external client for one pass over a managed resource.
+	// Client returns the external client for one reconcile.
 	Client func(ctx context.Context, mg T, env Environment) (managed.TypedExternalClient[T], error)
 
-	// Holds tells whether a managed resource may hold anything at a gateway. One
-	// that holds nothing is deleted without asking any gateway.
+	// Holds reports whether a managed resource may own a gateway object. If not, the resource is
+	// deleted without a request to any gateway.
 	Holds func(mg T) bool
 
 	// Secrets are the names of the Secrets in its own namespace that a managed
 	// resource uses. Optional.
 	Secrets func(mg T) []string
 
-	// Causes describe the state of whatever else a managed resource depends on, as
-	// far as it is known without asking a gateway: a refused one is tried again at
-	// once when they change. Optional.
+	// Causes returns a fingerprint of the managed resource's other inputs, computed without a
+	// request to the gateway. A change of the fingerprint ends the blocked back-off. Optional.
 	Causes func(ctx context.Context, mg T) string
 
-	// Guard is called for a managed resource that is left alone since it was refused,
-	// once a poll interval and whenever it is woken. It finds out whether there is
-	// something that cannot wait for that to end, and returns true if the managed
-	// resource shall be reconciled now.
-	// Optional.
+	// Guard reports whether a managed resource in the blocked back-off has urgent work and must
+	// be reconciled now. It is called once per poll interval, and whenever the resource is
+	// enqueued. Optional.
 	Guard func(ctx context.Context, mg T, env Environment) (bool, error)
 
-	// Occupies returns the unique values that a managed resource has at its gateway, and Awaits
-	// the keys of those that it was refused. Optional.
+	// Occupies returns the unique values that a managed resource has at its gateway. Awaits
+	// returns the keys of the values that it is waiting for. Both are optional.
 	Occupies func(mg T) UniqueValues
 	Awaits   func(mg T) []string
 
 	// Forget is called when a managed resource is gone. Optional.
 	Forget func(uid types.UID)
 
-	// Needs are the other kinds that it refers to or watches. Those that are not
-	// activated have no objects, and are watched once they are.
+	// Needs lists the other kinds that this kind refers to or watches. A kind that is not
+	// activated has no objects, and is watched once it is activated.
 	Needs []schema.GroupVersionKind
 
 	// Index adds field indexes. Optional.
 	Index func(ctx context.Context, indexer client.FieldIndexer) error
 
-	// Watch adds watches to those every kind has. Optional.
+	// Watch adds watches to the common ones. Optional.
 	Watch func(w Watches)
 }
 
-// Setup adds a controller for the kind, once its CRD is there.
+// Setup adds the kind's controller once its CRD is served.
 func (k *Kind[T]) Setup(mgr ctrl.Manager, o Options) error {
 	o.Users.set(k.GroupVersionKind.GroupKind(), k.usersLive(mgr.GetAPIReader()))
 	return o.Once(func() error {
-		// What is there when a provider starts must not seem to be missing until it is
-		// first heard of.
+		// Ask discovery, so that a kind that is installed at startup does not count as absent
+		// until its CRD's watch event arrives.
 		served, err := o.Absent.await(o, k.Needs...)
 		if err != nil {
 			return errors.Wrapf(err, "cannot find out which kinds are there for %s", k.GroupVersionKind.Kind)
@@ -252,19 +247,19 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 
 	inner := k.NewManagedReconciler(mgr, mgr.GetCache(), recorder, log, o)
 	r := &reconciler[T]{
-		environments: inner.environments,
+		environmentBuilder: inner.environmentBuilder,
 
-		kind:     k,
-		client:   mgr.GetClient(),
-		runtime:  inner.runtime,
-		writes:   o.Writes,
-		clock:    o.Clock,
-		log:      log,
-		poll:     o.PollInterval,
-		lanes:    newLanes(o.MaxConcurrentReconciles),
-		pace:     newPace(o.GlobalRateLimiter),
-		failures: afterFailures(),
-		requeues: afterRequeues(),
+		kind:      k,
+		client:    mgr.GetClient(),
+		runtime:   inner.runtime,
+		writes:    o.Writes,
+		clock:     o.Clock,
+		log:       log,
+		poll:      o.PollInterval,
+		fairQueue: newFairQueue(o.MaxConcurrentReconciles),
+		limiter:   newRateLimiter(o.GlobalRateLimiter),
+		failures:  newFailureBackoff(),
+		requeues:  newRequeueBackoff(),
 	}
 
 	o.Users.set(k.GroupVersionKind.GroupKind(), all.users)
@@ -274,8 +269,8 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		WithOptions(o.ForControllerRuntime()).
 		For(k.New(), builder.WithPredicates(desiredStateChanged()))
 	b.Watches(k.New(), r.enqueueWaiters())
-	k.watch(b, mgr.GetClient(), o, r.pace.await)
-	b.WatchesRawSource(o.Wakes.source(gateway.Kind(k.GroupVersionKind.Kind), r.pace))
+	k.watch(b, mgr.GetClient(), o, r.limiter.markUrgent)
+	b.WatchesRawSource(o.Wakes.source(gateway.Kind(k.GroupVersionKind.Kind), r.limiter))
 	if k.Watch != nil {
 		k.Watch(Watches{builder: b, absent: o.Absent, scheme: mgr.GetScheme(), cache: mgr.GetCache()})
 	}

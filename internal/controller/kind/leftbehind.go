@@ -26,32 +26,33 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// LeftBehind tells what may be at a gateway for ever, since nobody holds it.
+// LeftBehind returns the event for a gateway object that may remain with no managed resource to
+// own it.
 func LeftBehind(why error) event.Event { return event.Warning("LeftBehind", why) }
 
-// LeftElsewhere tells of a create that was not answered, and was sent to where the
-// configuration no longer leads. It says why that is told now, and what kind of thing may
-// have been created.
-func LeftElsewhere(because, what string, a *record.Attempt) event.Event {
-	return LeftBehind(fmt.Errorf("%s, and %s did not answer whether it had created the %s %q for it; the provider config no longer leads there", because, a.Endpoint, what, a.AskedID))
+// LeftElsewhere returns the event for a create with an unknown outcome, sent to an endpoint that
+// the provider config no longer points to. The argument because says why this is reported now,
+// and noun names the kind of object.
+func LeftElsewhere(because, noun string, a *record.Attempt) event.Event {
+	return LeftBehind(fmt.Errorf("%s, and %s did not answer whether it had created the %s %q for it; the provider config no longer leads there", because, a.Endpoint, noun, a.AskedID))
 }
 
-// LeftAtAnother tells of what was created at a gateway that turned out to be another one,
-// and could not be taken back.
-func LeftAtAnother(what, id, gatewayID string) event.Event {
-	return LeftBehind(fmt.Errorf("the %s %q was created at gateway %q before that told that it is another one, and was not deleted again; delete it there, or confirm that gateway", what, id, gatewayID))
+// LeftAtAnother returns the event for an object that was created at an unexpected gateway and
+// could not be rolled back.
+func LeftAtAnother(noun, id, gatewayID string) event.Event {
+	return LeftBehind(fmt.Errorf("the %s %q was created at gateway %q before that told that it is another one, and was not deleted again; delete it there, or confirm that gateway", noun, id, gatewayID))
 }
 
-// TellOpenCreate tells of a create that is not over, when a managed resource begins to say
-// that another gateway answers under its address. Which of the two got the create is not known, so
-// what looks like its result may be a stranger's, and is not taken back.
-func TellOpenCreate(r event.Recorder, mg resource.Managed, what, gatewayID string) {
+// TellOpenCreate records an event about a pending create, when a managed resource first reports
+// that a different gateway answers at its endpoint. Either gateway may have received the create,
+// so a matching object may belong to another client and is not rolled back.
+func TellOpenCreate(r event.Recorder, mg resource.Managed, noun, gatewayID string) {
 	if mg.GetCondition(v1alpha1.TypeApplied).Reason != v1alpha1.ReasonGatewayChanged {
-		r.Event(mg, LeftBehind(fmt.Errorf("a create of this object may have left a %s at gateway %q, which is another one; delete it there if it did, or confirm that gateway", what, gatewayID)))
+		r.Event(mg, LeftBehind(fmt.Errorf("a create of this object may have left a %s at gateway %q, which is another one; delete it there if it did, or confirm that gateway", noun, gatewayID)))
 	}
 }
 
-// Why a create is told of that was sent elsewhere.
+// The reasons for a LeftElsewhere event.
 const (
 	BecauseDeleted       = "this object is deleted"
 	BecauseAsksElsewhere = "this object asks another gateway now"

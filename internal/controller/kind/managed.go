@@ -33,7 +33,7 @@ import (
 // scheduling. The controller and the scenario tests share it, so that the tests cannot pass on
 // a wiring that production lacks.
 type ManagedReconciler struct {
-	environments
+	environmentBuilder
 
 	runtime reconcile.Reconciler
 }
@@ -73,17 +73,17 @@ func (k *Kind[T]) NewManagedReconciler(mgr ctrl.Manager, cache client.Reader, re
 	if o.MetricOptions != nil && o.MetricOptions.MRMetrics != nil {
 		ro = append(ro, managed.WithMetricRecorder(o.MetricOptions.MRMetrics))
 	}
-	runtimeClient := secretless{confirming[T]{Client: patching{mgr.GetClient()}, confirm: connect.confirm}}
+	runtimeClient := secretlessClient{confirmingClient[T]{Client: patchingClient{mgr.GetClient()}, confirm: connect.confirm}}
 	return &ManagedReconciler{
-		environments: connect.environments,
-		runtime:      managed.NewReconciler(runtimeManager{Manager: mgr, client: runtimeClient}, resource.ManagedKind(k.GroupVersionKind), ro...),
+		environmentBuilder: connect.environmentBuilder,
+		runtime:            managed.NewReconciler(runtimeManager{Manager: mgr, client: runtimeClient}, resource.ManagedKind(k.GroupVersionKind), ro...),
 	}
 }
 
 // ReconcileNow reconciles a managed resource once, whatever its back-off. It returns the external
 // client's error, which the runtime only reports in a condition, and the runtime's own error.
 func (r *ManagedReconciler) ReconcileNow(ctx context.Context, req reconcile.Request) (external, runtime error) {
-	p := &pass{}
-	_, err := r.runtime.Reconcile(withPass(ctx, p), req)
-	return p.err, err
+	state := &reconcileState{}
+	_, err := r.runtime.Reconcile(withState(ctx, state), req)
+	return state.err, err
 }

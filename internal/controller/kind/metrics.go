@@ -30,9 +30,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// A stateRecorder counts the managed resources of a kind, and those that are ready and
-// synced. The runtime's own keeps a copy of all of them from one count to the next, which
-// is as much memory as the cache takes, and ends the process when it cannot list once.
+// A stateRecorder counts the existing, ready and synced managed resources of a kind. The
+// runtime's recorder keeps a copy of all resources between counts, which takes as much memory as
+// the cache, and it ends the process if one list fails.
 type stateRecorder struct {
 	store    store
 	kind     schema.GroupVersionKind
@@ -43,7 +43,7 @@ type stateRecorder struct {
 
 var _ manager.Runnable = &stateRecorder{}
 
-// Start counting, until the context is done.
+// Start updates the metrics until the context is done.
 func (r *stateRecorder) Start(ctx context.Context) error {
 	ticker := time.NewTicker(r.interval)
 	defer ticker.Stop()

@@ -22,14 +22,14 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// names remember which UID a name had last.
-type names struct {
+// uidsByName remembers the last UID of each name.
+type uidsByName struct {
 	mu sync.Mutex
 	m  map[types.NamespacedName]types.UID
 }
 
-// set the UID of a name, and return the one it had before.
-func (n *names) set(name types.NamespacedName, uid types.UID) types.UID {
+// set stores the UID of a name, and returns the previous UID.
+func (n *uidsByName) set(name types.NamespacedName, uid types.UID) types.UID {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.m == nil {
@@ -40,8 +40,8 @@ func (n *names) set(name types.NamespacedName, uid types.UID) types.UID {
 	return before
 }
 
-// take the UID of a name away.
-func (n *names) take(name types.NamespacedName) types.UID {
+// remove forgets a name, and returns its UID.
+func (n *uidsByName) remove(name types.NamespacedName) types.UID {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	uid := n.m[name]

@@ -24,49 +24,51 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 )
 
-// outageApart is how long one after the other managed resources tell that their gateway cannot
-// be read. Each writes its status and an event: thousands at once would take the API server from
-// those whose gateway works, to say what the configuration says already.
-const outageApart = 100 * time.Millisecond
+// outageSpacing is the time between two managed resources reporting that their gateway is
+// unreadable. Each report writes a status and an event. Thousands at once would starve the
+// resources of healthy gateways of API server requests, only to repeat the provider config's
+// status.
+const outageSpacing = 100 * time.Millisecond
 
-// outages keep apart those who are about to tell that their gateway cannot be read. They are woken
-// apart, but pile up while it hangs, and would all write the moment that a call times out.
-type outages struct {
+// An outageSpacer spaces out the reports of a gateway outage. The resources are enqueued at
+// intervals, but they pile up while a request hangs, and would all write when it times out.
+type outageSpacer struct {
 	mu sync.Mutex
 	m  map[connection.Ref]outage
 }
 
-// An outage is remembered until both its times are over.
+// An outage is kept until both of its times have passed.
 type outage struct {
-	// quiet is until when nobody else is to tell, and last when the last one who waits comes again.
+	// quiet is the time before which no other resource may report. last is when the last delayed
+	// resource is due.
 	quiet, last time.Time
 }
 
-// told notes that a managed resource told of an outage.
-func (o *outages) told(of connection.Ref, now time.Time) {
+// reported records that a managed resource has reported an outage.
+func (o *outageSpacer) reported(ref connection.Ref, now time.Time) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.m == nil {
 		o.m = map[connection.Ref]outage{}
 	}
-	// Half the time, so as not to hold back who comes on time.
-	o.m[of] = outage{quiet: now.Add(outageApart / 2), last: o.m[of].last}
+	// Half the spacing, so that a resource that is on schedule is not delayed.
+	o.m[ref] = outage{quiet: now.Add(outageSpacing / 2), last: o.m[ref].last}
 }
 
-// wait is how long a managed resource waits since another one has only just told of an outage. It is
-// no longer than for a full lane, as the gateway may be back by then.
-func (o *outages) wait(of connection.Ref, now time.Time) time.Duration {
+// wait returns how long a managed resource must wait because another has just reported an outage.
+// The delay is capped at about maxQueueWait, because the gateway may have recovered by then.
+func (o *outageSpacer) wait(ref connection.Ref, now time.Time) time.Duration {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	maps.DeleteFunc(o.m, func(_ connection.Ref, at outage) bool { return now.After(at.quiet) && now.After(at.last) })
-	at := o.m[of]
+	at := o.m[ref]
 	if !now.Before(at.quiet) {
 		return 0
 	}
-	wait := max(at.last.Sub(now), 0) + outageApart
-	if wait > lanePause {
-		return jitter(lanePause, 0.2)
+	wait := max(at.last.Sub(now), 0) + outageSpacing
+	if wait > maxQueueWait {
+		return jitter(maxQueueWait, 0.2)
 	}
-	o.m[of] = outage{quiet: at.quiet, last: now.Add(wait)}
+	o.m[ref] = outage{quiet: at.quiet, last: now.Add(wait)}
 	return wait
 }

@@ -56,7 +56,7 @@ func failedList(t *testing.T) error {
 }
 
 // contract: A10
-func TestWhoWaitsToTellOfAnOutage(t *testing.T) {
+func TestWhichResourcesDelayOutageReports(t *testing.T) {
 	failed := failedList(t)
 	cases := map[string]struct {
 		reason string
@@ -64,18 +64,18 @@ func TestWhoWaitsToTellOfAnOutage(t *testing.T) {
 		synced xpv2.Condition
 		passes int
 	}{
-		"Idle":    {reason: "It would only tell of it.", to: toLook, synced: xpv2.ReconcileSuccess(), passes: 1},
+		"Idle":    {reason: "It would only tell of it.", to: toResync, synced: xpv2.ReconcileSuccess(), passes: 1},
 		"Edited":  {reason: "A revocation may get through although lists fail.", to: toChange, synced: xpv2.ReconcileSuccess(), passes: 2},
-		"Retried": {reason: "And so may one that is sent again.", to: toLook, synced: xpv2.ReconcileError(failed), passes: 2},
+		"Retried": {reason: "And so may one that is sent again.", to: toResync, synced: xpv2.ReconcileError(failed), passes: 2},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			o := subscription()
 			o.SetConditions(tc.synced.WithObservedGeneration(o.Generation))
-			b := newBench(t, o)
+			b := newFixture(t, o)
 			b.noted = failed
 			b.reconcile()
-			b.pace.grant(tc.to, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o)})
+			b.limiter.grant(tc.to, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o)})
 			wait := b.reconcile()
 			if b.passes != tc.passes {
 				t.Errorf("%s\n%d passes, want %d", tc.reason, b.passes, tc.passes)
@@ -90,22 +90,22 @@ func TestWhoWaitsToTellOfAnOutage(t *testing.T) {
 
 // contract: A10
 func TestOutages(t *testing.T) {
-	o, down := &outages{}, connection.Ref{Name: "down"}
-	o.told(down, start)
+	o, down := &outageSpacer{}, connection.Ref{Name: "down"}
+	o.reported(down, start)
 	if d := o.wait(connection.Ref{Name: "up"}, start); d != 0 {
 		t.Errorf("another configuration waits for %s", d)
 	}
-	for want := outageApart; want <= lanePause; want += outageApart {
+	for want := outageSpacing; want <= maxQueueWait; want += outageSpacing {
 		if d := o.wait(down, start); d != want {
 			t.Fatalf("the next one waits for %s, want %s", d, want)
 		}
 	}
 	for range 1000 {
-		if d := o.wait(down, start); !about(d, lanePause, 0.2) {
-			t.Fatalf("one of thousands waits for %s, want about %s", d, lanePause)
+		if d := o.wait(down, start); !about(d, maxQueueWait, 0.2) {
+			t.Fatalf("one of thousands waits for %s, want about %s", d, maxQueueWait)
 		}
 	}
-	if d := o.wait(down, start.Add(2*lanePause)); d != 0 || len(o.m) != 0 {
+	if d := o.wait(down, start.Add(2*maxQueueWait)); d != 0 || len(o.m) != 0 {
 		t.Errorf("when it is over, one waits for %s and %v is remembered", d, o.m)
 	}
 }

@@ -27,30 +27,30 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// A patching client turns the runtime's update of a managed resource into a patch of the
-// fields that the reconcile changed. An update would encode the whole spec anew, and so
-// rewrite and take ownership of whatever does not round-trip through the Go types, such as a
-// time with an offset or an empty list. The author's next server-side apply would conflict.
-type patching struct {
+// A patchingClient turns the runtime's update of a managed resource into a patch of the fields
+// that the reconcile changed. An update would encode the whole spec anew, and so rewrite and take
+// ownership of whatever does not round-trip through the Go types, such as a time with an offset
+// or an empty list. The author's next server-side apply would conflict.
+type patchingClient struct {
 	client.Client
 }
 
 // Get an object. A managed resource is remembered for the rest of the reconcile, as the base
 // of the patch.
-func (c patching) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+func (c patchingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 	if err := c.Client.Get(ctx, key, o, opts...); err != nil {
 		return err
 	}
 	if mg, ok := o.(resource.Managed); ok {
-		passOf(ctx).read, _ = mg.DeepCopyObject().(resource.Managed)
+		stateFrom(ctx).read, _ = mg.DeepCopyObject().(resource.Managed)
 	}
 	return nil
 }
 
 // Update a managed resource by a patch. Its status stays as it is in memory: the runtime
 // updates between the moment Observe sets the status and the moment the status is written.
-func (c patching) Update(ctx context.Context, o client.Object, _ ...client.UpdateOption) error {
-	read := passOf(ctx).read
+func (c patchingClient) Update(ctx context.Context, o client.Object, _ ...client.UpdateOption) error {
+	read := stateFrom(ctx).read
 	if read == nil || read.GetUID() != o.GetUID() {
 		return errors.Errorf("cannot update %T %q, which this reconcile has not read", o, o.GetName())
 	}

@@ -31,7 +31,7 @@ import (
 // The runtime's update stores what the reconcile changed, and leaves the status in memory alone.
 func TestPatchingUpdate(t *testing.T) {
 	s := newAPIServer(t, subscription())
-	c, ctx := patching{s}, withPass(t.Context(), &pass{})
+	c, ctx := patchingClient{s}, withState(t.Context(), &reconcileState{})
 	o := &gatewayv1alpha1.Subscription{}
 	if err := c.Get(ctx, client.ObjectKeyFromObject(subscription()), o); err != nil {
 		t.Fatal(err)

@@ -25,21 +25,20 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// unreadyPoll is how soon a managed resource that is not ready yet, and not
-// because of an error, is looked at again.
+// unreadyPoll is the poll interval of a managed resource that has no error but is not ready yet.
 const unreadyPoll = 5 * time.Second
 
-// pollIntervalUpTo returns a hook that spreads polls by ten percent, shortens them
-// for a managed resource that is still being created, and lets none be longer than
-// the given time, give or take a fifth.
-func pollIntervalUpTo(most time.Duration) managed.PollIntervalHook {
+// pollIntervalUpTo returns a hook that adds 10% jitter to the poll interval, and shortens it
+// while a managed resource is being created. An interval above limit becomes limit, with 20%
+// jitter.
+func pollIntervalUpTo(limit time.Duration) managed.PollIntervalHook {
 	return func(mg resource.Managed, d time.Duration) time.Duration {
 		ready := mg.GetCondition(xpv2.TypeReady)
 		if ready.Status == corev1.ConditionUnknown || ready.Reason == xpv2.ReasonCreating {
 			d = min(d, unreadyPoll)
 		}
-		if most > 0 && d > most {
-			return jitter(most, 0.2)
+		if limit > 0 && d > limit {
+			return jitter(limit, 0.2)
 		}
 		return jitter(d, 0.1)
 	}

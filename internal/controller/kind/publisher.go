@@ -24,8 +24,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// A runtimeManager is a manager with a client for the runtime's reconciler, which takes
-// it from there and nowhere else.
+// A runtimeManager overrides a manager's client, which is the only way to give the runtime's
+// reconciler a different client.
 type runtimeManager struct {
 	manager.Manager
 
@@ -35,20 +35,19 @@ type runtimeManager struct {
 // GetClient returns the client for the runtime's reconciler.
 func (m runtimeManager) GetClient() client.Client { return m.client }
 
-// A secretless client makes the runtime's publisher of connection details do
-// nothing. That publisher reads the connection Secret on every pass, writes it on
-// every pass where it holds more keys than were returned, and creates an empty one
-// where none were; and the runtime has no option to replace it. The kinds that have
-// connection details publish them themselves, at the moment they must be stored.
+// A secretlessClient disables the runtime's publisher of connection details, which no option can
+// replace. That publisher reads the connection Secret on every reconcile, rewrites it whenever it
+// has more keys than Observe returned, and creates an empty Secret if there are no details. Kinds
+// with connection details publish them themselves, at the moment they must be stored.
 //
-// The publisher compares what it wants with what it reads. A read that leaves
-// the Secret as it was passed in makes the two equal, and equal is not written.
-type secretless struct {
+// The publisher skips the write if the Secret it reads equals the desired Secret. A Get that
+// leaves its argument untouched makes the two equal.
+type secretlessClient struct {
 	client.Client
 }
 
-// Get an object, but leave a Secret as it is.
-func (c secretless) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+// Get reads an object, but leaves a Secret untouched.
+func (c secretlessClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 	if _, ok := o.(*corev1.Secret); ok {
 		return nil
 	}

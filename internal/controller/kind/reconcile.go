@@ -42,10 +42,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
-// A reconciler decides whether, and how soon again, the runtime's reconciler is
-// called for a managed resource.
+// A reconciler wraps the runtime's reconciler, and decides whether to call it and when to
+// requeue.
 type reconciler[T resource.ModernManaged] struct {
-	environments
+	environmentBuilder
 
 	kind    *Kind[T]
 	client  client.Client
@@ -55,18 +55,19 @@ type reconciler[T resource.ModernManaged] struct {
 	log     logging.Logger
 	poll    time.Duration
 
-	lanes    *lanes
-	pace     *pace
-	outages  outages
-	holds    holds
-	failures *backoff
-	requeues *backoff
+	fairQueue *fairQueue
+	limiter   *rateLimiter
+	outages   outageSpacer
+	blocked   blockedBackoff
+	failures  *backoff
+	requeues  *backoff
 
-	// names remember the UID behind a name, to forget it once the name is gone.
-	names names
+	// uids lets the state of a deleted resource be dropped, when only its name is known.
+	uids uidsByName
 }
 
-// Reconcile a managed resource. That it came before others is no reason for it to do so again.
+// Reconcile reconciles a managed resource. It resets the priority, so that a requeue does not
+// inherit this request's high priority.
 func (r *reconciler[T]) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	res, err := r.reconcile(ctx, req)
 	if res.Priority == nil {
@@ -77,137 +78,134 @@ func (r *reconciler[T]) Reconcile(ctx context.Context, req reconcile.Request) (r
 
 func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	if ns := r.options.Namespaces; len(ns) > 0 && !slices.Contains(ns, req.Namespace) {
-		r.pace.forget(req)
+		r.limiter.forget(req)
 		return reconcile.Result{}, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, passTimeout)
+	ctx, cancel := context.WithTimeout(ctx, totalTimeout)
 	defer cancel()
 	mg := r.kind.New()
 	if err := r.client.Get(ctx, req.NamespacedName, mg); err != nil {
 		if resource.IgnoreNotFound(err) == nil {
-			r.forget(r.names.take(req.NamespacedName))
-			r.pace.forget(req)
-			r.options.Wakes.admit(r.looker(req.NamespacedName).Kind, r.lanes.forget(req, r.clock.Now()))
-			r.options.Gateways.Ignore(r.looker(req.NamespacedName))
+			r.forget(r.uids.remove(req.NamespacedName))
+			r.limiter.forget(req)
+			r.options.Wakes.admit(r.subscriber(req.NamespacedName).Kind, r.fairQueue.forget(req, r.clock.Now()))
+			r.options.Gateways.Ignore(r.subscriber(req.NamespacedName))
 		}
 		return reconcile.Result{}, resource.IgnoreNotFound(err)
 	}
 	uid := mg.GetUID()
-	if before := r.names.set(req.NamespacedName, uid); before != uid {
+	if before := r.uids.set(req.NamespacedName, uid); before != uid {
 		r.forget(before)
 	}
 	if lag := r.writes.Lag(mg); lag > 0 {
 		return reconcile.Result{RequeueAfter: lag}, nil
 	}
 
-	to, d := r.pace.begin(req, awaited(mg))
+	to, d := r.limiter.begin(req, userIsWaiting(mg))
 	if d > 0 {
-		return atLeisure(d), nil
+		return requeueLowPriority(d), nil
 	}
-	p, lane := &pass{}, laneOf(mg)
-	if !r.lanes.enter(lane, p, req, to.of(r.kind.Holds(mg)), r.clock.Now()) {
-		r.pace.postpone(req, to)
-		return reconcile.Result{RequeueAfter: jitter(lanePause, 0.2)}, nil
+	state, part := &reconcileState{}, partitionOf(mg)
+	if !r.fairQueue.enter(part, state, req, to.refine(r.kind.Holds(mg)), r.clock.Now()) {
+		r.limiter.postpone(req, to)
+		return reconcile.Result{RequeueAfter: jitter(maxQueueWait, 0.2)}, nil
 	}
 	defer func() {
-		r.options.Wakes.admit(r.looker(req.NamespacedName).Kind, r.lanes.leave(lane, p, r.clock.Now()))
+		r.options.Wakes.admit(r.subscriber(req.NamespacedName).Kind, r.fairQueue.leave(part, state, r.clock.Now()))
 	}()
-	if to == toLook && mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
-		// It has nothing to send, or to send again.
+	if to == toResync && mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
+		// A synced resource has no write to send or retry, so it can wait during an outage.
 		if d := r.outages.wait(ConfigOf(mg), r.clock.Now()); d > 0 {
-			r.pace.postpone(req, to)
-			return atLeisure(d), nil
+			r.limiter.postpone(req, to)
+			return requeueLowPriority(d), nil
 		}
 	}
-	ctx = connection.WithWait(withPass(ctx, p), func() func() { return p.waits.begin(r.clock.Now) })
+	ctx = connection.WithWait(withState(ctx, state), func() func() { return state.gatewayWait.begin(r.clock.Now) })
 
-	causes := ""
+	fingerprint := ""
 	if !meta.WasDeleted(mg) {
-		causes = r.causes(ctx, mg)
-		if wait, held := r.holds.remaining(uid, causes, r.clock.Now()); held {
-			if !r.guard(ctx, mg) {
-				return atLeisure(r.untilNextLook(wait)), nil
+		fingerprint = r.inputFingerprint(ctx, mg)
+		if wait, blocked := r.blocked.remaining(uid, fingerprint, r.clock.Now()); blocked {
+			if !r.shouldRetry(ctx, mg) {
+				return requeueLowPriority(r.untilNextCheck(wait)), nil
 			}
-			r.holds.end(uid)
+			r.blocked.end(uid)
 		}
 	}
 
-	r.options.Gateways.LookAgain(r.looker(req.NamespacedName))
+	r.options.Gateways.LookAgain(r.subscriber(req.NamespacedName))
 	res, err := r.runtime.Reconcile(ctx, req)
 	if err != nil {
-		// The API server, not the gateway: the work queue backs off.
+		// This error is from the API server, not the gateway. The work queue backs off.
 		return reconcile.Result{}, err
 	}
-	return r.next(mg, causes, res, p), nil
+	return r.next(mg, fingerprint, res, state), nil
 }
 
-// next is when the managed resource is looked at again.
-func (r *reconciler[T]) next(mg T, causes string, res reconcile.Result, p *pass) reconcile.Result {
+// next decides when to requeue the managed resource.
+func (r *reconciler[T]) next(mg T, fingerprint string, res reconcile.Result, state *reconcileState) reconcile.Result {
 	uid := mg.GetUID()
-	var refused *refusal
-	if errors.As(p.err, &refused) && !meta.WasDeleted(mg) {
+	var blocked *blockedError
+	if errors.As(state.err, &blocked) && !meta.WasDeleted(mg) {
 		r.requeues.forget(uid)
-		wait := r.holds.refuse(uid, causes, r.clock.Now(), refused.atMost)
+		wait := r.blocked.block(uid, fingerprint, r.clock.Now(), blocked.atMost)
 		r.options.Metrics.HeldOff(gateway.Kind(r.kind.GroupVersionKind.Kind))
-		return atLeisure(soon(r.untilNextLook(wait)))
+		return requeueLowPriority(nonZero(r.untilNextCheck(wait)))
 	}
-	if p.err != nil {
+	if state.err != nil {
 		r.requeues.forget(uid)
-		if observation.IsShared(p.err) {
-			r.outages.told(ConfigOf(mg), r.clock.Now())
-			// It is woken as soon as the gateway can be read again.
-			return atLeisure(jitter(maxHold, 0.2))
+		if observation.IsShared(state.err) {
+			r.outages.reported(ConfigOf(mg), r.clock.Now())
+			// The resource is enqueued as soon as the gateway is readable again.
+			return requeueLowPriority(jitter(maxBlocked, 0.2))
 		}
-		if d, ok := retryAfter(p.err); ok {
-			// Never before that: all who are waiting would only be told to wait on.
-			return reconcile.Result{RequeueAfter: soon(d + jitter(d/20, 1))}
+		if d, ok := retryAfter(state.err); ok {
+			// Jitter only upwards: an earlier retry would just be told to wait again.
+			return reconcile.Result{RequeueAfter: nonZero(d + jitter(d/20, 1))}
 		}
 		return reconcile.Result{RequeueAfter: r.failures.next(uid)}
 	}
-	r.holds.forget(uid)
+	r.blocked.forget(uid)
 	r.failures.forget(uid)
-	if res.Requeue { //nolint:staticcheck // The runtime asks for another pass this way.
+	if res.Requeue { //nolint:staticcheck // The runtime still requests a requeue this way.
 		return reconcile.Result{RequeueAfter: r.requeues.next(uid)}
 	}
 	r.requeues.forget(uid)
-	if p.settled && !p.polls && r.options.Gateways.Watches(r.looker(client.ObjectKeyFromObject(mg))) {
-		// It is woken when what it looks at changes.
+	if state.settled && !state.keepPolling && r.options.Gateways.Watches(r.subscriber(client.ObjectKeyFromObject(mg))) {
+		// The resource is enqueued when its gateway object changes, so it need not poll.
 		wait := jitter(r.options.ResyncInterval, 0.2)
-		if !p.due.IsZero() {
-			wait = min(wait, soon(p.due.Sub(r.clock.Now())))
+		if !state.due.IsZero() {
+			wait = min(wait, nonZero(state.due.Sub(r.clock.Now())))
 		}
-		return atLeisure(wait)
+		return requeueLowPriority(wait)
 	}
-	return atLeisure(res.RequeueAfter)
+	return requeueLowPriority(res.RequeueAfter)
 }
 
-// atLeisure is another look after a while, behind what somebody waits for then. After no
-// time at all it is none.
-func atLeisure(d time.Duration) reconcile.Result {
+// requeueLowPriority requeues after d, behind user edits. A zero d does not requeue.
+func requeueLowPriority(d time.Duration) reconcile.Result {
 	return reconcile.Result{RequeueAfter: d, Priority: new(handler.LowPriority)}
 }
 
-// looker is a managed resource as one that looks at a gateway.
-func (r *reconciler[T]) looker(name types.NamespacedName) connection.Looker {
+// subscriber identifies a managed resource as a subscriber to changes at its gateway.
+func (r *reconciler[T]) subscriber(name types.NamespacedName) connection.Looker {
 	return connection.Looker{Kind: gateway.Kind(r.kind.GroupVersionKind.Kind), Name: name}
 }
 
-// soon is a duration, or the shortest there is: the work queue takes none at all
-// for never.
-func soon(d time.Duration) time.Duration { return max(d, time.Millisecond) }
+// nonZero returns at least a millisecond, because a RequeueAfter of zero does not requeue.
+func nonZero(d time.Duration) time.Duration { return max(d, time.Millisecond) }
 
-// untilNextLook is how long to wait while a managed resource is left alone: until
-// that ends, or until the guard is due.
-func (r *reconciler[T]) untilNextLook(wait time.Duration) time.Duration {
+// untilNextCheck returns the requeue delay of a blocked resource: until the back-off ends, or
+// until Kind.Guard is due.
+func (r *reconciler[T]) untilNextCheck(wait time.Duration) time.Duration {
 	if r.kind.Guard == nil {
 		return wait
 	}
 	return min(wait, jitter(r.poll, 0.1))
 }
 
-// guard takes care of what cannot wait until a hold ends. It returns true if the
-// managed resource shall be reconciled although it is held.
-func (r *reconciler[T]) guard(ctx context.Context, mg T) bool {
+// shouldRetry reports whether a blocked resource must be reconciled before its back-off ends.
+func (r *reconciler[T]) shouldRetry(ctx context.Context, mg T) bool {
 	if r.kind.Guard == nil {
 		return false
 	}
@@ -222,10 +220,10 @@ func (r *reconciler[T]) guard(ctx context.Context, mg T) bool {
 	return now
 }
 
-// causes describe everything that could cure a refusal.
-func (r *reconciler[T]) causes(ctx context.Context, mg T) string {
+// inputFingerprint covers every input whose change could fix a blocking error.
+func (r *reconciler[T]) inputFingerprint(ctx context.Context, mg T) string {
 	a := mg.GetAnnotations()
-	causes := []string{
+	fingerprint := []string{
 		fmt.Sprint(mg.GetGeneration()),
 		a[meta.AnnotationKeyExternalName],
 		a[meta.AnnotationKeyReconcileRequestedAt],
@@ -234,33 +232,33 @@ func (r *reconciler[T]) causes(ctx context.Context, mg T) string {
 		a[gatewayv1alpha1.AnnotationBaseline],
 	}
 	if gw, err := gatewayFor(ctx, r.options.Gateways, mg); err != nil {
-		causes = append(causes, err.Error())
+		fingerprint = append(fingerprint, err.Error())
 	} else {
-		causes = append(causes, gw.ConfigVersion(), string(gw.Generation()), gw.Location().String())
+		fingerprint = append(fingerprint, gw.ConfigVersion(), string(gw.Generation()), gw.Location().String())
 	}
 	if r.kind.Secrets != nil {
 		for _, name := range r.kind.Secrets(mg) {
 			s := &metav1.PartialObjectMetadata{}
 			s.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 			if err := r.cache.Get(ctx, types.NamespacedName{Namespace: mg.GetNamespace(), Name: name}, s); err != nil {
-				causes = append(causes, name)
+				fingerprint = append(fingerprint, name)
 				continue
 			}
-			causes = append(causes, name, string(s.GetUID()), s.GetResourceVersion())
+			fingerprint = append(fingerprint, name, string(s.GetUID()), s.GetResourceVersion())
 		}
 	}
 	if r.kind.Causes != nil {
-		causes = append(causes, r.kind.Causes(ctx, mg))
+		fingerprint = append(fingerprint, r.kind.Causes(ctx, mg))
 	}
-	return strings.Join(causes, "\n")
+	return strings.Join(fingerprint, "\n")
 }
 
-// forget all that is remembered of a managed resource.
+// forget drops all in-memory state of a managed resource.
 func (r *reconciler[T]) forget(uid types.UID) {
 	if uid == "" {
 		return
 	}
-	r.holds.forget(uid)
+	r.blocked.forget(uid)
 	r.failures.forget(uid)
 	r.requeues.forget(uid)
 	r.writes.Forget(uid)

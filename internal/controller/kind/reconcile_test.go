@@ -48,8 +48,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/metricstest"
 )
 
-// A bench is a reconciler whose runtime does what a test says.
-type bench struct {
+// A fixture is a reconciler whose runtime does what a test says.
+type fixture struct {
 	*reconciler[*gatewayv1alpha1.Subscription]
 
 	t     *testing.T
@@ -66,7 +66,7 @@ type bench struct {
 	guarded bool
 }
 
-func newBench(t *testing.T, objects ...client.Object) *bench {
+func newFixture(t *testing.T, objects ...client.Object) *fixture {
 	t.Helper()
 	config := &v1alpha1.ClusterProviderConfig{
 		ObjectMeta: metav1.ObjectMeta{Name: "default", UID: "config", Generation: 1},
@@ -75,7 +75,7 @@ func newBench(t *testing.T, objects ...client.Object) *bench {
 			Credentials:        v1alpha1.ClusterCredentials{Source: v1alpha1.CredentialsNone},
 		},
 	}
-	b := &bench{t: t, kube: newAPIServer(t, append(objects, config)...), clock: testclock.NewFakePassiveClock(start)}
+	b := &fixture{t: t, kube: newAPIServer(t, append(objects, config)...), clock: testclock.NewFakePassiveClock(start)}
 	k := &Kind[*gatewayv1alpha1.Subscription]{
 		GroupVersionKind: gatewayv1alpha1.SubscriptionGroupVersionKind,
 
@@ -89,30 +89,30 @@ func newBench(t *testing.T, objects ...client.Object) *bench {
 		Forget: func(types.UID) { b.forgotten++ },
 	}
 	b.reconciler = &reconciler[*gatewayv1alpha1.Subscription]{
-		environments: environments{kube: b.kube, cache: b.kube, options: Options{
+		environmentBuilder: environmentBuilder{kube: b.kube, cache: b.kube, options: Options{
 			Gateways: connection.NewPool(connection.Options{Live: b.kube, Cache: b.kube, Metadata: b.kube, Now: b.clock.Now}),
 			Wakes:    &Wakes{},
 			Metrics:  metrics.New("test"),
 		}},
 		kind: k, client: b.kube, runtime: reconcile.Func(b.run), writes: &Writes{}, clock: b.clock, log: logging.NewNopLogger(),
-		poll:     time.Minute,
-		lanes:    newLanes(24),
-		pace:     newPace(ratelimiter.NewGlobal(1000)),
-		failures: afterFailures(),
-		requeues: afterRequeues(),
+		poll:      time.Minute,
+		fairQueue: newFairQueue(24),
+		limiter:   newRateLimiter(ratelimiter.NewGlobal(1000)),
+		failures:  newFailureBackoff(),
+		requeues:  newRequeueBackoff(),
 	}
 	b.options.Features = &feature.Flags{}
 	return b
 }
 
-func (b *bench) run(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
+func (b *fixture) run(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
 	b.passes++
-	note(ctx, b.noted)
+	recordError(ctx, b.noted)
 	return b.result, b.err
 }
 
 // reconcile the Subscription, and return when it is looked at again.
-func (b *bench) reconcile() time.Duration {
+func (b *fixture) reconcile() time.Duration {
 	b.t.Helper()
 	res, err := b.Reconcile(b.t.Context(), reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "ns", Name: "s"}})
 	if err != nil {
@@ -124,9 +124,9 @@ func (b *bench) reconcile() time.Duration {
 	return res.RequeueAfter
 }
 
-func (b *bench) wait(d time.Duration) { b.clock.SetTime(b.clock.Now().Add(d)) }
+func (b *fixture) wait(d time.Duration) { b.clock.SetTime(b.clock.Now().Add(d)) }
 
-func (b *bench) edit(change func(*gatewayv1alpha1.Subscription)) {
+func (b *fixture) edit(change func(*gatewayv1alpha1.Subscription)) {
 	b.t.Helper()
 	o := stored(b.t, b.kube)
 	change(o)
@@ -172,13 +172,13 @@ func TestNext(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			o := subscription()
 			if tc.deleted {
 				o.DeletionTimestamp = ptr(metav1.NewTime(start))
 			}
 			for i, want := range tc.want {
-				res := b.next(o, "causes", tc.result, &pass{err: tc.noted})
+				res := b.next(o, "causes", tc.result, &reconcileState{err: tc.noted})
 				if leisure := res.Priority != nil && *res.Priority == handler.LowPriority; leisure != tc.leisure {
 					t.Errorf("%s Pass %d: priority %v", tc.reason, i, res.Priority)
 				}
@@ -192,25 +192,25 @@ func TestNext(t *testing.T) {
 		})
 	}
 	t.Run("Counted", func(t *testing.T) {
-		b, o := newBench(t), subscription()
+		b, o := newFixture(t), subscription()
 		for _, err := range []error{nil, errors.New("down"), Refuse(errors.New("no")), RefuseAtMost(errors.New("no"), time.Minute), After(errors.New("soon"), time.Second)} {
-			b.next(o, "causes", reconcile.Result{}, &pass{err: err})
+			b.next(o, "causes", reconcile.Result{}, &reconcileState{err: err})
 		}
 		if n := metricstest.Counter(t, b.options.Metrics, "apiplatform_holdoffs_total", "Subscription"); n != 2 {
 			t.Errorf("%v are counted, want the refusals alone", n)
 		}
 	})
 	t.Run("SuccessForgets", func(t *testing.T) {
-		b, o := newBench(t), subscription()
+		b, o := newFixture(t), subscription()
 		for range 4 {
-			b.next(o, "causes", reconcile.Result{}, &pass{err: Refuse(errors.New("no"))})
-			b.next(o, "causes", reconcile.Result{}, &pass{err: errors.New("down")})
+			b.next(o, "causes", reconcile.Result{}, &reconcileState{err: Refuse(errors.New("no"))})
+			b.next(o, "causes", reconcile.Result{}, &reconcileState{err: errors.New("down")})
 		}
-		b.next(o, "causes", reconcile.Result{RequeueAfter: time.Minute}, &pass{})
-		if got := b.next(o, "causes", reconcile.Result{}, &pass{err: errors.New("down")}).RequeueAfter; !about(got, time.Second, 0.2) {
+		b.next(o, "causes", reconcile.Result{RequeueAfter: time.Minute}, &reconcileState{})
+		if got := b.next(o, "causes", reconcile.Result{}, &reconcileState{err: errors.New("down")}).RequeueAfter; !about(got, time.Second, 0.2) {
 			t.Errorf("a failure after success: %s, want about 1s", got)
 		}
-		if got := b.next(o, "causes", reconcile.Result{}, &pass{err: Refuse(errors.New("no"))}).RequeueAfter; !about(got, time.Second, 0.1) {
+		if got := b.next(o, "causes", reconcile.Result{}, &reconcileState{err: Refuse(errors.New("no"))}).RequeueAfter; !about(got, time.Second, 0.1) {
 			t.Errorf("a refusal after success: %s, want about 1s", got)
 		}
 	})
@@ -220,52 +220,51 @@ func TestNext(t *testing.T) {
 // that could cure it.
 //
 // contract: A3
-// case: F4, W5
-func TestHeld(t *testing.T) {
+func TestBlocked(t *testing.T) {
 	changes := map[string]struct {
 		reason string
-		change func(b *bench)
+		change func(b *fixture)
 		wakes  bool
 	}{
-		"Nothing": {reason: "Nothing changed.", change: func(*bench) {}},
-		"Label": {reason: "A label cures nothing.", change: func(b *bench) {
+		"Nothing": {reason: "Nothing changed.", change: func(*fixture) {}},
+		"Label": {reason: "A label cures nothing.", change: func(b *fixture) {
 			b.edit(func(o *gatewayv1alpha1.Subscription) { o.Labels = map[string]string{"a": "b"} })
 		}},
-		"OwnRecord":   {reason: "Nor does our own record.", change: func(b *bench) { b.annotate(gatewayv1alpha1.AnnotationCreateAttempt, "x") }},
-		"OtherSecret": {reason: "Nor a Secret it does not use.", change: func(b *bench) { b.secret("other", "x") }},
-		"Time":        {reason: "Time does.", change: func(b *bench) { b.wait(2 * time.Second) }, wakes: true},
-		"Spec":        {reason: "So does the spec.", change: func(b *bench) { b.edit(func(o *gatewayv1alpha1.Subscription) { o.Generation++ }) }, wakes: true},
-		"Name":        {reason: "And the external-name.", change: func(b *bench) { b.annotate(meta.AnnotationKeyExternalName, "x") }, wakes: true},
-		"Request":     {reason: "And a request to reconcile.", change: func(b *bench) { b.annotate(meta.AnnotationKeyReconcileRequestedAt, "x") }, wakes: true},
-		"Rotate":      {reason: "And one to rotate.", change: func(b *bench) { b.annotate(gatewayv1alpha1.AnnotationRotateToken, "x") }, wakes: true},
-		"Secret":      {reason: "And its Secret.", change: func(b *bench) { b.secret("tok", "new") }, wakes: true},
-		"NewSecret": {reason: "Also if it comes anew.", change: func(b *bench) {
+		"OwnRecord":   {reason: "Nor does our own record.", change: func(b *fixture) { b.annotate(gatewayv1alpha1.AnnotationCreateAttempt, "x") }},
+		"OtherSecret": {reason: "Nor a Secret it does not use.", change: func(b *fixture) { b.secret("other", "x") }},
+		"Time":        {reason: "Time does.", change: func(b *fixture) { b.wait(2 * time.Second) }, wakes: true},
+		"Spec":        {reason: "So does the spec.", change: func(b *fixture) { b.edit(func(o *gatewayv1alpha1.Subscription) { o.Generation++ }) }, wakes: true},
+		"Name":        {reason: "And the external-name.", change: func(b *fixture) { b.annotate(meta.AnnotationKeyExternalName, "x") }, wakes: true},
+		"Request":     {reason: "And a request to reconcile.", change: func(b *fixture) { b.annotate(meta.AnnotationKeyReconcileRequestedAt, "x") }, wakes: true},
+		"Rotate":      {reason: "And one to rotate.", change: func(b *fixture) { b.annotate(gatewayv1alpha1.AnnotationRotateToken, "x") }, wakes: true},
+		"Secret":      {reason: "And its Secret.", change: func(b *fixture) { b.secret("tok", "new") }, wakes: true},
+		"NewSecret": {reason: "Also if it comes anew.", change: func(b *fixture) {
 			if err := b.kube.Delete(b.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "tok"}}); err != nil {
 				b.t.Fatal(err)
 			}
 		}, wakes: true},
-		"Config": {reason: "And the configuration.", change: func(b *bench) { b.config(func(c *v1alpha1.ClusterProviderConfig) { c.Generation++ }) }, wakes: true},
-		"Learnt": {reason: "And what is learnt of its gateway.", change: func(b *bench) {
+		"Config": {reason: "And the configuration.", change: func(b *fixture) { b.config(func(c *v1alpha1.ClusterProviderConfig) { c.Generation++ }) }, wakes: true},
+		"Learnt": {reason: "And what is learnt of its gateway.", change: func(b *fixture) {
 			gw, err := gatewayFor(b.t.Context(), b.options.Gateways, subscription())
 			if err != nil {
 				b.t.Fatal(err)
 			}
 			gw.Learn(connection.GenerationInPlace)
 		}, wakes: true},
-		"NoConfig": {reason: "Also if it goes.", change: func(b *bench) {
+		"NoConfig": {reason: "Also if it goes.", change: func(b *fixture) {
 			if err := b.kube.Delete(b.t.Context(), &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}); err != nil {
 				b.t.Fatal(err)
 			}
 		}, wakes: true},
-		"Elsewhere": {reason: "And what its kind knows.", change: func(b *bench) {
+		"Elsewhere": {reason: "And what its kind knows.", change: func(b *fixture) {
 			b.kind.Causes = func(context.Context, *gatewayv1alpha1.Subscription) string { return "new" }
 		}, wakes: true},
-		"Guard":    {reason: "And what cannot wait.", change: func(b *bench) { b.guarded = true }, wakes: true},
-		"Deletion": {reason: "And deletion.", change: func(b *bench) { b.delete() }, wakes: true},
+		"Guard":    {reason: "And what cannot wait.", change: func(b *fixture) { b.guarded = true }, wakes: true},
+		"Deletion": {reason: "And deletion.", change: func(b *fixture) { b.delete() }, wakes: true},
 	}
 	for name, tc := range changes {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t, subscription(func(o *gatewayv1alpha1.Subscription) { o.Finalizers = []string{managed.FinalizerName} }),
+			b := newFixture(t, subscription(func(o *gatewayv1alpha1.Subscription) { o.Finalizers = []string{managed.FinalizerName} }),
 				&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "tok", UID: "tok"}})
 			b.noted, b.result = Refuse(errors.New("no")), requeue
 			b.reconcile()
@@ -286,19 +285,19 @@ func TestHeld(t *testing.T) {
 	}
 }
 
-func (b *bench) annotate(key, value string) {
+func (b *fixture) annotate(key, value string) {
 	b.t.Helper()
 	b.edit(func(o *gatewayv1alpha1.Subscription) { meta.AddAnnotations(o, map[string]string{key: value}) })
 }
 
-func (b *bench) delete() {
+func (b *fixture) delete() {
 	b.t.Helper()
 	if err := b.kube.Delete(b.t.Context(), stored(b.t, b.kube)); err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-func (b *bench) secret(name, value string) {
+func (b *fixture) secret(name, value string) {
 	b.t.Helper()
 	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: name}}
 	if err := b.kube.Get(b.t.Context(), client.ObjectKeyFromObject(s), s); err != nil {
@@ -312,7 +311,7 @@ func (b *bench) secret(name, value string) {
 	}
 }
 
-func (b *bench) config(change func(*v1alpha1.ClusterProviderConfig)) {
+func (b *fixture) config(change func(*v1alpha1.ClusterProviderConfig)) {
 	b.t.Helper()
 	c := &v1alpha1.ClusterProviderConfig{}
 	if err := b.kube.Get(b.t.Context(), types.NamespacedName{Name: "default"}, c); err != nil {
@@ -327,9 +326,8 @@ func (b *bench) config(change func(*v1alpha1.ClusterProviderConfig)) {
 // Nothing is decided on an object that is older than the last write to it.
 //
 // contract: S11
-// case: D5
 func TestWaitsForCache(t *testing.T) {
-	b := newBench(t, subscription(func(o *gatewayv1alpha1.Subscription) { o.ResourceVersion = "5" }))
+	b := newFixture(t, subscription(func(o *gatewayv1alpha1.Subscription) { o.ResourceVersion = "5" }))
 	b.writes.record(subscription(func(o *gatewayv1alpha1.Subscription) { o.ResourceVersion = "6" }))
 	for _, want := range []time.Duration{minLag, 2 * minLag} {
 		if wait := b.reconcile(); wait != want || b.passes != 0 {
@@ -346,7 +344,7 @@ func TestWaitsForCache(t *testing.T) {
 // All that is remembered of a managed resource is forgotten with it, also when
 // another one took its name.
 func TestForget(t *testing.T) {
-	b := newBench(t, subscription())
+	b := newFixture(t, subscription())
 	b.noted = Refuse(errors.New("no"))
 	b.reconcile()
 	b.delete()
@@ -355,8 +353,8 @@ func TestForget(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.reconcile()
-	if b.forgotten != 1 || b.passes != 2 || len(b.holds.m) != 1 {
-		t.Errorf("forgotten %d times, %d passes, holds %v", b.forgotten, b.passes, b.holds.m)
+	if b.forgotten != 1 || b.passes != 2 || len(b.blocked.m) != 1 {
+		t.Errorf("forgotten %d times, %d passes, holds %v", b.forgotten, b.passes, b.blocked.m)
 	}
 	b.delete()
 	for range 2 {
@@ -364,15 +362,15 @@ func TestForget(t *testing.T) {
 			t.Errorf("what is gone is looked at again after %s", wait)
 		}
 	}
-	if b.forgotten != 2 || len(b.holds.m)+len(b.names.m)+len(b.failures.n)+len(b.requeues.n) != 0 {
-		t.Errorf("forgotten %d times, holds %v, names %v", b.forgotten, b.holds.m, b.names.m)
+	if b.forgotten != 2 || len(b.blocked.m)+len(b.uids.m)+len(b.failures.n)+len(b.requeues.n) != 0 {
+		t.Errorf("forgotten %d times, holds %v, names %v", b.forgotten, b.blocked.m, b.uids.m)
 	}
 }
 
 // An error of the runtime itself is about the API server: the work queue backs
 // off. Namespaces that are not watched are left alone.
 func TestReconcile(t *testing.T) {
-	b := newBench(t, subscription())
+	b := newFixture(t, subscription())
 	b.err = errors.New("cannot update status")
 	req := reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "ns", Name: "s"}}
 	if _, err := b.Reconcile(t.Context(), req); !errors.Is(err, b.err) {
@@ -393,15 +391,14 @@ func TestReconcile(t *testing.T) {
 // something is not, and says what to do about a configuration that is gone.
 //
 // contract: S32, C4
-// case: E1, E4, W6
 func TestConnectDeleted(t *testing.T) {
-	b := newBench(t)
+	b := newFixture(t)
 	asked := 0
-	c := &Connector[*gatewayv1alpha1.Subscription]{environments: b.environments, kind: &Kind[*gatewayv1alpha1.Subscription]{
+	c := &Connector[*gatewayv1alpha1.Subscription]{environmentBuilder: b.environmentBuilder, kind: &Kind[*gatewayv1alpha1.Subscription]{
 		Holds: func(o *gatewayv1alpha1.Subscription) bool { return o.Status.Deployed },
 		Client: func(context.Context, *gatewayv1alpha1.Subscription, Environment) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
 			asked++
-			return nothing[*gatewayv1alpha1.Subscription]{}, nil
+			return noopClient[*gatewayv1alpha1.Subscription]{}, nil
 		},
 	}}
 	o := subscription(func(o *gatewayv1alpha1.Subscription) {
@@ -416,8 +413,8 @@ func TestConnectDeleted(t *testing.T) {
 		t.Errorf("what holds nothing: %+v, %v", got, err)
 	}
 	o.Status.Deployed = true
-	p := &pass{}
-	if _, err := c.Connect(withPass(t.Context(), p), o); err == nil || !strings.Contains(err.Error(), "restore it") || !errors.Is(p.err, err) {
+	p := &reconcileState{}
+	if _, err := c.Connect(withState(t.Context(), p), o); err == nil || !strings.Contains(err.Error(), "restore it") || !errors.Is(p.err, err) {
 		t.Errorf("what may hold something: %v", err)
 	}
 	o.Spec.ProviderConfigReference.Name = "default"
@@ -434,9 +431,9 @@ func TestConnectDeleted(t *testing.T) {
 }
 
 // A pass notes the last error of its external client, from whatever call.
-func TestNoting(t *testing.T) {
+func TestRecordingClient(t *testing.T) {
 	want := errors.New("no")
-	e := &noting[*gatewayv1alpha1.Subscription]{policies: managed.NewManagementPoliciesResolver(false, nil), TypedExternalClient: managed.TypedExternalClientFns[*gatewayv1alpha1.Subscription]{
+	e := &recordingClient[*gatewayv1alpha1.Subscription]{policies: managed.NewManagementPoliciesResolver(false, nil), TypedExternalClient: managed.TypedExternalClientFns[*gatewayv1alpha1.Subscription]{
 		ObserveFn: func(context.Context, *gatewayv1alpha1.Subscription) (managed.ExternalObservation, error) {
 			return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, nil
 		},
@@ -456,8 +453,8 @@ func TestNoting(t *testing.T) {
 		"Delete": func(ctx context.Context) error { _, err := e.Delete(ctx, subscription()); return err },
 	}
 	for name, call := range calls {
-		p := &pass{}
-		ctx := withPass(t.Context(), p)
+		p := &reconcileState{}
+		ctx := withState(t.Context(), p)
 		if o, err := e.Observe(ctx, subscription()); err != nil || !o.ResourceExists || p.err != nil {
 			t.Errorf("Observe: %+v, %v, noted %v", o, err, p.err)
 		}
@@ -498,10 +495,10 @@ func TestConflictsAreCounted(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			o := subscription(tc.before)
 			o.Status.Deployed = true
-			c := &Connector[*gatewayv1alpha1.Subscription]{environments: b.environments, kind: b.kind, usage: resource.ModernTrackerFn(
+			c := &Connector[*gatewayv1alpha1.Subscription]{environmentBuilder: b.environmentBuilder, kind: b.kind, usage: resource.ModernTrackerFn(
 				func(context.Context, resource.ModernManaged) error { return nil },
 			)}
 			b.kind.Client = func(context.Context, *gatewayv1alpha1.Subscription, Environment) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
@@ -545,7 +542,6 @@ func TestConflictsAreCounted(t *testing.T) {
 // safety resync.
 //
 // contract: A3
-// case: H9
 func TestPollInterval(t *testing.T) {
 	condition := func(c ...xpv2.Condition) func(*gatewayv1alpha1.Subscription) {
 		return func(o *gatewayv1alpha1.Subscription) { o.SetConditions(c...) }
@@ -658,7 +654,7 @@ func TestOtherPredicates(t *testing.T) {
 			t.Errorf("config, %s: %t, want %t", name, got, tc.want)
 		}
 	}
-	if arrived().Create(event.CreateEvent{Object: same, IsInInitialList: true}) || !arrived().Create(event.CreateEvent{Object: same}) {
+	if notInInitialList().Create(event.CreateEvent{Object: same, IsInInitialList: true}) || !notInInitialList().Create(event.CreateEvent{Object: same}) {
 		t.Error("what was there at the start is reported, or what comes is not")
 	}
 	plan := func(change func(*gatewayv1alpha1.SubscriptionPlan)) client.Object {
@@ -732,11 +728,11 @@ func TestUsers(t *testing.T) {
 // reason twice.
 //
 // contract: A3
-func TestFailureAfterGuard(t *testing.T) {
-	b := newBench(t, subscription())
+func TestFailureAfterEarlyRetry(t *testing.T) {
+	b := newFixture(t, subscription())
 	b.noted = Refuse(errors.New("refused"))
-	for range holdSteps {
-		b.wait(maxHold)
+	for range blockedSteps {
+		b.wait(maxBlocked)
 		b.reconcile()
 	}
 	b.guarded, b.noted = true, errors.New("no answer")

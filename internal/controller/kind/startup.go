@@ -24,18 +24,17 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// discoveryInterval is how often the API server is asked whether it tells of a kind yet.
+// discoveryInterval is how often discovery is polled for a new kind.
 const discoveryInterval = 100 * time.Millisecond
 
-// A Startup keeps controllers from being added while the manager ends: in
-// controller-runtime the two can block each other until the time to end has run
-// out.
+// A Startup prevents adding a controller while the manager stops. In controller-runtime the two
+// can block each other until the shutdown timeout expires.
 type Startup struct {
 	mu    sync.Mutex
 	ended bool
 }
 
-// Do what adds a controller, unless the manager ends.
+// Do calls a function that adds a controller, unless the manager is stopping.
 func (s *Startup) Do(add func() error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -45,28 +44,28 @@ func (s *Startup) Do(add func() error) error {
 	return add()
 }
 
-// awaitDiscovery waits until the API server tells of kinds, whose CRDs it says are
-// established a moment before. It gives up when the manager ends.
+// awaitDiscovery waits until discovery lists the kinds, which happens a moment after their CRDs
+// are established. It gives up when the manager stops.
 func (s *Startup) awaitDiscovery(mapper apimeta.RESTMapper, kinds []schema.GroupVersionKind) {
 	ticker := time.NewTicker(discoveryInterval)
 	defer ticker.Stop()
 	for _, gvk := range kinds {
-		for !s.over() {
+		for !s.hasEnded() {
 			if _, err := mapper.RESTMapping(gvk.GroupKind(), gvk.Version); !apimeta.IsNoMatchError(err) {
-				break // Trouble of another kind is for who needs the mapping to tell of.
+				break // The code that needs the mapping reports any other error.
 			}
 			<-ticker.C
 		}
 	}
 }
 
-func (s *Startup) over() bool {
+func (s *Startup) hasEnded() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.ended
 }
 
-// End the startup: no controller is added any more, and none is being added.
+// End waits for a running Do, and prevents further controllers from being added.
 func (s *Startup) End() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

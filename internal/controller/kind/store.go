@@ -24,15 +24,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 )
 
-// A store returns the managed resources of a kind as the cache has them, once it has all.
-// They must not be changed. It is for counting: a client's List copies each one twice even
-// where it is told not to copy deeply.
+// A store returns the informer's store of a kind, once it has synced. Callers must not modify the
+// objects. It is for counting: a client's List copies each object twice, even with deep copies
+// disabled.
 type store func(ctx context.Context) (toolscache.Indexer, error)
 
-// indexUsers of a store finds the managed resources that use a configuration, by configKey.
+// indexUsers is the store's index of managed resources by configKey.
 const indexUsers = "kind.users"
 
-// store of this kind.
+// store indexes the kind's informer and returns its store.
 func (k *Kind[T]) store(ctx context.Context, informers cache.Informers) (store, error) {
 	got, err := informers.GetInformer(ctx, k.New(), cache.BlockUntilSynced(false))
 	if err != nil {

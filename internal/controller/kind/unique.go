@@ -77,8 +77,8 @@ func (r *reconciler[T]) enqueueWaiters() handler.EventHandler {
 					continue
 				}
 				req := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)}
-				r.holds.end(mg.GetUID())
-				r.pace.await(req)
+				r.blocked.end(mg.GetUID())
+				r.limiter.markUrgent(req)
 				q.Add(req)
 			}
 		}

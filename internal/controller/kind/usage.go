@@ -29,7 +29,8 @@ import (
 )
 
 // newUsageTracker returns the runtime's tracker of ProviderConfigUsages, made to work for every
-// name. The runtime copies the configuration's name into a label, which holds only 63 characters.
+// name. The runtime copies the provider config's name into a label, which allows only 63
+// characters.
 func newUsageTracker(c client.Client) resource.ModernTracker {
 	return resource.NewProviderConfigUsageTracker(labelHasher{c}, &v1alpha1.ProviderConfigUsage{})
 }

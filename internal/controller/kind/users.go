@@ -31,13 +31,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 )
 
-// Users know how many managed resources, of all kinds, refer to a configuration.
+// Users counts the managed resources of all kinds that refer to a provider config.
 type Users struct {
 	mu    sync.Mutex
 	count map[schema.GroupKind]func(context.Context, connection.Ref) (int, error)
 }
 
-// set how the managed resources of a kind are counted.
+// set registers the function that counts the managed resources of a kind.
 func (u *Users) set(of schema.GroupKind, count func(context.Context, connection.Ref) (int, error)) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -47,7 +47,7 @@ func (u *Users) set(of schema.GroupKind, count func(context.Context, connection.
 	u.count[of] = count
 }
 
-// Count the managed resources that refer to a configuration.
+// Count returns the number of managed resources that refer to a provider config.
 func (u *Users) Count(ctx context.Context, ref connection.Ref) (int, error) {
 	u.mu.Lock()
 	counts := slices.Collect(maps.Values(u.count))
@@ -63,10 +63,9 @@ func (u *Users) Count(ctx context.Context, ref connection.Ref) (int, error) {
 	return total, nil
 }
 
-// usersLive counts the managed resources of this kind that refer to a
-// configuration by asking the API server. It is how they are counted until the
-// kind's controller, and with it the index, is there: a configuration must not go
-// in that time. Without a CRD there are none.
+// usersLive counts a provider config's users of this kind by listing them from the API server. It
+// protects the provider config from deletion until the kind's controller and index exist. A kind
+// without a CRD has no users.
 func (k *Kind[T]) usersLive(live client.Reader) func(context.Context, connection.Ref) (int, error) {
 	return func(ctx context.Context, ref connection.Ref) (int, error) {
 		l := k.NewList()
@@ -86,7 +85,7 @@ func (k *Kind[T]) usersLive(live client.Reader) func(context.Context, connection
 	}
 }
 
-// users counts them by the index.
+// users counts a provider config's users by the index.
 func (s store) users(ctx context.Context, ref connection.Ref) (int, error) {
 	all, err := s(ctx)
 	if err != nil {

@@ -43,11 +43,11 @@ const (
 	// IndexSecret finds the managed resources that use a Secret of their own
 	// namespace. Its values are namespace/name.
 	IndexSecret = "kind.secret"
-	// IndexConfig finds the managed resources that use a configuration. Its values
-	// are kind/namespace/name.
+	// IndexConfig finds the managed resources that use a provider config. Its values are
+	// kind/namespace/name.
 	IndexConfig = "kind.config"
 
-	// indexDependency finds the configurations that read a Secret or ConfigMap.
+	// indexDependency finds the provider configs that read a Secret or ConfigMap.
 	indexDependency = "config.dependency"
 )
 
@@ -55,8 +55,8 @@ func dependencyKey(d connection.Dependency) string {
 	return d.Kind + "/" + d.Namespace + "/" + d.Name
 }
 
-// IndexConfigs indexes the configurations by what they read. It is called once
-// per manager, before any kind is set up.
+// IndexConfigs indexes the provider configs by the Secrets and ConfigMaps that they read. It is
+// called once per manager, before any kind is set up.
 func IndexConfigs(ctx context.Context, indexer client.FieldIndexer) error {
 	for _, of := range []client.Object{&v1alpha1.ProviderConfig{}, &v1alpha1.ClusterProviderConfig{}} {
 		if err := indexer.IndexField(ctx, of, indexDependency, func(o client.Object) []string {
@@ -72,7 +72,7 @@ func IndexConfigs(ctx context.Context, indexer client.FieldIndexer) error {
 	return nil
 }
 
-// ConfigsReading returns the configurations that read a Secret or ConfigMap.
+// ConfigsReading returns the provider configs that read a Secret or ConfigMap.
 func ConfigsReading(ctx context.Context, c client.Reader, d connection.Dependency) []connection.Ref {
 	var refs []connection.Ref
 	namespaced := &v1alpha1.ProviderConfigList{}
@@ -90,12 +90,11 @@ func ConfigsReading(ctx context.Context, c client.Reader, d connection.Dependenc
 	return refs
 }
 
-// configKey is the value of IndexConfig for a configuration.
+// configKey is the value of IndexConfig for a provider config.
 func configKey(ref connection.Ref) string {
 	return ref.Kind + "/" + ref.Namespace + "/" + ref.Name
 }
 
-// refTo refers to a configuration.
 func refTo(o client.Object) connection.Ref {
 	kind := v1alpha1.ClusterProviderConfigKind
 	if _, ok := o.(*v1alpha1.ProviderConfig); ok {
@@ -104,7 +103,7 @@ func refTo(o client.Object) connection.Ref {
 	return connection.Ref{Kind: kind, Namespace: o.GetNamespace(), Name: o.GetName()}
 }
 
-// ConfigOf is the configuration a managed resource refers to.
+// ConfigOf returns the provider config that a managed resource refers to.
 func ConfigOf(mg resource.ModernManaged) connection.Ref {
 	ref := mg.GetProviderConfigReference()
 	if ref == nil {
@@ -116,8 +115,8 @@ func ConfigOf(mg resource.ModernManaged) connection.Ref {
 	return connection.Ref{Kind: ref.Kind, Namespace: mg.GetNamespace(), Name: ref.Name}
 }
 
-// desiredStateChanged accepts what a user may have changed: spec, labels, and
-// annotations but those the provider keeps for itself.
+// desiredStateChanged accepts changes that a user can make: to the spec, the labels, or any
+// annotation but the provider's own records.
 func desiredStateChanged() predicate.Predicate {
 	ignored := []string{meta.AnnotationKeyExternalCreatePending, meta.AnnotationKeyExternalCreateSucceeded, meta.AnnotationKeyExternalCreateFailed}
 	for _, k := range ownAnnotations() {
@@ -136,21 +135,20 @@ func desiredStateChanged() predicate.Predicate {
 	return predicate.Or[client.Object](annotations, predicate.LabelChangedPredicate{}, predicate.GenerationChangedPredicate{})
 }
 
-// configChanged accepts what makes another connection, or another answer, of a
-// configuration: its spec and its annotations. Status is not a cause: it changes
-// with every outage, which the managed resources notice themselves.
+// configChanged accepts changes to a provider config's spec or annotations. It ignores status,
+// which changes with every outage, because managed resources notice an outage themselves.
 func configChanged() predicate.Predicate {
 	return predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{})
 }
 
-// arrived accepts what comes, but not what was there when the provider started: so were
-// the managed resources that use it.
-func arrived() predicate.Predicate {
+// notInInitialList ignores the objects that exist at startup, when all managed resources are
+// reconciled anyway.
+func notInInitialList() predicate.Predicate {
 	return predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList }}
 }
 
-// labelsChanged accepts other labels, and not what comes or goes: a namespace is there
-// before what is in it.
+// labelsChanged accepts only label changes. Creates and deletes do not matter, because a
+// namespace outlives its contents.
 func labelsChanged() predicate.Predicate {
 	return predicate.And[client.Object](predicate.LabelChangedPredicate{}, predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },
@@ -158,7 +156,7 @@ func labelsChanged() predicate.Predicate {
 	})
 }
 
-// configKeys has the configKey of what a managed resource of this kind uses.
+// configKeys returns the configKey of a managed resource's provider config.
 func (k *Kind[T]) configKeys(o any) []string {
 	if mg, ok := o.(T); ok {
 		return []string{configKey(ConfigOf(mg))}
@@ -166,7 +164,7 @@ func (k *Kind[T]) configKeys(o any) []string {
 	return nil
 }
 
-// index the managed resources of this kind, so that the watches find them.
+// index adds the indexes by which the watches find managed resources.
 func (k *Kind[T]) index(ctx context.Context, indexer client.FieldIndexer, of client.Object) error {
 	if err := indexer.IndexField(ctx, of, IndexConfig, func(o client.Object) []string { return k.configKeys(o) }); err != nil {
 		return errors.Wrap(err, "cannot index by configuration")
@@ -191,10 +189,10 @@ func (k *Kind[T]) SecretKeys(o client.Object) []string {
 	return slices.Compact(keys)
 }
 
-// watch what can change the outcome of a reconcile without the managed resource
-// itself changing. Secrets and ConfigMaps are watched by their metadata alone. Who
-// changes a Secret of a managed resource itself waits for it.
-func (k *Kind[T]) watch(b *builder.Builder, c client.Reader, o Options, await func(reconcile.Request)) {
+// watch adds watches for the other objects that affect a reconcile. Secrets and ConfigMaps are
+// watched by metadata only. A change to a managed resource's own Secret counts as a user edit,
+// and skips the rate limit.
+func (k *Kind[T]) watch(b *builder.Builder, c client.Reader, o Options, markUrgent func(reconcile.Request)) {
 	configs := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 		return k.Find(ctx, c, IndexConfig, configKey(refTo(o)))
 	})
@@ -207,7 +205,7 @@ func (k *Kind[T]) watch(b *builder.Builder, c client.Reader, o Options, await fu
 			if kind == connection.KindSecret {
 				requests = k.Find(ctx, c, IndexSecret, o.GetNamespace()+"/"+o.GetName())
 				for _, r := range requests {
-					await(r)
+					markUrgent(r)
 				}
 			}
 			for _, ref := range ConfigsReading(ctx, c, connection.Dependency{Kind: kind, Namespace: o.GetNamespace(), Name: o.GetName()}) {
@@ -217,22 +215,22 @@ func (k *Kind[T]) watch(b *builder.Builder, c client.Reader, o Options, await fu
 		})
 	}
 	if o.NamespaceLabels {
-		// Whether a namespace may use a configuration is a matter of its labels.
+		// A namespace's labels decide whether it may use a ClusterProviderConfig.
 		b.WatchesMetadata(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 			return k.list(ctx, c, client.InNamespace(o.GetName()))
 		}), builder.WithPredicates(labelsChanged()))
 	}
-	changed := builder.WithPredicates(predicate.And[client.Object](predicate.ResourceVersionChangedPredicate{}, arrived()))
+	changed := builder.WithPredicates(predicate.And[client.Object](predicate.ResourceVersionChangedPredicate{}, notInInitialList()))
 	b.WatchesMetadata(&corev1.Secret{}, sources(connection.KindSecret), changed)
 	b.WatchesMetadata(&corev1.ConfigMap{}, sources(connection.KindConfigMap), changed)
 }
 
-// Find the managed resources of this kind that a field index names.
+// Find returns requests for the managed resources that match a field index.
 func (k *Kind[T]) Find(ctx context.Context, c client.Reader, index, value string) []reconcile.Request {
 	return k.list(ctx, c, client.MatchingFields{index: value})
 }
 
-// list the names of managed resources, without a copy of each.
+// list returns requests for the matching managed resources, without deep-copying them.
 func (k *Kind[T]) list(ctx context.Context, c client.Reader, o client.ListOption) []reconcile.Request {
 	l := k.NewList()
 	if err := c.List(ctx, l, o, client.UnsafeDisableDeepCopy); err != nil {
@@ -246,8 +244,8 @@ func (k *Kind[T]) list(ctx context.Context, c client.Reader, o client.ListOption
 	return requests
 }
 
-// ReferenceChanged accepts what can change where a reference leads: an object
-// that comes or goes, its labels, and its status.
+// ReferenceChanged accepts the events that can change how a reference resolves: creates, deletes,
+// and changes of labels or status.
 func ReferenceChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return !maps.Equal(e.ObjectOld.GetLabels(), e.ObjectNew.GetLabels()) ||

@@ -24,13 +24,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 )
 
-// Changes carry what the connections learn about a configuration's gateway to the
-// controller that shows it.
+// Changes passes changes of a gateway's health from the connection pool to the provider config
+// controllers.
 type Changes struct {
 	byKind map[string]chan event.GenericEvent
 }
 
-// NewChanges returns Changes that nobody told yet.
+// NewChanges returns an empty Changes.
 func NewChanges() *Changes {
 	const burst = 1024
 	return &Changes{byKind: map[string]chan event.GenericEvent{
@@ -39,8 +39,8 @@ func NewChanges() *Changes {
 	}}
 }
 
-// Tell that something was learnt about a configuration's gateway. It never blocks:
-// in a burst that is too large the next poll shows what is missed here.
+// Tell enqueues a provider config. It never blocks: if the buffer is full, the next poll picks up
+// the change.
 func (c *Changes) Tell(ref connection.Ref) {
 	var o client.Object = &v1alpha1.ClusterProviderConfig{}
 	if ref.Kind == v1alpha1.ProviderConfigKind {

@@ -38,12 +38,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 )
 
-// finalizer keeps a configuration while it is in use. It is the one every
-// Crossplane provider uses for that.
+// finalizer protects a provider config that is in use. All Crossplane providers use this name.
 const finalizer = "in-use.crossplane.io"
 
-// seenResolution is how often the time the gateway was last seen is written while it
-// answers: it must cost next to nothing to say that nothing happened.
+// seenResolution is how often lastSeen is written while the gateway is reachable, so that a
+// healthy gateway causes almost no status writes.
 const seenResolution = time.Hour
 
 // A config is a ProviderConfig or a ClusterProviderConfig.
@@ -64,14 +63,14 @@ type reconciler struct {
 	writes   *kind.Writes
 	clock    clock.PassiveClock
 	poll     time.Duration
-	// namespaces whose configurations are looked after; all if empty.
+	// namespaces limits reconciling to these namespaces. Empty means all.
 	namespaces []string
 }
 
-// Reconcile a configuration.
+// Reconcile updates a provider config's status and finalizer.
 func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	if req.Namespace != "" && len(r.namespaces) > 0 && !slices.Contains(r.namespaces, req.Namespace) {
-		// Whoever looks after its managed resources looks after it too.
+		// The provider instance that watches this namespace reconciles its ProviderConfigs.
 		return reconcile.Result{}, nil
 	}
 	ref := connection.Ref{Kind: r.kind, Namespace: req.Namespace, Name: req.Name}
@@ -101,16 +100,16 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if !meta.FinalizerExists(pc, finalizer) {
 		meta.AddFinalizer(pc, finalizer)
 		if err := r.patchFinalizers(ctx, pc); err != nil {
-			return failed(err)
+			return writeFailed(err)
 		}
 	}
 
 	cause := r.probe(ctx, ref)
 	health, _ := r.gateways.Health(ref)
-	pc.SetGatewayStatus(gatewayStatus(known(pc), health))
-	pc.SetConditions(kept(pc, conditions(pc.GetGeneration(), health, cause))...)
+	pc.SetGatewayStatus(gatewayStatus(currentGatewayStatus(pc), health))
+	pc.SetConditions(withoutUninformed(pc, conditions(pc.GetGeneration(), health, cause))...)
 	if err := r.client.Status().Update(ctx, pc); err != nil {
-		return failed(errors.Wrap(err, "cannot update the status of the provider config"))
+		return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))
 	}
 	if health.NeedsProbe {
 		return reconcile.Result{RequeueAfter: min(r.poll, failingPoll)}, nil
@@ -118,25 +117,23 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return reconcile.Result{RequeueAfter: r.poll}, nil
 }
 
-// failingPoll is how soon a gateway that answers 5xx is probed again, since the configuration
-// is not Ready before a probe succeeds.
+// failingPoll is how soon a gateway that answers 5xx is probed again, because the provider config
+// is not Ready until a probe succeeds.
 const failingPoll = 5 * time.Second
 
-// cacheLag is how soon a configuration is looked at again that was not written since
-// the cache shows it older than it is.
+// cacheLag is the requeue delay after a write that conflicted because the cache was stale.
 const cacheLag = 20 * time.Millisecond
 
-// failed is what follows from a write that failed. That somebody else wrote
-// meanwhile is not worth an error, only another look.
-func failed(err error) (reconcile.Result, error) {
+// writeFailed returns the result for a failed write. A conflict causes a requeue, not an error.
+func writeFailed(err error) (reconcile.Result, error) {
 	if kerrors.IsConflict(err) {
 		return reconcile.Result{RequeueAfter: cacheLag}, nil
 	}
 	return reconcile.Result{}, err
 }
 
-// probe the gateway, unless a managed resource's call did so lately. It returns
-// what is wrong with the configuration itself.
+// probe calls the gateway, unless a recent request showed it to be healthy. It returns only
+// errors in the provider config itself.
 func (r *reconciler) probe(ctx context.Context, ref connection.Ref) error {
 	gw, err := r.gateways.ForConfig(ctx, ref)
 	if err != nil {
@@ -147,14 +144,14 @@ func (r *reconciler) probe(ctx context.Context, ref connection.Ref) error {
 	if healthy && !health.NeedsProbe && r.clock.Since(health.LastSeen) < r.poll {
 		return nil
 	}
-	// What the call finds out is in the health, also if it fails.
+	// The probe records its result in the gateway's health, even if it fails.
 	_ = gw.Probe(ctx)
 	return nil
 }
 
-// delete a configuration once no managed resource refers to it. This is decided
-// by who refers to it and not by records of use, which may be gone before their
-// managed resources are when a namespace is deleted.
+// delete removes the finalizer once no managed resource refers to the provider config. It counts
+// references, not ProviderConfigUsages, because deleting a namespace may remove the usages before
+// their managed resources.
 func (r *reconciler) delete(ctx context.Context, ref connection.Ref, pc config, users int) (reconcile.Result, error) {
 	if users > 0 {
 		pc.SetConditions(xpv2.Condition{
@@ -162,20 +159,20 @@ func (r *reconciler) delete(ctx context.Context, ref connection.Ref, pc config, 
 			Message: inUse(users, r.kind),
 		})
 		if err := r.client.Status().Update(ctx, pc); err != nil {
-			return failed(errors.Wrap(err, "cannot update the status of the provider config"))
+			return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))
 		}
 		return reconcile.Result{RequeueAfter: inUsePoll}, nil
 	}
 	meta.RemoveFinalizer(pc, finalizer)
 	if err := r.patchFinalizers(ctx, pc); resource.IgnoreNotFound(err) != nil {
-		return failed(err)
+		return writeFailed(err)
 	}
 	r.writes.Forget(pc.GetUID())
 	r.gateways.Forget(ref)
 	return reconcile.Result{}, nil
 }
 
-// inUse says by how many managed resources a configuration is kept.
+// inUse returns the message for a deletion that managed resources block.
 func inUse(users int, kind string) string {
 	if users == 1 {
 		return fmt.Sprintf("1 managed resource still refers to this %s; it goes once that is gone or refers to another one", kind)
@@ -183,8 +180,7 @@ func inUse(users int, kind string) string {
 	return fmt.Sprintf("%d managed resources still refer to this %s; it goes once they are gone or refer to another one", users, kind)
 }
 
-// inUsePoll is how soon it is looked again whether a configuration that shall go
-// is still in use.
+// inUsePoll is how often a deleted provider config is checked for remaining users.
 const inUsePoll = 5 * time.Second
 
 func (r *reconciler) patchFinalizers(ctx context.Context, pc config) error {
@@ -194,8 +190,8 @@ func (r *reconciler) patchFinalizers(ctx context.Context, pc config) error {
 	}), "cannot change the finalizers of the provider config")
 }
 
-// conditions of a configuration: what calls found out, and what follows for
-// whether it can be used.
+// conditions returns a provider config's conditions: one for each health check, and Ready, which
+// follows from them.
 func conditions(generation int64, h connection.Health, cause error) []xpv2.Condition {
 	of := func(t xpv2.ConditionType, f connection.Finding) xpv2.Condition {
 		c := xpv2.Condition{Type: t, Status: corev1.ConditionStatus(f.Status), LastTransitionTime: metav1.Now(), Reason: xpv2.ConditionReason(f.Reason), Message: f.Message}
@@ -220,45 +216,45 @@ func conditions(generation int64, h connection.Health, cause error) []xpv2.Condi
 	}
 }
 
-// kept are conditions of which those that know nothing leave what is there, if it
-// is about the configuration as it is now. It was found out before a restart, or by
-// another process that looks after the same ClusterProviderConfig.
-func kept(pc config, cs []xpv2.Condition) []xpv2.Condition {
+// withoutUninformed drops each Unknown condition without a message that would overwrite a known
+// result for the current generation. That result is from before a restart, or from another
+// provider instance that shares the ClusterProviderConfig.
+func withoutUninformed(pc config, cs []xpv2.Condition) []xpv2.Condition {
 	return slices.DeleteFunc(cs, func(c xpv2.Condition) bool {
 		was := pc.GetCondition(c.Type)
 		return c.Status == corev1.ConditionUnknown && c.Message == "" && was.Status != corev1.ConditionUnknown && was.ObservedGeneration == pc.GetGeneration()
 	})
 }
 
-// usable tells whether a gateway can be used, and if not why: what is known to be
-// wrong comes before what is not known.
+// usable reports whether a gateway can be used, and if not, why. A failed check takes precedence
+// over an unknown one.
 func usable(h connection.Health) connection.Finding {
 	needed := []connection.Finding{h.Reachable, h.Authenticated, h.Authorized}
-	for _, stands := range []func(connection.Finding) bool{
+	for _, matches := range []func(connection.Finding) bool{
 		func(f connection.Finding) bool { return f.Status == connection.StatusFalse },
 		func(f connection.Finding) bool { return f.Status != connection.StatusTrue && f.Message != "" },
 		func(f connection.Finding) bool { return f.Status != connection.StatusTrue },
 	} {
-		if i := slices.IndexFunc(needed, stands); i >= 0 {
+		if i := slices.IndexFunc(needed, matches); i >= 0 {
 			return connection.Finding{Status: connection.StatusFalse, Reason: needed[i].Reason, Message: needed[i].Message}
 		}
 	}
 	return connection.Finding{Status: connection.StatusTrue, Reason: string(xpv2.ReasonAvailable)}
 }
 
-// known is what the status says about the gateway, if it was written about the
-// configuration as it is now: another endpoint may be another gateway.
-func known(pc config) v1alpha1.GatewayStatus {
+// currentGatewayStatus returns the stored gateway status if it is about the current generation.
+// After an edit, the endpoint may lead to a different gateway.
+func currentGatewayStatus(pc config) v1alpha1.GatewayStatus {
 	if s := pc.GetGatewayStatus(); s != nil && pc.GetCondition(v1alpha1.TypeReachable).ObservedGeneration == pc.GetGeneration() {
 		return *s
 	}
 	return v1alpha1.GatewayStatus{}
 }
 
-// gatewayStatus is what is known of a gateway. The time it was last seen moves in
-// coarse steps while it is seen, is exact for who saw it go, and never goes back. What the
-// status knows more than this process was learnt by another one: several can look after
-// one ClusterProviderConfig, for different namespaces.
+// gatewayStatus merges the gateway's health into the stored status. lastSeen advances in steps of
+// seenResolution while the gateway is reachable, is exact once it is unreachable, and never goes
+// back. Stored values that this process lacks are kept, because several provider instances, for
+// different namespaces, can share a ClusterProviderConfig.
 func gatewayStatus(was v1alpha1.GatewayStatus, h connection.Health) *v1alpha1.GatewayStatus {
 	is := &v1alpha1.GatewayStatus{ID: h.GatewayID, Generation: v1alpha1.GatewayGeneration(h.Generation)}
 	if is.ID == "" {

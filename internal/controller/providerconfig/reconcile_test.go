@@ -132,7 +132,7 @@ func TestProbe(t *testing.T) {
 // What is not known in this process leaves what was found out before.
 //
 // contract: C3, A10
-func TestKept(t *testing.T) {
+func TestWithoutUninformed(t *testing.T) {
 	is := func(status string, generation int64, message string) xpv2.Condition {
 		return xpv2.Condition{Type: v1alpha1.TypeWritable, Status: corev1.ConditionStatus(status), Message: message, ObservedGeneration: generation}
 	}
@@ -150,7 +150,7 @@ func TestKept(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			pc := &v1alpha1.ProviderConfig{ObjectMeta: metav1.ObjectMeta{Generation: 2}}
 			pc.SetConditions(tc.was)
-			if got := len(kept(pc, []xpv2.Condition{tc.is})) == 0; got != tc.kept {
+			if got := len(withoutUninformed(pc, []xpv2.Condition{tc.is})) == 0; got != tc.kept {
 				t.Errorf("kept: %t, want %t", got, tc.kept)
 			}
 		})
@@ -201,7 +201,7 @@ func TestGatewayStatus(t *testing.T) {
 	was := status("a", "Legacy", at(1))
 	pc.SetGatewayStatus(&was)
 	pc.SetConditions(xpv2.Condition{Type: v1alpha1.TypeReachable, ObservedGeneration: 1})
-	if got := known(pc); got != (v1alpha1.GatewayStatus{}) {
+	if got := currentGatewayStatus(pc); got != (v1alpha1.GatewayStatus{}) {
 		t.Errorf("what is known of another endpoint says nothing about this one, got %+v", got)
 	}
 }
@@ -218,12 +218,12 @@ func TestOtherNamespace(t *testing.T) {
 }
 
 // A write that comes too late is repeated, and soon.
-func TestFailed(t *testing.T) {
+func TestWriteFailed(t *testing.T) {
 	conflict := kerrors.NewConflict(schema.GroupResource{}, "pc", errors.New("too late"))
-	if res, err := failed(fmt.Errorf("wrapped: %w", conflict)); res.RequeueAfter != cacheLag || err != nil {
+	if res, err := writeFailed(fmt.Errorf("wrapped: %w", conflict)); res.RequeueAfter != cacheLag || err != nil {
 		t.Errorf("conflict: %v, %v", res, err)
 	}
-	if res, err := failed(errors.New("no")); res != (reconcile.Result{}) || err == nil {
+	if res, err := writeFailed(errors.New("no")); res != (reconcile.Result{}) || err == nil {
 		t.Errorf("error: %v, %v", res, err)
 	}
 }

@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package providerconfig looks after ProviderConfigs and ClusterProviderConfigs:
-// it shows in their status whether the gateway can be used, and keeps one from
-// being deleted while managed resources refer to it.
+// Package providerconfig reconciles ProviderConfigs and ClusterProviderConfigs. It reports in
+// their status whether the gateway can be used, and blocks their deletion while managed resources
+// refer to them.
 package providerconfig
 
 import (
@@ -41,8 +41,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 )
 
-// Setup adds the controllers of both kinds of configuration to a manager, once
-// their CRDs are there.
+// Setup adds the controllers of both provider config kinds, once their CRDs are served.
 func Setup(mgr ctrl.Manager, o kind.Options, changes *Changes) error {
 	for of, newConfig := range map[string]func() config{
 		v1alpha1.ProviderConfigKind:        func() config { return &v1alpha1.ProviderConfig{} },
@@ -88,9 +87,9 @@ func setup(mgr ctrl.Manager, o kind.Options, changes *Changes, of string, newCon
 			return requests
 		})
 	}
-	// Users come and go by the thousand, and counting them takes the longer the more there
-	// are: once a second is enough.
-	users := later(usersLag, func(o client.Object) []reconcile.Request {
+	// Usages change by the thousand, and each count takes time proportional to their number, so
+	// count at most once a second.
+	users := enqueueAfter(usersLag, func(o client.Object) []reconcile.Request {
 		u, ok := o.(*v1alpha1.ProviderConfigUsage)
 		if !ok {
 			return nil
@@ -113,12 +112,11 @@ func setup(mgr ctrl.Manager, o kind.Options, changes *Changes, of string, newCon
 		Complete(r)
 }
 
-// usersLag is how soon it shows that somebody uses a configuration, or no longer does.
+// usersLag is the delay between a change of usages and the next count.
 const usersLag = time.Second
 
-// later asks for reconciles once some time has passed, for all that happens meanwhile as
-// one.
-func later(lag time.Duration, requests func(client.Object) []reconcile.Request) handler.EventHandler {
+// enqueueAfter enqueues requests after a delay, so that all events within it cause one reconcile.
+func enqueueAfter(lag time.Duration, requests func(client.Object) []reconcile.Request) handler.EventHandler {
 	add := func(o client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		for _, r := range requests(o) {
 			q.AddAfter(r, lag)

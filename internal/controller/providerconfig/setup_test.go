@@ -45,9 +45,9 @@ func (q queue) AddAfter(r reconcile.Request, d time.Duration) { q.after[r.Name] 
 // them is a reason to count at once.
 //
 // contract: A10
-func TestLater(t *testing.T) {
+func TestEnqueueAfter(t *testing.T) {
 	q := queue{after: map[string]time.Duration{}}
-	h := later(usersLag, func(o client.Object) []reconcile.Request {
+	h := enqueueAfter(usersLag, func(o client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: o.GetLabels()["uses"]}}}
 	})
 	usage := func(of string) client.Object {

@@ -14,7 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package target says which gateway one pass over a managed resource is about.
+// Package target identifies the gateway that a reconcile talks to, and detects that an endpoint
+// leads to a different gateway than before.
 package target
 
 import (
@@ -34,33 +35,32 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A Target is a gateway.
+// A Target is the gateway of one reconcile.
 type Target struct {
 	// Endpoint is normalised.
 	Endpoint string
-	// GatewayID is how the gateway calls itself, empty while that is unknown.
+	// GatewayID is the ID that the gateway reports, or empty if unknown.
 	GatewayID string
-	// Identified is whether it told that in this pass.
+	// Identified is true if the gateway reported its ID during this reconcile.
 	Identified bool
-	// Accepted is whether the configuration's annotation accept-gateway confirms
-	// that it leads here on purpose.
+	// Accepted is true if the provider config's accept-gateway annotation confirms this endpoint.
 	Accepted bool
-	// Timeout of one call.
+	// Timeout is the timeout of one request.
 	Timeout time.Duration
-	// ExpressionsDenied is whether the configuration lets no template expressions there.
+	// ExpressionsDenied is true if the provider config forbids template expressions.
 	ExpressionsDenied bool
 }
 
-// Of a gateway. A configuration that is gone, as it may be for a managed resource
-// that is being deleted, confirms nothing and allows nothing.
+// Of returns the Target of a connection. If the provider config is gone, as it may be during a
+// deletion, the gateway is not accepted and expressions are denied.
 func Of(ctx context.Context, c client.Reader, gw *connection.Gateway) (Target, error) {
 	t := Target{Endpoint: gw.Endpoint().String(), GatewayID: gw.GatewayID(), Timeout: gw.Timeout()}
-	err := t.configured(ctx, c, gw.Ref())
+	err := t.readConfig(ctx, c, gw.Ref())
 	return t, err
 }
 
-// configured is what the configuration says about it.
-func (t *Target) configured(ctx context.Context, c client.Reader, ref connection.Ref) error {
+// readConfig sets the fields that come from the provider config.
+func (t *Target) readConfig(ctx context.Context, c client.Reader, ref connection.Ref) error {
 	t.ExpressionsDenied = true
 	key := types.NamespacedName{Namespace: ref.Namespace, Name: ref.Name}
 
@@ -79,13 +79,12 @@ func (t *Target) configured(ctx context.Context, c client.Reader, ref connection
 	return nil
 }
 
-// Identify asks the gateway how it calls itself by now, which a gateway that lacks
-// something does not say: it may have been replaced under its address by another one
-// than that of a record. One that has no plans, or does not show them, does not tell
-// either.
-func (t *Target) Identify(ctx context.Context, gw plans, recorded string) error {
+// Identify reads the gateway's current ID from its list of plans. A 404 carries no ID, so it may
+// come from a different gateway than the recorded one, at the same endpoint. A gateway that has
+// no plans, or refuses to list them, stays unidentified.
+func (t *Target) Identify(ctx context.Context, gw planLister, recorded string) error {
 	if t.Accepted || recorded == "" {
-		// It would make no difference.
+		// The ID would not change any decision.
 		return nil
 	}
 	listed, err := gw.ListSubscriptionPlans(ctx)
@@ -96,61 +95,60 @@ func (t *Target) Identify(ctx context.Context, gw plans, recorded string) error 
 	return err
 }
 
-// Heard notes how the gateway calls itself in a list of its plans.
+// Heard takes the gateway's ID from a list of its plans.
 func (t *Target) Heard(listed []gateway.SubscriptionPlan) {
 	if len(listed) > 0 && listed[0].GatewayID != "" {
 		t.GatewayID, t.Identified = listed[0].GatewayID, true
 	}
 }
 
-// plans are what tells of a gateway how it calls itself.
-type plans interface {
+// A planLister lists plans, which carry the gateway's ID.
+type planLister interface {
 	ListSubscriptionPlans(ctx context.Context) ([]gateway.SubscriptionPlan, error)
 }
 
-// Recorded tells whether a record is about this gateway: it was made under the
-// same endpoint, and as far as both are known under the same ID.
+// Recorded reports whether a record is about this gateway: the endpoints are equal, and so are
+// the IDs if both are known.
 func (t Target) Recorded(endpoint, gatewayID string) bool {
 	return endpoint == t.Endpoint && (gatewayID == "" || t.GatewayID == "" || gatewayID == t.GatewayID)
 }
 
-// Unconfirmed tells whether the ID in an answer shows another gateway than that of a record,
-// which nobody confirmed. An empty gateway tells its ID only when something is created there.
-func (t Target) Unconfirmed(b *record.Baseline, answered string) bool {
-	t.GatewayID = answered
+// Unconfirmed reports whether the gateway ID in a response shows a different gateway than the
+// baseline's, which the user has not accepted. An empty gateway reveals its ID only in the
+// response to a create.
+func (t Target) Unconfirmed(b *record.Baseline, gatewayID string) bool {
+	t.GatewayID = gatewayID
 	return b != nil && !t.Accepted && !t.Recorded(b.Endpoint, b.GatewayID)
 }
 
-// MayBeAnother tells whether the answer to a create may yet show another gateway than that of a
-// record, since this one did not identify itself.
+// MayBeAnother reports whether the response to a create could still reveal a different gateway
+// than the baseline's, because the gateway has not reported its ID.
 func (t Target) MayBeAnother(b *record.Baseline) bool {
 	return !t.Identified && !t.Accepted && b.GatewayID != ""
 }
 
-// lateAnswer is how long after a time-out a write that was not answered may still
-// take effect.
-const lateAnswer = 30 * time.Second
+// lateWrite is how long after its timeout an unacknowledged write may still take effect.
+const lateWrite = 30 * time.Second
 
 // skew is how much the clocks of two replicas may differ.
 const skew = time.Minute
 
-// TooLate is when a create that was not answered can no longer take effect. Until
-// then it proves nothing that there is no trace of it. It was sent when status vouches for
-// that, or when it was about to be, whichever is later. A date that is still to come is
-// none on which anything was sent.
-func (t Target) TooLate(mg metav1.Object, vouched *gatewayv1alpha1.CreateAttempt, now time.Time) time.Time {
+// TooLate returns the time after which a pending create can no longer take effect. Until then,
+// the object's absence proves nothing. The create counts as sent at the later of the times in
+// status and in the external-create-pending annotation. An annotation in the future is ignored.
+func (t Target) TooLate(mg metav1.Object, status *gatewayv1alpha1.CreateAttempt, now time.Time) time.Time {
 	sent := meta.GetExternalCreatePending(mg)
 	if sent.After(now.Add(skew)) {
 		sent = time.Time{}
 	}
-	if vouched != nil && vouched.Time != nil && vouched.Time.After(sent) {
-		sent = vouched.Time.Time
+	if status != nil && status.Time != nil && status.Time.After(sent) {
+		sent = status.Time.Time
 	}
 	return t.TooLateFor(sent)
 }
 
-// TooLateFor is when a write that is sent at the given time, and not answered, can
-// no longer take effect.
+// TooLateFor returns the time after which an unacknowledged write, sent at the given time, can no
+// longer take effect.
 func (t Target) TooLateFor(sent time.Time) time.Time {
-	return sent.Add(t.Timeout + lateAnswer)
+	return sent.Add(t.Timeout + lateWrite)
 }

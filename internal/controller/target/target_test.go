@@ -29,7 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 )
 
-func TestConfigured(t *testing.T) {
+func TestReadConfig(t *testing.T) {
 	const here = "http://gateway:9090/api/management/v1"
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.SchemeBuilder.AddToScheme(scheme); err != nil {
@@ -78,7 +78,7 @@ func TestConfigured(t *testing.T) {
 					ref.Namespace = "team"
 				}
 				got := Target{Endpoint: here}
-				if err := got.configured(t.Context(), kube, ref); err != nil {
+				if err := got.readConfig(t.Context(), kube, ref); err != nil {
 					t.Fatal(err)
 				}
 				if diff := cmp.Diff(tc.want, got); diff != "" {

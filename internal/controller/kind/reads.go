@@ -29,36 +29,35 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 )
 
-// lookOf is how a managed resource looks at its gateway. What one reading shows to all
-// is good enough, unless somebody waits: its spec was edited, it is being deleted, or
-// its annotations ask for more.
-func lookOf(mg resource.ModernManaged, floor time.Duration) connection.Look {
-	l := connection.Look{Who: client.ObjectKeyFromObject(mg)}
+// readOptionsFor selects how a managed resource reads its gateway. A cached read is enough,
+// unless a user is waiting or the poll-interval annotation asks for fresher data.
+func readOptionsFor(mg resource.ModernManaged, floor time.Duration) connection.Look {
+	read := connection.Look{Who: client.ObjectKeyFromObject(mg)}
 	if own, ok := meta.GetPollInterval(mg); ok {
-		l.Urgent, l.MaxAge = true, max(own, floor)
+		read.Urgent, read.MaxAge = true, max(own, floor)
 	}
-	if awaited(mg) {
-		return l.Closer()
+	if userIsWaiting(mg) {
+		return read.Closer()
 	}
-	return l
+	return read
 }
 
-// awaited tells whether somebody waits for what becomes of a managed resource: it was
-// edited or deleted, or a reconcile was requested.
-func awaited(mg resource.ModernManaged) bool {
-	return meta.WasDeleted(mg) || requested(mg) || mg.GetCondition(xpv2.TypeSynced).ObservedGeneration != mg.GetGeneration()
+// userIsWaiting reports whether a managed resource was edited or deleted, or a reconcile was
+// requested.
+func userIsWaiting(mg resource.ModernManaged) bool {
+	return meta.WasDeleted(mg) || reconcileRequested(mg) || mg.GetCondition(xpv2.TypeSynced).ObservedGeneration != mg.GetGeneration()
 }
 
-// requested tells whether the annotation crossplane.io/reconcile-requested-at asks for
-// a reconcile that was not made yet.
-func requested(mg resource.Managed) bool {
+// reconcileRequested reports whether the annotation crossplane.io/reconcile-requested-at has a
+// value that was not handled yet.
+func reconcileRequested(mg resource.Managed) bool {
 	token, ok := meta.GetReconcileRequest(mg)
-	handled, tells := mg.(interface{ GetLastHandledReconcileAt() string })
-	return ok && (!tells || handled.GetLastHandledReconcileAt() != token)
+	handled, hasStatus := mg.(interface{ GetLastHandledReconcileAt() string })
+	return ok && (!hasStatus || handled.GetLastHandledReconcileAt() != token)
 }
 
-// settled tells whether there is nothing to do about a managed resource until something
-// changes, here or at its gateway.
+// settled reports whether a managed resource needs no reconcile until it or its gateway object
+// changes.
 func settled(mg resource.ModernManaged) bool {
 	_, polled := meta.GetPollInterval(mg)
 	isTrue := func(t xpv2.ConditionType) bool { return mg.GetCondition(t).Status == corev1.ConditionTrue }

@@ -43,8 +43,7 @@ import (
 // What somebody waits for is looked at itself; what is merely looked after need not be.
 //
 // contract: A10
-// case: H9
-func TestLookOf(t *testing.T) {
+func TestReadOptionsFor(t *testing.T) {
 	own := observation.Need{Urgent: true, MaxAge: time.Nanosecond}
 	cases := map[string]struct {
 		reason string
@@ -73,7 +72,7 @@ func TestLookOf(t *testing.T) {
 				o.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(1))
 			}, tc.change)
 			want := connection.Look{Who: types.NamespacedName{Namespace: "ns", Name: "s"}, Need: tc.want}
-			if diff := cmp.Diff(want, lookOf(o, 10*time.Second)); diff != "" {
+			if diff := cmp.Diff(want, readOptionsFor(o, 10*time.Second)); diff != "" {
 				t.Errorf("%s\nlookOf(): -want, +got:\n%s", tc.reason, diff)
 			}
 		})
@@ -83,7 +82,7 @@ func TestLookOf(t *testing.T) {
 // What is about to be written is looked at itself before, and nothing else is.
 //
 // contract: S17, A5, A10
-func TestLookCloser(t *testing.T) {
+func TestObserveLive(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		far    managed.ExternalObservation
@@ -107,10 +106,10 @@ func TestLookCloser(t *testing.T) {
 				}
 			}
 			asked := 0
-			n := &noting[*gatewayv1alpha1.Subscription]{
+			n := &recordingClient[*gatewayv1alpha1.Subscription]{
 				policies:            managed.NewManagementPoliciesResolver(false, nil),
 				TypedExternalClient: observe(tc.far, tc.err),
-				closer: func(context.Context, *gatewayv1alpha1.Subscription) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
+				liveClient: func(context.Context, *gatewayv1alpha1.Subscription) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
 					asked++
 					return observe(near, nil), nil
 				},
@@ -169,7 +168,7 @@ func condition(of xpv2.ConditionType, status string) xpv2.Condition {
 }
 
 // What was seen at a gateway is behind what users wait for.
-func TestWakes(t *testing.T) {
+func TestEnqueuer(t *testing.T) {
 	m := metrics.New("test")
 	w := &Wakes{Metrics: m}
 	who := []types.NamespacedName{{Namespace: "ns", Name: "a"}, {Namespace: "ns", Name: "b"}}
@@ -178,7 +177,7 @@ func TestWakes(t *testing.T) {
 
 	q := priorityqueue.New[reconcile.Request]("test")
 	defer q.ShutDown()
-	if err := w.source(gateway.KindSubscription, newPace(nil)).Start(t.Context(), q); err != nil {
+	if err := w.source(gateway.KindSubscription, newRateLimiter(nil)).Start(t.Context(), q); err != nil {
 		t.Fatal(err)
 	}
 	w.Wake(gateway.KindSubscription, observation.Changed, who)

@@ -37,15 +37,14 @@ var start = time.Date(2026, time.August, 1, 12, 0, 0, 0, time.UTC) //nolint:goch
 // longer and longer.
 //
 // contract: A3
-// case: F4
-func TestHoldSteps(t *testing.T) {
-	h, now := &holds{}, start
+func TestBlockedSteps(t *testing.T) {
+	h, now := &blockedBackoff{}, start
 	if _, held := h.remaining("a", "causes", now); held {
 		t.Error("held although it never was refused")
 	}
 	for i, want := range []time.Duration{1, 4, 16, 64, 256, 600, 600, 600} {
 		want *= time.Second
-		if got := h.refuse("a", "causes", now, maxHold); got != want {
+		if got := h.block("a", "causes", now, maxBlocked); got != want {
 			t.Fatalf("refusal %d: left alone for %s, want %s", i, got, want)
 		}
 		if got, held := h.remaining("a", "causes", now.Add(want/4)); !held || got != want-want/4 {
@@ -63,14 +62,14 @@ func TestHoldSteps(t *testing.T) {
 	if _, held := h.remaining("a", "other causes", now.Add(-time.Second)); held {
 		t.Error("held although a cause changed")
 	}
-	if got := h.refuse("a", "other causes", now, maxHold); got != time.Second {
+	if got := h.block("a", "other causes", now, maxBlocked); got != time.Second {
 		t.Errorf("refused for other causes: left alone for %s, want 1s", got)
 	}
 	h.forget("a")
 	if _, held := h.remaining("a", "other causes", now); held {
 		t.Error("held although it was forgotten")
 	}
-	if got := h.refuse("a", "other causes", now, maxHold); got != time.Second {
+	if got := h.block("a", "other causes", now, maxBlocked); got != time.Second {
 		t.Errorf("refused after it was forgotten: left alone for %s, want 1s", got)
 	}
 }
@@ -78,16 +77,16 @@ func TestHoldSteps(t *testing.T) {
 // What somebody may cure unseen is not left alone for longer than that.
 //
 // contract: A3
-func TestHoldAtMost(t *testing.T) {
-	h := &holds{}
+func TestBlockedAtMost(t *testing.T) {
+	h := &blockedBackoff{}
 	for i, want := range []time.Duration{1, 4, 15, 15, 15} {
-		if got := h.refuse("a", "causes", start, 15*time.Second); got != want*time.Second {
+		if got := h.block("a", "causes", start, 15*time.Second); got != want*time.Second {
 			t.Errorf("refusal %d: left alone for %s, want %s", i, got, want*time.Second)
 		}
 	}
 	// The next kind of refusal has the full time.
-	if got := h.refuse("a", "causes", start, maxHold); got != maxHold {
-		t.Errorf("left alone for %s, want %s", got, maxHold)
+	if got := h.block("a", "causes", start, maxBlocked); got != maxBlocked {
+		t.Errorf("left alone for %s, want %s", got, maxBlocked)
 	}
 }
 
@@ -95,15 +94,15 @@ func TestHoldAtMost(t *testing.T) {
 // cause changes.
 //
 // contract: A3
-func TestHoldInvariants(t *testing.T) {
+func TestBlockedInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		h, now := &holds{}, start
+		h, now := &blockedBackoff{}, start
 		causes := rapid.SampledFrom([]string{"x", "y"})
 		last := ""
 		t.Repeat(map[string]func(*rapid.T){
 			"refuse": func(t *rapid.T) {
 				last = causes.Draw(t, "causes")
-				if d := h.refuse("a", last, now, maxHold); d < time.Second || d > maxHold {
+				if d := h.block("a", last, now, maxBlocked); d < time.Second || d > maxBlocked {
 					t.Fatalf("left alone for %s", d)
 				}
 			},
@@ -114,11 +113,11 @@ func TestHoldInvariants(t *testing.T) {
 			"": func(t *rapid.T) {
 				for _, c := range []string{"x", "y"} {
 					d, held := h.remaining("a", c, now)
-					if held && (c != last || d <= 0 || d > maxHold) {
+					if held && (c != last || d <= 0 || d > maxBlocked) {
 						t.Fatalf("held for %s because of %q, last refused because of %q", d, c, last)
 					}
 				}
-				if _, held := h.remaining("a", last, now.Add(maxHold)); held {
+				if _, held := h.remaining("a", last, now.Add(maxBlocked)); held {
 					t.Fatal("held for more than ten minutes")
 				}
 			},
@@ -131,7 +130,7 @@ func TestHoldInvariants(t *testing.T) {
 //
 // contract: A3
 func TestBackoff(t *testing.T) {
-	b := afterFailures()
+	b := newFailureBackoff()
 	near := func(got, want time.Duration) bool {
 		return got >= time.Duration(0.8*float64(want)) && got <= time.Duration(1.2*float64(want))
 	}
@@ -156,19 +155,19 @@ func TestBackoff(t *testing.T) {
 }
 
 // All of it is used by many reconciles at once.
-func TestMemoriesAreSafe(*testing.T) {
-	h, b, n, w := &holds{}, afterFailures(), &names{}, &Writes{}
+func TestConcurrentUse(*testing.T) {
+	h, b, n, w := &blockedBackoff{}, newFailureBackoff(), &uidsByName{}, &Writes{}
 	var wg sync.WaitGroup
 	for i := range 20 {
 		wg.Go(func() {
 			uid := types.UID(fmt.Sprint(i % 5))
-			h.refuse(uid, "c", start, maxHold)
+			h.block(uid, "c", start, maxBlocked)
 			h.remaining(uid, "c", start)
 			h.forget(uid)
 			b.next(uid)
 			b.forget(uid)
 			n.set(types.NamespacedName{Name: string(uid)}, uid)
-			n.take(types.NamespacedName{Name: string(uid)})
+			n.remove(types.NamespacedName{Name: string(uid)})
 			w.Forget(uid)
 		})
 	}
@@ -214,8 +213,8 @@ func TestErrors(t *testing.T) {
 			}
 		})
 	}
-	var r *refusal
-	if !errors.As(RefuseAtMost(cause, time.Hour), &r) || r.atMost != maxHold {
+	var r *blockedError
+	if !errors.As(RefuseAtMost(cause, time.Hour), &r) || r.atMost != maxBlocked {
 		t.Error("a refusal may be held for longer than ten minutes")
 	}
 }

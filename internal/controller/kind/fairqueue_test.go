@@ -44,19 +44,21 @@ func request(name string) reconcile.Request {
 // Whoever has a slow gateway waits for it, and nobody else does.
 //
 // contract: A4
-func TestLanes(t *testing.T) {
+func TestFairQueue(t *testing.T) {
 	began := time.Unix(1000, 0)
-	l := newLanes(48)
-	enter := func(reason, lane string, now time.Time, want bool) *pass {
+	l := newFairQueue(48)
+	enter := func(reason, lane string, now time.Time, want bool) *reconcileState {
 		t.Helper()
-		p := &pass{}
-		if got := l.enter(lane, p, request("any"), toLook, now); got != want {
+		p := &reconcileState{}
+		if got := l.enter(lane, p, request("any"), toResync, now); got != want {
 			t.Errorf("%s enter(%s): %t, want %t", reason, lane, got, want)
 		}
 		return p
 	}
-	asks := func(p *pass) (answered func()) { return p.waits.begin(func() time.Time { return began }) }
-	var under []*pass
+	asks := func(p *reconcileState) (answered func()) {
+		return p.gatewayWait.begin(func() time.Time { return began })
+	}
+	var under []*reconcileState
 	for range 6 {
 		under = append(under, enter("There is room.", "a", began, true))
 	}
@@ -78,15 +80,15 @@ func TestLanes(t *testing.T) {
 	asks(under[1])
 	l.leave("a", under[0], began)
 	l.leave("a", enter("Until the pass ends.", "a", began.Add(slowAfter+time.Millisecond), true), began)
-	for name, in := range l.m {
-		for p := range in.under {
+	for name, in := range l.partitions {
+		for p := range in.running {
 			l.leave(name, p, began)
 		}
 	}
-	if len(l.m) != 0 {
+	if len(l.partitions) != 0 {
 		t.Error("a lane is remembered that nobody is in")
 	}
-	if next := l.leave("nobody's", &pass{}, began); next != nil {
+	if next := l.leave("nobody's", &reconcileState{}, began); next != nil {
 		t.Errorf("%v wait for a lane that nobody was in", next)
 	}
 }
@@ -94,20 +96,20 @@ func TestLanes(t *testing.T) {
 // However many gateways hang, there is a worker for who leads to another one.
 //
 // contract: A4
-func TestLanesOfManySlowOnes(t *testing.T) {
+func TestFairQueueWithManySlowGateways(t *testing.T) {
 	now := time.Unix(1000, 0)
 	const workers = 96
-	l, under := newLanes(workers), 0
+	l, under := newFairQueue(workers), 0
 	for n := range 10 {
 		lane := strconv.Itoa(n)
-		for l.enter(lane, &pass{}, request("any"), toLook, now) {
+		for l.enter(lane, &reconcileState{}, request("any"), toResync, now) {
 			under++
 		}
 	}
 	if under >= workers {
 		t.Errorf("all of %d workers wait", workers)
 	}
-	if !l.enter("healthy", &pass{}, request("edited"), toChange, now) {
+	if !l.enter("healthy", &reconcileState{}, request("edited"), toChange, now) {
 		t.Error("who leads elsewhere is not let in")
 	}
 }
@@ -116,24 +118,24 @@ func TestLanesOfManySlowOnes(t *testing.T) {
 // somebody waits for.
 //
 // contract: A4
-func TestLanesInOrder(t *testing.T) {
+func TestFairQueueOrder(t *testing.T) {
 	now := time.Unix(1000, 0)
-	l := newLanes(16)
-	first, second := &pass{}, &pass{}
-	asks := func(p *pass) { p.waits.begin(func() time.Time { return now }) }
-	for _, p := range []*pass{first, second} {
-		if !l.enter("a", p, request("in"), toLook, now) {
+	l := newFairQueue(16)
+	first, second := &reconcileState{}, &reconcileState{}
+	asks := func(p *reconcileState) { p.gatewayWait.begin(func() time.Time { return now }) }
+	for _, p := range []*reconcileState{first, second} {
+		if !l.enter("a", p, request("in"), toResync, now) {
 			t.Fatal("a lane of two is full with less")
 		}
 		asks(p)
 	}
 	for _, name := range []string{"patient", "other", "patient", "gone"} {
-		l.enter("a", &pass{}, request(name), toLook, now)
+		l.enter("a", &reconcileState{}, request(name), toResync, now)
 	}
-	l.enter("a", &pass{}, request("edited"), toChange, now)
-	l.enter("a", &pass{}, request("other"), toChange, now)
+	l.enter("a", &reconcileState{}, request("edited"), toChange, now)
+	l.enter("a", &reconcileState{}, request("other"), toChange, now)
 
-	leave := func(p *pass, at time.Time, want ...string) {
+	leave := func(p *reconcileState, at time.Time, want ...string) {
 		t.Helper()
 		var got []string
 		for _, r := range l.leave("a", p, at) {
@@ -144,29 +146,29 @@ func TestLanesInOrder(t *testing.T) {
 		}
 	}
 	leave(first, now, "edited")
-	if l.enter("a", &pass{}, request("overtakes"), toChange, now) {
+	if l.enter("a", &reconcileState{}, request("overtakes"), toChange, now) {
 		t.Error("the place of who was let in is taken by another")
 	}
-	in := &pass{}
+	in := &reconcileState{}
 	l.enter("a", in, request("edited"), toChange, now)
 	leave(in, now, "patient")
-	l.enter("a", in, request("patient"), toLook, now)
+	l.enter("a", in, request("patient"), toResync, now)
 	leave(in, now.Add(2*slowAfter))
 	// Whatever comes to an end lets in as many as there is room for.
 	leave(second, now.Add(2*slowAfter), "other", "gone")
-	leave(&pass{}, now.Add(2*slowAfter))
+	leave(&reconcileState{}, now.Add(2*slowAfter))
 	// A place is not kept for ever.
-	leave(&pass{}, now.Add(3*slowAfter+placeKept), "overtakes")
-	leave(&pass{}, now.Add(4*slowAfter+2*placeKept))
-	if len(l.m) != 0 {
-		t.Errorf("%d lanes are remembered", len(l.m))
+	leave(&reconcileState{}, now.Add(3*slowAfter+slotReservedFor), "overtakes")
+	leave(&reconcileState{}, now.Add(4*slowAfter+2*slotReservedFor))
+	if len(l.partitions) != 0 {
+		t.Errorf("%d lanes are remembered", len(l.partitions))
 	}
 }
 
 // Nobody waits for all that was asked for before, unless it is of their own sort.
 //
 // contract: A4, S23, S30
-func TestLanesInTurn(t *testing.T) {
+func TestFairQueueRoundRobin(t *testing.T) {
 	type waiter struct {
 		namespace, name string
 		to              purpose
@@ -193,32 +195,32 @@ func TestLanesInTurn(t *testing.T) {
 		},
 		"DriftAmongResyncs": {
 			reason: "Nor for all resyncs.",
-			args:   []waiter{{"ns", "1", toLook}, {"ns", "2", toLook}, {"ns", "drifted", toLook}, {"ns", "drifted", toRepair}},
+			args:   []waiter{{"ns", "1", toResync}, {"ns", "2", toResync}, {"ns", "drifted", toResync}, {"ns", "drifted", toRepair}},
 			want:   []string{"1", "drifted", "2"},
 		},
 		"Resync": {
 			reason: "An edit overtakes resyncs, its own too.",
-			args:   []waiter{{"ns", "1", toLook}, {"other", "2", toLook}, {"ns", "edited", toLook}, {"ns", "edited", toChange}},
+			args:   []waiter{{"ns", "1", toResync}, {"other", "2", toResync}, {"ns", "edited", toResync}, {"ns", "edited", toChange}},
 			want:   []string{"edited", "1", "2"},
 		},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			now := time.Unix(1000, 0)
-			l, under := newLanes(8), &pass{}
-			l.enter("a", under, request("in"), toLook, now)
+			l, under := newFairQueue(8), &reconcileState{}
+			l.enter("a", under, request("in"), toResync, now)
 			for _, w := range tc.args {
-				l.enter("a", &pass{}, reconcile.Request{NamespacedName: types.NamespacedName{Namespace: w.namespace, Name: w.name}}, w.to, now)
+				l.enter("a", &reconcileState{}, reconcile.Request{NamespacedName: types.NamespacedName{Namespace: w.namespace, Name: w.name}}, w.to, now)
 			}
 			var got []string
-			for next := l.leave("a", under, now); len(next) == 1 && l.enter("a", under, next[0], toLook, now); next = l.leave("a", under, now) {
+			for next := l.leave("a", under, now); len(next) == 1 && l.enter("a", under, next[0], toResync, now); next = l.leave("a", under, now) {
 				got = append(got, next[0].Name)
 			}
 			if diff := cmp.Diff(tc.want, got); diff != "" {
 				t.Errorf("%s\nlet in: -want, +got:\n%s", tc.reason, diff)
 			}
-			if len(l.m) > 0 {
-				t.Errorf("%d lanes are remembered", len(l.m))
+			if len(l.partitions) > 0 {
+				t.Errorf("%d lanes are remembered", len(l.partitions))
 			}
 		})
 	}
@@ -230,13 +232,13 @@ func TestLanesInTurn(t *testing.T) {
 func TestWaitsAsCreateOrChange(t *testing.T) {
 	for deployed, want := range map[bool]purpose{false: toCreate, true: toChange} {
 		o := subscription(func(o *gatewayv1alpha1.Subscription) { o.Status.Deployed = deployed })
-		b, lane := newBench(t, o), laneOf(o)
-		for range b.lanes.width {
-			b.lanes.enter(lane, &pass{}, request("in"), toLook, start)
+		b, lane := newFixture(t, o), partitionOf(o)
+		for range b.fairQueue.perPartition {
+			b.fairQueue.enter(lane, &reconcileState{}, request("in"), toResync, start)
 		}
-		b.pace.await(request(o.GetName()))
+		b.limiter.markUrgent(request(o.GetName()))
 		b.reconcile()
-		if got := b.lanes.m[lane].waits[request(o.GetName())]; got != want {
+		if got := b.fairQueue.partitions[lane].waiting[request(o.GetName())]; got != want {
 			t.Errorf("deployed %t: it waits for purpose %d, want %d", deployed, got, want)
 		}
 	}
@@ -245,15 +247,15 @@ func TestWaitsAsCreateOrChange(t *testing.T) {
 // Whoever is gone leaves its place to the next.
 //
 // contract: A4
-func TestLanesForget(t *testing.T) {
+func TestFairQueueForget(t *testing.T) {
 	now := time.Unix(1000, 0)
-	l := newLanes(8)
-	in := &pass{}
-	if !l.enter("a", in, request("in"), toLook, now) {
+	l := newFairQueue(8)
+	in := &reconcileState{}
+	if !l.enter("a", in, request("in"), toResync, now) {
 		t.Fatal("an empty lane is full")
 	}
 	for _, name := range []string{"gone", "deleted", "next"} {
-		l.enter("a", &pass{}, request(name), toLook, now)
+		l.enter("a", &reconcileState{}, request(name), toResync, now)
 	}
 	if diff := cmp.Diff([]reconcile.Request{request("gone")}, l.leave("a", in, now)); diff != "" {
 		t.Errorf("let in: -want, +got:\n%s", diff)
@@ -271,8 +273,8 @@ func TestLanesForget(t *testing.T) {
 			t.Errorf("let in as %s is forgotten: -want, +got:\n%s", tc.forget, diff)
 		}
 	}
-	if len(l.m) != 0 {
-		t.Errorf("%d lanes are remembered", len(l.m))
+	if len(l.partitions) != 0 {
+		t.Errorf("%d lanes are remembered", len(l.partitions))
 	}
 }
 
@@ -280,9 +282,9 @@ func TestLanesForget(t *testing.T) {
 // waits for its time once.
 //
 // contract: A4
-func TestPace(t *testing.T) {
+func TestRateLimiter(t *testing.T) {
 	// One at once, and one an hour.
-	p := newPace(&workqueue.TypedBucketRateLimiter[string]{Limiter: rate.NewLimiter(rate.Every(time.Hour), 1)})
+	p := newRateLimiter(&workqueue.TypedBucketRateLimiter[string]{Limiter: rate.NewLimiter(rate.Every(time.Hour), 1)})
 	begin := func(name string, awaited bool, wantTo purpose, want time.Duration) {
 		t.Helper()
 		to, d := p.begin(request(name), awaited)
@@ -292,27 +294,27 @@ func TestPace(t *testing.T) {
 	}
 	begin("edited", true, toChange, 0)
 	begin("edited", true, toChange, 0)
-	begin("polled", false, toLook, 0)
-	begin("next", false, toLook, time.Hour)
+	begin("polled", false, toResync, 0)
+	begin("next", false, toResync, time.Hour)
 	begin("edited", true, toChange, 0)
-	p.await(request("next"))
+	p.markUrgent(request("next"))
 	begin("next", false, toChange, 0)
-	begin("next", false, toLook, 2*time.Hour)
-	begin("next", false, toLook, 0)
+	begin("next", false, toResync, 2*time.Hour)
+	begin("next", false, toResync, 0)
 	// Who finds that there is no room has done nothing yet.
 	for range 3 {
-		p.postpone(request("next"), toLook)
-		begin("next", false, toLook, 0)
+		p.postpone(request("next"), toResync)
+		begin("next", false, toResync, 0)
 	}
 	p.postpone(request("edited"), toChange)
 	p.grant(toRepair, request("edited"))
 	begin("edited", false, toChange, 0)
-	p.await(request("next"))
+	p.markUrgent(request("next"))
 	p.forget(request("next"))
-	begin("next", false, toLook, 3*time.Hour)
+	begin("next", false, toResync, 3*time.Hour)
 	p.forget(request("next"))
-	if len(p.granted) != 0 {
-		t.Errorf("remembered: %v", p.granted)
+	if len(p.exempt) != 0 {
+		t.Errorf("remembered: %v", p.exempt)
 	}
 }
 
@@ -320,8 +322,8 @@ func TestPace(t *testing.T) {
 // used up. Those whose gateway is merely back do.
 //
 // contract: S30
-func TestPaceOfWoken(t *testing.T) {
-	p := newPace(&workqueue.TypedBucketRateLimiter[string]{Limiter: rate.NewLimiter(rate.Every(time.Hour), 1)})
+func TestRateLimiterAfterGatewayChange(t *testing.T) {
+	p := newRateLimiter(&workqueue.TypedBucketRateLimiter[string]{Limiter: rate.NewLimiter(rate.Every(time.Hour), 1)})
 	p.begin(request("resync"), false)
 	w, q := &Wakes{Metrics: metrics.New("test")}, priorityqueue.New[reconcile.Request]("")
 	defer q.ShutDown()
@@ -340,11 +342,11 @@ func TestPaceOfWoken(t *testing.T) {
 // Ten a second tell of an outage, and nobody waits for that once it is over.
 //
 // contract: A4, A10
-func TestOutageIsToldSlowly(t *testing.T) {
+func TestOutageReportsAreSpaced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w, q := &Wakes{Metrics: metrics.New("test")}, priorityqueue.New[reconcile.Request]("")
 		defer q.ShutDown()
-		if err := w.source(gateway.KindSubscription, newPace(nil)).Start(t.Context(), q); err != nil {
+		if err := w.source(gateway.KindSubscription, newRateLimiter(nil)).Start(t.Context(), q); err != nil {
 			t.Fatal(err)
 		}
 		all := make([]types.NamespacedName, 100)
@@ -369,20 +371,20 @@ func TestOutageIsToldSlowly(t *testing.T) {
 }
 
 // A tenant has one lane, however many configurations it makes.
-func TestLaneOf(t *testing.T) {
+func TestPartitionOf(t *testing.T) {
 	uses := func(namespace, kind, name string) *gatewayv1alpha1.Subscription {
 		s := &gatewayv1alpha1.Subscription{}
 		s.SetNamespace(namespace)
 		s.SetProviderConfigReference(&xpv2.ProviderConfigReference{Kind: kind, Name: name})
 		return s
 	}
-	if a, b := laneOf(uses("team", v1alpha1.ProviderConfigKind, "a")), laneOf(uses("team", v1alpha1.ProviderConfigKind, "b")); a != b {
+	if a, b := partitionOf(uses("team", v1alpha1.ProviderConfigKind, "a")), partitionOf(uses("team", v1alpha1.ProviderConfigKind, "b")); a != b {
 		t.Errorf("two lanes for one namespace: %s, %s", a, b)
 	}
-	if a, b := laneOf(uses("team", v1alpha1.ClusterProviderConfigKind, "a")), laneOf(uses("other", v1alpha1.ClusterProviderConfigKind, "a")); a != b {
+	if a, b := partitionOf(uses("team", v1alpha1.ClusterProviderConfigKind, "a")), partitionOf(uses("other", v1alpha1.ClusterProviderConfigKind, "a")); a != b {
 		t.Errorf("two lanes for one configuration: %s, %s", a, b)
 	}
-	if a, b := laneOf(uses("team", v1alpha1.ProviderConfigKind, "a")), laneOf(uses("a", v1alpha1.ClusterProviderConfigKind, "team")); a == b {
+	if a, b := partitionOf(uses("team", v1alpha1.ProviderConfigKind, "a")), partitionOf(uses("a", v1alpha1.ClusterProviderConfigKind, "team")); a == b {
 		t.Errorf("one lane for two: %s", a)
 	}
 }

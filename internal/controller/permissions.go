@@ -34,20 +34,18 @@ import (
 )
 
 const (
-	// rightsInterval is how often the provider asks whether it has been granted what it
-	// waits for.
-	rightsInterval = time.Second
-	// rightsReminder is how often it says what it waits for.
-	rightsReminder = 30 * time.Second
-	// moreRightsInterval is how often it asks whether it has been granted what it can do
-	// without.
-	moreRightsInterval = 10 * time.Second
+	// permissionInterval is how often the provider checks for the permissions that it needs.
+	permissionInterval = time.Second
+	// permissionReminder is how often the provider logs that it is waiting for them.
+	permissionReminder = 30 * time.Second
+	// optionalPermissionInterval is how often the provider checks for optional permissions.
+	optionalPermissionInterval = 10 * time.Second
 )
 
-// watching is all that a cache needs to be allowed.
-var watching = []string{"get", "list", "watch"}
+// watchVerbs are the verbs that a cache needs.
+var watchVerbs = []string{"get", "list", "watch"}
 
-// may tells whether the provider is allowed to do something with all objects of a kind.
+// may reports whether the provider may use the verbs on a resource in all namespaces.
 func may(ctx context.Context, c client.Client, group, resource string, verbs ...string) (bool, error) {
 	for _, verb := range verbs {
 		r := &authv1.SelfSubjectAccessReview{Spec: authv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &authv1.ResourceAttributes{
@@ -63,31 +61,31 @@ func may(ctx context.Context, c client.Client, group, resource string, verbs ...
 	return true, nil
 }
 
-// mayWatchCRDs tells whether the provider may see which CRDs are there. If it may
-// not, all of them must be there when it starts.
+// mayWatchCRDs reports whether the provider may watch CRDs. If not, all its CRDs must be
+// installed before it starts.
 func mayWatchCRDs(ctx context.Context, c client.Client) (bool, error) {
-	return may(ctx, c, apiextensionsv1.GroupName, "customresourcedefinitions", watching...)
+	return may(ctx, c, apiextensionsv1.GroupName, "customresourcedefinitions", watchVerbs...)
 }
 
-// mayWatchNamespaces tells whether the provider may read the labels of namespaces.
-// Crossplane does not grant it to a package.
+// mayWatchNamespaces reports whether the provider may read the labels of namespaces. Crossplane
+// does not grant this to a package.
 func mayWatchNamespaces(ctx context.Context, c client.Client) (bool, error) {
-	return may(ctx, c, corev1.GroupName, "namespaces", watching...)
+	return may(ctx, c, corev1.GroupName, "namespaces", watchVerbs...)
 }
 
-// awaitRights waits until the provider may read its own configurations. Crossplane binds
-// the rights of a package only once its Deployment is there, so its pod may be sooner.
-// What is asked about other rights before that is not an answer.
-func awaitRights(ctx context.Context, c client.Client, log logr.Logger) error {
-	ticker := time.NewTicker(rightsInterval)
+// awaitPermissions waits until the provider may read ClusterProviderConfigs. Crossplane binds a
+// package's roles only after its Deployment exists, so the pod may start first. Until then,
+// checks of other permissions would wrongly fail.
+func awaitPermissions(ctx context.Context, c client.Client, log logr.Logger) error {
+	ticker := time.NewTicker(permissionInterval)
 	defer ticker.Stop()
 	var reminded time.Time
 	for {
-		allowed, err := may(ctx, c, v1alpha1.Group, "clusterproviderconfigs", watching...)
+		allowed, err := may(ctx, c, v1alpha1.Group, "clusterproviderconfigs", watchVerbs...)
 		if err != nil || allowed {
 			return err
 		}
-		if time.Since(reminded) > rightsReminder {
+		if time.Since(reminded) > permissionReminder {
 			log.Info("waiting until the provider may read ClusterProviderConfigs; Crossplane's RBAC manager grants that to a package, and examples/cluster/rbac.yaml to others")
 			reminded = time.Now()
 		}
@@ -99,10 +97,10 @@ func awaitRights(ctx context.Context, c client.Client, log logr.Logger) error {
 	}
 }
 
-// awaitNamespaces returns an error once namespaces may be watched, which the provider
-// does from when it is started anew, and nothing when the context is done.
+// awaitNamespaces returns an error once the provider may watch namespaces, because only a restart
+// adds that watch. It returns nil when the context is done.
 func awaitNamespaces(ctx context.Context, c client.Client, log logr.Logger) error {
-	ticker := time.NewTicker(moreRightsInterval)
+	ticker := time.NewTicker(optionalPermissionInterval)
 	defer ticker.Stop()
 	for {
 		select {
@@ -119,11 +117,10 @@ func awaitNamespaces(ctx context.Context, c client.Client, log logr.Logger) erro
 	}
 }
 
-// clusterID returns what names this cluster in ownership marks unless the user names it:
-// an identifier that the cluster has for good, that no other cluster has, and that the
-// provider may read. It must not depend on what somebody grants beyond that, since marks
-// at gateways depend on it. A package may never read namespaces by itself, so it takes
-// the UID of a ConfigMap beside, which every API server writes when it first starts.
+// clusterID returns the default cluster ID for owner annotations: an identifier that is
+// permanent, unique and readable by the provider. It must not depend on optional permissions,
+// because annotations at gateways contain it. A package may not read namespaces by default, so it
+// uses the UID of a ConfigMap that every API server creates when it first starts.
 func clusterID(ctx context.Context, live client.Reader, packaged bool) (string, error) {
 	if packaged {
 		cm := &metav1.PartialObjectMetadata{}
