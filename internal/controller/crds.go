@@ -102,5 +102,5 @@ func requireCRDs(mapper apimeta.RESTMapper, packaged bool) error {
 	if len(missing) == 0 {
 		return nil
 	}
-	return errors.Errorf("the CRDs %s are missing, and the provider cannot wait for them without the right to watch CRDs; %s", strings.Join(missing, ", "), howToInstallCRDs(packaged))
+	return errors.Errorf("the CRDs %s are missing, and the provider cannot wait for them without permission to watch CRDs; %s", strings.Join(missing, ", "), howToInstallCRDs(packaged))
 }

@@ -273,9 +273,9 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 		return kind.Options{}, nil, err
 	}
 	if !namespaces {
-		o.Logger.Info("namespaces may not be read: no ClusterProviderConfig with spec.allowedNamespaces admits any; examples/cluster/namespaces.yaml allows it")
+		o.Logger.Info("No permission to watch namespaces, so a ClusterProviderConfig with spec.allowedNamespaces admits no namespace; to grant it, apply examples/cluster/namespaces.yaml")
 		if err := mgr.Add(everyReplicaRunnable(func(ctx context.Context) error { return awaitNamespaces(ctx, mgr.GetClient(), o.Logger) })); err != nil {
-			return kind.Options{}, nil, errors.Wrap(err, "cannot wait for more rights")
+			return kind.Options{}, nil, errors.Wrap(err, "cannot wait for permission to watch namespaces")
 		}
 	}
 	metricOptions, err := kind.NewMetrics(o.Registerer, o.Poll)
@@ -302,7 +302,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 			return err
 		}
 	})); err != nil {
-		return kind.Options{}, nil, errors.Wrap(err, "cannot watch over the controllers")
+		return kind.Options{}, nil, errors.Wrap(err, "cannot watch for controller failures")
 	}
 
 	counts := metrics.New(o.Version)

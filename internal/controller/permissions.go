@@ -86,7 +86,7 @@ func awaitPermissions(ctx context.Context, c client.Client, log logr.Logger) err
 			return err
 		}
 		if time.Since(reminded) > permissionReminder {
-			log.Info("waiting until the provider may read ClusterProviderConfigs; Crossplane's RBAC manager grants that to a package, and examples/cluster/rbac.yaml to others")
+			log.Info("Waiting for permission to read ClusterProviderConfigs; Crossplane's RBAC manager grants it to a package, and other installations need examples/cluster/rbac.yaml")
 			reminded = time.Now()
 		}
 		select {
@@ -110,9 +110,9 @@ func awaitNamespaces(ctx context.Context, c client.Client, log logr.Logger) erro
 		}
 		switch allowed, err := mayWatchNamespaces(ctx, c); {
 		case err != nil && ctx.Err() == nil:
-			log.Error(err, "cannot ask for more rights")
+			log.Error(err, "Cannot check the permission to watch namespaces")
 		case allowed:
-			return errors.New("namespaces may be watched from now on, and that takes a new start")
+			return errors.New("the provider was granted permission to watch namespaces, and must restart to use it")
 		}
 	}
 }
@@ -126,12 +126,12 @@ func clusterID(ctx context.Context, live client.Reader, packaged bool) (string, 
 		cm := &metav1.PartialObjectMetadata{}
 		cm.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("ConfigMap"))
 		err := live.Get(ctx, types.NamespacedName{Namespace: metav1.NamespaceSystem, Name: "extension-apiserver-authentication"}, cm)
-		return string(cm.GetUID()), errors.Wrap(err, "cannot read the ConfigMap kube-system/extension-apiserver-authentication, whose UID names this cluster; set --cluster-id")
+		return string(cm.GetUID()), errors.Wrap(err, "cannot read the ConfigMap kube-system/extension-apiserver-authentication, whose UID identifies this cluster; set --cluster-id")
 	}
 	ns := &corev1.Namespace{}
 	err := live.Get(ctx, types.NamespacedName{Name: metav1.NamespaceSystem}, ns)
 	if kerrors.IsForbidden(err) {
-		return "", errors.Wrap(err, "cannot read the namespace kube-system, whose UID names this cluster; allow to get namespaces, or set --cluster-id")
+		return "", errors.Wrap(err, "cannot read the namespace kube-system, whose UID identifies this cluster; grant permission to get namespaces, or set --cluster-id")
 	}
-	return string(ns.GetUID()), errors.Wrap(err, "cannot read the namespace kube-system, whose UID names this cluster; set --cluster-id")
+	return string(ns.GetUID()), errors.Wrap(err, "cannot read the namespace kube-system, whose UID identifies this cluster; set --cluster-id")
 }

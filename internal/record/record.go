@@ -35,7 +35,7 @@ const Version = 1
 
 // ErrNewer means that a later version of the provider wrote a record. This version cannot
 // interpret the record, so it must not write on its basis.
-var ErrNewer = errors.New("this object was last handled by a newer version of the provider; run that version or a later one")
+var ErrNewer = errors.New("this resource was last reconciled by a newer version of the provider; run that version or a later one")
 
 // An Outcome is the known result of a create. It is empty once the create is acknowledged.
 type Outcome string

@@ -67,19 +67,19 @@ func Differs(fields []string) xpv2.Condition {
 }
 
 func differenceMessage(fields []string) string {
-	return "the gateway has something else in " + strings.Join(fields, ", ")
+	return "the gateway differs from the spec in " + strings.Join(fields, ", ")
 }
 
 // Contested reports that the gateway or another client keeps undoing writes to the given fields.
 func Contested(fields []string) xpv2.Condition {
-	return New(v1alpha1.TypeContested, corev1.ConditionTrue, "Contested", "the gateway, or somebody there, keeps changing what was written to "+strings.Join(fields, ", "))
+	return New(v1alpha1.TypeContested, corev1.ConditionTrue, "Contested", "the gateway or another client keeps undoing writes to "+strings.Join(fields, ", ")+"; stop that client, or change the spec to match the gateway")
 }
 
 // Vanishes reports that the gateway object is repeatedly deleted externally, and names likely
 // causes.
 func Vanishes() xpv2.Condition {
-	return New(v1alpha1.TypeContested, corev1.ConditionTrue, "Vanishes", "what was created at the gateway was deleted there more than three times within an hour, so it is created again only every ten minutes; "+
-		"likely causes are somebody or another tool that deletes it, or a control plane that owns the gateway and removes what it does not know")
+	return New(v1alpha1.TypeContested, corev1.ConditionTrue, "Vanishes", "the external resource was deleted at the gateway more than three times within an hour, so it is recreated only every ten minutes; "+
+		"look for a user or tool that deletes it, or a control plane that owns the gateway and prunes unknown resources")
 }
 
 // Set conditions on a managed resource, as of its generation.

@@ -91,7 +91,7 @@ func RecordHeld(ctx context.Context, c client.Client, o client.Object) error {
 func RecordDeleted(ctx context.Context, c client.Client, o client.Object) error {
 	return errors.Wrap(PatchMetadata(ctx, c, o, map[string]any{
 		"annotations": map[string]string{gatewayv1alpha1.AnnotationCreateAttempt: o.GetAnnotations()[gatewayv1alpha1.AnnotationCreateAttempt]},
-	}), "cannot record that what was created is deleted")
+	}), "cannot record the deletion in the create-attempt annotation")
 }
 
 // nameIsRecorded reports whether the external name is the ID in the baseline.
@@ -125,7 +125,7 @@ func Vouch(ctx context.Context, c client.Client, o client.Object, field **gatewa
 	if err != nil {
 		*field = before
 	}
-	return errors.Wrap(err, "cannot record what will be asked for")
+	return errors.Wrap(err, "cannot record the pending create in status")
 }
 
 // createAttemptPatch returns a merge patch that replaces every field of status.createAttempt.

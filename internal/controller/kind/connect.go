@@ -122,7 +122,7 @@ func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternal
 	if !meta.WasDeleted(mg) {
 		// The cache may not yet show the usage that an earlier reconcile created.
 		if err := c.usage.Track(ctx, mg); err != nil && !kerrors.IsAlreadyExists(err) {
-			return nil, nil, errors.Wrap(err, "cannot record the use of a configuration")
+			return nil, nil, errors.Wrap(err, "cannot track the usage of the provider config")
 		}
 	}
 	env, err := c.Environment(ctx, mg)
@@ -190,7 +190,9 @@ func gatewayFor(ctx context.Context, gateways *connection.Pool, mg resource.Mode
 			return gw, nil
 		}
 	}
-	return nil, fmt.Errorf("%w; what this object holds at the gateway is kept until that is mended: restore it, or give up what is there by removing Delete from spec.managementPolicies", err)
+	return nil, fmt.Errorf("%w; the external resource cannot be deleted without a working provider config: restore it, "+
+		"point spec.providerConfigRef at another provider config of the same gateway, "+
+		"or leave the external resource at the gateway by removing Delete from spec.managementPolicies", err)
 }
 
 // A recordingClient wraps an external client, and records its errors and results in the

@@ -31,7 +31,7 @@ import (
 // Drifted returns the event for fields that were changed at the gateway and are about to be
 // corrected.
 func Drifted(changed []string) event.Event {
-	return event.Normal("Drifted", "Somebody changed "+strings.Join(changed, ", ")+" at the gateway; it is set back")
+	return event.Normal("Drifted", "Another client changed "+strings.Join(changed, ", ")+" at the gateway; restoring the desired state")
 }
 
 // WasInForce reports whether the current spec was fully applied when the gateway was last

@@ -25,15 +25,15 @@ import (
 // FoundCreated returns the event for finding the result of a create whose response was lost. It
 // reuses the reason of the runtime's event, which only acknowledged creates get.
 func FoundCreated(noun string) event.Event {
-	return event.Normal("CreatedExternalResource", fmt.Sprintf("Found the %s that a create made whose answer was lost", noun))
+	return event.Normal("CreatedExternalResource", fmt.Sprintf("Found the %s from an earlier create whose response was lost", noun))
 }
 
 // Recreated returns the event for an object that was deleted externally and created again.
 func Recreated(noun string) event.Event {
-	return event.Warning("Recreated", fmt.Errorf("the %s was gone at the gateway and was created again", noun))
+	return event.Warning("Recreated", fmt.Errorf("the %s was deleted at the gateway and has been recreated", noun))
 }
 
 // Adopted returns the event for adopting an existing gateway object.
 func Adopted(noun string) event.Event {
-	return event.Normal("Adopted", fmt.Sprintf("Took over the %s that was at the gateway", noun))
+	return event.Normal("Adopted", fmt.Sprintf("Adopted the existing %s at the gateway", noun))
 }

@@ -207,7 +207,7 @@ func (k *Kind[T]) Setup(mgr ctrl.Manager, o Options) error {
 		// until its CRD's watch event arrives.
 		served, err := o.Absent.await(o, k.Needs...)
 		if err != nil {
-			return errors.Wrapf(err, "cannot find out which kinds are there for %s", k.GroupVersionKind.Kind)
+			return errors.Wrapf(err, "cannot discover the kinds that %s refers to", k.GroupVersionKind.Kind)
 		}
 		return o.Once(func() error {
 			return errors.Wrapf(k.setup(mgr, o), "cannot set up the controller of %s", k.GroupVersionKind.Kind)

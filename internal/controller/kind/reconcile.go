@@ -215,7 +215,7 @@ func (r *reconciler[T]) shouldRetry(ctx context.Context, mg T) bool {
 	}
 	now, err := r.kind.Guard(ctx, mg, env)
 	if err != nil {
-		r.log.Debug("Cannot guard a refused managed resource", "namespace", mg.GetNamespace(), "name", mg.GetName(), "error", err)
+		r.log.Debug("Cannot check whether a blocked managed resource needs a retry", "namespace", mg.GetNamespace(), "name", mg.GetName(), "error", err)
 	}
 	return now
 }

@@ -43,11 +43,11 @@ func (k *Kind[T]) store(ctx context.Context, informers cache.Informers) (store, 
 		return nil, errors.Errorf("an informer of type %T has no store", got)
 	}
 	if err := informer.AddIndexers(toolscache.Indexers{indexUsers: func(o any) ([]string, error) { return k.configKeys(o), nil }}); err != nil {
-		return nil, errors.Wrap(err, "cannot index the users of configurations")
+		return nil, errors.Wrap(err, "cannot index the users of provider configs")
 	}
 	return func(ctx context.Context) (toolscache.Indexer, error) {
 		if !toolscache.WaitForCacheSync(ctx.Done(), informer.HasSynced) {
-			return nil, errors.New("the cache is not filled yet")
+			return nil, errors.New("the cache has not synced yet")
 		}
 		return informer.GetIndexer(), nil
 	}, nil

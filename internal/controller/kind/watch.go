@@ -66,7 +66,7 @@ func IndexConfigs(ctx context.Context, indexer client.FieldIndexer) error {
 			}
 			return keys
 		}); err != nil {
-			return errors.Wrap(err, "cannot index configurations by what they read")
+			return errors.Wrap(err, "cannot index provider configs by their Secrets and ConfigMaps")
 		}
 	}
 	return nil
@@ -167,7 +167,7 @@ func (k *Kind[T]) configKeys(o any) []string {
 // index adds the indexes by which the watches find managed resources.
 func (k *Kind[T]) index(ctx context.Context, indexer client.FieldIndexer, of client.Object) error {
 	if err := indexer.IndexField(ctx, of, IndexConfig, func(o client.Object) []string { return k.configKeys(o) }); err != nil {
-		return errors.Wrap(err, "cannot index by configuration")
+		return errors.Wrap(err, "cannot index by provider config")
 	}
 	if err := indexer.IndexField(ctx, of, indexAwaited, k.awaitedKeys); err != nil {
 		return errors.Wrap(err, "cannot index by awaited unique value")
