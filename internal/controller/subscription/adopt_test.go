@@ -60,7 +60,7 @@ func TestAdopt(t *testing.T) {
 		more   []theirs
 		change []change
 		adopts bool
-		// puts are sent to prove whose it is.
+		// puts is the number of proofs by token.
 		puts int
 		// token is applied afterwards, if it is known at all.
 		token corev1.ConditionStatus
@@ -134,7 +134,7 @@ func TestAdopt(t *testing.T) {
 				if declared {
 					w.declareReal(tc.generation)
 				}
-				// The same token and ID on another API are nobody's business.
+				// The same token and ID on another API do not matter.
 				w.byHand(map[string]any{"apiId": "films", "subscriptionToken": secretToken, "applicationId": "app"})
 				id := w.byHand(byHandLike(tc.theirs.token, tc.theirs.application, tc.theirs.id))
 				for _, m := range tc.more {
@@ -499,7 +499,7 @@ func TestUnsentCreateRecoversNothing(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("tok2", otherToken),
 		subscription("first", externalRef("same"), policies("Observe", "Create", "Update")),
 		subscription("second", externalRef("same"), tokenIn("tok2"), adopt(v1alpha1.SubscriptionAdoptNever)))
-	// Both see that there is nothing yet, and the first one is quicker.
+	// Both find the ID free, and the first is quicker.
 	var during atomic.Bool
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost, Where: func(emulator.Request) bool {
 		if during.CompareAndSwap(false, true) {

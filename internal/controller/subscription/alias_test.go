@@ -284,7 +284,7 @@ func TestConfirmedCreateRanksFirst(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		change func(v *cheque, id string)
-		// at is when the create was sent, from when the subscription was created on.
+		// at is when the create was sent, relative to the subscription's creation.
 		at   time.Duration
 		wins bool
 	}{
@@ -337,7 +337,7 @@ func TestCreatedStatusLost(t *testing.T) {
 				w := newWorld(t, g, tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("s", application("app"), externalRef("acme")))
 				w.declareReal(g)
 				w.addConfig("other", aliasOf(w.URL()), "")
-				// The first write after the answer is the record.
+				// The first write after the response stores the baseline.
 				after := 0
 				w.h.RefuseWrites(func() bool {
 					if w.count(http.MethodPost) > 0 {
@@ -584,7 +584,7 @@ func TestReservationElsewhereBlocksNothing(t *testing.T) {
 	later := func(w *world) { w.wait(24 * time.Hour) }
 	foundAgain := func(w *world) { w.loseResponse("s", emulator.Cut().After()) }
 	cases := map[string]struct {
-		// before and after are what happens before and after it is claimed.
+		// before and after run before and after the reservation.
 		before, after func(w *world)
 		deleted       bool
 	}{
@@ -610,7 +610,7 @@ func TestReservationElsewhereBlocksNothing(t *testing.T) {
 			}
 			elsewhere := w.newGateway(emulator.InPlace, w.GatewayID())
 			w.addConfig("elsewhere", elsewhere.URL(), configv1alpha1.GatewayGenerationInPlace)
-			// It says how it calls itself with what it shows.
+			// The gateway reveals its ID with each subscription.
 			elsewhere.byHand(byHandLike("x", "x", "x"))
 			w.add(subscription("peek", application("x"), tokenIn("other"), externalName("x"), through("elsewhere")))
 			w.settle("peek")
@@ -632,7 +632,7 @@ func TestReservationElsewhereBlocksNothing(t *testing.T) {
 			if got := w.only(); got.ID != "acme" || got.Status != "INACTIVE" {
 				t.Errorf("it is %+v", got)
 			}
-			// Nor is there a moment in which a record would do instead.
+			// At no moment is a baseline alone enough.
 			w.add(subscription("record", application("app"), tokenIn("other"), forgedBaseline(record.Baseline{ID: "acme", Endpoint: aliasOf(w.Endpoint()), GatewayID: w.GatewayID(), APIInternalID: w.only().APIID})))
 			cr, err := w.reconcile("record")
 			wantRefused(t, cr, err, v1alpha1.ReasonConflict)
@@ -730,7 +730,7 @@ func TestUnconfirmedRecordRevealsNoIDs(t *testing.T) {
 			}
 			w.wantRetry("s", false)
 			if !asked {
-				// As it is advised.
+				// As the message advises.
 				w.edit("s", func(cr *v1alpha1.Subscription) { delete(cr.Annotations, v1alpha1.AnnotationCreateAttempt) })
 				w.wantRetry("s", true)
 				wantApplied(t, w.settle("s"))

@@ -43,7 +43,7 @@ func TestMissingAPIIsCheckedOncePerPoll(t *testing.T) {
 			asked := emulator.Match{Kind: emulator.Subscriptions, Where: func(r emulator.Request) bool { return r.ID == "" }}
 			first, err := w.reconcile("a")
 			wantRefused(t, first, err, v1alpha1.ReasonAPIMissing)
-			// Each asks once itself, when it is new.
+			// Each new resource checks once for itself.
 			_, _ = w.reconcile("b")
 			w.ResetJournal()
 			for range 3 {
@@ -60,7 +60,7 @@ func TestMissingAPIIsCheckedOncePerPoll(t *testing.T) {
 				t.Errorf("it was requested %d times within a poll", n)
 			}
 			for n := range 3 {
-				// Polls do not come on the second.
+				// Polls have jitter.
 				w.wait(w.h.PollInterval * 9 / 10)
 				for range 2 {
 					w.wantRetry("a", false)
@@ -149,7 +149,7 @@ func TestDeletedAPIIsCheckedOncePerPoll(t *testing.T) {
 		w.wait(w.h.PollInterval)
 		for _, name := range []string{"a", "b"} {
 			w.wantRetry(name, false)
-			// Once it is no longer left alone, it costs no more.
+			// The end of the back-off costs no extra request.
 			cr, err := w.reconcile(name)
 			wantRefused(t, cr, err, v1alpha1.ReasonAPIMissing)
 		}

@@ -89,13 +89,13 @@ type chaos struct {
 
 	// places are the world's own gateway and another one.
 	places []*place
-	// astray is true while the configuration of the one leads to the other.
+	// astray is true while the first gateway's config points at the second.
 	astray bool
 	// wanted are the Subscriptions that are declared.
 	wanted map[string]*declared
 	// tokens that were ever given out.
 	tokens []issued
-	// ofThieves are those among them that thieves have.
+	// ofThieves are the thieves' tokens among them.
 	ofThieves []string
 	// generations of objects, so that each has a UID of its own.
 	uids int
@@ -145,7 +145,7 @@ type declared struct {
 
 func newChaos(t *rapid.T, g emulator.Generation) *chaos {
 	c := &chaos{world: newWorld(t, g), wanted: map[string]*declared{}}
-	// Most of what passes see was read for all.
+	// Most reconciles use cached reads.
 	c.h.DriftInterval = 30 * time.Second
 	c.restart()
 	c.use(c.testGateway, g, xpv2.ProviderConfigReference{Kind: configv1alpha1.ClusterProviderConfigKind, Name: "default"})
@@ -281,7 +281,7 @@ func (d *declared) spec() change {
 var (
 	tenants   = []string{team, "team-b"}
 	customers = ofEach("s1", "s2", "s3")
-	// thieves are younger than whom they rob, and have no status but their own.
+	// thieves are younger than their victims, and cannot write status.
 	thieves   = ofEach("t")
 	everybody = slices.Concat(customers, thieves)
 
@@ -413,7 +413,7 @@ func (c *chaos) edit(t *rapid.T) {
 		d.plan = "Gold"
 	}
 	if cr := c.stored(name); !d.imported && !held {
-		// Until it is deployed all may change, but what was requested may be there.
+		// Before deployment every field may change, but a pending create may have succeeded.
 		d.late = attemptOf(c.t, cr) != nil || confirmedCreate(cr) != nil
 		d.api = rapid.SampledFrom([]string{"books", "films"}).Draw(t, "api")
 		d.app = rapid.SampledFrom([]string{"app-a", "app-b"}).Draw(t, "application")
@@ -525,7 +525,7 @@ func (c *chaos) fault(t *rapid.T) {
 		emulator.Cut(), emulator.Status(http.StatusInternalServerError, "oops"), emulator.Status(http.StatusServiceUnavailable, "busy"),
 		emulator.EmptyBody(), emulator.HTML(http.StatusOK), emulator.Denied(http.StatusUnauthorized), emulator.EchoRequest(http.StatusBadGateway),
 	}).Draw(t, "fault")
-	// A gateway that denies what it did is not believed in.
+	// A 401 after a committed write is not realistic.
 	if f.Status != http.StatusUnauthorized && rapid.Bool().Draw(t, "after") {
 		f = f.After()
 	}
@@ -608,7 +608,7 @@ func (c *chaos) loseAPI(t *rapid.T) {
 // that no existing resource made.
 func (c *chaos) reconcileChecked(name string) (*v1alpha1.Subscription, error) {
 	before := c.stored(name)
-	// No two passes are at one moment.
+	// No two reconciles happen at the same time.
 	c.wait(time.Millisecond)
 	for _, p := range c.places {
 		p.forgetGone()
@@ -710,7 +710,7 @@ func (c *chaos) calm() {
 
 func (c *chaos) settleAll() {
 	for range 12 {
-		// Longer than anything is waited for, and looked at in the meantime.
+		// Longer than any wait, with reconciles in between.
 		c.wait(11 * time.Minute)
 		before, quiet := c.writes, true
 		for _, name := range everybody {
@@ -752,7 +752,7 @@ func (c *chaos) check() {
 		case ready && b == nil:
 			t.Errorf("%s is ready and holds nothing", name)
 		case !ready && applied.Reason == v1alpha1.ReasonConflict && d.ref != "" && cr.Status.AtProvider.ID == "":
-			// One of several who ask for it has it, and it is not this one.
+			// Another of the resources that request this ID owns it.
 			lost[spot{d.at, d.ref}] = name
 		case b != nil && held[is] != "":
 			t.Errorf("%s and %s both hold %s", name, held[is], b.ID)
@@ -775,7 +775,7 @@ func (c *chaos) check() {
 	for _, p := range c.places {
 		for _, s := range p.managed() {
 			told := p.legacy && slices.ContainsFunc(named, func(m string) bool { return strings.Contains(m, s.ID) })
-			// What was not imported yet when its object was deleted is nobody's.
+			// A subscription is unowned if its resource was deleted before the import.
 			left := p.handmade.Has(s.ID) && p.makers[s.ID] == ""
 			if held[spot{p, s.ID}] == "" && !told && !left {
 				t.Errorf("nobody holds %s: %+v", s.ID, s)
@@ -858,7 +858,7 @@ func (c *chaos) checkPlaces() {
 				switch {
 				case !p.HoldsToken(s.ID, i.token):
 				case p.handmade.Has(s.ID) && slices.Contains(c.ofThieves, i.token):
-					// That it was nobody's was checked when it was written.
+					// The write itself was checked to hit an unowned subscription.
 				case p != i.at:
 					c.t.Errorf("a token of %s at %s is also at %s", i.tenant, i.at.config.Name, p.config.Name)
 				case slices.Contains(tenants, i.tenant) && strings.HasPrefix(maker, "uid-") && !strings.Contains(maker, "-of-"+i.tenant+"-") && !p.handmade.Has(s.ID):

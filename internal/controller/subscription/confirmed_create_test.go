@@ -63,7 +63,7 @@ func (w *world) strangersID() string {
 func (w *world) createWithoutStatus(name string) {
 	w.t.Helper()
 	before, after := w.count(http.MethodPost), 0
-	// The first write after the answer is the record.
+	// The first write after the response stores the baseline.
 	w.h.RefuseWrites(func() bool {
 		if w.count(http.MethodPost) > before {
 			after++
@@ -257,7 +257,7 @@ func TestOldConfirmedCreate(t *testing.T) {
 								externalRef(asked)(cr)
 							}
 						})
-						// After a start it is waited for those who asked before.
+						// After a start, earlier pending creates are waited for.
 						for range 7 {
 							_, _ = w.reconcile("thief")
 							_, _ = w.reconcile("s")

@@ -168,7 +168,7 @@ func TestLostResponse(t *testing.T) {
 		"HTML":      emulator.HTML(http.StatusOK).After(),
 		"NoID":      emulator.SetField("id", nil),
 	}
-	// says is what is wrong with an answer that is no success.
+	// says is a part of the error message.
 	says := map[string]string{"EmptyBody": "empty", "HTML": "HTML", "NoID": "no ID"}
 	between := map[string]struct {
 		do    func(w *world)
@@ -642,7 +642,7 @@ func TestManyAtOnce(t *testing.T) {
 func TestTwoCreatesOneLost(t *testing.T) {
 	w := newWorld(t, emulator.Legacy, tokenSecret("tok-a", "token-a"), tokenSecret("tok-b", "token-b"),
 		subscription("a", application("app"), tokenIn("tok-a")), subscription("b", application("app"), tokenIn("tok-b")))
-	// b is looked at while a's create is under way.
+	// b is reconciled while a's create is in flight.
 	var during atomic.Bool
 	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost, Where: func(emulator.Request) bool {
 		if during.CompareAndSwap(false, true) {
@@ -677,7 +677,7 @@ func TestRecordWithoutExistingIDsRecoversNothing(t *testing.T) {
 	if _, err := w.reconcile("s"); err == nil {
 		t.Fatal("no error")
 	}
-	// The next process does not know what its gateway can do.
+	// The next process does not know the gateway's generation.
 	w.declare(configv1alpha1.GatewayGenerationAuto)
 	w.restart()
 	w.wait(time.Minute)

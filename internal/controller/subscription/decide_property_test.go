@@ -151,7 +151,7 @@ func TestDecideUpdateInvariants(t *testing.T) {
 		check(!reflect.DeepEqual(u, update{}) || inForce || !stranded && !differs && !planDiffers && c.Legacy && c.Token == tokenUnknown, "nothing is done only about what is applied")
 		check(reflect.DeepEqual(u, decideUpdate(c)), "the same is judged the same")
 
-		// What was decided is done, and everybody else keeps still.
+		// Apply the decision, without any external write.
 		after := c
 		after.Accepted = time.Time{}
 		switch u.Action {
@@ -382,7 +382,7 @@ func TestDecideTokenInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		flag := func(name string) bool { return rapid.Bool().Draw(t, name) }
 		c := tokenFacts{Deployed: flag("deployed"), Generated: flag("generated"), Missing: flag("missing"), Known: flag("known"), Comparable: flag("comparable"), Ignored: flag("ignored")}
-		// Nothing is known of what cannot be read.
+		// An unreadable Secret says nothing about the token.
 		c.Unreadable = !c.Missing && draw(t, "unreadable", false, false, true)
 		c.RotationRequested, c.Equal = c.Generated && flag("rotation"), c.Comparable && !c.Missing && !c.Unreadable && flag("equal")
 		s, rotate := decideToken(c)

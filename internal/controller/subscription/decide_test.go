@@ -379,7 +379,7 @@ func TestDecideUpdate(t *testing.T) {
 	stamp := time.Date(2026, time.August, 1, 12, 0, 0, 5_000_000, time.UTC)
 	moved, identity, missing, gone, pending := lifecycle.Problemf(v1alpha1.ReasonImmutableField, "moved"), lifecycle.Problemf(v1alpha1.ReasonImmutableField, "identity"), lifecycle.Problemf(v1alpha1.ReasonTokenSecretMissing, "missing"),
 		lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "gone"), lifecycle.Problemf(v1alpha1.ReasonPlanPending, "pending")
-	// inForce is what is known when all is applied and nothing happens.
+	// inForce are the facts of an idle subscription.
 	inForce := updateFacts{
 		Desired:  desiredState{Status: "ACTIVE", Plan: desiredPlan{ID: "gold"}},
 		Observed: gateway.Subscription{ID: "id", Status: "ACTIVE", SubscriptionPlanID: "gold", UpdatedAt: stamp},

@@ -41,7 +41,7 @@ func TestDelete(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		before func(w *world)
-		// errors are how many passes may fail.
+		// errors is how many reconciles may fail.
 		errors int
 	}{
 		"Plain":              {reason: "What is held is deleted.", before: func(*world) {}},
@@ -121,7 +121,7 @@ func TestDeleteOwnsNothing(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		change func(w *world, stranger string) []change
-		// tells is whether an event says that what is recorded is left alone.
+		// tells is true if an event reports that the recorded subscription is not deleted.
 		tells bool
 	}{
 		"Named": {
@@ -154,7 +154,7 @@ func TestDeleteOwnsNothing(t *testing.T) {
 			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
 			stranger := w.byHand(byHandLike("x", "stranger", "theirs"))
 			w.add(subscription("s", append(tc.change(w, stranger), application("app"), func(cr *v1alpha1.Subscription) {
-				// Else it would be gone before anybody looks.
+				// Without a finalizer it would be gone before its reconcile.
 				cr.Finalizers = []string{managed.FinalizerName}
 			})...))
 			_, _ = w.reconcile("s")
@@ -304,7 +304,7 @@ func TestGatewayChanged(t *testing.T) {
 				if _, ok := other.AddAPI("films"); !ok {
 					t.Fatal("cannot add an API")
 				}
-				// By the answer to this one it is learnt what the new gateway calls itself.
+				// The response to this create reveals the new gateway's ID.
 				w.add(tokenSecret("tok2", otherToken), subscription("n", tokenIn("tok2")))
 				wantApplied(t, w.settle("n"))
 				for range 2 {
@@ -437,7 +437,7 @@ func TestNewerBaseline(t *testing.T) {
 					t.Errorf("annotations were written: %v", cr.GetAnnotations())
 				}
 			}
-			// The runtime puts its finalizer on what could be observed only.
+			// The runtime adds its finalizer only after a successful Observe.
 			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Finalizers = []string{"finalizer.managedresource.crossplane.io"} })
 			w.remove("s")
 			if cr, err := w.reconcile("s"); cr == nil || err == nil {

@@ -282,7 +282,7 @@ func runRandomFaults(t *testing.T, rt *rapid.T, g emulator.Generation) {
 		"stranger comes": func(rt *rapid.T) {
 			token, application := fmt.Sprintf("stranger %d", len(strangers)), "stranger"
 			if g == emulator.InPlace && declared {
-				// There also what belongs to the application is not taken without proof.
+				// There even the application's own subscription is not adopted without proof.
 				application = rapid.SampledFrom([]string{"stranger", "app"}).Draw(rt, "application")
 			}
 			meddle(token, byHandLike(token, application, ""))
@@ -303,7 +303,7 @@ func runRandomFaults(t *testing.T, rt *rapid.T, g emulator.Generation) {
 		},
 	})
 
-	// Things get well again, and what a legacy gateway cannot change is set back.
+	// The faults end, and edits that a legacy gateway ignores are reverted.
 	w.ClearFaults()
 	for range 6 {
 		for _, n := range names {

@@ -75,7 +75,7 @@ func TestLostCreateIsNotTaken(t *testing.T) {
 					if _, err := w.reconcile("s"); err == nil {
 						t.Fatal("no error")
 					}
-					// Without a Secret it cannot go on, and would keep what it took a turn for.
+					// Without its Secret the resource is stuck, and would keep its create lock.
 					thief := subscription("thief", application("app"), tokenIn("other"), status(v1alpha1.SubscriptionActive), forgeries(w, "s")[forgery])
 					thief.CreationTimestamp.Time = w.stored("s").CreationTimestamp.Add(-time.Hour)
 					w.add(thief)

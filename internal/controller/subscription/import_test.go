@@ -44,9 +44,9 @@ func TestImportCheck(t *testing.T) {
 	type theirs struct{ application, api string }
 	cases := map[string]struct {
 		reason string
-		// theirs is what is there under the ID, if anything.
+		// theirs is the existing subscription with the ID, if any.
 		theirs *theirs
-		// held is true if another object holds it.
+		// held is true if another resource owns it.
 		held   bool
 		change []change
 		fits   bool
@@ -304,7 +304,7 @@ func TestImportWithoutLateInitialize(t *testing.T) {
 		t.Error("no event says that the plan was taken away")
 	}
 
-	// What comes back is what was held: access that was taken away stays so.
+	// The recreated subscription equals the old one, so it stays revoked.
 	w.DeleteAPI("books")
 	w.addAPI("books")
 	cr = w.settle("s")
@@ -373,7 +373,7 @@ func TestChangedExternalName(t *testing.T) {
 				}
 			}
 			moved("INACTIVE", 0, status(v1alpha1.SubscriptionActive))
-			// Nor is it set back while it is found that the gateway calls itself otherwise.
+			// Nor is the name restored when the gateway's ID changes.
 			w.SetGatewayID("renamed")
 			moved("INACTIVE", 0)
 			moved("REVOKED", 1, status(v1alpha1.SubscriptionRevoked))

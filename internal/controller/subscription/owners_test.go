@@ -419,7 +419,7 @@ func forgedBaseline(b record.Baseline) change {
 		b.Fields = map[string]string{fieldAPIID: "books", fieldApplicationID: "app"}
 		record.WriteBaseline(cr, b)
 		meta.SetExternalName(cr, b.ID)
-		// So that it is looked at also if it is deleted at once.
+		// So that it is reconciled even if it is deleted at once.
 		cr.Finalizers = []string{managed.FinalizerName}
 		cr.CreationTimestamp.Time = time.Unix(1000, 0)
 		status(v1alpha1.SubscriptionRevoked)(cr)
@@ -437,7 +437,7 @@ func TestBaselineOfAnotherEndpoint(t *testing.T) {
 				w := newWorld(t, g, tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("s", application("app")))
 				held := w.settle("s").Status.AtProvider
 				w.add(subscription("thief", application("app"), tokenIn("other"), forgedBaseline(record.Baseline{ID: held.ID, Endpoint: "http://elsewhere"})))
-				// What was earned at a gateway of one's own.
+				// The status comes from the rival's own gateway.
 				w.setStatus("thief", v1alpha1.SubscriptionStatus{Deployed: true, AtProvider: v1alpha1.SubscriptionObservation{ID: held.ID, Endpoint: "http://elsewhere", APIID: "books", ApplicationID: "app"}})
 				if deleted {
 					w.remove("thief")
@@ -784,7 +784,7 @@ func TestRecreatedStatusLost(t *testing.T) {
 	was := w.settle("s").Status.AtProvider.ID
 	w.deleteByHand(was)
 	recorded := func() record.Baseline { return *baselineOf(t, w.stored("s")) }
-	// The first write after the answer is the record.
+	// The first write after the response stores the baseline.
 	after := 0
 	w.h.RefuseWrites(func() bool {
 		if w.count(http.MethodPost) > 1 {

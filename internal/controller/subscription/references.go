@@ -225,7 +225,7 @@ func referenced[T client.Object](ctx context.Context, kube client.Reader, r refe
 	var items []resource.Managed
 	var err error
 	if ref, selector := r.of(cr.Spec.ForProvider); ref != nil {
-		o := r.new()
+		o := r.newObject()
 		items, err = []resource.Managed{o}, kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: ref.Name}, o)
 	} else if selector != nil {
 		l := r.newList()

@@ -79,7 +79,7 @@ func TestPlanSelector(t *testing.T) {
 	has("m")
 	w.restart()
 	has("m")
-	// What no longer matches is left, and what is chosen then is kept to as well.
+	// A plan that no longer matches is given up, and the new choice is kept too.
 	label(w, &v1alpha1.SubscriptionPlan{}, "m", "tier", "silver")
 	has("a")
 	add("0")
@@ -87,7 +87,7 @@ func TestPlanSelector(t *testing.T) {
 	label(w, &v1alpha1.SubscriptionPlan{}, "m", "tier", "gold")
 	has("a")
 
-	// Also a selector that comes later is kept to.
+	// A selector that is added later keeps its choice too.
 	w.edit("s", func(cr *v1alpha1.Subscription) {
 		cr.Spec.ForProvider.SubscriptionPlanIDSelector = nil
 	})
@@ -178,7 +178,7 @@ func TestReferencesElsewhere(t *testing.T) {
 		cr, err = w.reconcile("new")
 		wantRefused(t, cr, err, v1alpha1.ReasonAPIMissing)
 
-		// Nor is one that vanished created again to that.
+		// Nor is a deleted subscription recreated on that API.
 		w.DeleteSubscription(w.only().ID)
 		cr, err = w.reconcile("s")
 		wantRefused(t, cr, err, v1alpha1.ReasonAPIMissing)
@@ -353,7 +353,7 @@ func TestIndexes(t *testing.T) {
 		{"references.RestApi", "books", nil},
 		{"references.SubscriptionPlan", team + "/gold", []string{"ref"}},
 		{indexSelector, team + "/SubscriptionPlan", []string{"selector"}},
-		// An external-name alone holds nothing.
+		// An external-name alone owns nothing.
 		{indexID, "id", []string{"holds"}},
 		{indexID, string(subscription("ref").GetUID()), []string{"ref"}},
 		{indexPending, "create/books/app", []string{"attempts"}},

@@ -47,7 +47,7 @@ func TestAliasWithRivalCreate(t *testing.T) {
 				id := w.settle("s").Status.AtProvider.ID
 				w.wait(24 * time.Hour)
 				w.addConfig("other", aliasOf(w.URL()), configv1alpha1.GatewayGeneration(g))
-				// The thief asks for it by the other name, and is not answered.
+				// The thief requests the ID through the alias, and gets no response.
 				w.add(subscription("asker", application("app"), tokenIn("other"), externalRef(id), through("other")))
 				w.loseResponse("asker", emulator.Cut().Before())
 				w.add(subscription("thief", application("app"), tokenIn("other"), through("other"), func(cr *v1alpha1.Subscription) {
@@ -261,7 +261,7 @@ func TestIdleOlderRivalBlocksBriefly(t *testing.T) {
 func TestOlderRecoversFirst(t *testing.T) {
 	cases := map[string]struct {
 		paused bool
-		// later is how much later the younger one asks, and down for how long the provider is then.
+		// later is the delay of the younger resource's create, and down the provider's downtime after it.
 		later, down time.Duration
 		waits       bool
 	}{
@@ -436,7 +436,7 @@ func TestBaselineLosesToCreateInFlight(t *testing.T) {
 			_, _ = w.reconcile("s")
 			w.wait(time.Minute)
 			w.add(subscription("thief", application("app"), tokenIn("other"), externalRef("acme"), api("films")))
-			// That the API was missed is forgotten, so that it is requested again.
+			// The missing API is forgotten, so that the create is sent again.
 			w.restart()
 			w.confirmUnsent("thief")
 			attempt := record.Attempt{Version: 1, AskedID: "acme", AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "films", ApplicationID: "app", Outcome: record.Open}

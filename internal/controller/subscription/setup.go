@@ -78,7 +78,7 @@ func newKind(c *controller, kube client.Reader) *kind.Kind[*v1alpha1.Subscriptio
 	// AddReferences covers references by name. Selectors need watches of their own.
 	k.Watch = func(w kind.Watches) {
 		for _, r := range references() {
-			w.Add(r.new(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
+			w.Add(r.newObject(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 				return k.Find(ctx, kube, indexSelector, r.selectorKey(o))
 			}), kind.ReferenceChanged())
 		}
@@ -86,7 +86,7 @@ func newKind(c *controller, kube client.Reader) *kind.Kind[*v1alpha1.Subscriptio
 	for _, r := range references() {
 		lifecycle.AddReferences(k, kube, lifecycle.Reference[*v1alpha1.Subscription]{
 			GroupVersionKind: r.kind,
-			New:              func() client.Object { return r.new() },
+			New:              func() client.Object { return r.newObject() },
 			Fingerprint:      referencedFingerprint,
 			Names: func(cr *v1alpha1.Subscription) []string {
 				if ref, _ := r.of(cr.Spec.ForProvider); ref != nil {
@@ -101,19 +101,19 @@ func newKind(c *controller, kube client.Reader) *kind.Kind[*v1alpha1.Subscriptio
 
 // A reference is a pair of fields by which a spec names or selects a resource of another kind.
 type reference struct {
-	kind    schema.GroupVersionKind
-	new     func() resource.Managed
-	newList func() resource.ManagedList
-	of      func(v1alpha1.SubscriptionParameters) (*v1alpha1.Reference, *v1alpha1.Selector)
+	kind      schema.GroupVersionKind
+	newObject func() resource.Managed
+	newList   func() resource.ManagedList
+	of        func(v1alpha1.SubscriptionParameters) (*v1alpha1.Reference, *v1alpha1.Selector)
 }
 
 func references() []reference { return []reference{apiReference(), planReference()} }
 
 func apiReference() reference {
 	return reference{
-		kind:    v1alpha1.RestApiGroupVersionKind,
-		new:     func() resource.Managed { return &v1alpha1.RestApi{} },
-		newList: func() resource.ManagedList { return &v1alpha1.RestApiList{} },
+		kind:      v1alpha1.RestApiGroupVersionKind,
+		newObject: func() resource.Managed { return &v1alpha1.RestApi{} },
+		newList:   func() resource.ManagedList { return &v1alpha1.RestApiList{} },
 		of: func(p v1alpha1.SubscriptionParameters) (*v1alpha1.Reference, *v1alpha1.Selector) {
 			return p.APIIDRef, p.APIIDSelector
 		},
@@ -122,9 +122,9 @@ func apiReference() reference {
 
 func planReference() reference {
 	return reference{
-		kind:    v1alpha1.SubscriptionPlanGroupVersionKind,
-		new:     func() resource.Managed { return &v1alpha1.SubscriptionPlan{} },
-		newList: func() resource.ManagedList { return &v1alpha1.SubscriptionPlanList{} },
+		kind:      v1alpha1.SubscriptionPlanGroupVersionKind,
+		newObject: func() resource.Managed { return &v1alpha1.SubscriptionPlan{} },
+		newList:   func() resource.ManagedList { return &v1alpha1.SubscriptionPlanList{} },
 		of: func(p v1alpha1.SubscriptionParameters) (*v1alpha1.Reference, *v1alpha1.Selector) {
 			return p.SubscriptionPlanIDRef, p.SubscriptionPlanIDSelector
 		},

@@ -68,7 +68,7 @@ func FuzzToken(f *testing.F) {
 			if got.value != "" || got.state != tokenMissing || strings.Contains(got.problem.Error(), "Zq~") {
 				t.Fatalf("%q is refused: %v", content, got.problem)
 			}
-			// What is no text cannot be sent in JSON at all.
+			// Invalid UTF-8 cannot be sent in JSON at all.
 			if blank := strings.TrimSpace(string(content)) == ""; blank {
 				if status, _ := gw.Do(http.MethodPost, "/subscriptions", map[string]any{"apiId": "books", "subscriptionToken": string(content)}); status != http.StatusBadRequest {
 					t.Fatalf("the gateway answers %d to blank token %q", status, content)

@@ -396,7 +396,7 @@ func TestLegacyToken(t *testing.T) {
 		if n := w.count(http.MethodPut); n != 1 {
 			t.Errorf("%d PUTs, want 1", n)
 		}
-		// Nor does a label make it the token applied.
+		// Nor does a label make it the applied token.
 		w.editSecret("tok", func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })
 		w.restart()
 		for range 2 {
@@ -408,7 +408,7 @@ func TestLegacyToken(t *testing.T) {
 		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s"))
 		w.declare(configv1alpha1.GatewayGenerationLegacy)
 		w.settle("s")
-		// Nobody says so, and what it is sent is taken.
+		// The generation is not declared, and the gateway applies the token.
 		w.SetGeneration(emulator.InPlace)
 		w.setToken("tok", otherToken)
 		cr, err := w.reconcile("s")
@@ -539,7 +539,7 @@ func TestLateCommitThenToken(t *testing.T) {
 				}
 				w.wait(2 * time.Minute)
 				if g == emulator.Legacy {
-					// There it is waited for, and nothing came.
+					// There the create waits for the settling time, and the first create never arrives.
 					wantApplied(t, w.settle("s"))
 					if !w.HoldsToken(w.ownedID(), otherToken) {
 						t.Error("another token is applied")

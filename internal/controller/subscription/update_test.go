@@ -565,7 +565,7 @@ func TestUnknownValues(t *testing.T) {
 		"ExtraField": set("extra", map[string]any{"a": 1}), "NoStamps": set("updatedAt", nil), "OddStamp": set("updatedAt", "yesterday"),
 		"NoGatewayID": set("gatewayId", nil), "NumericGatewayID": set("gatewayId", 7),
 	}
-	// What is shown as it is, and which field is named as the one that does not stay.
+	// The status that is reported, and the field that is named as contested.
 	shown := map[string]string{"LowerCase": "active", "NewStatus": "SUSPENDED"}
 	names := map[string]string{"NewStatus": "status", "OtherPlan": "plan"}
 	for name, f := range cases {
@@ -659,14 +659,14 @@ func TestShouldRetry(t *testing.T) {
 	}
 	expect("s", false)
 	expect("never", false)
-	// Of a token that is applied any write would be news.
+	// With an applied token, any write would end the back-off.
 	w.deleteSecret("tok")
 	_, _ = w.reconcile("s")
 	w.changeByHand("uid-s", map[string]any{"status": "REVOKED"})
 	expect("s", true)
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
 	expect("s", false)
-	// Where it could not be given, nothing is gained by waking it.
+	// Where access would not be granted, a retry gains nothing.
 	w.edit("s", status(v1alpha1.SubscriptionActive), externalName("moved"))
 	expect("s", false)
 	w.edit("s", status(v1alpha1.SubscriptionInactive))
@@ -886,7 +886,7 @@ func TestRevocationWhileListsFail(t *testing.T) {
 			w.Inject(emulator.While(func() bool { return true }, emulator.Match{Lists: true}, tc.fault))
 			w.h.DriftInterval = time.Minute
 			w.restart()
-			// The lists of another object make a gateway that does not answer them count as dead.
+			// Another resource's unanswered lists make the gateway count as down.
 			w.add(subscription("other", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
 			for range 2 {
 				w.wait(2 * time.Minute)

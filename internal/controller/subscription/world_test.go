@@ -46,7 +46,7 @@ import (
 
 const (
 	team = "team-a"
-	// secretToken is what must never show anywhere.
+	// secretToken must not appear in any message or resource.
 	secretToken = "t0ken-0f-the-first-day"
 	otherToken  = "t0ken-0f-the-second-day"
 )
