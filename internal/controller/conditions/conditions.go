@@ -89,15 +89,6 @@ func Set(mg resource.Managed, cs ...xpv2.Condition) {
 	}
 }
 
-// Explain adds a message to a Ready condition, unless its reason is Creating. The runtime sets
-// Creating without a message, so adding a message would make the condition flap.
-func Explain(ready xpv2.Condition, message string) xpv2.Condition {
-	if ready.Reason == xpv2.ReasonCreating {
-		return ready
-	}
-	return ready.WithMessage(message)
-}
-
 // Count returns a number with its noun, such as "1 subscription" or "2 subscriptions".
 func Count(n int, noun string) string {
 	if n != 1 {

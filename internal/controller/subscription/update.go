@@ -185,15 +185,16 @@ func checkIgnored(legacy, planKept, tokenChanges bool) *lifecycle.Problem {
 }
 
 func legacyProblem(plan, token bool) *lifecycle.Problem {
-	what := "the token"
+	const undoPlan, undoToken = "restore the plan in the spec", "restore the earlier token, which stays valid, in its Secret (and undo any change of the annotation rotate-token)"
+	what, undo := "the token", undoToken
 	switch {
 	case plan && token:
-		what = "the plan and the token"
+		what, undo = "the plan and the token", undoPlan+" and "+undoToken
 	case plan:
-		what = "the plan"
+		what, undo = "the plan", undoPlan
 	}
 	return lifecycle.Problemf(v1alpha1.ReasonLegacyGateway,
-		"this legacy gateway cannot change %s of a subscription, and ignored the update; upgrade the gateway, revert the change, or delete this object and create another, which gets a new ID", what)
+		"this legacy gateway cannot change %s of a subscription, and ignored the update; %s, or delete this object and create another, which gets a new ID", what, undo)
 }
 
 // requestedChange identifies a change of plan and token, which a legacy gateway is sent only once.
