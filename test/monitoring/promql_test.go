@@ -195,8 +195,8 @@ func TestMistaken(t *testing.T) {
 	}{
 		"Fine":       {reason: "All of it is there.", expr: `a{outcome=~"throttled|held_off",gvk=~"gateway[.]apiplatform.*",controller=~"managed/.*crossplane.io"}`},
 		"Outcome":    {reason: "There is no such outcome.", expr: `a{outcome=~"throttled|slow"}`, want: 1},
-		"GVK":        {reason: "There is another slash.", expr: `a{gvk=~"gateway/.*"}`, want: 3},
-		"Controller": {reason: "That is one of them.", expr: `a{controller="managed/subscription.gateway.apiplatform.crossplane.io"}`, want: 2},
+		"GVK":        {reason: "There is another slash.", expr: `a{gvk=~"gateway/.*"}`, want: 4},
+		"Controller": {reason: "That is one of them.", expr: `a{controller="managed/subscription.gateway.apiplatform.crossplane.io"}`, want: 3},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
