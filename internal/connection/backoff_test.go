@@ -98,8 +98,8 @@ func TestRetryAfterAppliesToTheEndpoint(t *testing.T) {
 	if diff := cmp.Diff(want, fmt.Sprint(held)); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
-	if got := gateway.RetryAfterOf(held); got != 3*time.Second || g.HeldOff() != got {
-		t.Errorf("want 3s to go, got %v and %v", got, g.HeldOff())
+	if got := gateway.RetryAfterOf(held); got != 3*time.Second || g.BackoffRemaining() != got {
+		t.Errorf("want 3s to go, got %v and %v", got, g.BackoffRemaining())
 	}
 	w.clock.advance(3 * time.Second)
 	if err := g.Probe(ctx); err != nil {
@@ -126,7 +126,7 @@ func TestDeadGatewayCostsOneProbe(t *testing.T) {
 	g := w.must(t)
 	dead.Store(true)
 	concurrently(10, func() error { return g.Probe(ctx) })
-	if h, _ := w.Health(teamRef()); h.Reachable != (Finding{StatusFalse, "Unanswered", "connection closed before an answer"}) {
+	if h, _ := w.Health(teamRef()); h.Reachable != (Check{StatusFalse, "Unanswered", "connection closed before an answer"}) {
 		t.Errorf("health of a dead gateway: %+v", h.Reachable)
 	}
 	for _, after := range []time.Duration{0, time.Second, time.Second, 4 * time.Second} {
@@ -188,10 +188,10 @@ func TestListTimeoutAllowsOneRevocation(t *testing.T) {
 
 	dead.Store(false)
 	w.clock.advance(maxBackoff)
-	if err := list(); g.HeldOff() == 0 {
+	if err := list(); g.BackoffRemaining() == 0 {
 		t.Fatalf("want a list to use up the try: %v", err)
 	}
-	if err := get(); g.HeldOff() != 0 {
+	if err := get(); g.BackoffRemaining() != 0 {
 		t.Errorf("want a read to show that the gateway is there: %v", err)
 	}
 }

@@ -28,22 +28,22 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
-// A Look describes a cached read: the managed resource that reads, and how fresh the result must
+// ReadOptions describes a cached read: the managed resource that reads, and how fresh the result must
 // be.
-type Look struct {
-	// Who is the managed resource. It is enqueued whenever the object changes afterwards.
-	Who types.NamespacedName
-	observation.Need
+type ReadOptions struct {
+	// Subscriber is the managed resource. It is enqueued whenever the object changes afterwards.
+	Subscriber types.NamespacedName
+	observation.Freshness
 }
 
-// Closer turns a cached read into a live read.
-func (l Look) Closer() Look {
+// Live turns a cached read into a live read.
+func (l ReadOptions) Live() ReadOptions {
 	l.Urgent, l.MaxAge = true, time.Nanosecond
 	return l
 }
 
-// Woken enqueues managed resources whose gateway objects changed.
-type Woken func(of gateway.Kind, cause observation.Cause, who []types.NamespacedName)
+// EnqueueFunc enqueues managed resources whose gateway objects changed.
+type EnqueueFunc func(of gateway.Kind, cause observation.Cause, who []types.NamespacedName)
 
 // A lookup says which object a managed resource reads from a collection, and by which key.
 type lookup int
@@ -69,7 +69,7 @@ type collection[T any] struct {
 
 // A cacheable is a collection of any type of object.
 type cacheable interface {
-	newCache(c *gateway.Client, o observation.Options, enqueue Woken) cache
+	newCache(c *gateway.Client, o observation.Options, enqueue EnqueueFunc) cache
 }
 
 // A cache is one collection at one gateway.
@@ -80,16 +80,16 @@ type cache struct {
 	lookup     lookup
 }
 
-// A sharedList is an observation.Shared of any type of object.
+// A sharedList is an observation.Cache of any type of object.
 type sharedList interface {
 	Writing(id string) (done func())
 	Forget(who types.NamespacedName)
 	Refresh(ctx context.Context)
 	Age() (age time.Duration, ok bool)
-	Interested() int
+	Subscribers() int
 }
 
-func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, enqueue Woken) cache {
+func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, enqueue EnqueueFunc) cache {
 	source := c.source(client)
 	source.SameFailure = sameFailure
 	if source.Get != nil {
@@ -98,33 +98,33 @@ func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, 
 	if source.Same == nil {
 		source.Same = func(a, b *T) bool { return reflect.DeepEqual(a, b) }
 	}
-	o.Wake = func(cause observation.Cause, names []types.NamespacedName) { enqueue(c.subscriber, cause, names) }
+	o.Notify = func(cause observation.Cause, names []types.NamespacedName) { enqueue(c.subscriber, cause, names) }
 	return cache{sharedList: observation.New(source, o), subscriber: c.subscriber, lookup: c.lookup}
 }
 
 // get returns an object and subscribes the managed resource to its changes. A collection that
 // has no cache is read live.
-func (c *collection[T]) get(ctx context.Context, g *Gateway, l Look, key string) (*T, error) {
+func (c *collection[T]) get(ctx context.Context, g *Gateway, l ReadOptions, key string) (*T, error) {
 	o := g.gate.caches
-	shared, ok := o.all()[c].sharedList.(*observation.Shared[T])
+	shared, ok := o.all()[c].sharedList.(*observation.Cache[T])
 	if !ok {
 		return c.getLive(ctx, g.Client, key)
 	}
 	endWait := beginWait(ctx)
 	defer endWait()
-	subscriber := Looker{c.subscriber, l.Who}
+	subscriber := Subscriber{c.subscriber, l.Subscriber}
 	if c.lookup == referenced {
 		g.gate.pool.subscribers.move(subscriber, o)
-		return shared.Get(ctx, l.Who, key, l.Need)
+		return shared.Get(ctx, l.Subscriber, key, l.Freshness)
 	}
 	g.gate.pool.subscribers.subscribe(subscriber, o)
 	// A resource has one object of its own, so a subscription under another key ends.
 	for _, other := range o.caches {
 		if other.subscriber == c.subscriber && other.lookup != c.lookup && other.lookup != referenced {
-			other.Forget(l.Who)
+			other.Forget(l.Subscriber)
 		}
 	}
-	return shared.Get(ctx, l.Who, key, l.Need)
+	return shared.Get(ctx, l.Subscriber, key, l.Freshness)
 }
 
 func (c *collection[T]) getLive(ctx context.Context, client *gateway.Client, key string) (*T, error) {
@@ -148,7 +148,7 @@ type cacheSet struct {
 
 // newCacheSet creates all caches at once, since a cache that was created later would miss a write
 // in flight. A cache reads nothing until it has a subscriber.
-func newCacheSet(c *gateway.Client, interval time.Duration, now func() time.Time, enqueue Woken) *cacheSet {
+func newCacheSet(c *gateway.Client, interval time.Duration, now func() time.Time, enqueue EnqueueFunc) *cacheSet {
 	o := &cacheSet{caches: map[cacheable]cache{}}
 	for _, declared := range collections {
 		o.caches[declared] = declared.newCache(c, observation.Options{Interval: interval, Clock: passiveClock(now)}, enqueue)
@@ -195,7 +195,7 @@ func (o *cacheSet) ages() map[gateway.Kind]time.Duration {
 }
 
 // forget ends all subscriptions of a managed resource.
-func (o *cacheSet) forget(subscriber Looker) {
+func (o *cacheSet) forget(subscriber Subscriber) {
 	for _, c := range o.all() {
 		if c.subscriber == subscriber.Kind {
 			c.Forget(subscriber.Name)
@@ -203,8 +203,8 @@ func (o *cacheSet) forget(subscriber Looker) {
 	}
 }
 
-// Observed reports whether reads from the gateway are cached and shared.
-func (g *Gateway) Observed() bool { return g.gate.caches != nil }
+// CachesReads reports whether reads from the gateway are cached and shared.
+func (g *Gateway) CachesReads() bool { return g.gate.caches != nil }
 
 // A passiveClock adapts a function to clock.PassiveClock.
 type passiveClock func() time.Time

@@ -50,7 +50,7 @@ func newCacheFixture(t *testing.T) *cacheFixture {
 	t.Cleanup(g.Close)
 	w := &cacheFixture{fixture: newFixture(t, config(g.URL(), without)), Server: g}
 	w.o.DriftInterval = 30 * time.Second
-	w.o.Woken = func(of gateway.Kind, cause observation.Cause, who []types.NamespacedName) {
+	w.o.Enqueue = func(of gateway.Kind, cause observation.Cause, who []types.NamespacedName) {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		for _, name := range who {
@@ -60,8 +60,8 @@ func newCacheFixture(t *testing.T) *cacheFixture {
 	return w
 }
 
-func cachedRead(name string) Look {
-	return Look{Who: types.NamespacedName{Namespace: "team", Name: name}}
+func cachedRead(name string) ReadOptions {
+	return ReadOptions{Subscriber: types.NamespacedName{Namespace: "team", Name: name}}
 }
 
 // tick reads what is due.
@@ -180,22 +180,22 @@ func TestSubscribesThroughOneClient(t *testing.T) {
 	if len(w.endpoints) != 1 {
 		t.Errorf("%d endpoints are remembered", len(w.endpoints))
 	}
-	who := Looker{gateway.KindRestAPI, cachedRead("books").Who}
-	if _, err := after.ObserveRestAPI(t.Context(), cachedRead("books"), "books"); err != nil || !w.Watches(who) {
+	who := Subscriber{gateway.KindRestAPI, cachedRead("books").Subscriber}
+	if _, err := after.ObserveRestAPI(t.Context(), cachedRead("books"), "books"); err != nil || !w.IsSubscribed(who) {
 		t.Fatalf("it is not watched: %v", err)
 	}
-	w.LookAgain(who)
-	if w.Watches(who) {
+	w.BeginRead(who)
+	if w.IsSubscribed(who) {
 		t.Error("it is watched although nobody has looked again")
 	}
-	if n := before.gate.caches.caches[restAPIs].Interested(); n != 0 {
+	if n := before.gate.caches.caches[restAPIs].Subscribers(); n != 0 {
 		t.Errorf("%d look through the former connection", n)
 	}
-	w.Ignore(who)
+	w.Unsubscribe(who)
 	w.ResetJournal()
 	w.clock.advance(time.Minute)
 	w.tick(t.Context())
-	if n := w.Count(emulator.Match{}); n != 0 || w.Watches(who) {
+	if n := w.Count(emulator.Match{}); n != 0 || w.IsSubscribed(who) {
 		t.Errorf("%d requests for nobody", n)
 	}
 }
@@ -269,7 +269,7 @@ func TestNewGatewayIDEnqueuesAPIs(t *testing.T) {
 func TestObservePlanID(t *testing.T) {
 	w := newCacheFixture(t)
 	gw := w.must(t)
-	finds := func(reason string, l Look, name, want string, lists int) {
+	finds := func(reason string, l ReadOptions, name, want string, lists int) {
 		t.Helper()
 		w.ResetJournal()
 		got, err := gw.ObservePlanID(t.Context(), l, name)
@@ -286,9 +286,9 @@ func TestObservePlanID(t *testing.T) {
 		}
 	}
 	gold, _ := w.AddPlan("Gold")
-	w.LookAgain(Looker{gateway.KindSubscription, cachedRead("a").Who})
+	w.BeginRead(Subscriber{gateway.KindSubscription, cachedRead("a").Subscriber})
 	finds("Nothing is read yet.", cachedRead("a"), "Gold", gold.ID, 1)
-	if w.Watches(Looker{gateway.KindSubscription, cachedRead("a").Who}) {
+	if w.IsSubscribed(Subscriber{gateway.KindSubscription, cachedRead("a").Subscriber}) {
 		t.Error("who has looked at a plan's name alone is said to be woken for its subscription")
 	}
 	finds("What is missing takes no list of its own.", cachedRead("b"), "Silver", "", 0)
@@ -303,10 +303,10 @@ func TestObservePlanID(t *testing.T) {
 	wakes("The name is another plan's.", 1, "Subscription a changed")
 
 	w.clock.advance(time.Second)
-	finds("Somebody waits.", cachedRead("a").Closer(), "Gold", gold.ID, 1)
+	finds("Somebody waits.", cachedRead("a").Live(), "Gold", gold.ID, 1)
 
 	for _, name := range []string{"a", "b"} {
-		w.Ignore(Looker{gateway.KindSubscription, cachedRead(name).Who})
+		w.Unsubscribe(Subscriber{gateway.KindSubscription, cachedRead(name).Subscriber})
 	}
 	wakes("Nobody is left.", 0)
 }
@@ -352,7 +352,7 @@ func TestKindWithoutCache(t *testing.T) {
 		t.Errorf("get: %v, %v", api, err)
 	}
 	g.gate.caches.writing(gateway.Call{Kind: "Unlisted", Verb: gateway.VerbDelete, ID: "books"})()
-	g.gate.caches.forget(Looker{Kind: "Unlisted", Name: cachedRead("books").Who})
+	g.gate.caches.forget(Subscriber{Kind: "Unlisted", Name: cachedRead("books").Subscriber})
 }
 
 // Without a cache, a kind would cost a request per resource and poll.

@@ -114,34 +114,34 @@ var llmProviderTemplates = &collection[gateway.LLMProviderTemplate]{
 }
 
 // ObserveRestAPI returns the API with a handle, from the cache if that is recent enough.
-func (g *Gateway) ObserveRestAPI(ctx context.Context, l Look, handle string) (*ObservedRestAPI, error) {
+func (g *Gateway) ObserveRestAPI(ctx context.Context, l ReadOptions, handle string) (*ObservedRestAPI, error) {
 	return restAPIs.get(ctx, g, l, handle)
 }
 
 // ObserveSubscriptionPlan returns the plan with an ID in the same way.
-func (g *Gateway) ObserveSubscriptionPlan(ctx context.Context, l Look, id string) (*gateway.SubscriptionPlan, error) {
+func (g *Gateway) ObserveSubscriptionPlan(ctx context.Context, l ReadOptions, id string) (*gateway.SubscriptionPlan, error) {
 	return plans.get(ctx, g, l, id)
 }
 
 // ObserveSubscriptionPlanByName returns the plan with a name in the same way, or nil if the
 // gateway has none.
-func (g *Gateway) ObserveSubscriptionPlanByName(ctx context.Context, l Look, name string) (*gateway.SubscriptionPlan, error) {
+func (g *Gateway) ObserveSubscriptionPlanByName(ctx context.Context, l ReadOptions, name string) (*gateway.SubscriptionPlan, error) {
 	return plansByName.get(ctx, g, l, name)
 }
 
 // ObserveSubscription returns the subscription with an ID in the same way.
-func (g *Gateway) ObserveSubscription(ctx context.Context, l Look, id string) (*gateway.Subscription, error) {
+func (g *Gateway) ObserveSubscription(ctx context.Context, l ReadOptions, id string) (*gateway.Subscription, error) {
 	return subscriptions.get(ctx, g, l, id)
 }
 
 // ObserveLLMProviderTemplate returns the template with a handle in the same way.
-func (g *Gateway) ObserveLLMProviderTemplate(ctx context.Context, l Look, handle string) (*gateway.LLMProviderTemplate, error) {
+func (g *Gateway) ObserveLLMProviderTemplate(ctx context.Context, l ReadOptions, handle string) (*gateway.LLMProviderTemplate, error) {
 	return llmProviderTemplates.get(ctx, g, l, handle)
 }
 
 // ObservePlanID returns the ID of the plan with a name, or "" if there is none, for a
 // Subscription. The Subscription is enqueued when the name moves to another plan or disappears.
-func (g *Gateway) ObservePlanID(ctx context.Context, l Look, name string) (string, error) {
+func (g *Gateway) ObservePlanID(ctx context.Context, l ReadOptions, name string) (string, error) {
 	p, err := planNames.get(ctx, g, l, name)
 	if p == nil {
 		return "", err

@@ -86,7 +86,7 @@ func (p *Pool) connect(ctx context.Context, s settings) (*Gateway, error) {
 		// The old caches are no longer refreshed, so their subscribers would miss every change at
 		// the gateway.
 		for kind, names := range p.subscribers.byKind(before) {
-			p.o.Woken(kind, Reconnected, names)
+			p.o.Enqueue(kind, Reconnected, names)
 		}
 	}
 	return g, err
@@ -129,7 +129,7 @@ func (p *Pool) storeResult(e *entry, s settings, version string, m clientConfig,
 		g.gate = p.newGate(e, s, m, config)
 		g.Client = gateway.New(p.clientOptions(g.gate, s, m))
 		if p.o.DriftInterval > 0 {
-			g.gate.caches = newCacheSet(g.Client, p.o.DriftInterval, p.o.Now, p.o.Woken)
+			g.gate.caches = newCacheSet(g.Client, p.o.DriftInterval, p.o.Now, p.o.Enqueue)
 		}
 		if old != nil {
 			old.gate.transport.CloseIdleConnections()

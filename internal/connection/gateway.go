@@ -78,9 +78,9 @@ func (g *Gateway) Generation() Generation {
 	return detected
 }
 
-// Learn records the gateway's generation for all provider configs with its endpoint.
+// SetGeneration records the gateway's generation for all provider configs with its endpoint.
 // GenerationUnknown is ignored.
-func (g *Gateway) Learn(detected Generation) {
+func (g *Gateway) SetGeneration(detected Generation) {
 	if g.gate.endpoint.setGeneration(detected) {
 		g.gate.pool.endpointChanged(g.gate.endpoint)
 	}
@@ -110,8 +110,8 @@ func (g *Gateway) planFailure(err error) error {
 	return &failure
 }
 
-// HeldOff returns how much longer calls will be skipped, or zero.
-func (g *Gateway) HeldOff() time.Duration {
+// BackoffRemaining returns how much longer calls will be skipped, or zero.
+func (g *Gateway) BackoffRemaining() time.Duration {
 	retryAfter, _ := g.gate.endpoint.wait()
 	return max(retryAfter, g.gate.breaker.wait())
 }

@@ -142,8 +142,8 @@ func TestGatewayID(t *testing.T) {
 	if diff := cmp.Diff([]string{"g1", ""}, read()); diff != "" {
 		t.Errorf("learnt: -want, +got:\n%s", diff)
 	}
-	g.Learn(GenerationLegacy)
-	g.Learn(GenerationUnknown)
+	g.SetGeneration(GenerationLegacy)
+	g.SetGeneration(GenerationUnknown)
 	if diff := cmp.Diff([]string{"g1", "Legacy"}, read()); diff != "" {
 		t.Errorf("kept: -want, +got:\n%s", diff)
 	}
@@ -212,8 +212,8 @@ func TestHealth(t *testing.T) {
 	}
 	const js = `{"status":"error","message":"no"}`
 	auth := `{"code":"x","message":"no"}`
-	yes, unknown := Finding{Status: StatusTrue}, Finding{Status: StatusUnknown}
-	no := Finding{Status: StatusFalse}
+	yes, unknown := Check{Status: StatusTrue}, Check{Status: StatusUnknown}
+	no := Check{Status: StatusFalse}
 	plans := `{"subscriptionPlans":[],"count":0}`
 	cases := map[string]struct {
 		reason  string
@@ -261,7 +261,7 @@ func TestHealth(t *testing.T) {
 			if tc.want.Reachable.Status == StatusTrue || tc.want.Authenticated.Status == StatusTrue {
 				tc.want.LastSeen = w.clock.now()
 			}
-			if diff := cmp.Diff(tc.want, got, cmpopts.IgnoreFields(Finding{}, "Reason", "Message")); diff != "" {
+			if diff := cmp.Diff(tc.want, got, cmpopts.IgnoreFields(Check{}, "Reason", "Message")); diff != "" {
 				t.Errorf("\n%s\nHealth(...): -want, +got:\n%s", tc.reason, diff)
 			}
 			if diff := cmp.Diff(tc.changes, len(w.changed)); diff != "" {
@@ -287,7 +287,7 @@ func TestForbiddenNamesKinds(t *testing.T) {
 	_, _ = g.ListSubscriptionPlans(ctx)
 	_, _ = g.ListRestAPIs(ctx)
 	h, _ := w.Health(teamRef())
-	want := Finding{StatusFalse, "Forbidden", "the credentials lack the role for Subscription, SubscriptionPlan"}
+	want := Check{StatusFalse, "Forbidden", "the credentials lack the role for Subscription, SubscriptionPlan"}
 	if diff := cmp.Diff(want, h.Authorized); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}

@@ -26,7 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// Status of a Finding.
+// Status of a Check.
 type Status string
 
 // The statuses, named as those of a condition.
@@ -36,12 +36,12 @@ const (
 	StatusFalse   Status = "False"
 )
 
-// Finding is the observed state of one aspect of a connection.
-type Finding struct {
+// Check is the observed state of one aspect of a connection.
+type Check struct {
 	Status Status
 	// Reason is one CamelCase word.
 	Reason string
-	// Message is the same for equal findings and contains no secret.
+	// Message is the same for equal results and contains no secret.
 	Message string
 }
 
@@ -51,13 +51,13 @@ type Health struct {
 	// Endpoint is normalised.
 	Endpoint string
 	// Reachable is whether the gateway responds with something other than 5xx.
-	Reachable Finding
+	Reachable Check
 	// Authenticated is whether the gateway accepts the credentials.
-	Authenticated Finding
+	Authenticated Check
 	// Authorized is whether the credentials have the role for every kind called so far.
-	Authorized Finding
+	Authorized Check
 	// Writable is False if the gateway refuses every change.
-	Writable Finding
+	Writable Check
 	// LastSeen is when the gateway itself last responded. Responses that it also gives while its
 	// database is down do not count.
 	LastSeen time.Time
@@ -88,7 +88,7 @@ func (h *health) setEndpoint(endpoint string) {
 	if h.endpoint == endpoint {
 		return
 	}
-	unknown := Finding{Status: StatusUnknown, Reason: "NotYetKnown"}
+	unknown := Check{Status: StatusUnknown, Reason: "NotYetKnown"}
 	h.endpoint, h.failures, h.failing, h.forbidden = endpoint, 0, false, map[gateway.Kind]bool{}
 	h.findings = Health{Endpoint: endpoint, Reachable: unknown, Authenticated: unknown, Authorized: unknown, Writable: unknown}
 }
@@ -99,7 +99,7 @@ func (h *health) snapshot() Health {
 	return h.findings
 }
 
-// record updates the findings from a call. It reports whether a finding changed or a probe has
+// record updates the checks from a call. It reports whether a check changed or a probe has
 // become necessary.
 func (h *health) record(c gateway.Call, err error, now time.Time) bool {
 	h.mu.Lock()
@@ -125,7 +125,7 @@ func (h *health) responded(c gateway.Call, now time.Time) {
 	}
 	h.failures, h.failing = 0, false
 	h.findings.LastSeen, h.findings.NeedsProbe = now, false
-	h.findings.Reachable = Finding{Status: StatusTrue, Reason: "Answers"}
+	h.findings.Reachable = Check{Status: StatusTrue, Reason: "Answers"}
 }
 
 // isListOrProbe reports whether a call is about no single object, so that its failure reflects on
@@ -146,7 +146,7 @@ func (h *health) serverError(c gateway.Call, e *gateway.Error) {
 		return
 	}
 	h.failing = true
-	h.findings.Reachable = Finding{
+	h.findings.Reachable = Check{
 		Status: StatusFalse, Reason: string(gateway.ReasonUnavailable),
 		Message: e.Why() + "; the gateway's database is probably down: check the database and the gateway's log",
 	}
@@ -161,19 +161,19 @@ func (h *health) belowThreshold() bool {
 func (h *health) accepted(c gateway.Call) {
 	h.authorized(c.Kind, true)
 	if c.Verb.Writes() {
-		h.findings.Writable = Finding{Status: StatusTrue, Reason: "AcceptsChanges"}
+		h.findings.Writable = Check{Status: StatusTrue, Reason: "AcceptsChanges"}
 	}
 }
 
 func (h *health) authorized(k gateway.Kind, allowed bool) {
-	h.findings.Authenticated = Finding{Status: StatusTrue, Reason: "Accepted"}
+	h.findings.Authenticated = Check{Status: StatusTrue, Reason: "Accepted"}
 	if allowed {
 		delete(h.forbidden, k)
 	} else {
 		h.forbidden[k] = true
 	}
 	if len(h.forbidden) == 0 {
-		h.findings.Authorized = Finding{Status: StatusTrue, Reason: "Permitted"}
+		h.findings.Authorized = Check{Status: StatusTrue, Reason: "Permitted"}
 		return
 	}
 	kinds := []string{}
@@ -181,7 +181,7 @@ func (h *health) authorized(k gateway.Kind, allowed bool) {
 		kinds = append(kinds, string(k))
 	}
 	slices.Sort(kinds)
-	h.findings.Authorized = Finding{
+	h.findings.Authorized = Check{
 		Status: StatusFalse, Reason: "Forbidden",
 		Message: "the credentials lack the role for " + strings.Join(kinds, ", "),
 	}
@@ -207,13 +207,13 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 			h.unreachable(e, gateway.ReasonBadAnswer)
 		}
 	case gateway.ReasonUnauthorized:
-		h.findings.Authenticated = Finding{Status: StatusFalse, Reason: "Unauthorized", Message: messageOr(e, "the gateway does not accept the credentials")}
+		h.findings.Authenticated = Check{Status: StatusFalse, Reason: "Unauthorized", Message: messageOr(e, "the gateway does not accept the credentials")}
 	case gateway.ReasonForbidden:
 		h.authorized(c.Kind, false)
 	case gateway.ReasonReadOnly:
 		// The gateway refuses writes before it authenticates, so this says nothing about the
 		// credentials.
-		h.findings.Writable = Finding{Status: StatusFalse, Reason: "ReadOnly", Message: messageOr(e, "the gateway is read-only")}
+		h.findings.Writable = Check{Status: StatusFalse, Reason: "ReadOnly", Message: messageOr(e, "the gateway is read-only")}
 	case gateway.ReasonUnanswered, gateway.ReasonBadAnswer, gateway.ReasonUnavailable, gateway.ReasonUnsupportedVersion:
 		h.unreachable(e, e.Reason)
 	case gateway.ReasonRateLimited:
@@ -231,7 +231,7 @@ func (h *health) unreachable(e *gateway.Error, reason gateway.Reason) {
 	if e.Envelope || (e.HTTPStatus == 0 && e.Reason == gateway.ReasonUnavailable) {
 		// The gateway itself responded, or no credentials could be obtained.
 		if !e.Envelope {
-			h.findings.Authenticated = Finding{Status: StatusUnknown, Reason: "NoCredentials", Message: e.Message}
+			h.findings.Authenticated = Check{Status: StatusUnknown, Reason: "NoCredentials", Message: e.Message}
 		}
 		return
 	}
@@ -240,7 +240,7 @@ func (h *health) unreachable(e *gateway.Error, reason gateway.Reason) {
 		return
 	}
 	h.failing, h.findings.NeedsProbe = false, false
-	h.findings.Reachable = Finding{Status: StatusFalse, Reason: string(reason), Message: e.Why()}
+	h.findings.Reachable = Check{Status: StatusFalse, Reason: string(reason), Message: e.Why()}
 }
 
 func messageOr(e *gateway.Error, otherwise string) string {

@@ -62,10 +62,10 @@ type Options struct {
 	// Called receives the result and duration of each call to a gateway, including calls skipped
 	// during a back-off. It must not block.
 	Called func(c gateway.Call, err error, took time.Duration)
-	// Woken is called when objects that managed resources subscribe to have changed. It runs in the
+	// Enqueue is called when objects that managed resources subscribe to have changed. It runs in the
 	// goroutine that read them and must not block.
-	Woken Woken
-	// OnChange is called when a finding about a provider config's gateway changes. It runs in the
+	Enqueue EnqueueFunc
+	// OnChange is called when a check of a provider config's gateway changes. It runs in the
 	// goroutine of the call that caused the change and must not block.
 	OnChange func(Ref)
 }
@@ -317,7 +317,7 @@ func (p *Pool) endpointIdentified(s *endpointState) {
 	for _, l := range p.gatesFor(s) {
 		for kind, names := range p.subscribers.byKind(l.caches) {
 			if !kind.ShowsGatewayID() {
-				p.o.Woken(kind, Reconnected, names)
+				p.o.Enqueue(kind, Reconnected, names)
 			}
 		}
 	}

@@ -25,8 +25,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// A Looker is a subscriber: a managed resource that is enqueued when a gateway object changes.
-type Looker struct {
+// A Subscriber is a managed resource that is enqueued when a gateway object changes.
+type Subscriber struct {
 	Kind gateway.Kind
 	Name types.NamespacedName
 }
@@ -35,14 +35,14 @@ type Looker struct {
 // through only one client.
 type subscribers struct {
 	mu     sync.Mutex
-	caches map[Looker]*cacheSet
+	caches map[Subscriber]*cacheSet
 	// pending are the resources that are about to read their own object again, and have not yet.
-	pending sets.Set[Looker]
+	pending sets.Set[Subscriber]
 }
 
 // subscribe records that a resource read its own object from a set of caches. Nil unsubscribes the
 // resource.
-func (l *subscribers) subscribe(subscriber Looker, caches *cacheSet) {
+func (l *subscribers) subscribe(subscriber Subscriber, caches *cacheSet) {
 	l.move(subscriber, caches)
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -51,11 +51,11 @@ func (l *subscribers) subscribe(subscriber Looker, caches *cacheSet) {
 
 // move assigns a resource to a set of caches, or to none if nil, and unsubscribes it from the
 // previous set.
-func (l *subscribers) move(subscriber Looker, to *cacheSet) {
+func (l *subscribers) move(subscriber Subscriber, to *cacheSet) {
 	l.mu.Lock()
 	previous := l.caches[subscriber]
 	if l.caches == nil {
-		l.caches = map[Looker]*cacheSet{}
+		l.caches = map[Subscriber]*cacheSet{}
 	}
 	if l.caches[subscriber] = to; to == nil {
 		delete(l.caches, subscriber)
@@ -79,24 +79,24 @@ func (l *subscribers) byKind(o *cacheSet) map[gateway.Kind][]types.NamespacedNam
 	return out
 }
 
-// LookAgain records that a managed resource is about to read its object again. Its earlier
+// BeginRead records that a managed resource is about to read its object again. Its earlier
 // subscription may be for an object that it no longer uses.
-func (p *Pool) LookAgain(subscriber Looker) {
+func (p *Pool) BeginRead(subscriber Subscriber) {
 	p.subscribers.mu.Lock()
 	defer p.subscribers.mu.Unlock()
 	if p.subscribers.pending == nil {
-		p.subscribers.pending = sets.New[Looker]()
+		p.subscribers.pending = sets.New[Subscriber]()
 	}
 	p.subscribers.pending.Insert(subscriber)
 }
 
-// Watches reports whether a managed resource has subscribed to its own object since the last
-// LookAgain, and so will be enqueued when that object changes.
-func (p *Pool) Watches(subscriber Looker) bool {
+// IsSubscribed reports whether a managed resource has subscribed to its own object since the last
+// BeginRead, and so will be enqueued when that object changes.
+func (p *Pool) IsSubscribed(subscriber Subscriber) bool {
 	p.subscribers.mu.Lock()
 	defer p.subscribers.mu.Unlock()
 	return p.subscribers.caches[subscriber] != nil && !p.subscribers.pending.Has(subscriber)
 }
 
-// Ignore unsubscribes a managed resource that was deleted.
-func (p *Pool) Ignore(subscriber Looker) { p.subscribers.subscribe(subscriber, nil) }
+// Unsubscribe unsubscribes a managed resource that was deleted.
+func (p *Pool) Unsubscribe(subscriber Subscriber) { p.subscribers.subscribe(subscriber, nil) }

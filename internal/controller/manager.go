@@ -151,7 +151,7 @@ func NewManager(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager,
 	}
 	cfg = ratelimiter.LimitRESTConfig(cfg, o.MaxReconcileRate)
 
-	writes, absent := &kind.Writes{}, &kind.Absent{}
+	writes, absent := &kind.Writes{}, &kind.InactiveKinds{}
 	renew, lease := renewDeadline, leaseDuration
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme:    scheme,
@@ -256,7 +256,7 @@ func hasOwnStatus(o client.Object) bool {
 	return false
 }
 
-func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.Writes, absent *kind.Absent) (kind.Options, *providerconfig.Changes, error) {
+func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.Writes, absent *kind.InactiveKinds) (kind.Options, *providerconfig.Changes, error) {
 	log := logging.NewLogrLogger(o.Logger)
 	if err := awaitPermissions(ctx, mgr.GetClient(), o.Logger); err != nil {
 		return kind.Options{}, nil, err
@@ -306,7 +306,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 	}
 
 	counts := metrics.New(o.Version)
-	changes, enqueuer := providerconfig.NewChanges(), &kind.Wakes{Metrics: counts}
+	changes, enqueuer := providerconfig.NewChanges(), &kind.Enqueuer{Metrics: counts}
 	ko := kind.Options{
 		Options: controller.Options{
 			Logger:                  log,
@@ -322,11 +322,11 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 		Namespaces:      o.WatchNamespaces,
 		ClusterID:       o.ClusterID,
 		NamespaceLabels: namespaces,
-		Wakes:           enqueuer,
+		Enqueuer:        enqueuer,
 		Users:           &kind.Users{},
 		Startup:         &kind.Startup{},
 		Writes:          writes,
-		Absent:          absent,
+		InactiveKinds:   absent,
 		Mapper:          mgr.GetRESTMapper(),
 		Metrics:         counts,
 		Clock:           o.Clock,
@@ -347,8 +347,8 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 			UserAgent:     "provider-apiplatform/" + o.Version,
 			DriftInterval: o.Poll,
 			Called:        counts.Called,
-			Woken:         enqueuer.Wake,
-			OnChange:      changes.Tell,
+			Enqueue:       enqueuer.Enqueue,
+			OnChange:      changes.Enqueue,
 		}),
 	}
 	if err := counts.Register(o.Registerer, ko.Gateways.States); err != nil {

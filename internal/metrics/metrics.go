@@ -100,7 +100,7 @@ func New(version string) *Metrics {
 		for _, c := range []*prometheus.CounterVec{m.holdOffs, m.adoptions, m.conflicts} {
 			c.WithLabelValues(string(kind))
 		}
-		for _, cause := range []observation.Cause{observation.Vanished, observation.Changed, observation.Unreadable, observation.Readable, connection.Reconnected} {
+		for _, cause := range []observation.Cause{observation.ExistenceChanged, observation.Changed, observation.Unreadable, observation.Readable, connection.Reconnected} {
 			m.wakeUps.WithLabelValues(string(kind), string(cause))
 		}
 	}
@@ -145,15 +145,15 @@ func (m *Metrics) Called(c gateway.Call, err error, took time.Duration) {
 	}
 }
 
-// Woke counts managed resources that were enqueued because of a change at a gateway.
-func (m *Metrics) Woke(kind gateway.Kind, cause observation.Cause, count int) {
+// Enqueued counts managed resources that were enqueued because of a change at a gateway.
+func (m *Metrics) Enqueued(kind gateway.Kind, cause observation.Cause, count int) {
 	if m != nil {
 		m.wakeUps.WithLabelValues(string(kind), string(cause)).Add(float64(count))
 	}
 }
 
-// HeldOff counts a back-off after an error that retrying cannot fix.
-func (m *Metrics) HeldOff(kind gateway.Kind) {
+// Blocked counts a back-off after an error that retrying cannot fix.
+func (m *Metrics) Blocked(kind gateway.Kind) {
 	if m != nil {
 		m.holdOffs.WithLabelValues(string(kind)).Inc()
 	}
@@ -173,8 +173,8 @@ func (m *Metrics) Conflicted(kind gateway.Kind) {
 	}
 }
 
-// SentStatusAlone counts a subscription update that sent only the status.
-func (m *Metrics) SentStatusAlone() {
+// SentStatusOnly counts a subscription update that sent only the status.
+func (m *Metrics) SentStatusOnly() {
 	if m != nil {
 		m.statusOnly.Inc()
 	}

@@ -263,11 +263,11 @@ func TestCounters(t *testing.T) {
 		want   map[string]float64
 	}{
 		"Nothing":    {reason: "A provider that does nothing is there.", tell: func(*Metrics) {}},
-		"Woke":       {reason: "Each that is woken counts.", tell: func(m *Metrics) { m.Woke(gateway.KindRestAPI, observation.Changed, 3) }, want: map[string]float64{"apiplatform_wakeups_total{cause=changed,kind=RestApi}": 3}},
-		"HeldOff":    {reason: "So does each refusal.", tell: func(m *Metrics) { m.HeldOff(gateway.KindSubscription) }, want: map[string]float64{"apiplatform_holdoffs_total{kind=Subscription}": 1}},
+		"Woke":       {reason: "Each that is woken counts.", tell: func(m *Metrics) { m.Enqueued(gateway.KindRestAPI, observation.Changed, 3) }, want: map[string]float64{"apiplatform_wakeups_total{cause=changed,kind=RestApi}": 3}},
+		"HeldOff":    {reason: "So does each refusal.", tell: func(m *Metrics) { m.Blocked(gateway.KindSubscription) }, want: map[string]float64{"apiplatform_holdoffs_total{kind=Subscription}": 1}},
 		"Adopted":    {reason: "Each adoption.", tell: func(m *Metrics) { m.Adopted(gateway.KindSubscriptionPlan) }, want: map[string]float64{"apiplatform_adoptions_total{kind=SubscriptionPlan}": 1}},
 		"Conflicted": {reason: "Each conflict.", tell: func(m *Metrics) { m.Conflicted(gateway.KindSubscription) }, want: map[string]float64{"apiplatform_conflicts_total{kind=Subscription}": 1}},
-		"StatusOnly": {reason: "Each status that went out alone.", tell: (*Metrics).SentStatusAlone, want: map[string]float64{"apiplatform_status_only_updates_total{}": 1}},
+		"StatusOnly": {reason: "Each status that went out alone.", tell: (*Metrics).SentStatusOnly, want: map[string]float64{"apiplatform_status_only_updates_total{}": 1}},
 		"Rotated":    {reason: "And each rotation.", tell: (*Metrics).Rotated, want: map[string]float64{"apiplatform_token_rotations_total{}": 1}},
 	}
 	for name, tc := range cases {
@@ -369,8 +369,8 @@ func TestConcurrently(t *testing.T) {
 	for range 20 {
 		all.Go(func() {
 			m.Called(gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, nil, time.Second)
-			m.Woke(gateway.KindRestAPI, observation.Vanished, 1)
-			m.HeldOff(gateway.KindRestAPI)
+			m.Enqueued(gateway.KindRestAPI, observation.ExistenceChanged, 1)
+			m.Blocked(gateway.KindRestAPI)
 			m.Rotated()
 			if _, err := r.Gather(); err != nil {
 				t.Error(err)

@@ -47,10 +47,10 @@ func BenchmarkRefresh(b *testing.B) {
 				Interval: interval,
 				Clock:    clock,
 				Random:   func() float64 { return 0 },
-				Wake:     func(_ Cause, who []types.NamespacedName) { woken += len(who) },
+				Notify:   func(_ Cause, who []types.NamespacedName) { woken += len(who) },
 			})
 			for n := range many {
-				if _, err := r.Get(b.Context(), types.NamespacedName{Namespace: "team", Name: fmt.Sprint(n)}, lists[0][n].ID, Need{}); err != nil {
+				if _, err := r.Get(b.Context(), types.NamespacedName{Namespace: "team", Name: fmt.Sprint(n)}, lists[0][n].ID, Freshness{}); err != nil {
 					b.Fatal(err)
 				}
 			}

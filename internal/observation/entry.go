@@ -110,7 +110,7 @@ func clone[T any](v *T) *T {
 }
 
 // subscribe subscribes a managed resource to an object, and ends its subscription to any other.
-func (r *Shared[T]) subscribe(name types.NamespacedName, id string) *subscriber[T] {
+func (r *Cache[T]) subscribe(name types.NamespacedName, id string) *subscriber[T] {
 	if i, ok := r.subscribers[name]; ok {
 		if i.entry.id == id {
 			return i
@@ -129,7 +129,7 @@ func (r *Shared[T]) subscribe(name types.NamespacedName, id string) *subscriber[
 
 // addEntry creates an entry from the full list, if that was kept. The entry inherits the cache's
 // current failures.
-func (r *Shared[T]) addEntry(id string) *entry[T] {
+func (r *Cache[T]) addEntry(id string) *entry[T] {
 	e := &entry[T]{id: id, failures: r.failures, failure: r.failure}
 	r.entries[id], r.hasNewEntries = e, true
 	if s := r.fullList; s != nil {
@@ -143,7 +143,7 @@ func (r *Shared[T]) addEntry(id string) *entry[T] {
 }
 
 // Forget unsubscribes a managed resource.
-func (r *Shared[T]) Forget(name types.NamespacedName) {
+func (r *Cache[T]) Forget(name types.NamespacedName) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.forget(name)
@@ -152,14 +152,14 @@ func (r *Shared[T]) Forget(name types.NamespacedName) {
 	}
 }
 
-func (r *Shared[T]) forget(name types.NamespacedName) {
+func (r *Cache[T]) forget(name types.NamespacedName) {
 	if i, ok := r.subscribers[name]; ok {
 		delete(r.subscribers, name)
 		r.release(i.entry)
 	}
 }
 
-func (r *Shared[T]) release(e *entry[T]) {
+func (r *Cache[T]) release(e *entry[T]) {
 	e.refs--
 	if e.refs == 0 {
 		delete(r.entries, e.id)

@@ -38,7 +38,7 @@ const interval = 30 * time.Second
 var (
 	errAbsent = errors.New("no such object")
 	errDown   = errors.New("gateway down")
-	urgent    = Need{Urgent: true}
+	urgent    = Freshness{Urgent: true}
 )
 
 // thing is an object. Nobody looks at its noise.
@@ -67,7 +67,7 @@ type call struct {
 type fixture struct {
 	t     testing.TB
 	clock *clocktesting.FakePassiveClock
-	r     *Shared[thing]
+	r     *Cache[thing]
 
 	mu      sync.Mutex
 	objects map[string]thing
@@ -112,7 +112,7 @@ func newFixture(t testing.TB, objects ...thing) *fixture {
 		Interval: interval,
 		Clock:    w.clock,
 		Random:   func() float64 { return 1 },
-		Wake: func(c Cause, who []types.NamespacedName) {
+		Notify: func(c Cause, who []types.NamespacedName) {
 			var names []string
 			for _, n := range who {
 				names = append(names, n.Name)
@@ -262,12 +262,12 @@ func show(x *thing, err error) string {
 }
 
 // get what a managed resource is served.
-func (w *fixture) get(who, id string, need Need) string {
+func (w *fixture) get(who, id string, need Freshness) string {
 	return show(w.r.Get(w.t.Context(), named(who), id, need))
 }
 
 // asking is get for when it has to wait.
-func (w *fixture) asking(ctx context.Context, who, id string, need Need) chan string {
+func (w *fixture) asking(ctx context.Context, who, id string, need Freshness) chan string {
 	answer := make(chan string, 1)
 	go func() { answer <- show(w.r.Get(ctx, named(who), id, need)) }()
 	synctest.Wait()

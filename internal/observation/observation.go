@@ -64,8 +64,8 @@ type Cause string
 
 // The causes, by precedence. A subscriber is notified only of the first that applies.
 const (
-	// Vanished means that the object was deleted, or exists again.
-	Vanished Cause = "vanished"
+	// ExistenceChanged means that the object was deleted, or exists again.
+	ExistenceChanged Cause = "vanished"
 	// Changed means that the object differs from the copy that was served last.
 	Changed Cause = "changed"
 	// Unreadable means that reads have failed repeatedly, or now fail for another cause.
@@ -86,13 +86,13 @@ type Options struct {
 	// defaults to rand.Float64.
 	Random func() float64
 
-	// Wake notifies subscribers. It is called without locks held. It must not block, since callers
+	// Notify notifies subscribers. It is called without locks held. It must not block, since callers
 	// of Get wait for it before they receive a list's result.
-	Wake func(c Cause, who []types.NamespacedName)
+	Notify func(c Cause, who []types.NamespacedName)
 }
 
-// A Need says how fresh a read must be.
-type Need struct {
+// A Freshness says how fresh a read must be.
+type Freshness struct {
 	// MaxAge replaces the interval as the maximum age, if it is positive and shorter.
 	MaxAge time.Duration
 
@@ -100,12 +100,12 @@ type Need struct {
 	Urgent bool
 }
 
-// Shared is the cache of the objects of one kind at one gateway.
+// Cache is the cache of the objects of one kind at one gateway.
 //
 // An object's age counts from when its request began. Nothing older than the interval is served,
 // with one exception: a caller that was already waiting when a request began gets that response
 // however long it took, since another request would be no fresher.
-type Shared[T any] struct {
+type Cache[T any] struct {
 	source Source[T]
 	o      Options
 
@@ -152,17 +152,17 @@ type fullList[T any] struct {
 }
 
 // New returns an empty cache.
-func New[T any](s Source[T], o Options) *Shared[T] {
+func New[T any](s Source[T], o Options) *Cache[T] {
 	if o.Random == nil {
 		o.Random = rand.Float64
 	}
 	if s.SameFailure == nil {
 		s.SameFailure = func(_, _ error) bool { return true }
 	}
-	if o.Wake == nil {
-		o.Wake = func(Cause, []types.NamespacedName) {}
+	if o.Notify == nil {
+		o.Notify = func(Cause, []types.NamespacedName) {}
 	}
-	return &Shared[T]{
+	return &Cache[T]{
 		source:      s,
 		o:           o,
 		subscribers: map[types.NamespacedName]*subscriber[T]{},
@@ -182,7 +182,7 @@ type query struct {
 
 // Get returns the object with an ID and subscribes a managed resource to its changes. The result is
 // a shallow copy: the caller must not modify its maps, slices or pointers' targets.
-func (r *Shared[T]) Get(ctx context.Context, name types.NamespacedName, id string, need Need) (*T, error) {
+func (r *Cache[T]) Get(ctx context.Context, name types.NamespacedName, id string, need Freshness) (*T, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	i := r.subscribe(name, id)
@@ -247,7 +247,7 @@ const (
 	readList
 )
 
-func (r *Shared[T]) choose(e *entry[T], q query) action {
+func (r *Cache[T]) choose(e *entry[T], q query) action {
 	switch {
 	case r.usable(e, q) && (q.urgent || !e.unreadable()):
 		return serveCached
@@ -262,21 +262,21 @@ func (r *Shared[T]) choose(e *entry[T], q query) action {
 }
 
 // usable reports whether an entry can answer a query.
-func (r *Shared[T]) usable(e *entry[T], q query) bool {
+func (r *Cache[T]) usable(e *entry[T], q query) bool {
 	return e.seq != 0 && !e.unconfirmed() && r.unaffectedByWrites(e.id, e.seq) && r.fresh(e.seq, e.began, q)
 }
 
-func (r *Shared[T]) fresh(seq uint64, began time.Time, q query) bool {
+func (r *Cache[T]) fresh(seq uint64, began time.Time, q query) bool {
 	return seq > q.startSeq || r.o.Clock.Since(began) <= q.maxAge
 }
 
-func (r *Shared[T]) dropFullList() {
+func (r *Cache[T]) dropFullList() {
 	r.fullList = nil
 	r.pruneWrites()
 }
 
-// Interested returns the number of subscribers.
-func (r *Shared[T]) Interested() int {
+// Subscribers returns the number of subscribers.
+func (r *Cache[T]) Subscribers() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return len(r.subscribers)
@@ -284,7 +284,7 @@ func (r *Shared[T]) Interested() int {
 
 // Age returns the age of the oldest entry, even if that is too old to be served, so the age grows
 // while reads fail. It returns false if nothing has been read.
-func (r *Shared[T]) Age() (time.Duration, bool) {
+func (r *Cache[T]) Age() (time.Duration, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	age, ok := time.Duration(0), false
@@ -298,7 +298,7 @@ func (r *Shared[T]) Age() (time.Duration, bool) {
 
 // asOf returns when an entry's state was read. For an object missing from the last list, that list
 // counts, since there may be no later request for the object.
-func (r *Shared[T]) asOf(e *entry[T]) time.Time {
+func (r *Cache[T]) asOf(e *entry[T]) time.Time {
 	if e.missingFromList() && r.lastListAt.After(e.began) {
 		return r.lastListAt
 	}

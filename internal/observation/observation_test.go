@@ -38,24 +38,24 @@ func TestNothingOlderIsServed(t *testing.T) {
 		reason string
 		// took is how long the list took, and after how long ago it was answered.
 		took, after time.Duration
-		need        Need
+		need        Freshness
 		want        []string
 	}{
-		"Young":         {"What is not older than the interval is served.", 0, interval, Need{}, nil},
-		"Old":           {"What is older is not.", 0, interval + 1, Need{}, []string{"list"}},
-		"Slow":          {"Age counts from when the request began.", 20 * time.Second, 10*time.Second + 1, Need{}, []string{"list"}},
-		"MaxAge":        {"Who needs it younger gets it younger.", 0, 5*time.Second + 1, Need{MaxAge: 5 * time.Second}, []string{"list"}},
-		"WithinMaxAge":  {"Which it may be.", 0, 5 * time.Second, Need{MaxAge: 5 * time.Second}, nil},
-		"LongMaxAge":    {"Who could do with an older one gets none.", 0, interval + 1, Need{MaxAge: time.Hour}, []string{"list"}},
+		"Young":         {"What is not older than the interval is served.", 0, interval, Freshness{}, nil},
+		"Old":           {"What is older is not.", 0, interval + 1, Freshness{}, []string{"list"}},
+		"Slow":          {"Age counts from when the request began.", 20 * time.Second, 10*time.Second + 1, Freshness{}, []string{"list"}},
+		"MaxAge":        {"Who needs it younger gets it younger.", 0, 5*time.Second + 1, Freshness{MaxAge: 5 * time.Second}, []string{"list"}},
+		"WithinMaxAge":  {"Which it may be.", 0, 5 * time.Second, Freshness{MaxAge: 5 * time.Second}, nil},
+		"LongMaxAge":    {"Who could do with an older one gets none.", 0, interval + 1, Freshness{MaxAge: time.Hour}, []string{"list"}},
 		"Urgent":        {"Who is in a hurry is served what is young.", 0, interval, urgent, nil},
 		"UrgentOld":     {"But nothing older.", 0, interval + 1, urgent, []string{"get a"}},
-		"UrgentYounger": {"Nor than it needs.", 0, 5*time.Second + 1, Need{MaxAge: 5 * time.Second, Urgent: true}, []string{"get a"}},
+		"UrgentYounger": {"Nor than it needs.", 0, 5*time.Second + 1, Freshness{MaxAge: 5 * time.Second, Urgent: true}, []string{"get a"}},
 	}
 	for name, tc := range cases {
 		t.Run(name, story(func(t *testing.T) {
 			w := newFixture(t, thing{ID: "a", Value: 1})
 			w.holding(true)
-			first := w.asking(t.Context(), "x", "a", Need{})
+			first := w.asking(t.Context(), "x", "a", Freshness{})
 			l := w.only()
 			a := w.read(l)
 			w.after(tc.took)
@@ -81,10 +81,10 @@ func TestWaitingCallerGetsSlowResponse(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.holding(true)
-		before := w.asking(t.Context(), "x", "a", Need{})
+		before := w.asking(t.Context(), "x", "a", Freshness{})
 		l := w.only()
 		w.after(time.Second)
-		during := w.asking(t.Context(), "y", "a", Need{})
+		during := w.asking(t.Context(), "y", "a", Freshness{})
 		a := w.read(l)
 		w.after(interval)
 		w.give(l, a)
@@ -102,7 +102,7 @@ func TestRefreshIsDueBeforeExpiry(t *testing.T) {
 		t.Run(fmt.Sprint(random), story(func(t *testing.T) {
 			w := newFixture(t, thing{ID: "a"})
 			w.r.o.Random = func() float64 { return random }
-			w.get("x", "a", Need{})
+			w.get("x", "a", Freshness{})
 			w.wantCalls("It is read for who asks.", "list")
 			w.after(due - 1)
 			w.refresh()
@@ -111,7 +111,7 @@ func TestRefreshIsDueBeforeExpiry(t *testing.T) {
 			w.refresh()
 			w.wantCalls("It is due.", "list")
 			w.after(interval)
-			w.get("x", "a", Need{})
+			w.get("x", "a", Freshness{})
 			w.wantCalls("So nobody waits for as long as an interval.")
 			w.refresh()
 			w.wantCalls("It is due again.", "list")
@@ -123,7 +123,7 @@ func TestRefreshIsDueBeforeExpiry(t *testing.T) {
 func listing(t *testing.T, is thing) (*fixture, *call) {
 	t.Helper()
 	w := newFixture(t, is)
-	w.get("x", is.ID, Need{})
+	w.get("x", is.ID, Freshness{})
 	w.holding(true)
 	w.after(24 * time.Second)
 	go w.refresh()
@@ -136,32 +136,32 @@ func listing(t *testing.T, is thing) (*fixture, *call) {
 func TestReadYourWrites(t *testing.T) {
 	t.Run("AfterAWrite", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
-		w.get("x", "a", Need{})
-		w.get("y", "b", Need{})
+		w.get("x", "a", Freshness{})
+		w.get("y", "b", Freshness{})
 		w.calls = nil
 		w.write(thing{ID: "a", Value: 2})
-		want(t, "A write is seen.", "a=2", w.get("x", "a", Need{}))
+		want(t, "A write is seen.", "a=2", w.get("x", "a", Freshness{}))
 		w.wantCalls("By a read of the object.", "get a")
-		want(t, "It is served from then on.", "a=2", w.get("x", "a", Need{}))
-		want(t, "Other objects are not concerned.", "b=1", w.get("y", "b", Need{}))
+		want(t, "It is served from then on.", "a=2", w.get("x", "a", Freshness{}))
+		want(t, "Other objects are not concerned.", "b=1", w.get("y", "b", Freshness{}))
 		w.wantCalls("Without a call.")
 		w.after(interval + 1)
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.wantCalls("As long as it is young.", "list")
 	}))
 	t.Run("DuringAWrite", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		done := w.r.Writing("a")
 		w.calls = nil
-		want(t, "Nobody knows whether it is written.", "a=1", w.get("x", "a", Need{}))
+		want(t, "Nobody knows whether it is written.", "a=1", w.get("x", "a", Freshness{}))
 		w.put(thing{ID: "a", Value: 2})
-		want(t, "Or what was read says so.", "a=2", w.get("x", "a", Need{}))
+		want(t, "Or what was read says so.", "a=2", w.get("x", "a", Freshness{}))
 		w.wantCalls("So it is read each time.", "get a", "get a")
 		done()
 		done()
-		w.get("x", "a", Need{})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
+		w.get("x", "a", Freshness{})
 		w.wantCalls("Once more after the end.", "get a")
 	}))
 	t.Run("DuringAWriteTooOld", story(func(t *testing.T) {
@@ -184,7 +184,7 @@ func TestReadYourWrites(t *testing.T) {
 		w := newFixture(t)
 		done := w.r.Writing("a")
 		w.put(thing{ID: "a", Value: 1})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.remove("a")
 		done()
 		w.refresh()
@@ -192,20 +192,20 @@ func TestReadYourWrites(t *testing.T) {
 	}))
 	t.Run("TwoWrites", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		one, two := w.r.Writing("a"), w.r.Writing("a")
 		one()
 		one()
 		w.calls = nil
-		w.get("x", "a", Need{})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
+		w.get("x", "a", Freshness{})
 		w.wantCalls("The other one is under way.", "get a", "get a")
 		two()
 	}))
 	t.Run("ListThatBeganBefore", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
 		w.holding(true)
-		a, b := w.asking(t.Context(), "x", "a", Need{}), w.asking(t.Context(), "y", "b", Need{})
+		a, b := w.asking(t.Context(), "x", "a", Freshness{}), w.asking(t.Context(), "y", "b", Freshness{})
 		l := w.only()
 		old := w.read(l)
 		w.write(thing{ID: "a", Value: 2})
@@ -222,9 +222,9 @@ func TestReadYourWrites(t *testing.T) {
 		old := w.read(l)
 		w.write(thing{ID: "a", Value: 2})
 		w.holding(false)
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.give(l, old)
-		want(t, "It does not replace what is newer.", "a=2", w.get("x", "a", Need{}))
+		want(t, "It does not replace what is newer.", "a=2", w.get("x", "a", Freshness{}))
 		w.wantWoken("It wakes nobody.")
 		w.wantCalls("It was read once.", "list", "list", "get a")
 	}))
@@ -233,9 +233,9 @@ func TestReadYourWrites(t *testing.T) {
 		old := w.read(l)
 		w.put(thing{ID: "a", Value: 2})
 		w.holding(false)
-		w.get("x", "a", Need{MaxAge: time.Second, Urgent: true})
+		w.get("x", "a", Freshness{MaxAge: time.Second, Urgent: true})
 		w.give(l, old)
-		want(t, "It does not replace what is newer, whoever wrote it.", "a=2", w.get("x", "a", Need{}))
+		want(t, "It does not replace what is newer, whoever wrote it.", "a=2", w.get("x", "a", Freshness{}))
 		w.wantWoken("It wakes nobody.")
 	}))
 	t.Run("ReadThatBeganBefore", story(func(t *testing.T) {
@@ -260,11 +260,11 @@ func TestReadYourWrites(t *testing.T) {
 	t.Run("WriteBeforeAnybodyAsks", story(func(t *testing.T) {
 		w := newFixture(t)
 		w.holding(true)
-		other := w.asking(t.Context(), "y", "b", Need{})
+		other := w.asking(t.Context(), "y", "b", Freshness{})
 		l := w.only()
 		old := w.read(l)
 		w.write(thing{ID: "a", Value: 1})
-		created := w.asking(t.Context(), "x", "a", Need{})
+		created := w.asking(t.Context(), "x", "a", Freshness{})
 		w.give(l, old)
 		for _, c := range w.under() {
 			w.give(c, w.read(c))
@@ -280,10 +280,10 @@ func TestReadYourWrites(t *testing.T) {
 func TestReadersShareARequest(t *testing.T) {
 	for name, tc := range map[string]struct {
 		reason string
-		need   Need
+		need   Freshness
 		call   string
 	}{
-		"List": {"A hundred are served by one list.", Need{}, "list"},
+		"List": {"A hundred are served by one list.", Freshness{}, "list"},
 		"Get":  {"A hundred in a hurry are served by one read.", urgent, "get a"},
 	} {
 		t.Run(name, story(func(t *testing.T) {
@@ -341,7 +341,7 @@ func TestReadersShareARequest(t *testing.T) {
 
 // A source that does not end when it is told to changes nothing any more.
 func TestAbandonedRequestIsDiscarded(t *testing.T) {
-	for name, need := range map[string]Need{"List": {}, "Get": urgent} {
+	for name, need := range map[string]Freshness{"List": {}, "Get": urgent} {
 		t.Run(name, story(func(t *testing.T) {
 			w := newFixture(t, thing{ID: "a", Value: 1})
 			w.holding(true)
@@ -379,13 +379,13 @@ func TestNoAnswerIsAFailure(t *testing.T) {
 			w.holding(true)
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()
-			a := w.asking(ctx, "x", "a", Need{})
+			a := w.asking(ctx, "x", "a", Freshness{})
 			w.only()
 			w.after(tc.after)
 			<-ctx.Done()
 			want(t, "The time is over.", "context deadline exceeded", answered(a))
 			w.holding(false)
-			want(t, tc.reason, tc.want, w.get("y", "a", Need{}))
+			want(t, tc.reason, tc.want, w.get("y", "a", Freshness{}))
 			w.wantCalls(tc.reason, tc.calls...)
 		}))
 	}
@@ -398,23 +398,23 @@ func TestAFailedListIsAnError(t *testing.T) {
 	t.Run("Nothing", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
 		w.failing(errDown)
-		want(t, "A list that failed is not an empty one.", "gateway down", w.get("x", "a", Need{}))
+		want(t, "A list that failed is not an empty one.", "gateway down", w.get("x", "a", Freshness{}))
 		w.failing(nil)
-		want(t, "Others get the same error.", "gateway down", w.get("y", "b", Need{}))
+		want(t, "Others get the same error.", "gateway down", w.get("y", "b", Freshness{}))
 		w.after(5*time.Second - 1)
-		want(t, "For a while.", "gateway down", w.get("x", "a", Need{}))
+		want(t, "For a while.", "gateway down", w.get("x", "a", Freshness{}))
 		w.refresh()
 		w.wantCalls("In which there is no call.", "list")
 		want(t, "Who is in a hurry does not get the error.", "b=1", w.get("y", "b", urgent))
 		w.wantCalls("But the object.", "get b")
 		w.after(1)
-		want(t, "Then it is tried again.", "a=1", w.get("x", "a", Need{}))
+		want(t, "Then it is tried again.", "a=1", w.get("x", "a", Freshness{}))
 		w.wantCalls("By whoever asks.", "list")
 	}))
 	t.Run("Refresh", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.failing(errDown)
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.after(5*time.Second - 1)
 		w.refresh()
 		w.wantCalls("It is too soon.", "list")
@@ -426,10 +426,10 @@ func TestAFailedListIsAnError(t *testing.T) {
 	}))
 	t.Run("BeforeItWasDue", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.failing(errDown)
 		w.after(6 * time.Second)
-		w.get("x", "a", Need{MaxAge: time.Second})
+		w.get("x", "a", Freshness{MaxAge: time.Second})
 		w.wantCalls("It fails.", "list", "list")
 		w.after(5 * time.Second)
 		w.refresh()
@@ -437,7 +437,7 @@ func TestAFailedListIsAnError(t *testing.T) {
 	}))
 	t.Run("Absent", story(func(t *testing.T) {
 		w := newFixture(t)
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.after(24 * time.Second)
 		w.failing(errDown)
 		w.calls = nil
@@ -445,14 +445,14 @@ func TestAFailedListIsAnError(t *testing.T) {
 			w.refresh()
 			w.after(5 * time.Second)
 		}
-		want(t, "What a list lacked is no exception.", "gateway down", w.get("x", "a", Need{}))
+		want(t, "What a list lacked is no exception.", "gateway down", w.get("x", "a", Freshness{}))
 		w.wantCalls("It is the list that is tried.", "list", "list", "list")
 	}))
 	t.Run("ShortInterval", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.r.o.Interval = 3 * time.Second
 		w.failing(errDown)
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.after(time.Second - 1)
 		w.refresh()
 		w.wantCalls("There is always a second in between.", "list")
@@ -462,16 +462,16 @@ func TestAFailedListIsAnError(t *testing.T) {
 	}))
 	t.Run("WhatWasKnown", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
-		w.get("x", "a", Need{})
-		w.get("y", "b", Need{})
-		w.get("y", "b", Need{})
+		w.get("x", "a", Freshness{})
+		w.get("y", "b", Freshness{})
+		w.get("y", "b", Freshness{})
 		w.failing(errDown)
 		w.after(24 * time.Second)
 		w.refresh()
-		want(t, "One failure makes nothing older than it is.", "a=1", w.get("x", "a", Need{}))
+		want(t, "One failure makes nothing older than it is.", "a=1", w.get("x", "a", Freshness{}))
 		w.after(5 * time.Second)
 		w.refresh()
-		want(t, "A second one makes it an error, as who was woken is to see.", "gateway down", w.get("x", "a", Need{}))
+		want(t, "A second one makes it an error, as who was woken is to see.", "gateway down", w.get("x", "a", Freshness{}))
 		want(t, "Unless one is in a hurry.", "a=1", w.get("x", "a", urgent))
 		w.put(thing{ID: "a", Value: 2})
 		w.woken = nil
@@ -488,24 +488,24 @@ func TestAFailedListIsAnError(t *testing.T) {
 func TestMissingFromListDoesNotProveAbsence(t *testing.T) {
 	t.Run("Absent", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "b"})
-		want(t, "Only the object itself says so.", "no such object", w.get("x", "a", Need{}))
+		want(t, "Only the object itself says so.", "no such object", w.get("x", "a", Freshness{}))
 		w.wantCalls("So it is asked for.", "list", "get a")
-		if _, err := w.r.Get(t.Context(), named("y"), "a", Need{}); err != errAbsent { //nolint:errorlint // It is to be the very error.
+		if _, err := w.r.Get(t.Context(), named("y"), "a", Freshness{}); err != errAbsent { //nolint:errorlint // It is to be the very error.
 			t.Errorf("the error is another one: %v", err)
 		}
 		w.after(24 * time.Second)
 		w.refresh()
 		w.wantCalls("Not for each who asks.", "list")
-		want(t, "The proof is served as any reading.", "no such object", w.get("x", "a", Need{}))
+		want(t, "The proof is served as any reading.", "no such object", w.get("x", "a", Freshness{}))
 		w.wantCalls("Without a call.")
 		w.after(6*time.Second + 1)
-		want(t, "As long as it is young.", "no such object", w.get("x", "a", Need{}))
-		want(t, "Once per interval.", "no such object", w.get("y", "a", Need{}))
+		want(t, "As long as it is young.", "no such object", w.get("x", "a", Freshness{}))
+		want(t, "Once per interval.", "no such object", w.get("y", "a", Freshness{}))
 		w.wantCalls("No list is needed.", "get a")
 	}))
 	t.Run("NotAtAll", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b"})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.after(24 * time.Second)
 		w.holding(true)
 		go w.refresh()
@@ -514,8 +514,8 @@ func TestMissingFromListDoesNotProveAbsence(t *testing.T) {
 		w.wantWoken("The list lacks it.", "vanished x")
 		w.holding(false)
 		w.calls = nil
-		want(t, "But it is there.", "a=1", w.get("x", "a", Need{}))
-		want(t, "Which is served.", "a=1", w.get("x", "a", Need{}))
+		want(t, "But it is there.", "a=1", w.get("x", "a", Freshness{}))
+		want(t, "Which is served.", "a=1", w.get("x", "a", Freshness{}))
 		w.wantCalls("As it was asked for.", "get a")
 		w.after(24 * time.Second)
 		w.holding(true)
@@ -525,12 +525,12 @@ func TestMissingFromListDoesNotProveAbsence(t *testing.T) {
 		w.wantWoken("It may have been created and deleted since the last one.", "vanished x")
 		w.holding(false)
 		w.calls = nil
-		want(t, "It was not.", "a=1", w.get("x", "a", Need{}))
+		want(t, "It was not.", "a=1", w.get("x", "a", Freshness{}))
 		w.wantCalls("As it was asked for.", "get a")
 	}))
 	t.Run("ReadBeforeTheList", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
-		w.get("y", "b", Need{})
+		w.get("y", "b", Freshness{})
 		w.after(24 * time.Second)
 		w.holding(true)
 		a := w.asking(t.Context(), "x", "a", urgent)
@@ -555,21 +555,21 @@ func TestMissingFromListDoesNotProveAbsence(t *testing.T) {
 	}))
 	t.Run("ThereBetweenTwoLists", story(func(t *testing.T) {
 		w := newFixture(t)
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.write(thing{ID: "a", Value: 1})
-		want(t, "It was created.", "a=1", w.get("x", "a", Need{}))
+		want(t, "It was created.", "a=1", w.get("x", "a", Freshness{}))
 		w.remove("a")
 		w.after(24 * time.Second)
 		w.refresh()
 		w.wantWoken("No list ever had it.", "vanished x")
-		want(t, "What was read before is served no more.", "no such object", w.get("x", "a", Need{}))
+		want(t, "What was read before is served no more.", "no such object", w.get("x", "a", Freshness{}))
 	}))
 	t.Run("Unreadable", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "b"})
 		w.failingGet("a", errDown)
-		want(t, "An error proves nothing.", "gateway down", w.get("x", "a", Need{}))
+		want(t, "An error proves nothing.", "gateway down", w.get("x", "a", Freshness{}))
 		w.failingGet("a", nil)
-		want(t, "It is not remembered.", "no such object", w.get("x", "a", Need{}))
+		want(t, "It is not remembered.", "no such object", w.get("x", "a", Freshness{}))
 	}))
 }
 
@@ -585,7 +585,7 @@ func TestFewAreReadOneByOne(t *testing.T) {
 		}
 		w.crowd(many - len(ids))
 		for _, id := range ids {
-			w.get("x-"+id, id, Need{})
+			w.get("x-"+id, id, Freshness{})
 		}
 		w.wantCalls("The first time a list is read.", "list")
 		return w
@@ -605,11 +605,11 @@ func TestFewAreReadOneByOne(t *testing.T) {
 		w.refresh()
 		w.wantCalls("Each is read.", "get a", "get b", "get c")
 		w.wantWoken("Who looks at it is woken.", "vanished x-b", "changed x-a")
-		want(t, "What was read is served.", "a=2", w.get("x-a", "a", Need{}))
-		want(t, "Also that it is gone.", "no such object", w.get("x-b", "b", Need{}))
+		want(t, "What was read is served.", "a=2", w.get("x-a", "a", Freshness{}))
+		want(t, "Also that it is gone.", "no such object", w.get("x-b", "b", Freshness{}))
 		w.wantCalls("Without a call.")
 		w.after(interval + 1)
-		w.get("x-a", "a", Need{})
+		w.get("x-a", "a", Freshness{})
 		w.wantCalls("Who cannot wait reads its own.", "get a")
 	}))
 	t.Run("NotFew", story(func(t *testing.T) {
@@ -621,9 +621,9 @@ func TestFewAreReadOneByOne(t *testing.T) {
 	t.Run("NeverMoreThanFifty", story(func(t *testing.T) {
 		w := newFixture(t)
 		w.crowd(6000)
-		w.get("x", "other-0", Need{})
+		w.get("x", "other-0", Freshness{})
 		for n := range 51 {
-			w.get(fmt.Sprint(n), fmt.Sprintf("other-%d", n), Need{})
+			w.get(fmt.Sprint(n), fmt.Sprintf("other-%d", n), Freshness{})
 		}
 		w.wantCalls("The first time a list is read.", "list")
 		w.after(ripe)
@@ -643,7 +643,7 @@ func TestFewAreReadOneByOne(t *testing.T) {
 		w.wantCalls("Each is read.", "get a", "get b", "get c")
 		w.after(interval - ripe + 1)
 		w.refresh()
-		w.get("x-d", "d", Need{})
+		w.get("x-d", "d", Freshness{})
 		w.wantCalls("They are no longer few.", "list", "get d")
 	}))
 	t.Run("Recounted", story(func(t *testing.T) {
@@ -684,18 +684,18 @@ func TestFewAreReadOneByOne(t *testing.T) {
 		w.refresh()
 		w.wantWoken("Nobody else is concerned.", "unreadable x-a")
 		w.calls = nil
-		want(t, "It cannot be read.", "gateway down", w.get("x-a", "a", Need{}))
-		want(t, "Others can.", "b=1", w.get("x-b", "b", Need{}))
-		want(t, "Others can.", "c=1", w.get("x-c", "c", Need{}))
+		want(t, "It cannot be read.", "gateway down", w.get("x-a", "a", Freshness{}))
+		want(t, "Others can.", "b=1", w.get("x-b", "b", Freshness{}))
+		want(t, "Others can.", "c=1", w.get("x-c", "c", Freshness{}))
 		w.wantCalls("Nobody needs a call.")
-		want(t, "Also if it needs it younger.", "b=1", w.get("x-b", "b", Need{MaxAge: time.Second}))
+		want(t, "Also if it needs it younger.", "b=1", w.get("x-b", "b", Freshness{MaxAge: time.Second}))
 		w.wantCalls("Which takes one.", "get b")
 		w.failingGet("a", nil)
 		want(t, "Who is in a hurry notices first.", "a=1", w.get("x-a", "a", urgent))
 		w.after(5 * time.Second)
 		w.refresh()
 		w.wantWoken("It can be read again.", "readable x-a")
-		want(t, "It is served.", "a=1", w.get("x-a", "a", Need{}))
+		want(t, "It is served.", "a=1", w.get("x-a", "a", Freshness{}))
 	}))
 	t.Run("WhatFailsIsLast", story(func(t *testing.T) {
 		w := few(t, 601, "a", "b", "c", "d", "e", "f")
@@ -708,7 +708,7 @@ func TestFewAreReadOneByOne(t *testing.T) {
 		}
 		w.calls = nil
 		for _, id := range []string{"b", "c", "d", "e", "f"} {
-			want(t, "It takes nobody's turn.", id+"=1", w.get("x-"+id, id, Need{}))
+			want(t, "It takes nobody's turn.", id+"=1", w.get("x-"+id, id, Freshness{}))
 		}
 		w.wantCalls("Nobody needs a call.")
 	}))
@@ -734,7 +734,7 @@ func TestFewAreReadOneByOne(t *testing.T) {
 		round("The first error ends it.")
 		w.holding(false)
 		for _, id := range []string{"a", "f", "new"} {
-			want(t, "It is everybody's.", "gateway down", w.get("x-"+id, id, Need{}))
+			want(t, "It is everybody's.", "gateway down", w.get("x-"+id, id, Freshness{}))
 		}
 		w.wantCalls("Without another call.")
 		want(t, "Unless one is in a hurry.", "a=1", w.get("x-a", "a", urgent))
@@ -774,7 +774,7 @@ func TestFewAreReadOneByOne(t *testing.T) {
 		w.after(10 * time.Second)
 		<-done
 		w.holding(false)
-		want(t, "A gateway that does not answer is asked no more for a while.", "no answer within 10s: context deadline exceeded", w.get("x-a", "a", Need{}))
+		want(t, "A gateway that does not answer is asked no more for a while.", "no answer within 10s: context deadline exceeded", w.get("x-a", "a", Freshness{}))
 	}))
 }
 
@@ -800,33 +800,33 @@ func TestNotifications(t *testing.T) {
 		}, []string{"vanished z", "changed x y"}},
 		"Others": {"What nobody is interested in wakes nobody.", func(w *fixture) { w.put(thing{ID: "d"}) }, nil},
 		"Two": {"All who look at it are woken.", func(w *fixture) {
-			w.get("x2", "a", Need{})
+			w.get("x2", "a", Freshness{})
 			w.put(thing{ID: "a", Value: 2})
 		}, []string{"changed x x2"}},
 		"OwnWrite": {"Who saw what it wrote knows.", func(w *fixture) {
 			w.write(thing{ID: "a", Value: 2})
-			w.get("x", "a", Need{})
+			w.get("x", "a", Freshness{})
 		}, nil},
 		"OwnWriteUnseen": {"Who did not does not.", func(w *fixture) { w.write(thing{ID: "a", Value: 2}) }, []string{"changed x"}},
 		"OwnWriteOfTwo": {"Nor do others.", func(w *fixture) {
-			w.get("x2", "a", Need{})
+			w.get("x2", "a", Freshness{})
 			w.write(thing{ID: "a", Value: 2})
-			w.get("x", "a", Need{})
+			w.get("x", "a", Freshness{})
 		}, []string{"changed x2"}},
 		"OwnCreate": {"Who saw what it created knows.", func(w *fixture) {
 			w.write(thing{ID: "c"})
-			w.get("z", "c", Need{})
+			w.get("z", "c", Freshness{})
 		}, nil},
 		"OwnDelete": {"Who saw what it deleted is gone knows.", func(w *fixture) {
 			done := w.r.Writing("a")
 			w.remove("a")
 			done()
-			w.get("x", "a", Need{})
+			w.get("x", "a", Freshness{})
 		}, nil},
-		"First":  {"A first reading is no change.", func(w *fixture) { w.get("w", "a", Need{}) }, nil},
+		"First":  {"A first reading is no change.", func(w *fixture) { w.get("w", "a", Freshness{}) }, nil},
 		"Forgot": {"Who is forgotten sleeps.", func(w *fixture) { w.r.Forget(named("x")); w.put(thing{ID: "a", Value: 2}) }, nil},
 		"Moved": {"Who looks elsewhere hears of that.", func(w *fixture) {
-			w.get("x", "b", Need{})
+			w.get("x", "b", Freshness{})
 			w.put(thing{ID: "a", Value: 2})
 		}, nil},
 	}
@@ -834,7 +834,7 @@ func TestNotifications(t *testing.T) {
 		t.Run(name, story(func(t *testing.T) {
 			w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
 			for who, id := range map[string]string{"x": "a", "y": "b", "z": "c"} {
-				w.get(who, id, Need{})
+				w.get(who, id, Freshness{})
 			}
 			w.wantWoken("Nobody is woken by the first reading.")
 			tc.happens(w)
@@ -850,7 +850,7 @@ func TestNotifications(t *testing.T) {
 	}
 	t.Run("BackAgain", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		for _, step := range []struct {
 			reason string
 			value  int
@@ -869,7 +869,7 @@ func TestNotifications(t *testing.T) {
 	}))
 	t.Run("GoneAgain", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		for _, step := range []struct {
 			reason string
 			there  bool
@@ -890,8 +890,8 @@ func TestNotifications(t *testing.T) {
 	}))
 	t.Run("WhileWriting", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
-		w.get("x", "a", Need{})
-		w.get("y", "b", Need{})
+		w.get("x", "a", Freshness{})
+		w.get("y", "b", Freshness{})
 		update, remove := w.r.Writing("a"), w.r.Writing("b")
 		w.put(thing{ID: "a", Value: 2})
 		w.remove("b")
@@ -899,18 +899,18 @@ func TestNotifications(t *testing.T) {
 		w.refresh()
 		update()
 		remove()
-		w.get("x", "a", Need{})
-		w.get("y", "b", Need{})
+		w.get("x", "a", Freshness{})
+		w.get("y", "b", Freshness{})
 		w.after(due)
 		w.refresh()
 		w.wantWoken("Who writes knows, also while it is not done.")
 	}))
 	t.Run("SeenWhileWriting", story(func(t *testing.T) {
 		w := newFixture(t)
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		done := w.r.Writing("a")
 		w.put(thing{ID: "a", Value: 1})
-		want(t, "It sees what it writes.", "a=1", w.get("x", "a", Need{}))
+		want(t, "It sees what it writes.", "a=1", w.get("x", "a", Freshness{}))
 		w.failing(errDown)
 		w.after(due)
 		w.refresh()
@@ -922,21 +922,21 @@ func TestNotifications(t *testing.T) {
 	}))
 	t.Run("WhoAsks", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
-		w.get("x", "a", Need{})
-		w.get("y", "a", Need{})
+		w.get("x", "a", Freshness{})
+		w.get("y", "a", Freshness{})
 		w.put(thing{ID: "a", Value: 2})
 		w.after(due)
-		want(t, "It is read again.", "a=2", w.get("x", "a", Need{MaxAge: time.Second}))
+		want(t, "It is read again.", "a=2", w.get("x", "a", Freshness{MaxAge: time.Second}))
 		w.wantWoken("Who asked has the answer.", "changed y")
 	}))
 	t.Run("WithoutLocks", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.onWake = func(_ Cause, who []types.NamespacedName) { w.r.Forget(who[0]) }
 		w.put(thing{ID: "a", Value: 2})
 		w.after(due)
 		w.refresh()
-		want(t, "Who is woken can be forgotten.", 0, w.r.Interested())
+		want(t, "Who is woken can be forgotten.", 0, w.r.Subscribers())
 	}))
 }
 
@@ -946,8 +946,8 @@ func TestNotifications(t *testing.T) {
 func TestUnreadable(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a"}, thing{ID: "b"})
-		w.get("x", "a", Need{})
-		w.get("y", "b", Need{})
+		w.get("x", "a", Freshness{})
+		w.get("y", "b", Freshness{})
 		w.after(24 * time.Second)
 		refresh := func(err error) {
 			w.failing(err)
@@ -962,7 +962,7 @@ func TestUnreadable(t *testing.T) {
 		w.wantWoken("This may be one.")
 		refresh(errDown)
 		w.wantWoken("It is none.", "unreadable x y")
-		w.get("z", "a", Need{})
+		w.get("z", "a", Freshness{})
 		refresh(errDown)
 		refresh(errors.New("another"))
 		refresh(errDown)
@@ -988,9 +988,9 @@ func TestSharedErrorIsFollowedByNotification(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a"}, thing{ID: "b"})
 		w.failing(errDown)
-		w.get("first", "a", Need{})
-		w.get("later", "b", Need{})
-		w.get("own", "a", Need{Urgent: true})
+		w.get("first", "a", Freshness{})
+		w.get("later", "b", Freshness{})
+		w.get("own", "a", Freshness{Urgent: true})
 		w.failing(nil)
 		w.after(5 * time.Second)
 		w.refresh()
@@ -1014,16 +1014,16 @@ func TestIsShared(t *testing.T) {
 func TestStateIsBounded(t *testing.T) {
 	t.Run("Forget", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
-		w.get("x", "a", Need{})
-		w.get("y", "a", Need{})
-		w.get("y", "a", Need{})
-		want(t, "Two are.", 2, w.r.Interested())
+		w.get("x", "a", Freshness{})
+		w.get("y", "a", Freshness{})
+		w.get("y", "a", Freshness{})
+		want(t, "Two are.", 2, w.r.Subscribers())
 		w.r.Forget(named("x"))
 		w.r.Forget(named("x"))
-		want(t, "One is.", 1, w.r.Interested())
+		want(t, "One is.", 1, w.r.Subscribers())
 		want(t, "It is kept for the other.", 1, len(w.r.entries))
 		w.r.Forget(named("y"))
-		want(t, "None is.", 0, w.r.Interested())
+		want(t, "None is.", 0, w.r.Subscribers())
 		want(t, "It is dropped.", 0, len(w.r.entries))
 		if w.r.fullList != nil {
 			t.Error("a list is kept for nobody")
@@ -1035,15 +1035,15 @@ func TestStateIsBounded(t *testing.T) {
 	}))
 	t.Run("OneAtATime", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1}, thing{ID: "b", Value: 1})
-		w.get("x", "a", Need{})
-		w.get("x", "b", Need{})
-		want(t, "It is one.", 1, w.r.Interested())
+		w.get("x", "a", Freshness{})
+		w.get("x", "b", Freshness{})
+		want(t, "It is one.", 1, w.r.Subscribers())
 		want(t, "It is in one object.", 1, len(w.r.entries))
 	}))
 	t.Run("Others", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.crowd(50)
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.after(24 * time.Second)
 		w.refresh()
 		want(t, "Only what somebody is interested in is kept.", 1, len(w.r.entries))
@@ -1054,7 +1054,7 @@ func TestStateIsBounded(t *testing.T) {
 	t.Run("Spare", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.crowd(5000)
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.after(interval)
 		w.refresh()
 		if w.r.fullList == nil {
@@ -1069,18 +1069,18 @@ func TestStateIsBounded(t *testing.T) {
 	t.Run("ForgottenWhileAsking", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.holding(true)
-		a := w.asking(t.Context(), "x", "a", Need{})
+		a := w.asking(t.Context(), "x", "a", Freshness{})
 		l := w.only()
 		w.r.Forget(named("x"))
 		w.give(l, w.read(l))
 		want(t, "Who asked is answered.", "a=1", answered(a))
-		want(t, "Nothing is left of it.", 0, len(w.r.entries)+w.r.Interested())
+		want(t, "Nothing is left of it.", 0, len(w.r.entries)+w.r.Subscribers())
 	}))
 	t.Run("Writes", story(func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
 		w.write(thing{ID: "b"})
 		want(t, "Nobody has read it.", 0, len(w.r.writes))
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		w.write(thing{ID: "a"})
 		w.write(thing{ID: "b"})
 		want(t, "What was read is outdated.", 2, len(w.r.writes))
@@ -1088,7 +1088,7 @@ func TestStateIsBounded(t *testing.T) {
 		w.refresh()
 		want(t, "It is read again.", 0, len(w.r.writes))
 		w.write(thing{ID: "a"})
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		want(t, "It is read alone.", 0, len(w.r.writes))
 		w.write(thing{ID: "a"})
 		w.r.Forget(named("x"))
@@ -1102,7 +1102,7 @@ func TestMany(t *testing.T) {
 		w.crowd(1000)
 		w.holding(true)
 		for n := range 1000 {
-			go func() { w.get(fmt.Sprint(n), fmt.Sprintf("other-%d", n), Need{}) }()
+			go func() { w.get(fmt.Sprint(n), fmt.Sprintf("other-%d", n), Freshness{}) }()
 		}
 		l := w.only()
 		w.give(l, w.read(l))
@@ -1112,20 +1112,20 @@ func TestMany(t *testing.T) {
 		w := newFixture(t)
 		w.crowd(1000)
 		for n := range 1000 {
-			want(t, "Each is served.", fmt.Sprintf("other-%d=0", n), w.get(fmt.Sprint(n), fmt.Sprintf("other-%d", n), Need{}))
+			want(t, "Each is served.", fmt.Sprintf("other-%d=0", n), w.get(fmt.Sprint(n), fmt.Sprintf("other-%d", n), Freshness{}))
 		}
 		w.wantCalls("A restart takes one list, however few workers there are.", "list")
-		w.get("new", "new", Need{})
+		w.get("new", "new", Freshness{})
 		w.wantCalls("What the list lacks is asked for.", "get new")
 		w.write(thing{ID: "newer", Value: 1})
-		want(t, "What was written since is read.", "newer=1", w.get("newer", "newer", Need{}))
+		want(t, "What was written since is read.", "newer=1", w.get("newer", "newer", Freshness{}))
 		w.wantCalls("Alone.", "get newer")
 	}))
 	t.Run("Later", story(func(t *testing.T) {
 		w := newFixture(t)
 		w.crowd(1000)
 		for n := range 500 {
-			w.get(fmt.Sprint(n), fmt.Sprintf("other-%d", n), Need{})
+			w.get(fmt.Sprint(n), fmt.Sprintf("other-%d", n), Freshness{})
 		}
 		w.after(24 * time.Second)
 		w.refresh()
@@ -1133,7 +1133,7 @@ func TestMany(t *testing.T) {
 		w.refresh()
 		w.calls = nil
 		for n := range 500 {
-			w.get(fmt.Sprint(500+n), fmt.Sprintf("other-%d", 500+n), Need{})
+			w.get(fmt.Sprint(500+n), fmt.Sprintf("other-%d", 500+n), Freshness{})
 		}
 		w.wantCalls("Who comes later makes one list, not one each.", "list")
 	}))
@@ -1147,10 +1147,10 @@ func TestAge(t *testing.T) {
 			return fmt.Sprint(d, ok)
 		}
 		want(t, "Nothing was read.", "0s false", age())
-		w.get("x", "a", Need{})
-		w.get("y", "b", Need{})
+		w.get("x", "a", Freshness{})
+		w.get("y", "b", Freshness{})
 		w.after(10 * time.Second)
-		w.get("x", "a", Need{MaxAge: 1, Urgent: true})
+		w.get("x", "a", Freshness{MaxAge: 1, Urgent: true})
 		want(t, "The older one counts.", "10s true", age())
 		w.write(thing{ID: "b"})
 		want(t, "It does so until it is read again, although it is not served.", "10s true", age())
@@ -1177,7 +1177,7 @@ func TestAge(t *testing.T) {
 func TestServedObjectIsACopy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
-		for _, need := range []Need{{}, urgent} {
+		for _, need := range []Freshness{{}, urgent} {
 			x, err := w.r.Get(t.Context(), named("x"), "a", need)
 			if err != nil {
 				t.Fatal(err)
@@ -1193,7 +1193,7 @@ func TestCachedObjectIsACopy(t *testing.T) {
 		w := newFixture(t)
 		list := []thing{{ID: "a", Value: 1}}
 		w.r.source.List = func(context.Context) ([]thing, error) { return list, nil }
-		w.get("x", "a", Need{})
+		w.get("x", "a", Freshness{})
 		if w.r.entries["a"].value == &list[0] {
 			t.Error("one object keeps a whole list")
 		}
@@ -1204,11 +1204,11 @@ func TestDefaults(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newFixture(t, thing{ID: "a", Value: 1})
 		r := New(w.r.source, Options{Interval: interval, Clock: clocktesting.NewFakePassiveClock(time.Unix(0, 0))})
-		if got := show(r.Get(t.Context(), named("x"), "a", Need{})); got != "a=1" {
+		if got := show(r.Get(t.Context(), named("x"), "a", Freshness{})); got != "a=1" {
 			t.Error(got)
 		}
 		w.put(thing{ID: "a", Value: 2})
-		if got := show(r.Get(t.Context(), named("x"), "a", Need{})); got != "a=1" {
+		if got := show(r.Get(t.Context(), named("x"), "a", Freshness{})); got != "a=1" {
 			t.Error(got)
 		}
 		if r.refreshAge < interval*3/4 || r.refreshAge > interval*4/5 {
@@ -1229,9 +1229,9 @@ func TestUrgentListsFail(t *testing.T) {
 			lists++
 			<-release
 			return nil, failed
-		}}, Options{Interval: time.Minute, Clock: clock.RealClock{}, Wake: func(Cause, []types.NamespacedName) { wakes++ }})
+		}}, Options{Interval: time.Minute, Clock: clock.RealClock{}, Notify: func(Cause, []types.NamespacedName) { wakes++ }})
 		ask := func() {
-			if _, err := r.Get(t.Context(), types.NamespacedName{Name: "s"}, "Gold", Need{Urgent: true}); !errors.Is(err, failed) {
+			if _, err := r.Get(t.Context(), types.NamespacedName{Name: "s"}, "Gold", Freshness{Urgent: true}); !errors.Is(err, failed) {
 				t.Errorf("got %v", err)
 			}
 		}

@@ -82,7 +82,7 @@ type asked struct {
 	who, id string
 	step    int
 	maxAge  time.Duration
-	need    Need
+	need    Freshness
 	cancel  context.CancelFunc
 	given   bool
 	answer  chan string
@@ -194,13 +194,13 @@ func (m *model) ask(rt *rapid.T) {
 	if slices.ContainsFunc(m.asked, func(a *asked) bool { return a.who == who }) {
 		rt.Skip("one question at a time")
 	}
-	m.question(who, m.anID(rt), Need{
+	m.question(who, m.anID(rt), Freshness{
 		MaxAge: time.Duration(rapid.SampledFrom([]int{0, 0, 0, 5, 20}).Draw(rt, "max age")) * time.Second,
 		Urgent: rapid.Bool().Draw(rt, "urgent"),
 	})
 }
 
-func (m *model) question(who, id string, need Need) {
+func (m *model) question(who, id string, need Freshness) {
 	if m.looks[who] != id {
 		delete(m.seen, who)
 		delete(m.woken, who)
@@ -432,7 +432,7 @@ func (m *model) settle(rt *rapid.T) {
 		}
 	}
 	for who, id := range m.looks {
-		m.question(who, id, Need{})
+		m.question(who, id, Freshness{})
 		m.flush()
 		if is := there(m.w, id); m.seen[who] != is {
 			rt.Errorf("%s sees %q after all, and there is %q", who, m.seen[who], is)
@@ -462,7 +462,7 @@ func (m *model) settle(rt *rapid.T) {
 	for who := range m.looks {
 		m.w.r.Forget(named(who))
 	}
-	if n := len(m.w.r.entries) + len(m.w.r.writes) + len(m.w.r.pendingGets) + m.w.r.Interested(); n > 0 || m.w.r.fullList != nil {
+	if n := len(m.w.r.entries) + len(m.w.r.writes) + len(m.w.r.pendingGets) + m.w.r.Subscribers(); n > 0 || m.w.r.fullList != nil {
 		rt.Errorf("something is left when nobody is interested: %+v", m.w.r)
 	}
 	m.check(rt)

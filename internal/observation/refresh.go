@@ -46,7 +46,7 @@ const (
 
 // Refresh reads again if the cache is due and has subscribers, and notifies those whose object
 // changed. Call it about once a second. It blocks until the reads end.
-func (r *Shared[T]) Refresh(ctx context.Context) {
+func (r *Cache[T]) Refresh(ctx context.Context) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	now := r.o.Clock.Now()
@@ -58,28 +58,28 @@ func (r *Shared[T]) Refresh(ctx context.Context) {
 	case r.readsSingly():
 		r.refreshSingly(ctx)
 	case !now.Before(r.due):
-		// Subscribers learn of a failure through Wake.
+		// Subscribers learn of a failure through Notify.
 		_ = r.wait(ctx, r.list(ctx))
 	}
 }
 
 // pause returns how long to wait after a failure.
-func (r *Shared[T]) pause() time.Duration { return max(r.o.Interval/6, minPause) }
+func (r *Cache[T]) pause() time.Duration { return max(r.o.Interval/6, minPause) }
 
 // nextRefreshAge returns the age at which to read again: early enough that Get normally does not
 // have to wait.
-func (r *Shared[T]) nextRefreshAge() time.Duration {
+func (r *Cache[T]) nextRefreshAge() time.Duration {
 	return time.Duration(float64(r.o.Interval) * (0.75 + 0.05*r.o.Random()))
 }
 
 // readsSingly reports whether objects are read one by one. That avoids listing a gateway that has
 // far more objects than the cache has entries.
-func (r *Shared[T]) readsSingly() bool {
+func (r *Cache[T]) readsSingly() bool {
 	return r.source.Get != nil && len(r.entries) > 0 && len(r.entries) <= r.maxSingleReads && r.o.Clock.Since(r.lastListAt) < relistIntervals*r.o.Interval
 }
 
 // storeList updates the cache from a successful list.
-func (r *Shared[T]) storeList(l *request[T], items []T) {
+func (r *Cache[T]) storeList(l *request[T], items []T) {
 	for k := range items {
 		v := &items[k]
 		e := r.entries[r.source.ID(v)]
@@ -114,7 +114,7 @@ func (r *Shared[T]) storeList(l *request[T], items []T) {
 
 // markMissing records that an object is missing from a list. Only a Get proves that the object does
 // not exist, unless the source has no Get.
-func (r *Shared[T]) markMissing(e *entry[T], seq uint64, began time.Time) {
+func (r *Cache[T]) markMissing(e *entry[T], seq uint64, began time.Time) {
 	e.missingSeq = seq
 	if r.source.Get == nil {
 		r.store(e, seq, began, nil, nil)
@@ -128,7 +128,7 @@ func (r *Shared[T]) markMissing(e *entry[T], seq uint64, began time.Time) {
 // refreshSingly reads the objects that are due, one by one. It stops at the first error other than
 // "not found", so that an outage costs one timeout and not one per object. Objects that failed
 // before are read last, so that they do not starve the others.
-func (r *Shared[T]) refreshSingly(ctx context.Context) {
+func (r *Cache[T]) refreshSingly(ctx context.Context) {
 	var due []*entry[T]
 	for _, e := range r.entries {
 		if e.failures > 0 || r.o.Clock.Since(e.began) >= r.refreshAge {
@@ -197,7 +197,7 @@ func (r *Shared[T]) refreshSingly(ctx context.Context) {
 
 // listFailed counts a failure for all objects, except during the pause after the last failure: two
 // failures at the same moment are not an outage.
-func (r *Shared[T]) listFailed(l *request[T], err error) {
+func (r *Cache[T]) listFailed(l *request[T], err error) {
 	if !r.o.Clock.Now().Before(r.retryAt) {
 		r.failed(l.seq, err, maps.Values(r.entries))
 	}
@@ -205,7 +205,7 @@ func (r *Shared[T]) listFailed(l *request[T], err error) {
 
 // failed counts a failed read for the given entries. Their values are kept, so that changes during
 // the outage are detected afterwards.
-func (r *Shared[T]) failed(seq uint64, err error, entries iter.Seq[*entry[T]]) {
+func (r *Cache[T]) failed(seq uint64, err error, entries iter.Seq[*entry[T]]) {
 	// A new cause is reported once it repeats, as the first cause was.
 	newCause := r.failures >= failureThreshold && r.source.SameFailure(r.failure, err) && !r.source.SameFailure(r.reportedFailure, err)
 	r.failures++
@@ -233,7 +233,7 @@ func (e *entry[T]) succeeded(seq uint64) {
 
 // collectNotifications returns the subscribers to notify after a read succeeded or failed. A
 // subscriber with a Get in progress learns of a change from that call instead.
-func (r *Shared[T]) collectNotifications(seq uint64) map[Cause][]types.NamespacedName {
+func (r *Cache[T]) collectNotifications(seq uint64) map[Cause][]types.NamespacedName {
 	notifications := map[Cause][]types.NamespacedName{}
 	for name, i := range r.subscribers {
 		var c Cause
@@ -257,7 +257,7 @@ func (r *Shared[T]) collectNotifications(seq uint64) map[Cause][]types.Namespace
 }
 
 // changeFor returns how a subscriber's object changed, or "". Each change is returned once.
-func (r *Shared[T]) changeFor(i *subscriber[T]) Cause {
+func (r *Cache[T]) changeFor(i *subscriber[T]) Cause {
 	served, current := i.served, i.entry.state()
 	switch {
 	case !served.known, !current.known, i.entry.latest() < i.seq, current == i.notified && current != served:
@@ -268,15 +268,15 @@ func (r *Shared[T]) changeFor(i *subscriber[T]) Cause {
 	}
 	i.notified = current
 	if served.value == nil || current.value == nil {
-		return Vanished
+		return ExistenceChanged
 	}
 	return Changed
 }
 
-func (r *Shared[T]) notify(notifications map[Cause][]types.NamespacedName) {
-	for _, c := range []Cause{Vanished, Changed, Unreadable, Readable} {
+func (r *Cache[T]) notify(notifications map[Cause][]types.NamespacedName) {
+	for _, c := range []Cause{ExistenceChanged, Changed, Unreadable, Readable} {
 		if len(notifications[c]) > 0 {
-			r.o.Wake(c, notifications[c])
+			r.o.Notify(c, notifications[c])
 		}
 	}
 }

@@ -43,7 +43,7 @@ type request[T any] struct {
 }
 
 // begin starts a request. The request inherits the values of ctx, but not its cancellation.
-func (r *Shared[T]) begin(ctx context.Context, abandon func(*request[T], error), run func(context.Context, *request[T])) *request[T] {
+func (r *Cache[T]) begin(ctx context.Context, abandon func(*request[T], error), run func(context.Context, *request[T])) *request[T] {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	r.seq++
 	q := &request[T]{seq: r.seq, began: r.o.Clock.Now(), cancel: cancel, done: make(chan struct{})}
@@ -57,7 +57,7 @@ func (r *Shared[T]) begin(ctx context.Context, abandon func(*request[T], error),
 
 // wait blocks until a request or ctx ends. The caller must hold the lock, which is released while
 // waiting.
-func (r *Shared[T]) wait(ctx context.Context, q *request[T]) error {
+func (r *Cache[T]) wait(ctx context.Context, q *request[T]) error {
 	q.waiters++
 	r.mu.Unlock()
 	var err error
@@ -78,7 +78,7 @@ func (r *Shared[T]) wait(ctx context.Context, q *request[T]) error {
 
 // timeoutError returns an error if a caller's deadline passed although the gateway had enough time
 // to respond. Any other end of a wait says nothing about the gateway, and returns nil.
-func (r *Shared[T]) timeoutError(q *request[T], cause error) error {
+func (r *Cache[T]) timeoutError(q *request[T], cause error) error {
 	took := r.o.Clock.Since(q.began)
 	if !errors.Is(cause, context.DeadlineExceeded) || took < r.pause() {
 		return nil
@@ -87,14 +87,14 @@ func (r *Shared[T]) timeoutError(q *request[T], cause error) error {
 }
 
 // list joins the list in flight, or starts a list.
-func (r *Shared[T]) list(ctx context.Context) *request[T] {
+func (r *Cache[T]) list(ctx context.Context) *request[T] {
 	if r.pendingList == nil {
 		r.pendingList = r.begin(ctx, r.listAbandoned, r.runList)
 	}
 	return r.pendingList
 }
 
-func (r *Shared[T]) runList(ctx context.Context, l *request[T]) {
+func (r *Cache[T]) runList(ctx context.Context, l *request[T]) {
 	items, err := r.source.List(ctx)
 	r.mu.Lock()
 	if l.finished {
@@ -114,7 +114,7 @@ func (r *Shared[T]) runList(ctx context.Context, l *request[T]) {
 	close(l.done)
 }
 
-func (r *Shared[T]) listAbandoned(l *request[T], cause error) {
+func (r *Cache[T]) listAbandoned(l *request[T], cause error) {
 	r.pendingList = nil
 	defer r.pruneWrites()
 	err := r.timeoutError(l, cause)
@@ -130,7 +130,7 @@ func (r *Shared[T]) listAbandoned(l *request[T], cause error) {
 
 // get joins the request in flight for an object, unless a write has made it stale, or starts a
 // request.
-func (r *Shared[T]) get(ctx context.Context, id string) *request[T] {
+func (r *Cache[T]) get(ctx context.Context, id string) *request[T] {
 	if g, ok := r.pendingGets[id]; ok && r.joinable(id, g) {
 		return g
 	}
@@ -161,14 +161,14 @@ func (r *Shared[T]) get(ctx context.Context, id string) *request[T] {
 
 // joinable reports whether a request began after the last write to its object ended. A write in
 // flight is no reason for a new request, which would overlap that write too.
-func (r *Shared[T]) joinable(id string, g *request[T]) bool {
+func (r *Cache[T]) joinable(id string, g *request[T]) bool {
 	w := r.writes[id]
 	return w == nil || w.ended < g.seq
 }
 
 // store caches a result, unless the entry comes from a later request. An unchanged value keeps its
 // pointer, which saves comparing it again for each subscriber.
-func (r *Shared[T]) store(e *entry[T], seq uint64, began time.Time, value *T, notFound error) {
+func (r *Cache[T]) store(e *entry[T], seq uint64, began time.Time, value *T, notFound error) {
 	if seq <= e.seq {
 		return
 	}

@@ -29,21 +29,21 @@ type write struct {
 
 // unaffectedByWrites reports whether the result of request seq is still valid. A write that is in
 // flight, or that ended after the request began, may have changed the object.
-func (r *Shared[T]) unaffectedByWrites(id string, seq uint64) bool {
+func (r *Cache[T]) unaffectedByWrites(id string, seq uint64) bool {
 	w := r.writes[id]
 	return w == nil || w.inFlight == 0 && w.ended < seq
 }
 
 // overlapsWrite reports whether a write that is still in flight is the only write to overlap a
 // request. The response can be served, since a retry would be no better, but not cached.
-func (r *Shared[T]) overlapsWrite(id string, g *request[T]) bool {
+func (r *Cache[T]) overlapsWrite(id string, g *request[T]) bool {
 	w := r.writes[id]
 	return w != nil && w.inFlight > 0 && r.joinable(id, g)
 }
 
 // Writing records that a write to an object begins. Call done when the write ends, whatever its
 // outcome. Reads that began before then are stale for this object.
-func (r *Shared[T]) Writing(id string) (done func()) {
+func (r *Cache[T]) Writing(id string) (done func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	w, ok := r.writes[id]
@@ -63,7 +63,7 @@ func (r *Shared[T]) Writing(id string) (done func()) {
 }
 
 // pruneWrite drops the record of an object's writes once no older read is cached or in flight.
-func (r *Shared[T]) pruneWrite(id string) {
+func (r *Cache[T]) pruneWrite(id string) {
 	w, ok := r.writes[id]
 	if !ok || w.inFlight > 0 {
 		return
@@ -76,7 +76,7 @@ func (r *Shared[T]) pruneWrite(id string) {
 	}
 }
 
-func (r *Shared[T]) pruneWrites() {
+func (r *Cache[T]) pruneWrites() {
 	for id := range r.writes {
 		r.pruneWrite(id)
 	}

@@ -22,10 +22,10 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Incumbents remembers which managed resource this process last saw owning each gateway object.
+// LastOwners remembers which managed resource this process last saw owning each gateway object.
 // Unlike annotations and status, this memory cannot be forged. It is lost on restart, and treats
 // one gateway behind two endpoints as two gateways.
-type Incumbents struct {
+type LastOwners struct {
 	mu sync.Mutex
 	// The same entries, indexed in both directions.
 	owners  map[objectKey]types.UID
@@ -35,8 +35,8 @@ type Incumbents struct {
 // An objectKey has the fields on which all records of an object at one endpoint agree.
 type objectKey struct{ id, endpoint string }
 
-// Saw records a managed resource as the owner of an object, in place of any previous owner.
-func (l *Incumbents) Saw(uid types.UID, obj Holding) {
+// Set records a managed resource as the owner of an object, in place of any previous owner.
+func (l *LastOwners) Set(uid types.UID, obj Object) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.owners == nil {
@@ -53,14 +53,14 @@ func (l *Incumbents) Saw(uid types.UID, obj Holding) {
 }
 
 // Of returns the last known owner of an object, or an empty UID.
-func (l *Incumbents) Of(obj Holding) types.UID {
+func (l *LastOwners) Of(obj Object) types.UID {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.owners[objectKey{id: obj.ID, endpoint: obj.Endpoint}]
 }
 
 // Forget a managed resource that is gone.
-func (l *Incumbents) Forget(uid types.UID) {
+func (l *LastOwners) Forget(uid types.UID) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if key, ok := l.objects[uid]; ok {

@@ -32,8 +32,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// A Holding identifies an object at a gateway.
-type Holding struct {
+// An Object identifies an object at a gateway.
+type Object struct {
 	// ID of the object.
 	ID string
 
@@ -45,12 +45,12 @@ type Holding struct {
 	// gateway can report any ID.
 	GatewayID, Scope string
 
-	// Began is the object's creation time at the gateway, or zero if it was not observed yet.
-	Began time.Time
+	// CreatedAt is the object's creation time at the gateway, or zero if it was not observed yet.
+	CreatedAt time.Time
 }
 
 // Same reports whether h and o are the same object: the same ID at the same gateway.
-func (h Holding) Same(o Holding) bool {
+func (h Object) Same(o Object) bool {
 	if h.ID != o.ID {
 		return false
 	}
@@ -60,10 +60,10 @@ func (h Holding) Same(o Holding) bool {
 	return h.GatewayID != "" && h.GatewayID == o.GatewayID && h.Scope != "" && h.Scope == o.Scope
 }
 
-// A Holder is a managed resource whose records say that it owns an object, with the evidence for
+// A Candidate is a managed resource whose records say that it owns an object, with the evidence for
 // that.
-type Holder struct {
-	Holding
+type Candidate struct {
+	Object
 
 	// UID of the managed resource.
 	UID types.UID
@@ -71,30 +71,30 @@ type Holder struct {
 	// Created is when the managed resource was created.
 	Created metav1.Time
 
-	// Reported is true if the resource's status names the object. Users can write annotations,
+	// InStatus is true if the resource's status names the object. Users can write annotations,
 	// but not status.
-	Reported bool
+	InStatus bool
 
-	// Vouched is true if the status has a pending create that may have made the object.
-	Vouched bool
+	// PendingInStatus is true if the status has a pending create that may have made the object.
+	PendingInStatus bool
 
 	// Refused is true if the status says that the resource was refused the object, whatever its
 	// annotations say.
 	Refused bool
 
-	// Since is the object's creation time according to the status, to the microsecond, at
+	// ObjectCreatedAt is the object's creation time according to the status, to the microsecond, at
 	// whichever endpoint it was observed.
-	Since *metav1.MicroTime
+	ObjectCreatedAt *metav1.MicroTime
 }
 
-// BorneOut reports whether status supports the ownership, and not only annotations.
-func (h Holder) BorneOut() bool { return h.Reported || h.Vouched }
+// ConfirmedByStatus reports whether status supports the ownership, and not only annotations.
+func (h Candidate) ConfirmedByStatus() bool { return h.InStatus || h.PendingInStatus }
 
-// HasSeen reports whether the resource has observed the object with this creation time. Only a
+// HasObserved reports whether the resource has observed the object with this creation time. Only a
 // read of the object reveals that time to the microsecond, so a match holds whatever the
 // gateway's ID and endpoint.
-func (h Holder) HasSeen(created time.Time) bool {
-	return h.Since != nil && h.Since.Time.Equal(created.Truncate(time.Microsecond))
+func (h Candidate) HasObserved(created time.Time) bool {
+	return h.ObjectCreatedAt != nil && h.ObjectCreatedAt.Time.Equal(created.Truncate(time.Microsecond))
 }
 
 // Loses reports whether one of the others outranks self as the owner of an object. Only rivals at
@@ -106,12 +106,12 @@ func (h Holder) HasSeen(created time.Time) bool {
 //  3. A resource whose pending create may have made the object.
 //  4. A resource that was not refused the object.
 //  5. The older resource, then the lower UID.
-func Loses(self Holder, others []Holder, lastOwner types.UID) bool {
-	return slices.ContainsFunc(others, func(o Holder) bool {
+func Loses(self Candidate, others []Candidate, lastOwner types.UID) bool {
+	return slices.ContainsFunc(others, func(o Candidate) bool {
 		return o.Endpoint == self.Endpoint && isRival(o, self) && cmp.Or(
 			trueFirst(o.UID == lastOwner, self.UID == lastOwner),
-			trueFirst(o.Reported, self.Reported),
-			trueFirst(o.Vouched, self.Vouched),
+			trueFirst(o.InStatus, self.InStatus),
+			trueFirst(o.PendingInStatus, self.PendingInStatus),
 			trueFirst(!o.Refused, !self.Refused),
 			byAge(o, self),
 		) < 0
@@ -131,25 +131,25 @@ func Loses(self Holder, others []Holder, lastOwner types.UID) bool {
 //  6. A resource that was refused the object, or whose status names it at another endpoint.
 //
 // Ties go to a last known owner, then to the older resource, so that all endpoints agree.
-func LosesAt(endpoint string, created time.Time, self Holder, others []Holder, lastOwner func(Holding) types.UID) bool {
-	isLastOwner := func(h Holder) bool { return lastOwner(h.Holding) == h.UID }
-	rank := func(h Holder) int {
+func LosesAt(endpoint string, created time.Time, self Candidate, others []Candidate, lastOwner func(Object) types.UID) bool {
+	isLastOwner := func(h Candidate) bool { return lastOwner(h.Object) == h.UID }
+	rank := func(h Candidate) int {
 		here := h.Endpoint == endpoint
 		switch {
-		case h.HasSeen(created), here && isLastOwner(h) && h.Since == nil:
+		case h.HasObserved(created), here && isLastOwner(h) && h.ObjectCreatedAt == nil:
 			return 5
-		case here && h.Reported:
+		case here && h.InStatus:
 			return 4
-		case here && h.Vouched:
+		case here && h.PendingInStatus:
 			return 3
-		case h.Vouched:
+		case h.PendingInStatus:
 			return 2
-		case h.Reported, h.Refused:
+		case h.InStatus, h.Refused:
 			return 0
 		}
 		return 1
 	}
-	return slices.ContainsFunc(others, func(o Holder) bool {
+	return slices.ContainsFunc(others, func(o Candidate) bool {
 		return isRival(o, self) && cmp.Or(
 			cmp.Compare(rank(self), rank(o)),
 			trueFirst(isLastOwner(o), isLastOwner(self)),
@@ -160,17 +160,17 @@ func LosesAt(endpoint string, created time.Time, self Holder, others []Holder, l
 
 // isRival reports whether o competes with self. If the ID is self's UID, it ignores rivals whose
 // status does not confirm them.
-func isRival(o, self Holder) bool { return self.ID != string(self.UID) || o.BorneOut() }
+func isRival(o, self Candidate) bool { return self.ID != string(self.UID) || o.ConfirmedByStatus() }
 
 // byAge orders by creation time, then by UID.
-func byAge(a, b Holder) int {
+func byAge(a, b Candidate) int {
 	return cmp.Or(a.Created.Compare(b.Created.Time), cmp.Compare(a.UID, b.UID))
 }
 
 // Older reports whether a was created before b. Within the same second, the lower UID counts as
 // older.
 func Older(a, b metav1.Object) bool {
-	of := func(o metav1.Object) Holder { return Holder{UID: o.GetUID(), Created: o.GetCreationTimestamp()} }
+	of := func(o metav1.Object) Candidate { return Candidate{UID: o.GetUID(), Created: o.GetCreationTimestamp()} }
 	return byAge(of(a), of(b)) < 0
 }
 
@@ -186,10 +186,10 @@ func trueFirst(a, b bool) int {
 	}
 }
 
-// Claims reserves the objects that are being created or adopted. A reservation applies at its own
+// Reservations reserves the objects that are being created or adopted. A reservation applies at its own
 // endpoint. At another endpoint it applies only if both resources observed the same creation
 // time, because a gateway ID alone can be faked.
-type Claims struct {
+type Reservations struct {
 	mu sync.Mutex
 	// byID has the reservations of each object ID. byUID has the IDs that each managed resource
 	// reserved, including expired reservations.
@@ -198,7 +198,7 @@ type Claims struct {
 }
 
 type reservation struct {
-	Holding
+	Object
 
 	uid types.UID
 	// until is when the reservation expires.
@@ -207,8 +207,8 @@ type reservation struct {
 
 // covers reports whether the reservation is for the given object. It allows a microsecond of
 // difference, because the time in a create's response is not yet rounded as in later reads.
-func (r reservation) covers(h Holding) bool {
-	sameCreation := !r.Began.IsZero() && !h.Began.IsZero() && r.Began.Sub(h.Began).Abs() <= time.Microsecond
+func (r reservation) covers(h Object) bool {
+	sameCreation := !r.CreatedAt.IsZero() && !h.CreatedAt.IsZero() && r.CreatedAt.Sub(h.CreatedAt).Abs() <= time.Microsecond
 	return r.Same(h) && (r.Endpoint == h.Endpoint || sameCreation)
 }
 
@@ -220,13 +220,13 @@ const reservationTTL = 5 * time.Minute
 
 // Reserve reserves an object for a managed resource that is about to record it. It returns false
 // if another resource has reserved the object. A resource can renew its own reservation.
-func (r *Claims) Reserve(uid types.UID, h Holding, now time.Time) bool {
+func (r *Reservations) Reserve(uid types.UID, h Object, now time.Time) bool {
 	return r.ReserveUntil(uid, h, now, now.Add(reservationTTL))
 }
 
 // ReserveUntil is Reserve with an expiry, such as the time after which a pending create can no
 // longer take effect. The expiry matters because the create's outcome may never be checked.
-func (r *Claims) ReserveUntil(uid types.UID, h Holding, now, until time.Time) bool {
+func (r *Reservations) ReserveUntil(uid types.UID, h Object, now, until time.Time) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.byID == nil {
@@ -237,12 +237,12 @@ func (r *Claims) ReserveUntil(uid types.UID, h Holding, now, until time.Time) bo
 		if o.covers(h) {
 			if o.uid == uid {
 				// The caller may know more about the object now, such as its creation time.
-				r.byID[h.ID][i] = reservation{Holding: h, uid: uid, until: until}
+				r.byID[h.ID][i] = reservation{Object: h, uid: uid, until: until}
 			}
 			return o.uid == uid
 		}
 	}
-	r.byID[h.ID] = append(r.byID[h.ID], reservation{Holding: h, uid: uid, until: until})
+	r.byID[h.ID] = append(r.byID[h.ID], reservation{Object: h, uid: uid, until: until})
 	if r.byUID[uid] == nil {
 		r.byUID[uid] = sets.New[string]()
 	}
@@ -251,21 +251,21 @@ func (r *Claims) ReserveUntil(uid types.UID, h Holding, now, until time.Time) bo
 }
 
 // Reserved reports whether a managed resource other than except has reserved an object.
-func (r *Claims) Reserved(h Holding, except types.UID, now time.Time) bool {
+func (r *Reservations) Reserved(h Object, except types.UID, now time.Time) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.ContainsFunc(r.byID[h.ID], func(o reservation) bool { return o.uid != except && o.covers(h) && !o.expired(now) })
 }
 
 // Release ends a reservation, because the create failed or the cache shows the record.
-func (r *Claims) Release(uid types.UID, h Holding) {
+func (r *Reservations) Release(uid types.UID, h Object) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.release(uid, h.ID, func(o reservation) bool { return o.covers(h) })
 }
 
 // ReleaseAll ends all reservations of a managed resource that is gone.
-func (r *Claims) ReleaseAll(uid types.UID) {
+func (r *Reservations) ReleaseAll(uid types.UID) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for id := range r.byUID[uid] {
@@ -274,7 +274,7 @@ func (r *Claims) ReleaseAll(uid types.UID) {
 }
 
 // release ends the resource's reservations of an ID that del selects. The caller must hold r.mu.
-func (r *Claims) release(uid types.UID, id string, del func(reservation) bool) {
+func (r *Reservations) release(uid types.UID, id string, del func(reservation) bool) {
 	left := slices.DeleteFunc(r.byID[id], func(o reservation) bool { return o.uid == uid && del(o) })
 	if len(left) > 0 {
 		r.byID[id] = left

@@ -29,12 +29,12 @@ import (
 )
 
 func TestSame(t *testing.T) {
-	at := func(id, endpoint, gateway, scope string) Holding {
-		return Holding{ID: id, Endpoint: endpoint, GatewayID: gateway, Scope: scope}
+	at := func(id, endpoint, gateway, scope string) Object {
+		return Object{ID: id, Endpoint: endpoint, GatewayID: gateway, Scope: scope}
 	}
 	cases := map[string]struct {
 		reason string
-		a, b   Holding
+		a, b   Object
 		want   bool
 	}{
 		"SameEndpoint":     {"One endpoint is one gateway, whatever else is known.", at("x", "e", "", ""), at("x", "e", "g", "s"), true},
@@ -59,28 +59,28 @@ func TestSame(t *testing.T) {
 // contract: S12, A5
 func TestLoses(t *testing.T) {
 	old, young := metav1.NewTime(time.Unix(1, 0)), metav1.NewTime(time.Unix(2, 0))
-	at := func(id, endpoint string) Holding {
-		return Holding{ID: id, Endpoint: endpoint, GatewayID: "g", Scope: "s"}
+	at := func(id, endpoint string) Object {
+		return Object{ID: id, Endpoint: endpoint, GatewayID: "g", Scope: "s"}
 	}
-	self := Holder{Holding: at("x", "e"), UID: "self", Created: young}
+	self := Candidate{Object: at("x", "e"), UID: "self", Created: young}
 	reported, vouched, own := self, self, self
-	reported.Reported, vouched.Vouched, own.ID = true, true, "self"
-	other := func(id, endpoint string, reported bool) Holder {
-		return Holder{Holding: at(id, endpoint), UID: "other", Created: old, Reported: reported}
+	reported.InStatus, vouched.PendingInStatus, own.ID = true, true, "self"
+	other := func(id, endpoint string, reported bool) Candidate {
+		return Candidate{Object: at(id, endpoint), UID: "other", Created: old, InStatus: reported}
 	}
 	cases := map[string]struct {
 		reason      string
-		self, other Holder
+		self, other Candidate
 		lastOwner   types.UID
 		want        bool
 	}{
 		"Older":             {reason: "Who was there first has it.", self: self, other: other("x", "e", false), want: true},
-		"Refused":           {reason: "Unless it was refused it before.", self: self, other: Holder{Holding: at("x", "e"), UID: "other", Created: old, Refused: true}},
+		"Refused":           {reason: "Unless it was refused it before.", self: self, other: Candidate{Object: at("x", "e"), UID: "other", Created: old, Refused: true}},
 		"Incumbent":         {reason: "Unless this one was seen to have it.", self: self, other: other("x", "e", true), lastOwner: "self"},
 		"IncumbentGone":     {reason: "One that holds it no longer counts no longer.", self: self, other: other("x", "e", false), lastOwner: "gone", want: true},
 		"Reported":          {reason: "A tenant can copy an annotation but not a status.", self: reported, other: other("x", "e", false)},
 		"Vouched":           {reason: "Nor a create that status vouches for.", self: vouched, other: other("x", "e", false)},
-		"VouchedRefused":    {reason: "Which counts also for who was refused it before.", self: Holder{Holding: at("x", "e"), UID: "self", Created: young, Vouched: true, Refused: true}, other: other("x", "e", false)},
+		"VouchedRefused":    {reason: "Which counts also for who was refused it before.", self: Candidate{Object: at("x", "e"), UID: "self", Created: young, PendingInStatus: true, Refused: true}, other: other("x", "e", false)},
 		"ReportedByOther":   {reason: "Which is less than to be named, as it says nothing of the ID.", self: vouched, other: other("x", "e", true), want: true},
 		"Elsewhere":         {reason: "What another endpoint says of itself is nothing against what status says.", self: reported, other: other("x", "f", true)},
 		"ElsewhereReported": {reason: "Nor against a bare record.", self: self, other: other("x", "f", true)},
@@ -89,7 +89,7 @@ func TestLoses(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := Loses(tc.self, []Holder{tc.other}, tc.lastOwner); got != tc.want {
+			if got := Loses(tc.self, []Candidate{tc.other}, tc.lastOwner); got != tc.want {
 				t.Errorf("%s\nLoses(): want %t, got %t", tc.reason, tc.want, got)
 			}
 			if Loses(tc.self, nil, tc.lastOwner) {
@@ -108,55 +108,55 @@ func TestLosesAt(t *testing.T) {
 	at := func(ms int64) *metav1.MicroTime { t := metav1.NewMicroTime(time.UnixMilli(ms)); return &t }
 	then, sometime := at(100_005), at(100_004)
 	old, young := metav1.NewTime(time.Unix(1, 0)), metav1.NewTime(time.Unix(2, 0))
-	holder := func(endpoint string, h Holder) Holder {
-		h.Holding = Holding{ID: "x", Endpoint: endpoint, GatewayID: "g", Scope: "s"}
+	holder := func(endpoint string, h Candidate) Candidate {
+		h.Object = Object{ID: "x", Endpoint: endpoint, GatewayID: "g", Scope: "s"}
 		return h
 	}
-	self := func(endpoint string, h Holder) Holder { h.UID = "self"; return holder(endpoint, h) }
-	other := func(endpoint string, h Holder) Holder { h.UID = "other"; return holder(endpoint, h) }
-	moved := self("a", Holder{Created: young, Reported: true, Since: then})
-	stays := self("e", Holder{Created: young, Reported: true, Since: then})
-	bare := self("e", Holder{Created: young})
+	self := func(endpoint string, h Candidate) Candidate { h.UID = "self"; return holder(endpoint, h) }
+	other := func(endpoint string, h Candidate) Candidate { h.UID = "other"; return holder(endpoint, h) }
+	moved := self("a", Candidate{Created: young, InStatus: true, ObjectCreatedAt: then})
+	stays := self("e", Candidate{Created: young, InStatus: true, ObjectCreatedAt: then})
+	bare := self("e", Candidate{Created: young})
 	own := bare
 	own.ID = "self"
 	cases := map[string]struct {
 		reason      string
-		self, other Holder
-		seen        []Holder
+		self, other Candidate
+		seen        []Candidate
 		want        bool
 	}{
-		"Copied":         {reason: "A copy of its records is nothing against it.", self: moved, other: other("a", Holder{Created: old})},
-		"Earned":         {reason: "What was earned at the same place decides as ever.", self: moved, other: other("a", Holder{Created: old, Reported: true, Since: then}), want: true},
-		"EarnedOther":    {reason: "And so it does at two places, if both know when it was created.", self: moved, other: other("b", Holder{Created: old, Reported: true, Since: then}), want: true},
-		"EarnedHere":     {reason: "Also beside one that earned it here: it is the same from either side.", self: stays, other: other("b", Holder{Created: old, Reported: true, Since: then}), want: true},
-		"EarnedLater":    {reason: "The older one has it.", self: stays, other: other("b", Holder{Created: metav1.NewTime(time.Unix(3, 0)), Reported: true, Since: then})},
-		"SeenElsewhere":  {reason: "Unless the other one was seen to have it.", self: stays, other: other("b", Holder{Created: metav1.NewTime(time.Unix(3, 0)), Reported: true, Since: then}), seen: []Holder{other("b", Holder{})}, want: true},
-		"SeenBoth":       {reason: "If both were, the older one.", self: stays, other: other("b", Holder{Created: metav1.NewTime(time.Unix(3, 0)), Reported: true, Since: then}), seen: []Holder{other("b", Holder{}), stays}},
-		"Replaced":       {reason: "Who knows the one that is there has it, and not who knew one before.", self: self("e", Holder{Created: old, Reported: true, Since: sometime}), other: other("b", Holder{Created: young, Reported: true, Since: then}), want: true},
-		"There":          {reason: "Who was only told of it by the gateway elsewhere yields to nobody's word.", self: stays, other: other("b", Holder{Created: old, Reported: true})},
-		"RecordedThere":  {reason: "A record that waits there is nothing against it.", self: moved, other: other("e", Holder{Created: old})},
-		"MadeUp":         {reason: "Who does not know when it was created made it up.", self: moved, other: other("b", Holder{Created: old, Reported: true, Since: sometime})},
-		"AlmostKnown":    {reason: "A microsecond beside it is not to know it.", self: moved, other: other("b", Holder{Created: old, Reported: true, Since: new(metav1.NewMicroTime(then.Add(time.Microsecond)))})},
-		"MadeUpSeen":     {reason: "However long that was seen at a gateway of his.", self: stays, other: other("b", Holder{Created: old, Reported: true, Since: sometime}), seen: []Holder{other("b", Holder{})}},
-		"VouchedThere":   {reason: "Nor against one whose create may have made it, by whatever name.", self: self("a", Holder{Created: young, Vouched: true}), other: other("e", Holder{Created: old})},
-		"VouchedHere":    {reason: "Which is less than one that was vouched for at that place.", self: self("a", Holder{Created: old, Vouched: true}), other: other("e", Holder{Created: young, Vouched: true}), want: true},
-		"VouchedRefused": {reason: "That counts also for who was refused it before.", self: self("e", Holder{Created: young, Vouched: true, Refused: true}), other: other("e", Holder{Created: old})},
-		"ReportedHere":   {reason: "And is less than to be named by status there.", self: self("e", Holder{Created: old, Vouched: true}), other: other("e", Holder{Created: young, Reported: true}), want: true},
-		"Restored":       {reason: "Of two bare records the older one counts.", self: bare, other: other("e", Holder{Created: old}), want: true},
-		"RestoredOther":  {reason: "Wherever it is from.", self: bare, other: other("b", Holder{Created: old}), want: true},
-		"Refused":        {reason: "Unless it was refused.", self: bare, other: other("b", Holder{Created: old, Refused: true})},
-		"RestoredMoved":  {reason: "A bare record yields to one that was earned.", self: bare, other: other("a", Holder{Created: young, Reported: true, Since: then}), want: true},
-		"RestoredMade":   {reason: "But not to one that was made up.", self: bare, other: other("a", Holder{Created: old, Reported: true, Since: sometime})},
-		"OtherSeen":      {reason: "Who was seen there has it, whoever it is.", self: moved, other: other("e", Holder{Created: young}), seen: []Holder{other("e", Holder{})}, want: true},
-		"OwnUID":         {reason: "Nobody can mean an ID that only another's UID can name.", self: own, other: other("e", Holder{Created: old})},
+		"Copied":         {reason: "A copy of its records is nothing against it.", self: moved, other: other("a", Candidate{Created: old})},
+		"Earned":         {reason: "What was earned at the same place decides as ever.", self: moved, other: other("a", Candidate{Created: old, InStatus: true, ObjectCreatedAt: then}), want: true},
+		"EarnedOther":    {reason: "And so it does at two places, if both know when it was created.", self: moved, other: other("b", Candidate{Created: old, InStatus: true, ObjectCreatedAt: then}), want: true},
+		"EarnedHere":     {reason: "Also beside one that earned it here: it is the same from either side.", self: stays, other: other("b", Candidate{Created: old, InStatus: true, ObjectCreatedAt: then}), want: true},
+		"EarnedLater":    {reason: "The older one has it.", self: stays, other: other("b", Candidate{Created: metav1.NewTime(time.Unix(3, 0)), InStatus: true, ObjectCreatedAt: then})},
+		"SeenElsewhere":  {reason: "Unless the other one was seen to have it.", self: stays, other: other("b", Candidate{Created: metav1.NewTime(time.Unix(3, 0)), InStatus: true, ObjectCreatedAt: then}), seen: []Candidate{other("b", Candidate{})}, want: true},
+		"SeenBoth":       {reason: "If both were, the older one.", self: stays, other: other("b", Candidate{Created: metav1.NewTime(time.Unix(3, 0)), InStatus: true, ObjectCreatedAt: then}), seen: []Candidate{other("b", Candidate{}), stays}},
+		"Replaced":       {reason: "Who knows the one that is there has it, and not who knew one before.", self: self("e", Candidate{Created: old, InStatus: true, ObjectCreatedAt: sometime}), other: other("b", Candidate{Created: young, InStatus: true, ObjectCreatedAt: then}), want: true},
+		"There":          {reason: "Who was only told of it by the gateway elsewhere yields to nobody's word.", self: stays, other: other("b", Candidate{Created: old, InStatus: true})},
+		"RecordedThere":  {reason: "A record that waits there is nothing against it.", self: moved, other: other("e", Candidate{Created: old})},
+		"MadeUp":         {reason: "Who does not know when it was created made it up.", self: moved, other: other("b", Candidate{Created: old, InStatus: true, ObjectCreatedAt: sometime})},
+		"AlmostKnown":    {reason: "A microsecond beside it is not to know it.", self: moved, other: other("b", Candidate{Created: old, InStatus: true, ObjectCreatedAt: new(metav1.NewMicroTime(then.Add(time.Microsecond)))})},
+		"MadeUpSeen":     {reason: "However long that was seen at a gateway of his.", self: stays, other: other("b", Candidate{Created: old, InStatus: true, ObjectCreatedAt: sometime}), seen: []Candidate{other("b", Candidate{})}},
+		"VouchedThere":   {reason: "Nor against one whose create may have made it, by whatever name.", self: self("a", Candidate{Created: young, PendingInStatus: true}), other: other("e", Candidate{Created: old})},
+		"VouchedHere":    {reason: "Which is less than one that was vouched for at that place.", self: self("a", Candidate{Created: old, PendingInStatus: true}), other: other("e", Candidate{Created: young, PendingInStatus: true}), want: true},
+		"VouchedRefused": {reason: "That counts also for who was refused it before.", self: self("e", Candidate{Created: young, PendingInStatus: true, Refused: true}), other: other("e", Candidate{Created: old})},
+		"ReportedHere":   {reason: "And is less than to be named by status there.", self: self("e", Candidate{Created: old, PendingInStatus: true}), other: other("e", Candidate{Created: young, InStatus: true}), want: true},
+		"Restored":       {reason: "Of two bare records the older one counts.", self: bare, other: other("e", Candidate{Created: old}), want: true},
+		"RestoredOther":  {reason: "Wherever it is from.", self: bare, other: other("b", Candidate{Created: old}), want: true},
+		"Refused":        {reason: "Unless it was refused.", self: bare, other: other("b", Candidate{Created: old, Refused: true})},
+		"RestoredMoved":  {reason: "A bare record yields to one that was earned.", self: bare, other: other("a", Candidate{Created: young, InStatus: true, ObjectCreatedAt: then}), want: true},
+		"RestoredMade":   {reason: "But not to one that was made up.", self: bare, other: other("a", Candidate{Created: old, InStatus: true, ObjectCreatedAt: sometime})},
+		"OtherSeen":      {reason: "Who was seen there has it, whoever it is.", self: moved, other: other("e", Candidate{Created: young}), seen: []Candidate{other("e", Candidate{})}, want: true},
+		"OwnUID":         {reason: "Nobody can mean an ID that only another's UID can name.", self: own, other: other("e", Candidate{Created: old})},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			incumbents := &Incumbents{}
+			incumbents := &LastOwners{}
 			for _, h := range tc.seen {
-				incumbents.Saw(h.UID, h.Holding)
+				incumbents.Set(h.UID, h.Object)
 			}
-			if got := LosesAt("e", created, tc.self, []Holder{tc.other}, incumbents.Of); got != tc.want {
+			if got := LosesAt("e", created, tc.self, []Candidate{tc.other}, incumbents.Of); got != tc.want {
 				t.Errorf("%s\nLosesAt(): want %t, got %t", tc.reason, tc.want, got)
 			}
 			if LosesAt("e", created, tc.self, nil, incumbents.Of) {
@@ -175,17 +175,17 @@ func TestExactlyOneOwner(t *testing.T) {
 	created := time.Unix(100, 5_000_007)
 	then := metav1.NewMicroTime(time.UnixMilli(100_005))
 	rapid.Check(t, func(t *rapid.T) {
-		incumbents := &Incumbents{}
-		var all []Holder
+		incumbents := &LastOwners{}
+		var all []Candidate
 		for k := range rapid.IntRange(2, 4).Draw(t, "claims") {
-			h := Holder{
-				Holding:  Holding{ID: "x", Endpoint: rapid.SampledFrom([]string{"e", "f"}).Draw(t, "endpoint"), GatewayID: "g", Scope: "s"},
+			h := Candidate{
+				Object:   Object{ID: "x", Endpoint: rapid.SampledFrom([]string{"e", "f"}).Draw(t, "endpoint"), GatewayID: "g", Scope: "s"},
 				UID:      types.UID(fmt.Sprint(k)),
 				Created:  metav1.NewTime(time.Unix(rapid.Int64Range(1, 3).Draw(t, "created"), 0)),
-				Reported: true, Since: &then,
+				InStatus: true, ObjectCreatedAt: &then,
 			}
 			if rapid.Bool().Draw(t, "seen") {
-				incumbents.Saw(h.UID, h.Holding)
+				incumbents.Set(h.UID, h.Object)
 			}
 			all = append(all, h)
 		}
@@ -212,10 +212,10 @@ func TestExactlyOneOwner(t *testing.T) {
 //
 // contract: S12, A5
 func TestReservationsAtOtherEndpoints(t *testing.T) {
-	c := &Claims{}
+	c := &Reservations{}
 	began := time.Unix(1, 5)
-	at := func(endpoint string, began time.Time) Holding {
-		return Holding{ID: "x", Endpoint: endpoint, GatewayID: "g", Scope: "s", Began: began}
+	at := func(endpoint string, began time.Time) Object {
+		return Object{ID: "x", Endpoint: endpoint, GatewayID: "g", Scope: "s", CreatedAt: began}
 	}
 	if !c.Reserve("first", at("a", began), time.Time{}) || c.Reserve("second", at("b", began), time.Time{}) || !c.Reserved(at("b", began), "second", time.Time{}) {
 		t.Error("one object is adopted through two endpoints")
@@ -246,8 +246,8 @@ func TestReservationsAtOtherEndpoints(t *testing.T) {
 //
 // contract: S11
 func TestReservationsExpire(t *testing.T) {
-	c := &Claims{}
-	h, until := Holding{ID: "x", Endpoint: "e"}, time.Unix(10, 0)
+	c := &Reservations{}
+	h, until := Object{ID: "x", Endpoint: "e"}, time.Unix(10, 0)
 	if !c.ReserveUntil("creator", h, time.Unix(1, 0), until) || c.Reserve("other", h, until) || !c.Reserved(h, "other", until) {
 		t.Error("it ends before its time")
 	}
@@ -259,21 +259,21 @@ func TestReservationsExpire(t *testing.T) {
 
 // contract: S12
 func TestLastOwners(t *testing.T) {
-	at := func(id, endpoint string) Holding { return Holding{ID: id, Endpoint: endpoint} }
-	i := &Incumbents{}
-	check := func(reason string, h Holding, want types.UID) {
+	at := func(id, endpoint string) Object { return Object{ID: id, Endpoint: endpoint} }
+	i := &LastOwners{}
+	check := func(reason string, h Object, want types.UID) {
 		t.Helper()
 		if got := i.Of(h); got != want {
 			t.Errorf("%s\nOf(%v): want %q, got %q", reason, h, want, got)
 		}
 	}
 	check("Nobody was seen.", at("x", "e"), "")
-	i.Saw("a", at("x", "e"))
+	i.Set("a", at("x", "e"))
 	check("Who was seen is it.", at("x", "e"), "a")
 	check("At that gateway.", at("x", "f"), "")
-	i.Saw("b", at("x", "e"))
+	i.Set("b", at("x", "e"))
 	check("Whoever was seen last.", at("x", "e"), "b")
-	i.Saw("b", at("y", "e"))
+	i.Set("b", at("y", "e"))
 	check("One holds one object.", at("x", "e"), "")
 	i.Forget("a")
 	check("One that was replaced takes nobody with it.", at("y", "e"), "b")
@@ -286,11 +286,11 @@ func TestLastOwners(t *testing.T) {
 
 // contract: S12
 func TestOneOfManyReserves(t *testing.T) {
-	c, won := &Claims{}, make(chan types.UID, 50)
+	c, won := &Reservations{}, make(chan types.UID, 50)
 	var wg sync.WaitGroup
 	for i := range 50 {
 		wg.Go(func() {
-			if uid := types.UID(fmt.Sprint(i)); c.Reserve(uid, Holding{ID: "x", Endpoint: "e"}, time.Time{}) {
+			if uid := types.UID(fmt.Sprint(i)); c.Reserve(uid, Object{ID: "x", Endpoint: "e"}, time.Time{}) {
 				won <- uid
 			}
 		})
@@ -304,9 +304,9 @@ func TestOneOfManyReserves(t *testing.T) {
 
 func TestReservations(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		c, model := &Claims{}, map[Holding]types.UID{}
-		holding := rapid.Custom(func(t *rapid.T) Holding {
-			return Holding{ID: rapid.SampledFrom([]string{"x", "y"}).Draw(t, "id"), Endpoint: rapid.SampledFrom([]string{"e", "f"}).Draw(t, "endpoint")}
+		c, model := &Reservations{}, map[Object]types.UID{}
+		holding := rapid.Custom(func(t *rapid.T) Object {
+			return Object{ID: rapid.SampledFrom([]string{"x", "y"}).Draw(t, "id"), Endpoint: rapid.SampledFrom([]string{"e", "f"}).Draw(t, "endpoint")}
 		})
 		uid := rapid.SampledFrom([]types.UID{"a", "b", "c"})
 		t.Repeat(map[string]func(*rapid.T){
@@ -337,7 +337,7 @@ func TestReservations(t *testing.T) {
 				}
 			},
 			"": func(t *rapid.T) {
-				for _, h := range []Holding{{ID: "x", Endpoint: "e"}, {ID: "x", Endpoint: "f"}, {ID: "y", Endpoint: "e"}, {ID: "y", Endpoint: "f"}} {
+				for _, h := range []Object{{ID: "x", Endpoint: "e"}, {ID: "x", Endpoint: "f"}, {ID: "y", Endpoint: "e"}, {ID: "y", Endpoint: "f"}} {
 					for _, u := range []types.UID{"a", "b", "c"} {
 						owner, taken := model[h]
 						if want, got := taken && owner != u, c.Reserved(h, u, time.Time{}); want != got {

@@ -42,8 +42,8 @@ type Outcome string
 
 // The outcomes.
 const (
-	// Open means that the create is pending: it may have succeeded.
-	Open Outcome = "open"
+	// Pending means that the create is pending: it may have succeeded.
+	Pending Outcome = "open"
 	// Refused means that the create is known to have created nothing.
 	Refused Outcome = "refused"
 )
@@ -51,8 +51,8 @@ const (
 // An Attempt records a create. It is stored before the request is sent.
 type Attempt struct {
 	Version int `json:"v"`
-	// AskedID is the requested ID, or the unique name if the gateway chooses the ID.
-	AskedID string `json:"askedId,omitempty"`
+	// RequestedID is the requested ID, or the unique name if the gateway chooses the ID.
+	RequestedID string `json:"askedId,omitempty"`
 	// Preset is true if the user chose the ID.
 	Preset bool `json:"preset,omitempty"`
 	// AbsentBefore is true if no object had the ID before the first request.
@@ -84,8 +84,8 @@ type Baseline struct {
 	Endpoint  string `json:"endpoint,omitempty"`
 	GatewayID string `json:"gatewayId,omitempty"`
 
-	// Mark is the value of the object's owner annotation, for kinds that have one.
-	Mark string `json:"mark,omitempty"`
+	// Owner is the value of the object's owner annotation, for kinds that have one.
+	Owner string `json:"mark,omitempty"`
 
 	APIInternalID string `json:"apiInternalId,omitempty"`
 	// Fields has the values of the immutable fields, by name.
@@ -94,9 +94,9 @@ type Baseline struct {
 	LateInitialized []string `json:"lateInitialized,omitempty"`
 	PlanChoice      string   `json:"planChoice,omitempty"`
 
-	// AskedAgain is true once the provider has tried to recreate the object, which may have left
+	// RecreateSent is true once the provider has tried to recreate the object, which may have left
 	// a copy at a different gateway behind the same endpoint.
-	AskedAgain bool `json:"askedAgain,omitempty"`
+	RecreateSent bool `json:"askedAgain,omitempty"`
 }
 
 // ReadAttempt returns the create-attempt annotation, or nil if it is missing or malformed.
@@ -122,27 +122,27 @@ func ReadBaseline(o metav1.Object) (*Baseline, error) {
 	return b, nil
 }
 
-// MayHold reports whether a managed resource may own a gateway object: it has a baseline, a
+// MayOwn reports whether a managed resource may own a gateway object: it has a baseline, a
 // pending create in its annotations or status, or a record from a later version.
-func MayHold(o metav1.Object, status *v1alpha1.CreateAttempt) bool {
+func MayOwn(o metav1.Object, status *v1alpha1.CreateAttempt) bool {
 	b, err := ReadBaseline(o)
 	if err != nil || b != nil {
 		return true
 	}
 	a, err := ReadAttempt(o)
-	return err != nil || a != nil && a.Outcome == Open || ReadVouched(o, status) != nil
+	return err != nil || a != nil && a.Outcome == Pending || ReadConfirmedAttempt(o, status) != nil
 }
 
-// Vouch returns the status.createAttempt that confirms the create-attempt annotation, or nil if
+// AttemptStatus returns the status.createAttempt that confirms the create-attempt annotation, or nil if
 // there is no readable annotation.
-func Vouch(o metav1.Object) *v1alpha1.CreateAttempt {
+func AttemptStatus(o metav1.Object) *v1alpha1.CreateAttempt {
 	a, err := ReadAttempt(o)
 	if err != nil || a == nil {
 		return nil
 	}
 	v := &v1alpha1.CreateAttempt{Endpoint: a.Endpoint, Record: o.GetAnnotations()[v1alpha1.AnnotationCreateAttempt]}
 	if a.AbsentBefore {
-		v.ID = a.AskedID
+		v.ID = a.RequestedID
 	}
 	if a.Known != nil {
 		v.APIID, v.ApplicationID = a.APIID, a.ApplicationID
@@ -154,9 +154,9 @@ func Vouch(o metav1.Object) *v1alpha1.CreateAttempt {
 // the object's creation time on the gateway's clock.
 const maxCreateSkew = 10 * time.Minute
 
-// Near reports whether an object with the given creation time can be the result of the create v.
+// CreatedNear reports whether an object with the given creation time can be the result of the create v.
 // An unknown time rules nothing out.
-func Near(v *v1alpha1.CreateAttempt, created time.Time) bool {
+func CreatedNear(v *v1alpha1.CreateAttempt, created time.Time) bool {
 	return v != nil && (v.Time == nil || created.IsZero() || created.Sub(v.Time.Time).Abs() <= maxCreateSkew)
 }
 
@@ -164,7 +164,7 @@ func Near(v *v1alpha1.CreateAttempt, created time.Time) bool {
 // status if status confirms the create, and otherwise the external-create-pending annotation,
 // which survives a restore.
 func LastSent(o metav1.Object, status *v1alpha1.CreateAttempt) *v1alpha1.CreateAttempt {
-	if ReadVouched(o, status) != nil {
+	if ReadConfirmedAttempt(o, status) != nil {
 		return status
 	}
 	noted := &v1alpha1.CreateAttempt{}
@@ -180,9 +180,9 @@ func Stale(v *v1alpha1.CreateAttempt, now time.Time) bool {
 	return v != nil && v.Time != nil && now.Sub(v.Time.Time) > time.Hour
 }
 
-// ReadVouched returns the pending create that status confirms, or nil. Removing the annotation
+// ReadConfirmedAttempt returns the pending create that status confirms, or nil. Removing the annotation
 // does not cancel the create, unless there is a baseline, which may be the create's result.
-func ReadVouched(o metav1.Object, status *v1alpha1.CreateAttempt) *Attempt {
+func ReadConfirmedAttempt(o metav1.Object, status *v1alpha1.CreateAttempt) *Attempt {
 	if status == nil || status.Record == "" {
 		return nil
 	}
@@ -196,15 +196,15 @@ func ReadVouched(o metav1.Object, status *v1alpha1.CreateAttempt) *Attempt {
 		}
 	}
 	a := &Attempt{}
-	if ok, err := decode(status.Record, a); !ok || err != nil || a.Outcome != Open {
+	if ok, err := decode(status.Record, a); !ok || err != nil || a.Outcome != Pending {
 		return nil
 	}
 	return a
 }
 
-// PutBack restores a removed create-attempt annotation in memory, if status confirms the create.
-func PutBack(o metav1.Object, status *v1alpha1.CreateAttempt) {
-	if ReadVouched(o, status) != nil {
+// RestoreAttempt restores a removed create-attempt annotation in memory, if status confirms the create.
+func RestoreAttempt(o metav1.Object, status *v1alpha1.CreateAttempt) {
+	if ReadConfirmedAttempt(o, status) != nil {
 		meta.AddAnnotations(o, map[string]string{v1alpha1.AnnotationCreateAttempt: status.Record})
 	}
 }
@@ -216,12 +216,12 @@ func Refuse(o metav1.Object, status **v1alpha1.CreateAttempt) {
 	}
 }
 
-// Answer records in memory that the create is no longer pending, because its result is known.
-func Answer(o metav1.Object) { conclude(o, "") }
+// Acknowledge records in memory that the create is no longer pending, because its result is known.
+func Acknowledge(o metav1.Object) { conclude(o, "") }
 
 func conclude(o metav1.Object, outcome Outcome) bool {
 	a, err := ReadAttempt(o)
-	if err != nil || a == nil || a.Outcome != Open {
+	if err != nil || a == nil || a.Outcome != Pending {
 		return false
 	}
 	a.Outcome = outcome

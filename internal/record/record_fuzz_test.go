@@ -52,8 +52,8 @@ func FuzzRead(f *testing.F) {
 		if !errors.Is(err, errA) || (b != nil && (b.ID == "" || b.Version != Version)) || (a != nil && a.Version != Version) {
 			t.Fatalf("%q: %v, %v; %v, %v", raw, b, err, a, errA)
 		}
-		if holds := MayHold(o, nil); holds != (err != nil || b != nil || a != nil && a.Outcome == Open) {
-			t.Fatalf("MayHold(%q) = %t", raw, holds)
+		if holds := MayOwn(o, nil); holds != (err != nil || b != nil || a != nil && a.Outcome == Pending) {
+			t.Fatalf("MayOwn(%q) = %t", raw, holds)
 		}
 		again := &metav1.ObjectMeta{}
 		if b != nil {
@@ -98,11 +98,11 @@ func FuzzWrite(f *testing.F) {
 			Fields: map[string]string{"apiId": api, "applicationId": id}, LateInitialized: []string{plan}, PlanChoice: plan,
 		}
 		a := Attempt{
-			Version: Version, AskedID: id, Preset: open, AbsentBefore: !open, Endpoint: endpoint, APIID: api, ApplicationID: gatewayID,
+			Version: Version, RequestedID: id, Preset: open, AbsentBefore: !open, Endpoint: endpoint, APIID: api, ApplicationID: gatewayID,
 			PlanID: plan, BillingCustomerID: id, BillingSubscriptionID: api, Known: []string{}, Outcome: Refused,
 		}
 		if open {
-			a.Known, a.Outcome = []string{id, plan}, Open
+			a.Known, a.Outcome = []string{id, plan}, Pending
 		}
 		o := &metav1.ObjectMeta{}
 		WriteBaseline(o, b)

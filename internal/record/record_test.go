@@ -33,8 +33,8 @@ import (
 func TestWriteIsPermanent(t *testing.T) {
 	o := &metav1.ObjectMeta{}
 	WriteAttempt(o, Attempt{
-		AskedID: "id", Preset: true, AbsentBefore: true, Endpoint: "e", APIID: "a", ApplicationID: "app", PlanID: "p",
-		BillingCustomerID: "c", BillingSubscriptionID: "s", Known: []string{"k"}, Outcome: Open,
+		RequestedID: "id", Preset: true, AbsentBefore: true, Endpoint: "e", APIID: "a", ApplicationID: "app", PlanID: "p",
+		BillingCustomerID: "c", BillingSubscriptionID: "s", Known: []string{"k"}, Outcome: Pending,
 	})
 	WriteBaseline(o, Baseline{
 		ID: "id", Endpoint: "e", GatewayID: "g", APIInternalID: "i", Fields: map[string]string{"b": "2", "a": "1"},
@@ -113,7 +113,7 @@ func TestNear(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := Near(tc.v, tc.created); got != tc.want {
+			if got := CreatedNear(tc.v, tc.created); got != tc.want {
 				t.Errorf("\n%s\nNear(...): %t, want %t", tc.reason, got, tc.want)
 			}
 		})
@@ -127,10 +127,10 @@ func TestNear(t *testing.T) {
 // contract: S11, S12
 func TestConfirmedByStatus(t *testing.T) {
 	o := &metav1.ObjectMeta{}
-	if v := Vouch(o); v != nil {
+	if v := AttemptStatus(o); v != nil {
 		t.Errorf("it vouches for nothing: %+v", v)
 	}
-	a := Attempt{Version: Version, AskedID: "id", Endpoint: "e", APIID: "api", ApplicationID: "app", Outcome: Open}
+	a := Attempt{Version: Version, RequestedID: "id", Endpoint: "e", APIID: "api", ApplicationID: "app", Outcome: Pending}
 	for name, tc := range map[string]struct {
 		known   []string
 		present bool
@@ -143,24 +143,24 @@ func TestConfirmedByStatus(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			a.Known, a.AbsentBefore = tc.known, !tc.present
 			WriteAttempt(o, a)
-			v := Vouch(o)
+			v := AttemptStatus(o)
 			tc.want.Record = o.GetAnnotations()[v1alpha1.AnnotationCreateAttempt]
 			if diff := cmp.Diff(&tc.want, v); diff != "" {
 				t.Errorf("-want, +got:\n%s", diff)
 			}
-			if ReadVouched(o, v) == nil || ReadVouched(o, nil) != nil {
+			if ReadConfirmedAttempt(o, v) == nil || ReadConfirmedAttempt(o, nil) != nil {
 				t.Error("it vouches for something else than it was written for")
 			}
 			other := a
-			other.AskedID = "other"
+			other.RequestedID = "other"
 			WriteAttempt(o, other)
-			if ReadVouched(o, v) != nil {
+			if ReadConfirmedAttempt(o, v) != nil {
 				t.Error("it vouches for another record")
 			}
 			closed := a
 			closed.Outcome = Refused
 			WriteAttempt(o, closed)
-			if ReadVouched(o, Vouch(o)) != nil {
+			if ReadConfirmedAttempt(o, AttemptStatus(o)) != nil {
 				t.Error("what was refused is still open")
 			}
 		})

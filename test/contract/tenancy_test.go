@@ -109,7 +109,7 @@ func TestNeighbourSubscription(t *testing.T) {
 			t.Fatalf("baseline %v, %v", baseline, err)
 		}
 		attempt := record.Attempt{
-			AskedID: id, AbsentBefore: true, Endpoint: baseline.Endpoint, APIID: "api", ApplicationID: "app-victim", PlanID: plan.ID, Outcome: record.Open,
+			RequestedID: id, AbsentBefore: true, Endpoint: baseline.Endpoint, APIID: "api", ApplicationID: "app-victim", PlanID: plan.ID, Outcome: record.Pending,
 		}
 		// All that a neighbour may know or guess.
 		like := func(name string, change ...func(s *gatewayv1alpha1.Subscription)) *gatewayv1alpha1.Subscription {
@@ -234,7 +234,7 @@ func TestNeighbourPlan(t *testing.T) {
 		id := externalName(victim)
 		before, _ := w.gw.Plan(id)
 		baseline, _ := record.ReadBaseline(victim)
-		attempt := record.Attempt{AskedID: "Gold", AbsentBefore: true, Endpoint: baseline.Endpoint, Outcome: record.Open}
+		attempt := record.Attempt{RequestedID: "Gold", AbsentBefore: true, Endpoint: baseline.Endpoint, Outcome: record.Pending}
 		like := func(name string, change ...func(p *gatewayv1alpha1.SubscriptionPlan)) *gatewayv1alpha1.SubscriptionPlan {
 			p := n.plan(name, "Gold")
 			p.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
@@ -315,7 +315,7 @@ func TestNeighbourRestApi(t *testing.T) {
 		w.ready(victim)
 		before, _ := w.gw.API("books")
 		baseline, _ := record.ReadBaseline(victim)
-		attempt := record.Attempt{AskedID: "books", Preset: true, AbsentBefore: true, Endpoint: baseline.Endpoint, Outcome: record.Open}
+		attempt := record.Attempt{RequestedID: "books", Preset: true, AbsentBefore: true, Endpoint: baseline.Endpoint, Outcome: record.Pending}
 		like := func(name string, change ...func(a *gatewayv1alpha1.RestApi)) *gatewayv1alpha1.RestApi {
 			a := n.api(name)
 			a.Spec.ForProvider.DisplayName, a.Spec.ForProvider.Context = "Stolen by "+name, "/stolen-by-"+name

@@ -124,7 +124,7 @@ func (c *scene) closed() error {
 		switch {
 		case err != nil:
 			return err
-		case a != nil && a.Outcome == record.Open:
+		case a != nil && a.Outcome == record.Pending:
 			return errors.Errorf("the attempt to create %T is still open", mg)
 		case meta.ExternalCreateIncomplete(mg):
 			return errors.Errorf("for the runtime, the creation of %T is still pending", mg)

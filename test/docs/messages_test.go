@@ -253,7 +253,7 @@ func reported(t *testing.T) vocabulary {
 				addReason(n.Args[1])
 			}
 		case *ast.CompositeLit:
-			if name := identifier(n.Type); name != "Finding" && name != "Condition" {
+			if name := identifier(n.Type); name != "Check" && name != "Condition" {
 				return
 			}
 			for _, e := range n.Elts {

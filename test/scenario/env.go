@@ -127,7 +127,7 @@ func (e *Env) newPool() {
 	e.Pool = connection.NewPool(connection.Options{
 		Live: e.provider, Cache: e.provider, Metadata: e.provider,
 		Now: e.Now, Random: func() float64 { return 0.5 }, DriftInterval: e.DriftInterval,
-		Woken: func(gateway.Kind, observation.Cause, []types.NamespacedName) {},
+		Enqueue: func(gateway.Kind, observation.Cause, []types.NamespacedName) {},
 		Called: func(c gateway.Call, err error, _ time.Duration) {
 			if c.Verb.Writes() && gateway.ReasonOf(err) != gateway.ReasonHeldOff {
 				e.writes.Add(1)

@@ -193,13 +193,14 @@ func (h *Harness[T]) FailCreate(mg T, f emulator.Fault) {
 	}
 }
 
-// Guard calls the kind's Guard, which says whether a resource in blocked back-off should be retried.
-func (h *Harness[T]) Guard(mg T) (bool, error) {
+// ShouldRetry calls the kind's ShouldRetry, which says whether a resource in blocked back-off
+// should be retried.
+func (h *Harness[T]) ShouldRetry(mg T) (bool, error) {
 	h.t.Helper()
 	before, events := h.Get(mg), h.Events.len()
 	env, err := h.reconciler().Environment(h.t.Context(), before)
 	h.must(err)
-	retry, err := h.Kind.Guard(h.t.Context(), h.Get(mg), env)
+	retry, err := h.Kind.ShouldRetry(h.t.Context(), h.Get(mg), env)
 	h.recording.step(client.ObjectKeyFromObject(mg).String()+" (guard)", changesBetween(before, h.Get(mg)), h.Events.All()[events:])
 	return retry, err
 }
@@ -275,7 +276,7 @@ func (h *Harness[T]) forget(mg T) {
 	if h.Kind.Forget != nil {
 		h.Kind.Forget(mg.GetUID())
 	}
-	h.Pool.Ignore(connection.Looker{Kind: gateway.Kind(h.Kind.GroupVersionKind.Kind), Name: client.ObjectKeyFromObject(mg)})
+	h.Pool.Unsubscribe(connection.Subscriber{Kind: gateway.Kind(h.Kind.GroupVersionKind.Kind), Name: client.ObjectKeyFromObject(mg)})
 }
 
 // Counter returns the value of one of the provider's counters, or -1 if it does not exist.

@@ -75,9 +75,9 @@ func Contested(fields []string) xpv2.Condition {
 	return New(v1alpha1.TypeContested, corev1.ConditionTrue, "Contested", "the gateway or another client keeps undoing writes to "+strings.Join(fields, ", ")+"; stop that client, or change the spec to match the gateway")
 }
 
-// Vanishes reports that the gateway object is repeatedly deleted externally, and names likely
+// RepeatedlyDeleted reports that the gateway object is repeatedly deleted externally, and names likely
 // causes.
-func Vanishes() xpv2.Condition {
+func RepeatedlyDeleted() xpv2.Condition {
 	return New(v1alpha1.TypeContested, corev1.ConditionTrue, "Vanishes", "the external resource was deleted at the gateway more than three times within an hour, so it is recreated only every ten minutes; "+
 		"look for a user or tool that deletes it, or a control plane that owns the gateway and prunes unknown resources")
 }
@@ -126,9 +126,9 @@ func Microseconds(t time.Time) *metav1.MicroTime {
 	return &m
 }
 
-// RefusedAsTaken reports whether the Applied condition says that the desired object already
+// HasConflict reports whether the Applied condition says that the desired object already
 // exists at the gateway and cannot be adopted.
-func RefusedAsTaken(c resource.Conditioned) bool {
+func HasConflict(c resource.Conditioned) bool {
 	r := c.GetCondition(v1alpha1.TypeApplied).Reason
 	return r == v1alpha1.ReasonConflict || r == v1alpha1.ReasonAdoptionRefused
 }

@@ -36,8 +36,8 @@ const (
 	Pause = 10 * time.Minute
 )
 
-// Contests tracks the writes that did not last, per managed resource.
-type Contests struct {
+// Tracker tracks the writes that did not last, per managed resource.
+type Tracker struct {
 	mu sync.Mutex
 	m  map[types.UID]contest
 	// recreated has the times of the recreations within the last hour.
@@ -52,7 +52,7 @@ type contest struct {
 }
 
 // Wrote records that the given fields of a managed resource were written.
-func (c *Contests) Wrote(uid types.UID, generation int64, fields []string, now time.Time) {
+func (c *Tracker) Wrote(uid types.UID, generation int64, fields []string, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.m == nil {
@@ -65,16 +65,16 @@ func (c *Contests) Wrote(uid types.UID, generation int64, fields []string, now t
 	c.m[uid] = next
 }
 
-// Lost reports whether writes of the given fields are paused.
-func (c *Contests) Lost(uid types.UID, generation int64, fields []string, now time.Time) bool {
+// FieldsPaused reports whether writes of the given fields are paused.
+func (c *Tracker) FieldsPaused(uid types.UID, generation int64, fields []string, now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	was, ok := c.m[uid]
 	return ok && was.fields == strings.Join(fields, ",") && was.paused(generation, now)
 }
 
-// Rests reports whether writes are paused for this generation, whichever fields were undone.
-func (c *Contests) Rests(uid types.UID, generation int64, now time.Time) bool {
+// UpdatesPaused reports whether writes are paused for this generation, whichever fields were undone.
+func (c *Tracker) UpdatesPaused(uid types.UID, generation int64, now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	was, ok := c.m[uid]
@@ -86,14 +86,14 @@ func (c contest) paused(generation int64, now time.Time) bool {
 }
 
 // Settled forgets the writes of a managed resource, because the last write lasted.
-func (c *Contests) Settled(uid types.UID) {
+func (c *Tracker) Settled(uid types.UID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.m, uid)
 }
 
 // Recreated records that a managed resource's object was deleted externally and created again.
-func (c *Contests) Recreated(uid types.UID, now time.Time) {
+func (c *Tracker) Recreated(uid types.UID, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.recreated == nil {
@@ -102,9 +102,9 @@ func (c *Contests) Recreated(uid types.UID, now time.Time) {
 	c.recreated[uid] = append(withinLastHour(c.recreated[uid], now), now)
 }
 
-// Vanishes reports whether recreation is paused, because the object was deleted externally too
+// RecreationPaused reports whether recreation is paused, because the object was deleted externally too
 // often.
-func (c *Contests) Vanishes(uid types.UID, now time.Time) bool {
+func (c *Tracker) RecreationPaused(uid types.UID, now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	times := withinLastHour(c.recreated[uid], now)
@@ -117,7 +117,7 @@ func (c *Contests) Vanishes(uid types.UID, now time.Time) bool {
 }
 
 // Forget a managed resource that is gone.
-func (c *Contests) Forget(uid types.UID) {
+func (c *Tracker) Forget(uid types.UID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.m, uid)

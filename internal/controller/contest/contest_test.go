@@ -24,57 +24,57 @@ import (
 func TestUpdatesPaused(t *testing.T) {
 	now := time.Unix(0, 0)
 	fields := []string{"spec.a"}
-	c := &Contests{}
+	c := &Tracker{}
 	for i := range maxWrites {
-		if c.Lost("u", 1, fields, now) {
+		if c.FieldsPaused("u", 1, fields, now) {
 			t.Fatalf("lost after %d writes", i)
 		}
 		c.Wrote("u", 1, fields, now)
 	}
-	if !c.Lost("u", 1, fields, now) || !c.Rests("u", 1, now) {
+	if !c.FieldsPaused("u", 1, fields, now) || !c.UpdatesPaused("u", 1, now) {
 		t.Error("not lost")
 	}
-	if c.Rests("u", 2, now) || c.Rests("v", 1, now) || c.Rests("u", 1, now.Add(Pause)) {
+	if c.UpdatesPaused("u", 2, now) || c.UpdatesPaused("v", 1, now) || c.UpdatesPaused("u", 1, now.Add(Pause)) {
 		t.Error("another generation, object or time rests")
 	}
-	if c.Lost("u", 2, fields, now) || c.Lost("u", 1, []string{"spec.b"}, now) || c.Lost("v", 1, fields, now) {
+	if c.FieldsPaused("u", 2, fields, now) || c.FieldsPaused("u", 1, []string{"spec.b"}, now) || c.FieldsPaused("v", 1, fields, now) {
 		t.Error("another generation, field or object is not lost")
 	}
 	later := now.Add(Pause)
-	if c.Lost("u", 1, fields, later) {
+	if c.FieldsPaused("u", 1, fields, later) {
 		t.Error("lost after the pause")
 	}
 	c.Wrote("u", 1, fields, later)
-	if !c.Lost("u", 1, fields, later) {
+	if !c.FieldsPaused("u", 1, fields, later) {
 		t.Error("not lost after another try")
 	}
 	c.Settled("u")
-	if c.Lost("u", 1, fields, later) {
+	if c.FieldsPaused("u", 1, fields, later) {
 		t.Error("lost after it settled")
 	}
 }
 
 func TestRecreationPaused(t *testing.T) {
 	now := time.Unix(0, 0)
-	c := &Contests{}
+	c := &Tracker{}
 	for i := range maxRecreations {
-		if c.Vanishes("u", now) {
+		if c.RecreationPaused("u", now) {
 			t.Fatalf("vanishes after %d", i)
 		}
 		c.Recreated("u", now)
 	}
-	if !c.Vanishes("u", now) || c.Vanishes("v", now) {
+	if !c.RecreationPaused("u", now) || c.RecreationPaused("v", now) {
 		t.Error("does not vanish, or another does")
 	}
 	c.Settled("u")
-	if !c.Vanishes("u", now.Add(Pause-1)) || c.Vanishes("u", now.Add(Pause)) {
+	if !c.RecreationPaused("u", now.Add(Pause-1)) || c.RecreationPaused("u", now.Add(Pause)) {
 		t.Error("the pause is not kept")
 	}
-	if c.Recreated("u", now.Add(2*time.Hour)); c.Vanishes("u", now.Add(2*time.Hour)) {
+	if c.Recreated("u", now.Add(2*time.Hour)); c.RecreationPaused("u", now.Add(2*time.Hour)) {
 		t.Error("vanishes although the last time is long ago")
 	}
 	c.Forget("u")
-	if c.Vanishes("u", now) {
+	if c.RecreationPaused("u", now) {
 		t.Error("not forgotten")
 	}
 }
@@ -99,12 +99,12 @@ func TestRecreationsCountForAnHour(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			start, c := time.Unix(0, 0), &Contests{}
+			start, c := time.Unix(0, 0), &Tracker{}
 			for _, at := range tc.recreated {
 				c.Recreated("u", start.Add(time.Duration(at)*time.Minute))
 			}
-			if got := c.Vanishes("u", start.Add(time.Duration(tc.gone)*time.Minute)); got != tc.want {
-				t.Errorf("%s\nVanishes(...): want %t, got %t", tc.reason, tc.want, got)
+			if got := c.RecreationPaused("u", start.Add(time.Duration(tc.gone)*time.Minute)); got != tc.want {
+				t.Errorf("%s\nRecreationPaused(...): want %t, got %t", tc.reason, tc.want, got)
 			}
 		})
 	}

@@ -35,9 +35,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// Absent tracks the referenced kinds whose CRDs are not activated. Reads of such a kind find no
+// InactiveKinds tracks the referenced kinds whose CRDs are not activated. Reads of such a kind find no
 // objects, and its indexes and watches are added when its CRD appears.
-type Absent struct {
+type InactiveKinds struct {
 	mu      sync.RWMutex
 	waiting map[schema.GroupVersionKind]*deferredSetup
 }
@@ -51,7 +51,7 @@ type deferredSetup struct {
 
 // await marks the kinds that are not served as absent until their CRDs appear, and returns the
 // served kinds.
-func (a *Absent) await(o Options, kinds ...schema.GroupVersionKind) (served []schema.GroupVersionKind, err error) {
+func (a *InactiveKinds) await(o Options, kinds ...schema.GroupVersionKind) (served []schema.GroupVersionKind, err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for _, gvk := range kinds {
@@ -75,14 +75,14 @@ func (a *Absent) await(o Options, kinds ...schema.GroupVersionKind) (served []sc
 			a.waiting = map[schema.GroupVersionKind]*deferredSetup{}
 		}
 		a.waiting[gvk] = &deferredSetup{}
-		if err := o.Once(func() error { return a.activate(gvk) }, gvk); err != nil {
+		if err := o.WhenServed(func() error { return a.activate(gvk) }, gvk); err != nil {
 			return nil, err
 		}
 	}
 	return served, nil
 }
 
-func (a *Absent) activate(gvk schema.GroupVersionKind) error {
+func (a *InactiveKinds) activate(gvk schema.GroupVersionKind) error {
 	a.mu.Lock()
 	deferred := a.waiting[gvk]
 	for _, index := range deferred.indexes {
@@ -102,7 +102,7 @@ func (a *Absent) activate(gvk schema.GroupVersionKind) error {
 }
 
 // includes reports whether an object or a list is of an absent kind.
-func (a *Absent) includes(scheme *runtime.Scheme, o runtime.Object) (schema.GroupVersionKind, bool) {
+func (a *InactiveKinds) includes(scheme *runtime.Scheme, o runtime.Object) (schema.GroupVersionKind, bool) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	if len(a.waiting) == 0 {
@@ -121,7 +121,7 @@ func (a *Absent) includes(scheme *runtime.Scheme, o runtime.Object) (schema.Grou
 }
 
 // whenServed calls do now if the object's kind is served, and otherwise when its CRD appears.
-func (a *Absent) whenServed(scheme *runtime.Scheme, o client.Object, list func(*deferredSetup) *[]func() error, do func() error) error {
+func (a *InactiveKinds) whenServed(scheme *runtime.Scheme, o client.Object, list func(*deferredSetup) *[]func() error, do func() error) error {
 	gvk, err := apiutil.GVKForObject(o, scheme)
 	if err != nil {
 		return err
@@ -140,7 +140,7 @@ func (a *Absent) whenServed(scheme *runtime.Scheme, o client.Object, list func(*
 type absentIndexer struct {
 	client.FieldIndexer
 
-	absent *Absent
+	absent *InactiveKinds
 	scheme *runtime.Scheme
 }
 
@@ -154,7 +154,7 @@ func (i absentIndexer) IndexField(ctx context.Context, o client.Object, field st
 // Watches lets a kind add its own watches to the common ones.
 type Watches struct {
 	builder *builder.Builder
-	absent  *Absent
+	absent  *InactiveKinds
 	scheme  *runtime.Scheme
 	cache   cache.Cache
 }

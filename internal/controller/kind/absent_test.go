@@ -43,9 +43,9 @@ func TestAbsent(t *testing.T) {
 	mapper := apimeta.NewDefaultRESTMapper(nil)
 	mapper.Add(apis, apimeta.RESTScopeNamespace)
 
-	a := &Absent{}
+	a := &InactiveKinds{}
 	c := &trackingClient{Client: s, writes: &Writes{}, absent: a, tracks: func(client.Object) bool { return false }}
-	o := Options{Options: controller.Options{Gate: new(gate.Gate[schema.GroupVersionKind])}, Startup: &Startup{}, Mapper: mapper, Absent: a, Fail: func(err error) { t.Error(err) }}
+	o := Options{Options: controller.Options{Gate: new(gate.Gate[schema.GroupVersionKind])}, Startup: &Startup{}, Mapper: mapper, InactiveKinds: a, Fail: func(err error) { t.Error(err) }}
 	for range 2 { // More than one kind may refer to it.
 		served, err := a.await(o, apis, plans)
 		if err != nil {

@@ -71,9 +71,9 @@ func (a *Annotations) UpdateCriticalAnnotations(ctx context.Context, o client.Ob
 	return errors.Wrap(PatchMetadata(ctx, a.client, o, map[string]any{"annotations": patch}), "cannot update annotations")
 }
 
-// RecordHeld stores the external-name, baseline and create-attempt annotations. It also marks a
+// RecordOwnership stores the external-name, baseline and create-attempt annotations. It also marks a
 // create that a crash interrupted as succeeded, which the runtime would otherwise never learn.
-func RecordHeld(ctx context.Context, c client.Client, o client.Object) error {
+func RecordOwnership(ctx context.Context, c client.Client, o client.Object) error {
 	if meta.ExternalCreateIncomplete(o) {
 		meta.SetExternalCreateSucceeded(o, meta.GetExternalCreatePending(o))
 	}
@@ -104,12 +104,13 @@ func nameIsRecorded(o client.Object) bool {
 // resent sooner needs no new status write.
 const statusTimeResolution = time.Second
 
-// Vouch copies the create-attempt annotation, which must already be stored, into the given status
-// field and patches the status. Call it right before the request, so that status confirms no
+// RecordCreateInStatus copies the create-attempt annotation, which must already be stored, into
+// the given status field and patches the status.
+// Call it right before the request, so that status confirms no
 // create that was never sent. It fails if o is out of date, because the API server may then have
 // a different pending create.
-func Vouch(ctx context.Context, c client.Client, o client.Object, field **gatewayv1alpha1.CreateAttempt, now time.Time) error {
-	v := record.Vouch(o)
+func RecordCreateInStatus(ctx context.Context, c client.Client, o client.Object, field **gatewayv1alpha1.CreateAttempt, now time.Time) error {
+	v := record.AttemptStatus(o)
 	if was := *field; was != nil && v != nil && was.Time != nil && now.Sub(was.Time.Time).Abs() < statusTimeResolution && was.Record == v.Record {
 		return nil
 	}

@@ -29,9 +29,9 @@ import (
 // contract: S11, A10
 func TestRecordCreateInStatus(t *testing.T) {
 	now := time.Date(2026, time.January, 1, 12, 0, 0, 0, time.UTC)
-	asked := record.Attempt{Version: record.Version, AskedID: "id", AbsentBefore: true, Endpoint: "e", Outcome: record.Open}
+	asked := record.Attempt{Version: record.Version, RequestedID: "id", AbsentBefore: true, Endpoint: "e", Outcome: record.Pending}
 	other := asked
-	other.AskedID = "other"
+	other.RequestedID = "other"
 	cases := map[string]struct {
 		reason  string
 		after   time.Duration
@@ -51,7 +51,7 @@ func TestRecordCreateInStatus(t *testing.T) {
 			record.WriteAttempt(o, asked)
 			vouch := func(at time.Time) string {
 				t.Helper()
-				if err := Vouch(t.Context(), s, o, &o.Status.CreateAttempt, at); err != nil {
+				if err := RecordCreateInStatus(t.Context(), s, o, &o.Status.CreateAttempt, at); err != nil {
 					t.Fatal(err)
 				}
 				return stored(t, s).GetResourceVersion()
@@ -66,10 +66,10 @@ func TestRecordCreateInStatus(t *testing.T) {
 				t.Errorf("%s Written: %t", tc.reason, wrote)
 			}
 			v := stored(t, s).Status.CreateAttempt
-			if tc.writes && (!v.Time.Time.Equal(at) || v.ID != tc.attempt.AskedID) {
+			if tc.writes && (!v.Time.Time.Equal(at) || v.ID != tc.attempt.RequestedID) {
 				t.Errorf("status says %+v", v)
 			}
-			if record.ReadVouched(o, v) == nil {
+			if record.ReadConfirmedAttempt(o, v) == nil {
 				t.Error("it does not vouch for what is asked for")
 			}
 		})
@@ -88,8 +88,8 @@ func TestRecordCreateInStatusNeedsCurrentObject(t *testing.T) {
 	if err := s.Update(t.Context(), edited); err != nil {
 		t.Fatal(err)
 	}
-	record.WriteAttempt(o, record.Attempt{AskedID: "id", Endpoint: "e", Outcome: record.Open})
-	if err := Vouch(t.Context(), s, o, &o.Status.CreateAttempt, time.Now()); err == nil {
+	record.WriteAttempt(o, record.Attempt{RequestedID: "id", Endpoint: "e", Outcome: record.Pending})
+	if err := RecordCreateInStatus(t.Context(), s, o, &o.Status.CreateAttempt, time.Now()); err == nil {
 		t.Error("no error")
 	}
 	if v := stored(t, s).Status.CreateAttempt; v != nil {

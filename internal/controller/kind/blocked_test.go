@@ -185,24 +185,24 @@ func TestErrors(t *testing.T) {
 		due     bool
 	}{
 		"Plain":          {reason: "Any error passes.", err: cause},
-		"Refuse":         {reason: "Some do not.", err: Refuse(cause), refusal: true},
-		"RefuseAtMost":   {reason: "Or not by our doing.", err: RefuseAtMost(cause, time.Minute), refusal: true},
-		"Wrapped":        {reason: "Wrapping does not matter.", err: xperrors.Wrap(Refuse(cause), "cannot"), refusal: true},
-		"After":          {reason: "Some are worth another look at a certain time.", err: After(cause, time.Second), after: time.Second, due: true},
-		"AfterWrapped":   {reason: "Also if wrapped.", err: xperrors.Wrap(After(cause, time.Second), "cannot"), after: time.Second, due: true},
+		"Refuse":         {reason: "Some do not.", err: Blocked(cause), refusal: true},
+		"RefuseAtMost":   {reason: "Or not by our doing.", err: BlockedAtMost(cause, time.Minute), refusal: true},
+		"Wrapped":        {reason: "Wrapping does not matter.", err: xperrors.Wrap(Blocked(cause), "cannot"), refusal: true},
+		"After":          {reason: "Some are worth another look at a certain time.", err: RetryAfter(cause, time.Second), after: time.Second, due: true},
+		"AfterWrapped":   {reason: "Also if wrapped.", err: xperrors.Wrap(RetryAfter(cause, time.Second), "cannot"), after: time.Second, due: true},
 		"HeldOff":        {reason: "A gateway that is held off says when.", err: &gateway.Error{Reason: gateway.ReasonHeldOff, RetryAfter: 7 * time.Second}, after: 7 * time.Second, due: true},
 		"HeldOffWrapped": {reason: "Also if wrapped.", err: xperrors.Wrap(&gateway.Error{RetryAfter: 7 * time.Second}, "cannot"), after: 7 * time.Second, due: true},
-		"RefuseNothing":  {reason: "No error is no refusal.", err: Refuse(nil)},
-		"AtMostNothing":  {reason: "Nor this.", err: RefuseAtMost(nil, time.Second)},
-		"AfterNothing":   {reason: "Nor this.", err: After(nil, time.Second)},
+		"RefuseNothing":  {reason: "No error is no refusal.", err: Blocked(nil)},
+		"AtMostNothing":  {reason: "Nor this.", err: BlockedAtMost(nil, time.Second)},
+		"AfterNothing":   {reason: "Nor this.", err: RetryAfter(nil, time.Second)},
 		"Canceled":       {reason: "A context that is done passes.", err: context.Canceled},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := IsRefusal(tc.err); got != tc.refusal {
-				t.Errorf("%s IsRefusal(): want %t, got %t", tc.reason, tc.refusal, got)
+			if got := IsBlocked(tc.err); got != tc.refusal {
+				t.Errorf("%s IsBlocked(): want %t, got %t", tc.reason, tc.refusal, got)
 			}
-			if after, due := retryAfter(tc.err); after != tc.after || due != tc.due {
+			if after, due := retryDelay(tc.err); after != tc.after || due != tc.due {
 				t.Errorf("%s retryAfter(): want %s %t, got %s %t", tc.reason, tc.after, tc.due, after, due)
 			}
 			if tc.refusal && !errors.Is(tc.err, cause) {
@@ -214,7 +214,7 @@ func TestErrors(t *testing.T) {
 		})
 	}
 	var r *blockedError
-	if !errors.As(RefuseAtMost(cause, time.Hour), &r) || r.atMost != maxBlocked {
+	if !errors.As(BlockedAtMost(cause, time.Hour), &r) || r.atMost != maxBlocked {
 		t.Error("a refusal may be held for longer than ten minutes")
 	}
 }

@@ -104,7 +104,7 @@ func (w *Writes) Forget(uid types.UID) {
 // NewClient returns a constructor for the manager's client. For the objects that tracks selects,
 // the client records each write in w, and skips status updates that change nothing, because the
 // runtime updates status on every reconcile. It finds no objects of absent kinds.
-func NewClient(w *Writes, absent *Absent, tracks func(client.Object) bool) client.NewClientFunc {
+func NewClient(w *Writes, absent *InactiveKinds, tracks func(client.Object) bool) client.NewClientFunc {
 	return func(cfg *rest.Config, o client.Options) (client.Client, error) {
 		c, err := client.New(cfg, o)
 		if err != nil {
@@ -119,7 +119,7 @@ type trackingClient struct {
 	client.Client
 
 	writes *Writes
-	absent *Absent
+	absent *InactiveKinds
 	tracks func(client.Object) bool
 }
 

@@ -292,7 +292,7 @@ func TestUnchangedStatusIsNotWritten(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			s := newAPIServer(t, subscription(ready))
-			c := &trackingClient{Client: s, writes: &Writes{}, absent: &Absent{}, tracks: tracksSubscriptions}
+			c := &trackingClient{Client: s, writes: &Writes{}, absent: &InactiveKinds{}, tracks: tracksSubscriptions}
 			o := stored(t, s)
 			tc.change(o)
 			if err := c.Status().Update(t.Context(), o); err != nil {
@@ -307,7 +307,7 @@ func TestUnchangedStatusIsNotWritten(t *testing.T) {
 	t.Run("StaleCache", func(t *testing.T) {
 		s := newAPIServer(t, subscription(ready))
 		cache := stored(t, s)
-		c := &trackingClient{Client: stale{s, cache}, writes: &Writes{}, absent: &Absent{}, tracks: tracksSubscriptions}
+		c := &trackingClient{Client: stale{s, cache}, writes: &Writes{}, absent: &InactiveKinds{}, tracks: tracksSubscriptions}
 		// It was written since, and now is to be what the cache still shows.
 		o := stored(t, s)
 		o.SetConditions(xpv2.Unavailable())
@@ -324,7 +324,7 @@ func TestUnchangedStatusIsNotWritten(t *testing.T) {
 	})
 	t.Run("NotOurs", func(t *testing.T) {
 		s := newAPIServer(t, subscription(ready))
-		c := &trackingClient{Client: s, writes: &Writes{}, absent: &Absent{}, tracks: func(client.Object) bool { return false }}
+		c := &trackingClient{Client: s, writes: &Writes{}, absent: &InactiveKinds{}, tracks: func(client.Object) bool { return false }}
 		if err := c.Status().Update(t.Context(), stored(t, s)); err != nil {
 			t.Fatal(err)
 		}
@@ -366,7 +366,7 @@ func TestWrites(t *testing.T) {
 	for name, write := range ways {
 		t.Run(name, func(t *testing.T) {
 			s, w := newAPIServer(t, subscription()), &Writes{}
-			c := &trackingClient{Client: s, writes: w, absent: &Absent{}, tracks: tracksSubscriptions}
+			c := &trackingClient{Client: s, writes: w, absent: &InactiveKinds{}, tracks: tracksSubscriptions}
 			before := stored(t, s)
 			if w.Lag(before) != 0 {
 				t.Error("nothing was written, and something is waited for")
@@ -423,7 +423,7 @@ func TestWrites(t *testing.T) {
 				}
 			}
 			shown := stored(t, s)
-			f := &finalizer{client: &trackingClient{Client: s, writes: w, absent: &Absent{}, tracks: tracksSubscriptions}}
+			f := &finalizer{client: &trackingClient{Client: s, writes: w, absent: &InactiveKinds{}, tracks: tracksSubscriptions}}
 			if err := f.RemoveFinalizer(t.Context(), stored(t, s)); err != nil {
 				t.Fatal(err)
 			}

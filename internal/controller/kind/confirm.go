@@ -73,7 +73,7 @@ func (c *Connector[T]) confirm(ctx context.Context, mg T) {
 	if err != nil {
 		return
 	}
-	env.Look, env.Confirming = env.Look.Closer(), true
+	env.Read, env.Confirming = env.Read.Live(), true
 	external, err := c.kind.Client(ctx, observed, env)
 	if err != nil {
 		return

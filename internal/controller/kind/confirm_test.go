@@ -59,7 +59,7 @@ func TestConfirm(t *testing.T) {
 			looks := 0
 			c := &Connector[*gatewayv1alpha1.Subscription]{environmentBuilder: b.environmentBuilder, kind: &Kind[*gatewayv1alpha1.Subscription]{
 				Client: func(_ context.Context, _ *gatewayv1alpha1.Subscription, env Environment) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
-					if env.Look != env.Look.Closer() {
+					if env.Read != env.Read.Live() {
 						t.Error("what was created is not looked at itself")
 					}
 					return managed.TypedExternalClientFns[*gatewayv1alpha1.Subscription]{

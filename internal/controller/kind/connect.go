@@ -100,12 +100,12 @@ func (k *Kind[T]) Connector(kube client.Client, cache client.Reader, recorder ev
 
 // Connect returns the external client for a managed resource.
 func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
-	if meta.WasDeleted(mg) && !c.kind.Holds(mg) {
+	if meta.WasDeleted(mg) && !c.kind.MayOwn(mg) {
 		return noopClient[T]{}, nil
 	}
 	external, policies, err := c.connect(ctx, mg)
 	if connection.ProblemOf(err) != "" {
-		err = Refuse(err)
+		err = Blocked(err)
 	}
 	recordError(ctx, err)
 	if err != nil {
@@ -131,7 +131,7 @@ func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternal
 	}
 	if mg.GetCondition(gatewayv1alpha1.TypeApplied).Reason == gatewayv1alpha1.ReasonGatewayChanged {
 		// The original gateway may be back, while the cached list is still the other gateway's.
-		env.Look = env.Look.Closer()
+		env.Read = env.Read.Live()
 	}
 	external, err := c.kind.Client(ctx, mg, env)
 	return external, env.Policies, err
@@ -141,10 +141,10 @@ func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternal
 // does.
 func (c *Connector[T]) liveClient(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
 	env, err := c.Environment(ctx, mg)
-	if err != nil || !env.Gateway.Observed() || env.Look == env.Look.Closer() {
+	if err != nil || !env.Gateway.CachesReads() || env.Read == env.Read.Live() {
 		return nil, err
 	}
-	env.Look = env.Look.Closer()
+	env.Read = env.Read.Live()
 	return c.kind.Client(ctx, mg, env)
 }
 
@@ -164,7 +164,7 @@ func (e environmentBuilder) Environment(ctx context.Context, mg resource.ModernM
 	}
 	return Environment{
 		Gateway:  gw,
-		Look:     readOptionsFor(mg, e.options.MinPollInterval),
+		Read:     readOptionsFor(mg, e.options.MinPollInterval),
 		Kube:     e.kube,
 		Cache:    e.cache,
 		Recorder: e.recorder,
@@ -213,7 +213,7 @@ type recordingClient[T resource.ModernManaged] struct {
 // countConflict counts a conflict unless the managed resource already reported it before the
 // call.
 func (n *recordingClient[T]) countConflict(mg T, before bool) {
-	if !before && conditions.RefusedAsTaken(mg) {
+	if !before && conditions.HasConflict(mg) {
 		n.onConflict()
 	}
 }
@@ -222,7 +222,7 @@ func (n *recordingClient[T]) countConflict(mg T, before bool) {
 // stale. A late initialization is not repeated: it already comes from a live read, and a second
 // Observe would no longer report it.
 func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.ExternalObservation, error) {
-	defer n.countConflict(mg, conditions.RefusedAsTaken(mg))
+	defer n.countConflict(mg, conditions.HasConflict(mg))
 	o, err := n.TypedExternalClient.Observe(ctx, mg)
 	if err == nil && o.ResourceExists && !o.ResourceUpToDate && !o.ResourceLateInitialized {
 		o, err = n.observeLive(ctx, mg, o)
@@ -245,7 +245,7 @@ func (n *recordingClient[T]) observeLive(ctx context.Context, mg T, o managed.Ex
 
 // Create records the error, and whether an object was created.
 func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.ExternalCreation, error) {
-	defer n.countConflict(mg, conditions.RefusedAsTaken(mg))
+	defer n.countConflict(mg, conditions.HasConflict(mg))
 	c, err := n.TypedExternalClient.Create(ctx, mg)
 	recordError(ctx, err)
 	stateFrom(ctx).created = err == nil
@@ -254,7 +254,7 @@ func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.External
 
 // Update records the error.
 func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.ExternalUpdate, error) {
-	defer n.countConflict(mg, conditions.RefusedAsTaken(mg))
+	defer n.countConflict(mg, conditions.HasConflict(mg))
 	u, err := n.TypedExternalClient.Update(ctx, mg)
 	recordError(ctx, err)
 	return u, err

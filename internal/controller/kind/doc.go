@@ -30,6 +30,6 @@ limitations under the License.
 // A resource is enqueued when its Secrets, provider config or references change (watch.go), and
 // when its gateway object changes (enqueue.go).
 //
-// An external client selects the retry by the error that it returns: Refuse if only a change can
-// fix the error, After to retry at a given time, and any other error if it is transient.
+// An external client selects the retry by the error that it returns: Blocked if only a change can
+// fix the error, RetryAfter to retry at a given time, and any other error if it is transient.
 package kind

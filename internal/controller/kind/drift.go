@@ -34,15 +34,15 @@ func Drifted(changed []string) event.Event {
 	return event.Normal("Drifted", "Another client changed "+strings.Join(changed, ", ")+" at the gateway; restoring the desired state")
 }
 
-// WasInForce reports whether the current spec was fully applied when the gateway was last
+// WasApplied reports whether the current spec was fully applied when the gateway was last
 // readable. It uses Ready, which keeps its value during an outage.
-func WasInForce(mg resource.Managed) bool {
+func WasApplied(mg resource.Managed) bool {
 	ready := mg.GetCondition(xpv2.TypeReady)
 	return ready.Status == corev1.ConditionTrue && ready.ObservedGeneration == mg.GetGeneration()
 }
 
-// WasJudged reports whether the Applied condition is about the current generation.
-func WasJudged(mg resource.Managed) bool {
+// GenerationObserved reports whether the Applied condition is about the current generation.
+func GenerationObserved(mg resource.Managed) bool {
 	return mg.GetCondition(v1alpha1.TypeApplied).ObservedGeneration == mg.GetGeneration()
 }
 

@@ -33,8 +33,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
-// Wakes adds managed resources to their kind's work queue when their gateway objects change.
-type Wakes struct {
+// Enqueuer adds managed resources to their kind's work queue when their gateway objects change.
+type Enqueuer struct {
 	// Metrics counts the enqueued resources.
 	Metrics *metrics.Metrics
 
@@ -48,9 +48,9 @@ type limitedQueue struct {
 	limiter *rateLimiter
 }
 
-// Wake enqueues managed resources of a kind at low priority, behind user edits. It is a
-// connection.Woken.
-func (w *Wakes) Wake(kind gateway.Kind, cause observation.Cause, names []types.NamespacedName) {
+// Enqueue enqueues managed resources of a kind at low priority, behind user edits. It is a
+// connection.EnqueueFunc.
+func (w *Enqueuer) Enqueue(kind gateway.Kind, cause observation.Cause, names []types.NamespacedName) {
 	requests := make([]reconcile.Request, 0, len(names))
 	for _, name := range names {
 		requests = append(requests, reconcile.Request{NamespacedName: name})
@@ -59,7 +59,7 @@ func (w *Wakes) Wake(kind gateway.Kind, cause observation.Cause, names []types.N
 	if !ok || len(names) == 0 {
 		return
 	}
-	if cause == observation.Changed || cause == observation.Vanished {
+	if cause == observation.Changed || cause == observation.ExistenceChanged {
 		// Skip the rate limit, so that drift is corrected within a poll interval however many
 		// resyncs are due.
 		q.limiter.grant(toRepair, requests...)
@@ -69,19 +69,19 @@ func (w *Wakes) Wake(kind gateway.Kind, cause observation.Cause, names []types.N
 		spacing = outageSpacing
 	}
 	q.add(handler.LowPriority, spacing, requests)
-	w.Metrics.Woke(kind, cause, len(names))
+	w.Metrics.Enqueued(kind, cause, len(names))
 }
 
 // admit enqueues the requests that the fair queue has admitted. They get the highest priority,
 // because their reserved slots are idle until they run, and the slots limit their number.
-func (w *Wakes) admit(kind gateway.Kind, requests []reconcile.Request) {
+func (w *Enqueuer) admit(kind gateway.Kind, requests []reconcile.Request) {
 	if q, ok := w.queue(kind); ok {
 		q.add(1, 0, requests)
 	}
 }
 
 // queue returns a kind's work queue, once its controller runs.
-func (w *Wakes) queue(kind gateway.Kind) (limitedQueue, bool) {
+func (w *Enqueuer) queue(kind gateway.Kind) (limitedQueue, bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	q, ok := w.queues[kind]
@@ -101,7 +101,7 @@ func (q limitedQueue) add(priority int, spacing time.Duration, requests []reconc
 }
 
 // source returns a watch source that registers a kind's work queue when its controller starts.
-func (w *Wakes) source(kind gateway.Kind, limiter *rateLimiter) source.Source {
+func (w *Enqueuer) source(kind gateway.Kind, limiter *rateLimiter) source.Source {
 	return source.Func(func(_ context.Context, q workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		w.mu.Lock()
 		defer w.mu.Unlock()

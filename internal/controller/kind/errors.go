@@ -32,27 +32,27 @@ type blockedError struct {
 
 func (r *blockedError) Unwrap() error { return r.error }
 
-// Refuse marks an error that only a change of spec, Secret, plan, provider config or gateway can
+// Blocked marks an error that only a change of spec, Secret, plan, provider config or gateway can
 // fix. The managed resource enters the blocked back-off: it is retried when an input changes, and
 // otherwise at growing intervals of up to ten minutes.
-func Refuse(err error) error {
+func Blocked(err error) error {
 	if err == nil {
 		return nil
 	}
 	return &blockedError{error: err, atMost: maxBlocked}
 }
 
-// RefuseAtMost is Refuse with a back-off of at most d, for an error that can be fixed at the
+// BlockedAtMost is Blocked with a back-off of at most d, for an error that can be fixed at the
 // gateway without the provider noticing.
-func RefuseAtMost(err error, d time.Duration) error {
+func BlockedAtMost(err error, d time.Duration) error {
 	if err == nil {
 		return nil
 	}
 	return &blockedError{error: err, atMost: min(d, maxBlocked)}
 }
 
-// IsRefusal reports whether an error was marked by Refuse.
-func IsRefusal(err error) bool {
+// IsBlocked reports whether an error was marked by Blocked.
+func IsBlocked(err error) bool {
 	var r *blockedError
 	return errors.As(err, &r)
 }
@@ -66,23 +66,23 @@ type retryAfterError struct {
 
 func (p *retryAfterError) Unwrap() error { return p.error }
 
-// After marks an error to be retried after d, which is capped at ten minutes.
-func After(err error, d time.Duration) error {
+// RetryAfter marks an error to be retried after d, which is capped at ten minutes.
+func RetryAfter(err error, d time.Duration) error {
 	if err == nil {
 		return nil
 	}
 	return &retryAfterError{error: err, after: min(max(d, 0), maxBlocked)}
 }
 
-// IsPostponed reports whether an error was marked by After.
-func IsPostponed(err error) bool {
+// IsRetryAfter reports whether an error was marked by RetryAfter.
+func IsRetryAfter(err error) bool {
 	var p *retryAfterError
 	return errors.As(err, &p)
 }
 
-// retryAfter returns the retry delay that an error carries, either from After or because requests
-// to the gateway are paused.
-func retryAfter(err error) (time.Duration, bool) {
+// retryDelay returns the retry delay that an error carries, either from RetryAfter or because
+// requests to the gateway are paused.
+func retryDelay(err error) (time.Duration, bool) {
 	var p *retryAfterError
 	if errors.As(err, &p) {
 		return p.after, true

@@ -325,14 +325,14 @@ func TestRateLimiter(t *testing.T) {
 func TestRateLimiterAfterGatewayChange(t *testing.T) {
 	p := newRateLimiter(&workqueue.TypedBucketRateLimiter[string]{Limiter: rate.NewLimiter(rate.Every(time.Hour), 1)})
 	p.begin(request("resync"), false)
-	w, q := &Wakes{Metrics: metrics.New("test")}, priorityqueue.New[reconcile.Request]("")
+	w, q := &Enqueuer{Metrics: metrics.New("test")}, priorityqueue.New[reconcile.Request]("")
 	defer q.ShutDown()
 	if err := w.source(gateway.KindSubscription, p).Start(t.Context(), q); err != nil {
 		t.Fatal(err)
 	}
-	for cause, waits := range map[observation.Cause]bool{observation.Changed: false, observation.Vanished: false, observation.Readable: true, observation.Unreadable: true} {
+	for cause, waits := range map[observation.Cause]bool{observation.Changed: false, observation.ExistenceChanged: false, observation.Readable: true, observation.Unreadable: true} {
 		req := request(string(cause))
-		w.Wake(gateway.KindSubscription, cause, []types.NamespacedName{req.NamespacedName})
+		w.Enqueue(gateway.KindSubscription, cause, []types.NamespacedName{req.NamespacedName})
 		if to, d := p.begin(req, false); d > 0 != waits || to == toRepair == waits {
 			t.Errorf("%s: it waits %s, for purpose %d", cause, d, to)
 		}
@@ -344,7 +344,7 @@ func TestRateLimiterAfterGatewayChange(t *testing.T) {
 // contract: A4, A10
 func TestOutageReportsAreSpaced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w, q := &Wakes{Metrics: metrics.New("test")}, priorityqueue.New[reconcile.Request]("")
+		w, q := &Enqueuer{Metrics: metrics.New("test")}, priorityqueue.New[reconcile.Request]("")
 		defer q.ShutDown()
 		if err := w.source(gateway.KindSubscription, newRateLimiter(nil)).Start(t.Context(), q); err != nil {
 			t.Fatal(err)
@@ -356,7 +356,7 @@ func TestOutageReportsAreSpaced(t *testing.T) {
 		takes := func(cause observation.Cause, n int, want time.Duration) {
 			t.Helper()
 			began := time.Now()
-			w.Wake(gateway.KindSubscription, cause, all)
+			w.Enqueue(gateway.KindSubscription, cause, all)
 			for range n {
 				req, _ := q.Get()
 				q.Done(req)

@@ -64,5 +64,5 @@ func (g *CreationGrace) Pending(uid types.UID, now time.Time) error {
 		return nil
 	}
 	// Waiting as long as the create is old doubles the time between reads.
-	return After(errors.New("the gateway acknowledged the create, but does not show the result yet; retrying"), min(max(age, time.Second), creationGracePeriod-age))
+	return RetryAfter(errors.New("the gateway acknowledged the create, but does not show the result yet; retrying"), min(max(age, time.Second), creationGracePeriod-age))
 }

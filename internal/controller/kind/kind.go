@@ -74,8 +74,8 @@ type Options struct {
 	// Gateways are the connections to gateways.
 	Gateways *connection.Pool
 
-	// Wakes enqueues managed resources when their gateway objects change.
-	Wakes *Wakes
+	// Enqueuer enqueues managed resources when their gateway objects change.
+	Enqueuer *Enqueuer
 
 	// Users counts the managed resources that refer to a provider config.
 	Users *Users
@@ -95,8 +95,8 @@ type Options struct {
 	// Mapper looks up kinds in the API server's discovery.
 	Mapper apimeta.RESTMapper
 
-	// Absent tracks the kinds that are not activated.
-	Absent *Absent
+	// InactiveKinds tracks the kinds that are not activated.
+	InactiveKinds *InactiveKinds
 
 	// Startup adds controllers unless the manager is stopping.
 	Startup *Startup
@@ -105,9 +105,9 @@ type Options struct {
 	Fail func(error)
 }
 
-// Once calls a function when the CRDs of the given kinds and of the provider configs are served.
+// WhenServed calls a function when the CRDs of the given kinds and of the provider configs are served.
 // If the provider may not watch CRDs, it calls the function immediately.
-func (o Options) Once(call func() error, kinds ...schema.GroupVersionKind) error {
+func (o Options) WhenServed(call func() error, kinds ...schema.GroupVersionKind) error {
 	if o.Gate == nil {
 		return call()
 	}
@@ -135,8 +135,8 @@ type Environment struct {
 	// Recorder of events about the managed resource.
 	Recorder event.Recorder
 
-	// Look selects a cached or a live read of the gateway.
-	Look connection.Look
+	// Read selects a cached or a live read of the gateway.
+	Read connection.ReadOptions
 
 	// Confirming is true for the Observe that follows a create in the same reconcile. The cache
 	// may not yet show the annotations that the reconcile stored.
@@ -163,22 +163,22 @@ type Kind[T resource.ModernManaged] struct {
 	// Client returns the external client for one reconcile.
 	Client func(ctx context.Context, mg T, env Environment) (managed.TypedExternalClient[T], error)
 
-	// Holds reports whether a managed resource may own a gateway object. If not, the resource is
+	// MayOwn reports whether a managed resource may own a gateway object. If not, the resource is
 	// deleted without a request to any gateway.
-	Holds func(mg T) bool
+	MayOwn func(mg T) bool
 
 	// Secrets are the names of the Secrets in its own namespace that a managed
 	// resource uses. Optional.
 	Secrets func(mg T) []string
 
-	// Causes returns a fingerprint of the managed resource's other inputs, computed without a
+	// InputFingerprint returns a fingerprint of the managed resource's other inputs, computed without a
 	// request to the gateway. A change of the fingerprint ends the blocked back-off. Optional.
-	Causes func(ctx context.Context, mg T) string
+	InputFingerprint func(ctx context.Context, mg T) string
 
-	// Guard reports whether a managed resource in the blocked back-off has urgent work and must
+	// ShouldRetry reports whether a managed resource in the blocked back-off has urgent work and must
 	// be reconciled now. It is called once per poll interval, and whenever the resource is
 	// enqueued. Optional.
-	Guard func(ctx context.Context, mg T, env Environment) (bool, error)
+	ShouldRetry func(ctx context.Context, mg T, env Environment) (bool, error)
 
 	// Occupies returns the unique values that a managed resource has at its gateway. Awaits
 	// returns the keys of the values that it is waiting for. Both are optional.
@@ -202,14 +202,14 @@ type Kind[T resource.ModernManaged] struct {
 // Setup adds the kind's controller once its CRD is served.
 func (k *Kind[T]) Setup(mgr ctrl.Manager, o Options) error {
 	o.Users.set(k.GroupVersionKind.GroupKind(), k.usersLive(mgr.GetAPIReader()))
-	return o.Once(func() error {
+	return o.WhenServed(func() error {
 		// Ask discovery, so that a kind that is installed at startup does not count as absent
 		// until its CRD's watch event arrives.
-		served, err := o.Absent.await(o, k.Needs...)
+		served, err := o.InactiveKinds.await(o, k.Needs...)
 		if err != nil {
 			return errors.Wrapf(err, "cannot discover the kinds that %s refers to", k.GroupVersionKind.Kind)
 		}
-		return o.Once(func() error {
+		return o.WhenServed(func() error {
 			return errors.Wrapf(k.setup(mgr, o), "cannot set up the controller of %s", k.GroupVersionKind.Kind)
 		}, served...)
 	}, k.GroupVersionKind)
@@ -222,7 +222,7 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 	if err := o.IndexConfigs(); err != nil {
 		return err
 	}
-	if err := k.AddIndexes(ctx, absentIndexer{FieldIndexer: mgr.GetFieldIndexer(), absent: o.Absent, scheme: mgr.GetScheme()}); err != nil {
+	if err := k.AddIndexes(ctx, absentIndexer{FieldIndexer: mgr.GetFieldIndexer(), absent: o.InactiveKinds, scheme: mgr.GetScheme()}); err != nil {
 		return err
 	}
 	all, err := k.store(ctx, mgr.GetCache())
@@ -270,9 +270,9 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		For(k.New(), builder.WithPredicates(desiredStateChanged()))
 	b.Watches(k.New(), r.enqueueWaiters())
 	k.watch(b, mgr.GetClient(), o, r.limiter.markUrgent)
-	b.WatchesRawSource(o.Wakes.source(gateway.Kind(k.GroupVersionKind.Kind), r.limiter))
+	b.WatchesRawSource(o.Enqueuer.source(gateway.Kind(k.GroupVersionKind.Kind), r.limiter))
 	if k.Watch != nil {
-		k.Watch(Watches{builder: b, absent: o.Absent, scheme: mgr.GetScheme(), cache: mgr.GetCache()})
+		k.Watch(Watches{builder: b, absent: o.InactiveKinds, scheme: mgr.GetScheme(), cache: mgr.GetCache()})
 	}
 	return b.Complete(r)
 }

@@ -34,19 +34,19 @@ func LeftBehind(why error) event.Event { return event.Warning("LeftBehind", why)
 // the provider config no longer points to. The argument because says why this is reported now,
 // and noun names the kind of object.
 func LeftElsewhere(because, noun string, a *record.Attempt) event.Event {
-	return LeftBehind(fmt.Errorf("%s, but %s never answered its request to create the %s %q, and the provider config no longer points there; check that gateway and delete any leftover", because, a.Endpoint, noun, a.AskedID))
+	return LeftBehind(fmt.Errorf("%s, but %s never answered its request to create the %s %q, and the provider config no longer points there; check that gateway and delete any leftover", because, a.Endpoint, noun, a.RequestedID))
 }
 
-// LeftAtAnother returns the event for an object that was created at an unexpected gateway and
+// LeftAtUnexpectedGateway returns the event for an object that was created at an unexpected gateway and
 // could not be rolled back.
-func LeftAtAnother(noun, id, gatewayID string) event.Event {
+func LeftAtUnexpectedGateway(noun, id, gatewayID string) event.Event {
 	return LeftBehind(fmt.Errorf("the %s %q was created at gateway %q, which is not the recorded gateway, and could not be rolled back; delete it there, or confirm that gateway with the annotation apiplatform.crossplane.io/accept-gateway on the provider config", noun, id, gatewayID))
 }
 
-// TellOpenCreate records an event about a pending create, when a managed resource first reports
+// ReportPendingCreate records an event about a pending create, when a managed resource first reports
 // that a different gateway answers at its endpoint. Either gateway may have received the create,
 // so a matching object may belong to another client and is not rolled back.
-func TellOpenCreate(r event.Recorder, mg resource.Managed, noun, gatewayID string) {
+func ReportPendingCreate(r event.Recorder, mg resource.Managed, noun, gatewayID string) {
 	if mg.GetCondition(v1alpha1.TypeApplied).Reason != v1alpha1.ReasonGatewayChanged {
 		r.Event(mg, LeftBehind(fmt.Errorf("a pending create may have left a %s at gateway %q, which is not the recorded gateway; delete any leftover there, or confirm that gateway with the annotation apiplatform.crossplane.io/accept-gateway on the provider config", noun, gatewayID)))
 	}
@@ -54,6 +54,6 @@ func TellOpenCreate(r event.Recorder, mg resource.Managed, noun, gatewayID strin
 
 // The reasons for a LeftElsewhere event.
 const (
-	BecauseDeleted       = "this resource is being deleted"
-	BecauseAsksElsewhere = "this resource now uses another gateway"
+	BecauseDeleted        = "this resource is being deleted"
+	BecauseGatewayChanged = "this resource now uses another gateway"
 )

@@ -49,7 +49,7 @@ func failedList(t *testing.T) error {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err = gw.ObservePlanID(t.Context(), connection.Look{}, "Gold"); !observation.IsShared(err) {
+	if _, err = gw.ObservePlanID(t.Context(), connection.ReadOptions{}, "Gold"); !observation.IsShared(err) {
 		t.Fatalf("want a list to fail, got %v", err)
 	}
 	return err

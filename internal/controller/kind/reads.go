@@ -31,13 +31,13 @@ import (
 
 // readOptionsFor selects how a managed resource reads its gateway. A cached read is enough,
 // unless a user is waiting or the poll-interval annotation asks for fresher data.
-func readOptionsFor(mg resource.ModernManaged, floor time.Duration) connection.Look {
-	read := connection.Look{Who: client.ObjectKeyFromObject(mg)}
+func readOptionsFor(mg resource.ModernManaged, floor time.Duration) connection.ReadOptions {
+	read := connection.ReadOptions{Subscriber: client.ObjectKeyFromObject(mg)}
 	if own, ok := meta.GetPollInterval(mg); ok {
 		read.Urgent, read.MaxAge = true, max(own, floor)
 	}
 	if userIsWaiting(mg) {
-		return read.Closer()
+		return read.Live()
 	}
 	return read
 }

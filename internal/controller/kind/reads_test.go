@@ -44,11 +44,11 @@ import (
 //
 // contract: A10
 func TestReadOptionsFor(t *testing.T) {
-	own := observation.Need{Urgent: true, MaxAge: time.Nanosecond}
+	own := observation.Freshness{Urgent: true, MaxAge: time.Nanosecond}
 	cases := map[string]struct {
 		reason string
 		change func(*gatewayv1alpha1.Subscription)
-		want   observation.Need
+		want   observation.Freshness
 	}{
 		"Idle":      {reason: "What was read for all will do.", change: func(*gatewayv1alpha1.Subscription) {}},
 		"Edited":    {reason: "An edit waits for nothing.", change: func(o *gatewayv1alpha1.Subscription) { o.Generation = 2 }, want: own},
@@ -60,10 +60,10 @@ func TestReadOptionsFor(t *testing.T) {
 		}},
 		"OwnInterval": {reason: "One with an interval of its own is read as often.", change: func(o *gatewayv1alpha1.Subscription) {
 			meta.AddAnnotations(o, map[string]string{meta.AnnotationKeyPollInterval: "20s"})
-		}, want: observation.Need{Urgent: true, MaxAge: 20 * time.Second}},
+		}, want: observation.Freshness{Urgent: true, MaxAge: 20 * time.Second}},
 		"TooShort": {reason: "But no more often than it may be.", change: func(o *gatewayv1alpha1.Subscription) {
 			meta.AddAnnotations(o, map[string]string{meta.AnnotationKeyPollInterval: "1ms"})
-		}, want: observation.Need{Urgent: true, MaxAge: 10 * time.Second}},
+		}, want: observation.Freshness{Urgent: true, MaxAge: 10 * time.Second}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -71,7 +71,7 @@ func TestReadOptionsFor(t *testing.T) {
 				o.Generation = 1
 				o.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(1))
 			}, tc.change)
-			want := connection.Look{Who: types.NamespacedName{Namespace: "ns", Name: "s"}, Need: tc.want}
+			want := connection.ReadOptions{Subscriber: types.NamespacedName{Namespace: "ns", Name: "s"}, Freshness: tc.want}
 			if diff := cmp.Diff(want, readOptionsFor(o, 10*time.Second)); diff != "" {
 				t.Errorf("%s\nlookOf(): -want, +got:\n%s", tc.reason, diff)
 			}
@@ -170,17 +170,17 @@ func condition(of xpv2.ConditionType, status string) xpv2.Condition {
 // What was seen at a gateway is behind what users wait for.
 func TestEnqueuer(t *testing.T) {
 	m := metrics.New("test")
-	w := &Wakes{Metrics: m}
+	w := &Enqueuer{Metrics: m}
 	who := []types.NamespacedName{{Namespace: "ns", Name: "a"}, {Namespace: "ns", Name: "b"}}
 	// A kind that is not there, or not any more, is nobody's to wake.
-	w.Wake(gateway.KindSubscription, observation.Changed, who)
+	w.Enqueue(gateway.KindSubscription, observation.Changed, who)
 
 	q := priorityqueue.New[reconcile.Request]("test")
 	defer q.ShutDown()
 	if err := w.source(gateway.KindSubscription, newRateLimiter(nil)).Start(t.Context(), q); err != nil {
 		t.Fatal(err)
 	}
-	w.Wake(gateway.KindSubscription, observation.Changed, who)
+	w.Enqueue(gateway.KindSubscription, observation.Changed, who)
 	if n := metricstest.Counter(t, m, "apiplatform_wakeups_total", "changed", "Subscription"); n != 2 {
 		t.Errorf("%v are counted, want those two that there is a queue for", n)
 	}

@@ -88,8 +88,8 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 		if resource.IgnoreNotFound(err) == nil {
 			r.forget(r.uids.remove(req.NamespacedName))
 			r.limiter.forget(req)
-			r.options.Wakes.admit(r.subscriber(req.NamespacedName).Kind, r.fairQueue.forget(req, r.clock.Now()))
-			r.options.Gateways.Ignore(r.subscriber(req.NamespacedName))
+			r.options.Enqueuer.admit(r.subscriber(req.NamespacedName).Kind, r.fairQueue.forget(req, r.clock.Now()))
+			r.options.Gateways.Unsubscribe(r.subscriber(req.NamespacedName))
 		}
 		return reconcile.Result{}, resource.IgnoreNotFound(err)
 	}
@@ -106,12 +106,12 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 		return requeueLowPriority(d), nil
 	}
 	state, part := &reconcileState{}, partitionOf(mg)
-	if !r.fairQueue.enter(part, state, req, to.refine(r.kind.Holds(mg)), r.clock.Now()) {
+	if !r.fairQueue.enter(part, state, req, to.refine(r.kind.MayOwn(mg)), r.clock.Now()) {
 		r.limiter.postpone(req, to)
 		return reconcile.Result{RequeueAfter: jitter(maxQueueWait, 0.2)}, nil
 	}
 	defer func() {
-		r.options.Wakes.admit(r.subscriber(req.NamespacedName).Kind, r.fairQueue.leave(part, state, r.clock.Now()))
+		r.options.Enqueuer.admit(r.subscriber(req.NamespacedName).Kind, r.fairQueue.leave(part, state, r.clock.Now()))
 	}()
 	if to == toResync && mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
 		// A synced resource has no write to send or retry, so it can wait during an outage.
@@ -133,7 +133,7 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 		}
 	}
 
-	r.options.Gateways.LookAgain(r.subscriber(req.NamespacedName))
+	r.options.Gateways.BeginRead(r.subscriber(req.NamespacedName))
 	res, err := r.runtime.Reconcile(ctx, req)
 	if err != nil {
 		// This error is from the API server, not the gateway. The work queue backs off.
@@ -149,7 +149,7 @@ func (r *reconciler[T]) next(mg T, fingerprint string, res reconcile.Result, sta
 	if errors.As(state.err, &blocked) && !meta.WasDeleted(mg) {
 		r.requeues.forget(uid)
 		wait := r.blocked.block(uid, fingerprint, r.clock.Now(), blocked.atMost)
-		r.options.Metrics.HeldOff(gateway.Kind(r.kind.GroupVersionKind.Kind))
+		r.options.Metrics.Blocked(gateway.Kind(r.kind.GroupVersionKind.Kind))
 		return requeueLowPriority(nonZero(r.untilNextCheck(wait)))
 	}
 	if state.err != nil {
@@ -159,7 +159,7 @@ func (r *reconciler[T]) next(mg T, fingerprint string, res reconcile.Result, sta
 			// The resource is enqueued as soon as the gateway is readable again.
 			return requeueLowPriority(jitter(maxBlocked, 0.2))
 		}
-		if d, ok := retryAfter(state.err); ok {
+		if d, ok := retryDelay(state.err); ok {
 			// Jitter only upwards: an earlier retry would just be told to wait again.
 			return reconcile.Result{RequeueAfter: nonZero(d + jitter(d/20, 1))}
 		}
@@ -171,7 +171,7 @@ func (r *reconciler[T]) next(mg T, fingerprint string, res reconcile.Result, sta
 		return reconcile.Result{RequeueAfter: r.requeues.next(uid)}
 	}
 	r.requeues.forget(uid)
-	if state.settled && !state.keepPolling && r.options.Gateways.Watches(r.subscriber(client.ObjectKeyFromObject(mg))) {
+	if state.settled && !state.keepPolling && r.options.Gateways.IsSubscribed(r.subscriber(client.ObjectKeyFromObject(mg))) {
 		// The resource is enqueued when its gateway object changes, so it need not poll.
 		wait := jitter(r.options.ResyncInterval, 0.2)
 		if !state.due.IsZero() {
@@ -188,17 +188,17 @@ func requeueLowPriority(d time.Duration) reconcile.Result {
 }
 
 // subscriber identifies a managed resource as a subscriber to changes at its gateway.
-func (r *reconciler[T]) subscriber(name types.NamespacedName) connection.Looker {
-	return connection.Looker{Kind: gateway.Kind(r.kind.GroupVersionKind.Kind), Name: name}
+func (r *reconciler[T]) subscriber(name types.NamespacedName) connection.Subscriber {
+	return connection.Subscriber{Kind: gateway.Kind(r.kind.GroupVersionKind.Kind), Name: name}
 }
 
 // nonZero returns at least a millisecond, because a RequeueAfter of zero does not requeue.
 func nonZero(d time.Duration) time.Duration { return max(d, time.Millisecond) }
 
 // untilNextCheck returns the requeue delay of a blocked resource: until the back-off ends, or
-// until Kind.Guard is due.
+// until Kind.ShouldRetry is due.
 func (r *reconciler[T]) untilNextCheck(wait time.Duration) time.Duration {
-	if r.kind.Guard == nil {
+	if r.kind.ShouldRetry == nil {
 		return wait
 	}
 	return min(wait, jitter(r.poll, 0.1))
@@ -206,14 +206,14 @@ func (r *reconciler[T]) untilNextCheck(wait time.Duration) time.Duration {
 
 // shouldRetry reports whether a blocked resource must be reconciled before its back-off ends.
 func (r *reconciler[T]) shouldRetry(ctx context.Context, mg T) bool {
-	if r.kind.Guard == nil {
+	if r.kind.ShouldRetry == nil {
 		return false
 	}
 	env, err := r.Environment(ctx, mg)
 	if err != nil {
 		return false
 	}
-	now, err := r.kind.Guard(ctx, mg, env)
+	now, err := r.kind.ShouldRetry(ctx, mg, env)
 	if err != nil {
 		r.log.Debug("Cannot check whether a blocked managed resource needs a retry", "namespace", mg.GetNamespace(), "name", mg.GetName(), "error", err)
 	}
@@ -247,8 +247,8 @@ func (r *reconciler[T]) inputFingerprint(ctx context.Context, mg T) string {
 			fingerprint = append(fingerprint, name, string(s.GetUID()), s.GetResourceVersion())
 		}
 	}
-	if r.kind.Causes != nil {
-		fingerprint = append(fingerprint, r.kind.Causes(ctx, mg))
+	if r.kind.InputFingerprint != nil {
+		fingerprint = append(fingerprint, r.kind.InputFingerprint(ctx, mg))
 	}
 	return strings.Join(fingerprint, "\n")
 }

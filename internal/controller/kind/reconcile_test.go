@@ -80,9 +80,9 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 		GroupVersionKind: gatewayv1alpha1.SubscriptionGroupVersionKind,
 
 		New:     func() *gatewayv1alpha1.Subscription { return &gatewayv1alpha1.Subscription{} },
-		Holds:   func(o *gatewayv1alpha1.Subscription) bool { return o.Status.Deployed },
+		MayOwn:  func(o *gatewayv1alpha1.Subscription) bool { return o.Status.Deployed },
 		Secrets: func(*gatewayv1alpha1.Subscription) []string { return []string{"tok"} },
-		Guard: func(context.Context, *gatewayv1alpha1.Subscription, Environment) (bool, error) {
+		ShouldRetry: func(context.Context, *gatewayv1alpha1.Subscription, Environment) (bool, error) {
 			b.guards++
 			return b.guarded, nil
 		},
@@ -91,7 +91,7 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 	b.reconciler = &reconciler[*gatewayv1alpha1.Subscription]{
 		environmentBuilder: environmentBuilder{kube: b.kube, cache: b.kube, options: Options{
 			Gateways: connection.NewPool(connection.Options{Live: b.kube, Cache: b.kube, Metadata: b.kube, Now: b.clock.Now}),
-			Wakes:    &Wakes{},
+			Enqueuer: &Enqueuer{},
 			Metrics:  metrics.New("test"),
 		}},
 		kind: k, client: b.kube, runtime: reconcile.Func(b.run), writes: &Writes{}, clock: b.clock, log: logging.NewNopLogger(),
@@ -161,13 +161,13 @@ func TestNext(t *testing.T) {
 		"Done":           {reason: "What is done for good is not looked at again.", want: []time.Duration{0}, leisure: true},
 		"Requeue":        {reason: "The runtime may ask for another pass at once, and again.", result: requeue, want: []time.Duration{10 * time.Millisecond, 40 * time.Millisecond, 160 * time.Millisecond}, share: 0.2},
 		"Failure":        {reason: "What fails for the moment is repeated.", noted: errors.New("down"), result: requeue, want: []time.Duration{time.Second, 2 * time.Second, 4 * time.Second}, share: 0.2},
-		"Refusal":        {reason: "What is refused for good is left alone.", noted: Refuse(errors.New("no")), result: requeue, want: []time.Duration{time.Second, 4 * time.Second, 16 * time.Second, 60 * time.Second, 60 * time.Second}, share: 0.1, leisure: true},
-		"DeletedRefusal": {reason: "Nothing that is being deleted is.", deleted: true, noted: Refuse(errors.New("no")), want: []time.Duration{time.Second, 2 * time.Second, 4 * time.Second, 8 * time.Second}, share: 0.2},
-		"After":          {reason: "Some failures say when.", noted: After(errors.New("soon"), 5*time.Second), want: []time.Duration{5 * time.Second, 5 * time.Second}, share: 0.1},
-		"Now":            {reason: "And if that is now, it is soon, and not never.", noted: After(errors.New("now"), 0), want: []time.Duration{time.Millisecond}, share: 10},
+		"Refusal":        {reason: "What is refused for good is left alone.", noted: Blocked(errors.New("no")), result: requeue, want: []time.Duration{time.Second, 4 * time.Second, 16 * time.Second, 60 * time.Second, 60 * time.Second}, share: 0.1, leisure: true},
+		"DeletedRefusal": {reason: "Nothing that is being deleted is.", deleted: true, noted: Blocked(errors.New("no")), want: []time.Duration{time.Second, 2 * time.Second, 4 * time.Second, 8 * time.Second}, share: 0.2},
+		"After":          {reason: "Some failures say when.", noted: RetryAfter(errors.New("soon"), 5*time.Second), want: []time.Duration{5 * time.Second, 5 * time.Second}, share: 0.1},
+		"Now":            {reason: "And if that is now, it is soon, and not never.", noted: RetryAfter(errors.New("now"), 0), want: []time.Duration{time.Millisecond}, share: 10},
 		"HeldOff":        {reason: "A gateway that is held off says when.", noted: heldOff, want: []time.Duration{10 * time.Second, 10 * time.Second}, share: 0.1},
 		"RefuseForNoTime": {
-			reason: "A refusal without a time is not for ever either.", noted: RefuseAtMost(errors.New("no"), 0), want: []time.Duration{time.Millisecond}, share: 10, leisure: true,
+			reason: "A refusal without a time is not for ever either.", noted: BlockedAtMost(errors.New("no"), 0), want: []time.Duration{time.Millisecond}, share: 10, leisure: true,
 		},
 	}
 	for name, tc := range cases {
@@ -193,7 +193,7 @@ func TestNext(t *testing.T) {
 	}
 	t.Run("Counted", func(t *testing.T) {
 		b, o := newFixture(t), subscription()
-		for _, err := range []error{nil, errors.New("down"), Refuse(errors.New("no")), RefuseAtMost(errors.New("no"), time.Minute), After(errors.New("soon"), time.Second)} {
+		for _, err := range []error{nil, errors.New("down"), Blocked(errors.New("no")), BlockedAtMost(errors.New("no"), time.Minute), RetryAfter(errors.New("soon"), time.Second)} {
 			b.next(o, "causes", reconcile.Result{}, &reconcileState{err: err})
 		}
 		if n := metricstest.Counter(t, b.options.Metrics, "apiplatform_holdoffs_total", "Subscription"); n != 2 {
@@ -203,14 +203,14 @@ func TestNext(t *testing.T) {
 	t.Run("SuccessForgets", func(t *testing.T) {
 		b, o := newFixture(t), subscription()
 		for range 4 {
-			b.next(o, "causes", reconcile.Result{}, &reconcileState{err: Refuse(errors.New("no"))})
+			b.next(o, "causes", reconcile.Result{}, &reconcileState{err: Blocked(errors.New("no"))})
 			b.next(o, "causes", reconcile.Result{}, &reconcileState{err: errors.New("down")})
 		}
 		b.next(o, "causes", reconcile.Result{RequeueAfter: time.Minute}, &reconcileState{})
 		if got := b.next(o, "causes", reconcile.Result{}, &reconcileState{err: errors.New("down")}).RequeueAfter; !about(got, time.Second, 0.2) {
 			t.Errorf("a failure after success: %s, want about 1s", got)
 		}
-		if got := b.next(o, "causes", reconcile.Result{}, &reconcileState{err: Refuse(errors.New("no"))}).RequeueAfter; !about(got, time.Second, 0.1) {
+		if got := b.next(o, "causes", reconcile.Result{}, &reconcileState{err: Blocked(errors.New("no"))}).RequeueAfter; !about(got, time.Second, 0.1) {
 			t.Errorf("a refusal after success: %s, want about 1s", got)
 		}
 	})
@@ -249,7 +249,7 @@ func TestBlocked(t *testing.T) {
 			if err != nil {
 				b.t.Fatal(err)
 			}
-			gw.Learn(connection.GenerationInPlace)
+			gw.SetGeneration(connection.GenerationInPlace)
 		}, wakes: true},
 		"NoConfig": {reason: "Also if it goes.", change: func(b *fixture) {
 			if err := b.kube.Delete(b.t.Context(), &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}); err != nil {
@@ -257,7 +257,7 @@ func TestBlocked(t *testing.T) {
 			}
 		}, wakes: true},
 		"Elsewhere": {reason: "And what its kind knows.", change: func(b *fixture) {
-			b.kind.Causes = func(context.Context, *gatewayv1alpha1.Subscription) string { return "new" }
+			b.kind.InputFingerprint = func(context.Context, *gatewayv1alpha1.Subscription) string { return "new" }
 		}, wakes: true},
 		"Guard":    {reason: "And what cannot wait.", change: func(b *fixture) { b.guarded = true }, wakes: true},
 		"Deletion": {reason: "And deletion.", change: func(b *fixture) { b.delete() }, wakes: true},
@@ -266,7 +266,7 @@ func TestBlocked(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := newFixture(t, subscription(func(o *gatewayv1alpha1.Subscription) { o.Finalizers = []string{managed.FinalizerName} }),
 				&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "tok", UID: "tok"}})
-			b.noted, b.result = Refuse(errors.New("no")), requeue
+			b.noted, b.result = Blocked(errors.New("no")), requeue
 			b.reconcile()
 			for range 3 {
 				if wait := b.reconcile(); wait <= 0 || wait > time.Second {
@@ -345,7 +345,7 @@ func TestWaitsForCache(t *testing.T) {
 // another one took its name.
 func TestForget(t *testing.T) {
 	b := newFixture(t, subscription())
-	b.noted = Refuse(errors.New("no"))
+	b.noted = Blocked(errors.New("no"))
 	b.reconcile()
 	b.delete()
 	again := subscription(func(o *gatewayv1alpha1.Subscription) { o.UID = "again" })
@@ -395,7 +395,7 @@ func TestConnectDeleted(t *testing.T) {
 	b := newFixture(t)
 	asked := 0
 	c := &Connector[*gatewayv1alpha1.Subscription]{environmentBuilder: b.environmentBuilder, kind: &Kind[*gatewayv1alpha1.Subscription]{
-		Holds: func(o *gatewayv1alpha1.Subscription) bool { return o.Status.Deployed },
+		MayOwn: func(o *gatewayv1alpha1.Subscription) bool { return o.Status.Deployed },
 		Client: func(context.Context, *gatewayv1alpha1.Subscription, Environment) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
 			asked++
 			return noopClient[*gatewayv1alpha1.Subscription]{}, nil
@@ -730,7 +730,7 @@ func TestUsers(t *testing.T) {
 // contract: A3
 func TestFailureAfterEarlyRetry(t *testing.T) {
 	b := newFixture(t, subscription())
-	b.noted = Refuse(errors.New("refused"))
+	b.noted = Blocked(errors.New("refused"))
 	for range blockedSteps {
 		b.wait(maxBlocked)
 		b.reconcile()

@@ -44,7 +44,7 @@ type Adapter[M resource.ModernManaged, O, D any] interface {
 	SetAtProvider(mg M, observed *O, p Provenance)
 
 	// Get returns the object with an ID. Absence is an error that gateway.IsAbsent accepts.
-	Get(ctx context.Context, read connection.Look, id string) (*O, error)
+	Get(ctx context.Context, read connection.ReadOptions, id string) (*O, error)
 
 	Create(ctx context.Context, desired D) (*O, error)
 	Update(ctx context.Context, mg M, desired D, observed *O) (*O, error)
@@ -59,7 +59,7 @@ type NameAdapter[M resource.ModernManaged, O, D any] interface {
 	List(ctx context.Context) ([]O, error)
 
 	// GetByName returns the object with a name from the shared list, or nil.
-	GetByName(ctx context.Context, read connection.Look, name string) (*O, error)
+	GetByName(ctx context.Context, read connection.ReadOptions, name string) (*O, error)
 
 	// InUse reports whether the gateway would refuse to delete an object.
 	InUse(ctx context.Context, observed *O) (bool, error)

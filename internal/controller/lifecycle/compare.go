@@ -44,7 +44,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 		return step[M, O, D]{}, err
 	}
 
-	drifted := kind.WasInForce(mg) && kind.WasWritten(e.def.Status(mg).UpdatedAt, conditions.Seconds(o.identity.UpdatedAt))
+	drifted := kind.WasApplied(mg) && kind.WasWritten(e.def.Status(mg).UpdatedAt, conditions.Seconds(o.identity.UpdatedAt))
 	e.showObject(mg, o, origin)
 	differences, err := e.adapter.Diff(desired.State, o.object)
 	if err != nil {
@@ -76,7 +76,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 	if err := e.validate(mg, desired, o.object); err != nil {
 		return step[M, O, D]{}, err
 	}
-	if e.memory.contests.Lost(mg.GetUID(), mg.GetGeneration(), differences, e.now()) {
+	if e.memory.contests.FieldsPaused(mg.GetUID(), mg.GetGeneration(), differences, e.now()) {
 		return step[M, O, D]{}, Contested(conditions.Contested(differences))
 	}
 	if drifted {
@@ -92,7 +92,7 @@ func needsUpdate(differences []string) managed.ExternalObservation {
 
 func (e *external[M, O, D]) input(mg M, o observation[M, O], origin v1alpha1.Origin) Input[O] {
 	b := e.scheme.baseline(mg, o, o.identity)
-	return Input[O]{Handle: o.key, Owner: b.Mark, Observed: o.object, Origin: origin}
+	return Input[O]{Handle: o.key, Owner: b.Owner, Observed: o.object, Origin: origin}
 }
 
 func (e *external[M, O, D]) provenance(o observation[M, O], origin v1alpha1.Origin) Provenance {
@@ -112,7 +112,7 @@ func (e *external[M, O, D]) showObject(mg M, o observation[M, O], origin v1alpha
 	}
 	// The baseline is stored, so the evidence that stood in for it can go.
 	*status.CreateAttempt = nil
-	e.memory.lastOwners.Saw(mg.GetUID(), ownership.Holding{ID: o.identity.ID, Endpoint: o.gateway.Endpoint})
+	e.memory.lastOwners.Set(mg.GetUID(), ownership.Object{ID: o.identity.ID, Endpoint: o.gateway.Endpoint})
 	if !e.Confirming { // Right after a create, the cache may not show the baseline yet.
 		e.memory.reservations.ReleaseAll(mg.GetUID())
 	}

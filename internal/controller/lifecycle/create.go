@@ -38,8 +38,8 @@ func (e *external[M, O, D]) prepareCreate(ctx context.Context, mg M, o observati
 	if err != nil {
 		return step[M, O, D]{}, err
 	}
-	if o.baseline != nil && e.memory.contests.Vanishes(mg.GetUID(), e.now()) {
-		return step[M, O, D]{}, Contested(conditions.Vanishes())
+	if o.baseline != nil && e.memory.contests.RecreationPaused(mg.GetUID(), e.now()) {
+		return step[M, O, D]{}, Contested(conditions.RepeatedlyDeleted())
 	}
 	if err := e.awaitOtherCreate(o); err != nil {
 		return step[M, O, D]{}, err
@@ -94,7 +94,7 @@ func (e *external[M, O, D]) desiredInFull(ctx context.Context, mg M, o observati
 }
 
 func (e *external[M, O, D]) recordAttempt(mg M, o observation[M, O]) {
-	e.warnLeftBehind(mg, o, kind.BecauseAsksElsewhere)
+	e.warnLeftBehind(mg, o, kind.BecauseGatewayChanged)
 	record.WriteAttempt(mg, e.scheme.beginCreate(mg, o))
 }
 
@@ -118,7 +118,7 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 
 	// Status confirms the create right before it is sent. Users cannot remove that record, and it
 	// never names a create that was not sent.
-	if err := kind.Vouch(ctx, e.Kube, mg, e.def.Status(mg).CreateAttempt, e.now()); err != nil {
+	if err := kind.RecordCreateInStatus(ctx, e.Kube, mg, e.def.Status(mg).CreateAttempt, e.now()); err != nil {
 		if !e.keepsAttempt(s) {
 			e.giveUp(mg, s)
 		}
@@ -217,7 +217,7 @@ func (e *external[M, O, D]) adopt(ctx context.Context, mg M, s step[M, O, D]) er
 func (e *external[M, O, D]) rollBack(ctx context.Context, mg M, s step[M, O, D], created *O) error {
 	switch id := e.adapter.Identify(created); {
 	case !e.Policies.ShouldDelete() || e.adapter.Delete(ctx, created) != nil:
-		e.Recorder.Event(mg, kind.LeftAtAnother(e.def.Noun, id.ID, id.GatewayID))
+		e.Recorder.Event(mg, kind.LeftAtUnexpectedGateway(e.def.Noun, id.ID, id.GatewayID))
 	case !s.earlierCreate:
 		e.giveUp(mg, s)
 	}
@@ -226,7 +226,7 @@ func (e *external[M, O, D]) rollBack(ctx context.Context, mg M, s step[M, O, D],
 
 // acknowledge records in memory that the create ended with the resource owning an object.
 func (e *external[M, O, D]) acknowledge(mg M, o observation[M, O], id Identity) {
-	record.Answer(mg)
+	record.Acknowledge(mg)
 	setBaseline(mg, e.scheme.baseline(mg, o, id))
 }
 

@@ -102,9 +102,9 @@ type memory struct {
 	started time.Time
 	start   sync.Once
 
-	reservations ownership.Claims
-	lastOwners   ownership.Incumbents
-	contests     contest.Contests
+	reservations ownership.Reservations
+	lastOwners   ownership.LastOwners
+	contests     contest.Tracker
 	grace        kind.CreationGrace
 }
 
@@ -129,7 +129,7 @@ func (s scope[M]) observeOnly() bool {
 // createWindow is how much longer the resource's last create may take effect, if its response
 // was lost. Until then, the absence of an object proves nothing.
 func (s scope[M]) createWindow(mg M) time.Duration {
-	return s.Target.TooLate(mg, *s.def.Status(mg).CreateAttempt, s.now()).Sub(s.now())
+	return s.Target.CreateDeadline(mg, *s.def.Status(mg).CreateAttempt, s.now()).Sub(s.now())
 }
 
 // list returns the cached resources of the kind that a field index finds.
@@ -172,7 +172,7 @@ func newKind[M resource.ModernManaged, O, D any](
 		Client: func(ctx context.Context, _ M, env kind.Environment) (managed.TypedExternalClient[M], error) {
 			return connect(ctx, env)
 		},
-		Guard: func(ctx context.Context, mg M, env kind.Environment) (bool, error) {
+		ShouldRetry: func(ctx context.Context, mg M, env kind.Environment) (bool, error) {
 			e, err := connect(ctx, env)
 			if err != nil {
 				return false, err
@@ -180,9 +180,9 @@ func newKind[M resource.ModernManaged, O, D any](
 			return e.shouldRetry(ctx, mg)
 		},
 		// A record from a later version of the provider counts as ownership.
-		Holds: func(mg M) bool {
+		MayOwn: func(mg M) bool {
 			b, err := baselineOf(mg, def.Status(mg))
-			return err != nil || b != nil || record.MayHold(mg, *def.Status(mg).CreateAttempt)
+			return err != nil || b != nil || record.MayOwn(mg, *def.Status(mg).CreateAttempt)
 		},
 		Forget: func(uid types.UID) {
 			m.reservations.ReleaseAll(uid)

@@ -49,7 +49,7 @@ func ByHandle[M resource.ModernManaged, O, D any](kube client.Client, def Defini
 		return kind.UniqueValues{"handle/" + status.ID: "", "name/" + status.Name: ""}
 	}
 	k.Awaits = func(mg M) []string {
-		if !conditions.RefusedAsTaken(mg) {
+		if !conditions.HasConflict(mg) {
 			return nil
 		}
 		handle, _ := handleOf(mg, nil, nil)
@@ -85,7 +85,7 @@ func handleOf(mg metav1.Object, b *record.Baseline, a *record.Attempt) (handle s
 		// annotation is restored.
 		return b.ID, a != nil && a.Preset
 	case deleting && pending(a):
-		return a.AskedID, a.Preset
+		return a.RequestedID, a.Preset
 	case b != nil:
 		return name, a != nil && a.Preset
 	case name != "":
@@ -129,7 +129,7 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 	if o.object != nil {
 		recorded := ""
 		if o.baseline != nil {
-			recorded = o.baseline.Mark
+			recorded = o.baseline.Owner
 		}
 		f.present, f.ownedBy = true, classify(o.identity.Owner, s.owner(mg), recorded)
 		f.sameCreation = s.def.Status(mg).CreationStamp == nil || o.identity.CreatedAt.IsZero() || s.isOriginal(mg, o)
@@ -151,15 +151,15 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 func (s handleScheme[M, O, D]) chooseHandle(ctx context.Context, mg M, o observation[M, O]) (handle string, preset bool, err error) {
 	handle, preset = handleOf(mg, o.baseline, o.attempt)
 	a := o.attempt
-	if o.baseline != nil || !pendingAt(a, o.gateway.Endpoint) || a.AskedID == handle {
+	if o.baseline != nil || !pendingAt(a, o.gateway.Endpoint) || a.RequestedID == handle {
 		return handle, preset, nil
 	}
-	switch earlier, err := s.adapter.Get(ctx, o.read, a.AskedID); {
+	switch earlier, err := s.adapter.Get(ctx, o.read, a.RequestedID); {
 	case gateway.IsAbsent(err), gateway.ReasonOf(err) == gateway.ReasonUnsafeID:
 	case err != nil:
 		return "", false, Unavailable(err)
 	case s.adapter.Identify(earlier).Owner == s.owner(mg).String():
-		return a.AskedID, a.Preset, nil
+		return a.RequestedID, a.Preset, nil
 	}
 	return handle, preset, waitFor(s.createWindow(mg), "waiting for an earlier create with another handle: its response was lost, and it may still take effect")
 }
@@ -170,7 +170,7 @@ func (s handleScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, 
 	// A gateway ID that is about to be recorded may be newer than the shared list.
 	newGatewayID := o.baseline != nil && o.gateway.GatewayID != "" && o.baseline.GatewayID != o.gateway.GatewayID
 	if lagging != nil || newGatewayID {
-		o.read = o.read.Closer()
+		o.read = o.read.Live()
 	}
 	object, err := s.adapter.Get(ctx, o.read, o.key)
 	switch {
@@ -187,18 +187,18 @@ func (s handleScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, 
 }
 
 func (s handleScheme[M, O, D]) baseline(mg M, o observation[M, O], _ Identity) record.Baseline {
-	return record.Baseline{ID: o.key, Endpoint: o.gateway.Endpoint, GatewayID: o.gateway.GatewayID, Mark: s.owner(mg).String()}
+	return record.Baseline{ID: o.key, Endpoint: o.gateway.Endpoint, GatewayID: o.gateway.GatewayID, Owner: s.owner(mg).String()}
 }
 
 func (s handleScheme[M, O, D]) records(mg M, o observation[M, O]) (records, error) {
 	stored, err := record.ReadBaseline(mg)
 	want, was := s.baseline(mg, o, o.identity), o.baseline
 	r := records{baseline: want, origin: s.origin(mg, o.attempt), acknowledges: true, abandons: o.action == adopt}
-	r.current = recorded(mg, stored, was, want) && was.Mark == want.Mark &&
+	r.current = recorded(mg, stored, was, want) && was.Owner == want.Owner &&
 		(want.GatewayID == "" || was.GatewayID == want.GatewayID) && !pending(o.attempt)
 	if o.attempt == nil {
 		// Once the provider sets the external name, only this record says whether the user chose it.
-		r.attempt = &record.Attempt{AskedID: o.key, Preset: o.preset, Endpoint: o.gateway.Endpoint, Outcome: record.Refused}
+		r.attempt = &record.Attempt{RequestedID: o.key, Preset: o.preset, Endpoint: o.gateway.Endpoint, Outcome: record.Refused}
 	}
 	switch {
 	case o.action == adopt:
@@ -227,7 +227,7 @@ func (s handleScheme[M, O, D]) origin(mg M, a *record.Attempt) v1alpha1.Origin {
 }
 
 func (s handleScheme[M, O, D]) isOriginal(mg M, o observation[M, O]) bool {
-	return ownership.Holder{Since: s.def.Status(mg).CreationStamp}.HasSeen(o.identity.CreatedAt)
+	return ownership.Candidate{ObjectCreatedAt: s.def.Status(mg).CreationStamp}.HasObserved(o.identity.CreatedAt)
 }
 
 // loseToOwner stores a baseline that only status had, or that status confirms under another
@@ -254,5 +254,5 @@ func (s handleScheme[M, O, D]) beginCreate(mg M, o observation[M, O]) record.Att
 		// The baseline may come from status, which a failed create can lose.
 		setBaseline(mg, *o.baseline)
 	}
-	return nextAttempt(o.attempt, record.Attempt{AskedID: o.key, Preset: o.preset, AbsentBefore: o.action == create, Endpoint: o.gateway.Endpoint})
+	return nextAttempt(o.attempt, record.Attempt{RequestedID: o.key, Preset: o.preset, AbsentBefore: o.action == create, Endpoint: o.gateway.Endpoint})
 }

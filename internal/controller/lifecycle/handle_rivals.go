@@ -59,9 +59,9 @@ func (s handleScheme[M, O, D]) baselineNamesRival(ctx context.Context, mg M, o o
 	if err != nil {
 		return false, err
 	}
-	object := ownership.Holding{ID: o.key, Endpoint: o.gateway.Endpoint}
+	object := ownership.Object{ID: o.key, Endpoint: o.gateway.Endpoint}
 	seen := s.hasSeen(mg, o.identity)
-	var rivals []ownership.Holder
+	var rivals []ownership.Candidate
 	for _, candidate := range candidates {
 		claimant, ok := s.claimant(candidate)
 		if !ok || claimant.UID == mg.GetUID() {
@@ -83,24 +83,24 @@ func (s handleScheme[M, O, D]) baselineNamesRival(ctx context.Context, mg M, o o
 			return true, nil
 		}
 		// A free handle goes to the older resource, unless status confirms a rival's baseline.
-		me = ownership.Holder{Holding: object, UID: mg.GetUID(), Created: mg.GetCreationTimestamp()}
+		me = ownership.Candidate{Object: object, UID: mg.GetUID(), Created: mg.GetCreationTimestamp()}
 	}
 	return ownership.Loses(me, rivals, s.memory.lastOwners.Of(object)), nil
 }
 
 // claimant returns the object that a resource's records name, with the evidence for them.
-func (s handleScheme[M, O, D]) claimant(mg M) (ownership.Holder, bool) {
+func (s handleScheme[M, O, D]) claimant(mg M) (ownership.Candidate, bool) {
 	status := s.def.Status(mg)
 	b, err := handleBaseline(mg, status)
 	if err != nil || b == nil {
-		return ownership.Holder{}, false
+		return ownership.Candidate{}, false
 	}
-	return ownership.Holder{
-		Holding:  ownership.Holding{ID: b.ID, Endpoint: b.Endpoint},
-		UID:      mg.GetUID(),
-		Created:  mg.GetCreationTimestamp(),
-		Reported: status.confirms(b),
-		Since:    status.CreationStamp,
+	return ownership.Candidate{
+		Object:          ownership.Object{ID: b.ID, Endpoint: b.Endpoint},
+		UID:             mg.GetUID(),
+		Created:         mg.GetCreationTimestamp(),
+		InStatus:        status.confirms(b),
+		ObjectCreatedAt: status.CreationStamp,
 	}, true
 }
 
@@ -108,5 +108,5 @@ func (s handleScheme[M, O, D]) claimant(mg M) (ownership.Holder, bool) {
 // time to the microsecond, which cannot be guessed.
 func (s handleScheme[M, O, D]) hasSeen(mg M, id Identity) bool {
 	c, ok := s.claimant(mg)
-	return ok && c.Reported && c.HasSeen(id.CreatedAt)
+	return ok && c.InStatus && c.HasObserved(id.CreatedAt)
 }

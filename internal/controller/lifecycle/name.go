@@ -54,7 +54,7 @@ func ByName[M resource.ModernManaged, O, D any](kube client.Client, def Definiti
 		return kind.UniqueValues{status.Name: strconv.FormatBool(meta.WasDeleted(mg))}
 	}
 	k.Awaits = func(mg M) []string {
-		if !conditions.RefusedAsTaken(mg) {
+		if !conditions.HasConflict(mg) {
 			return nil
 		}
 		return []string{def.Name(mg)}
@@ -100,7 +100,7 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 
 	lagging := s.memory.grace.Pending(mg.GetUID(), s.now())
 	if lagging != nil {
-		o.read = o.read.Closer()
+		o.read = o.read.Live()
 	}
 	o, err := s.read(ctx, mg, o)
 	if err != nil {
@@ -110,9 +110,9 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 		return o, lagging
 	}
 	s.memory.grace.End(mg.GetUID())
-	if a := o.attempt; a != nil && o.foundBy != byAttempt && a.AskedID != o.key && s.otherCreate(mg, o) <= 0 {
+	if a := o.attempt; a != nil && o.foundBy != byAttempt && a.RequestedID != o.key && s.otherCreate(mg, o) <= 0 {
 		// The create under the former name made nothing, and no longer can.
-		s.memory.reservations.Release(mg.GetUID(), nameReservation(a.AskedID, o.gateway))
+		s.memory.reservations.Release(mg.GetUID(), nameReservation(a.RequestedID, o.gateway))
 	}
 	f.gatewayFacts = o.gatewayFacts()
 
@@ -232,13 +232,13 @@ func (s nameScheme[M, O, D]) readByName(ctx context.Context, mg M, o observation
 // endpoint may lead to the same gateway, but a create sent there counts only if status confirms it.
 func (s nameScheme[M, O, D]) madeByAttempt(mg M, o observation[M, O], id Identity) bool {
 	a, confirmed := o.attempt, *s.def.Status(mg).CreateAttempt
-	return pending(a) && a.AbsentBefore && id.Name == a.AskedID &&
-		(a.Endpoint == o.gateway.Endpoint || record.ReadVouched(mg, confirmed) != nil) &&
-		record.Near(record.LastSent(mg, confirmed), id.CreatedAt)
+	return pending(a) && a.AbsentBefore && id.Name == a.RequestedID &&
+		(a.Endpoint == o.gateway.Endpoint || record.ReadConfirmedAttempt(mg, confirmed) != nil) &&
+		record.CreatedNear(record.LastSent(mg, confirmed), id.CreatedAt)
 }
 
 func (s nameScheme[M, O, D]) otherCreate(mg M, o observation[M, O]) time.Duration {
-	if !pending(o.attempt) || pendingAt(o.attempt, o.gateway.Endpoint) && o.attempt.AskedID == o.key {
+	if !pending(o.attempt) || pendingAt(o.attempt, o.gateway.Endpoint) && o.attempt.RequestedID == o.key {
 		return 0
 	}
 	return s.createWindow(mg)
@@ -272,7 +272,7 @@ func (s nameScheme[M, O, D]) records(mg M, o observation[M, O]) (records, error)
 			from = v1alpha1.OriginImported
 		}
 		r.attempt = &record.Attempt{
-			AskedID: o.key, Endpoint: o.gateway.Endpoint, Outcome: record.Refused,
+			RequestedID: o.key, Endpoint: o.gateway.Endpoint, Outcome: record.Refused,
 			Preset: from == v1alpha1.OriginImported, AbsentBefore: from == v1alpha1.OriginCreated,
 		}
 	}
@@ -333,9 +333,9 @@ func (s nameScheme[M, O, D]) loseToOwner(_ context.Context, mg M, o observation[
 }
 
 func (s nameScheme[M, O, D]) beginCreate(mg M, o observation[M, O]) record.Attempt {
-	next := record.Attempt{AskedID: o.key, AbsentBefore: o.action == create, Endpoint: o.gateway.Endpoint}
+	next := record.Attempt{RequestedID: o.key, AbsentBefore: o.action == create, Endpoint: o.gateway.Endpoint}
 	if o.action == adopt {
 		return nextAttempt(nil, next) // No earlier create made this object.
 	}
-	return nextAttempt(record.ReadVouched(mg, *s.def.Status(mg).CreateAttempt), next)
+	return nextAttempt(record.ReadConfirmedAttempt(mg, *s.def.Status(mg).CreateAttempt), next)
 }

@@ -54,7 +54,7 @@ func (s nameScheme[M, O, D]) findRival(ctx context.Context, mg M, o observation[
 	if s.ownedByRival(mg, o, owners) {
 		return o, true, nil
 	}
-	if me, ok := s.claimant(mg, o.identity); ok && o.foundBy == byID && (me.BorneOut() || me.HasSeen(o.identity.CreatedAt)) {
+	if me, ok := s.claimant(mg, o.identity); ok && o.foundBy == byID && (me.ConfirmedByStatus() || me.HasObserved(o.identity.CreatedAt)) {
 		return o, false, nil
 	}
 	rival, err = s.createdByRival(ctx, mg, o)
@@ -71,21 +71,21 @@ func (s nameScheme[M, O, D]) ownedByRival(mg M, o observation[M, O], owners []M)
 	// This resource's pending create outranks a bare baseline, but not a confirmed one.
 	mayBeMine := !(hasBaseline && me.ID == object.ID) && s.mayHaveCreatedHere(mg, o)
 
-	var rivals []ownership.Holder
+	var rivals []ownership.Candidate
 	for _, owner := range owners {
 		c, ok := s.claimant(owner, o.identity)
 		if !ok || c.UID == mg.GetUID() || o.inherits && c.UID == o.predecessor.GetUID() || !c.Same(object) {
 			continue
 		}
-		confirmed := c.BorneOut() || s.memory.lastOwners.Of(c.Holding) == c.UID
-		if !mayBeMine || confirmed && (c.Endpoint == object.Endpoint || c.HasSeen(created)) {
+		confirmed := c.ConfirmedByStatus() || s.memory.lastOwners.Of(c.Object) == c.UID
+		if !mayBeMine || confirmed && (c.Endpoint == object.Endpoint || c.HasObserved(created)) {
 			rivals = append(rivals, c)
 		}
 	}
 	if len(rivals) == 0 {
 		return false
 	}
-	if !hasBaseline || !me.Same(object) && !me.HasSeen(created) {
+	if !hasBaseline || !me.Same(object) && !me.HasObserved(created) {
 		return true // A baseline from another gateway gives no claim here.
 	}
 	return ownership.LosesAt(o.gateway.Endpoint, created, me, rivals, s.memory.lastOwners.Of)
@@ -110,7 +110,7 @@ func (s nameScheme[M, O, D]) createdByRival(ctx context.Context, mg M, o observa
 		switch {
 		case rival.GetUID() == mg.GetUID(), !s.mayHaveCreated(rival, o.identity):
 		case recordedHere && theirs.Endpoint != o.gateway.Endpoint && record.Stale(theirs, s.now()):
-		case !s.mayHaveCreatedHere(mg, o) || record.ReadVouched(rival, theirs) == nil:
+		case !s.mayHaveCreatedHere(mg, o) || record.ReadConfirmedAttempt(rival, theirs) == nil:
 			return true, nil
 		default:
 			waits = waits || s.goesFirst(rival, mg)
@@ -118,7 +118,7 @@ func (s nameScheme[M, O, D]) createdByRival(ctx context.Context, mg M, o observa
 	}
 	if waits && meta.WasDeleted(mg) {
 		// If the object is not the rival's, it has to be deleted with this resource.
-		return false, kind.After(errors.Errorf("waiting for an older %s, whose unconfirmed create may have made this %s", s.def.GroupVersionKind.Kind, s.def.Noun), olderPoll)
+		return false, kind.RetryAfter(errors.Errorf("waiting for an older %s, whose unconfirmed create may have made this %s", s.def.GroupVersionKind.Kind, s.def.Noun), olderPoll)
 	}
 	return waits, nil
 }
@@ -127,10 +127,10 @@ func (s nameScheme[M, O, D]) createdByRival(ctx context.Context, mg M, o observa
 // was sent, gets the first chance to find the object. The wait is limited however often the older
 // resource retries, because it may be unable to read the gateway.
 func (s nameScheme[M, O, D]) goesFirst(rival, mg M) bool {
-	if !ownership.Older(rival, mg) || meta.IsPaused(rival) || s.Target.TooLateFor(s.sentAt(rival)).Before(s.sentAt(mg)) {
+	if !ownership.Older(rival, mg) || meta.IsPaused(rival) || s.Target.WriteDeadline(s.sentAt(rival)).Before(s.sentAt(mg)) {
 		return false
 	}
-	return s.now().Before(s.Target.TooLateFor(s.sentAt(mg)).Add(olderPatience)) || s.now().Before(s.memory.started.Add(olderPatience))
+	return s.now().Before(s.Target.WriteDeadline(s.sentAt(mg)).Add(olderPatience)) || s.now().Before(s.memory.started.Add(olderPatience))
 }
 
 func (s nameScheme[M, O, D]) sentAt(mg M) time.Time {
@@ -141,31 +141,31 @@ func (s nameScheme[M, O, D]) sentAt(mg M) time.Time {
 }
 
 // claimant returns the object that a resource's records name, with the evidence for them.
-func (s nameScheme[M, O, D]) claimant(mg M, id Identity) (ownership.Holder, bool) {
+func (s nameScheme[M, O, D]) claimant(mg M, id Identity) (ownership.Candidate, bool) {
 	status := s.def.Status(mg)
 	b, err := nameBaseline(mg, status)
 	if err != nil || b == nil {
-		return ownership.Holder{}, false
+		return ownership.Candidate{}, false
 	}
 	created := *status.CreateAttempt
-	c := ownership.Holder{
+	c := ownership.Candidate{
 		// Names are unique across a gateway, so the gateway's ID is the whole scope.
-		Holding:  ownership.Holding{ID: b.ID, Endpoint: b.Endpoint, GatewayID: b.GatewayID, Scope: b.GatewayID},
-		UID:      mg.GetUID(),
-		Created:  mg.GetCreationTimestamp(),
-		Reported: status.confirms(b),
-		Vouched:  matches(created, id) && created.Endpoint == b.Endpoint,
-		Refused:  *status.RefusedID == b.ID,
+		Object:          ownership.Object{ID: b.ID, Endpoint: b.Endpoint, GatewayID: b.GatewayID, Scope: b.GatewayID},
+		UID:             mg.GetUID(),
+		Created:         mg.GetCreationTimestamp(),
+		InStatus:        status.confirms(b),
+		PendingInStatus: matches(created, id) && created.Endpoint == b.Endpoint,
+		Refused:         *status.RefusedID == b.ID,
 	}
 	if status.ID == b.ID {
-		c.Since = status.CreationStamp
+		c.ObjectCreatedAt = status.CreationStamp
 	}
 	return c, true
 }
 
 // matches reports whether a create in status has an object's name, and about its creation time.
 func matches(a *v1alpha1.CreateAttempt, id Identity) bool {
-	return a != nil && a.ID == id.Name && record.Near(a, id.CreatedAt)
+	return a != nil && a.ID == id.Name && record.CreatedNear(a, id.CreatedAt)
 }
 
 // mayHaveCreated reports whether an object can be the result of the create in a resource's status:
@@ -176,7 +176,7 @@ func (s nameScheme[M, O, D]) mayHaveCreated(mg M, id Identity) bool {
 		return false
 	}
 	b, err := nameBaseline(mg, status)
-	return record.ReadVouched(mg, *status.CreateAttempt) != nil || err == nil && b != nil && b.ID == id.ID
+	return record.ReadConfirmedAttempt(mg, *status.CreateAttempt) != nil || err == nil && b != nil && b.ID == id.ID
 }
 
 func (s nameScheme[M, O, D]) mayHaveCreatedHere(mg M, o observation[M, O]) bool {
@@ -184,7 +184,7 @@ func (s nameScheme[M, O, D]) mayHaveCreatedHere(mg M, o observation[M, O]) bool 
 }
 
 func (s nameScheme[M, O, D]) reserveName(mg M, o observation[M, O]) error {
-	if !s.memory.reservations.ReserveUntil(mg.GetUID(), nameReservation(o.key, o.gateway), s.now(), o.gateway.TooLateFor(s.now())) {
+	if !s.memory.reservations.ReserveUntil(mg.GetUID(), nameReservation(o.key, o.gateway), s.now(), o.gateway.WriteDeadline(s.now())) {
 		return &Problem{Reason: v1alpha1.ReasonConflict, Message: s.words().nameTaken(o.key)}
 	}
 	return nil
@@ -204,11 +204,11 @@ func (s nameScheme[M, O, D]) release(mg M, o observation[M, O]) {
 	}
 }
 
-func objectReservation(id Identity, at target.Target) ownership.Holding {
-	return ownership.Holding{ID: id.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.GatewayID, Began: id.CreatedAt}
+func objectReservation(id Identity, at target.Target) ownership.Object {
+	return ownership.Object{ID: id.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.GatewayID, CreatedAt: id.CreatedAt}
 }
 
 // nameReservation stands for an object whose ID is not known yet.
-func nameReservation(name string, at target.Target) ownership.Holding {
+func nameReservation(name string, at target.Target) ownership.Object {
 	return objectReservation(Identity{ID: "name/" + name}, at)
 }

@@ -68,7 +68,7 @@ func (e *external[M, O, D]) Observe(ctx context.Context, mg M) (managed.External
 	if meta.WasDeleted(mg) {
 		conditions.Set(mg, xpv2.Deleting())
 	}
-	o, err := e.observe(ctx, mg, e.Target, e.Look)
+	o, err := e.observe(ctx, mg, e.Target, e.Read)
 	if err != nil {
 		return managed.ExternalObservation{}, Report(mg, err)
 	}
@@ -80,9 +80,9 @@ func (e *external[M, O, D]) Observe(ctx context.Context, mg M) (managed.External
 func (e *external[M, O, D]) Disconnect(context.Context) error { return nil }
 
 // observe loads the resource's records, reads the gateway and decides on an action.
-func (e *external[M, O, D]) observe(ctx context.Context, mg M, at target.Target, read connection.Look) (observation[M, O], error) {
+func (e *external[M, O, D]) observe(ctx context.Context, mg M, at target.Target, read connection.ReadOptions) (observation[M, O], error) {
 	status := e.def.Status(mg)
-	record.PutBack(mg, *status.CreateAttempt)
+	record.RestoreAttempt(mg, *status.CreateAttempt)
 	baseline, baselineErr := e.baselineOf(mg, status)
 	attempt, attemptErr := record.ReadAttempt(mg)
 	if err := cmp.Or(baselineErr, attemptErr); err != nil {
@@ -123,14 +123,14 @@ func (e *external[M, O, D]) refuse(ctx context.Context, mg M, o observation[M, O
 		}
 		e.clearStatus(mg)
 	case o.reason == v1alpha1.ReasonGatewayChanged && o.foundBy == byAttempt:
-		kind.TellOpenCreate(e.Recorder, mg, fmt.Sprintf("%s %q", e.def.Noun, o.identity.Name), o.gateway.GatewayID)
+		kind.ReportPendingCreate(e.Recorder, mg, fmt.Sprintf("%s %q", e.def.Noun, o.identity.Name), o.gateway.GatewayID)
 	}
 	return o.problem()
 }
 
 // confirmGone returns nil once a deleted resource can leave nothing behind.
 func (e *external[M, O, D]) confirmGone(mg M, o observation[M, O]) error {
-	if a := o.attempt; pending(a) && (o.object == nil || cmp.Or(o.identity.Name, o.identity.ID) != a.AskedID) {
+	if a := o.attempt; pending(a) && (o.object == nil || cmp.Or(o.identity.Name, o.identity.ID) != a.RequestedID) {
 		if err := waitFor(e.createWindow(mg), "waiting for an earlier create: its response was lost, and it may still take effect"); err != nil {
 			return err
 		}

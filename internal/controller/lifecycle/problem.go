@@ -96,9 +96,9 @@ func Report(mg resource.Managed, err error) error {
 	if p := (*Problem)(nil); errors.As(err, &p) {
 		p.SetConditions(mg)
 		if p.RetryWithin > 0 {
-			return kind.RefuseAtMost(err, p.RetryWithin)
+			return kind.BlockedAtMost(err, p.RetryWithin)
 		}
-		return kind.Refuse(err)
+		return kind.Blocked(err)
 	}
 	if u := (unavailableError{}); errors.As(err, &u) {
 		conditions.Set(mg, conditions.Unknown(u.error))
@@ -115,5 +115,5 @@ func waitFor(remaining time.Duration, message string) error {
 	if remaining <= 0 {
 		return nil
 	}
-	return kind.After(errors.New(message), min(remaining, pendingCreatePoll))
+	return kind.RetryAfter(errors.New(message), min(remaining, pendingCreatePoll))
 }

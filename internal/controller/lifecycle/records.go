@@ -93,14 +93,14 @@ func (e *external[M, O, D]) storeOwnership(ctx context.Context, mg M, o observat
 		return r.origin, false, err
 	}
 	if r.abandons {
-		e.warnLeftBehind(mg, o, kind.BecauseAsksElsewhere)
+		e.warnLeftBehind(mg, o, kind.BecauseGatewayChanged)
 	}
 	if l, ok := e.adapter.(LateInitializer[M, O]); ok && r.lateInitialize && e.Policies.ShouldLateInitialize() {
 		r.baseline.LateInitialized = l.LateInitialize(mg, o.object)
 		lateInitialized = len(r.baseline.LateInitialized) > 0
 	}
 	if r.acknowledges {
-		record.Answer(mg)
+		record.Acknowledge(mg)
 	}
 	if r.attempt != nil {
 		record.WriteAttempt(mg, *r.attempt)
@@ -110,7 +110,7 @@ func (e *external[M, O, D]) storeOwnership(ctx context.Context, mg M, o observat
 	// Crossplane stores late-initialised fields and the annotations in one write, so that neither
 	// exists without the other.
 	if !lateInitialized {
-		if err := kind.RecordHeld(ctx, e.Kube, mg); err != nil {
+		if err := kind.RecordOwnership(ctx, e.Kube, mg); err != nil {
 			return "", false, errors.Wrap(err, "cannot store the baseline annotation")
 		}
 	}

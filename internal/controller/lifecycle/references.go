@@ -62,8 +62,8 @@ func AddReferences[M resource.ModernManaged](k *kind.Kind[M], kube client.Reader
 			return k.Find(ctx, kube, index, o.GetNamespace()+"/"+o.GetName())
 		}), kind.ReferenceChanged())
 
-		others := k.Causes
-		k.Causes = func(ctx context.Context, mg M) string {
+		others := k.InputFingerprint
+		k.InputFingerprint = func(ctx context.Context, mg M) string {
 			if others == nil {
 				return r.fingerprints(ctx, kube, mg)
 			}

@@ -35,7 +35,7 @@ func (e *external[M, O, D]) shouldRetry(ctx context.Context, blocked M) (bool, e
 			return free, err
 		}
 	}
-	if !*status.Deployed && !conditions.RefusedAsTaken(blocked) {
+	if !*status.Deployed && !conditions.HasConflict(blocked) {
 		return false, nil
 	}
 
@@ -44,12 +44,12 @@ func (e *external[M, O, D]) shouldRetry(ctx context.Context, blocked M) (bool, e
 	if !ok {
 		return false, errors.Errorf("cannot copy a %T", blocked)
 	}
-	o, err := e.observe(ctx, mg, e.Target, e.Look)
+	o, err := e.observe(ctx, mg, e.Target, e.Read)
 	switch {
 	case err != nil:
 		return false, Report(mg, err)
 	case o.action == create && o.baseline != nil:
-		return !e.memory.contests.Vanishes(mg.GetUID(), e.now()), nil
+		return !e.memory.contests.RecreationPaused(mg.GetUID(), e.now()), nil
 	case !*status.Deployed || o.action != manage || applied.Reason == v1alpha1.ReasonGatewayChanged:
 		return o.action != refuse, nil
 	default:

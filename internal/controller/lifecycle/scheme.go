@@ -71,7 +71,7 @@ type observation[M resource.ModernManaged, O any] struct {
 	// gateway includes the ID that the gateway reported in this reconcile.
 	gateway target.Target
 	// read says whether the shared list will do, or a live read is needed.
-	read connection.Look
+	read connection.ReadOptions
 
 	// baseline records the object that the resource owns, and attempt its last create.
 	baseline *record.Baseline
@@ -127,7 +127,7 @@ func (f gatewayFacts) elsewhere() bool { return f.recorded != "" && !f.sameGatew
 func (o observation[M, O]) gatewayFacts() gatewayFacts {
 	f := gatewayFacts{accepted: o.gateway.Accepted}
 	if o.baseline != nil {
-		f.recorded, f.sameGateway = o.baseline.ID, o.gateway.Recorded(o.baseline.Endpoint, o.baseline.GatewayID)
+		f.recorded, f.sameGateway = o.baseline.ID, o.gateway.Matches(o.baseline.Endpoint, o.baseline.GatewayID)
 	}
 	return f
 }
@@ -163,7 +163,9 @@ func refusal(reason xpv2.ConditionReason, message string) decision {
 func (d decision) problem() *Problem { return &Problem{Reason: d.reason, Message: d.message} }
 
 // pending reports whether a create may have succeeded although no response arrived.
-func pending(a *record.Attempt) bool { return a != nil && a.Outcome == record.Open && a.AskedID != "" }
+func pending(a *record.Attempt) bool {
+	return a != nil && a.Outcome == record.Pending && a.RequestedID != ""
+}
 
 // pendingAt reports whether such a create was sent to an endpoint.
 func pendingAt(a *record.Attempt, endpoint string) bool { return pending(a) && a.Endpoint == endpoint }
@@ -176,9 +178,9 @@ func pendingElsewhere(a *record.Attempt, endpoint string) bool {
 // nextAttempt returns the record of the create that is about to be sent. A pending create for
 // the same key keeps its record, which says whether the key was free before the first request.
 func nextAttempt(earlier *record.Attempt, next record.Attempt) record.Attempt {
-	if pendingAt(earlier, next.Endpoint) && earlier.AskedID == next.AskedID && earlier.Preset == next.Preset {
+	if pendingAt(earlier, next.Endpoint) && earlier.RequestedID == next.RequestedID && earlier.Preset == next.Preset {
 		return *earlier
 	}
-	next.Outcome = record.Open
+	next.Outcome = record.Pending
 	return next
 }

@@ -70,7 +70,7 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 
 // Get refuses a built-in template to a resource that may write, before the resource can come to
 // own it. The gateway would accept the write, and undo it at its next start.
-func (a adapter) Get(ctx context.Context, read connection.Look, handle string) (*object, error) {
+func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
 	observed, err := a.Gateway.ObserveLLMProviderTemplate(ctx, read, handle)
 	if p := a.Policies; convert.IsBuiltInTemplate(handle, observed) && (p.ShouldCreate() || p.ShouldUpdate() || p.ShouldDelete()) {
 		return nil, lifecycle.Problemf(v1alpha1.ReasonRefused, "the template %q is built into the gateway and can only be observed; "+
@@ -116,5 +116,5 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*lifecycle.
 	err = fmt.Errorf("the template is in use by LLM providers at the gateway: %s; delete them or give them another template, "+
 		"or remove Delete from spec.managementPolicies to leave the template at the gateway", strings.Join(users, ", "))
 	// The provider does not watch LLM providers.
-	return nil, kind.RefuseAtMost(err, a.Options.PollInterval)
+	return nil, kind.BlockedAtMost(err, a.Options.PollInterval)
 }

@@ -39,9 +39,9 @@ func NewChanges() *Changes {
 	}}
 }
 
-// Tell enqueues a provider config. It never blocks: if the buffer is full, the next poll picks up
+// Enqueue enqueues a provider config. It never blocks: if the buffer is full, the next poll picks up
 // the change.
-func (c *Changes) Tell(ref connection.Ref) {
+func (c *Changes) Enqueue(ref connection.Ref) {
 	var o client.Object = &v1alpha1.ClusterProviderConfig{}
 	if ref.Kind == v1alpha1.ProviderConfigKind {
 		o = &v1alpha1.ProviderConfig{}

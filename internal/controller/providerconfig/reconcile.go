@@ -193,7 +193,7 @@ func (r *reconciler) patchFinalizers(ctx context.Context, pc config) error {
 // conditions returns a provider config's conditions: one for each health check, and Ready, which
 // follows from them.
 func conditions(generation int64, h connection.Health, cause error) []xpv2.Condition {
-	of := func(t xpv2.ConditionType, f connection.Finding) xpv2.Condition {
+	of := func(t xpv2.ConditionType, f connection.Check) xpv2.Condition {
 		c := xpv2.Condition{Type: t, Status: corev1.ConditionStatus(f.Status), LastTransitionTime: metav1.Now(), Reason: xpv2.ConditionReason(f.Reason), Message: f.Message}
 		if c.Status == "" {
 			c.Status = corev1.ConditionUnknown
@@ -205,7 +205,7 @@ func conditions(generation int64, h connection.Health, cause error) []xpv2.Condi
 	}
 	ready := usable(h)
 	if cause != nil {
-		ready = connection.Finding{Status: connection.StatusFalse, Reason: "Misconfigured", Message: cause.Error()}
+		ready = connection.Check{Status: connection.StatusFalse, Reason: "Misconfigured", Message: cause.Error()}
 	}
 	return []xpv2.Condition{
 		of(xpv2.TypeReady, ready),
@@ -228,18 +228,18 @@ func withoutUninformed(pc config, cs []xpv2.Condition) []xpv2.Condition {
 
 // usable reports whether a gateway can be used, and if not, why. A failed check takes precedence
 // over an unknown one.
-func usable(h connection.Health) connection.Finding {
-	needed := []connection.Finding{h.Reachable, h.Authenticated, h.Authorized}
-	for _, matches := range []func(connection.Finding) bool{
-		func(f connection.Finding) bool { return f.Status == connection.StatusFalse },
-		func(f connection.Finding) bool { return f.Status != connection.StatusTrue && f.Message != "" },
-		func(f connection.Finding) bool { return f.Status != connection.StatusTrue },
+func usable(h connection.Health) connection.Check {
+	needed := []connection.Check{h.Reachable, h.Authenticated, h.Authorized}
+	for _, matches := range []func(connection.Check) bool{
+		func(f connection.Check) bool { return f.Status == connection.StatusFalse },
+		func(f connection.Check) bool { return f.Status != connection.StatusTrue && f.Message != "" },
+		func(f connection.Check) bool { return f.Status != connection.StatusTrue },
 	} {
 		if i := slices.IndexFunc(needed, matches); i >= 0 {
-			return connection.Finding{Status: connection.StatusFalse, Reason: needed[i].Reason, Message: needed[i].Message}
+			return connection.Check{Status: connection.StatusFalse, Reason: needed[i].Reason, Message: needed[i].Message}
 		}
 	}
-	return connection.Finding{Status: connection.StatusTrue, Reason: string(xpv2.ReasonAvailable)}
+	return connection.Check{Status: connection.StatusTrue, Reason: string(xpv2.ReasonAvailable)}
 }
 
 // currentGatewayStatus returns the stored gateway status if it is about the current generation.

@@ -44,11 +44,11 @@ import (
 //
 // contract: C3
 func TestConditions(t *testing.T) {
-	good := connection.Finding{Status: connection.StatusTrue, Reason: "Good"}
-	bad := connection.Finding{Status: connection.StatusFalse, Reason: "Bad", Message: "it is bad"}
-	worse := connection.Finding{Status: connection.StatusFalse, Reason: "Worse", Message: "it is worse"}
-	unknown := connection.Finding{Status: connection.StatusUnknown, Reason: "NotYetKnown"}
-	unsure := connection.Finding{Status: connection.StatusUnknown, Reason: "Unsure", Message: "it is not sure"}
+	good := connection.Check{Status: connection.StatusTrue, Reason: "Good"}
+	bad := connection.Check{Status: connection.StatusFalse, Reason: "Bad", Message: "it is bad"}
+	worse := connection.Check{Status: connection.StatusFalse, Reason: "Worse", Message: "it is worse"}
+	unknown := connection.Check{Status: connection.StatusUnknown, Reason: "NotYetKnown"}
+	unsure := connection.Check{Status: connection.StatusUnknown, Reason: "Unsure", Message: "it is not sure"}
 	for name, tc := range map[string]struct {
 		health connection.Health
 		cause  error

@@ -47,7 +47,7 @@ func Setup(mgr ctrl.Manager, o kind.Options, changes *Changes) error {
 		v1alpha1.ProviderConfigKind:        func() config { return &v1alpha1.ProviderConfig{} },
 		v1alpha1.ClusterProviderConfigKind: func() config { return &v1alpha1.ClusterProviderConfig{} },
 	} {
-		if err := o.Once(func() error {
+		if err := o.WhenServed(func() error {
 			return errors.Wrapf(setup(mgr, o, changes, of, newConfig), "cannot set up the controller of %s", of)
 		}); err != nil {
 			return err

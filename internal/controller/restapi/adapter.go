@@ -86,7 +86,7 @@ func (adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observed
 	mg.Status.AtProvider = at
 }
 
-func (a adapter) Get(ctx context.Context, read connection.Look, handle string) (*connection.ObservedRestAPI, error) {
+func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*connection.ObservedRestAPI, error) {
 	return a.Gateway.ObserveRestAPI(ctx, read, handle)
 }
 

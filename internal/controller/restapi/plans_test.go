@@ -100,9 +100,9 @@ func TestFingerprintFollowsPlans(t *testing.T) {
 	s := fixture.StartWith(t, scenario.Options{Unrecorded: true}, mg)
 	check := func(event string, want bool, happen func()) {
 		t.Helper()
-		before := s.Kind.Causes(t.Context(), mg)
+		before := s.Kind.InputFingerprint(t.Context(), mg)
 		happen()
-		if got := s.Kind.Causes(t.Context(), mg) != before; got != want {
+		if got := s.Kind.InputFingerprint(t.Context(), mg) != before; got != want {
 			t.Errorf("%s: the fingerprint changed: %t, want %t", event, got, want)
 		}
 	}

@@ -92,9 +92,9 @@ func TestInvalidSpec(t *testing.T) {
 	if !s.WantRefused(mg, v1alpha1.ReasonRefused).Status.Deployed {
 		t.Error("the API no longer counts as deployed")
 	}
-	s.WantGuard(mg, false)
+	s.WantShouldRetry(mg, false)
 	s.Gateway.DeleteAPI("books")
-	s.WantGuard(mg, true)
+	s.WantShouldRetry(mg, true)
 }
 
 // contract: R6

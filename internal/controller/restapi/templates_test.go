@@ -71,9 +71,9 @@ func TestExpressionsDenied(t *testing.T) {
 	s.Advance(time.Minute)
 	_, doc := s.Gateway.Do(http.MethodGet, "/rest-apis/books", nil)
 	s.Gateway.Do(http.MethodPut, "/rest-apis/books", doc)
-	s.WantGuard(mg, true)
+	s.WantShouldRetry(mg, true)
 	wantExpressionDenied(s, mg)
-	s.WantGuard(mg, false)
+	s.WantShouldRetry(mg, false)
 
 	s.Delete(mg)
 	s.WantSuccess(mg)

@@ -58,11 +58,11 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription, o obser
 	if b := o.baseline; b != nil && !o.create.unsettled && slices.ContainsFunc(there.listed, func(s gateway.Subscription) bool { return s.ID == b.ID && e.asRecorded(b, &s) }) {
 		e.closeAttempt(cr, o)
 		e.memory.conflict = ""
-		return kind.After(errors.Errorf("a read missed subscription %q, but the gateway still has it; reading it again", b.ID), lockPause)
+		return kind.RetryAfter(errors.Errorf("a read missed subscription %q, but the gateway still has it; reading it again", b.ID), lockPause)
 	}
 	e.memory.obstacles = there.key()
 	candidate, needsProof := decideAdoption(adoptionFacts{
-		Policy: cr.Spec.AdoptionPolicy, Desired: o.desired, RequestedID: o.attempt.AskedID,
+		Policy: cr.Spec.AdoptionPolicy, Desired: o.desired, RequestedID: o.attempt.RequestedID,
 		Generation: e.Gateway.Generation(), RequestedExists: there.exists, Listed: there.listed, Taken: there.taken.Has,
 	})
 	// The proof is an update, which the management policies may forbid.
@@ -144,10 +144,10 @@ func (e *external) prove(ctx context.Context, cr *v1alpha1.Subscription, o obser
 func conflict(cr *v1alpha1.Subscription, a *record.Attempt) *lifecycle.Problem {
 	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
 		return lifecycle.Problemf(v1alpha1.ReasonAdoptionRefused,
-			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is Never; choose another spec.forProvider.externalRefId or another token, or allow adoption", a.AskedID)
+			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is Never; choose another spec.forProvider.externalRefId or another token, or allow adoption", a.RequestedID)
 	}
 	return lifecycle.Problemf(v1alpha1.ReasonConflict,
-		"the ID %q or the token is taken at the gateway by a subscription that this Subscription cannot adopt; choose another spec.forProvider.externalRefId or another token, or import your own subscription by setting the annotation crossplane.io/external-name to its ID", a.AskedID)
+		"the ID %q or the token is taken at the gateway by a subscription that this Subscription cannot adopt; choose another spec.forProvider.externalRefId or another token, or import your own subscription by setting the annotation crossplane.io/external-name to its ID", a.RequestedID)
 }
 
 // obstacles are the subscriptions that a create could conflict with.
@@ -182,7 +182,7 @@ func (e *external) findObstacles(ctx context.Context, cr *v1alpha1.Subscription,
 		return obstacles{}, err
 	}
 	o := obstacles{listed: listed, taken: sets.New[string]()}
-	if o.exists, err = e.exists(ctx, in.attempt.AskedID); err != nil {
+	if o.exists, err = e.exists(ctx, in.attempt.RequestedID); err != nil {
 		return obstacles{}, err
 	}
 	// Another application's subscription is never adopted, so its owner does not matter.

@@ -321,7 +321,7 @@ func TestConflictIsNotRepeated(t *testing.T) {
 		for range 3 {
 			cr, err := w.reconcile("s")
 			wantRefused(t, cr, err, v1alpha1.ReasonConflict)
-			if kind.IsPostponed(err) {
+			if kind.IsRetryAfter(err) {
 				t.Errorf("it is tried again at a fixed time, and not less and less often: %v", err)
 			}
 		}

@@ -882,7 +882,7 @@ func TestLostResultIsSafeFromAlias(t *testing.T) {
 					forged := externalName(id)
 					if what == "Attempt" {
 						forged = func(cr *v1alpha1.Subscription) {
-							record.WriteAttempt(cr, record.Attempt{AskedID: "zzz", AbsentBefore: true, Endpoint: endpoint, APIID: "books", ApplicationID: "app", Known: []string{}, Outcome: record.Open})
+							record.WriteAttempt(cr, record.Attempt{RequestedID: "zzz", AbsentBefore: true, Endpoint: endpoint, APIID: "books", ApplicationID: "app", Known: []string{}, Outcome: record.Pending})
 						}
 					}
 					w.add(subscription("thief", application("app"), tokenIn("other"), through("other"), status(v1alpha1.SubscriptionRevoked), forged))
@@ -1283,7 +1283,7 @@ func TestCopyIsRevoked(t *testing.T) {
 func TestForgedCopy(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
 	b := *baselineOf(t, w.settle("s"))
-	b.Endpoint, b.GatewayID, b.AskedAgain = aliasOf(b.Endpoint), "former", true
+	b.Endpoint, b.GatewayID, b.RecreateSent = aliasOf(b.Endpoint), "former", true
 	w.addConfig("alias", b.Endpoint, "")
 	w.add(subscription("thief", through("alias"), application("app"), forgedBaseline(b), status(v1alpha1.SubscriptionRevoked)))
 	w.reconcileThrice("thief")

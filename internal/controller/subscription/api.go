@@ -109,7 +109,7 @@ func (e *external) noteMissingAPI(d desiredState, err error) error {
 func (e *external) checkAPI(ctx context.Context, d desiredState) error {
 	// Less than a poll, as polls have jitter.
 	maxAge := e.Options.PollInterval * 8 / 10
-	if e.Look.Urgent {
+	if e.Read.Urgent {
 		maxAge = 0
 	}
 	key := apiKey{e.Gateway.Ref(), e.at.Endpoint, d.APIID}

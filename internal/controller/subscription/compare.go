@@ -66,12 +66,12 @@ func (e *external) compare(ctx context.Context, cr *v1alpha1.Subscription, in in
 		PlanPendingFor: e.trackPendingPlan(cr, d.Plan, now),
 		Rewritten:      !e.memory.mayHaveWritten && !e.memory.rewritten.IsZero() && now.Sub(e.memory.rewritten) < contest.Pause,
 		Legacy:         e.legacy(),
-		Lost:           e.contests.Lost(cr.GetUID(), cr.GetGeneration(), differs(d, *live), now),
+		Lost:           e.contests.FieldsPaused(cr.GetUID(), cr.GetGeneration(), differs(d, *live), now),
 		SentAlready:    equality.Semantic.DeepEqual(cr.Status.AtProvider.IgnoredUpdate, requestedChange(cr, d, t)),
 	})
 	o := observation{inputs: in, live: *live, token: t, update: u}
 
-	if changed := drifted(d, cr.Status.AtProvider, *live, u.Action); len(changed) > 0 && kind.WasJudged(cr) && e.Policies.ShouldUpdate() {
+	if changed := drifted(d, cr.Status.AtProvider, *live, u.Action); len(changed) > 0 && kind.GenerationObserved(cr) && e.Policies.ShouldUpdate() {
 		e.Recorder.Event(cr, kind.Drifted(changed))
 	}
 	e.reportLive(ctx, cr, in, live)

@@ -45,7 +45,7 @@ func (w *world) forgedRecord(id string) change {
 // confirmCreate has status confirm the recorded create, as the provider does just before sending.
 func (w *world) confirmCreate(name string) {
 	w.t.Helper()
-	v := record.Vouch(w.stored(name))
+	v := record.AttemptStatus(w.stored(name))
 	v.Time = new(metav1.NewTime(w.h.Now()))
 	w.setStatus(name, v1alpha1.SubscriptionStatus{CreateAttempt: v})
 }

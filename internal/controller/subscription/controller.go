@@ -38,9 +38,9 @@ import (
 
 // A controller is the state that all reconciles of Subscriptions share.
 type controller struct {
-	reservations ownership.Claims
-	lastOwners   ownership.Incumbents
-	contests     contest.Contests
+	reservations ownership.Reservations
+	lastOwners   ownership.LastOwners
+	contests     contest.Tracker
 	grace        kind.CreationGrace
 	locks        createLocks
 	missing      missingAPIs

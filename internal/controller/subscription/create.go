@@ -71,7 +71,7 @@ func (e *external) beforePost(ctx context.Context, cr *v1alpha1.Subscription, o 
 	}
 	// Other resources keep away from the result of a confirmed create, so status confirms a create
 	// only when nothing else can stop it.
-	if err := kind.Vouch(ctx, e.Kube, cr, &cr.Status.CreateAttempt, e.now()); err != nil {
+	if err := kind.RecordCreateInStatus(ctx, e.Kube, cr, &cr.Status.CreateAttempt, e.now()); err != nil {
 		return t, "", err
 	}
 	// That write took time, and the reservation has to outlast the create.
@@ -80,14 +80,14 @@ func (e *external) beforePost(ctx context.Context, cr *v1alpha1.Subscription, o 
 
 // reserveID reserves the requested ID until a create that is sent now has settled.
 func (e *external) reserveID(cr *v1alpha1.Subscription, a *record.Attempt) bool {
-	return e.reservations.ReserveUntil(cr.GetUID(), e.identifyID(a.AskedID), e.now(), e.at.TooLateFor(e.now()))
+	return e.reservations.ReserveUntil(cr.GetUID(), e.identifyID(a.RequestedID), e.now(), e.at.WriteDeadline(e.now()))
 }
 
 func (e *external) reserveAndLock(cr *v1alpha1.Subscription, o observation) error {
 	if !e.reserveID(cr, o.attempt) {
 		return conflict(cr, o.attempt)
 	}
-	if name := lockOf(o.attempt); !e.inPlace() && !e.locks.take(cr.GetUID(), name, o.create.lockFreeAt, e.at.TooLateFor(e.now())) {
+	if name := lockOf(o.attempt); !e.inPlace() && !e.locks.take(cr.GetUID(), name, o.create.lockFreeAt, e.at.WriteDeadline(e.now())) {
 		return lockHeld(name)
 	}
 	return nil
@@ -97,7 +97,7 @@ func (e *external) reserveAndLock(cr *v1alpha1.Subscription, o observation) erro
 func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, o observation, t token, fingerprint string) error {
 	d := o.desired
 	s, err := e.Gateway.CreateSubscription(ctx, gateway.SubscriptionCreate{
-		ExternalRefID:         o.attempt.AskedID,
+		ExternalRefID:         o.attempt.RequestedID,
 		APIID:                 d.APIID,
 		SubscriptionToken:     t.value,
 		ApplicationID:         d.ApplicationID,
@@ -119,8 +119,8 @@ func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, o observ
 		return e.rollBack(ctx, cr, o, s)
 	}
 	e.reservations.Reserve(cr.GetUID(), e.identify(s), e.now())
-	if s.ID != o.attempt.AskedID {
-		e.reservations.Release(cr.GetUID(), e.identifyID(o.attempt.AskedID))
+	if s.ID != o.attempt.RequestedID {
+		e.reservations.Release(cr.GetUID(), e.identifyID(o.attempt.RequestedID))
 	}
 	e.locks.release(cr.GetUID(), e.now())
 	e.grace.Start(cr.GetUID(), e.now())
@@ -135,7 +135,7 @@ func (e *external) rollBack(ctx context.Context, cr *v1alpha1.Subscription, o ob
 		e.closeAttempt(cr, o)
 	} else {
 		// The create stays pending, to be recovered if a user accepts this gateway.
-		e.Recorder.Event(cr, kind.LeftAtAnother("subscription", s.ID, s.GatewayID))
+		e.Recorder.Event(cr, kind.LeftAtUnexpectedGateway("subscription", s.ID, s.GatewayID))
 	}
 	return gatewayChanged(o.baseline, e.at.Endpoint, s.GatewayID)
 }
@@ -153,8 +153,8 @@ func (e *external) recordRecovered(cr *v1alpha1.Subscription, o observation, s *
 	sent := desiredState{APIID: a.APIID, ApplicationID: a.ApplicationID, BillingCustomerID: a.BillingCustomerID, BillingSubscriptionID: a.BillingSubscriptionID}
 	if o.baseline != nil {
 		sent = sent.withBaseline(o.baseline)
-	} else if a.AskedID != string(cr.GetUID()) && (!a.Preset || value(cr.Spec.ForProvider.ExternalRefID) == a.AskedID) {
-		sent.ExternalRefID = a.AskedID
+	} else if a.RequestedID != string(cr.GetUID()) && (!a.Preset || value(cr.Spec.ForProvider.ExternalRefID) == a.RequestedID) {
+		sent.ExternalRefID = a.RequestedID
 	}
 	e.recordCreated(cr, o, s, sent.fields(), v1alpha1.OriginCreated, nil)
 	return nil
@@ -168,7 +168,7 @@ func (e *external) recordCreated(cr *v1alpha1.Subscription, o observation, s *ga
 	if was := o.baseline; was != nil {
 		e.contests.Recreated(cr.GetUID(), e.now())
 		e.Recorder.Event(cr, kind.Recreated(describeRecreated(was.ID, s.ID)))
-		b.LateInitialized, b.AskedAgain = was.LateInitialized, true
+		b.LateInitialized, b.RecreateSent = was.LateInitialized, true
 		if t == nil || o.create.keepToken {
 			// The subscription may lack the token that a rotation requested.
 			rotation = cr.Status.AtProvider.HandledRotation

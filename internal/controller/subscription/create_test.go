@@ -185,10 +185,10 @@ func TestLostResponse(t *testing.T) {
 					w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
 					w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, f))
 					cr, err := w.reconcile("s")
-					if err == nil || kind.IsRefusal(err) {
+					if err == nil || kind.IsBlocked(err) {
 						t.Fatalf("error is %v, want one that passes", err)
 					}
-					if a := attemptOf(t, cr); a == nil || a.Outcome != record.Open || !a.AbsentBefore {
+					if a := attemptOf(t, cr); a == nil || a.Outcome != record.Pending || !a.AbsentBefore {
 						t.Errorf("attempt is %+v, want an open one", a)
 					}
 					if c := cr.GetCondition(xpv2.TypeSynced); c.Status != corev1.ConditionFalse || !strings.Contains(c.Message, says[fname]) {
@@ -394,7 +394,7 @@ func TestRefusedCreate(t *testing.T) {
 				w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, *tc.fault))
 			}
 			cr, err := w.reconcile("s")
-			if err == nil || kind.IsRefusal(err) != tc.refusal {
+			if err == nil || kind.IsBlocked(err) != tc.refusal {
 				t.Fatalf("%s: error is %v", tc.reason, err)
 			}
 			if got := cr.GetCondition(v1alpha1.TypeApplied); got.Reason != tc.applied {
@@ -553,7 +553,7 @@ func TestPendingCreateRecord(t *testing.T) {
 			if records[0] != records[1] || records[1] != records[2] {
 				t.Errorf("the record changes between retries: %v", records)
 			}
-			want := record.Attempt{Version: 1, AskedID: "mine", AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "books", ApplicationID: "app", Outcome: record.Open}
+			want := record.Attempt{Version: 1, RequestedID: "mine", AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "books", ApplicationID: "app", Outcome: record.Pending}
 			if g == emulator.Legacy {
 				want.Known = []string{known}
 			}

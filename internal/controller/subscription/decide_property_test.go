@@ -228,7 +228,7 @@ func TestDecideRecoveryInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
 		a := &record.Attempt{
-			AskedID:               "asked",
+			RequestedID:           "asked",
 			AbsentBefore:          rapid.Bool().Draw(t, "absent before"),
 			ApplicationID:         draw(t, "attempted application", "", "app"),
 			PlanID:                draw(t, "attempted plan", "", "gold"),
@@ -256,8 +256,8 @@ func TestDecideRecoveryInvariants(t *testing.T) {
 		}
 		check(!held(s.ID), "what is held is not ours")
 		check(!slices.Contains(a.Known, s.ID), "what was there before is not ours")
-		check(s.ID != a.AskedID || a.AbsentBefore, "nor if it has the requested ID")
-		check(s.ID == a.AskedID || !inPlace && a.Known != nil, "with another ID it is ours only where the gateway chooses them, and what was there is known")
+		check(s.ID != a.RequestedID || a.AbsentBefore, "nor if it has the requested ID")
+		check(s.ID == a.RequestedID || !inPlace && a.Known != nil, "with another ID it is ours only where the gateway chooses them, and what was there is known")
 		check(strings.TrimSpace(s.ApplicationID) == a.ApplicationID && s.SubscriptionPlanID == a.PlanID &&
 			s.BillingCustomerID == a.BillingCustomerID && s.BillingSubscriptionID == a.BillingSubscriptionID, "it is what was requested, in all that can be read")
 	})
@@ -354,7 +354,7 @@ func TestWithoutResultsOfInvariants(t *testing.T) {
 	runs(t, decisions)
 	rapid.Check(t, func(t *rapid.T) {
 		listed := drawListed(t)
-		a := &record.Attempt{AskedID: "asked"}
+		a := &record.Attempt{RequestedID: "asked"}
 		var later []*record.Attempt
 		for range rapid.IntRange(0, 2).Draw(t, "later attempts") {
 			later = append(later, &record.Attempt{Known: draw(t, "known", nil, []string{}, []string{"a"}, []string{"a", "b", "c"})})

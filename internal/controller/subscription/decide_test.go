@@ -184,7 +184,7 @@ func TestDecideImport(t *testing.T) {
 // contract: S11
 func TestDecideRecovery(t *testing.T) {
 	day := func(d int) time.Time { return time.Date(2026, time.August, d, 0, 0, 0, 0, time.UTC) }
-	asked := record.Attempt{AskedID: "asked", AbsentBefore: true, APIID: "books", ApplicationID: "app", PlanID: "plan", BillingCustomerID: "customer", BillingSubscriptionID: "billing", Known: []string{"known"}}
+	asked := record.Attempt{RequestedID: "asked", AbsentBefore: true, APIID: "books", ApplicationID: "app", PlanID: "plan", BillingCustomerID: "customer", BillingSubscriptionID: "billing", Known: []string{"known"}}
 	like := func(id string, change ...func(*gateway.Subscription)) gateway.Subscription {
 		s := gateway.Subscription{ID: id, APIID: "internal", ApplicationID: "app", SubscriptionPlanID: "plan", BillingCustomerID: "customer", BillingSubscriptionID: "billing", CreatedAt: day(5)}
 		for _, c := range change {

@@ -35,7 +35,7 @@ import (
 // mayOwn reports whether a Subscription may own a subscription on any gateway.
 func mayOwn(cr *v1alpha1.Subscription) bool {
 	b, err := loadBaseline(cr)
-	return err != nil || b != nil || record.MayHold(cr, cr.Status.CreateAttempt)
+	return err != nil || b != nil || record.MayOwn(cr, cr.Status.CreateAttempt)
 }
 
 // observeDeleted is the phase for a resource that is being deleted.
@@ -117,13 +117,13 @@ func (e *external) confirmGone(ctx context.Context, cr *v1alpha1.Subscription, b
 // finding nothing proves nothing.
 func (e *external) findPendingToDelete(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (*gateway.Subscription, error) {
 	a := in.attempt
-	if a == nil || a.Outcome != record.Open {
+	if a == nil || a.Outcome != record.Pending {
 		return nil, nil
 	}
 	if a.Endpoint != e.at.Endpoint {
 		// This endpoint may be an alias. An ID that is this resource's UID can be no other resource's.
-		if e.pendingElsewhere(cr) && a.AskedID == string(cr.GetUID()) {
-			if found, _, err := e.findResult(ctx, cr, in); err != nil || found != nil && found.ID == a.AskedID {
+		if e.pendingElsewhere(cr) && a.RequestedID == string(cr.GetUID()) {
+			if found, _, err := e.findResult(ctx, cr, in); err != nil || found != nil && found.ID == a.RequestedID {
 				return found, err
 			}
 		}
@@ -142,7 +142,7 @@ func (e *external) findPendingToDelete(ctx context.Context, cr *v1alpha1.Subscri
 			return found, err
 		}
 		if wait := e.untilSettled(cr); wait > 0 {
-			return nil, kind.After(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the deletion waits until that create has expired", a.AskedID), wait)
+			return nil, kind.RetryAfter(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the deletion waits until that create has expired", a.RequestedID), wait)
 		}
 	}
 	return nil, nil

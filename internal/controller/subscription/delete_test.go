@@ -144,7 +144,7 @@ func TestDeleteOwnsNothing(t *testing.T) {
 			reason: "An attempt that was not ours finds only what is equal.",
 			change: func(w *world, stranger string) []change {
 				return []change{func(cr *v1alpha1.Subscription) {
-					record.WriteAttempt(cr, record.Attempt{AskedID: stranger, AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "books", ApplicationID: "app", Outcome: record.Open})
+					record.WriteAttempt(cr, record.Attempt{RequestedID: stranger, AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "books", ApplicationID: "app", Outcome: record.Pending})
 				}}
 			},
 		},

@@ -52,7 +52,7 @@ func reportError(cr *v1alpha1.Subscription, err error, creating bool) error {
 	case errors.As(err, &p):
 	case gateway.ReasonOf(err) != "":
 		p = problemOf(err)
-	case kind.IsPostponed(err):
+	case kind.IsRetryAfter(err):
 		return err
 	default:
 		// Applied may describe an earlier problem, which is not this error's cause.
@@ -68,8 +68,8 @@ func reportError(cr *v1alpha1.Subscription, err error, creating bool) error {
 		return err
 	case meta.WasDeleted(cr):
 		conditions.Set(cr, conditions.NotApplied(p.Reason, p.Message), xpv2.Deleting())
-		return kind.Refuse(p)
-	case kind.IsPostponed(err):
+		return kind.Blocked(p)
+	case kind.IsRetryAfter(err):
 		// A revocation that waits for its plan has its own retry, in place of the blocked back-off.
 		reported.SetConditions(cr)
 		return err

@@ -162,7 +162,7 @@ func runRandomFaults(t *testing.T, rt *rapid.T, g emulator.Generation) {
 			pass(n)
 			w.ClearFaults()
 			if a := attemptOf(t, w.stored(n)); w.count(http.MethodPost) > posts && a != nil {
-				fields := map[string]any{"externalRefId": a.AskedID, "apiId": a.APIID, "applicationId": a.ApplicationID, "subscriptionToken": tokenOf(n)}
+				fields := map[string]any{"externalRefId": a.RequestedID, "apiId": a.APIID, "applicationId": a.ApplicationID, "subscriptionToken": tokenOf(n)}
 				if a.PlanID != "" {
 					fields["subscriptionPlanId"] = a.PlanID
 				}

@@ -58,7 +58,7 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 		return nil, err
 	case !exists:
 		return nil, e.refuseMistyped(ctx, cr, in, id)
-	case pending && in.attempt.AskedID == id && mayCreate:
+	case pending && in.attempt.RequestedID == id && mayCreate:
 		return nil, nil
 	case pending:
 		if o, err := e.recoverBeforeImport(ctx, cr, in, id); o != nil || err != nil {
@@ -99,7 +99,7 @@ func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscrip
 		return nil, err
 	}
 	if e.Policies.ShouldOnlyObserve() {
-		e.lastOwners.Saw(cr.GetUID(), e.identify(live))
+		e.lastOwners.Set(cr.GetUID(), e.identify(live))
 		e.reportLive(ctx, cr, in, live)
 		cr.Status.AtProvider.Origin = v1alpha1.OriginImported
 		return e.reportDrift(cr, observation{inputs: in, live: *live}), nil
@@ -126,7 +126,7 @@ func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscrip
 	cr.Status.AtProvider.Origin = v1alpha1.OriginImported
 
 	// Differences are written in this reconcile, so a plan's name needs a live read.
-	if in.desired, err = e.resolve(ctx, cr, in, e.Look.Closer()); err != nil {
+	if in.desired, err = e.resolve(ctx, cr, in, e.Read.Live()); err != nil {
 		return nil, err
 	}
 	compared, err := e.compare(ctx, cr, in, live)
@@ -171,7 +171,7 @@ func (e *external) findImport(ctx context.Context, cr *v1alpha1.Subscription, in
 // subscription there before, a cached read is enough.
 func (e *external) listForImport(ctx context.Context, cr *v1alpha1.Subscription, api, id string) ([]gateway.Subscription, error) {
 	if was := cr.Status.AtProvider; e.Policies.ShouldOnlyObserve() && was.ID == id && was.APIID == api && was.Endpoint == e.at.Endpoint {
-		live, err := e.Gateway.ObserveSubscription(ctx, e.Look, id)
+		live, err := e.Gateway.ObserveSubscription(ctx, e.Read, id)
 		switch {
 		case err == nil && live.APIID == was.APIInternalID:
 			return []gateway.Subscription{*live}, nil

@@ -109,7 +109,7 @@ func (e *external) awaitLock(ctx context.Context, cr *v1alpha1.Subscription, d d
 	others, err := e.pendingAfterRestart(ctx, cr, name)
 	// An earlier process took its locks with it, but its creates may still take effect.
 	inherited := slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
-		return sentAt(&o).Before(e.started.Truncate(time.Second)) && now.Before(e.at.TooLateFor(sentAt(&o)))
+		return sentAt(&o).Before(e.started.Truncate(time.Second)) && now.Before(e.at.WriteDeadline(sentAt(&o)))
 	})
 	if err == nil && (inherited || e.locks.heldByOther(cr.GetUID(), name, now)) {
 		err = lockHeld(name)
@@ -118,7 +118,7 @@ func (e *external) awaitLock(ctx context.Context, cr *v1alpha1.Subscription, d d
 }
 
 func lockHeld(name lockName) error {
-	return kind.After(errors.Errorf("waiting for another Subscription's create for application %q and API %q", name.application, name.api), lockPause)
+	return kind.RetryAfter(errors.Errorf("waiting for another Subscription's create for application %q and API %q", name.application, name.api), lockPause)
 }
 
 // pendingAfterRestart returns the other unpaused resources with a confirmed create under a lock,

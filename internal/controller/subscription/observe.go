@@ -91,7 +91,7 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 	if e.lateInitializeAgain(cr, in.baseline) {
 		return &observation{result: managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true, ResourceLateInitialized: true}}, nil
 	}
-	if in.desired, err = e.resolve(ctx, cr, in, e.Look); err != nil {
+	if in.desired, err = e.resolve(ctx, cr, in, e.Read); err != nil {
 		return nil, err
 	}
 	e.memory.plan = in.desired.Plan.ID

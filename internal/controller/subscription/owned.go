@@ -51,16 +51,16 @@ func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in 
 			return nil, err
 		}
 	}
-	if !e.Look.Urgent && in.desired.APIProblem == nil && appliedReason(cr) == v1alpha1.ReasonAPIMissing {
+	if !e.Read.Urgent && in.desired.APIProblem == nil && appliedReason(cr) == v1alpha1.ReasonAPIMissing {
 		// A subscription that was deleted with its API is not read until the API is back.
 		if err := e.checkAPI(ctx, in.desired.withBaseline(b)); err != nil {
 			return nil, err
 		}
 	}
 
-	look, lagging := e.Look, e.grace.Pending(cr.GetUID(), e.now())
+	look, lagging := e.Read, e.grace.Pending(cr.GetUID(), e.now())
 	if lagging != nil {
-		look = look.Closer()
+		look = look.Live()
 	}
 	live, err := e.read(ctx, cr, b, look)
 	switch {
@@ -110,7 +110,7 @@ func (e *external) verifyOwned(ctx context.Context, cr *v1alpha1.Subscription, i
 			return nil, nil, err
 		}
 	}
-	e.lastOwners.Saw(cr.GetUID(), identifyBaseline(b))
+	e.lastOwners.Set(cr.GetUID(), identifyBaseline(b))
 	if !e.Confirming {
 		e.reservations.Release(cr.GetUID(), identifyBaseline(in.baseline))
 	}
@@ -158,7 +158,7 @@ func (e *external) fitsBaseline(ctx context.Context, b *record.Baseline, live *g
 // creation time, whatever ID its gateway reports.
 func (e *external) isCopy(cr *v1alpha1.Subscription, b *record.Baseline, s *gateway.Subscription) bool {
 	created := cr.Status.AtProvider.CreationStamp
-	recreated := b.AskedAgain && b.Endpoint == e.at.Endpoint || confirmedCreate(cr) != nil
+	recreated := b.RecreateSent && b.Endpoint == e.at.Endpoint || confirmedCreate(cr) != nil
 	original := created != nil && sameMillisecond(created.Time, s.CreatedAt)
 	return recreated && !original && e.at.Unconfirmed(b, s.GatewayID)
 }
@@ -186,7 +186,7 @@ func (e *external) refuseGateway(cr *v1alpha1.Subscription, in inputs, gatewayID
 		if in.attempt.ApplicationID != "" {
 			what += fmt.Sprintf(" for application %q", in.attempt.ApplicationID)
 		}
-		kind.TellOpenCreate(e.Recorder, cr, what, gatewayID)
+		kind.ReportPendingCreate(e.Recorder, cr, what, gatewayID)
 	}
 	return gatewayChanged(in.baseline, e.at.Endpoint, gatewayID)
 }

@@ -35,28 +35,28 @@ import (
 )
 
 // identifyID identifies a subscription that may exist at this endpoint.
-func (e *external) identifyID(id string) ownership.Holding {
-	return ownership.Holding{ID: id, Endpoint: e.at.Endpoint}
+func (e *external) identifyID(id string) ownership.Object {
+	return ownership.Object{ID: id, Endpoint: e.at.Endpoint}
 }
 
 // identify identifies a subscription that was read at this endpoint.
-func (e *external) identify(s *gateway.Subscription) ownership.Holding {
-	return ownership.Holding{ID: s.ID, Endpoint: e.at.Endpoint, GatewayID: e.Gateway.GatewayID(), Scope: s.APIID, Began: s.CreatedAt}
+func (e *external) identify(s *gateway.Subscription) ownership.Object {
+	return ownership.Object{ID: s.ID, Endpoint: e.at.Endpoint, GatewayID: e.Gateway.GatewayID(), Scope: s.APIID, CreatedAt: s.CreatedAt}
 }
 
-func identifyBaseline(b *record.Baseline) ownership.Holding {
-	return ownership.Holding{ID: b.ID, Endpoint: b.Endpoint, GatewayID: b.GatewayID, Scope: b.APIInternalID}
+func identifyBaseline(b *record.Baseline) ownership.Object {
+	return ownership.Object{ID: b.ID, Endpoint: b.Endpoint, GatewayID: b.GatewayID, Scope: b.APIInternalID}
 }
 
 // identifyOwned identifies the subscription of a resource: by its baseline, or for an observe-only
 // resource by its status, which is written only after the checks of an import.
-func identifyOwned(cr *v1alpha1.Subscription) ownership.Holding {
+func identifyOwned(cr *v1alpha1.Subscription) ownership.Object {
 	b, err := loadBaseline(cr)
 	if b != nil {
 		return identifyBaseline(b)
 	}
 	at := cr.Status.AtProvider
-	h := ownership.Holding{ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.APIInternalID}
+	h := ownership.Object{ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.APIInternalID}
 	if err != nil {
 		// Whatever a newer provider recorded, the external-name is the ID.
 		h.ID = meta.GetExternalName(cr)
@@ -65,47 +65,47 @@ func identifyOwned(cr *v1alpha1.Subscription) ownership.Holding {
 }
 
 // asOwner returns a resource as a candidate owner of a subscription, with the evidence in its status.
-func (e *external) asOwner(cr *v1alpha1.Subscription, h ownership.Holding) ownership.Holder {
-	o := ownership.Holder{
-		Holding:  h,
-		UID:      cr.GetUID(),
-		Created:  cr.GetCreationTimestamp(),
-		Reported: statusNames(cr, h),
-		Vouched:  createConfirmsBaseline(cr, h, e.now()),
-		Refused:  cr.Status.RefusedID == h.ID,
+func (e *external) asOwner(cr *v1alpha1.Subscription, h ownership.Object) ownership.Candidate {
+	o := ownership.Candidate{
+		Object:          h,
+		UID:             cr.GetUID(),
+		Created:         cr.GetCreationTimestamp(),
+		InStatus:        statusNames(cr, h),
+		PendingInStatus: createConfirmsBaseline(cr, h, e.now()),
+		Refused:         cr.Status.RefusedID == h.ID,
 	}
 	if at := cr.Status.AtProvider; at.ID == h.ID {
-		o.Since = at.CreationStamp
+		o.ObjectCreatedAt = at.CreationStamp
 	}
 	return o
 }
 
 // statusNames reports whether status has the ID and the endpoint. An ID alone may come from another
 // gateway.
-func statusNames(cr *v1alpha1.Subscription, h ownership.Holding) bool {
+func statusNames(cr *v1alpha1.Subscription, h ownership.Object) bool {
 	at := cr.Status.AtProvider
 	return at.ID != "" && at.ID == h.ID && at.Endpoint == h.Endpoint
 }
 
 // createConfirmsBaseline reports whether status has an acknowledged create at that endpoint, which
 // may have made the subscription in a baseline that was only just recorded.
-func createConfirmsBaseline(cr *v1alpha1.Subscription, h ownership.Holding, now time.Time) bool {
-	v, created := cr.Status.CreateAttempt, h.Began
+func createConfirmsBaseline(cr *v1alpha1.Subscription, h ownership.Object, now time.Time) bool {
+	v, created := cr.Status.CreateAttempt, h.CreatedAt
 	b, _ := loadBaseline(cr)
 	if created.IsZero() {
 		// The subscription was not read, and may be about to be created.
 		created = now
 	}
-	if b == nil || b.ID != h.ID || v == nil || v.Endpoint != h.Endpoint || !record.Near(v, created) || confirmedCreate(cr) != nil {
+	if b == nil || b.ID != h.ID || v == nil || v.Endpoint != h.Endpoint || !record.CreatedNear(v, created) || confirmedCreate(cr) != nil {
 		return false
 	}
 	// The gateway may have chosen the ID.
-	return v.ID == h.ID || !h.Began.IsZero() && v.APIID != "" && b.Fields[fieldAPIID] == v.APIID && b.Fields[fieldApplicationID] == v.ApplicationID
+	return v.ID == h.ID || !h.CreatedAt.IsZero() && v.APIID != "" && b.Fields[fieldAPIID] == v.APIID && b.Fields[fieldApplicationID] == v.ApplicationID
 }
 
 // confirmedByStatus reports whether more than an annotation speaks for a baseline.
 func (e *external) confirmedByStatus(cr *v1alpha1.Subscription, b *record.Baseline) bool {
-	return e.asOwner(cr, identifyBaseline(b)).BorneOut()
+	return e.asOwner(cr, identifyBaseline(b)).ConfirmedByStatus()
 }
 
 // onAnotherAPI compares the internal ID of a recorded API, if any, with that of an observed API.
@@ -122,25 +122,25 @@ func (e *external) others(ctx context.Context, cr *v1alpha1.Subscription, index,
 // gateway that reports whatever its operator likes. So a record from there, unless it has the exact
 // creation time, does not count against a resource with evidence in status, and an owner's status
 // from there does not count against a create that is pending here.
-func (e *external) rivals(ctx context.Context, cr *v1alpha1.Subscription, h ownership.Holding) ([]ownership.Holder, error) {
+func (e *external) rivals(ctx context.Context, cr *v1alpha1.Subscription, h ownership.Object) ([]ownership.Candidate, error) {
 	others, err := e.others(ctx, cr, indexID, h.ID)
 	if err != nil {
 		return nil, err
 	}
 	self, a := e.asOwner(cr, h), confirmedCreate(cr)
 	pending := a != nil && a.Endpoint == h.Endpoint
-	mayBeResult := pending && (h.Began.IsZero() || record.Near(cr.Status.CreateAttempt, h.Began) && (a.AskedID == h.ID && a.AbsentBefore || a.Known != nil))
-	proven := self.BorneOut() || mayBeResult || self.HasSeen(h.Began)
-	var rivals []ownership.Holder
+	mayBeResult := pending && (h.CreatedAt.IsZero() || record.CreatedNear(cr.Status.CreateAttempt, h.CreatedAt) && (a.RequestedID == h.ID && a.AbsentBefore || a.Known != nil))
+	proven := self.ConfirmedByStatus() || mayBeResult || self.HasObserved(h.CreatedAt)
+	var rivals []ownership.Candidate
 	for i := range others {
 		theirs := identifyOwned(&others[i])
-		theirs.Began = h.Began
+		theirs.CreatedAt = h.CreatedAt
 		o := e.asOwner(&others[i], theirs)
-		if h.Began.IsZero() || onAnotherAPI(theirs.Scope, h.Scope) {
+		if h.CreatedAt.IsZero() || onAnotherAPI(theirs.Scope, h.Scope) {
 			// Only a read can show that the rival's create made this subscription.
-			o.Vouched = false
+			o.PendingInStatus = false
 		}
-		if o.Same(h) && (o.Endpoint == h.Endpoint || o.HasSeen(h.Began) || !proven && !(pending && o.BorneOut())) {
+		if o.Same(h) && (o.Endpoint == h.Endpoint || o.HasObserved(h.CreatedAt) || !proven && !(pending && o.ConfirmedByStatus())) {
 			rivals = append(rivals, o)
 		}
 	}
@@ -149,7 +149,7 @@ func (e *external) rivals(ctx context.Context, cr *v1alpha1.Subscription, h owne
 
 // idTaken reports whether the ID that a create requests belongs to another resource.
 func (e *external) idTaken(ctx context.Context, cr *v1alpha1.Subscription, a *record.Attempt) (bool, error) {
-	h := e.identifyID(a.AskedID)
+	h := e.identifyID(a.RequestedID)
 	rivals, err := e.rivals(ctx, cr, h)
 	if err != nil {
 		return false, err
@@ -206,14 +206,14 @@ func (e *external) losesRecorded(ctx context.Context, cr *v1alpha1.Subscription,
 	if err != nil || !ownership.Loses(self, rivals, e.lastOwners.Of(h)) {
 		return false, err
 	}
-	if self.Reported || self.Since == nil {
+	if self.InStatus || self.ObjectCreatedAt == nil {
 		return true, nil
 	}
 	live, err := e.Gateway.GetSubscription(ctx, h.ID)
 	if gateway.IsAbsent(err) {
 		return true, nil
 	}
-	return err == nil && !self.HasSeen(live.CreatedAt), err
+	return err == nil && !self.HasObserved(live.CreatedAt), err
 }
 
 // losesFound reports whether a rival at any endpoint outranks this resource for a subscription that
@@ -224,10 +224,10 @@ func (e *external) losesFound(ctx context.Context, cr *v1alpha1.Subscription, in
 	if err != nil {
 		return false, err
 	}
-	recorded.Began = found.Began
+	recorded.CreatedAt = found.CreatedAt
 	self := e.asOwner(cr, recorded)
-	knownOwner := recorded.Endpoint == found.Endpoint && (self.Reported || e.lastOwners.Of(recorded) == cr.GetUID())
-	if !knownOwner && !self.HasSeen(live.CreatedAt) {
+	knownOwner := recorded.Endpoint == found.Endpoint && (self.InStatus || e.lastOwners.Of(recorded) == cr.GetUID())
+	if !knownOwner && !self.HasObserved(live.CreatedAt) {
 		// Any user can write a baseline for a subscription that another resource is about to create
 		// or recover.
 		if e.reservedByOther(cr, live) {
@@ -251,12 +251,12 @@ func (e *external) lostToOthers(ctx context.Context, cr *v1alpha1.Subscription, 
 			return nil, err
 		}
 		self, lastOwner := e.asOwner(cr, h), e.lastOwners.Of(h)
-		if a != nil && a.Endpoint == h.Endpoint && record.Near(cr.Status.CreateAttempt, h.Began) {
+		if a != nil && a.Endpoint == h.Endpoint && record.CreatedNear(cr.Status.CreateAttempt, h.CreatedAt) {
 			// A subscription created after this create had settled is another resource's.
-			self.Vouched = !e.at.TooLateFor(sentAt(cr)).Before(h.Began)
-			rivals = slices.DeleteFunc(rivals, func(o ownership.Holder) bool { return !o.BorneOut() && lastOwner != o.UID })
+			self.PendingInStatus = !e.at.WriteDeadline(sentAt(cr)).Before(h.CreatedAt)
+			rivals = slices.DeleteFunc(rivals, func(o ownership.Candidate) bool { return !o.ConfirmedByStatus() && lastOwner != o.UID })
 		}
-		if e.reservedByOther(cr, &s) || ownership.Loses(self, rivals, lastOwner) || slices.ContainsFunc(rivals, func(o ownership.Holder) bool { return o.HasSeen(h.Began) }) {
+		if e.reservedByOther(cr, &s) || ownership.Loses(self, rivals, lastOwner) || slices.ContainsFunc(rivals, func(o ownership.Candidate) bool { return o.HasObserved(h.CreatedAt) }) {
 			lost.Insert(h.ID)
 		}
 	}
@@ -317,7 +317,7 @@ func (e *external) recoversFirst(o, cr *v1alpha1.Subscription) bool {
 	if !ownership.Older(o, cr) || meta.IsPaused(o) {
 		return false
 	}
-	settled := e.at.TooLateFor(sentAt(o))
+	settled := e.at.WriteDeadline(sentAt(o))
 	waitFrom := settled
 	if !e.createdHere(o) {
 		if a, err := record.ReadAttempt(o); err != nil || a != nil && confirmedCreate(o) == nil {
@@ -325,7 +325,7 @@ func (e *external) recoversFirst(o, cr *v1alpha1.Subscription) bool {
 			return false
 		}
 		// It may be sending create after create to another gateway.
-		waitFrom = e.at.TooLateFor(sentAt(cr))
+		waitFrom = e.at.WriteDeadline(sentAt(cr))
 	}
 	patient := e.now().Before(waitFrom.Add(recoveryPatience)) || e.now().Before(e.started.Add(recoveryPatience))
 	return patient && !settled.Before(sentAt(cr))
@@ -335,7 +335,7 @@ func (e *external) recoversFirst(o, cr *v1alpha1.Subscription) bool {
 // resource's status, whether that is pending, or acknowledged and not read yet.
 func (e *external) mayHaveCreated(ctx context.Context, o *v1alpha1.Subscription, s *gateway.Subscription, api string) (bool, error) {
 	v, a := o.Status.CreateAttempt, confirmedCreate(o)
-	if !record.Near(v, s.CreatedAt) {
+	if !record.CreatedNear(v, s.CreatedAt) {
 		return false, nil
 	}
 	if a == nil {
@@ -346,7 +346,7 @@ func (e *external) mayHaveCreated(ctx context.Context, o *v1alpha1.Subscription,
 	switch found, _ := decideRecovery(a, o.GetCreationTimestamp().Time, []gateway.Subscription{*s}, false, func(string) bool { return false }); {
 	case found == nil:
 		return false, nil
-	case s.ID == a.AskedID, v.APIID != "" && (v.APIID == api || v.APIID == s.APIID):
+	case s.ID == a.RequestedID, v.APIID != "" && (v.APIID == api || v.APIID == s.APIID):
 		return true, nil
 	}
 	// The gateway chose the ID, so the API has to match, and the create may use another name for it.

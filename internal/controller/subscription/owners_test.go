@@ -495,7 +495,7 @@ func TestMismatchingBaseline(t *testing.T) {
 // forgedCreate sets the record of a create that matches another resource's.
 func forgedCreate(w *world, id string) change {
 	return func(cr *v1alpha1.Subscription) {
-		record.WriteAttempt(cr, record.Attempt{AskedID: id, AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "books", ApplicationID: "app", Known: []string{}, Outcome: record.Open})
+		record.WriteAttempt(cr, record.Attempt{RequestedID: id, AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "books", ApplicationID: "app", Known: []string{}, Outcome: record.Pending})
 		meta.SetExternalCreatePending(cr, w.h.Now())
 	}
 }

@@ -58,7 +58,7 @@ func (e *external) prepareCreate(ctx context.Context, cr *v1alpha1.Subscription,
 		keepToken: keepToken,
 		repeated:  e.pendingHere(in) || e.pendingElsewhere(cr),
 		// Unless status confirms a record, it is unknown whether anything was sent.
-		unsettled: e.pendingHere(in) && confirmedCreate(cr) != nil && e.now().Before(e.at.TooLateFor(sentAt(cr))),
+		unsettled: e.pendingHere(in) && confirmedCreate(cr) != nil && e.now().Before(e.at.WriteDeadline(sentAt(cr))),
 	}
 	if p := cmp.Or(in.desired.APIProblem, in.desired.Plan.Problem); p != nil {
 		return nil, p
@@ -78,23 +78,23 @@ func (e *external) prepareCreate(ctx context.Context, cr *v1alpha1.Subscription,
 	if p != nil {
 		return nil, p
 	}
-	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil && e.Look != e.Look.Closer() {
+	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil && e.Read != e.Read.Live() {
 		// A legacy gateway cannot change the plan later, so the name needs a live read.
-		if in.desired.Plan = e.planNamed(ctx, e.Look.Closer(), *name); in.desired.Plan.Problem != nil {
+		if in.desired.Plan = e.planNamed(ctx, e.Read.Live(), *name); in.desired.Plan.Problem != nil {
 			return nil, in.desired.Plan.Problem
 		}
 	}
-	a, err := e.newAttempt(ctx, cr, in, c, t, record.Attempt{AskedID: id, Preset: preset})
+	a, err := e.newAttempt(ctx, cr, in, c, t, record.Attempt{RequestedID: id, Preset: preset})
 	if err != nil {
 		return nil, err
 	}
 
 	if e.pendingElsewhere(cr) {
-		e.Recorder.Event(cr, kind.LeftElsewhere(kind.BecauseAsksElsewhere, "subscription", in.attempt))
+		e.Recorder.Event(cr, kind.LeftElsewhere(kind.BecauseGatewayChanged, "subscription", in.attempt))
 	}
 	if in.baseline != nil {
 		b := *in.baseline
-		b.AskedAgain = true
+		b.RecreateSent = true
 		record.WriteBaseline(cr, b)
 		in.baseline = &b
 	}
@@ -155,7 +155,7 @@ func (e *external) tokenForCreate(ctx context.Context, cr *v1alpha1.Subscription
 // newAttempt completes the record of a create, of which the requested ID is given.
 func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in inputs, c creation, t token, a record.Attempt) (*record.Attempt, error) {
 	d, earlier := in.desired, in.attempt
-	a.Endpoint, a.Outcome = e.at.Endpoint, record.Open
+	a.Endpoint, a.Outcome = e.at.Endpoint, record.Pending
 	a.APIID, a.ApplicationID, a.PlanID = d.APIID, d.ApplicationID, d.Plan.ID
 	a.BillingCustomerID, a.BillingSubscriptionID = d.BillingCustomerID, d.BillingSubscriptionID
 	if earlier != nil && earlier.Outcome == record.Refused {
@@ -168,10 +168,10 @@ func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in
 		}
 		// On an in-place gateway, two creates of the same ID make one subscription.
 		if wait := e.untilSettled(cr); wait > 0 && !(same && e.inPlace()) {
-			return nil, kind.After(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the next create waits until that create has expired", earlier.AskedID), wait)
+			return nil, kind.RetryAfter(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the next create waits until that create has expired", earlier.RequestedID), wait)
 		}
 	}
-	exists, err := e.exists(ctx, a.AskedID)
+	exists, err := e.exists(ctx, a.RequestedID)
 	a.AbsentBefore = !exists
 	if err == nil && !e.inPlace() {
 		a.Known, err = e.existingIDs(ctx, d)
@@ -181,7 +181,7 @@ func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in
 
 // sameRequest reports whether two creates request the same subscription, at any endpoint.
 func sameRequest(a, b record.Attempt) bool {
-	return a.AskedID == b.AskedID && a.Preset == b.Preset &&
+	return a.RequestedID == b.RequestedID && a.Preset == b.Preset &&
 		a.APIID == b.APIID && a.ApplicationID == b.ApplicationID && a.PlanID == b.PlanID &&
 		a.BillingCustomerID == b.BillingCustomerID && a.BillingSubscriptionID == b.BillingSubscriptionID
 }

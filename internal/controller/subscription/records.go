@@ -51,7 +51,7 @@ var validID = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
 
 // loadRecords returns the baseline and the last create of a Subscription.
 func (e *external) loadRecords(ctx context.Context, cr *v1alpha1.Subscription) (inputs, error) {
-	record.PutBack(cr, cr.Status.CreateAttempt)
+	record.RestoreAttempt(cr, cr.Status.CreateAttempt)
 	b, baselineErr := loadBaseline(cr)
 	a, attemptErr := record.ReadAttempt(cr)
 	if err := cmp.Or(baselineErr, attemptErr); err != nil {
@@ -201,12 +201,12 @@ func needsStoring(cr *v1alpha1.Subscription, b *record.Baseline) bool {
 
 // confirmedCreate returns the pending create that status confirms, or nil.
 func confirmedCreate(cr *v1alpha1.Subscription) *record.Attempt {
-	return record.ReadVouched(cr, cr.Status.CreateAttempt)
+	return record.ReadConfirmedAttempt(cr, cr.Status.CreateAttempt)
 }
 
 // pendingHere reports whether an earlier create at this endpoint may have succeeded.
 func (e *external) pendingHere(in inputs) bool {
-	return in.attempt != nil && in.attempt.Outcome == record.Open && in.attempt.Endpoint == e.at.Endpoint
+	return in.attempt != nil && in.attempt.Outcome == record.Pending && in.attempt.Endpoint == e.at.Endpoint
 }
 
 // pendingElsewhere reports whether a confirmed create at another endpoint may have succeeded.
@@ -225,5 +225,5 @@ func sentAt(cr *v1alpha1.Subscription) time.Time {
 
 // untilSettled is for how much longer an unanswered create may still take effect.
 func (e *external) untilSettled(cr *v1alpha1.Subscription) time.Duration {
-	return e.at.TooLate(cr, cr.Status.CreateAttempt, e.now()).Sub(e.now())
+	return e.at.CreateDeadline(cr, cr.Status.CreateAttempt, e.now()).Sub(e.now())
 }

@@ -68,7 +68,7 @@ func (e *external) recoverBeforeImport(ctx context.Context, cr *v1alpha1.Subscri
 	case found != nil && found.ID != id:
 		e.Recorder.Event(cr, kind.LeftBehind(fmt.Errorf("an earlier create made subscription %q, but this Subscription imports %q and spec.managementPolicies lacks Create; delete the first subscription on the gateway, or import it with another Subscription", found.ID, id)))
 	case found == nil && ambiguous == nil && wait > 0:
-		return nil, kind.After(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the import of %q waits until that create has expired", in.attempt.AskedID, id), wait)
+		return nil, kind.RetryAfter(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the import of %q waits until that create has expired", in.attempt.RequestedID, id), wait)
 	}
 	return nil, nil
 }
@@ -114,7 +114,7 @@ func (e *external) findResult(ctx context.Context, cr *v1alpha1.Subscription, in
 	}
 	switch theirs, err := e.createdForOther(ctx, cr, in, found); {
 	case theirs && confirmed && here:
-		return nil, nil, kind.After(errors.New("waiting for an older Subscription, whose unconfirmed create may have made this subscription"), lockPause)
+		return nil, nil, kind.RetryAfter(errors.New("waiting for an older Subscription, whose unconfirmed create may have made this subscription"), lockPause)
 	case theirs || err != nil:
 		return nil, nil, err
 	}
@@ -151,28 +151,28 @@ func (e *external) listCandidates(ctx context.Context, cr *v1alpha1.Subscription
 		}
 		var later []*record.Attempt
 		for i := range others {
-			if o := confirmedCreate(&others[i]); o != nil && o.Endpoint == a.Endpoint && sentAt(&others[i]).After(e.at.TooLate(cr, cr.Status.CreateAttempt, e.now())) {
+			if o := confirmedCreate(&others[i]); o != nil && o.Endpoint == a.Endpoint && sentAt(&others[i]).After(e.at.CreateDeadline(cr, cr.Status.CreateAttempt, e.now())) {
 				later = append(later, o)
 			}
 		}
 		listed = withoutResultsOf(later, a, listed)
 	}
 	sent := record.LastSent(cr, cr.Status.CreateAttempt)
-	return slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return !record.Near(sent, s.CreatedAt) }), lost, nil
+	return slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return !record.CreatedNear(sent, s.CreatedAt) }), lost, nil
 }
 
 // awaitOtherCreates waits while a subscription may as well be the result of another resource's
 // create: a create in flight, or an older resource's create that an earlier process left pending.
 func (e *external) awaitOtherCreates(ctx context.Context, cr *v1alpha1.Subscription, a *record.Attempt, found *gateway.Subscription) error {
-	wait := kind.After(errors.New("waiting for another Subscription, whose pending create may have made this subscription"), lockPause)
+	wait := kind.RetryAfter(errors.New("waiting for another Subscription, whose pending create may have made this subscription"), lockPause)
 	if e.reservedByOther(cr, found) || e.locks.heldByOther(cr.GetUID(), lockOf(a), e.now()) {
 		return wait
 	}
 	others, err := e.pendingAfterRestart(ctx, cr, lockOf(a))
 	if slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
 		// Only a requested ID says whose result a subscription is.
-		theirs := confirmedCreate(&o).AskedID == found.ID || found.ID != a.AskedID
-		return theirs && ownership.Older(&o, cr) && record.Near(o.Status.CreateAttempt, found.CreatedAt)
+		theirs := confirmedCreate(&o).RequestedID == found.ID || found.ID != a.RequestedID
+		return theirs && ownership.Older(&o, cr) && record.CreatedNear(o.Status.CreateAttempt, found.CreatedAt)
 	}) {
 		return wait
 	}
@@ -190,7 +190,7 @@ func decideRecovery(a *record.Attempt, born time.Time, listed []gateway.Subscrip
 		switch {
 		case taken(s.ID), applicationOf(&s) != a.ApplicationID, s.SubscriptionPlanID != a.PlanID,
 			s.BillingCustomerID != a.BillingCustomerID, s.BillingSubscriptionID != a.BillingSubscriptionID:
-		case s.ID == a.AskedID:
+		case s.ID == a.RequestedID:
 			if a.AbsentBefore {
 				return &listed[i], nil
 			}
@@ -210,7 +210,7 @@ func decideRecovery(a *record.Attempt, born time.Time, listed []gateway.Subscrip
 // create a had settled by then, so they are not its result.
 func withoutResultsOf(later []*record.Attempt, a *record.Attempt, listed []gateway.Subscription) []gateway.Subscription {
 	return slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool {
-		return s.ID != a.AskedID && slices.ContainsFunc(later, func(o *record.Attempt) bool { return o.Known != nil && !existedBefore(o, s) })
+		return s.ID != a.RequestedID && slices.ContainsFunc(later, func(o *record.Attempt) bool { return o.Known != nil && !existedBefore(o, s) })
 	})
 }
 

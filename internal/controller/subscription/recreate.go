@@ -50,14 +50,14 @@ func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription,
 	if at.Unconfirmed(b, at.GatewayID) {
 		return false, nil, e.refuseGateway(cr, in, at.GatewayID)
 	}
-	if e.contests.Vanishes(cr.GetUID(), e.now()) {
-		return false, nil, lifecycle.Contested(conditions.Vanishes())
+	if e.contests.RecreationPaused(cr.GetUID(), e.now()) {
+		return false, nil, lifecycle.Contested(conditions.RepeatedlyDeleted())
 	}
 	if !e.Policies.ShouldCreate() {
 		// atProvider stays, so that a later recreate grants no more access than there was.
 		return false, reportAbsent(cr, fmt.Sprintf("subscription %q was deleted on the gateway, and this Subscription may not create it again; add Create to spec.managementPolicies, or delete this Subscription", b.ID)), nil
 	}
-	return at.MayBeAnother(b) && !e.inPlace(), nil, nil
+	return at.MayHaveChanged(b) && !e.inPlace(), nil, nil
 }
 
 // desiredForRecreate has the recorded immutable fields, not an edit that would have been refused.

@@ -95,7 +95,7 @@ func (d desiredState) withBaseline(b *record.Baseline) desiredState {
 
 // resolve is the phase that resolves the spec, through the cache. A reference that does not resolve
 // is a problem in the result and no error, so that it cannot block a revocation.
-func (e *external) resolve(ctx context.Context, cr *v1alpha1.Subscription, in inputs, look connection.Look) (desiredState, error) {
+func (e *external) resolve(ctx context.Context, cr *v1alpha1.Subscription, in inputs, look connection.ReadOptions) (desiredState, error) {
 	p := cr.Spec.ForProvider
 	d := desiredState{
 		ExternalRefID:         value(p.ExternalRefID),
@@ -150,7 +150,7 @@ func (e *external) resolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in
 		return missing("waiting for RestApi %q in namespace %q to be deployed", api.GetName(), api.GetNamespace())
 	case !e.deployedHere(api.Status.AtProvider.Endpoint):
 		return "", lifecycle.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, e.at.Endpoint), nil
-	case !e.at.Recorded(e.at.Endpoint, api.Status.AtProvider.GatewayID):
+	case !e.at.Matches(e.at.Endpoint, api.Status.AtProvider.GatewayID):
 		// An API with that handle on this gateway is a stranger's.
 		return missing("RestApi %q in namespace %q is not deployed on the gateway that answers at %s now; see the RestApi's condition Applied", api.GetName(), api.GetNamespace(), e.at.Endpoint)
 	}
@@ -158,7 +158,7 @@ func (e *external) resolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in
 }
 
 // resolvePlan returns the plan that a spec names.
-func (e *external) resolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, look connection.Look) (desiredPlan, error) {
+func (e *external) resolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, look connection.ReadOptions) (desiredPlan, error) {
 	p := cr.Spec.ForProvider
 	ref, selector := p.SubscriptionPlanIDRef, p.SubscriptionPlanIDSelector
 	switch {
@@ -203,7 +203,7 @@ func (e *external) resolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b
 }
 
 // planNamed looks up a plan on the gateway. A failure is a problem, which cannot block a revocation.
-func (e *external) planNamed(ctx context.Context, look connection.Look, name string) desiredPlan {
+func (e *external) planNamed(ctx context.Context, look connection.ReadOptions, name string) desiredPlan {
 	id, err := e.Gateway.ObservePlanID(ctx, look, name)
 	switch {
 	case err != nil:

@@ -259,8 +259,8 @@ func TestFingerprint(t *testing.T) {
 	now := func() map[string]string {
 		out := map[string]string{}
 		for name, cr := range objects {
-			out[name] = w.h.Kind.Causes(t.Context(), cr)
-			if again := w.h.Kind.Causes(t.Context(), cr.DeepCopy()); again != out[name] {
+			out[name] = w.h.Kind.InputFingerprint(t.Context(), cr)
+			if again := w.h.Kind.InputFingerprint(t.Context(), cr.DeepCopy()); again != out[name] {
 				t.Errorf("%s: the same state gives %q, and then %q", name, out[name], again)
 			}
 		}
@@ -318,7 +318,7 @@ func TestFingerprint(t *testing.T) {
 // contract: S25, S26, A6
 func TestIndexes(t *testing.T) {
 	attempts := func(cr *v1alpha1.Subscription) {
-		record.WriteAttempt(cr, record.Attempt{APIID: "books", ApplicationID: "app", Outcome: record.Open})
+		record.WriteAttempt(cr, record.Attempt{APIID: "books", ApplicationID: "app", Outcome: record.Pending})
 	}
 	w := newWorld(t, emulator.InPlace,
 		subscription("ref", planRef("gold"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.APIIDRef = &v1alpha1.Reference{Name: "books"} }),
@@ -331,7 +331,7 @@ func TestIndexes(t *testing.T) {
 		}),
 		subscription("named", externalName("id")),
 	)
-	w.setStatus("attempts", v1alpha1.SubscriptionStatus{CreateAttempt: record.Vouch(w.stored("attempts"))})
+	w.setStatus("attempts", v1alpha1.SubscriptionStatus{CreateAttempt: record.AttemptStatus(w.stored("attempts"))})
 	find := func(index, key string) []string {
 		l := &v1alpha1.SubscriptionList{}
 		if err := w.kube.List(t.Context(), l, client.MatchingFields{index: key}); err != nil {
@@ -413,7 +413,7 @@ func TestRefusedPlanIsReplaced(t *testing.T) {
 	old, _ := w.AddPlan("Gold")
 	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"status": "INACTIVE"})
 	w.add(subscription("s", tokenIn("tok"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
-	if _, err := w.reconcile("s"); !kind.IsRefusal(err) {
+	if _, err := w.reconcile("s"); !kind.IsBlocked(err) {
 		t.Fatalf("want a refusal, got %v", err)
 	}
 	w.wantRetry("s", false)

@@ -49,7 +49,7 @@ func (c *controller) shouldRetry(ctx context.Context, cr *v1alpha1.Subscription,
 		return retry, err
 	}
 	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil {
-		if id := e.planNamed(ctx, e.Look, *name).ID; id != "" && id != e.memory.plan {
+		if id := e.planNamed(ctx, e.Read, *name).ID; id != "" && id != e.memory.plan {
 			return true, nil
 		}
 	}
@@ -73,7 +73,7 @@ func (e *external) gatewayChangeMatters(ctx context.Context, cr *v1alpha1.Subscr
 		return e.ownedChanged(ctx, cr, in.baseline)
 	case strings.HasPrefix(cr.GetCondition(v1alpha1.TypeApplied).Message, mistypedPrefix):
 		return e.noLongerMistyped(ctx, cr, in)
-	case conditions.RefusedAsTaken(cr) && in.attempt != nil && e.memory.obstacles != "":
+	case conditions.HasConflict(cr) && in.attempt != nil && e.memory.obstacles != "":
 		return e.obstaclesChanged(ctx, cr, in)
 	case reason == v1alpha1.ReasonImmutableField && e.namesImport(cr):
 		return e.importable(ctx, cr, in)
@@ -83,7 +83,7 @@ func (e *external) gatewayChangeMatters(ctx context.Context, cr *v1alpha1.Subscr
 
 // apiIsBack reports whether the gateway no longer lacks the API.
 func (e *external) apiIsBack(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (bool, error) {
-	d, err := e.resolve(ctx, cr, in, e.Look)
+	d, err := e.resolve(ctx, cr, in, e.Read)
 	if in.baseline != nil {
 		d = d.withBaseline(in.baseline)
 	}
@@ -101,10 +101,10 @@ func (e *external) ownedChanged(ctx context.Context, cr *v1alpha1.Subscription, 
 		return false, err
 	}
 	renamed := checkExternalName(b, cr) != nil
-	live, err := e.read(ctx, cr, b, e.Look)
+	live, err := e.read(ctx, cr, b, e.Read)
 	switch {
 	case gateway.IsNotFound(err):
-		return !renamed && !e.at.Unconfirmed(b, e.at.GatewayID) && !e.contests.Vanishes(cr.GetUID(), e.now()), nil
+		return !renamed && !e.at.Unconfirmed(b, e.at.GatewayID) && !e.contests.RecreationPaused(cr.GetUID(), e.now()), nil
 	case err != nil:
 		return false, err
 	}
@@ -118,7 +118,7 @@ func (e *external) ownedChanged(ctx context.Context, cr *v1alpha1.Subscription, 
 		return false, nil
 	}
 	// A revocation always ends the back-off. Granting access does not if it would be refused.
-	mayGrant := !renamed && !isCopy && !e.contests.Rests(cr.GetUID(), cr.GetGeneration(), e.now())
+	mayGrant := !renamed && !isCopy && !e.contests.UpdatesPaused(cr.GetUID(), cr.GetGeneration(), e.now())
 	return status != live.Status && (status != gateway.SubscriptionActive || mayGrant), nil
 }
 
@@ -129,7 +129,7 @@ func (e *external) noLongerMistyped(ctx context.Context, cr *v1alpha1.Subscripti
 	if exists || err != nil {
 		return exists, err
 	}
-	if in.desired, err = e.resolve(ctx, cr, in, e.Look); err != nil {
+	if in.desired, err = e.resolve(ctx, cr, in, e.Read); err != nil {
 		return false, err
 	}
 	err = e.refuseMistyped(ctx, cr, in, id)
@@ -138,7 +138,7 @@ func (e *external) noLongerMistyped(ctx context.Context, cr *v1alpha1.Subscripti
 
 // obstaclesChanged reports whether the subscriptions that a create conflicted with have changed.
 func (e *external) obstaclesChanged(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (changed bool, err error) {
-	if in.desired, err = e.resolve(ctx, cr, in, e.Look); err != nil || in.desired.APIProblem != nil {
+	if in.desired, err = e.resolve(ctx, cr, in, e.Read); err != nil || in.desired.APIProblem != nil {
 		return false, err
 	}
 	o, err := e.findObstacles(ctx, cr, in)
@@ -147,7 +147,7 @@ func (e *external) obstaclesChanged(ctx context.Context, cr *v1alpha1.Subscripti
 
 // importable reports whether a refused import would succeed now, or its ID is free to be created.
 func (e *external) importable(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (ok bool, err error) {
-	if in.desired, err = e.resolve(ctx, cr, in, e.Look); err != nil || in.desired.APIProblem != nil {
+	if in.desired, err = e.resolve(ctx, cr, in, e.Read); err != nil || in.desired.APIProblem != nil {
 		return false, err
 	}
 	listed, err := e.listAPI(ctx, in.desired.APIID)
@@ -200,7 +200,7 @@ func occupies(cr *v1alpha1.Subscription) kind.UniqueValues {
 func awaits(cr *v1alpha1.Subscription) []string {
 	// An import that another resource owns reports ImmutableField, like a mismatch.
 	refusedImport := !cr.Status.Deployed && appliedReason(cr) == v1alpha1.ReasonImmutableField
-	if !conditions.RefusedAsTaken(cr) && !refusedImport {
+	if !conditions.HasConflict(cr) && !refusedImport {
 		return nil
 	}
 	api := cr.Status.AtProvider.APIID

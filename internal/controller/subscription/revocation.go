@@ -64,13 +64,13 @@ func (e *external) revoking(cr *v1alpha1.Subscription, b *record.Baseline) bool 
 
 // read reads the owned subscription. For a revocation it neither waits for the shared list nor
 // fails with it.
-func (e *external) read(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, look connection.Look) (*gateway.Subscription, error) {
+func (e *external) read(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, look connection.ReadOptions) (*gateway.Subscription, error) {
 	if !e.revoking(cr, b) {
 		return e.Gateway.ObserveSubscription(ctx, look, b.ID)
 	}
 	look.Urgent = true
 	if !e.memory.mayBeUndoneUntil.IsZero() {
-		look = look.Closer()
+		look = look.Live()
 		// While lists fail, nothing would enqueue the resource when the late update arrives.
 		kind.KeepPolling(ctx)
 	}
@@ -87,7 +87,7 @@ func (e *external) read(ctx context.Context, cr *v1alpha1.Subscription, b *recor
 func (e *external) put(ctx context.Context, id string, u gateway.SubscriptionUpdate) (*gateway.Subscription, error) {
 	after, err := e.Gateway.UpdateSubscription(ctx, id, u)
 	if err != nil && gateway.MayHaveBeenApplied(err) && u.Status == gateway.SubscriptionActive {
-		e.memory.mayBeUndoneUntil = e.at.TooLateFor(e.now())
+		e.memory.mayBeUndoneUntil = e.at.WriteDeadline(e.now())
 	}
 	return after, err
 }
@@ -124,7 +124,7 @@ func (e *external) listUnlessRevoking(ctx context.Context, in inputs, live *gate
 }
 
 // planNamedForRevocation looks up a plan for a revocation, which is better sent alone than late.
-func (e *external) planNamedForRevocation(ctx context.Context, look connection.Look, name string) desiredPlan {
+func (e *external) planNamedForRevocation(ctx context.Context, look connection.ReadOptions, name string) desiredPlan {
 	ctx, cancel := context.WithTimeout(ctx, listPatience)
 	defer cancel()
 	plan := e.planNamed(ctx, look, name)

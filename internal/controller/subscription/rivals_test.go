@@ -189,7 +189,7 @@ func TestUnconfirmedCreateIsNotSent(t *testing.T) {
 			w.h.RefuseWrites(func() bool { writes++; return writes == 2 })
 			_, _ = w.reconcile("s")
 			cr := w.stored("s")
-			if a := attemptOf(t, cr); w.count(http.MethodPost) != 0 || cr.Status.CreateAttempt != nil || a == nil || a.Outcome == record.Open {
+			if a := attemptOf(t, cr); w.count(http.MethodPost) != 0 || cr.Status.CreateAttempt != nil || a == nil || a.Outcome == record.Pending {
 				t.Errorf("%d creates are sent, attempt %+v, confirmed is %+v", w.count(http.MethodPost), a, cr.Status.CreateAttempt)
 			}
 			wantApplied(t, w.settle("s"))
@@ -439,11 +439,11 @@ func TestBaselineLosesToCreateInFlight(t *testing.T) {
 			// The missing API is forgotten, so that the create is sent again.
 			w.restart()
 			w.confirmUnsent("thief")
-			attempt := record.Attempt{Version: 1, AskedID: "acme", AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "films", ApplicationID: "app", Outcome: record.Open}
+			attempt := record.Attempt{Version: 1, RequestedID: "acme", AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "films", ApplicationID: "app", Outcome: record.Pending}
 			w.edit("thief", func(cr *v1alpha1.Subscription) {
 				if what == "LostAttempt" {
 					record.WriteAttempt(cr, attempt)
-					if record.ReadVouched(cr, cr.Status.CreateAttempt) == nil {
+					if record.ReadConfirmedAttempt(cr, cr.Status.CreateAttempt) == nil {
 						t.Fatal("not the same attempt")
 					}
 					return
@@ -617,10 +617,10 @@ func TestLostRecreateGoesToOlder(t *testing.T) {
 			w.wait(time.Minute)
 			w.add(subscription("thief", application("app"), tokenIn("other")))
 			w.confirmUnsent("thief")
-			a := record.Attempt{Version: 1, AskedID: "uid-thief", AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "books", ApplicationID: "app", Known: []string{}, Outcome: record.Open}
+			a := record.Attempt{Version: 1, RequestedID: "uid-thief", AbsentBefore: true, Endpoint: w.Endpoint(), APIID: "books", ApplicationID: "app", Known: []string{}, Outcome: record.Pending}
 			w.edit("thief", paused, func(cr *v1alpha1.Subscription) {
 				record.WriteAttempt(cr, a)
-				if record.ReadVouched(cr, cr.Status.CreateAttempt) == nil {
+				if record.ReadConfirmedAttempt(cr, cr.Status.CreateAttempt) == nil {
 					t.Fatal("not the same attempt")
 				}
 			})

@@ -66,14 +66,14 @@ func newKind(c *controller, kube client.Reader) *kind.Kind[*v1alpha1.Subscriptio
 		Client: func(ctx context.Context, cr *v1alpha1.Subscription, env kind.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
 			return c.connect(ctx, cr, env)
 		},
-		Holds:    mayOwn,
-		Occupies: occupies,
-		Awaits:   awaits,
-		Secrets:  secrets,
-		Causes:   func(ctx context.Context, cr *v1alpha1.Subscription) string { return fingerprint(ctx, kube, cr) },
-		Guard:    c.shouldRetry,
-		Forget:   c.forget,
-		Index:    addIndexes,
+		MayOwn:           mayOwn,
+		Occupies:         occupies,
+		Awaits:           awaits,
+		Secrets:          secrets,
+		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string { return fingerprint(ctx, kube, cr) },
+		ShouldRetry:      c.shouldRetry,
+		Forget:           c.forget,
+		Index:            addIndexes,
 	}
 	// AddReferences covers references by name. Selectors need watches of their own.
 	k.Watch = func(w kind.Watches) {

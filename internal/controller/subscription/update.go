@@ -60,7 +60,7 @@ func (e *external) apply(ctx context.Context, cr *v1alpha1.Subscription, o obser
 	case u.Problem == nil:
 		return o.live, nil
 	case u.Waiting && o.desired.revokes():
-		return o.live, kind.After(u.Problem, planPatience-e.now().Sub(e.memory.planPending))
+		return o.live, kind.RetryAfter(u.Problem, planPatience-e.now().Sub(e.memory.planPending))
 	case u.Contested:
 		e.reportContested(cr, conditions.Contested(differs(o.desired, o.live)))
 	}
@@ -227,7 +227,7 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, o o
 	case err != nil:
 		return live, err
 	}
-	e.Options.Metrics.SentStatusAlone()
+	e.Options.Metrics.SentStatusOnly()
 	if owned {
 		e.reportMutable(ctx, cr, o.desired, after)
 	}
@@ -258,7 +258,7 @@ func (e *external) expectUpdatedAt(cr *v1alpha1.Subscription, before *gateway.Su
 func (e *external) readUpdatedAt(ctx context.Context, cr *v1alpha1.Subscription, id string, written *gateway.Subscription) {
 	ctx, cancel := context.WithTimeout(ctx, kind.ConfirmTimeout)
 	defer cancel()
-	live, err := e.Gateway.ObserveSubscription(ctx, e.Look.Closer(), id)
+	live, err := e.Gateway.ObserveSubscription(ctx, e.Read.Live(), id)
 	if err != nil {
 		live = &gateway.Subscription{}
 	} else if live.Status != written.Status || live.SubscriptionPlanID != written.SubscriptionPlanID {

@@ -223,7 +223,7 @@ func TestStatusAloneAfterRefusal(t *testing.T) {
 			w.setToken("tok", otherToken)
 			w.edit("s", planID(w.addPlan("Gold").ID), status(v1alpha1.SubscriptionRevoked))
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, f))
-			if _, err := w.reconcile("s"); !kind.IsRefusal(err) {
+			if _, err := w.reconcile("s"); !kind.IsBlocked(err) {
 				t.Errorf("not a refusal: %v", err)
 			}
 			if got := w.only(); got.Status != "REVOKED" || got.SubscriptionPlanID != "" || !w.HoldsToken("uid-s", secretToken) {
@@ -270,7 +270,7 @@ func TestPendingPlan(t *testing.T) {
 			w.wait(d)
 			cr, err := w.reconcile("s")
 			wantRefused(t, cr, err, v1alpha1.ReasonPlanPending)
-			if !kind.IsPostponed(err) {
+			if !kind.IsRetryAfter(err) {
 				t.Errorf("it waits for something else than the end of the minute: %v", err)
 			}
 			if got := w.only().Status; got != "ACTIVE" {
@@ -469,7 +469,7 @@ func TestDriftIsCorrected(t *testing.T) {
 			w.changeByHand(id, map[string]any{"status": "REVOKED"})
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Status(http.StatusBadRequest, "not now")))
 			cr, err := w.reconcile("s")
-			if !kind.IsRefusal(err) || cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
+			if !kind.IsBlocked(err) || cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
 				t.Errorf("it is ready although it is revoked: %v", err)
 			}
 			wantApplied(t, w.settle("s"))

@@ -414,7 +414,7 @@ func (w *world) wantCount(name string, want float64, labels ...string) {
 // shouldRetry reports whether a Subscription's blocked back-off would end.
 func (w *world) shouldRetry(name string) (bool, error) {
 	w.t.Helper()
-	return w.h.Guard(subscription(name))
+	return w.h.ShouldRetry(subscription(name))
 }
 
 // wantRetry checks the result of shouldRetry.
@@ -493,7 +493,7 @@ func wantTokenCondition(t tester, cr *v1alpha1.Subscription, want corev1.Conditi
 // wantRefused fails the test unless a reconcile was refused, and reports that reason.
 func wantRefused(t tester, cr *v1alpha1.Subscription, err error, reason xpv2.ConditionReason) {
 	t.Helper()
-	if !kind.IsRefusal(err) && !kind.IsPostponed(err) {
+	if !kind.IsBlocked(err) && !kind.IsRetryAfter(err) {
 		t.Errorf("not a refusal: %v", err)
 	}
 	got := cr.GetCondition(v1alpha1.TypeApplied)

@@ -120,11 +120,11 @@ func (adapter) Inherit(mg, predecessor *v1alpha1.SubscriptionPlan, lateInitializ
 	mg.Status.ClearOnRemoval = slices.DeleteFunc(slices.Clone(predecessor.Status.ClearOnRemoval), func(f string) bool { return slices.Contains(lateInitialized, f) })
 }
 
-func (a adapter) Get(ctx context.Context, read connection.Look, id string) (*gateway.SubscriptionPlan, error) {
+func (a adapter) Get(ctx context.Context, read connection.ReadOptions, id string) (*gateway.SubscriptionPlan, error) {
 	return a.Gateway.ObserveSubscriptionPlan(ctx, read, id)
 }
 
-func (a adapter) GetByName(ctx context.Context, read connection.Look, name string) (*gateway.SubscriptionPlan, error) {
+func (a adapter) GetByName(ctx context.Context, read connection.ReadOptions, name string) (*gateway.SubscriptionPlan, error) {
 	return a.Gateway.ObserveSubscriptionPlanByName(ctx, read, name)
 }
 

@@ -91,12 +91,12 @@ func (t *Target) Identify(ctx context.Context, gw planLister, recorded string) e
 	if r := gateway.ReasonOf(err); r == gateway.ReasonForbidden || r == gateway.ReasonNotFound || r == gateway.ReasonBadAnswer {
 		return nil
 	}
-	t.Heard(listed)
+	t.IdentifyFrom(listed)
 	return err
 }
 
-// Heard takes the gateway's ID from a list of its plans.
-func (t *Target) Heard(listed []gateway.SubscriptionPlan) {
+// IdentifyFrom takes the gateway's ID from a list of its plans.
+func (t *Target) IdentifyFrom(listed []gateway.SubscriptionPlan) {
 	if len(listed) > 0 && listed[0].GatewayID != "" {
 		t.GatewayID, t.Identified = listed[0].GatewayID, true
 	}
@@ -107,9 +107,9 @@ type planLister interface {
 	ListSubscriptionPlans(ctx context.Context) ([]gateway.SubscriptionPlan, error)
 }
 
-// Recorded reports whether a record is about this gateway: the endpoints are equal, and so are
+// Matches reports whether a record is about this gateway: the endpoints are equal, and so are
 // the IDs if both are known.
-func (t Target) Recorded(endpoint, gatewayID string) bool {
+func (t Target) Matches(endpoint, gatewayID string) bool {
 	return endpoint == t.Endpoint && (gatewayID == "" || t.GatewayID == "" || gatewayID == t.GatewayID)
 }
 
@@ -118,12 +118,12 @@ func (t Target) Recorded(endpoint, gatewayID string) bool {
 // response to a create.
 func (t Target) Unconfirmed(b *record.Baseline, gatewayID string) bool {
 	t.GatewayID = gatewayID
-	return b != nil && !t.Accepted && !t.Recorded(b.Endpoint, b.GatewayID)
+	return b != nil && !t.Accepted && !t.Matches(b.Endpoint, b.GatewayID)
 }
 
-// MayBeAnother reports whether the response to a create could still reveal a different gateway
+// MayHaveChanged reports whether the response to a create could still reveal a different gateway
 // than the baseline's, because the gateway has not reported its ID.
-func (t Target) MayBeAnother(b *record.Baseline) bool {
+func (t Target) MayHaveChanged(b *record.Baseline) bool {
 	return !t.Identified && !t.Accepted && b.GatewayID != ""
 }
 
@@ -133,10 +133,10 @@ const lateWrite = 30 * time.Second
 // skew is how much the clocks of two replicas may differ.
 const skew = time.Minute
 
-// TooLate returns the time after which a pending create can no longer take effect. Until then,
+// CreateDeadline returns the time after which a pending create can no longer take effect. Until then,
 // the object's absence proves nothing. The create counts as sent at the later of the times in
 // status and in the external-create-pending annotation. An annotation in the future is ignored.
-func (t Target) TooLate(mg metav1.Object, status *gatewayv1alpha1.CreateAttempt, now time.Time) time.Time {
+func (t Target) CreateDeadline(mg metav1.Object, status *gatewayv1alpha1.CreateAttempt, now time.Time) time.Time {
 	sent := meta.GetExternalCreatePending(mg)
 	if sent.After(now.Add(skew)) {
 		sent = time.Time{}
@@ -144,11 +144,11 @@ func (t Target) TooLate(mg metav1.Object, status *gatewayv1alpha1.CreateAttempt,
 	if status != nil && status.Time != nil && status.Time.After(sent) {
 		sent = status.Time.Time
 	}
-	return t.TooLateFor(sent)
+	return t.WriteDeadline(sent)
 }
 
-// TooLateFor returns the time after which an unacknowledged write, sent at the given time, can no
+// WriteDeadline returns the time after which an unacknowledged write, sent at the given time, can no
 // longer take effect.
-func (t Target) TooLateFor(sent time.Time) time.Time {
+func (t Target) WriteDeadline(sent time.Time) time.Time {
 	return sent.Add(t.Timeout + lateWrite)
 }

@@ -338,8 +338,8 @@ func BaselineID(mg resource.Object) string {
 
 // PendingID returns the handle or name of a resource's pending create, or "".
 func PendingID(mg resource.Object) string {
-	if a, err := record.ReadAttempt(mg); err == nil && a != nil && a.Outcome == record.Open {
-		return a.AskedID
+	if a, err := record.ReadAttempt(mg); err == nil && a != nil && a.Outcome == record.Pending {
+		return a.RequestedID
 	}
 	return ""
 }

@@ -82,7 +82,7 @@ func (s *Scenario[T]) WantSuccess(mg T) T {
 func (s *Scenario[T]) WantRefused(mg T, reason xpv2.ConditionReason, fragments ...string) T {
 	s.t.Helper()
 	got, err := s.Reconcile(mg)
-	if !kind.IsRefusal(err) {
+	if !kind.IsBlocked(err) {
 		s.t.Errorf("not a refusal: %v", err)
 	}
 	s.WantCondition(got, v1alpha1.TypeApplied, corev1.ConditionFalse, fragments...)
@@ -97,7 +97,7 @@ func (s *Scenario[T]) WantRefused(mg T, reason xpv2.ConditionReason, fragments .
 func (s *Scenario[T]) WantTransientError(mg T) T {
 	s.t.Helper()
 	got, err := s.Reconcile(mg)
-	if err == nil || kind.IsRefusal(err) {
+	if err == nil || kind.IsBlocked(err) {
 		s.t.Fatalf("got error %v, want a transient error", err)
 	}
 	return got
@@ -131,18 +131,18 @@ func (s *Scenario[T]) wantKept(mg T) {
 	}
 }
 
-// WantGuard checks whether the kind's Guard asks for a retry.
-func (s *Scenario[T]) WantGuard(mg T, want bool) {
+// WantShouldRetry checks whether the kind's ShouldRetry asks for a retry.
+func (s *Scenario[T]) WantShouldRetry(mg T, want bool) {
 	s.t.Helper()
-	if got, err := s.Guard(mg); got != want || err != nil {
-		s.t.Errorf("Guard: got %t, %v; want %t", got, err, want)
+	if got, err := s.ShouldRetry(mg); got != want || err != nil {
+		s.t.Errorf("ShouldRetry: got %t, %v; want %t", got, err, want)
 	}
 }
 
 // WantNothingOwned checks that the resource could be deleted without asking the gateway.
 func (s *Scenario[T]) WantNothingOwned(got T) {
 	s.t.Helper()
-	if s.Kind.Holds(got) {
+	if s.Kind.MayOwn(got) {
 		s.t.Errorf("%s may own an object", got.GetUID())
 	}
 }

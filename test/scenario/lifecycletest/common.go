@@ -112,7 +112,7 @@ func (f *Fixture[T]) deletedExternallyAgainAndAgain(t *testing.T) {
 	got := s.WantRefused(mg, v1alpha1.ReasonRefused)
 	s.WantCondition(got, v1alpha1.TypeContested, corev1.ConditionTrue, "control plane")
 	s.WantObjects()
-	s.WantGuard(mg, false)
+	s.WantShouldRetry(mg, false)
 
 	s.Advance(11 * time.Minute)
 	s.wantNotTrue(s.SettleReady(mg), v1alpha1.TypeContested)
@@ -285,7 +285,7 @@ func (f *Fixture[T]) guardWaitsForName(t *testing.T) {
 	s := f.Start(t, mg)
 	s.addByHand(f.Name)
 	s.WantRefused(mg, v1alpha1.ReasonConflict)
-	s.WantGuard(mg, false)
+	s.WantShouldRetry(mg, false)
 	s.deleteByHand(f.Name)
-	s.WantGuard(mg, true)
+	s.WantShouldRetry(mg, true)
 }

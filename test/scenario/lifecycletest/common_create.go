@@ -43,9 +43,9 @@ func (f *Fixture[T]) createThenIdle(t *testing.T) {
 
 	want := record.Baseline{Version: 1, ID: id, Endpoint: endpoint, GatewayID: s.Gateway.GatewayID()}
 	if f.byHandle() {
-		want.GatewayID, want.Mark = "", f.owner()
+		want.GatewayID, want.Owner = "", f.owner()
 		s.wantOwner(id, f.owner())
-		attempt := &record.Attempt{Version: 1, AskedID: id, AbsentBefore: true, Endpoint: endpoint}
+		attempt := &record.Attempt{Version: 1, RequestedID: id, AbsentBefore: true, Endpoint: endpoint}
 		if a, err := record.ReadAttempt(got); err != nil || !cmp.Equal(attempt, a) {
 			t.Errorf("the create attempt is %+v, %v", a, err)
 		}
@@ -159,7 +159,7 @@ func (f *Fixture[T]) attemptAnnotationRemoved(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s, mg := start(t, fault)
 			s.Delete(mg)
-			if !s.Kind.Holds(s.Get(mg)) {
+			if !s.Kind.MayOwn(s.Get(mg)) {
 				t.Error("the resource counts as owning nothing")
 			}
 			if fault.Phase == emulator.BeforeCommit {

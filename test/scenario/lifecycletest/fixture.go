@@ -170,7 +170,7 @@ func (*Fixture[T]) baseline(b record.Baseline) func(T) {
 }
 
 func (*Fixture[T]) pendingCreate(a record.Attempt) func(T) {
-	a.Outcome = record.Open
+	a.Outcome = record.Pending
 	return func(mg T) { record.WriteAttempt(mg, a) }
 }
 

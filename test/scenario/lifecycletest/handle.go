@@ -288,7 +288,7 @@ func (f *Fixture[T]) movedFromAnotherCluster(t *testing.T) {
 	mg := f.Resource()
 	s := f.Start(t, mg)
 	s.Settle(mg)
-	s.editBaseline(mg, func(b *record.Baseline) { b.Mark = former })
+	s.editBaseline(mg, func(b *record.Baseline) { b.Owner = former })
 	s.SetOwner(f.Name, former)
 	s.WantRefused(mg, v1alpha1.ReasonConflict, "--cluster-id", "Takeover")
 	s.Edit(mg, f.Adopt)
@@ -350,7 +350,7 @@ func (f *Fixture[T]) handleEvents(t *testing.T) {
 			mg:     f.Resource(),
 			before: func(s *Scenario[T], mg T) {
 				s.Settle(mg)
-				s.Edit(mg, f.pendingCreate(record.Attempt{AskedID: f.Name, Endpoint: s.Gateway.Endpoint()}))
+				s.Edit(mg, f.pendingCreate(record.Attempt{RequestedID: f.Name, Endpoint: s.Gateway.Endpoint()}))
 			},
 			want: map[event.Reason]int{createdEvent: 1},
 		},

@@ -369,7 +369,7 @@ func (f *Fixture[T]) nameEvents(t *testing.T) {
 			mg:     f.Resource(),
 			before: func(s *Scenario[T], mg T) {
 				id := meta.GetExternalName(s.Settle(mg))
-				s.Edit(mg, f.pendingCreate(record.Attempt{AskedID: f.Name, AbsentBefore: true, Endpoint: s.Gateway.Endpoint()}))
+				s.Edit(mg, f.pendingCreate(record.Attempt{RequestedID: f.Name, AbsentBefore: true, Endpoint: s.Gateway.Endpoint()}))
 				s.answerAsEmpty(id)
 			},
 			want: map[event.Reason]int{createdEvent: 1},

@@ -98,7 +98,7 @@ func (f *Fixture[T]) lostAnswerAndImport(t *testing.T) {
 	t.Run("Forged", func(t *testing.T) {
 		s := f.Start(t)
 		importer := f.Resource(f.ExternalName(s.addByHand(f.Name).id))
-		s.Add(importer, f.rival(f.pendingCreate(record.Attempt{AskedID: f.Name, AbsentBefore: true, Endpoint: s.Gateway.Endpoint()})))
+		s.Add(importer, f.rival(f.pendingCreate(record.Attempt{RequestedID: f.Name, AbsentBefore: true, Endpoint: s.Gateway.Endpoint()})))
 		if !s.statusOf(s.WantSuccess(importer)).Deployed {
 			t.Error("the import is blocked")
 		}
