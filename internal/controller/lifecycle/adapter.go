@@ -154,12 +154,6 @@ type LateInitializer[M resource.ModernManaged, O any] interface {
 
 // A DeleteChecker runs before an object is deleted.
 type DeleteChecker[O any] interface {
-	// CheckDelete returns an error to block the deletion, or a warning to record as an event.
-	CheckDelete(ctx context.Context, observed *O) (*Warning, error)
-}
-
-// A Warning becomes an event.
-type Warning struct {
-	Reason  event.Reason
-	Message string
+	// CheckDelete returns an error to block the deletion, or a warning to record before it.
+	CheckDelete(ctx context.Context, observed *O) (*event.Event, error)
 }

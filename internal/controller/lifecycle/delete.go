@@ -20,7 +20,6 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
@@ -42,7 +41,7 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 			return err
 		}
 		if warning != nil {
-			e.Recorder.Event(mg, event.Warning(warning.Reason, errors.New(warning.Message)))
+			e.Recorder.Event(mg, *warning)
 		}
 	}
 	if err := e.adapter.Delete(ctx, s.object); err != nil && !gateway.IsNotFound(err) {

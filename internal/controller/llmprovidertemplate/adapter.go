@@ -21,6 +21,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
@@ -107,7 +109,7 @@ func (a adapter) Validate(mg managed, desired body, observed *object) error {
 
 // CheckDelete keeps a template that an LLM provider names. The gateway would delete the template,
 // and then fail at its next start. The list is read live, and its failure blocks the deletion too.
-func (a adapter) CheckDelete(ctx context.Context, observed *object) (*lifecycle.Warning, error) {
+func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
 	providers, err := a.Gateway.ListLLMProviders(ctx)
 	users := convert.TemplateUsers(observed.Metadata.Name, providers)
 	if err != nil || len(users) == 0 {

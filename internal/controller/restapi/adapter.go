@@ -20,6 +20,8 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
@@ -110,13 +112,11 @@ func asObserved(api *gateway.RestAPI, err error) (*connection.ObservedRestAPI, e
 }
 
 // CheckDelete warns that the gateway silently deletes an API's subscriptions and keys with it.
-func (a adapter) CheckDelete(ctx context.Context, observed *connection.ObservedRestAPI) (warning *lifecycle.Warning, _ error) {
+func (a adapter) CheckDelete(ctx context.Context, observed *connection.ObservedRestAPI) (warning *event.Event, _ error) {
 	// A failed list must not block the deletion.
 	if listed, err := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: observed.Metadata.Name}); err == nil && len(listed) > 0 {
-		warning = &lifecycle.Warning{
-			Reason:  "DeletesSubscriptions",
-			Message: fmt.Sprintf("the gateway deletes %s, and the API's keys, together with the API", conditions.Count(len(listed), "subscription")),
-		}
+		warning = new(event.Warning("DeletesSubscriptions",
+			fmt.Errorf("the gateway deletes %s, and the API's keys, together with the API", conditions.Count(len(listed), "subscription"))))
 	}
 	return warning, nil
 }
