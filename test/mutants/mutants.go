@@ -16,10 +16,217 @@ limitations under the License.
 
 package main
 
-// mutants disable the guards whose loss would cost a user access or ownership.
+const (
+	connection   = "internal/connection"
+	contract     = "test/contract"
+	gateway      = "internal/gateway"
+	kind         = "internal/controller/kind"
+	lifecycle    = "internal/controller/lifecycle"
+	ownership    = "internal/ownership"
+	plan         = "internal/controller/subscriptionplan"
+	record       = "internal/record"
+	restAPI      = "internal/controller/restapi"
+	subscription = "internal/controller/subscription"
+	target       = "internal/controller/target"
+)
+
+// mutants disable the guards whose loss would cost a user access or ownership. Each is named for
+// the fault that it causes. Prefer a test without an API server: a failing contract test waits a
+// minute.
 var mutants = []mutant{
+	// Revocation comes first.
 	{
-		name: "owner-never-loses", promise: "S12", test: "TestLoses",
-		pkg: "internal/ownership", fn: "Loses", edit: returns("false"),
+		name: "revocation-waits-for-list", promise: "S23",
+		pkg: subscription, fn: "external.revoking", edit: returns("false"),
+		test: "TestRevocationWhileListsFail",
+	},
+	{
+		name: "revocation-waits-for-check", promise: "S23",
+		pkg: subscription, fn: "external.listUnlessRevoking", edit: forces("needsRevoking", false),
+		test: "TestRevocationThroughAlias",
+	},
+	{
+		name: "revocation-waits-for-backoff", promise: "S23",
+		pkg: connection, fn: "ForRevocation", edit: returns("$1"),
+		test: "TestListTimeoutAllowsOneRevocation",
+	},
+	{
+		name: "revocation-fails-with-plan", promise: "S23",
+		pkg: subscription, fn: "retryStatusAlone", edit: returns("false"),
+		test: "TestStatusAloneAfterRefusal",
+	},
+	{
+		name: "revocation-trusts-old-status", promise: "S23",
+		pkg: subscription, fn: "revocationPending", edit: forces("ObservedSinceEdit", true),
+		test: "TestRevocationDespiteStaleStatus",
+	},
+	{
+		name: "revocation-is-undone", promise: "S23",
+		pkg: subscription, fn: "external.put", edit: forces("MayHaveBeenApplied", false),
+		test: "TestRevocationIsUndoneLate",
+	},
+	{
+		name: "revocation-spares-copy", promise: "S23",
+		pkg: subscription, fn: "external.observeCopy", edit: forces("needsRevoking", false),
+		test: "TestCopyIsRevoked",
+	},
+
+	// One create makes one subscription.
+	{
+		name: "lost-create-not-recovered", promise: "S11",
+		pkg: subscription, fn: "external.recoverPending", edit: returns("nil", "nil"),
+		test: "TestLostResponse",
+	},
+	{
+		name: "lost-create-counts-as-refused", promise: "S11",
+		pkg: subscription, fn: "external.post", edit: forces("MayHaveBeenApplied", false),
+		test: "TestLateCommit",
+	},
+	{
+		name: "pending-create-not-restored", promise: "S11",
+		pkg: record, fn: "RestoreAttempt", edit: returns(),
+		test: "TestPendingCreateRemoved", testPkg: subscription,
+	},
+	{
+		name: "stale-cache-is-reconciled", promise: "S11",
+		pkg: kind, fn: "Writes.Lag", edit: returns("0"),
+		test: "TestWaitsForCache",
+	},
+
+	// Adoption and import need proof.
+	{
+		name: "adoption-without-token", promise: "S8",
+		pkg: subscription, fn: "external.prove", edit: returns("nil"),
+		test: "TestAdopt",
+	},
+	{
+		name: "adoption-from-owner", promise: "S7",
+		pkg: subscription, fn: "decideAdoption", edit: forces("Taken", false),
+		test: "TestDecideAdoption",
+	},
+	{
+		name: "import-of-mismatch", promise: "S18",
+		pkg: subscription, fn: "decideImport", edit: forces("describes", true),
+		test: "TestImportCheck",
+	},
+	{
+		name: "plan-ignores-adoption-policy", promise: "P1",
+		pkg: lifecycle, fn: "nameFacts.decide", edit: forces("mayAdopt", true),
+		test: "TestLifecycleByName/NameTaken", testPkg: plan,
+	},
+	{
+		name: "api-ignores-owner-annotation", promise: "R2",
+		pkg: lifecycle, fn: "classify", edit: returns("self"),
+		test: "TestLifecycleByHandle/HandleTaken", testPkg: restAPI,
+	},
+
+	// An external resource has one owner, and tenants are isolated.
+	{
+		name: "rivals-are-ignored", promise: "S12",
+		pkg: subscription, fn: "external.rivals", edit: returns("nil", "nil"),
+		test: "TestTwoBaselines",
+	},
+	{
+		name: "lost-create-is-taken", promise: "S11",
+		pkg: subscription, fn: "external.createdForOther", edit: returns("false", "nil"),
+		test: "TestLostCreateIsNotTaken",
+	},
+	{
+		name: "annotation-equals-status", promise: "S12",
+		pkg: ownership, fn: "Loses", edit: forces("InStatus", false),
+		test: "TestLoses",
+	},
+	{
+		name: "reservation-is-shared", promise: "S12",
+		pkg: ownership, fn: "Reservations.ReserveUntil", edit: returns("true"),
+		test: "TestOneOfManyReserves",
+	},
+	{
+		name: "takeover-within-cluster", promise: "A5",
+		pkg: lifecycle, fn: "handleScheme.hasRival", edit: returns("false", "nil"),
+		test: "TestLifecycleByHandle/TakeoverSparesThisCluster", testPkg: restAPI,
+	},
+	{
+		name: "any-namespace-is-allowed", promise: "C5",
+		pkg: connection, fn: "Pool.allowed", edit: returns("nil"),
+		test: "TestTenancy",
+	},
+	{
+		name: "id-addresses-another-path", promise: "S5",
+		pkg: gateway, fn: "checkPathID", edit: returns("nil"),
+		test: "TestUnsafeIDMakesNoCall",
+	},
+
+	// Absence needs proof.
+	{
+		name: "any-404-is-absence", promise: "S31",
+		pkg: gateway, fn: "classifyNotFound", edit: returns("ReasonNotFound", `""`),
+		test: "TestLifecycle/UnreadableIsNotAbsent", testPkg: restAPI,
+	},
+	{
+		name: "api-404-needs-no-list", promise: "S31",
+		pkg: connection, fn: "ReadRestAPI", edit: forces("IsNotFound", false),
+		test: "TestFalse404ForAnAPI", testPkg: contract,
+	},
+
+	// Another gateway is not used until a user accepts it.
+	{
+		name: "subscription-follows-gateway", promise: "S36",
+		pkg: target, fn: "Target.Unconfirmed", edit: returns("false"),
+		test: "TestGatewayChanged", testPkg: subscription,
+	},
+	{
+		name: "copy-is-owned", promise: "S36",
+		pkg: subscription, fn: "external.isCopy", edit: returns("false"),
+		test: "TestCopyIsOwnedOnlyIfAccepted",
+	},
+	{
+		name: "api-follows-gateway", promise: "S36",
+		pkg: lifecycle, fn: "gatewayFacts.elsewhere", edit: returns("false"),
+		test: "TestLifecycle/EndpointChanged", testPkg: restAPI,
+	},
+
+	// Tokens stay secret and valid.
+	{
+		name: "echoed-secret-is-shown", promise: "A2",
+		pkg: gateway, fn: "redactor.redact", edit: returns("$1"),
+		test: "TestErrorText",
+	},
+	{
+		name: "foreign-secret-is-used", promise: "S27",
+		pkg: subscription, fn: "isConnectionSecretOf", edit: returns("true"),
+		test: "TestConnectionSecretOfAnother",
+	},
+	{
+		name: "replaced-token-goes-unnoticed", promise: "S22",
+		pkg: subscription, fn: "decideUpdate", edit: forces("writtenSince", false),
+		test: "TestExternalWrites",
+	},
+	{
+		name: "rotation-loses-only-token", promise: "S27",
+		pkg: subscription, fn: "external.checkRecreate", edit: forces("MayHaveChanged", false),
+		test: "TestRotationDuringRecreate",
+	},
+
+	// Deletion removes the owned external resource, and no other.
+	{
+		name: "deletes-mismatch", promise: "S32",
+		pkg: subscription, fn: "external.fitsBaseline", edit: returns("true", "nil"),
+		test: "TestDeleteOwnsNothing",
+	},
+	{
+		name: "deletes-foreign-api", promise: "R2",
+		pkg: lifecycle, fn: "handleFacts.decideDeleting", edit: returns("decision{action: manage}"),
+		test: "TestLifecycleByHandle/ForeignOwner$", testPkg: restAPI,
+	},
+	{
+		name: "deletion-leaves-subscription", promise: "S33",
+		pkg: subscription, fn: "external.findPendingToDelete", edit: returns("nil", "nil"),
+		test: "TestDeleteWhileCreatePending",
+	},
+	{
+		name: "deletion-leaves-plan", promise: "S33",
+		pkg: lifecycle, fn: "external.confirmGone", edit: returns("nil"),
+		test: "TestLifecycle/DeletedDuringPendingCreate", testPkg: plan,
 	},
 }

@@ -97,29 +97,13 @@ func forces(name string, value bool) edit {
 	if value {
 		prefix = "(true || "
 	}
-	return wraps(name, prefix, ")", func(n ast.Node) bool {
-		field, ok := n.(*ast.SelectorExpr)
-		return ok && field.Sel.Name == name || isCall(n, name)
-	})
-}
-
-// skips disables each statement of the function that only calls the named function.
-func skips(name string) edit {
-	return wraps(name, "if false { ", " }", func(n ast.Node) bool {
-		statement, ok := n.(*ast.ExprStmt)
-		return ok && isCall(statement.X, name)
-	})
-}
-
-// wraps puts text around each node that matches.
-func wraps(name, prefix, suffix string, matches func(ast.Node) bool) edit {
 	return func(fn *ast.FuncDecl) ([]insertion, error) {
 		var all []insertion
 		ast.Inspect(fn.Body, func(n ast.Node) bool {
-			if !matches(n) {
+			if !uses(n, name) {
 				return true
 			}
-			all = append(all, insertion{n.Pos(), prefix}, insertion{n.End(), suffix})
+			all = append(all, insertion{n.Pos(), prefix}, insertion{n.End(), ")"})
 			return false
 		})
 		if len(all) == 0 {
@@ -129,9 +113,15 @@ func wraps(name, prefix, suffix string, matches func(ast.Node) bool) edit {
 	}
 }
 
-func isCall(n ast.Node, name string) bool {
-	call, ok := n.(*ast.CallExpr)
-	return ok && baseName(call.Fun) == name
+// uses reports whether a node calls the named function or selects the named field.
+func uses(n ast.Node, name string) bool {
+	switch n := n.(type) {
+	case *ast.CallExpr:
+		return baseName(n.Fun) == name
+	case *ast.SelectorExpr:
+		return n.Sel.Name == name
+	}
+	return false
 }
 
 // baseName returns the name of a type or function, without pointer, qualifier or type arguments.

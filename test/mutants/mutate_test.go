@@ -56,7 +56,7 @@ func TestApply(t *testing.T) {
 	module := fstest.MapFS{
 		"p/a_test.go": {Data: []byte(header + "func owns() {}")},
 		"p/b.go":      {Data: []byte(header + "func owns(a, b int) (int, error) { return 0, nil }")},
-		"p/c.go":      {Data: []byte(header + "func (s *set[K, V]) owns() bool { s.lock(); return !s.has(1) || has(2) && s.open }")},
+		"p/c.go":      {Data: []byte(header + "func (s *set[K, V]) owns() bool { return !s.has(1) || has(2) && s.open }")},
 	}
 	type args struct {
 		fn   string
@@ -76,17 +76,12 @@ func TestApply(t *testing.T) {
 		"ForcesCalls": {
 			reason: "A method is found by its receiver's type, and each call is forced.",
 			args:   args{"set.owns", forces("has", true)},
-			want:   want{Path: "p/c.go", Source: "func (s *set[K, V]) owns() bool { s.lock(); return !(true || s.has(1)) || (true || has(2)) && s.open }"},
+			want:   want{Path: "p/c.go", Source: "func (s *set[K, V]) owns() bool { return !(true || s.has(1)) || (true || has(2)) && s.open }"},
 		},
 		"ForcesField": {
 			reason: "A field is forced like a call.",
 			args:   args{"set.owns", forces("open", false)},
-			want:   want{Path: "p/c.go", Source: "func (s *set[K, V]) owns() bool { s.lock(); return !s.has(1) || has(2) && (false && s.open) }"},
-		},
-		"Skips": {
-			reason: "A skipped call stays in the source.",
-			args:   args{"set.owns", skips("lock")},
-			want:   want{Path: "p/c.go", Source: "func (s *set[K, V]) owns() bool { if false { s.lock() }; return !s.has(1) || has(2) && s.open }"},
+			want:   want{Path: "p/c.go", Source: "func (s *set[K, V]) owns() bool { return !s.has(1) || has(2) && (false && s.open) }"},
 		},
 		"FunctionRenamed": {
 			reason: "A missing function is an error that says what to do.",
