@@ -46,10 +46,9 @@ func (s handleScheme[M, O, D]) annotationNamesRival(ctx context.Context, mg M, i
 	if err := s.Kube.Get(ctx, types.NamespacedName{Namespace: named.namespace, Name: named.name}, rival); err != nil {
 		return false, errors.Wrapf(client.IgnoreNotFound(err), "cannot get the owner of the %s", s.def.Noun)
 	}
-	// A record from a later version of the provider counts as ownership.
 	b, err := record.ReadBaseline(rival)
 	handle, _ := handleOf(rival, nil, nil)
-	return err != nil || b != nil && b.ID == id.ID || handle == id.ID, nil
+	return err != nil || b != nil && b.ID == id.ID || handle == id.ID, nil //nolint:nilerr // A record from a later version of the provider counts as ownership.
 }
 
 // baselineNamesRival ranks the resources whose baselines name the handle, since any user can

@@ -137,7 +137,7 @@ func (e *external) relocate(ctx context.Context, cr *v1alpha1.Subscription, b *r
 	b = e.locate(*b, live)
 	if checkExternalName(b, cr) != nil {
 		// Storing the baseline would overwrite the external-name that the user edited.
-		return b, nil
+		return b, nil //nolint:nilerr // compare reports the edit.
 	}
 	return b, e.storeBaseline(ctx, cr, b)
 }

@@ -37,7 +37,7 @@ func condaForge() source {
 		folder: "conda-forge-kubernetes-" + condaKubernetes + "-etcd-" + condaEtcd,
 		action: "fetching Kubernetes " + condaKubernetes + " and etcd from conda-forge",
 		install: func(ctx context.Context, dir string) error {
-			return run(exec.CommandContext(ctx, "micromamba", "create", "--yes", "--quiet", "--prefix", dir,
+			return run(exec.CommandContext(ctx, "micromamba", "create", "--yes", "--quiet", "--prefix", dir, //nolint:gosec // A folder in our cache.
 				"--override-channels", "--channel", "conda-forge",
 				"etcd="+condaEtcd, "kubernetes-server="+condaKubernetes, "kubernetes-client="+condaKubernetes))
 		},

@@ -233,7 +233,7 @@ func (f *Fixture[T]) createIsNotSentWithoutStatus(t *testing.T) {
 					if !edited {
 						return errors.New("refused")
 					}
-					s.Edit(mg, func(mg T) { mg.SetLabels(map[string]string{"some": "label"}) })
+					s.Edit(mg, func(mg T) { mg.SetLabels(map[string]string{"some": "label"}) }) //nolint:contextcheck // The user's edit is not part of the request.
 					return c.SubResource(sub).Patch(ctx, o, p, opts...)
 				},
 			})
