@@ -124,7 +124,7 @@ var mutants = []mutant{
 	{
 		name: "rivals-are-ignored", promise: "S12",
 		pkg: subscription, fn: "external.rivals", edit: returns("nil", "nil"),
-		test: "TestTwoBaselines",
+		test: "TestTie",
 	},
 	{
 		name: "lost-create-is-taken", promise: "S11",
