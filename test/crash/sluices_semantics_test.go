@@ -25,6 +25,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -37,21 +38,24 @@ import (
 type broadcaster struct {
 	*httptest.Server
 
-	events chan string
+	// events go to the latest watch. One that was cut may not have noticed yet.
+	events atomic.Pointer[chan string]
 	// accepted are the media types that were asked for.
 	accepted chan string
 }
 
 func newBroadcaster(t *testing.T) *broadcaster {
 	t.Helper()
-	b := &broadcaster{events: make(chan string), accepted: make(chan string, 10)}
+	b := &broadcaster{accepted: make(chan string, 10)}
 	b.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		events := make(chan string)
+		b.events.Store(&events)
 		b.accepted <- r.Header.Get("Accept")
 		flush := http.NewResponseController(w).Flush
 		_ = flush()
 		for {
 			select {
-			case e := <-b.events:
+			case e := <-events:
 				fmt.Fprintln(w, e)
 				_ = flush()
 			case <-r.Context().Done():
@@ -68,7 +72,7 @@ func newBroadcaster(t *testing.T) *broadcaster {
 
 // happen lets something happen to an object of the namespace ns.
 func (b *broadcaster) happen(event apiwatch.EventType, name, version string) {
-	b.events <- fmt.Sprintf(`{"type":%q,"object":{"metadata":{"namespace":"ns","name":%q,"resourceVersion":%q}}}`, event, name, version)
+	*b.events.Load() <- fmt.Sprintf(`{"type":%q,"object":{"metadata":{"namespace":"ns","name":%q,"resourceVersion":%q}}}`, event, name, version)
 }
 
 // A watcher sees what comes through a relay.
