@@ -30,8 +30,9 @@ RACE    ?= $(if $(and $(filter 1,$(CGO)),$(CC)),-race)
 export CGO_ENABLED := $(if $(filter -race,$(TESTFLAGS)),1,0)
 export GOFLAGS     := $(shell go env GOFLAGS) -trimpath
 
-# The concurrent code. Its tests start no API server.
-RACED   := $(patsubst %,./%/...,$(wildcard $(addprefix internal/,gateway connection observation metrics ownership emulator controller sandbox/process)))
+# The packages whose tests run goroutines side by side. A kind's scenarios reconcile one at a time.
+RACED   := $(patsubst %,./internal/%/...,gateway connection observation metrics ownership emulator sandbox/process sandbox/binaries) \
+           $(patsubst %,./internal/controller/%,. kind contest providerconfig)
 
 # These suites use both cores, or depend on timing, and so run alone.
 ALONE   := ./test/contract ./test/crash
@@ -104,7 +105,8 @@ generate: ## Generate code, CRDs, XRDs, the reference and the chart's files from
 # Collecting less garbage makes tests cheaper, those with an API server by a fifth.
 # Property tests try the same cases in each run; RAPID_SEED=0 tries random ones.
 RAPID_SEED ?= 1
-TESTENV := GOGC=400 RAPID_SEED=$(RAPID_SEED)
+# The programs that tests build link faster without debug information.
+TESTENV := GOGC=400 RAPID_SEED=$(RAPID_SEED) GOFLAGS='$(GOFLAGS) -ldflags=-w'
 # The linter vets; go test would analyse all dependencies to do it again.
 GOTEST  := test -vet=off
 
@@ -121,8 +123,8 @@ test-fast: ## Run the unit and scenario tests: no API server, race detector or t
 test: tools ## Run all tests (TESTFLAGS='-run …' selects some)
 	@status=0; export $(TESTENV); \
 	if [[ -n "$(RACE)" ]]; then \
-	  echo "==> the concurrent code, with the race detector and fewer random cases"; \
-	  CGO_ENABLED=1 go $(GOTEST) -race -short -timeout 20m $(TESTFLAGS) $(RACED) || status=1; \
+	  echo "==> the concurrent code, with the race detector"; \
+	  CGO_ENABLED=1 go $(GOTEST) -race -timeout 20m $(TESTFLAGS) $(RACED) || status=1; \
 	else echo "==> skipping the race detector, which needs cgo and a C compiler"; fi; \
 	echo "==> all packages but $(ALONE)"; \
 	go $(GOTEST) -p 3 -count=1 -timeout 20m $(TESTFLAGS) $(WAITING) $$(go list ./... | grep -vxF -f <(go list $(ALONE) $(WAITING))) || status=1; \
