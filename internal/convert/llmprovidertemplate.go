@@ -105,12 +105,15 @@ func LLMProviderTemplateExpression(spec gateway.LLMProviderTemplateSpec) (string
 // gateway restores a deleted one at its next start.
 var builtInTemplates = []string{"anthropic", "awsbedrock", "azure-openai", "azureai-foundry", "gemini", "mistralai", "openai"}
 
+// BuiltInManager is the managedBy of the templates that gateway 1.2.0 ships.
+const BuiltInManager = "wso2"
+
 // IsBuiltInTemplate reports whether a handle belongs to a template that comes with the gateway.
 // Observed may be nil. Templates that later gateways add are recognised by managedBy, unless they
 // have an owner annotation: a user's copy of a built-in template may keep that value.
 func IsBuiltInTemplate(handle string, observed *gateway.LLMProviderTemplate) bool {
 	return slices.Contains(builtInTemplates, handle) ||
-		observed != nil && observed.Spec.ManagedBy == "wso2" && observed.Metadata.Annotations[v1alpha1.AnnotationOwner] == ""
+		observed != nil && observed.Spec.ManagedBy == BuiltInManager && observed.Metadata.Annotations[v1alpha1.AnnotationOwner] == ""
 }
 
 // maxTemplateUsers limits how many LLM providers a message names.

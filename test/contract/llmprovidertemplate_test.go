@@ -101,6 +101,10 @@ func TestBuiltInTemplate(t *testing.T) {
 			w.refusedWithoutWrites(mg, "can only be observed")
 		}
 
+		copied := w.template("copied")
+		copied.Spec.ForProvider.ManagedBy = new("wso2")
+		w.refusedWithoutWrites(copied, "spec.forProvider.managedBy")
+
 		openai := w.template("openai")
 		w.create(openai)
 		w.refused(openai, gatewayv1alpha1.ReasonRefused)

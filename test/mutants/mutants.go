@@ -27,6 +27,7 @@ const (
 	record       = "internal/record"
 	restAPI      = "internal/controller/restapi"
 	subscription = "internal/controller/subscription"
+	template     = "internal/controller/llmprovidertemplate"
 	target       = "internal/controller/target"
 )
 
@@ -223,6 +224,11 @@ var mutants = []mutant{
 		name: "deletion-leaves-subscription", promise: "S33",
 		pkg: subscription, fn: "external.findPendingToDelete", edit: returns("nil", "nil"),
 		test: "TestDeleteWhileCreatePending",
+	},
+	{
+		name: "deletion-takes-template-in-use", promise: "T1",
+		pkg: template, fn: "adapter.CheckDelete", edit: returns("nil", "nil"),
+		test: "TestTemplateInUse", testPkg: contract,
 	},
 	{
 		name: "deletion-leaves-plan", promise: "S33",

@@ -99,6 +99,10 @@ func (a adapter) Validate(mg managed, desired body, observed *object) error {
 		return lifecycle.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.%s is %q, but the gateway has %q and cannot change it; "+
 			"restore the value, or create another LlmProviderTemplate with another handle", field, want, has)
 	}
+	if desired.Spec.ManagedBy == convert.BuiltInManager {
+		// The template would pass for a built-in one as soon as it lost its owner annotation.
+		return lifecycle.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.managedBy is %q, which marks the gateway's built-in templates; remove the field, or choose another value", convert.BuiltInManager)
+	}
 	path, err := convert.LLMProviderTemplateExpression(desired.Spec)
 	if err != nil || path == "" || !a.Target.ExpressionsDenied {
 		return err
@@ -118,5 +122,5 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 	err = fmt.Errorf("the template is in use by LLM providers at the gateway: %s; delete them or give them another template, "+
 		"or remove Delete from spec.managementPolicies to leave the template at the gateway", strings.Join(users, ", "))
 	// The provider does not watch LLM providers.
-	return nil, kind.BlockedAtMost(err, a.Options.PollInterval)
+	return nil, kind.RetryAfter(err, a.Options.PollInterval)
 }
