@@ -177,16 +177,7 @@ func ReadRestAPI(ctx context.Context, c *gateway.Client, handle string) (*Observ
 	return nil, err
 }
 
-// ReadPlanByName reads the plan with a name live. It returns nil if the gateway has none.
-func ReadPlanByName(ctx context.Context, c *gateway.Client, name string) (*gateway.SubscriptionPlan, error) {
-	plans, err := c.ListSubscriptionPlans(ctx)
-	if i := slices.IndexFunc(plans, func(p gateway.SubscriptionPlan) bool { return p.PlanName == name }); i >= 0 {
-		return &plans[i], nil
-	}
-	return nil, err
-}
-
-// sameAPI tells whether two readings of an API are equal, however they were made.
+// sameAPI reports whether two reads of an API are equal, from a list or by handle.
 func sameAPI(a, b *ObservedRestAPI) bool {
 	x, y := a.RestAPI, b.RestAPI
 	if a.Listed != b.Listed {

@@ -55,7 +55,7 @@ func (e *external[M, O, D]) prepareAdoption(ctx context.Context, mg M, o observa
 	if err := e.awaitOtherCreate(o); err != nil {
 		return step[M, O, D]{}, err
 	}
-	u, reserves := e.scheme.(unowned[M, O])
+	u, reserves := e.scheme.(reserver[M, O])
 	if reserves && o.inherits {
 		// The baseline comes before any update: the predecessor goes once it sees a new owner.
 		u.inherit(mg, o)
@@ -104,7 +104,7 @@ func (e *external[M, O, D]) Create(ctx context.Context, mg M) (managed.ExternalC
 }
 
 func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) error {
-	if u, ok := e.scheme.(unowned[M, O]); ok {
+	if u, ok := e.scheme.(reserver[M, O]); ok {
 		if err := u.reserveName(mg, s.observation); err != nil {
 			if !e.keepsAttempt(s) {
 				e.closeAttempt(mg)
@@ -144,7 +144,7 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 // resolveConflict handles a 409 by observing again. The response does not say which value is
 // taken, or by whom: the object may come from this resource's own earlier create.
 func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M, O, D], conflict error) error {
-	u, reserves := e.scheme.(unowned[M, O])
+	u, reserves := e.scheme.(reserver[M, O])
 	if reserves && !e.keepsAttempt(s) {
 		// Without an owner annotation, a pending create would pass for proof of ownership.
 		e.closeAttempt(mg)
@@ -191,7 +191,7 @@ func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M,
 
 // adopt takes an existing object, and applies the spec if the management policies allow that.
 func (e *external[M, O, D]) adopt(ctx context.Context, mg M, s step[M, O, D]) error {
-	if u, ok := e.scheme.(unowned[M, O]); ok {
+	if u, ok := e.scheme.(reserver[M, O]); ok {
 		if err := u.reserveObject(mg, s.observation); err != nil {
 			u.release(mg, s.observation)
 			return err
@@ -233,7 +233,7 @@ func (e *external[M, O, D]) acknowledge(mg M, o observation[M, O], id Identity) 
 // keepsAttempt reports whether the record of a pending create must outlive a create that made
 // nothing. Without an owner annotation, that record is the only way to find the object again.
 func (e *external[M, O, D]) keepsAttempt(s step[M, O, D]) bool {
-	if _, ok := e.scheme.(unowned[M, O]); ok {
+	if _, ok := e.scheme.(reserver[M, O]); ok {
 		return pendingAt(s.attempt, s.gateway.Endpoint)
 	}
 	return s.earlierCreate
@@ -245,7 +245,7 @@ func (e *external[M, O, D]) closeAttempt(mg M) { record.Refuse(mg, e.def.Status(
 // giveUp closes the pending create and releases its reservations.
 func (e *external[M, O, D]) giveUp(mg M, s step[M, O, D]) {
 	e.closeAttempt(mg)
-	if u, ok := e.scheme.(unowned[M, O]); ok {
+	if u, ok := e.scheme.(reserver[M, O]); ok {
 		u.release(mg, s.observation)
 	}
 }

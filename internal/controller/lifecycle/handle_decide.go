@@ -75,7 +75,7 @@ type handleFacts struct {
 	// present is true if the gateway has an object with the handle.
 	present bool
 	ownedBy ownedBy
-	// rival is true if another resource in this cluster owns the object, or did until it vanished.
+	// rival is true if another resource in this cluster owns the object, or did until it was deleted externally.
 	rival bool
 	// sameCreation is false if the creation time shows that the object was replaced.
 	sameCreation bool

@@ -54,9 +54,9 @@ type scheme[M resource.ModernManaged, O any] interface {
 	beginCreate(mg M, o observation[M, O]) record.Attempt
 }
 
-// An unowned scheme is one whose objects name no owner at the gateway. Two resources could then
+// A reserver is a scheme whose objects name no owner at the gateway. Two resources could then
 // both get the same object, so each reserves it in memory until the cache shows its baseline.
-type unowned[M resource.ModernManaged, O any] interface {
+type reserver[M resource.ModernManaged, O any] interface {
 	// reserveName and reserveObject return a *Problem if another resource has the reservation.
 	reserveName(mg M, o observation[M, O]) error
 	reserveObject(mg M, o observation[M, O]) error

@@ -187,7 +187,8 @@ func (e *external) recordCreated(cr *v1alpha1.Subscription, o observation, s *ga
 		BillingCustomerID: fields[fieldBillingCustomerID], BillingSubscriptionID: fields[fieldBillingSubscriptionID],
 	}
 	if v := cr.Status.CreateAttempt; v != nil {
-		// Until that read, this confirms the baseline, and protects no other subscription.
+		// Narrow status.createAttempt to this ID. It then confirms the baseline until
+		// status.atProvider does, and keeps no other subscription from being adopted.
 		v.ID, v.APIID, v.ApplicationID, v.Record = s.ID, "", "", ""
 	}
 	e.memory.token, e.memory.updatedAt, e.memory.conflict, e.memory.obstacles = nil, time.Time{}, "", ""

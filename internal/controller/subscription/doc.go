@@ -30,7 +30,8 @@ limitations under the License.
 // A revocation overtakes other errors in decideUpdate (compare.go), which sends the status alone
 // when a problem blocks plan or token, and in putAll (update.go), which does so when the gateway
 // refuses them. To get that far, a broken reference or token Secret is a value in Observe and not
-// an error, and revocation.go limits the wait for lists.
+// an error, and revocation.go limits the wait for lists. revokeOnly (revocation.go) also revokes a
+// subscription that could not be verified, and so must not be updated otherwise.
 //
 // The files that are no phase serve several: owners.go ranks the resources that want the same
 // subscription, token.go reads the token, publish.go writes the connection Secret, status.go

@@ -58,11 +58,11 @@ func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in 
 		}
 	}
 
-	look, lagging := e.Read, e.grace.Pending(cr.GetUID(), e.now())
+	opts, lagging := e.Read, e.grace.Pending(cr.GetUID(), e.now())
 	if lagging != nil {
-		look = look.Live()
+		opts = opts.Live()
 	}
-	live, err := e.read(ctx, cr, b, look)
+	live, err := e.read(ctx, cr, b, opts)
 	switch {
 	case err == nil:
 		e.grace.End(cr.GetUID())

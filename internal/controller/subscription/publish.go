@@ -169,7 +169,7 @@ func unwritable(err error, name string) error {
 }
 
 // leaveToItsWriter refuses the name of a deleted connection Secret that another Subscription is
-// about to write again. The Secret's readers would get a stranger's token.
+// about to write again. The Secret's readers would get another subscription's token.
 func leaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Subscription, name string) error {
 	isWriter := func(o *v1alpha1.Subscription) bool {
 		return o.Status.Deployed && connectionSecretName(o) == name && o.Status.ConnectionSecretName == name

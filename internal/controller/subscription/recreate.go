@@ -61,7 +61,7 @@ func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription,
 }
 
 // desiredForRecreate has the recorded immutable fields, not an edit that would have been refused.
-// It waits while the spec resolves to no API or another: the recorded handle may be a stranger's.
+// It waits while the spec resolves to no API or another: the recorded handle may name another owner's API.
 func desiredForRecreate(b *record.Baseline, spec desiredState) desiredState {
 	d := spec.withBaseline(b)
 	d.APIProblem = spec.APIProblem

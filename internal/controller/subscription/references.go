@@ -95,7 +95,7 @@ func (d desiredState) withBaseline(b *record.Baseline) desiredState {
 
 // resolve is the phase that resolves the spec, through the cache. A reference that does not resolve
 // is a problem in the result and no error, so that it cannot block a revocation.
-func (e *external) resolve(ctx context.Context, cr *v1alpha1.Subscription, in inputs, look connection.ReadOptions) (desiredState, error) {
+func (e *external) resolve(ctx context.Context, cr *v1alpha1.Subscription, in inputs, opts connection.ReadOptions) (desiredState, error) {
 	p := cr.Spec.ForProvider
 	d := desiredState{
 		ExternalRefID:         value(p.ExternalRefID),
@@ -108,7 +108,7 @@ func (e *external) resolve(ctx context.Context, cr *v1alpha1.Subscription, in in
 	if d.APIID, d.APIProblem, err = e.resolveAPI(ctx, cr, in); err != nil {
 		return desiredState{}, err
 	}
-	d.Plan, err = e.resolvePlan(ctx, cr, in.baseline, look)
+	d.Plan, err = e.resolvePlan(ctx, cr, in.baseline, opts)
 	return d, err
 }
 
@@ -151,23 +151,23 @@ func (e *external) resolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in
 	case !e.deployedHere(api.Status.AtProvider.Endpoint):
 		return "", lifecycle.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, e.at.Endpoint), nil
 	case !e.at.Matches(e.at.Endpoint, api.Status.AtProvider.GatewayID):
-		// An API with that handle on this gateway is a stranger's.
+		// An API with that handle on this gateway has another owner.
 		return missing("RestApi %q in namespace %q is not deployed on the gateway that answers at %s now; see the RestApi's condition Applied", api.GetName(), api.GetNamespace(), e.at.Endpoint)
 	}
 	return api.Status.AtProvider.ID, nil, nil
 }
 
 // resolvePlan returns the plan that a spec names.
-func (e *external) resolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, look connection.ReadOptions) (desiredPlan, error) {
+func (e *external) resolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, opts connection.ReadOptions) (desiredPlan, error) {
 	p := cr.Spec.ForProvider
 	ref, selector := p.SubscriptionPlanIDRef, p.SubscriptionPlanIDSelector
 	switch {
 	case p.SubscriptionPlanID != nil:
 		return desiredPlan{ID: *p.SubscriptionPlanID}, nil
 	case p.SubscriptionPlanName != nil && e.revoking(cr, b):
-		return e.planNamedForRevocation(ctx, look, *p.SubscriptionPlanName), nil
+		return e.planNamedForRevocation(ctx, opts, *p.SubscriptionPlanName), nil
 	case p.SubscriptionPlanName != nil:
-		return e.planNamed(ctx, look, *p.SubscriptionPlanName), nil
+		return e.planNamed(ctx, opts, *p.SubscriptionPlanName), nil
 	case ref == nil && selector == nil:
 		return desiredPlan{}, nil
 	}
@@ -203,8 +203,8 @@ func (e *external) resolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b
 }
 
 // planNamed looks up a plan on the gateway. A failure is a problem, which cannot block a revocation.
-func (e *external) planNamed(ctx context.Context, look connection.ReadOptions, name string) desiredPlan {
-	id, err := e.Gateway.ObservePlanID(ctx, look, name)
+func (e *external) planNamed(ctx context.Context, opts connection.ReadOptions, name string) desiredPlan {
+	id, err := e.Gateway.ObservePlanID(ctx, opts, name)
 	switch {
 	case err != nil:
 		return desiredPlan{Problem: problemOf(err)}

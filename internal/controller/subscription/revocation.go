@@ -64,18 +64,18 @@ func (e *external) revoking(cr *v1alpha1.Subscription, b *record.Baseline) bool 
 
 // read reads the owned subscription. For a revocation it neither waits for the shared list nor
 // fails with it.
-func (e *external) read(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, look connection.ReadOptions) (*gateway.Subscription, error) {
+func (e *external) read(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, opts connection.ReadOptions) (*gateway.Subscription, error) {
 	if !e.revoking(cr, b) {
-		return e.Gateway.ObserveSubscription(ctx, look, b.ID)
+		return e.Gateway.ObserveSubscription(ctx, opts, b.ID)
 	}
-	look.Urgent = true
+	opts.Urgent = true
 	if !e.memory.mayBeUndoneUntil.IsZero() {
-		look = look.Live()
+		opts = opts.Live()
 		// While lists fail, nothing would enqueue the resource when the late update arrives.
 		kind.KeepPolling(ctx)
 	}
 	settled := e.now().After(e.memory.mayBeUndoneUntil)
-	live, err := e.Gateway.ObserveSubscription(connection.ForRevocation(ctx), look, b.ID)
+	live, err := e.Gateway.ObserveSubscription(connection.ForRevocation(ctx), opts, b.ID)
 	if err == nil && settled && live.Status == value(cr.Spec.ForProvider.Status) {
 		e.memory.mayBeUndoneUntil = time.Time{}
 	}
@@ -124,10 +124,10 @@ func (e *external) listUnlessRevoking(ctx context.Context, in inputs, live *gate
 }
 
 // planNamedForRevocation looks up a plan for a revocation, which is better sent alone than late.
-func (e *external) planNamedForRevocation(ctx context.Context, look connection.ReadOptions, name string) desiredPlan {
+func (e *external) planNamedForRevocation(ctx context.Context, opts connection.ReadOptions, name string) desiredPlan {
 	ctx, cancel := context.WithTimeout(ctx, listPatience)
 	defer cancel()
-	plan := e.planNamed(ctx, look, name)
+	plan := e.planNamed(ctx, opts, name)
 	if plan.Problem != nil && ctx.Err() != nil {
 		plan.Problem = lifecycle.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway did not list its plans within %s; the provider looks up spec.forProvider.subscriptionPlanName again", listPatience)
 	}

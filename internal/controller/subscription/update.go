@@ -216,7 +216,7 @@ func (e *external) putStatus(ctx context.Context, cr *v1alpha1.Subscription, o o
 		return live, cause
 	}
 	after, err := e.put(ctx, o.baseline.ID, gateway.SubscriptionUpdate{Status: status})
-	// Status describes the original, never a copy.
+	// The resource's status must not show a copy of the subscription at another gateway.
 	owned := !e.isCopy(cr, o.baseline, &live)
 	if owned {
 		e.expectUpdatedAt(cr, &live, err)
