@@ -16,15 +16,15 @@ case "$name" in
   # These come prebuilt where possible, by the code that an installed sandbox uses too.
   etcd | kube-apiserver | kube-controller-manager | kubectl) exec go -C "$here/../.." run ./hack/binaries "$name" ;;
 
-  golangci-lint)           module=golangci-lint; package=github.com/golangci/golangci-lint/v2/cmd/golangci-lint; usually="about 3 min" ;;
-  crossplane-core)         module=crossplane-core; package=github.com/crossplane/crossplane/v2/cmd/crossplane;           usually="about 2 min" ;;
-  promql)                  module=promql;        package=.;                                                      usually="about 30 s" ;;
-  gitops)                  module=gitops;        package=.;                                                      usually="about 1 min" ;;
-  crossplane-cli)          module=crossplane-cli; package=github.com/crossplane/cli/v2/cmd/crossplane;           usually="about 2 min" ;;
-  crane)                   module=crane;         package=github.com/google/go-containerregistry/cmd/crane;       usually="about 20 s" ;;
-  xpkg)                    module=xpkg;          package=.;                                                      usually="about 20 s" ;;
-  helm)                    module=helm;          package=helm.sh/helm/v4/cmd/helm;                           usually="about 2 min" ;;
-  actionlint)              module=actionlint;    package=github.com/rhysd/actionlint/cmd/actionlint;             usually="about 20 s" ;;
+  golangci-lint)           module=golangci-lint; package=github.com/golangci/golangci-lint/v2/cmd/golangci-lint ;;
+  crossplane-core)         module=crossplane-core; package=github.com/crossplane/crossplane/v2/cmd/crossplane ;;
+  promql)                  module=promql;        package=. ;;
+  gitops)                  module=gitops;        package=. ;;
+  crossplane-cli)          module=crossplane-cli; package=github.com/crossplane/cli/v2/cmd/crossplane ;;
+  crane)                   module=crane;         package=github.com/google/go-containerregistry/cmd/crane ;;
+  xpkg)                    module=xpkg;          package=. ;;
+  helm)                    module=helm;          package=helm.sh/helm/v4/cmd/helm ;;
+  actionlint)              module=actionlint;    package=github.com/rhysd/actionlint/cmd/actionlint ;;
   *) echo "build.sh: no tool named $name under hack/tools" >&2; exit 2 ;;
 esac
 
@@ -65,7 +65,7 @@ if [[ ! -x $binary ]]; then
     flock 9
   fi
   if [[ ! -x $binary ]]; then
-    echo "building $name (usually takes $usually on 2 cores, once)" >&2
+    echo "building $name from source into $cache (once)" >&2
     started=$SECONDS
     # Nobody debugs these, and the compiler is the faster the less garbage it collects.
     GOGC=400 go build -gcflags=all=-dwarf=false -buildvcs=false -trimpath -ldflags "$ldflags" -o "$binary.$$" "$package" >&2 9>&- || { rm -f "$binary.$$"; exit 1; }
