@@ -37,7 +37,7 @@ RACED   := $(patsubst %,./internal/%/...,gateway connection observation metrics 
 # These suites use both cores, or depend on timing, and so run alone.
 ALONE   := ./test/contract ./test/crash
 # These take long but mostly wait, so they start first and the other packages run beside them.
-WAITING := ./test/crossplane ./test/docs
+WAITING := ./test/crossplane ./test/chart ./test/docs
 
 ##@ Try it
 
