@@ -137,7 +137,7 @@ test: tools ## Run all tests (TESTFLAGS='-run …' selects some)
 .PHONY: test-long
 test-long: tools ## Run every crash point and every field value, where make test runs a sample
 	$(TESTENV) CRASH_ALL=1 go $(GOTEST) -count=1 -v -timeout 4h $(TESTFLAGS) ./test/crash
-	$(TESTENV) WALK_ALL=1 go $(GOTEST) -count=1 -timeout 1h -run '^TestWalk$$' $(TESTFLAGS) ./test/contract
+	$(TESTENV) WALK_ALL=1 go $(GOTEST) -count=1 -timeout 1h -run '^TestWalk' $(TESTFLAGS) ./test/contract
 
 .PHONY: bench
 bench: tools ## Benchmark the provider with N=1000 subscriptions (BENCH_STRICT=1 fails on a missed goal; see docs/performance.md)

@@ -170,6 +170,7 @@ func (p *path) walkFromTheStart(t *testing.T, s *setting) {
 	good.leave()
 	// Another test looks at what the API server says to what is of no use to it.
 	p.steps = slices.DeleteFunc(p.steps, func(st step) bool { return st.at[0] != "forProvider" || st.value.what == "wrong type" })
+	p.steps = sample(p.steps)
 	stored := map[string]bool{}
 	for i := range (len(p.steps) + stepsAtOnce - 1) / stepsAtOnce {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
@@ -395,10 +396,13 @@ func TestConfigsAlike(t *testing.T) {
 	}
 }
 
-// sample keeps every fourth step, and each value that the gateway refuses.
+// sample keeps every eighth step, and each value that the gateway refuses. WALK_ALL keeps all.
 func sample(steps []step) (kept []step) {
+	if os.Getenv("WALK_ALL") != "" {
+		return steps
+	}
 	for i, s := range steps {
-		if i%4 == 0 || s.value.what == "refused" {
+		if i%8 == 0 || s.value.what == "refused" {
 			kept = append(kept, s)
 		}
 	}
@@ -409,9 +413,7 @@ func (ps paths) walk(t *testing.T, s *setting) {
 	for _, p := range ps {
 		t.Run(p.specimen.name, func(t *testing.T) {
 			t.Parallel()
-			if os.Getenv("WALK_ALL") == "" {
-				p.steps = sample(p.steps)
-			}
+			p.steps = sample(p.steps)
 			total := len(p.steps)
 			t.Cleanup(func() {
 				t.Logf("%d values: %d were refused, %d stored", total, p.refused, p.stored)
