@@ -76,7 +76,7 @@ func TestLoses(t *testing.T) {
 	}{
 		"Older":             {reason: "Who was there first has it.", self: self, other: other("x", "e", false), want: true},
 		"Refused":           {reason: "Unless it was refused it before.", self: self, other: Candidate{Object: at("x", "e"), UID: "other", Created: old, Refused: true}},
-		"Incumbent":         {reason: "Unless this one was seen to have it.", self: self, other: other("x", "e", true), lastOwner: "self"},
+		"LastOwner":         {reason: "Unless this one was seen to have it.", self: self, other: other("x", "e", true), lastOwner: "self"},
 		"IncumbentGone":     {reason: "One that holds it no longer counts no longer.", self: self, other: other("x", "e", false), lastOwner: "gone", want: true},
 		"Reported":          {reason: "A tenant can copy an annotation but not a status.", self: reported, other: other("x", "e", false)},
 		"Vouched":           {reason: "Nor a create that status vouches for.", self: vouched, other: other("x", "e", false)},
@@ -152,14 +152,14 @@ func TestLosesAt(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			incumbents := &LastOwners{}
+			lastOwners := &LastOwners{}
 			for _, h := range tc.seen {
-				incumbents.Set(h.UID, h.Object)
+				lastOwners.Set(h.UID, h.Object)
 			}
-			if got := LosesAt("e", created, tc.self, []Candidate{tc.other}, incumbents.Of); got != tc.want {
+			if got := LosesAt("e", created, tc.self, []Candidate{tc.other}, lastOwners.Of); got != tc.want {
 				t.Errorf("%s\nLosesAt(): want %t, got %t", tc.reason, tc.want, got)
 			}
-			if LosesAt("e", created, tc.self, nil, incumbents.Of) {
+			if LosesAt("e", created, tc.self, nil, lastOwners.Of) {
 				t.Error("it loses to nobody")
 			}
 		})
@@ -175,7 +175,7 @@ func TestExactlyOneOwner(t *testing.T) {
 	created := time.Unix(100, 5_000_007)
 	then := metav1.NewMicroTime(time.UnixMilli(100_005))
 	rapid.Check(t, func(t *rapid.T) {
-		incumbents := &LastOwners{}
+		lastOwners := &LastOwners{}
 		var all []Candidate
 		for k := range rapid.IntRange(2, 4).Draw(t, "claims") {
 			h := Candidate{
@@ -185,7 +185,7 @@ func TestExactlyOneOwner(t *testing.T) {
 				InStatus: true, ObjectCreatedAt: &then,
 			}
 			if rapid.Bool().Draw(t, "seen") {
-				incumbents.Set(h.UID, h.Object)
+				lastOwners.Set(h.UID, h.Object)
 			}
 			all = append(all, h)
 		}
@@ -193,10 +193,10 @@ func TestExactlyOneOwner(t *testing.T) {
 			var have []types.UID
 			for k, h := range all {
 				others := slices.Delete(slices.Clone(all), k, k+1)
-				if !LosesAt(endpoint, created, h, others, incumbents.Of) {
+				if !LosesAt(endpoint, created, h, others, lastOwners.Of) {
 					have = append(have, h.UID)
 				}
-				if LosesAt("e", created, h, others, incumbents.Of) != LosesAt("f", created, h, others, incumbents.Of) {
+				if LosesAt("e", created, h, others, lastOwners.Of) != LosesAt("f", created, h, others, lastOwners.Of) {
 					t.Errorf("%s has it from one side only", h.UID)
 				}
 			}

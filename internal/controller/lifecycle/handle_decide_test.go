@@ -87,7 +87,7 @@ func TestDecideByHandle(t *testing.T) {
 			want:   decision{action: ignore},
 		},
 		"MarkErased": {
-			reason: "A held API whose mark is gone is set back.",
+			reason: "An erased owner annotation is restored.",
 			s:      handleFacts{handle: "a", present: true, ownedBy: nobody, gatewayFacts: gatewayFacts{recorded: "a", sameGateway: true}},
 			want:   decision{action: manage},
 		},

@@ -391,7 +391,7 @@ func TestDecideUpdate(t *testing.T) {
 		want   update
 	}{
 		"InForce":        {reason: "All is applied.", change: func(*updateFacts) {}, want: update{}},
-		"Status":         {reason: "Another status is set back.", change: func(c *updateFacts) { c.Observed.Status = "REVOKED" }, want: update{Action: actionFull}},
+		"Status":         {reason: "Drift in the status is corrected.", change: func(c *updateFacts) { c.Observed.Status = "REVOKED" }, want: update{Action: actionFull}},
 		"StatusUnset":    {reason: "An absent status leaves it alone.", change: func(c *updateFacts) { c.Desired.Status, c.Observed.Status = "", "REVOKED" }, want: update{}},
 		"Plan":           {reason: "So is another plan.", change: func(c *updateFacts) { c.Observed.SubscriptionPlanID = "silver" }, want: update{Action: actionFull}},
 		"NoPlan":         {reason: "No plan means none.", change: func(c *updateFacts) { c.Desired.Plan.ID = "" }, want: update{Action: actionFull}},
@@ -459,7 +459,7 @@ func TestDecideUpdate(t *testing.T) {
 			c.Accepted, c.Rewritten, c.Desired.Status = stamp.Add(time.Second), true, "REVOKED"
 		}, want: update{Action: actionFull}},
 		"RewrittenToken":  {reason: "And no token.", change: func(c *updateFacts) { c.Accepted, c.Rewritten, c.Token = stamp.Add(time.Second), true, tokenChanged }, want: update{Action: actionFull}},
-		"LegacyForeign":   {reason: "On a legacy gateway nothing is left to set back.", change: func(c *updateFacts) { c.Legacy, c.Accepted = true, stamp.Add(time.Second) }, want: update{}},
+		"LegacyForeign":   {reason: "On a legacy gateway no drift is left to correct.", change: func(c *updateFacts) { c.Legacy, c.Accepted = true, stamp.Add(time.Second) }, want: update{}},
 		"LostPlan":        {reason: "What does not last is not written again and again.", change: func(c *updateFacts) { c.Lost, c.Observed.SubscriptionPlanID = true, "silver" }, want: update{Contested: true, Problem: &lifecycle.Problem{Reason: v1alpha1.ReasonRefused}}},
 		"LostAccess":      {reason: "Not to give access either.", change: func(c *updateFacts) { c.Lost, c.Observed.Status = true, "SUSPENDED" }, want: update{Contested: true, Problem: &lifecycle.Problem{Reason: v1alpha1.ReasonRefused}}},
 		"LostRevocation":  {reason: "But always to take it away.", change: func(c *updateFacts) { c.Lost, c.Desired.Status = true, "REVOKED" }, want: update{Action: actionFull}},
