@@ -84,6 +84,16 @@ type GatewaySettings struct {
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[hH][tT][tT][pP][sS]?://[^@?#\\\\s]+$')",reason=FieldValueForbidden,message="invocationURL must be a URL such as https://api.example.org, without user, password, query, fragment and white space"
 	InvocationURL string `json:"invocationURL,omitempty"`
+
+	// The gateway's setting event_hub.poll_interval: how often its router learns of
+	// changed subscriptions. The provider waits for two intervals before it publishes
+	// the token of a new subscription that replaces another. A duration from 100ms to
+	// 1m. Defaults to 3s, like the gateway's setting.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('100ms') && duration(self) <= duration('1m')",message="eventPollInterval must be a duration between 100ms and 1m, for example 3s"
+	EventPollInterval *metav1.Duration `json:"eventPollInterval,omitempty"`
 }
 
 // A TemplateExpressionsPolicy decides whether RestApis may contain template

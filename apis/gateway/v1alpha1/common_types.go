@@ -36,6 +36,8 @@ const (
 	// AnnotationRotateToken asks for a new generated token. Any new value rotates
 	// once.
 	AnnotationRotateToken = Group + "/rotate-token"
+	// AnnotationTokenIssuedAt, on a connection Secret, is the time of its generated token.
+	AnnotationTokenIssuedAt = Group + "/token-issued-at"
 )
 
 // AnnotationOwner is an annotation on an API at the gateway. It names the owning managed
@@ -58,6 +60,8 @@ const (
 // Reasons of the condition Applied.
 const (
 	ReasonApplied            xpv2.ConditionReason = "Applied"
+	ReasonExpired            xpv2.ConditionReason = "Expired"
+	ReasonReplacing          xpv2.ConditionReason = "Replacing"
 	ReasonConflict           xpv2.ConditionReason = "Conflict"
 	ReasonImmutableField     xpv2.ConditionReason = "ImmutableField"
 	ReasonRefused            xpv2.ConditionReason = "Refused"

@@ -111,8 +111,8 @@ type SubscriptionParameters struct {
 
 	// ID of the plan on the gateway. The plan must exist and be ACTIVE. If the API
 	// lists plans, the plan must be one of them. A subscription that sets none of the
-	// four plan fields has no rate limit. Gateways 1.1.0 and 1.2.0 cannot change the
-	// plan of an existing subscription.
+	// four plan fields has no rate limit. On gateways 1.1.0 and 1.2.0, changing the plan
+	// needs spec.replacementPolicy.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
@@ -121,21 +121,18 @@ type SubscriptionParameters struct {
 
 	// Reference to the SubscriptionPlan to use, which must be on the same gateway.
 	// Changing the reference changes the subscription's plan, and removing it removes
-	// the plan. Gateways 1.1.0 and 1.2.0 cannot change or remove the plan of an
-	// existing subscription.
+	// the plan. On gateways 1.1.0 and 1.2.0, both need spec.replacementPolicy.
 	// +optional
 	SubscriptionPlanIDRef *Reference `json:"subscriptionPlanIdRef,omitempty"`
 
 	// Selector for the SubscriptionPlan to use, in the same namespace. If several
 	// plans match, the provider selects the first by name and keeps it as long as it
-	// matches. Gateways 1.1.0 and 1.2.0 cannot change the plan of an existing
-	// subscription.
+	// matches.
 	// +optional
 	SubscriptionPlanIDSelector *Selector `json:"subscriptionPlanIdSelector,omitempty"`
 
 	// Name of the plan on the gateway. Use this field for a plan that has no
-	// SubscriptionPlan in this namespace. Gateways 1.1.0 and 1.2.0 cannot change the
-	// plan of an existing subscription.
+	// SubscriptionPlan in this namespace.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
@@ -175,8 +172,8 @@ type SubscriptionParameters struct {
 	Status *SubscriptionStatusValue `json:"status,omitempty"`
 
 	// Secret that contains the token that API consumers send. White space around the
-	// token is ignored. Editing the Secret rotates the token, except on gateways 1.1.0
-	// and 1.2.0, where the old token stays valid. If unset, the provider generates a
+	// token is ignored. Editing the Secret rotates the token, which on gateways 1.1.0
+	// and 1.2.0 needs spec.replacementPolicy. If unset, the provider generates a
 	// token and writes it to the Secret named in spec.writeConnectionSecretToRef. If
 	// unset on an imported subscription, the subscription keeps its token.
 	// +optional
@@ -285,6 +282,19 @@ type SubscriptionObservation struct {
 	// +optional
 	HandledRotation string `json:"handledRotation,omitempty"`
 
+	// Time when the generated token was issued.
+	// +optional
+	TokenIssuedAt *metav1.Time `json:"tokenIssuedAt,omitempty"`
+
+	// Time when the token is due to be rotated under spec.rotation.every. Unset while
+	// the subscription denies access.
+	// +optional
+	NextRotationAt *metav1.Time `json:"nextRotationAt,omitempty"`
+
+	// Set while the old token still works after a rotation.
+	// +optional
+	Retiring *Retiring `json:"retiring,omitempty"`
+
 	// Last plan or token change that the gateway acknowledged but did not apply, as
 	// gateways 1.1.0 and 1.2.0 do. The provider does not send this change again.
 	// +optional
@@ -311,6 +321,7 @@ type IgnoredUpdate struct {
 // A SubscriptionSpec is the desired state of a Subscription.
 // +kubebuilder:validation:XValidation:rule="!has(self.providerConfigRef) || self.providerConfigRef.kind in ['ProviderConfig', 'ClusterProviderConfig']",message="providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig"
 // +kubebuilder:validation:XValidation:rule="has(self.forProvider.subscriptionTokenSecretRef) || has(self.writeConnectionSecretToRef) || (has(self.managementPolicies) && !('*' in self.managementPolicies) && !('Create' in self.managementPolicies))",message="forProvider.subscriptionTokenSecretRef must name a Secret with the token, or writeConnectionSecretToRef the Secret that a generated token shall be written to"
+// +kubebuilder:validation:XValidation:rule="!has(self.rotation) || !has(self.rotation.every) || !has(self.forProvider.subscriptionTokenSecretRef) && has(self.writeConnectionSecretToRef)",fieldPath=".rotation.every",message="rotation.every rotates only generated tokens: set writeConnectionSecretToRef and remove forProvider.subscriptionTokenSecretRef, or remove rotation.every and rotate your own token by editing its Secret"
 type SubscriptionSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
@@ -329,6 +340,32 @@ type SubscriptionSpec struct {
 	// +optional
 	// +kubebuilder:default=IfUnique
 	AdoptionPolicy SubscriptionAdoptionPolicy `json:"adoptionPolicy,omitempty"`
+
+	// What to do if the gateway cannot change the plan or token of a subscription, as
+	// gateways 1.1.0 and 1.2.0 cannot. Never, the default, reports LegacyGateway.
+	// ZeroDowntime applies a new token, with or without a new plan: it creates a new
+	// subscription and then deletes the old subscription, so no call is refused.
+	// AllowDowntime also applies a new plan with the same token: it deletes the
+	// subscription and creates it again, so calls can be refused for a few seconds.
+	// Either way the subscription gets a new ID. A replacement needs the management
+	// policies Create, Update and Delete.
+	// +optional
+	// +kubebuilder:default=Never
+	ReplacementPolicy ReplacementPolicy `json:"replacementPolicy,omitempty"`
+
+	// Overlap and schedule of token rotations.
+	// +optional
+	Rotation *Rotation `json:"rotation,omitempty"`
+
+	// Time from which the subscription is INACTIVE, as in RFC 3339, for example
+	// 2027-06-30T00:00:00Z. The condition Applied then has the reason Expired. The
+	// provider suspends the subscription, so it must be running. A later time, or
+	// removing the field, restores forProvider.status.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:Pattern=`^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$`
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970",message="expiresAt must be a point in time as in RFC 3339, for example 2027-06-30T00:00:00Z"
+	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
 
 	// Desired settings of the subscription on the gateway.
 	ForProvider SubscriptionParameters `json:"forProvider"`
@@ -355,6 +392,16 @@ type SubscriptionStatus struct {
 	// +optional
 	CreateAttempt *CreateAttempt `json:"createAttempt,omitempty"`
 
+	// Record of a second subscription during a rotation, for the provider's own use.
+	// +optional
+	Replacement *Replacement `json:"replacement,omitempty"`
+
+	// IDs of subscriptions that the provider replaced: the first, and the latest. A
+	// manifest may keep any of them in the annotation crossplane.io/external-name.
+	// +optional
+	// +listType=atomic
+	FormerIDs []string `json:"formerIds,omitempty"`
+
 	// Name of the connection Secret that this resource wrote. If the Secret is
 	// deleted, the name stays reserved for this Subscription as long as it is deployed
 	// and spec.writeConnectionSecretToRef names the Secret.
@@ -368,8 +415,8 @@ type SubscriptionStatus struct {
 
 // A Subscription gives an application access to an API, with a token and an
 // optional plan. The gateway enforces subscriptions only on APIs that have the
-// policy subscription-validation. Gateways 1.1.0 and 1.2.0 can change the status
-// of an existing subscription, but not its plan or token.
+// policy subscription-validation. Gateways 1.1.0 and 1.2.0 can change only the
+// status of a subscription; spec.replacementPolicy allows a new plan or token there.
 //
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.externalRefId) || !has(self.spec.forProvider.externalRefId) || self.spec.forProvider.externalRefId == oldSelf.spec.forProvider.externalRefId",fieldPath=".spec.forProvider.externalRefId",reason=FieldValueForbidden,message="externalRefId cannot be changed once the subscription exists at the gateway; delete this object and create another one instead",messageExpression="'externalRefId cannot be changed from \"' + oldSelf.spec.forProvider.externalRefId + '\" to \"' + self.spec.forProvider.externalRefId + '\" once the subscription exists at the gateway; delete this object and create another one instead'"
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.apiId) || !has(self.spec.forProvider.apiId) || self.spec.forProvider.apiId == oldSelf.spec.forProvider.apiId",fieldPath=".spec.forProvider.apiId",reason=FieldValueForbidden,message="apiId cannot be changed once the subscription exists at the gateway; delete this object and create another one instead",messageExpression="'apiId cannot be changed from \"' + oldSelf.spec.forProvider.apiId + '\" to \"' + self.spec.forProvider.apiId + '\" once the subscription exists at the gateway; delete this object and create another one instead'"
