@@ -48,8 +48,8 @@ spec:
         description: |-
           A Subscription gives an application access to an API, with a token and an
           optional plan. The gateway enforces subscriptions only on APIs that have the
-          policy subscription-validation. Gateways 1.1.0 and 1.2.0 can change the status
-          of an existing subscription, but not its plan or token.
+          policy subscription-validation. Gateways 1.1.0 and 1.2.0 can change only the
+          status of a subscription; spec.replacementPolicy allows a new plan or token there.
         properties:
           apiVersion:
             description: |-
@@ -91,6 +91,19 @@ spec:
                 - IfProven
                 - Never
                 type: string
+              expiresAt:
+                description: |-
+                  Time from which the subscription is INACTIVE, as in RFC 3339, for example
+                  2027-06-30T00:00:00Z. The condition Applied then has the reason Expired. The
+                  provider suspends the subscription, so it must be running. A later time, or
+                  removing the field, restores forProvider.status.
+                format: date-time
+                pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                type: string
+                x-kubernetes-validations:
+                - message: expiresAt must be a point in time as in RFC 3339, for example
+                    2027-06-30T00:00:00Z
+                  rule: self.getFullYear() >= 1970
               forProvider:
                 description: Desired settings of the subscription on the gateway.
                 properties:
@@ -206,8 +219,8 @@ spec:
                     description: |-
                       ID of the plan on the gateway. The plan must exist and be ACTIVE. If the API
                       lists plans, the plan must be one of them. A subscription that sets none of the
-                      four plan fields has no rate limit. Gateways 1.1.0 and 1.2.0 cannot change the
-                      plan of an existing subscription.
+                      four plan fields has no rate limit. On gateways 1.1.0 and 1.2.0, changing the plan
+                      needs spec.replacementPolicy.
                     maxLength: 128
                     minLength: 1
                     type: string
@@ -219,8 +232,7 @@ spec:
                     description: |-
                       Reference to the SubscriptionPlan to use, which must be on the same gateway.
                       Changing the reference changes the subscription's plan, and removing it removes
-                      the plan. Gateways 1.1.0 and 1.2.0 cannot change or remove the plan of an
-                      existing subscription.
+                      the plan. On gateways 1.1.0 and 1.2.0, both need spec.replacementPolicy.
                     properties:
                       name:
                         description: Name of the managed resource, in the same namespace.
@@ -234,8 +246,7 @@ spec:
                     description: |-
                       Selector for the SubscriptionPlan to use, in the same namespace. If several
                       plans match, the provider selects the first by name and keeps it as long as it
-                      matches. Gateways 1.1.0 and 1.2.0 cannot change the plan of an existing
-                      subscription.
+                      matches.
                     properties:
                       matchControllerRef:
                         description: |-
@@ -258,8 +269,7 @@ spec:
                   subscriptionPlanName:
                     description: |-
                       Name of the plan on the gateway. Use this field for a plan that has no
-                      SubscriptionPlan in this namespace. Gateways 1.1.0 and 1.2.0 cannot change the
-                      plan of an existing subscription.
+                      SubscriptionPlan in this namespace.
                     maxLength: 255
                     minLength: 1
                     type: string
@@ -270,8 +280,8 @@ spec:
                   subscriptionTokenSecretRef:
                     description: |-
                       Secret that contains the token that API consumers send. White space around the
-                      token is ignored. Editing the Secret rotates the token, except on gateways 1.1.0
-                      and 1.2.0, where the old token stays valid. If unset, the provider generates a
+                      token is ignored. Editing the Secret rotates the token, which on gateways 1.1.0
+                      and 1.2.0 needs spec.replacementPolicy. If unset, the provider generates a
                       token and writes it to the Secret named in spec.writeConnectionSecretToRef. If
                       unset on an imported subscription, the subscription keeps its token.
                     properties:
@@ -350,6 +360,60 @@ spec:
                 - kind
                 - name
                 type: object
+              replacementPolicy:
+                default: Never
+                description: |-
+                  What to do if the gateway cannot change the plan or token of a subscription, as
+                  gateways 1.1.0 and 1.2.0 cannot. Never, the default, reports LegacyGateway.
+                  ZeroDowntime applies a new token, with or without a new plan: it creates a new
+                  subscription and then deletes the old subscription, so no call is refused.
+                  AllowDowntime also applies a new plan with the same token: it deletes the
+                  subscription and creates it again, so calls can be refused for a few seconds.
+                  Either way the subscription gets a new ID. A replacement needs the management
+                  policies Create, Update and Delete.
+                enum:
+                - Never
+                - ZeroDowntime
+                - AllowDowntime
+                type: string
+              rotation:
+                description: Overlap and schedule of token rotations.
+                properties:
+                  every:
+                    description: |-
+                      Age at which a generated token is rotated, as a duration from 1m to 87600h, for
+                      example 720h for 30 days. A token is not rotated while its subscription denies
+                      access. Gateways 1.1.0 and 1.2.0 also need a replacementPolicy. If unset, a token
+                      is rotated only on request.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: every must be a duration between 1m and 87600h, in
+                        hours, minutes or seconds, for example 720h for 30 days
+                      rule: self.matches('^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$')
+                        && duration(self) >= duration('1m') && duration(self) <= duration('87600h')
+                  overlap:
+                    description: |-
+                      How long the old token keeps working after a rotation, as a duration from 0s to
+                      8760h. An edit also applies to an overlap in progress, so 0s ends it at once.
+                      Another rotation ends it too. The gateway counts each token's quota separately.
+                      Gateways 1.1.0 and 1.2.0 also need a replacementPolicy. If unset, the old token
+                      stops working within seconds.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: overlap must be a duration between 0s and 8760h, in
+                        hours, minutes or seconds, for example 10m or 24h
+                      rule: self.matches('^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$')
+                        && duration(self) <= duration('8760h')
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .overlap
+                  message: overlap must not be longer than every, because the next
+                    rotation ends the overlap
+                  rule: '!has(self.overlap) || !has(self.every) || !self.overlap.matches(''^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$'')
+                    || !self.every.matches(''^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$'')
+                    || duration(self.overlap) <= duration(self.every)'
               writeConnectionSecretToRef:
                 description: |-
                   WriteConnectionSecretToReference specifies the namespace and name of a
@@ -376,6 +440,12 @@ spec:
               rule: has(self.forProvider.subscriptionTokenSecretRef) || has(self.writeConnectionSecretToRef)
                 || (has(self.managementPolicies) && !('*' in self.managementPolicies)
                 && !('Create' in self.managementPolicies))
+            - fieldPath: .rotation.every
+              message: 'rotation.every rotates only generated tokens: set writeConnectionSecretToRef
+                and remove forProvider.subscriptionTokenSecretRef, or remove rotation.every
+                and rotate your own token by editing its Secret'
+              rule: '!has(self.rotation) || !has(self.rotation.every) || !has(self.forProvider.subscriptionTokenSecretRef)
+                && has(self.writeConnectionSecretToRef)'
           status:
             description: Observed state of the subscription.
             properties:
@@ -462,12 +532,35 @@ spec:
                             type: string
                         type: object
                     type: object
+                  nextRotationAt:
+                    description: |-
+                      Time when the token is due to be rotated under spec.rotation.every. Unset while
+                      the subscription denies access.
+                    format: date-time
+                    type: string
                   origin:
                     description: |-
                       How this resource came to own the subscription: Created, Adopted (under
                       spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
                       annotation).
                     type: string
+                  retiring:
+                    description: Set while the old token still works after a rotation.
+                    properties:
+                      id:
+                        description: |-
+                          ID of the subscription that the provider deletes when the overlap ends. On
+                          gateways 1.1.0 and 1.2.0 it has the old token. On an in-place gateway it may have
+                          the new token, which then moves to the permanent subscription.
+                        type: string
+                      until:
+                        description: Time when the old token stops working.
+                        format: date-time
+                        type: string
+                    required:
+                    - id
+                    - until
+                    type: object
                   status:
                     description: Status of the subscription, exactly as the gateway
                       reports it.
@@ -498,6 +591,10 @@ spec:
                         description: UID of the Secret.
                         type: string
                     type: object
+                  tokenIssuedAt:
+                    description: Time when the generated token was issued.
+                    format: date-time
+                    type: string
                   updatedAt:
                     description: |-
                       Last update time of the subscription that the provider observed on the gateway.
@@ -604,6 +701,14 @@ spec:
                   then on, externalRefId, the API, applicationId and the billing IDs cannot be
                   changed.
                 type: boolean
+              formerIds:
+                description: |-
+                  IDs of subscriptions that the provider replaced: the first, and the latest. A
+                  manifest may keep any of them in the annotation crossplane.io/external-name.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               lastHandledReconcileAt:
                 description: |-
                   LastHandledReconcileAt holds the value of the most recent
@@ -623,6 +728,51 @@ spec:
                   ID of a subscription that this resource's annotations name but another
                   Subscription owns.
                 type: string
+              replacement:
+                description: Record of a second subscription during a rotation, for
+                  the provider's own use.
+                properties:
+                  phase:
+                    description: Propagating, Retiring, Bridging or Rotating.
+                    type: string
+                  rotation:
+                    description: |-
+                      Value of the annotation gateway.apiplatform.crossplane.io/rotate-token when the
+                      unpublished token was sent.
+                    type: string
+                  secondCreationStamp:
+                    description: Creation time of the second subscription, with microsecond
+                      precision.
+                    format: date-time
+                    type: string
+                  secondId:
+                    description: ID of the second subscription.
+                    type: string
+                  since:
+                    description: Time when the phase began.
+                    format: date-time
+                    type: string
+                  token:
+                    description: |-
+                      Version of the Secret that contained the unpublished token. Unset for a generated
+                      token.
+                    properties:
+                      key:
+                        description: Key of the Secret that contained the token.
+                        type: string
+                      resourceVersion:
+                        description: Resource version of the Secret when the provider
+                          read the token.
+                        type: string
+                      uid:
+                        description: UID of the Secret.
+                        type: string
+                    type: object
+                required:
+                - phase
+                - secondId
+                - since
+                type: object
             type: object
         required:
         - spec

@@ -235,6 +235,19 @@ spec:
                   Optional facts about the gateway: its generation and the URL that consumers
                   call.
                 properties:
+                  eventPollInterval:
+                    description: |-
+                      The gateway's setting event_hub.poll_interval: how often its router learns of
+                      changed subscriptions. The provider waits for two intervals before it publishes
+                      the token of a new subscription that replaces another. A duration from 100ms to
+                      1m. Defaults to 3s, like the gateway's setting.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: eventPollInterval must be a duration between 100ms
+                        and 1m, for example 3s
+                      rule: self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self)
+                        >= duration('100ms') && duration(self) <= duration('1m')
                   generation:
                     default: Auto
                     description: |-
