@@ -2,7 +2,7 @@
 # Builds a release and publishes it.
 #
 # usage: hack/release.sh archives FOLDER           binary archives, their SBOMs and checksums.txt
-#        hack/release.sh build FOLDER REGISTRY     also the chart and the packages, pointing at REGISTRY
+#        hack/release.sh build FOLDER REGISTRY     also the roles, and the chart and the packages for REGISTRY
 #        hack/release.sh publish FOLDER REGISTRY   build, then push the packages and the chart
 #
 # The files in FOLDER are the release assets; the packages are in FOLDER/packages.
@@ -47,7 +47,7 @@ check_arguments() {
 # assets lists the files that this script writes to the current folder, except checksums.txt.
 assets() {
   local file
-  for file in *-apiplatform_*.tar.gz *-apiplatform_*.spdx.json provider-apiplatform-*.tgz; do
+  for file in *-apiplatform_*.tar.gz *-apiplatform_*.spdx.json provider-apiplatform-*.tgz apiplatform-roles.yaml; do
     [[ ! -e $file ]] || echo "$file"
   done
 }
@@ -87,6 +87,9 @@ build_for_registry() {
     name=$(basename "$sbom" .spdx.json)
     mv "$sbom" "$out/${name%-*}_${VERSION}_linux_${name##*-}.xpkg.spdx.json"
   done
+
+  # A package cannot carry ClusterRoles.
+  cp examples/access/roles.yaml "$out/apiplatform-roles.yaml"
 
   cp -R cluster/charts/provider-apiplatform "$tmp/chart"
   edit "s|$upstream/|$public/|" "$tmp/chart/values.yaml" "$tmp/chart/README.md"

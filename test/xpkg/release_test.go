@@ -248,7 +248,7 @@ func TestPublish(t *testing.T) {
 		t.Errorf("the provider has %d images, want one for each architecture", len(m.Manifests))
 	}
 
-	assets := []string{"provider-apiplatform-0.2.0.tgz"}
+	assets := []string{"provider-apiplatform-0.2.0.tgz", "apiplatform-roles.yaml"}
 	for _, arch := range []string{"amd64", "arm64"} {
 		base := "-apiplatform_v0.2.0_linux_" + arch
 		assets = append(assets, "provider"+base+".tar.gz", "provider"+base+".provider.spdx.json", "provider"+base+".sandbox.spdx.json",

@@ -1,0 +1,43 @@
+# The roles for self-service. Apply this file once per cluster: a Crossplane package cannot
+# carry ClusterRoles. Do not give teams Crossplane's own crossplane-edit instead, which can
+# also write products, managed resources and status. See docs/self-service.md.
+#
+# With Kubernetes' edit or admin in its namespace, a team can request access, change the
+# plan, rotate the token, suspend and delete. Those two roles also read the Secrets.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: apiplatform-access-edit
+  labels:
+    rbac.authorization.k8s.io/aggregate-to-admin: "true"
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+rules:
+- apiGroups: [access.apiplatform.crossplane.io, legacy.apiplatform.crossplane.io]
+  resources: [apiaccesses]
+  verbs: [get, list, watch, create, update, patch, delete, deletecollection]
+---
+# With Kubernetes' view, a team can read its accesses, but not their tokens.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: apiplatform-access-view
+  labels:
+    rbac.authorization.k8s.io/aggregate-to-view: "true"
+rules:
+- apiGroups: [access.apiplatform.crossplane.io, legacy.apiplatform.crossplane.io]
+  resources: [apiaccesses]
+  verbs: [get, list, watch]
+---
+# Lets teams browse products. Readers see each whole APIProduct, with its upstream URLs,
+# policy parameters and approvals, even if their namespace may not request it. So this role
+# is not aggregated. Bind it in the products' namespace:
+#
+#   kubectl -n platform create rolebinding catalogue --clusterrole=apiplatform-catalogue --group=shop --group=mobile
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: apiplatform-catalogue
+rules:
+- apiGroups: [access.apiplatform.crossplane.io]
+  resources: [apiproducts]
+  verbs: [get, list, watch]
