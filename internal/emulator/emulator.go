@@ -127,6 +127,11 @@ type Options struct {
 	// templates are not rendered and pass validation.
 	Env map[string]string
 
+	// RouterPoll is the gateway's setting event_hub.poll_interval, which is 3s on a real
+	// gateway. The router polls at that fixed interval of Now, counted from New, and
+	// LetThrough answers from the state at the last poll. Zero applies each write at once.
+	RouterPoll time.Duration
+
 	// Faults are consulted for every request, after those added by Inject.
 	Faults Faults
 
@@ -179,7 +184,7 @@ func New(o Options) *Gateway {
 	}
 	g := &Gateway{
 		options: o,
-		store:   newStore(o.Generation, o.GatewayID, o.Now, o.NewID),
+		store:   newStore(o),
 		journal: newJournal(o.JournalLimit, o.Now),
 		access:  newAccess(o),
 		faults:  &faultSet{last: o.Faults},

@@ -202,24 +202,6 @@ func (s *store) snapshotOf(row *subscriptionRow) Subscription {
 	return out
 }
 
-// LetThrough reports whether the data plane accepts a call with the token: the API is
-// deployed, and an ACTIVE subscription has the token.
-func (g *Gateway) LetThrough(apiHandle, token string) bool {
-	g.store.mu.Lock()
-	defer g.store.mu.Unlock()
-	for _, a := range g.store.planeAPIs {
-		if a.handle() != apiHandle || !a.deployed {
-			continue
-		}
-		for _, s := range g.store.planeSubs {
-			if s.apiUUID == a.uuid && s.status == statusActive && s.hash == hashOf(token) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
 // HoldsToken reports whether the subscription has that token, whatever its
 // status.
 func (g *Gateway) HoldsToken(subscriptionID, token string) bool {
@@ -263,6 +245,7 @@ func (g *Gateway) Clear() {
 	g.store.mu.Lock()
 	defer g.store.mu.Unlock()
 	g.store.clear()
+	*g.store.router.edit() = newPlane()
 }
 
 // Do carries out a request as another client, bypassing roles, immutable mode, faults and the

@@ -118,15 +118,14 @@ type store struct {
 
 	// Events carry a change to the data plane. Their key is the correlation ID
 	// of the request; a second event under one key is lost.
-	events    map[string]struct{}
-	dropped   int
-	undeliv   map[string]struct{}
-	planeAPIs map[string]apiRow
-	planeSubs map[string]subscriptionRow
+	events  map[string]struct{}
+	dropped int
+	undeliv map[string]struct{}
+	router  *router
 }
 
-func newStore(generation Generation, gatewayID string, now func() time.Time, newID func() string) *store {
-	s := &store{generation: generation, gatewayID: gatewayID, now: now, newID: newID}
+func newStore(o Options) *store {
+	s := &store{generation: o.Generation, gatewayID: o.GatewayID, now: o.Now, newID: o.NewID, router: newRouter(o.RouterPoll, o.Now)}
 	s.clear()
 	return s
 }
@@ -140,8 +139,6 @@ func (s *store) clear() {
 	s.providers = map[string]*providerRow{}
 	s.events = map[string]struct{}{}
 	s.undeliv = map[string]struct{}{}
-	s.planeAPIs = map[string]apiRow{}
-	s.planeSubs = map[string]subscriptionRow{}
 }
 
 // nextUpdatedAt returns the time of a change. It never returns a time twice.
@@ -172,14 +169,15 @@ func (s *store) publish(correlationID string, ids ...string) {
 		}
 		s.events[correlationID] = struct{}{}
 	}
+	published := s.router.edit()
 	for id := range s.undeliv {
-		delete(s.planeAPIs, id)
-		delete(s.planeSubs, id)
+		delete(published.apis, id)
+		delete(published.subs, id)
 		if a, ok := s.apis[id]; ok {
-			s.planeAPIs[id] = *a
+			published.apis[id] = *a
 		}
 		if sub, ok := s.subs[id]; ok {
-			s.planeSubs[id] = *sub
+			published.subs[id] = *sub
 		}
 	}
 	clear(s.undeliv)

@@ -19,6 +19,7 @@ limitations under the License.
 package sandbox
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -54,6 +55,9 @@ const (
 	// It satisfies their dependencies on each other.
 	packageVersion = "v0.1.0"
 
+	// defaultRouterPoll is the default of a real gateway's event_hub.poll_interval.
+	defaultRouterPoll = 3 * time.Second
+
 	// readyTimeout bounds how long the provider may take to be ready.
 	readyTimeout = time.Minute
 	// stopGrace is how long the provider may take to end.
@@ -75,6 +79,9 @@ type Options struct {
 	Gateway Gateway
 	// Generation of the emulated gateway. Default: InPlace.
 	Generation emulator.Generation
+	// RouterPoll is how often the emulated gateway's router learns of changes. Default: 3s,
+	// as on a real gateway.
+	RouterPoll time.Duration
 	// Provider is the path of the provider's binary. Default: built from the clone.
 	Provider string
 
@@ -160,7 +167,7 @@ func (s *Sandbox) start(ctx context.Context, o Options) (err error) {
 		return err
 	}
 	if s.Gateway.URL == "" {
-		if err := s.startEmulator(ctx, o.Generation); err != nil {
+		if err := s.startEmulator(ctx, o); err != nil {
 			return err
 		}
 		_, _ = fmt.Fprintf(o.Log, "gateway (emulated) ready at %s; it behaves like %s\n", s.Gateway.URL, describe(o.Generation))
@@ -220,14 +227,12 @@ func (s *Sandbox) createNamespace(ctx context.Context) error {
 	return errors.Wrapf(err, "cannot create the namespace %s", Namespace)
 }
 
-func (s *Sandbox) startEmulator(ctx context.Context, g emulator.Generation) (err error) {
-	if g == "" {
-		g = emulator.InPlace
-	}
+func (s *Sandbox) startEmulator(ctx context.Context, o Options) (err error) {
 	s.Gateway = Gateway{Username: "admin", Password: "admin"}
 	// Like the other components, the emulator runs until Stop, not until the context ends.
 	s.Emulator, err = emulator.Start(context.WithoutCancel(ctx), emulator.Options{
-		Generation: g,
+		Generation: cmp.Or(o.Generation, emulator.InPlace),
+		RouterPoll: cmp.Or(o.RouterPoll, defaultRouterPoll),
 		Users:      []emulator.User{{Name: s.Gateway.Username, Password: s.Gateway.Password, Roles: []emulator.Role{emulator.RoleAdmin}}},
 	})
 	if err != nil {
