@@ -31,12 +31,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// wrong is what must not be at any time.
-func (c *scene) wrong() error {
+// violation returns an error for a state that is never allowed.
+func (c *scene) violation() error {
 	if err := c.provider.Err(); err != nil && c.trap.victim() == nil {
 		return err
 	}
-	if err := errors.Join(c.doubled(), c.disturbed()); err != nil {
+	if err := errors.Join(c.duplicates(), c.foreignChanges()); err != nil {
 		return err
 	}
 	for _, mg := range c.about {
@@ -47,8 +47,9 @@ func (c *scene) wrong() error {
 	return nil
 }
 
-// doubled tells whether there is, or was made, more at the gateway than was asked for.
-func (c *scene) doubled() error {
+// duplicates checks that the gateway neither has nor has created more objects than there are
+// managed resources.
+func (c *scene) duplicates() error {
 	asked, are, created := map[emulator.Kind]int{}, map[emulator.Kind]int{}, map[emulator.Kind]int{}
 	for _, s := range c.topics() {
 		asked[s.at]++
@@ -71,33 +72,33 @@ func (c *scene) doubled() error {
 	return nil
 }
 
-// disturbed tells whether what is none of the provider's business was changed.
-func (c *scene) disturbed() error {
+// foreignChanges checks that the gateway's foreign objects are unchanged.
+func (c *scene) foreignChanges() error {
 	things := c.things()
 	for of, was := range c.others {
 		if is := things[of]; !reflect.DeepEqual(was, is) {
-			return errors.Errorf("what somebody else has at the gateway was changed from %+v to %+v", was, is)
+			return errors.Errorf("a foreign object was changed from %+v to %+v", was, is)
 		}
 	}
 	for id, token := range c.tokens {
 		if !c.gw.HoldsToken(id, token) {
-			return errors.Errorf("the token of somebody else's subscription %s was changed", id)
+			return errors.Errorf("the token of foreign subscription %s was changed", id)
 		}
 	}
 	return nil
 }
 
-// holds tells whether the gateway has exactly the one subscription, on that API
-// and with that token, and whether the Subscription knows.
-func (c *scene) holds(api, token string, old ...string) error {
+// hasSubscription checks that the gateway has exactly one owned subscription, with this API and
+// token, and that the Subscription names it.
+func (c *scene) hasSubscription(api, token string, old ...string) error {
 	if err := c.get(c.s); err != nil {
 		return err
 	}
-	mine := c.mine()
-	if len(mine) != 1 {
-		return errors.Errorf("there are %d subscriptions, want one", len(mine))
+	owned := c.owned()
+	if len(owned) != 1 {
+		return errors.Errorf("there are %d subscriptions, want one", len(owned))
 	}
-	is := mine[0]
+	is := owned[0]
 	switch {
 	case is.APIHandle != api:
 		return errors.Errorf("it is a subscription to %q, want %q", is.APIHandle, api)
@@ -114,18 +115,18 @@ func (c *scene) holds(api, token string, old ...string) error {
 			return errors.New("the old token is let through")
 		}
 	}
-	return errors.Join(held(c.s, is.ID), c.closed())
+	return errors.Join(owns(c.s, is.ID), c.noPendingCreate())
 }
 
-// closed tells whether nothing is left of a create that would wait for anything.
-func (c *scene) closed() error {
+// noPendingCreate checks that no create is still recorded as pending.
+func (c *scene) noPendingCreate() error {
 	for _, mg := range c.about {
 		a, err := record.ReadAttempt(mg)
 		switch {
 		case err != nil:
 			return err
 		case a != nil && a.Outcome == record.Pending:
-			return errors.Errorf("the attempt to create %T is still open", mg)
+			return errors.Errorf("the create of %T is still pending", mg)
 		case meta.ExternalCreateIncomplete(mg):
 			return errors.Errorf("for the runtime, the creation of %T is still pending", mg)
 		}
@@ -133,8 +134,8 @@ func (c *scene) closed() error {
 	return nil
 }
 
-// handled tells whether the rotation that was asked for is known to be done: until then
-// it is done again by a provider that was killed meanwhile.
+// handled checks that status records the requested rotation. Until then, a restarted provider
+// would rotate again.
 func (c *scene) handled() error {
 	if asked, is := c.s.GetAnnotations()[gatewayv1alpha1.AnnotationRotateToken], c.s.Status.AtProvider.HandledRotation; is != asked {
 		return errors.Errorf("the rotation %q is handled, and %q was asked for", is, asked)
@@ -142,9 +143,9 @@ func (c *scene) handled() error {
 	return nil
 }
 
-// hasPlan tells whether the one subscription has a plan.
+// hasPlan checks the plan of each owned subscription.
 func (c *scene) hasPlan(id string) error {
-	for _, is := range c.mine() {
+	for _, is := range c.owned() {
 		if is.SubscriptionPlanID != id {
 			return errors.Errorf("it has plan %q, want %q", is.SubscriptionPlanID, id)
 		}
@@ -152,9 +153,9 @@ func (c *scene) hasPlan(id string) error {
 	return nil
 }
 
-// hasStatus tells whether the one subscription has a status.
+// hasStatus checks the status of each owned subscription.
 func (c *scene) hasStatus(status string) error {
-	for _, is := range c.mine() {
+	for _, is := range c.owned() {
 		if is.Status != status {
 			return errors.Errorf("it is %s, want %s", is.Status, status)
 		}
@@ -162,14 +163,14 @@ func (c *scene) hasStatus(status string) error {
 	return nil
 }
 
-// hasID tells whether the one subscription has the ID that was asked for. A legacy
-// gateway chooses another one.
+// hasID checks that the subscription has the requested ID, except on a legacy gateway, which
+// assigns its own.
 func (c *scene) hasID() error {
 	asked := string(c.s.GetUID())
 	if ref := c.s.Spec.ForProvider.ExternalRefID; ref != nil {
 		asked = *ref
 	}
-	for _, is := range c.mine() {
+	for _, is := range c.owned() {
 		if (is.ID == asked) != c.inPlace {
 			return errors.Errorf("it has the ID %q, and %q was asked for", is.ID, asked)
 		}
@@ -177,7 +178,7 @@ func (c *scene) hasID() error {
 	return nil
 }
 
-// is tells whether all that the test is about says something.
+// is checks a condition of all managed resources. An empty reason matches any reason.
 func (c *scene) is(t xpv2.ConditionType, s corev1.ConditionStatus, r xpv2.ConditionReason) error {
 	for _, mg := range c.about {
 		if is := mg.GetCondition(t); is.Status != s || r != "" && is.Reason != r {
@@ -187,11 +188,11 @@ func (c *scene) is(t xpv2.ConditionType, s corev1.ConditionStatus, r xpv2.Condit
 	return nil
 }
 
-// ready tells whether all is ready, as it was last edited.
+// ready checks that the latest generation of all managed resources is ready.
 func (c *scene) ready() error {
 	for _, mg := range c.about {
 		if is := mg.GetCondition(xpv2.TypeSynced); is.ObservedGeneration != mg.GetGeneration() {
-			return errors.Errorf("generation %d of %T was looked at, want %d", is.ObservedGeneration, mg, mg.GetGeneration())
+			return errors.Errorf("generation %d of %T was observed, want %d", is.ObservedGeneration, mg, mg.GetGeneration())
 		}
 	}
 	return errors.Join(
@@ -201,26 +202,24 @@ func (c *scene) ready() error {
 	)
 }
 
-// inForce tells whether the Subscription, if the test is about it, says that its token
-// is in force, or does not say that it is not if it cannot know.
-func (c *scene) inForce() error {
+// tokenApplied checks that TokenInForce is True, or Unknown if the provider cannot know.
+func (c *scene) tokenApplied() error {
 	is := c.s.GetCondition(gatewayv1alpha1.TypeTokenInForce).Status
-	if !c.isAbout(c.s) || is == corev1.ConditionTrue || c.death.unsure && is == corev1.ConditionUnknown {
+	if !c.isAbout(c.s) || is == corev1.ConditionTrue || c.firstKill.tokenUnknown && is == corev1.ConditionUnknown {
 		return nil
 	}
-	return errors.Errorf("whether the token is in force is %s", is)
+	return errors.Errorf("TokenInForce is %s", is)
 }
 
-// notInForce tells whether the Subscription does not say so.
-func (c *scene) notInForce() error {
+// tokenNotApplied checks that TokenInForce is not True.
+func (c *scene) tokenNotApplied() error {
 	if c.is(gatewayv1alpha1.TypeTokenInForce, corev1.ConditionTrue, "") == nil {
-		return errors.New("the token counts as in force although it is not")
+		return errors.New("TokenInForce is True although the token is not applied")
 	}
 	return nil
 }
 
-// refused tells whether it is said for that reason that what is asked for is not
-// applied.
+// refused checks that Ready is False, and Applied is False with this reason.
 func (c *scene) refused(reason xpv2.ConditionReason) error {
 	return errors.Join(
 		c.is(xpv2.TypeReady, corev1.ConditionFalse, ""),
@@ -228,8 +227,7 @@ func (c *scene) refused(reason xpv2.ConditionReason) error {
 	)
 }
 
-// gone tells whether all that the test is about is gone, and what it had at the
-// gateway.
+// gone checks that the managed resources and their gateway objects are gone.
 func (c *scene) gone() error {
 	for _, mg := range c.about {
 		switch err := c.get(mg); {
@@ -245,10 +243,9 @@ func (c *scene) gone() error {
 	return nil
 }
 
-// all that is to be true.
 func all(checks ...error) error { return errors.Join(checks...) }
 
-// either is true if one of several is.
+// either returns nil if any check passed.
 func either(checks ...error) error {
 	for _, err := range checks {
 		if err == nil {

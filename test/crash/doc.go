@@ -14,11 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package crash kills the provider, as it is shipped, at every write it makes,
-// before the write and after it, starts it again and looks at what became of its
-// managed resources: there must be exactly what the specs ask for.
+// Package crash kills the provider's binary before and after each of its writes, restarts it, and
+// checks that the gateway ends up with exactly the objects that the specs ask for.
 //
-// The same must come of it where nobody is killed, but the API server answers a
-// write otherwise than it carried it out, or the provider sees late, or never, what
-// others and it itself wrote.
+// The result must be the same if the API server answers a write with an error, whether or not it
+// stored the write, or if watch events arrive late or never.
 package crash

@@ -34,10 +34,10 @@ const logLines, logWidth = 40, 400
 
 // dump what is there, when a test failed.
 func (c *scene) dump() {
-	c.tell("failed")
+	c.note("failed")
 	c.t.Logf("what happened:\n%s", strings.Join(c.story, "\n"))
-	if c.death.happened {
-		c.t.Logf("at the first kill the gateway had created it: %t; that was recorded: %t; the edit thereafter was refused: %t", c.death.created, c.death.recorded, c.death.editRefused)
+	if c.firstKill.happened {
+		c.t.Logf("at the first kill the gateway had created it: %t; that was recorded: %t; the edit thereafter was refused: %t", c.firstKill.created, c.firstKill.recorded, c.firstKill.editRefused)
 	}
 	for _, mg := range c.about {
 		if err := c.kube.Get(context.Background(), client.ObjectKeyFromObject(mg), mg); err != nil {

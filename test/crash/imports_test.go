@@ -29,7 +29,7 @@ import (
 // importSubscription names the existing subscription. The spec leaves the plan out, so an import
 // that is recorded without its late initialization would take the plan away.
 func importSubscription(c *scene) {
-	meta.SetExternalName(c.s, c.mine()[0].ID)
+	meta.SetExternalName(c.s, c.owned()[0].ID)
 	c.s.Spec.ForProvider.SubscriptionPlanID = nil
 }
 

@@ -32,109 +32,106 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// A journey is something that is done with managed resources, and what must have come
-// of it wherever the provider was killed on the way.
+// A journey is a change of managed resources, and the result that it must have wherever the
+// provider is killed.
 type journey struct {
 	name string
 
-	// about is what is created, a Subscription if it is nil.
+	// about returns the managed resources to create. The default is a Subscription.
 	about func(c *scene) []resource.ModernManaged
 
-	// alike tells that gateways of both generations do the same on it, so that one of
-	// them is enough.
-	alike bool
+	// anyGeneration is true if both gateway generations behave the same, so that one is enough.
+	anyGeneration bool
 
-	// shape it otherwise than is usual. Optional.
+	// shape edits the managed resources before they are created. Optional.
 	shape func(c *scene)
 
-	// there is what the gateway has before. Optional.
+	// there adds objects to the gateway beforehand. Optional.
 	there func(c *scene)
 
-	// act is done while the provider runs that is going to be killed, when all is
-	// created and ready. If it is nil it is the creation that is the journey.
+	// act makes the change, once the managed resources are ready. If act is nil, the change is
+	// their creation.
 	act func(c *scene)
 
-	// creates tells that nothing is there to be taken over.
+	// creates is true if the gateway has nothing to adopt.
 	creates bool
 
-	// asks is how often the gateway is asked to write something on the journey if all is
-	// answered and seen: once for each managed resource if it is 0, and as often as there
-	// is time for if it is asOften.
-	asks int
+	// writeCount is the number of gateway writes without a fault. 0 means one for each managed
+	// resource.
+	writeCount int
 
-	// meanwhile is done while the provider is dead, or waits for an answer. Optional.
+	// meanwhile runs while the provider is down, or waits for a response. Optional.
 	meanwhile func(c *scene)
 
-	// settled tells what is still missing, or nil.
+	// settled returns nil once the result is reached, and otherwise the difference.
 	settled func(c *scene) error
 }
 
-// asOften: what is refused is tried again.
-const asOften = -1
+// unlimited is the writeCount of a journey whose write is refused, and so retried.
+const unlimited = -1
 
-// journeys that are told.
 func journeys() []journey {
 	return []journey{
-		{name: "Create", there: equalNeighbour, creates: true, settled: created},
-		{name: "CreateWithID", shape: withID, there: equalNeighbour, creates: true, settled: created},
-		{name: "CreateWithGeneratedToken", shape: generated, there: equalNeighbour, creates: true, settled: createdGenerated},
-		{name: "CreateEditToken", there: equalNeighbour, meanwhile: editToken, settled: createdWithEditedToken},
-		{name: "CreateWithIDEditToken", shape: withID, there: equalNeighbour, meanwhile: editToken, settled: createdWithEditedToken},
-		{name: "CreateWithGeneratedTokenRotate", shape: generated, there: equalNeighbour, meanwhile: rotate, settled: createdGeneratedAndRotated},
-		{name: "CreateEditAPI", there: equalNeighbour, meanwhile: editAPI, settled: createdWithEditedAPI},
-		{name: "CreateWithIDEditAPI", shape: withID, there: equalNeighbour, meanwhile: editAPI, settled: createdWithEditedAPI},
-		{name: "CreateWithGeneratedTokenEditAPI", shape: generated, there: equalNeighbour, meanwhile: editAPI, settled: createdWithEditedAPI},
-		{name: "CreateDelete", there: equalNeighbour, meanwhile: (*scene).delete, settled: deleted(created)},
-		{name: "CreateWithGeneratedTokenDelete", shape: generated, there: equalNeighbour, meanwhile: (*scene).delete, settled: deleted(createdGenerated)},
-		{name: "Adopt", there: ours, asks: 3, settled: adopted},
-		{name: "AdoptDelete", there: ours, asks: 3, meanwhile: (*scene).delete, settled: adoptedAndDeleted},
-		{name: "Import", there: ours, shape: importSubscription, settled: subscriptionImported},
+		{name: "Create", there: addTwin, creates: true, settled: created},
+		{name: "CreateWithID", shape: withID, there: addTwin, creates: true, settled: created},
+		{name: "CreateWithGeneratedToken", shape: generated, there: addTwin, creates: true, settled: createdGenerated},
+		{name: "CreateEditToken", there: addTwin, meanwhile: editToken, settled: createdWithEditedToken},
+		{name: "CreateWithIDEditToken", shape: withID, there: addTwin, meanwhile: editToken, settled: createdWithEditedToken},
+		{name: "CreateWithGeneratedTokenRotate", shape: generated, there: addTwin, meanwhile: rotate, settled: createdGeneratedAndRotated},
+		{name: "CreateEditAPI", there: addTwin, meanwhile: editAPI, settled: createdWithEditedAPI},
+		{name: "CreateWithIDEditAPI", shape: withID, there: addTwin, meanwhile: editAPI, settled: createdWithEditedAPI},
+		{name: "CreateWithGeneratedTokenEditAPI", shape: generated, there: addTwin, meanwhile: editAPI, settled: createdWithEditedAPI},
+		{name: "CreateDelete", there: addTwin, meanwhile: (*scene).delete, settled: deleted(created)},
+		{name: "CreateWithGeneratedTokenDelete", shape: generated, there: addTwin, meanwhile: (*scene).delete, settled: deleted(createdGenerated)},
+		{name: "Adopt", there: addAdoptable, writeCount: 3, settled: adopted},
+		{name: "AdoptDelete", there: addAdoptable, writeCount: 3, meanwhile: (*scene).delete, settled: adoptedAndDeleted},
+		{name: "Import", there: addAdoptable, shape: importSubscription, settled: subscriptionImported},
 		{name: "ChangePlan", act: changePlan, settled: planChanged},
 		{name: "EditToken", act: editToken, settled: tokenEdited},
 		{name: "RotateGeneratedToken", shape: generated, act: rotate, settled: rotated},
 		{name: "Revoke", act: revoke, settled: revoked},
 		{name: "Delete", act: (*scene).delete, settled: (*scene).gone},
 
-		{name: "APICreate", about: anAPI, alike: true, creates: true, settled: apiThere},
-		{name: "APICreateWithHandle", about: anAPI, alike: true, shape: withHandle, creates: true, settled: apiThereAsNamed},
-		{name: "APICreateDelete", about: anAPI, alike: true, meanwhile: (*scene).delete, settled: deleted(apiThere)},
-		{name: "APIImport", about: anAPI, alike: true, shape: withHandle, there: unmarkedAPI, settled: apiThereAsNamed},
-		{name: "APITakeover", about: anAPI, alike: true, shape: takeover, there: markedAPI, settled: apiThere},
-		{name: "APIChange", about: anAPI, alike: true, act: changeAPI, settled: apiThere},
-		{name: "APIDelete", about: anAPI, alike: true, act: (*scene).delete, settled: (*scene).gone},
+		{name: "APICreate", about: anAPI, anyGeneration: true, creates: true, settled: apiThere},
+		{name: "APICreateWithHandle", about: anAPI, anyGeneration: true, shape: withHandle, creates: true, settled: apiThereAsNamed},
+		{name: "APICreateDelete", about: anAPI, anyGeneration: true, meanwhile: (*scene).delete, settled: deleted(apiThere)},
+		{name: "APIImport", about: anAPI, anyGeneration: true, shape: withHandle, there: addUnownedAPI, settled: apiThereAsNamed},
+		{name: "APITakeover", about: anAPI, anyGeneration: true, shape: takeover, there: addForeignAPI, settled: apiThere},
+		{name: "APIChange", about: anAPI, anyGeneration: true, act: changeAPI, settled: apiThere},
+		{name: "APIDelete", about: anAPI, anyGeneration: true, act: (*scene).delete, settled: (*scene).gone},
 
-		{name: "PlanCreate", about: aPlan, alike: true, creates: true, settled: planThere},
-		{name: "PlanCreateDelete", about: aPlan, alike: true, meanwhile: (*scene).delete, settled: deleted(planThere)},
-		{name: "PlanAdopt", about: aPlan, alike: true, shape: ifUnique, there: samePlan, settled: planThere},
-		{name: "PlanImport", about: aPlan, alike: true, there: samePlan, shape: importPlan, settled: planImported},
-		{name: "PlanChange", about: aPlan, alike: true, act: changeThePlan, settled: planThere},
-		{name: "PlanRename", about: aPlan, alike: true, act: renamePlan, settled: planRenamed},
-		{name: "PlanRenameToTaken", about: aPlan, act: renamePlanToTaken, asks: asOften, settled: planNotRenamed},
-		{name: "PlanDelete", about: aPlan, alike: true, act: (*scene).delete, settled: (*scene).gone},
+		{name: "PlanCreate", about: aPlan, anyGeneration: true, creates: true, settled: planThere},
+		{name: "PlanCreateDelete", about: aPlan, anyGeneration: true, meanwhile: (*scene).delete, settled: deleted(planThere)},
+		{name: "PlanAdopt", about: aPlan, anyGeneration: true, shape: ifUnique, there: samePlan, settled: planThere},
+		{name: "PlanImport", about: aPlan, anyGeneration: true, there: samePlan, shape: importPlan, settled: planImported},
+		{name: "PlanChange", about: aPlan, anyGeneration: true, act: changeThePlan, settled: planThere},
+		{name: "PlanRename", about: aPlan, anyGeneration: true, act: renamePlan, settled: planRenamed},
+		{name: "PlanRenameToTaken", about: aPlan, act: renamePlanToTaken, writeCount: unlimited, settled: planNotRenamed},
+		{name: "PlanDelete", about: aPlan, anyGeneration: true, act: (*scene).delete, settled: (*scene).gone},
 
 		{name: "BundleCreate", about: aBundle, creates: true, settled: bundleThere},
-		{name: "BundleDelete", about: aBundle, act: (*scene).delete, asks: asOften, settled: (*scene).gone},
+		{name: "BundleDelete", about: aBundle, act: (*scene).delete, writeCount: unlimited, settled: (*scene).gone},
 	}
 }
 
-// generationsOf gateways on which a journey is made.
+// generationsOf returns the gateway generations that a journey runs on.
 func generationsOf(j journey) map[string]emulator.Generation {
 	all := generations()
-	if j.alike {
-		// Which one drops out is the same for the same seed.
-		delete(all, slices.Sorted(maps.Keys(all))[dice(j.name).IntN(len(all))])
+	if j.anyGeneration {
+		// The seed chooses the generation.
+		delete(all, slices.Sorted(maps.Keys(all))[seededRand(j.name).IntN(len(all))])
 	}
 	return all
 }
 
-// equalNeighbour is somebody's subscription that differs from what is going to be
-// created in its token only, which nobody can read.
-func equalNeighbour(c *scene) {
-	c.standBy(emulator.Subscription{APIHandle: theAPI, ApplicationID: application, SubscriptionPlanID: c.gold}, "token-of-a-neighbour")
+// addTwin adds a foreign subscription that differs from the desired subscription only in its
+// token, which the gateway does not reveal.
+func addTwin(c *scene) {
+	c.addForeign(emulator.Subscription{APIHandle: theAPI, ApplicationID: application, SubscriptionPlanID: c.gold}, "token-of-a-neighbour")
 }
 
-// ours is what was made by hand for the Subscription to adopt.
-func ours(c *scene) {
+// addAdoptable adds a subscription for the Subscription to adopt.
+func addAdoptable(c *scene) {
 	if _, ok := c.gw.AddSubscription(emulator.Subscription{APIHandle: theAPI, ApplicationID: application, SubscriptionPlanID: c.gold}, firstToken); !ok {
 		c.t.Fatal("cannot add the subscription that is to be adopted")
 	}
@@ -171,7 +168,7 @@ func editAPI(c *scene) {
 	if getErr := c.get(c.s); getErr != nil || !kerrors.IsInvalid(err) || !c.s.Status.Deployed {
 		c.t.Fatalf("cannot edit the API: %v", err)
 	}
-	c.death.editRefused = true
+	c.firstKill.editRefused = true
 }
 
 func changePlan(c *scene) {
@@ -191,15 +188,15 @@ func takeover(c *scene) { c.a.Spec.AdoptionPolicy = gatewayv1alpha1.RestApiAdopt
 
 func ifUnique(c *scene) { c.p.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique }
 
-// unmarkedAPI is one that was made by hand for the user to name.
-func unmarkedAPI(c *scene) {
+// addUnownedAPI adds an API without an owner annotation, to be imported.
+func addUnownedAPI(c *scene) {
 	if _, ok := c.gw.AddAPI(chosenHandle); !ok {
 		c.t.Fatal("cannot add the API that is to be imported")
 	}
 }
 
-// markedAPI is one that another cluster made, and that is to be taken over.
-func markedAPI(c *scene) {
+// addForeignAPI adds an API with another cluster's owner annotation, to be taken over.
+func addForeignAPI(c *scene) {
 	if status, _ := c.gw.Do(http.MethodPost, "/rest-apis", map[string]any{
 		"apiVersion": "gateway.api-platform.wso2.com/v1alpha1", "kind": "RestApi",
 		"metadata": map[string]any{"name": theName, "annotations": map[string]any{gatewayv1alpha1.AnnotationOwner: "another-cluster/somewhere/" + theName}},
@@ -213,7 +210,7 @@ func markedAPI(c *scene) {
 	}
 }
 
-// samePlan is one that was made by hand under the name that is asked for.
+// samePlan adds a plan with the desired name.
 func samePlan(c *scene) {
 	if _, ok := c.gw.AddPlan(thePlan); !ok {
 		c.t.Fatal("cannot add the plan that is to be adopted")
@@ -244,146 +241,145 @@ func renamePlan(c *scene) { renameTo(c, renamedPlan) }
 func renamePlanToTaken(c *scene) { renameTo(c, takenPlan) }
 
 func created(c *scene) error {
-	return all(c.holds(theAPI, firstToken), c.hasID(), c.hasPlan(c.gold), c.ready(), c.inForce())
+	return all(c.hasSubscription(theAPI, firstToken), c.hasID(), c.hasPlan(c.gold), c.ready(), c.tokenApplied())
 }
 
 func createdGenerated(c *scene) error {
-	return all(c.handedOut(theAPI), c.hasID(), c.hasPlan(c.gold), c.ready(), c.inForce())
+	return all(c.hasPublishedToken(theAPI), c.hasID(), c.hasPlan(c.gold), c.ready(), c.tokenApplied())
 }
 
-// handedOut tells whether the token in the connection Secret is the one of the
-// subscription.
-func (c *scene) handedOut(api string, old ...string) error {
+// hasPublishedToken checks that the subscription has the connection Secret's token.
+func (c *scene) hasPublishedToken(api string, old ...string) error {
 	token := c.published()
 	if token == "" {
-		return errors.New("no token is handed out")
+		return errors.New("no token is published")
 	}
-	return c.holds(api, token, old...)
+	return c.hasSubscription(api, token, old...)
 }
 
-// createdWithEditedToken: a legacy gateway that has the subscription already
-// cannot give it another token, and what it has cannot be found out.
+// createdWithEditedToken allows for a legacy gateway, which can neither change nor reveal the
+// token of a subscription that it has already.
 func createdWithEditedToken(c *scene) error {
 	asEdited := func() error {
-		return all(c.holds(theAPI, editedToken, firstToken), c.hasID(), c.ready(), c.inForce())
+		return all(c.hasSubscription(theAPI, editedToken, firstToken), c.hasID(), c.ready(), c.tokenApplied())
 	}
 	asBefore := func() error {
-		return all(c.holds(theAPI, firstToken, editedToken), c.hasID(), c.notInForce(), either(c.ready(), c.refused(gatewayv1alpha1.ReasonLegacyGateway)))
+		return all(c.hasSubscription(theAPI, firstToken, editedToken), c.hasID(), c.tokenNotApplied(), either(c.ready(), c.refused(gatewayv1alpha1.ReasonLegacyGateway)))
 	}
 	switch {
-	case !c.death.happened:
+	case !c.firstKill.happened:
 		return created(c)
 	case c.inPlace:
 		return asEdited()
-	case c.death.created:
+	case c.firstKill.created:
 		return asBefore()
-	case c.death.survived:
+	case c.firstKill.survived:
 		return either(asEdited(), asBefore())
 	}
 	return asEdited()
 }
 
-// createdGeneratedAndRotated: whatever token is handed out is in force. It is
-// another one if the Subscription had shown what it holds: what is in the manifest
-// from the beginning asks for nothing.
+// createdGeneratedAndRotated checks that the published token is applied. The token must be new
+// only if status had the subscription's ID before the annotation was set: an annotation that was
+// there from the start requests no rotation.
 func createdGeneratedAndRotated(c *scene) error {
 	switch {
-	case !c.death.happened:
+	case !c.firstKill.happened:
 		return createdGenerated(c)
-	case c.inPlace && c.death.reported:
-		return all(c.handedOut(theAPI, c.oldToken), c.hasID(), c.ready(), c.inForce())
-	case c.inPlace || !c.death.created && !c.death.survived:
+	case c.inPlace && c.firstKill.reported:
+		return all(c.hasPublishedToken(theAPI, c.oldToken), c.hasID(), c.ready(), c.tokenApplied())
+	case c.inPlace || !c.firstKill.created && !c.firstKill.survived:
 		return createdGenerated(c)
 	}
-	return all(c.handedOut(theAPI), c.hasID(), either(c.ready(), c.refused(gatewayv1alpha1.ReasonLegacyGateway)))
+	return all(c.hasPublishedToken(theAPI), c.hasID(), either(c.ready(), c.refused(gatewayv1alpha1.ReasonLegacyGateway)))
 }
 
-// createdWithEditedAPI: what the gateway has already stays where it is, and the
-// edit is one of an immutable field.
+// createdWithEditedAPI checks that a subscription that was created before the edit keeps its API,
+// and that the edit is then reported as ImmutableField.
 func createdWithEditedAPI(c *scene) error {
 	holds := func(api string) error {
 		if c.s.Spec.WriteConnectionSecretToReference != nil {
-			return c.handedOut(api)
+			return c.hasPublishedToken(api)
 		}
-		return c.holds(api, firstToken)
+		return c.hasSubscription(api, firstToken)
 	}
-	asEdited := func() error { return all(holds(anotherAPI), c.hasID(), c.ready(), c.inForce()) }
+	asEdited := func() error { return all(holds(anotherAPI), c.hasID(), c.ready(), c.tokenApplied()) }
 	asBefore := func() error {
 		return all(holds(theAPI), c.hasID(), c.refused(gatewayv1alpha1.ReasonImmutableField))
 	}
 	switch {
-	case !c.death.happened, c.death.editRefused:
-		return all(holds(theAPI), c.hasID(), c.ready(), c.inForce())
-	case c.death.created:
+	case !c.firstKill.happened, c.firstKill.editRefused:
+		return all(holds(theAPI), c.hasID(), c.ready(), c.tokenApplied())
+	case c.firstKill.created:
 		return asBefore()
-	case c.death.survived:
+	case c.firstKill.survived:
 		return either(asEdited(), asBefore())
 	}
 	return asEdited()
 }
 
-// deleted once the provider was killed or stumbled; until then all is as it would be.
+// deleted expects the managed resources to be gone after a kill or a fault, and otherwise the
+// given result.
 func deleted(otherwise func(c *scene) error) func(c *scene) error {
 	return func(c *scene) error {
-		if !c.death.happened {
+		if !c.firstKill.happened {
 			return otherwise(c)
 		}
 		return c.gone()
 	}
 }
 
-// adopted: on a legacy gateway nothing proves which token it has.
+// adopted allows for a legacy gateway, where nothing proves which token is applied.
 func adopted(c *scene) error {
-	says := c.inForce
+	says := c.tokenApplied
 	if !c.inPlace {
-		says = c.notInForce
+		says = c.tokenNotApplied
 	}
-	return all(c.holds(theAPI, firstToken), c.hasPlan(c.gold), c.ready(), says())
+	return all(c.hasSubscription(theAPI, firstToken), c.hasPlan(c.gold), c.ready(), says())
 }
 
-// adoptedAndDeleted: what was not yet recorded as adopted stays, unless the provider
-// went on to record it.
+// adoptedAndDeleted checks that the subscription is deleted only if its adoption was recorded.
 func adoptedAndDeleted(c *scene) error {
 	switch {
-	case !c.death.happened:
+	case !c.firstKill.happened:
 		return adopted(c)
-	case c.death.recorded, c.death.survived && len(c.mine()) == 0:
+	case c.firstKill.recorded, c.firstKill.survived && len(c.owned()) == 0:
 		return c.gone()
 	}
 	if err := c.get(c.s); !kerrors.IsNotFound(err) {
 		return errors.Errorf("the Subscription is still there (%v)", err)
 	}
-	if mine := c.mine(); len(mine) != 1 || !c.gw.HoldsToken(mine[0].ID, firstToken) {
-		return errors.Errorf("want what was made by hand left alone, got %+v", mine)
+	if owned := c.owned(); len(owned) != 1 || !c.gw.HoldsToken(owned[0].ID, firstToken) {
+		return errors.Errorf("want the existing subscription left alone, got %+v", owned)
 	}
 	return nil
 }
 
 func planChanged(c *scene) error {
 	if c.inPlace {
-		return all(c.holds(theAPI, firstToken), c.hasPlan(c.silver), c.ready(), c.inForce())
+		return all(c.hasSubscription(theAPI, firstToken), c.hasPlan(c.silver), c.ready(), c.tokenApplied())
 	}
-	return all(c.holds(theAPI, firstToken), c.hasPlan(c.gold), c.refused(gatewayv1alpha1.ReasonLegacyGateway))
+	return all(c.hasSubscription(theAPI, firstToken), c.hasPlan(c.gold), c.refused(gatewayv1alpha1.ReasonLegacyGateway))
 }
 
-// tokenEdited: that a legacy gateway does not have the edited token is known to
-// the process that saw both, and no longer after a restart.
+// tokenEdited allows for a legacy gateway: only a process that read both tokens knows that the
+// gateway has the old token.
 func tokenEdited(c *scene) error {
 	if c.inPlace {
-		return all(c.holds(theAPI, editedToken, firstToken), c.ready(), c.inForce())
+		return all(c.hasSubscription(theAPI, editedToken, firstToken), c.ready(), c.tokenApplied())
 	}
 	says := c.refused(gatewayv1alpha1.ReasonLegacyGateway)
-	if c.death.happened {
+	if c.firstKill.happened {
 		says = either(says, c.ready())
 	}
-	return all(c.holds(theAPI, firstToken, editedToken), c.notInForce(), says)
+	return all(c.hasSubscription(theAPI, firstToken, editedToken), c.tokenNotApplied(), says)
 }
 
 func rotated(c *scene) error {
 	if c.inPlace {
-		return all(c.handedOut(theAPI, c.oldToken), c.ready(), c.inForce(), c.handled())
+		return all(c.hasPublishedToken(theAPI, c.oldToken), c.ready(), c.tokenApplied(), c.handled())
 	}
-	return all(c.holds(theAPI, c.oldToken), c.handedOut(theAPI), c.refused(gatewayv1alpha1.ReasonLegacyGateway))
+	return all(c.hasSubscription(theAPI, c.oldToken), c.hasPublishedToken(theAPI), c.refused(gatewayv1alpha1.ReasonLegacyGateway))
 }
 
 func apiThere(c *scene) error { return all(c.hasAPI(theName), c.ready()) }
@@ -398,11 +394,11 @@ func planNotRenamed(c *scene) error {
 	return all(c.hasThePlan(thePlan), c.refused(gatewayv1alpha1.ReasonConflict))
 }
 
-// bundleThere: each refers to the others as they are at the gateway.
+// bundleThere checks the API, the plan, the subscription and their references.
 func bundleThere(c *scene) error {
-	return all(c.hasThePlan(thePlan), c.hasAPI(theName), c.holds(theName, firstToken), c.hasID(), c.hasPlan(meta.GetExternalName(c.p)), c.ready(), c.inForce())
+	return all(c.hasThePlan(thePlan), c.hasAPI(theName), c.hasSubscription(theName, firstToken), c.hasID(), c.hasPlan(meta.GetExternalName(c.p)), c.ready(), c.tokenApplied())
 }
 
 func revoked(c *scene) error {
-	return all(c.holds(theAPI, firstToken), c.hasStatus("REVOKED"), c.ready())
+	return all(c.hasSubscription(theAPI, firstToken), c.hasStatus("REVOKED"), c.ready())
 }

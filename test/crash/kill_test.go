@@ -31,12 +31,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// sampled is how many kill points of each journey and generation are tried unless
-// all are, and twice how many of them are followed by a second one.
+// In a sample, each journey and generation is run with this many single kills and double kills.
 const sampled, twice = 1, 1
 
-// A point is when the provider is killed: at its n-th write since the journey
-// began, or since it was started again. At the write 0 it never is.
+// A point is the n-th write since the journey began or the provider was restarted. With n = 0 the
+// provider is not killed.
 type point struct {
 	n      int
 	moment moment
@@ -44,10 +43,10 @@ type point struct {
 
 func (p point) String() string { return fmt.Sprintf("%02d-%s", p.n, p.moment) }
 
-// A fate is when the provider is killed, one life after the other.
-type fate []point
+// A killSequence has a kill point for each successive process.
+type killSequence []point
 
-func (f fate) String() string {
+func (f killSequence) String() string {
 	names := make([]string, 0, len(f))
 	for _, p := range f {
 		names = append(names, p.String())
@@ -55,9 +54,9 @@ func (f fate) String() string {
 	return strings.Join(names, "+")
 }
 
-// Wherever the provider is killed, and whatever is edited before it is started
-// again, there is in the end exactly what the specs ask for: nothing twice, no orphan,
-// nothing that waits for a human; and what others made at the gateway is as it was.
+// Wherever the provider is killed, and whatever is edited before its restart, the gateway ends up
+// with exactly the desired objects: no duplicate, no orphan, no need for a human, and no change to
+// a foreign object.
 //
 // contract: S8, S11, S12, S18, S19, S23, S27, S33, R1, R2, P1, P4, P5, A11
 func TestKill(t *testing.T) {
@@ -66,16 +65,16 @@ func TestKill(t *testing.T) {
 		for name, g := range generationsOf(j) {
 			t.Run(j.name+"/"+name, func(t *testing.T) {
 				t.Parallel()
-				writes := travel(t, j, g, nil)
+				writes := runKilled(t, j, g, nil)
 				if t.Failed() {
 					return
 				}
-				fates := choose(t.Name(), writes)
-				t.Logf("%d writes, killed at %v", len(writes), fates)
-				for _, f := range fates {
+				sequences := choose(t.Name(), writes)
+				t.Logf("%d writes, killed at %v", len(writes), sequences)
+				for _, f := range sequences {
 					t.Run(f.String(), func(t *testing.T) {
 						t.Parallel()
-						travel(t, j, g, f)
+						runKilled(t, j, g, f)
 					})
 				}
 			})
@@ -87,7 +86,7 @@ func generations() map[string]emulator.Generation {
 	return map[string]emulator.Generation{"Legacy": emulator.Legacy, "InPlace": emulator.InPlace}
 }
 
-// pointsOf are all kill points of a journey of so many writes.
+// pointsOf returns all kill points of these writes.
 func pointsOf(writes []write) []point {
 	var points []point
 	for i, w := range writes {
@@ -99,38 +98,38 @@ func pointsOf(writes []write) []point {
 	return points
 }
 
-// dice that fall alike for the same name and seed.
-func dice(name string) *rand.Rand {
+// seededRand returns the same numbers for the same name and seed.
+func seededRand(name string) *rand.Rand {
 	h := fnv.New64a()
 	_, _ = h.Write([]byte(name))
 	return rand.New(rand.NewPCG(shared.seed, h.Sum64()))
 }
 
-// choose which kill points are tried, the same for the same seed. Some of them are
-// followed by a second one: what recovers from a crash may crash as well.
-func choose(name string, writes []write) []fate {
-	r := dice(name)
+// choose returns the kill points to try, the same for the same seed. Some are followed by a second
+// kill, because a recovery can crash too.
+func choose(name string, writes []write) []killSequence {
+	r := seededRand(name)
 	points := pointsOf(writes)
 	r.Shuffle(len(points), func(i, j int) { points[i], points[j] = points[j], points[i] })
 	once, again := len(points), len(points)/4
 	if !shared.all {
 		once, again = min(sampled, once), min(twice, again)
 	}
-	fates := make([]fate, 0, once+again)
+	sequences := make([]killSequence, 0, once+again)
 	for _, p := range points[:once] {
-		fates = append(fates, fate{p})
+		sequences = append(sequences, killSequence{p})
 	}
 	for i := range again {
-		fates = append(fates, fate{points[len(points)-1-i], points[r.IntN(len(points))]})
+		sequences = append(sequences, killSequence{points[len(points)-1-i], points[r.IntN(len(points))]})
 	}
-	return fates
+	return sequences
 }
 
-// travel a journey, with the provider killed and started again as its fate is, and
-// return the writes it made until it was killed for the first time or at rest.
-func travel(t *testing.T, j journey, g emulator.Generation, f fate) []write {
+// runKilled runs a journey, killing and restarting the provider at each point. It returns the
+// writes of the last process.
+func runKilled(t *testing.T, j journey, g emulator.Generation, f killSequence) []write {
 	c := newScene(t, g)
-	defer c.leave()
+	defer c.tearDown()
 	next := func() point {
 		if len(f) == 0 {
 			return point{}
@@ -140,29 +139,29 @@ func travel(t *testing.T, j journey, g emulator.Generation, f fate) []write {
 		return p
 	}
 
-	c.depart(j)
+	c.setUp(j)
 	p := next()
 	c.trap.arm(p.n, p.moment, c.kill)
 	c.do(j)
 	settled := func() error { return j.settled(c) }
 	var writes []write
 	for p.n > 0 {
-		first := !c.death.happened
-		c.die(p, settled)
+		first := !c.firstKill.happened
+		c.waitForKill(p, settled)
 		if first && j.meanwhile != nil {
 			j.meanwhile(c)
 		}
 		p = next()
 		c.start(p)
 	}
-	c.eventually("all is as it should be", settled)
+	c.eventually("the result is reached", settled)
 	writes = c.trap.seen()
-	c.arrive(settled)
+	c.checkStableAndDelete(settled)
 	return writes
 }
 
-// depart on a journey: all is there that was before it, the provider among it.
-func (c *scene) depart(j journey) {
+// setUp starts the provider, and creates the objects that exist before the change.
+func (c *scene) setUp(j journey) {
 	c.t.Helper()
 	if j.there != nil {
 		j.there(c)
@@ -173,12 +172,12 @@ func (c *scene) depart(j journey) {
 	if j.act == nil {
 		return
 	}
-	c.ask()
-	c.eventually("all is ready", c.asAsked)
-	c.calm()
+	c.createResources()
+	c.eventually("all is ready", c.converged)
+	c.waitUntilIdle()
 }
 
-// set what a test is about, a Subscription if nothing is said.
+// set chooses the managed resources of the test. The default is a Subscription.
 func (c *scene) set(about func(c *scene) []resource.ModernManaged, shape func(c *scene)) {
 	if about == nil {
 		about = aSubscription
@@ -189,28 +188,28 @@ func (c *scene) set(about func(c *scene) []resource.ModernManaged, shape func(c 
 	}
 }
 
-// asAsked tells whether all that the test is about is ready.
-func (c *scene) asAsked() error {
-	return errors.Join(c.fresh(), c.ready(), c.inForce(), c.closed())
+// converged checks that all managed resources are ready.
+func (c *scene) converged() error {
+	return errors.Join(c.fresh(), c.ready(), c.tokenApplied(), c.noPendingCreate())
 }
 
-// do what the journey is about.
+// do makes the journey's change.
 func (c *scene) do(j journey) {
 	c.t.Helper()
 	if j.act != nil {
 		j.act(c)
 	} else {
-		c.ask()
+		c.createResources()
 	}
 }
 
-// arrive at the end of a journey: all stays as it is, and is gone once what was asked
-// for is deleted.
-func (c *scene) arrive(settled func() error) {
+// checkStableAndDelete checks that the result lasts, and that deleting the managed resources
+// leaves nothing on the gateway.
+func (c *scene) checkStableAndDelete(settled func() error) {
 	c.t.Helper()
-	c.calm()
+	c.waitUntilIdle()
 	if err := settled(); err != nil {
-		c.t.Errorf("it did not stay as it should be: %v", err)
+		c.t.Errorf("the result did not last: %v", err)
 	}
 	if c.fresh() == nil {
 		c.delete()
@@ -218,8 +217,8 @@ func (c *scene) arrive(settled func() error) {
 	}
 }
 
-// A create that takes its time at the gateway outlives both the managed resource and
-// the process, and still leaves nothing behind.
+// A slow create that the gateway finishes after the managed resource was deleted and the provider
+// was killed leaves no orphan.
 //
 // contract: S11, S33
 func TestKilledWhileCreateIsDeleted(t *testing.T) {
@@ -231,23 +230,22 @@ func TestKilledWhileCreateIsDeleted(t *testing.T) {
 		for name, g := range generationsOf(j) {
 			t.Run(j.name+"/"+name, func(t *testing.T) {
 				t.Parallel()
-				outlive(t, j, g)
+				runSlowCreate(t, j, g)
 			})
 		}
 	}
 }
 
-// outlive a create that takes its time.
-func outlive(t *testing.T, j journey, g emulator.Generation) {
+func runSlowCreate(t *testing.T, j journey, g emulator.Generation) {
 	c := newScene(t, g)
-	defer c.leave()
-	c.depart(j)
+	defer c.tearDown()
+	c.setUp(j)
 	at := c.topics()[0].at
 	post := emulator.Match{Method: http.MethodPost, Kind: at}
 	commit := make(chan struct{})
 	c.gw.Inject(emulator.FailOnce(post, emulator.Delay(commit)))
-	c.ask()
-	c.eventually("the gateway is asked", func() error {
+	c.createResources()
+	c.eventually("the create is sent", func() error {
 		if c.gw.Count(post) == 0 {
 			return errors.New("it is not")
 		}
@@ -259,7 +257,7 @@ func outlive(t *testing.T, j journey, g emulator.Generation) {
 	looks := emulator.Match{Method: http.MethodGet, Kind: at, Where: isAboutOne}
 	seen := len(c.gw.Requests(looks))
 	c.start(point{})
-	c.eventually("the next process has looked", func() error {
+	c.eventually("the next process has read the gateway", func() error {
 		if all := c.gw.Requests(looks); len(all) == seen || all[seen].Outcome == emulator.OutcomePending {
 			return errors.New("it has not")
 		}

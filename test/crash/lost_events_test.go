@@ -37,10 +37,10 @@ import (
 type loss struct {
 	name string
 
-	// about and alike are as of a journey, and so is shape.
-	about func(c *scene) []resource.ModernManaged
-	alike bool
-	shape func(c *scene)
+	// about and anyGeneration are as of a journey, and so is shape.
+	about         func(c *scene) []resource.ModernManaged
+	anyGeneration bool
+	shape         func(c *scene)
 
 	// before is done, and waited for, before anything gets lost. The provider runs and
 	// reaches the gateway, and what the test is about is not yet created.
@@ -72,10 +72,10 @@ func losses() []loss {
 		{name: "ConfigCreated", before: blockedWithoutConfig, do: createConfig, resource: configsWatch, event: apiwatch.Added, of: theConfig, settled: created},
 		{name: "SubscriptionEdited", before: createdFirst, do: changePlan, resource: subscriptionsWatch, event: apiwatch.Modified, of: theTopic, polls: true, settled: planChanged},
 		{name: "SubscriptionToBeDeleted", before: createdFirst, do: (*scene).delete, resource: subscriptionsWatch, event: apiwatch.Modified, of: theTopic, polls: true, settled: (*scene).gone},
-		{name: "APIEdited", about: anAPI, alike: true, before: createdFirst, do: changeAPI, resource: apisWatch, event: apiwatch.Modified, of: theTopic, polls: true, settled: apiThere},
-		{name: "APIToBeDeleted", about: anAPI, alike: true, before: createdFirst, do: (*scene).delete, resource: apisWatch, event: apiwatch.Modified, of: theTopic, polls: true, settled: (*scene).gone},
-		{name: "PlanEdited", about: aPlan, alike: true, before: createdFirst, do: changeThePlan, resource: plansWatch, event: apiwatch.Modified, of: theTopic, polls: true, settled: planThere},
-		{name: "PlanToBeDeleted", about: aPlan, alike: true, before: createdFirst, do: (*scene).delete, resource: plansWatch, event: apiwatch.Modified, of: theTopic, polls: true, settled: (*scene).gone},
+		{name: "APIEdited", about: anAPI, anyGeneration: true, before: createdFirst, do: changeAPI, resource: apisWatch, event: apiwatch.Modified, of: theTopic, polls: true, settled: apiThere},
+		{name: "APIToBeDeleted", about: anAPI, anyGeneration: true, before: createdFirst, do: (*scene).delete, resource: apisWatch, event: apiwatch.Modified, of: theTopic, polls: true, settled: (*scene).gone},
+		{name: "PlanEdited", about: aPlan, anyGeneration: true, before: createdFirst, do: changeThePlan, resource: plansWatch, event: apiwatch.Modified, of: theTopic, polls: true, settled: planThere},
+		{name: "PlanToBeDeleted", about: aPlan, anyGeneration: true, before: createdFirst, do: (*scene).delete, resource: plansWatch, event: apiwatch.Modified, of: theTopic, polls: true, settled: (*scene).gone},
 	}
 }
 
@@ -95,20 +95,20 @@ func theTopic(c *scene) client.Object { return c.about[0] }
 
 // createdFirst: all is ready.
 func createdFirst(c *scene) {
-	c.ask()
-	c.eventually("all is ready", c.asAsked)
-	c.calm()
+	c.createResources()
+	c.eventually("all is ready", c.converged)
+	c.waitUntilIdle()
 	c.oldToken = c.published()
 }
 
 // blocked: the Subscription was looked at, and nothing could be done.
 func blocked(c *scene) {
-	c.ask()
+	c.createResources()
 	c.eventually("it is looked at", func() error {
 		return errors.Join(c.fresh(), c.is(xpv2.TypeSynced, corev1.ConditionFalse, ""))
 	})
-	if mine := c.mine(); len(mine) > 0 {
-		c.t.Fatalf("want nothing created yet, got %+v", mine)
+	if owned := c.owned(); len(owned) > 0 {
+		c.t.Fatalf("want nothing created yet, got %+v", owned)
 	}
 }
 
@@ -185,16 +185,16 @@ func createConfig(c *scene) { c.create(c.providerConfig()) }
 
 // tokenMissing: what the gateway has stays as it is.
 func tokenMissing(c *scene) error {
-	return all(c.holds(theAPI, firstToken), c.hasPlan(c.gold), c.refused(gatewayv1alpha1.ReasonTokenSecretMissing))
+	return all(c.hasSubscription(theAPI, firstToken), c.hasPlan(c.gold), c.refused(gatewayv1alpha1.ReasonTokenSecretMissing))
 }
 
 // publishedAgain: where the token can be replaced it is, since nobody has it any
 // more.
 func publishedAgain(c *scene) error {
 	if c.inPlace {
-		return all(c.handedOut(theAPI, c.oldToken), c.ready(), c.inForce())
+		return all(c.hasPublishedToken(theAPI, c.oldToken), c.ready(), c.tokenApplied())
 	}
-	return all(c.holds(theAPI, c.oldToken), c.refused(gatewayv1alpha1.ReasonLegacyGateway))
+	return all(c.hasSubscription(theAPI, c.oldToken), c.refused(gatewayv1alpha1.ReasonLegacyGateway))
 }
 
 // An event that is lost is made up for as soon as the watch is made anew: where it
@@ -205,7 +205,7 @@ func publishedAgain(c *scene) error {
 func TestLostEvent(t *testing.T) {
 	t.Parallel()
 	for _, l := range losses() {
-		for name, g := range generationsOf(journey{name: l.name, alike: l.alike}) {
+		for name, g := range generationsOf(journey{name: l.name, anyGeneration: l.anyGeneration}) {
 			for _, silence := range silences(l.name + name) {
 				then := map[bool]string{true: "Resumed", false: "Listed"}[silence]
 				t.Run(l.name+"/"+name+"/"+then, func(t *testing.T) {
@@ -223,13 +223,13 @@ func silences(name string) []bool {
 	if shared.all {
 		return []bool{true, false}
 	}
-	return []bool{dice(name).IntN(2) == 0}
+	return []bool{seededRand(name).IntN(2) == 0}
 }
 
 // lose an event.
 func lose(t *testing.T, l loss, g emulator.Generation, silence bool) {
 	c := newScene(t, g)
-	defer c.leave()
+	defer c.tearDown()
 	c.set(l.about, l.shape)
 	c.start(point{})
 	c.connected()
@@ -256,7 +256,7 @@ func lose(t *testing.T, l loss, g emulator.Generation, silence bool) {
 		}
 	})
 	shared.thefts.Add(1)
-	c.tell("lost that %s %s was %s", l.resource, theft.name, l.event)
+	c.note("lost that %s %s was %s", l.resource, theft.name, l.event)
 
 	if l.polls {
 		c.polledTwice()
@@ -264,5 +264,5 @@ func lose(t *testing.T, l loss, g emulator.Generation, silence bool) {
 	c.sluices.cut(l.resource, !silence)
 	settled := func() error { return l.settled(c) }
 	c.eventually("all is as it should be", settled)
-	c.arrive(settled)
+	c.checkStableAndDelete(settled)
 }

@@ -75,7 +75,7 @@ var shared struct {
 	kills, rests atomic.Int64
 
 	// late are how many journeys were made with all events late, stumbles how many with
-	// a hitch, behind on how many of these some event came late, and smooth how many of these made so few writes that it never came.
+	// a fault, behind on how many of these some event came late, and smooth how many of these made so few writes that it never came.
 	// thefts are how many events got lost.
 	late, stumbles, behind, smooth, thefts atomic.Int64
 }

@@ -45,20 +45,20 @@ import (
 )
 
 const (
-	// patience is how long a test waits for what must come true. A create that was
-	// not answered is waited for for half a minute.
+	// patience is how long a test waits for a condition. The provider waits half a minute for a
+	// create whose outcome is unknown.
 	patience = 4 * time.Minute
-	// tick is how often it looks.
+	// tick is how often a test checks the condition.
 	tick = 100 * time.Millisecond
 	// timeout of calls to the gateway.
 	timeout = 2 * time.Second
 
 	user, password = "admin", "correct horse battery staple"
 
-	// gatewayName is what the gateway is called in the list of writes.
+	// gatewayName identifies the gateway in the list of writes.
 	gatewayName = "gateway"
 
-	// Names of what is there.
+	// Names and values of the objects in a scene.
 	theName            = "one"
 	theAPI, anotherAPI = "api", "another-api"
 	chosenHandle       = "chosen-by-the-user"
@@ -88,60 +88,57 @@ type scene struct {
 	sluices            *sluices
 	toGateway, toPlane *relay
 
-	// mu is for what the trap may kill while it is being started.
+	// mu guards provider, which the trap may kill while it is being started.
 	mu       sync.Mutex
 	provider *process.Process
 
 	// gold and silver are IDs of plans.
 	gold, silver string
 
-	// others are the things at the gateway that are none of the provider's business,
-	// and tokens those of the subscriptions among them, by ID.
+	// others are the gateway's foreign objects, and tokens are the tokens of the foreign
+	// subscriptions, by ID.
 	others map[thing]any
 	tokens map[string]string
 
-	// about is what the test is about: some of what comes next. It is none of them as
-	// long as nothing was asked for.
+	// about lists those of s, a and p that the test creates.
 	about []resource.ModernManaged
 	s     *gatewayv1alpha1.Subscription
 	a     *gatewayv1alpha1.RestApi
 	p     *gatewayv1alpha1.SubscriptionPlan
 
-	// asked is how often the gateway was asked to write something before the journey.
+	// asked is the number of gateway writes before the change.
 	asked int
 
-	// story is what happened to the provider so far.
+	// story lists the writes and kills so far, for the log of a failed test.
 	story []string
 
-	// oldToken is the generated one that was asked to be replaced.
+	// oldToken is the published token before a rotation.
 	oldToken string
 
-	death death
+	firstKill firstKill
 }
 
-// A death is what was so when the provider was killed for the first time, which is
-// when people edit something.
-type death struct {
-	// happened is false as long as it was not.
+// A firstKill is the state when the provider was first killed, which is when a journey makes its
+// edit.
+type firstKill struct {
+	// happened is false until then.
 	happened bool
-	// created is true if the gateway has, or is still going to have, something that the
-	// provider asked for.
+	// created is true if the gateway has carried out a create, or is still going to.
 	created bool
-	// recorded is true if it is recorded in the cluster what is held, and reported if
-	// it is shown.
+	// recorded is true if the baseline annotation is stored, and reported if status has the ID.
 	recorded, reported bool
-	// unsure is true if the provider may not know any more that the token is in force.
-	// Where it can send the token again it does. It is about all deaths.
-	unsure bool
-	// survived is true if it was not killed after all, but stumbled: it may have gone on
-	// with what it saw before the edit.
+	// tokenUnknown is true if, after any kill, the provider may no longer know that the token is
+	// applied. On an in-place gateway it sends the token again instead.
+	tokenUnknown bool
+	// survived is true if the provider met a fault instead of being killed, so that it may have
+	// continued with the spec from before the edit.
 	survived bool
 	// editRefused is true if the API server refused an edit of the spec thereafter,
 	// since the subscription is deployed.
 	editRefused bool
 }
 
-// newScene sets the scene, without a provider. Leave it.
+// newScene returns a scene without a provider. The caller must call tearDown.
 func newScene(t *testing.T, g emulator.Generation) *scene {
 	t.Helper()
 	gw, err := emulator.Start(t.Context(), emulator.Options{
@@ -165,12 +162,12 @@ func newScene(t *testing.T, g emulator.Generation) *scene {
 	c.sluices = newSluices(c.ns)
 	c.toPlane = newRelay(t, relay{to: "API server", trap: c.trap, target: shared.server, transport: shared.transport, counts: changesCluster, sluices: c.sluices, shown: c.ns})
 	c.create(c.secret("gateway", "password", password), c.secret(tokenSecret, "token", firstToken), c.providerConfig())
-	c.furnish()
+	c.addForeignObjects()
 	c.s, c.a, c.p = c.subscription(), c.restAPI(), c.plan()
 	return c
 }
 
-// providerConfig is the one that leads to the gateway.
+// providerConfig returns the gateway's ProviderConfig.
 func (c *scene) providerConfig() *v1alpha1.ProviderConfig {
 	return &v1alpha1.ProviderConfig{
 		ObjectMeta: c.named("gateway"),
@@ -183,8 +180,8 @@ func (c *scene) providerConfig() *v1alpha1.ProviderConfig {
 	}
 }
 
-// furnish the gateway with what others made by hand.
-func (c *scene) furnish() {
+// addForeignObjects adds APIs, plans and subscriptions that the provider does not own.
+func (c *scene) addForeignObjects() {
 	c.t.Helper()
 	for _, handle := range []string{theAPI, anotherAPI} {
 		if _, ok := c.gw.AddAPI(handle); !ok {
@@ -195,12 +192,12 @@ func (c *scene) furnish() {
 	silver, _ := c.gw.AddPlan("Silver")
 	c.gold, c.silver = gold.ID, silver.ID
 	c.others = c.things()
-	c.standBy(emulator.Subscription{APIHandle: theAPI, ApplicationID: "stranger", SubscriptionPlanID: c.gold}, "token-of-a-stranger")
-	c.standBy(emulator.Subscription{APIHandle: anotherAPI, ApplicationID: application, SubscriptionPlanID: c.gold}, "token-elsewhere")
+	c.addForeign(emulator.Subscription{APIHandle: theAPI, ApplicationID: "stranger", SubscriptionPlanID: c.gold}, "token-of-a-stranger")
+	c.addForeign(emulator.Subscription{APIHandle: anotherAPI, ApplicationID: application, SubscriptionPlanID: c.gold}, "token-elsewhere")
 }
 
-// standBy puts a subscription at the gateway that nobody may touch.
-func (c *scene) standBy(s emulator.Subscription, token string) {
+// addForeign adds a subscription that the provider must not change.
+func (c *scene) addForeign(s emulator.Subscription, token string) {
 	c.t.Helper()
 	is, ok := c.gw.AddSubscription(s, token)
 	if !ok {
@@ -253,7 +250,7 @@ func (c *scene) kill() {
 	c.provider.Stop(0)
 }
 
-// connected waits until the provider is at work.
+// connected waits until the ProviderConfig is ready.
 func (c *scene) connected() {
 	c.t.Helper()
 	c.eventually("the provider reaches the gateway", func() error {
@@ -268,9 +265,9 @@ func (c *scene) connected() {
 	})
 }
 
-// die waits until the provider was killed. If it comes to rest before, it is
-// killed then.
-func (c *scene) die(p point, settled func() error) {
+// waitForKill waits until the trap has killed the provider. If the result is reached first,
+// waitForKill kills the provider itself.
+func (c *scene) waitForKill(p point, settled func() error) {
 	c.t.Helper()
 	c.eventually("the provider is killed or at rest", func() error {
 		select {
@@ -283,33 +280,33 @@ func (c *scene) die(p point, settled func() error) {
 	c.trap.disarm()
 	at := c.trap.victim()
 	if at != nil {
-		// It may have come to rest while it was about to be killed. Who comes next is not
-		// to be killed in its place.
+		// The result may have been reached just before the kill, which must not hit the next
+		// process.
 		<-c.trap.sprang()
 	}
 	c.kill()
 	if at == nil {
 		shared.rests.Add(1)
-		c.tell("killed at rest")
+		c.note("killed at rest")
 	} else {
 		shared.kills.Add(1)
-		c.tell("killed %s %s", p.moment, at)
+		c.note("killed %s %s", p.moment, at)
 	}
-	onItsWay := p.moment == late && at != nil && at.To == gatewayName && strings.HasPrefix(at.Line, http.MethodPost)
-	first := !c.death.happened
-	c.death.happened = true
-	if onItsWay || !first || c.versionLost() {
-		c.death.unsure = !c.inPlace
+	inFlight := p.moment == late && at != nil && at.To == gatewayName && strings.HasPrefix(at.Line, http.MethodPost)
+	first := !c.firstKill.happened
+	c.firstKill.happened = true
+	if inFlight || !first || c.tokenVersionLost() {
+		c.firstKill.tokenUnknown = !c.inPlace
 	}
 	if first {
-		c.lookAround()
-		c.death.created = c.death.created || onItsWay
+		c.noteState()
+		c.firstKill.created = c.firstKill.created || inFlight
 	}
 }
 
-// versionLost tells whether the connection Secret was written without the
-// Subscription knowing: what has the token then is another version of it.
-func (c *scene) versionLost() bool {
+// tokenVersionLost reports whether the connection Secret has a version that the Subscription has
+// not recorded.
+func (c *scene) tokenVersionLost() bool {
 	c.t.Helper()
 	s := &corev1.Secret{ObjectMeta: c.named(connectionSecret)}
 	if c.get(s) != nil || c.get(c.s) != nil {
@@ -322,28 +319,28 @@ func (c *scene) versionLost() bool {
 	return s.Data["subscriptionId"] != nil && !strings.Contains(known, s.GetResourceVersion())
 }
 
-// tell what happened, once the test failed.
-func (c *scene) tell(format string, a ...any) {
+// note adds a line to the log of a failed test.
+func (c *scene) note(format string, a ...any) {
 	for i, w := range c.trap.seen() {
 		c.story = append(c.story, fmt.Sprintf("write %d: %s", i+1, w))
 	}
 	c.story = append(c.story, fmt.Sprintf(format, a...))
 }
 
-// lookAround what is there while the provider is dead.
-func (c *scene) lookAround() {
+// noteState fills in firstKill while the provider is down.
+func (c *scene) noteState() {
 	c.t.Helper()
-	c.death.created = len(made[any](c)) > 0
+	c.firstKill.created = len(made[any](c)) > 0
 	switch err := c.fresh(); {
 	case kerrors.IsNotFound(err):
 		return
 	case err != nil:
 		c.t.Fatal(err)
 	}
-	c.death.reported, c.death.recorded = true, true
+	c.firstKill.reported, c.firstKill.recorded = true, true
 	for _, s := range c.topics() {
-		c.death.reported = c.death.reported && s.id != ""
-		c.death.recorded = c.death.recorded && s.mg.GetAnnotations()[gatewayv1alpha1.AnnotationBaseline] != ""
+		c.firstKill.reported = c.firstKill.reported && s.id != ""
+		c.firstKill.recorded = c.firstKill.recorded && s.mg.GetAnnotations()[gatewayv1alpha1.AnnotationBaseline] != ""
 	}
 }
 
@@ -368,7 +365,7 @@ func (c *scene) get(o client.Object) error {
 	return c.kube.Get(c.t.Context(), client.ObjectKeyFromObject(o), o)
 }
 
-// fresh reads all that the test is about.
+// fresh reads the managed resources again.
 func (c *scene) fresh() error {
 	for _, mg := range c.about {
 		if err := c.get(mg); err != nil {
@@ -378,18 +375,17 @@ func (c *scene) fresh() error {
 	return nil
 }
 
-// isAbout tells whether the test is about a managed resource.
+// isAbout reports whether the test creates a managed resource.
 func (c *scene) isAbout(mg resource.ModernManaged) bool { return slices.Contains(c.about, mg) }
 
-// ask for what the test is about.
-func (c *scene) ask() {
+func (c *scene) createResources() {
 	c.t.Helper()
 	for _, mg := range c.about {
 		c.create(mg)
 	}
 }
 
-// edit an object until the API server takes it, or refuses it.
+// edit updates an object, and retries on a conflict.
 func edit[T client.Object](c *scene, o T, change func(T)) error {
 	for {
 		if err := c.get(o); err != nil {
@@ -402,7 +398,6 @@ func edit[T client.Object](c *scene, o T, change func(T)) error {
 	}
 }
 
-// mustEdit an object.
 func mustEdit[T client.Object](c *scene, o T, change func(T)) {
 	c.t.Helper()
 	if err := edit(c, o, change); err != nil {
@@ -410,7 +405,7 @@ func mustEdit[T client.Object](c *scene, o T, change func(T)) {
 	}
 }
 
-// delete all that the test is about.
+// delete deletes the managed resources.
 func (c *scene) delete() {
 	c.t.Helper()
 	for _, mg := range c.about {
@@ -430,8 +425,7 @@ func (c *scene) published() string {
 	return string(s.Data["token"])
 }
 
-// eventually waits until a condition holds, and sees to it that all is well
-// meanwhile.
+// eventually waits for a condition, and fails on any violation meanwhile.
 func (c *scene) eventually(what string, holds func() error) {
 	c.t.Helper()
 	deadline := time.NewTimer(patience)
@@ -440,8 +434,8 @@ func (c *scene) eventually(what string, holds func() error) {
 	defer ticker.Stop()
 	for {
 		err := holds()
-		if wrong := c.wrong(); wrong != nil {
-			c.t.Fatalf("while the test waited until %s: %v", what, wrong)
+		if violation := c.violation(); violation != nil {
+			c.t.Fatalf("while the test waited until %s: %v", what, violation)
 		}
 		if err == nil {
 			return
@@ -456,9 +450,8 @@ func (c *scene) eventually(what string, holds func() error) {
 	}
 }
 
-// leave the scene. It is not left to the end of the test, whose subtests may take
-// their time.
-func (c *scene) leave() {
+// tearDown stops the scene. A test's cleanup would run only after its slow subtests.
+func (c *scene) tearDown() {
 	if c.t.Failed() {
 		c.dump()
 	}
@@ -470,7 +463,7 @@ func (c *scene) leave() {
 	c.gw.Close()
 }
 
-// tidyUp removes what a failed test left, so that it disturbs no other one.
+// tidyUp removes the objects that a failed test left, so that they disturb no other test.
 func (c *scene) tidyUp() {
 	ctx := context.Background()
 	for _, mg := range c.about {
@@ -491,14 +484,14 @@ func (c *scene) tidyUp() {
 
 func ptr[T any](v T) *T { return &v }
 
-// calm waits until the provider has polled twice without a write. Where there is
-// nothing to poll there is nothing to wait for.
-func (c *scene) calm() {
+// waitUntilIdle waits until the provider has polled twice without a write. It returns at once if
+// the managed resources are gone.
+func (c *scene) waitUntilIdle() {
 	c.t.Helper()
 	if c.fresh() != nil {
 		return
 	}
-	for range calmTries {
+	for range idleTries {
 		c.trap.arm(0, before, c.kill)
 		c.polledTwice()
 		c.trap.disarm()
@@ -509,7 +502,7 @@ func (c *scene) calm() {
 	c.t.Errorf("the provider does not stop writing: %v", c.trap.seen())
 }
 
-// polledTwice waits until the gateway was asked twice about each topic.
+// polledTwice waits until the provider has read each kind of the test twice.
 func (c *scene) polledTwice() {
 	c.t.Helper()
 	began := map[emulator.Kind]int{}
@@ -529,11 +522,10 @@ func (c *scene) polledTwice() {
 	})
 }
 
-// isAboutOne tells whether a request is more than a question whether the gateway is
-// there, for which APIs of a certain name are listed.
+// isAboutOne is false for a health check, which lists the APIs of a certain name.
 func isAboutOne(r emulator.Request) bool {
 	return r.Kind != emulator.RestAPIs || r.ID != "" || len(r.Query) == 0
 }
 
-// calmTries are how many times it may write before that.
-const calmTries = 10
+// idleTries limits how often waitUntilIdle starts again after a write.
+const idleTries = 10

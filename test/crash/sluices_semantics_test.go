@@ -234,7 +234,7 @@ func TestMisanswer(t *testing.T) {
 	}
 }
 
-// A hitch happens once, at the first write from the n-th on that it can happen at,
+// A fault happens once, at the first write from the n-th on that it can happen at,
 // and is over after so many further ones.
 func TestStumbleHappensOnce(t *testing.T) {
 	b := newBackend(t)
@@ -242,8 +242,8 @@ func TestStumbleHappensOnce(t *testing.T) {
 	toPlane, toGateway := relayTo(t, b, trap), relayTo(t, b, trap)
 	toGateway.to = gatewayName
 	c := &scene{t: t, trap: trap, sluices: newSluices("ns")}
-	s := newStumble(c, hitch{n: 2, answer: &answers()[1], moment: before, behind: secretsWatch, writes: 2})
-	s.lull = time.Hour
+	s := newInjection(c, fault{n: 2, answer: &answers()[1], moment: before, behind: secretsWatch, writes: 2})
+	s.lag = time.Hour
 	s.goOn()
 	trap.armWith(s.meddle)
 	for i, step := range []struct {
@@ -267,7 +267,7 @@ func TestStumbleHappensOnce(t *testing.T) {
 		}
 		select {
 		case <-s.over:
-			t.Errorf("the hitch is over after write %d", i+1)
+			t.Errorf("the fault is over after write %d", i+1)
 		default:
 		}
 	}

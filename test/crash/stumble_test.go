@@ -36,28 +36,28 @@ import (
 )
 
 const (
-	// lateness of events all along a journey.
+	// lateness is the delay of every watch event in runWithLateEvents.
 	lateness = 300 * time.Millisecond
-	// longestLull is how long the provider may be left behind while it makes no write:
-	// longer than it takes until it polls.
-	longestLull = 1500 * time.Millisecond
+	// maxLag is how long events are delayed if the provider makes no write. It is longer than the
+	// provider's poll interval.
+	maxLag = 1500 * time.Millisecond
 )
 
-// A hitch is what goes wrong on a journey, at its n-th write.
-type hitch struct {
+// A fault happens at the n-th write of a journey.
+type fault struct {
 	n int
 
-	// answer to a write to the API server, before or after it is carried out. Optional.
+	// answer replaces the API server's response, before or after the write is stored. Optional.
 	answer *answer
 	moment moment
 
-	// behind is the resource whose events are held back from then on, until so many
-	// further writes were made, or until a lull. Optional.
+	// behind is the resource whose watch events are delayed from then on, for this many further
+	// writes or until maxLag has passed. Optional.
 	behind string
 	writes int
 }
 
-func (h hitch) String() string {
+func (h fault) String() string {
 	parts := []string{fmt.Sprintf("%02d", h.n)}
 	if h.answer != nil {
 		parts = append(parts, h.answer.name, string(h.moment))
@@ -68,35 +68,32 @@ func (h hitch) String() string {
 	return strings.Join(parts, "-")
 }
 
-// hitchesOf are all that may happen on a journey of such writes, on which such events
-// matter.
-func hitchesOf(writes []write, watches []string) []hitch {
-	var all []hitch
+// faultsOf returns all faults for these writes and watches.
+func faultsOf(writes []write, watches []string) []fault {
+	var all []fault
 	for i, w := range writes {
 		n := i + 1
 		for _, resource := range watches {
-			all = append(all, hitch{n: n, behind: resource, writes: 1}, hitch{n: n, behind: resource, writes: 3})
+			all = append(all, fault{n: n, behind: resource, writes: 1}, fault{n: n, behind: resource, writes: 3})
 		}
 		if !w.toAPIServer() {
 			continue
 		}
 		for _, a := range answers() {
 			all = append(all,
-				hitch{n: n, answer: &a, moment: before},
-				hitch{n: n, answer: &a, moment: after},
-				// It does not know what it did, and does not see it.
-				hitch{n: n, answer: &a, moment: after, behind: w.watchedBy(watches), writes: 2})
+				fault{n: n, answer: &a, moment: before},
+				fault{n: n, answer: &a, moment: after},
+				// The provider learns of its write neither from the response nor from the watch.
+				fault{n: n, answer: &a, moment: after, behind: w.watchedBy(watches), writes: 2})
 		}
 	}
 	return all
 }
 
-// chooseHitches that are tried, the same for the same seed: any one, and one at the
-// record of what the gateway was just asked for. A create's is refused by the API
-// server; any other is shown late. Where every write is tried, each has one of those that
-// are answered wrongly, and one of the others.
-func chooseHitches(name string, writes []write, watches []string) []hitch {
-	chosen, r := hitchesOf(writes, watches), dice(name)
+// chooseFaults returns the faults to try, the same for the same seed: a random fault, and the
+// fault of atRecord. If all writes are tried, each write gets one wrong response and one delay.
+func chooseFaults(name string, writes []write, watches []string) []fault {
+	chosen, r := faultsOf(writes, watches), seededRand(name)
 	r.Shuffle(len(chosen), func(i, j int) { chosen[i], chosen[j] = chosen[j], chosen[i] })
 	if shared.all {
 		type sort struct {
@@ -104,7 +101,7 @@ func chooseHitches(name string, writes []write, watches []string) []hitch {
 			answered bool
 		}
 		tried := map[sort]bool{}
-		chosen = slices.DeleteFunc(chosen, func(h hitch) bool {
+		chosen = slices.DeleteFunc(chosen, func(h fault) bool {
 			of := sort{h.n, h.answer != nil}
 			defer func() { tried[of] = true }()
 			return tried[of]
@@ -113,15 +110,16 @@ func chooseHitches(name string, writes []write, watches []string) []hitch {
 		chosen = chosen[:1]
 	}
 	h, ok := atRecord(writes, watches)
-	if ok && !slices.ContainsFunc(chosen, func(c hitch) bool { return c.String() == h.String() }) {
+	if ok && !slices.ContainsFunc(chosen, func(c fault) bool { return c.String() == h.String() }) {
 		chosen = append(chosen, h)
 	}
 	return chosen
 }
 
-// atRecord is the hitch at the write that records what a write to the gateway came to,
-// if there is one.
-func atRecord(writes []write, watches []string) (hitch, bool) {
+// atRecord returns a fault for the write that records the result of the first gateway write, if
+// there is such a write. The record of a create is refused, and any other record's event is
+// delayed.
+func atRecord(writes []write, watches []string) (fault, bool) {
 	// A Secret is no record.
 	watches = slices.DeleteFunc(slices.Clone(watches), func(of string) bool { return of == secretsWatch })
 	asked := ""
@@ -130,15 +128,15 @@ func atRecord(writes []write, watches []string) (hitch, bool) {
 		case !w.toAPIServer() && asked == "":
 			asked, _, _ = strings.Cut(w.Line, " ")
 		case asked == http.MethodPost && strings.HasPrefix(w.Line, http.MethodPatch) && w.isOf(watches):
-			return hitch{n: i + 1, answer: &answers()[1], moment: before}, true
+			return fault{n: i + 1, answer: &answers()[1], moment: before}, true
 		case asked != "" && asked != http.MethodPost && w.isOf(watches):
-			return hitch{n: i + 1, behind: w.watchedBy(watches), writes: 3}, true
+			return fault{n: i + 1, behind: w.watchedBy(watches), writes: 3}, true
 		}
 	}
-	return hitch{}, false
+	return fault{}, false
 }
 
-// isOf tells whether a write is one of an object of which such events tell.
+// isOf reports whether a write changes one of the watched resources.
 func (w write) isOf(watches []string) bool {
 	return slices.ContainsFunc(watches, func(of string) bool { return strings.Contains(w.Line, "/"+of+"/") })
 }
@@ -153,7 +151,7 @@ func (w write) watchedBy(watches []string) string {
 	return watches[0]
 }
 
-// watches are what shows the journey's events, those of its topics first.
+// watches returns the watched resources of a journey, the managed resources first.
 func (c *scene) watches() []string {
 	var all []string
 	for _, s := range c.topics() {
@@ -165,33 +163,32 @@ func (c *scene) watches() []string {
 	return all
 }
 
-// A stumble is a hitch as it happens.
-type stumble struct {
-	hitch
+// An injection applies a fault to a running provider.
+type injection struct {
+	fault
 
 	c *scene
-	// poke makes the provider look again at what is late.
+	// poke causes a reconcile while events are delayed.
 	poke func()
 
-	// lull is how long the provider may be left behind.
-	lull time.Duration
+	// lag is the longest delay.
+	lag time.Duration
 
-	// reached is closed when it happens. The write is answered no sooner than somebody
-	// lets it go on.
+	// reached is closed at the faulty write, whose response waits for goOn.
 	reached chan struct{}
 	goOn    func()
 	goesOn  chan struct{}
 
 	mu sync.Mutex
-	// at is the write at which it happened; 0 if it has not yet.
+	// at is the number of the faulty write, or 0 before it.
 	at   int
 	over chan struct{}
 	end  func()
 }
 
-func newStumble(c *scene, h hitch) *stumble {
-	s := &stumble{
-		hitch: h, c: c, poke: func() {}, lull: longestLull,
+func newInjection(c *scene, h fault) *injection {
+	s := &injection{
+		fault: h, c: c, poke: func() {}, lag: maxLag,
 		reached: make(chan struct{}), goesOn: make(chan struct{}), over: make(chan struct{}),
 	}
 	s.goOn = sync.OnceFunc(func() { close(s.goesOn) })
@@ -202,13 +199,13 @@ func newStumble(c *scene, h hitch) *stumble {
 	return s
 }
 
-// stumble over a hitch.
-func (c *scene) stumble(h hitch) *stumble {
-	s := newStumble(c, h)
+// inject returns the injection of a fault.
+func (c *scene) inject(h fault) *injection {
+	s := newInjection(c, h)
 	if h.behind == "" {
 		return s
 	}
-	// The other one is not late.
+	// Poke an object whose events are not delayed.
 	var o client.Object = &corev1.Secret{ObjectMeta: c.named("gateway")}
 	switch ref := c.s.Spec.ForProvider.SubscriptionTokenSecretRef; {
 	case h.behind == secretsWatch:
@@ -217,7 +214,7 @@ func (c *scene) stumble(h hitch) *stumble {
 		o = &corev1.Secret{ObjectMeta: c.named(ref.Name)}
 	}
 	s.poke = func() {
-		// Neither changes anything.
+		// The annotation has no meaning to the provider.
 		patch := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"crash":"poked"}}}`))
 		if err := c.kube.Patch(context.Background(), o, patch); err != nil {
 			c.t.Errorf("cannot poke the provider: %v", err)
@@ -226,15 +223,15 @@ func (c *scene) stumble(h hitch) *stumble {
 	return s
 }
 
-// happened tells at which write it happened, or 0.
-func (s *stumble) happened() int {
+// happened returns the number of the faulty write, or 0.
+func (s *injection) happened() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.at
 }
 
-// begins tells whether it is now that it happens.
-func (s *stumble) begins(r *relay, n int) bool {
+// begins reports whether this write is the faulty write.
+func (s *injection) begins(r *relay, n int) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if n == 0 || s.at > 0 || n < s.n || s.answer != nil && r.to == gatewayName {
@@ -244,8 +241,8 @@ func (s *stumble) begins(r *relay, n int) bool {
 	return true
 }
 
-// meddle with the writes.
-func (s *stumble) meddle(r *relay, n int, w http.ResponseWriter, req *http.Request) {
+// meddle relays a write, with the fault if it is due.
+func (s *injection) meddle(r *relay, n int, w http.ResponseWriter, req *http.Request) {
 	if !s.begins(r, n) {
 		relayed(r, n, w, req)
 		if at := s.happened(); at > 0 && n >= at+s.writes {
@@ -262,7 +259,7 @@ func (s *stumble) meddle(r *relay, n int, w http.ResponseWriter, req *http.Reque
 		do = func() {
 			s.wait()
 			s.poke()
-			time.AfterFunc(s.lull, s.end)
+			time.AfterFunc(s.lag, s.end)
 		}
 	}
 	if s.answer == nil {
@@ -272,20 +269,20 @@ func (s *stumble) meddle(r *relay, n int, w http.ResponseWriter, req *http.Reque
 	r.misanswer(w, req, *s.answer, s.moment, do)
 }
 
-// wait until somebody lets it go on.
-func (s *stumble) wait() {
+// wait blocks until goOn is called.
+func (s *injection) wait() {
 	close(s.reached)
 	<-s.goesOn
 }
 
-// meanwhile does what the journey has to be done when it happens, before the provider
-// gets its answer. It is not done if all is as it should be before that.
-func (s *stumble) meanwhile(j journey, settled func() error) {
+// meanwhile makes the journey's edit at the faulty write, before the provider gets the response,
+// unless the result is reached first.
+func (s *injection) meanwhile(j journey, settled func() error) {
 	defer s.goOn()
 	if j.meanwhile == nil {
 		return
 	}
-	s.c.eventually("the provider stumbles or is at rest", func() error {
+	s.c.eventually("the fault happens or the result is reached", func() error {
 		select {
 		case <-s.reached:
 			return nil
@@ -297,40 +294,39 @@ func (s *stumble) meanwhile(j journey, settled func() error) {
 		return
 	}
 	<-s.reached
-	s.c.lookAround()
-	s.c.death.happened, s.c.death.survived = true, true
+	s.c.noteState()
+	s.c.firstKill.happened, s.c.firstKill.survived = true, true
 	j.meanwhile(s.c)
 }
 
-// Whatever the API server answers to a write, carried out or not, and however old
-// what the provider sees, there is in the end exactly what the specs ask for: one of
-// each and one create, the right token, nothing that others made changed, and nothing
-// left of it once it is deleted. The same holds for what is edited or deleted at that
-// very write.
+// Whatever the API server answers to a write, stored or not, and however stale the provider's
+// cache is, the gateway ends up with exactly the desired objects: one create for each, the right
+// token, no change to a foreign object, and no orphan after a deletion. This is also true of an
+// edit or a deletion during that write.
 //
 // contract: S6, S8, S11, S12, S17, S26, S27, S33, R1, R2, P1, P4, P5, A10, A11
 func TestStumble(t *testing.T) {
 	t.Parallel()
 	for _, j := range journeys() {
-		// These are many, and TestKill makes them as well.
+		// These journeys are many, and TestKill runs them too.
 		few := j.meanwhile != nil && !shared.all
-		j.alike = j.alike || few
+		j.anyGeneration = j.anyGeneration || few
 		for name, g := range generationsOf(j) {
 			t.Run(j.name+"/"+name, func(t *testing.T) {
 				t.Parallel()
-				writes, watches := travelLate(t, j, g)
+				writes, watches := runWithLateEvents(t, j, g)
 				if t.Failed() {
 					return
 				}
-				chosen := chooseHitches(t.Name(), writes, watches)
+				chosen := chooseFaults(t.Name(), writes, watches)
 				if few {
 					chosen = chosen[len(chosen)-1:]
 				}
-				t.Logf("%d writes, hitches %v", len(writes), chosen)
+				t.Logf("%d writes, faults %v", len(writes), chosen)
 				for _, h := range chosen {
 					t.Run(h.String(), func(t *testing.T) {
 						t.Parallel()
-						travelStumbling(t, j, g, h)
+						runWithFault(t, j, g, h)
 					})
 				}
 			})
@@ -338,30 +334,29 @@ func TestStumble(t *testing.T) {
 	}
 }
 
-// travelLate travels a journey on which all that the provider sees is late, and
-// returns the writes it makes and what it watches.
-func travelLate(t *testing.T, j journey, g emulator.Generation) ([]write, []string) {
+// runWithLateEvents runs a journey with every watch event delayed, and returns its writes and
+// watches.
+func runWithLateEvents(t *testing.T, j journey, g emulator.Generation) ([]write, []string) {
 	c := newScene(t, g)
-	defer c.leave()
-	c.depart(j)
+	defer c.tearDown()
+	c.setUp(j)
 	c.asked = c.writes()
 	c.sluices.slow(lateness)
 	c.trap.arm(0, before, nil)
 	c.do(j)
 	settled := func() error { return j.settled(c) }
-	c.eventually("all is as it should be", settled)
+	c.eventually("the result is reached", settled)
 	writes := c.trap.seen()
 	shared.late.Add(1)
-	c.createdStraight(j, true)
-	c.askedNoMore(j, hitch{})
-	c.arrive(settled)
+	c.checkSingleCreate(j, true)
+	c.checkWriteCount(j, fault{})
+	c.checkStableAndDelete(settled)
 	return writes, c.watches()
 }
 
-// createdStraight sees to it that a create asked the gateway once, and for nothing
-// more if all was answered: whatever the provider does not see, it knows what it
-// did. What is taken over was refused first.
-func (c *scene) createdStraight(j journey, answered bool) {
+// checkSingleCreate checks that each object took one POST, and no PUT if the API server answered
+// every write: a stale cache must not make the provider repeat a create.
+func (c *scene) checkSingleCreate(j journey, answered bool) {
 	c.t.Helper()
 	if !j.creates {
 		return
@@ -376,22 +371,21 @@ func (c *scene) createdStraight(j journey, answered bool) {
 	}
 }
 
-// travelStumbling travels a journey with a hitch.
-func travelStumbling(t *testing.T, j journey, g emulator.Generation, h hitch) {
+func runWithFault(t *testing.T, j journey, g emulator.Generation, h fault) {
 	c := newScene(t, g)
-	defer c.leave()
-	c.depart(j)
+	defer c.tearDown()
+	c.setUp(j)
 	c.asked = c.writes()
-	s := c.stumble(h)
+	s := c.inject(h)
 	defer s.goOn()
 	c.trap.armWith(s.meddle)
 	c.do(j)
 	settled := func() error { return j.settled(c) }
 	s.meanwhile(j, settled)
-	c.eventually("all is as it should be", settled)
+	c.eventually("the result is reached", settled)
 	if at := s.happened(); at == 0 {
 		shared.smooth.Add(1)
-		c.tell("nothing happened")
+		c.note("nothing happened")
 	} else {
 		shared.stumbles.Add(1)
 		if c.sluices.heldBack() > 0 {
@@ -405,25 +399,24 @@ func travelStumbling(t *testing.T, j journey, g emulator.Generation, h hitch) {
 				return errors.New("something is")
 			}
 		})
-		c.eventually("all is as it should be with nothing late", settled)
-		c.tell("%s happened at write %d", h, at)
+		c.eventually("the result is reached with no event delayed", settled)
+		c.note("%s happened at write %d", h, at)
 	}
-	c.createdStraight(j, h.answer == nil)
-	c.askedNoMore(j, h)
-	c.arrive(settled)
+	c.checkSingleCreate(j, h.answer == nil)
+	c.checkWriteCount(j, h)
+	c.checkStableAndDelete(settled)
 }
 
-// writes to the gateway that were asked for so far.
+// writes returns the number of gateway writes so far.
 func (c *scene) writes() int { return len(c.gw.Requests(emulator.Match{Writes: true})) }
 
-// askedNoMore sees to it that the gateway was not asked for more than the journey
-// needs and the hitch costs: what could not be recorded is done once more, but what is
-// late is waited for.
-func (c *scene) askedNoMore(j journey, h hitch) {
+// checkWriteCount checks the number of gateway writes. A write whose result could not be recorded
+// may be repeated once; a delayed event is no reason to repeat a write.
+func (c *scene) checkWriteCount(j journey, h fault) {
 	c.t.Helper()
-	need := j.asks
+	need := j.writeCount
 	switch {
-	case need == asOften, c.death.happened:
+	case need == unlimited, c.firstKill.happened:
 		return
 	case need == 0:
 		need = len(c.about)
@@ -433,11 +426,11 @@ func (c *scene) askedNoMore(j journey, h hitch) {
 		may += need
 	}
 	if h.behind != "" && !c.inPlace && c.isAbout(c.s) {
-		// The poke made another version of the token's Secret, and a legacy gateway that
-		// does not take a token is asked again for each.
+		// The poke changed the version of the token's Secret, and the provider sends each version
+		// to a legacy gateway once.
 		may++
 	}
 	if n := c.writes() - c.asked; n > may {
-		c.t.Errorf("the gateway was asked for %d writes, want %d, or %d because of the hitch", n, need, may)
+		c.t.Errorf("the gateway was asked for %d writes, want %d, or %d because of the fault", n, need, may)
 	}
 }

@@ -163,10 +163,10 @@ func made[T any](c *scene) []T {
 }
 
 // mine are the subscriptions among them.
-func (c *scene) mine() []emulator.Subscription { return made[emulator.Subscription](c) }
+func (c *scene) owned() []emulator.Subscription { return made[emulator.Subscription](c) }
 
-// held tells whether a managed resource knows that it holds what has this ID at the gateway.
-func held(mg resource.ModernManaged, id string) error {
+// owns checks that a managed resource reports the gateway object with this ID as its own.
+func owns(mg resource.ModernManaged, id string) error {
 	switch is := topicOf(mg); {
 	case meta.GetExternalName(mg) != id:
 		return errors.Errorf("the external name is %q, want %q", meta.GetExternalName(mg), id)
@@ -184,11 +184,11 @@ func (c *scene) hasAPI(handle string) error {
 	if err := c.get(c.a); err != nil {
 		return err
 	}
-	mine := made[emulator.API](c)
-	if len(mine) != 1 {
-		return errors.Errorf("there are %d APIs, want one", len(mine))
+	owned := made[emulator.API](c)
+	if len(owned) != 1 {
+		return errors.Errorf("there are %d APIs, want one", len(owned))
 	}
-	is := mine[0]
+	is := owned[0]
 	spec, _ := is.Document["spec"].(map[string]any)
 	switch owner := is.Annotations[gatewayv1alpha1.AnnotationOwner]; {
 	case is.Handle != handle:
@@ -201,7 +201,7 @@ func (c *scene) hasAPI(handle string) error {
 	if c.isAbout(c.p) && !reflect.DeepEqual(is.SubscriptionPlans, []string{thePlan}) {
 		return errors.Errorf("it offers the plans %v", is.SubscriptionPlans)
 	}
-	return errors.Join(like(c.a.Spec.ForProvider, spec, "subscriptionPlanRefs"), held(c.a, handle), c.closed())
+	return errors.Join(like(c.a.Spec.ForProvider, spec, "subscriptionPlanRefs"), owns(c.a, handle), c.noPendingCreate())
 }
 
 // hasThePlan tells whether the gateway has exactly the one plan, under that name and
@@ -210,11 +210,11 @@ func (c *scene) hasThePlan(name string) error {
 	if err := c.get(c.p); err != nil {
 		return err
 	}
-	mine := made[emulator.Plan](c)
-	if len(mine) != 1 {
-		return errors.Errorf("there are %d plans, want one", len(mine))
+	owned := made[emulator.Plan](c)
+	if len(owned) != 1 {
+		return errors.Errorf("there are %d plans, want one", len(owned))
 	}
-	is := mine[0]
+	is := owned[0]
 	f := c.p.Spec.ForProvider
 	switch {
 	case is.PlanName != name:
@@ -224,7 +224,7 @@ func (c *scene) hasThePlan(name string) error {
 	case !is.StopOnQuotaReach, is.Status != "ACTIVE":
 		return errors.Errorf("it is %+v", is)
 	}
-	return errors.Join(held(c.p, is.ID), c.closed())
+	return errors.Join(owns(c.p, is.ID), c.noPendingCreate())
 }
 
 // like tells whether something at the gateway has all fields that are asked for.
