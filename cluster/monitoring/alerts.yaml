@@ -114,3 +114,63 @@ spec:
           {{ $value }} managed resources are waiting in the queue of {{ $labels.controller }}, so changes are delayed. Check
           for slow gateway calls, throttling by the Kubernetes API server, and CPU starvation of the provider. If you find
           none of these, raise --max-reconcile-rate.
+
+    - alert: ApiPlatformExpiryOverdue
+      expr: max(apiplatform_subscriptions_overdue{task="expiry"}) > 0
+      for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: "{{ $value }} expired Subscriptions still give access."
+        description: >-
+          {{ $value }} Subscriptions are ACTIVE on the gateway after spec.expiresAt. List them, earliest first, with
+          `kubectl get gwsub -A --sort-by=.spec.expiresAt
+          -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,EXPIRES:.spec.expiresAt,STATUS:.status.atProvider.status
+          | grep -v -e '<none>' -e INACTIVE -e REVOKED`.
+          Read their Synced and Applied conditions, and check that they are not paused and that their management policies
+          allow Update.
+
+    - alert: ApiPlatformOverlapOverdue
+      expr: max(apiplatform_subscriptions_overdue{task="overlap"}) > 0
+      for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: The old tokens of {{ $value }} Subscriptions outlive their overlap.
+        description: >-
+          The overlap of {{ $value }} Subscriptions should have ended, but their old tokens may still work. List them,
+          earliest first, with
+          `kubectl get gwsub -A --sort-by=.status.atProvider.retiring.until
+          -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,UNTIL:.status.atProvider.retiring.until
+          | grep -v '<none>'`.
+          Read their Synced and Applied conditions, and check that they are not paused and that their management policies
+          allow Update and Delete.
+
+    - alert: ApiPlatformRotationOverdue
+      # Rotations that are due together are spread out: 10,000 take 33 minutes.
+      expr: max(apiplatform_subscriptions_overdue{task="rotation"}) > 0
+      for: 1h
+      labels:
+        severity: warning
+      annotations:
+        summary: The scheduled rotation of {{ $value }} Subscriptions is overdue.
+        description: >-
+          The tokens of {{ $value }} Subscriptions are older than spec.rotation.every. List them, earliest first, with
+          `kubectl get gwsub -A --sort-by=.status.atProvider.nextRotationAt
+          -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,DUE:.status.atProvider.nextRotationAt
+          | grep -v '<none>'`.
+          Read their Synced and Applied conditions. Gateways 1.1.0 and 1.2.0 need spec.replacementPolicy for a rotation.
+
+    - alert: ApiPlatformSubscriptionsExpiring
+      expr: max(apiplatform_subscriptions_expiring{within="7d"}) > 0
+      for: 15m
+      labels:
+        severity: info
+      annotations:
+        summary: "{{ $value }} Subscriptions expire within seven days."
+        description: >-
+          The gateway will refuse the tokens of {{ $value }} Subscriptions within seven days. List them, earliest first, with
+          `kubectl get gwsub -A --sort-by=.spec.expiresAt
+          -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,EXPIRES:.spec.expiresAt,STATUS:.status.atProvider.status
+          | grep -v -e '<none>' -e INACTIVE -e REVOKED`.
+          To keep an access, set a later spec.expiresAt on the Subscription, or on its APIAccess.

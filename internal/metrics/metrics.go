@@ -41,6 +41,8 @@ const (
 	labelOutcome = "outcome"
 	labelCause   = "cause"
 	labelVersion = "version"
+	labelTask    = "task"
+	labelWithin  = "within"
 
 	labelConfigKind      = "config_kind"
 	labelConfigNamespace = "config_namespace"
@@ -62,6 +64,7 @@ type Metrics struct {
 	statusOnly  prometheus.Counter
 	rotations   prometheus.Counter
 	connections *connections
+	deadlines   *deadlines
 }
 
 // New returns the metrics of a version of the provider.
@@ -94,6 +97,7 @@ func New(version string) *Metrics {
 		rotations: prometheus.NewCounter(counter("token_rotations_total",
 			"Completed token rotations.")),
 		connections: newConnections(),
+		deadlines:   newDeadlines(),
 	}
 	m.build.WithLabelValues(version).Set(1)
 	for _, kind := range gateway.ManagedKinds() {
@@ -109,7 +113,7 @@ func New(version string) *Metrics {
 
 func (m *Metrics) collectors() []prometheus.Collector {
 	return []prometheus.Collector{
-		m.build, m.calls, m.durations, m.wakeUps, m.holdOffs, m.adoptions, m.conflicts, m.statusOnly, m.rotations, m.connections,
+		m.build, m.calls, m.durations, m.wakeUps, m.holdOffs, m.adoptions, m.conflicts, m.statusOnly, m.rotations, m.connections, m.deadlines,
 	}
 }
 

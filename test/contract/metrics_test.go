@@ -20,9 +20,11 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
@@ -83,6 +85,13 @@ func TestMetrics(t *testing.T) {
 
 		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
 		is(1, "token_rotations_total")
+
+		is(0, "subscriptions_expiring", "24h")
+		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+			s.Spec.ExpiresAt = ptr(metav1.NewTime(time.Now().Add(time.Hour)))
+		})
+		is(1, "subscriptions_expiring", "24h")
+		is(0, "subscriptions_overdue", "expiry")
 
 		// A pass that is under way sees a change without being woken, and sets it back.
 		w.eventually("a change at the gateway wakes it", func() error {

@@ -91,7 +91,7 @@ func TestAlerts(t *testing.T) {
 			if !regexp.MustCompile(`^ApiPlatform[A-Z]\w+$`).MatchString(r.Alert) {
 				t.Error("its name says not whose it is")
 			}
-			if r.For == "" || !slices.Contains([]string{"critical", "warning"}, r.Labels["severity"]) {
+			if r.For == "" || !slices.Contains([]string{"critical", "warning", "info"}, r.Labels["severity"]) {
 				t.Errorf("for %q, severity %q", r.For, r.Labels["severity"])
 			}
 			for _, name := range []string{"summary", "description"} {

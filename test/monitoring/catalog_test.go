@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
@@ -129,6 +130,7 @@ func ours(t *testing.T) catalog {
 	}); err != nil {
 		t.Fatal(err)
 	}
+	m.ExportDeadlines(slices.Values([]*gatewayv1alpha1.Subscription{}), time.Now)
 	m.Called(gateway.Call{Kind: gateway.KindSubscription, Verb: gateway.VerbGet}, nil, time.Second)
 	described, used := describe(t, m), gather(t, r)
 	for name, d := range described {

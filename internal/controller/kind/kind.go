@@ -18,6 +18,7 @@ package kind
 
 import (
 	"context"
+	"iter"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/controller"
@@ -188,6 +189,10 @@ type Kind[T resource.ModernManaged] struct {
 	// Forget is called when a managed resource is gone. Optional.
 	Forget func(uid types.UID)
 
+	// Export is called once, on the leader, for metrics that are computed at scrape time. The
+	// sequence yields the cache's current resources, which must not be modified. Optional.
+	Export func(resources iter.Seq[T], now func() time.Time)
+
 	// Needs lists the other kinds that this kind refers to or watches. A kind that is not
 	// activated has no objects, and is watched once it is activated.
 	Needs []schema.GroupVersionKind
@@ -242,6 +247,11 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		}
 		if err := mgr.Add(states); err != nil {
 			return errors.Wrap(err, "cannot record state metrics")
+		}
+	}
+	if k.Export != nil {
+		if err := mgr.Add(k.exporter(all, o)); err != nil {
+			return errors.Wrap(err, "cannot export metrics")
 		}
 	}
 

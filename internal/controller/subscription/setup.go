@@ -55,7 +55,9 @@ const (
 
 // Setup adds the controller of Subscriptions to a manager, once their CRD is there.
 func Setup(mgr ctrl.Manager, o kind.Options) error {
-	return newKind(newController(o.Clock.Now), mgr.GetClient()).Setup(mgr, o)
+	k := newKind(newController(o.Clock.Now), mgr.GetClient())
+	k.Export = o.Metrics.ExportDeadlines
+	return k.Setup(mgr, o)
 }
 
 func newKind(c *controller, kube client.Reader) *kind.Kind[*v1alpha1.Subscription] {

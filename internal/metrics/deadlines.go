@@ -1,0 +1,117 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package metrics
+
+import (
+	"iter"
+	"sync/atomic"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+const (
+	// overdueAfter leaves the provider time to act on a deadline before it counts as missed.
+	overdueAfter = time.Minute
+
+	day = 24 * time.Hour
+)
+
+// deadlineCounts are numbers of Subscriptions.
+type deadlineCounts struct {
+	overdueRotation, overdueOverlap, overdueExpiry int
+	expiringInDay, expiringInWeek                  int
+}
+
+// countDeadlines counts the Subscriptions that missed a deadline or expire soon.
+func countDeadlines(all iter.Seq[*v1alpha1.Subscription], now time.Time) deadlineCounts {
+	var n deadlineCounts
+	for s := range all {
+		at := &s.Status.AtProvider
+		if at.NextRotationAt != nil && now.Sub(at.NextRotationAt.Time) > overdueAfter {
+			n.overdueRotation++
+		}
+		if at.Retiring != nil && now.Sub(at.Retiring.Until.Time) > overdueAfter {
+			n.overdueOverlap++
+		}
+		// An expiry changes nothing for a subscription that denies access already.
+		if s.Spec.ExpiresAt == nil || at.Status != string(v1alpha1.SubscriptionActive) {
+			continue
+		}
+		switch left := s.Spec.ExpiresAt.Sub(now); {
+		case left < -overdueAfter:
+			n.overdueExpiry++
+		case left <= day:
+			n.expiringInDay++
+			n.expiringInWeek++
+		case left <= 7*day:
+			n.expiringInWeek++
+		}
+	}
+	return n
+}
+
+// deadlines counts at scrape time, because a deadline passes without any event.
+type deadlines struct {
+	count atomic.Pointer[func() deadlineCounts]
+
+	overdue, expiring *prometheus.Desc
+}
+
+func newDeadlines() *deadlines {
+	return &deadlines{
+		overdue: prometheus.NewDesc(namespace+"_subscriptions_overdue",
+			"Subscriptions whose scheduled rotation, end of overlap or expiry is more than a minute late.", []string{labelTask}, nil),
+		expiring: prometheus.NewDesc(namespace+"_subscriptions_expiring",
+			"ACTIVE Subscriptions that reach spec.expiresAt within 24h or 7d.", []string{labelWithin}, nil),
+	}
+}
+
+// Describe implements prometheus.Collector.
+func (d *deadlines) Describe(ch chan<- *prometheus.Desc) {
+	ch <- d.overdue
+	ch <- d.expiring
+}
+
+// Collect implements prometheus.Collector.
+func (d *deadlines) Collect(ch chan<- prometheus.Metric) {
+	count := d.count.Load()
+	if count == nil {
+		return
+	}
+	gauge := func(desc *prometheus.Desc, label string, value int) {
+		ch <- prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, float64(value), label)
+	}
+	n := (*count)()
+	gauge(d.overdue, "rotation", n.overdueRotation)
+	gauge(d.overdue, "overlap", n.overdueOverlap)
+	gauge(d.overdue, "expiry", n.overdueExpiry)
+	gauge(d.expiring, "24h", n.expiringInDay)
+	gauge(d.expiring, "7d", n.expiringInWeek)
+}
+
+// ExportDeadlines starts to report the deadlines of Subscriptions, which it reads at each scrape.
+// Until then, as on a standby replica, the metrics have no series.
+func (m *Metrics) ExportDeadlines(all iter.Seq[*v1alpha1.Subscription], now func() time.Time) {
+	if m == nil {
+		return
+	}
+	count := func() deadlineCounts { return countDeadlines(all, now()) }
+	m.deadlines.count.Store(&count)
+}
