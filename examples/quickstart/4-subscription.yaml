@@ -1,5 +1,4 @@
-# The token that API consumers send. Editing it rotates the token, except on gateways
-# 1.1.0 and 1.2.0, where the old token stays valid.
+# The token that API consumers send. Editing it rotates the token.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -14,6 +13,10 @@ metadata:
   namespace: default
   name: web-shop
 spec:
+  # Gateways 1.1.0 and 1.2.0 cannot change a subscription's token or plan, so let the
+  # provider replace the subscription there. A new token causes no downtime. A new plan
+  # with the same token can cause a few seconds of downtime.
+  replacementPolicy: AllowDowntime
   forProvider:
     # The requested subscription ID. Gateways 1.1.0 and 1.2.0 assign their own.
     externalRefId: books-web-shop
@@ -25,3 +28,6 @@ spec:
     status: ACTIVE
     subscriptionTokenSecretRef:
       name: web-shop-token
+  # Consumers read the token from this Secret, which gets a new token only after the gateway.
+  writeConnectionSecretToRef:
+    name: web-shop-connection

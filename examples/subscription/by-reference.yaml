@@ -1,6 +1,6 @@
 # A subscription that refers to a RestApi and a SubscriptionPlan. Change
 # subscriptionPlanIdRef to change the plan, or remove it to remove the rate limit.
-# Gateways 1.1.0 and 1.2.0 cannot change the plan of an existing subscription.
+# On gateways 1.1.0 and 1.2.0, both need the replacementPolicy AllowDowntime.
 #
 # The examples in this folder need examples/quickstart: the provider config default, the
 # API books-v1, and the plans bronze and gold.
@@ -18,6 +18,7 @@ metadata:
   namespace: default
   name: mobile-app
 spec:
+  replacementPolicy: AllowDowntime
   forProvider:
     externalRefId: books-mobile-app
     apiIdRef:

@@ -5,7 +5,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   namespace: default
-  name: partner-token
+  name: reseller-token
 stringData:
   token: one-more-to-replace-with-something-long-and-random
 ---
@@ -13,14 +13,15 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   namespace: default
-  name: partner
+  name: reseller
 spec:
+  replacementPolicy: ZeroDowntime
   forProvider:
-    externalRefId: books-partner
+    externalRefId: books-reseller
     apiId: books-v1
     subscriptionPlanName: Gold
-    applicationId: partner
+    applicationId: reseller
     billingCustomerId: "4711"
     status: ACTIVE
     subscriptionTokenSecretRef:
-      name: partner-token
+      name: reseller-token

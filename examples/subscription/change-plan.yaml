@@ -1,12 +1,14 @@
-# Move the subscription in by-reference.yaml to another plan. Its ID and token stay the
-# same. Gateways 1.1.0 and 1.2.0 cannot change the plan, and the Applied condition then
-# reports LegacyGateway. See docs/resources.md#change-the-plan.
+# Move the subscription in by-reference.yaml to another plan. Its token stays the same.
+# On gateways 1.1.0 and 1.2.0, the provider deletes the subscription and creates it again
+# with a new ID, so calls can be refused for a few seconds.
+# See docs/resources.md#change-the-plan.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   namespace: default
   name: mobile-app
 spec:
+  replacementPolicy: AllowDowntime
   forProvider:
     externalRefId: books-mobile-app
     apiIdRef:

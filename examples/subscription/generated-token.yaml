@@ -14,6 +14,7 @@ metadata:
   namespace: default
   name: reports
 spec:
+  replacementPolicy: AllowDowntime
   forProvider:
     apiIdRef:
       name: books-v1

@@ -12,8 +12,8 @@
 #
 # The gateway never returns a token, so the existing token stays valid and the connection
 # Secret has none. To replace the token, set the rotate-token annotation
-# (rotate-generated-token.yaml) or subscriptionTokenSecretRef. Gateways 1.1.0 and 1.2.0
-# cannot replace a token.
+# (rotate-generated-token.yaml) or subscriptionTokenSecretRef. On gateways 1.1.0 and 1.2.0,
+# that replaces the subscription, which gets a new ID.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
@@ -22,6 +22,7 @@ metadata:
   annotations:
     crossplane.io/external-name: made-by-hand
 spec:
+  replacementPolicy: ZeroDowntime
   forProvider:
     apiId: books-v1
     applicationId: handmade

@@ -5,14 +5,15 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   namespace: default
-  name: partner
+  name: reseller
 spec:
+  replacementPolicy: ZeroDowntime
   forProvider:
-    externalRefId: books-partner
+    externalRefId: books-reseller
     apiId: books-v1
     subscriptionPlanName: Gold
-    applicationId: partner
+    applicationId: reseller
     billingCustomerId: "4711"
     status: REVOKED
     subscriptionTokenSecretRef:
-      name: partner-token
+      name: reseller-token

@@ -1,6 +1,6 @@
 # Rotate the generated token of generated-token.yaml. Each new value of the annotation
 # triggers one rotation. The connection Secret gets the new token once the gateway accepts
-# it. Gateways 1.1.0 and 1.2.0 cannot rotate a token, so the old token stays valid there.
+# it. On gateways 1.1.0 and 1.2.0, the provider replaces the subscription, which gets a new ID.
 # See docs/resources.md#rotate-a-token.
 #
 #   kubectl annotate gwsub reports --overwrite gateway.apiplatform.crossplane.io/rotate-token="$(date +%s)"
@@ -12,6 +12,7 @@ metadata:
   annotations:
     gateway.apiplatform.crossplane.io/rotate-token: "2026-12-01"
 spec:
+  replacementPolicy: AllowDowntime
   forProvider:
     apiIdRef:
       name: books-v1

@@ -1,6 +1,6 @@
 # Rotate your own token (by-reference.yaml) by editing its Secret. Within seconds, the
-# gateway switches from the old token to the new one. It never accepts both. Gateways
-# 1.1.0 and 1.2.0 cannot rotate a token, so the old token stays valid there.
+# gateway switches from the old token to the new one. To give consumers more time, set
+# spec.rotation.overlap on the Subscription first, as in rotation.yaml.
 # See docs/resources.md#rotate-a-token.
 apiVersion: v1
 kind: Secret

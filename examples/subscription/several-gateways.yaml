@@ -102,6 +102,7 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: gateway-eu
+  replacementPolicy: ZeroDowntime
   forProvider:
     externalRefId: weather-web-shop
     apiIdRef:
@@ -120,6 +121,7 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: gateway-us
+  replacementPolicy: ZeroDowntime
   forProvider:
     externalRefId: weather-web-shop
     apiIdRef:

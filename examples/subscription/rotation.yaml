@@ -1,0 +1,26 @@
+# A generated token that is rotated on a schedule, for an access that expires.
+# See docs/resources.md#rotate-a-token.
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: Subscription
+metadata:
+  namespace: default
+  name: partner
+spec:
+  # On gateways 1.1.0 and 1.2.0, each rotation replaces the subscription.
+  replacementPolicy: ZeroDowntime
+  rotation:
+    # Rotate every 30 days.
+    every: 720h
+    # The old token works for another day, and is in the Secret as previousToken.
+    overlap: 24h
+  # From this time the subscription is INACTIVE. The provider must be running to suspend it.
+  expiresAt: "2099-12-31T00:00:00Z"
+  forProvider:
+    apiIdRef:
+      name: books-v1
+    subscriptionPlanIdRef:
+      name: bronze
+    applicationId: partner
+    status: ACTIVE
+  writeConnectionSecretToRef:
+    name: partner-connection
