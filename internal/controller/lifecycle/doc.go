@@ -33,4 +33,7 @@ limitations under the License.
 //     the owner.
 //   - ByName (name*.go): the gateway chooses the ID and stores no owner, so a unique name and the
 //     creation time identify the result of a create whose response was lost.
+//
+// A kind declares its references and selectors as data (references.go). Their indexes, watches and
+// resolution follow from that declaration, for Subscription too.
 package lifecycle

@@ -17,7 +17,9 @@ limitations under the License.
 package lifecycle
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -25,41 +27,45 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 )
 
-// A Reference declares that managed resources refer by name to another kind in their namespace.
+// anyName stands for a selector in the index of references. No resource can have this name.
+const anyName = "*"
+
+// A Reference declares that managed resources refer to another kind in their namespace. It sets
+// either Names or NameOrSelector. A kind has one Reference for each kind that it refers to.
 type Reference[M resource.ModernManaged] struct {
 	GroupVersionKind schema.GroupVersionKind
 	New              func() client.Object
 
-	// Names of the objects that a resource refers to.
+	// Names returns the names in a list of references.
 	Names func(mg M) []string
 
+	// NameOrSelector returns a pair of fields such as apiIdRef and apiIdSelector, for Resolve. The
+	// name takes precedence. A selector needs NewList.
+	NameOrSelector func(mg M) (*v1alpha1.Reference, *v1alpha1.Selector)
+	NewList        func() resource.ManagedList
+
 	// Fingerprint returns the values of a referenced object that the desired state depends on.
-	// A change ends the blocked back-off of the resources that refer to the object.
+	// A change ends the blocked back-off of the resources that name or select the object.
 	Fingerprint func(referenced client.Object) string
 }
 
-// AddReferences gives a kind the indexes and watches that follow from its references.
+// AddReferences gives a kind the indexes, watches and fingerprints that follow from its references.
 func AddReferences[M resource.ModernManaged](k *kind.Kind[M], kube client.Reader, references ...Reference[M]) {
 	for _, r := range references {
-		index := "references." + r.GroupVersionKind.Kind
 		k.Needs = append(k.Needs, r.GroupVersionKind)
-		addIndex(k, index, func(mg M) (keys []string) {
-			for _, name := range r.Names(mg) {
-				keys = append(keys, mg.GetNamespace()+"/"+name)
-			}
-			return keys
-		})
+		addIndex(k, r.index(), r.indexKeys)
 		addWatch(k, r.New(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
-			return k.Find(ctx, kube, index, o.GetNamespace()+"/"+o.GetName())
+			return r.referrers(ctx, kube, k, o)
 		}), kind.ReferenceChanged())
 
 		others := k.InputFingerprint
@@ -72,55 +78,99 @@ func AddReferences[M resource.ModernManaged](k *kind.Kind[M], kube client.Reader
 	}
 }
 
-func (r Reference[M]) fingerprints(ctx context.Context, kube client.Reader, mg M) string {
-	var all strings.Builder
-	for _, name := range r.Names(mg) {
-		fingerprint, referenced := "-", r.New()
-		if err := kube.Get(ctx, types.NamespacedName{Namespace: mg.GetNamespace(), Name: name}, referenced); err == nil {
-			fingerprint = r.Fingerprint(referenced)
+// Resolve returns the resource that mg names or selects, or nil. R is the type that r.New returns.
+// A selector keeps the resource that chosenBefore accepts for as long as that resource matches,
+// and otherwise takes the lowest name.
+func Resolve[M resource.ModernManaged, R client.Object](ctx context.Context, kube client.Reader, r Reference[M], mg M, chosenBefore func(R) bool) (R, error) {
+	var chosen R
+	candidates, err := r.read(ctx, kube, mg)
+	for i, o := range candidates {
+		candidate, ok := o.(R)
+		switch {
+		case !ok:
+			return chosen, errors.Errorf("cannot use a %T as a %T", o, chosen)
+		case chosenBefore(candidate):
+			return candidate, nil
+		case i == 0:
+			chosen = candidate
 		}
-		all.WriteString(fingerprint + "\n")
+	}
+	return chosen, err
+}
+
+// targets returns the names that a resource refers to, or else its selector, if any.
+func (r Reference[M]) targets(mg M) ([]string, *v1alpha1.Selector) {
+	if r.NameOrSelector == nil {
+		return r.Names(mg), nil
+	}
+	ref, selector := r.NameOrSelector(mg)
+	if ref != nil {
+		return []string{ref.Name}, nil
+	}
+	return nil, selector
+}
+
+// read returns the named resources that exist, or the selected resources in the order of their names.
+func (r Reference[M]) read(ctx context.Context, kube client.Reader, mg M) (found []client.Object, err error) {
+	names, selector := r.targets(mg)
+	if selector != nil {
+		return r.selected(ctx, kube, mg, selector)
+	}
+	for _, name := range names {
+		o := r.New()
+		switch err := kube.Get(ctx, types.NamespacedName{Namespace: mg.GetNamespace(), Name: name}, o); {
+		case err == nil:
+			found = append(found, o)
+		case client.IgnoreNotFound(err) != nil:
+			return nil, errors.Wrapf(err, "cannot read the %s", r.GroupVersionKind.Kind)
+		}
+	}
+	return found, nil
+}
+
+func (r Reference[M]) selected(ctx context.Context, kube client.Reader, mg M, s *v1alpha1.Selector) (found []client.Object, err error) {
+	l := r.NewList()
+	if err := kube.List(ctx, l, client.InNamespace(mg.GetNamespace()), client.MatchingLabels(s.MatchLabels)); err != nil {
+		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read the %s", r.GroupVersionKind.Kind)
+	}
+	for _, o := range l.GetItems() {
+		if !ptr.Deref(s.MatchControllerRef, false) || meta.HaveSameController(mg, o) {
+			found = append(found, o)
+		}
+	}
+	slices.SortFunc(found, func(a, b client.Object) int { return cmp.Compare(a.GetName(), b.GetName()) })
+	return found, nil
+}
+
+func (r Reference[M]) fingerprints(ctx context.Context, kube client.Reader, mg M) string {
+	// After a failed read the fingerprint changes, which only costs a retry.
+	found, _ := r.read(ctx, kube, mg)
+	var all strings.Builder
+	for _, o := range found {
+		all.WriteString(r.GroupVersionKind.Kind + "/" + o.GetName() + " " + r.Fingerprint(o) + "\n")
 	}
 	return all.String()
 }
 
-// A User declares a kind whose resources can block the deletion of an object. When one of them
-// stops using its object, the blocked deletions are retried at once.
-type User struct {
-	GroupVersionKind schema.GroupVersionKind
-	New              func() client.Object
+func (r Reference[M]) index() string { return "references." + r.GroupVersionKind.Kind }
 
-	// Uses returns the ID of the object that a resource uses, if any.
-	Uses func(user client.Object) string
+func (r Reference[M]) indexKeys(mg M) (keys []string) {
+	names, selector := r.targets(mg)
+	if selector != nil {
+		names = []string{anyName}
+	}
+	for _, name := range names {
+		keys = append(keys, mg.GetNamespace()+"/"+name)
+	}
+	return keys
 }
 
-func addUsers[M resource.ModernManaged](k *kind.Kind[M], kube client.Reader, users ...User) {
-	for _, u := range users {
-		k.Needs = append(k.Needs, u.GroupVersionKind)
-		addWatch(k, u.New(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
-			return beingDeleted(ctx, kube, k.NewList())
-		}), predicate.Funcs{
-			CreateFunc: func(ctrlevent.CreateEvent) bool { return false },
-			UpdateFunc: func(e ctrlevent.UpdateEvent) bool {
-				was := u.Uses(e.ObjectOld)
-				return was != "" && was != u.Uses(e.ObjectNew)
-			},
-			GenericFunc: func(ctrlevent.GenericEvent) bool { return false },
-		})
-	}
-}
-
-// beingDeleted returns requests for the listed resources that have a deletion timestamp.
-func beingDeleted(ctx context.Context, kube client.Reader, l resource.ManagedList, opts ...client.ListOption) (requests []reconcile.Request) {
-	if err := kube.List(ctx, l, opts...); err != nil {
-		return nil // The back-off retries these deletions anyway.
-	}
-	for _, mg := range l.GetItems() {
-		if meta.WasDeleted(mg) {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)})
-		}
-	}
-	return requests
+// referrers returns requests for the resources that name an object, and for all resources in its
+// namespace that select its kind, as the object may have matched before it changed.
+func (r Reference[M]) referrers(ctx context.Context, kube client.Reader, k *kind.Kind[M], o client.Object) []reconcile.Request {
+	return append(
+		k.Find(ctx, kube, r.index(), o.GetNamespace()+"/"+o.GetName()),
+		k.Find(ctx, kube, r.index(), o.GetNamespace()+"/"+anyName)...)
 }
 
 func addIndex[M resource.ModernManaged](k *kind.Kind[M], name string, values func(mg M) []string) {

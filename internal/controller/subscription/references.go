@@ -20,15 +20,9 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"slices"
 	"strings"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -131,11 +125,10 @@ func (e *external) resolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in
 	} else if in.attempt != nil {
 		kept = in.attempt.APIID
 	}
-	apis, err := referenced[*v1alpha1.RestApi](ctx, e.Kube, apiReference(), cr)
+	api, err := lifecycle.Resolve(ctx, e.Kube, apiReference(), cr, func(r *v1alpha1.RestApi) bool { return kept != "" && r.Status.AtProvider.ID == kept })
 	if err != nil {
 		return "", nil, err
 	}
-	api := choose(cr, p.APIIDRef, p.APIIDSelector, apis, func(r *v1alpha1.RestApi) bool { return kept != "" && r.Status.AtProvider.ID == kept })
 	missing := func(format string, args ...any) (string, *lifecycle.Problem, error) {
 		return "", retryWithin(e.Options.PollInterval, lifecycle.Problemf(v1alpha1.ReasonAPIMissing, format, args...)), nil
 	}
@@ -171,17 +164,16 @@ func (e *external) resolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b
 	case ref == nil && selector == nil:
 		return desiredPlan{}, nil
 	}
-	plans, err := referenced[*v1alpha1.SubscriptionPlan](ctx, e.Kube, planReference(), cr)
-	if err != nil {
-		return desiredPlan{}, err
-	}
-	plan := choose(cr, ref, selector, plans, func(s *v1alpha1.SubscriptionPlan) bool {
+	plan, err := lifecycle.Resolve(ctx, e.Kube, planReference(), cr, func(s *v1alpha1.SubscriptionPlan) bool {
 		if b != nil && b.PlanChoice != "" {
 			return s.GetName() == b.PlanChoice
 		}
 		// If the choice was lost, the applied plan shows it.
 		return s.Status.AtProvider.ID != "" && s.Status.AtProvider.ID == cr.Status.AtProvider.SubscriptionPlanID
 	})
+	if err != nil {
+		return desiredPlan{}, err
+	}
 	var d desiredPlan
 	if plan != nil && ref == nil {
 		d.Choice = plan.GetName()
@@ -217,46 +209,6 @@ func (e *external) planNamed(ctx context.Context, opts connection.ReadOptions, n
 // deployedHere reports whether another resource's status has this endpoint, or none yet.
 func (e *external) deployedHere(endpoint string) bool {
 	return endpoint == "" || endpoint == e.at.Endpoint
-}
-
-// referenced returns the resource that a spec names, if it exists, or those that its selector's
-// labels match.
-func referenced[T client.Object](ctx context.Context, kube client.Reader, r reference, cr *v1alpha1.Subscription) ([]T, error) {
-	var items []resource.Managed
-	var err error
-	if ref, selector := r.of(cr.Spec.ForProvider); ref != nil {
-		o := r.newObject()
-		items, err = []resource.Managed{o}, kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: ref.Name}, o)
-	} else if selector != nil {
-		l := r.newList()
-		err = kube.List(ctx, l, client.InNamespace(cr.GetNamespace()), client.MatchingLabels(selector.MatchLabels))
-		items = l.GetItems()
-	}
-	if err != nil {
-		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read the %s", r.kind.Kind)
-	}
-	var found []T
-	for _, o := range items {
-		if typed, ok := o.(T); ok {
-			found = append(found, typed)
-		}
-	}
-	return found, nil
-}
-
-// choose returns the referenced resource, or nil. A selector keeps its earlier choice while that
-// matches, and otherwise takes the lowest name.
-func choose[T client.Object](cr *v1alpha1.Subscription, ref *v1alpha1.Reference, s *v1alpha1.Selector, candidates []T, kept func(T) bool) (chosen T) {
-	if ref == nil && s != nil && ptr.Deref(s.MatchControllerRef, false) {
-		candidates = slices.DeleteFunc(candidates, func(o T) bool { return !meta.HaveSameController(cr, o) })
-	}
-	if i := slices.IndexFunc(candidates, kept); i >= 0 {
-		return candidates[i]
-	}
-	if len(candidates) > 0 {
-		chosen = slices.MinFunc(candidates, func(a, b T) int { return cmp.Compare(a.GetName(), b.GetName()) })
-	}
-	return chosen
 }
 
 func value[T ~string](s *T) string { return string(ptr.Deref(s, "")) }

@@ -24,8 +24,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -188,55 +186,6 @@ func TestReferencesElsewhere(t *testing.T) {
 	})
 }
 
-// contract: S25
-func TestChoose(t *testing.T) {
-	owner := func(uid types.UID) []metav1.OwnerReference {
-		return []metav1.OwnerReference{{UID: uid, Controller: new(true), Name: "x", Kind: "X", APIVersion: "v1"}}
-	}
-	plan := func(name string, uid types.UID) *v1alpha1.SubscriptionPlan {
-		o := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Name: name}}
-		if uid != "" {
-			o.OwnerReferences = owner(uid)
-		}
-		return o
-	}
-	composed := func(uid types.UID) *v1alpha1.Subscription {
-		cr := subscription("s")
-		if uid != "" {
-			cr.OwnerReferences = owner(uid)
-		}
-		return cr
-	}
-	cases := map[string]struct {
-		reason string
-		cr     *v1alpha1.Subscription
-		s      v1alpha1.Selector
-		items  []*v1alpha1.SubscriptionPlan
-		kept   string
-		want   string
-	}{
-		"Nothing":       {reason: "Of nothing nothing is chosen.", cr: composed("")},
-		"Lowest":        {reason: "The lowest name is.", cr: composed(""), items: []*v1alpha1.SubscriptionPlan{plan("b", ""), plan("a", ""), plan("c", "")}, want: "a"},
-		"Kept":          {reason: "Unless another one was before.", cr: composed(""), items: []*v1alpha1.SubscriptionPlan{plan("b", ""), plan("a", "")}, kept: "b", want: "b"},
-		"KeptGone":      {reason: "And is still there.", cr: composed(""), items: []*v1alpha1.SubscriptionPlan{plan("b", ""), plan("a", "")}, kept: "z", want: "a"},
-		"Composed":      {reason: "Those of the same controller are meant.", cr: composed("x"), s: v1alpha1.Selector{MatchControllerRef: new(true)}, items: []*v1alpha1.SubscriptionPlan{plan("a", "y"), plan("b", "x"), plan("c", "")}, want: "b"},
-		"ComposedKept":  {reason: "What is another's is not kept.", cr: composed("x"), s: v1alpha1.Selector{MatchControllerRef: new(true)}, items: []*v1alpha1.SubscriptionPlan{plan("a", "y"), plan("b", "x")}, kept: "a", want: "b"},
-		"NotComposed":   {reason: "What has no controller has none in common.", cr: composed(""), s: v1alpha1.Selector{MatchControllerRef: new(true)}, items: []*v1alpha1.SubscriptionPlan{plan("a", "")}},
-		"ControllerOff": {reason: "False is as good as absent.", cr: composed("x"), s: v1alpha1.Selector{MatchControllerRef: new(false)}, items: []*v1alpha1.SubscriptionPlan{plan("a", "y")}, want: "a"},
-	}
-	for name, tc := range cases {
-		t.Run(name, func(t *testing.T) {
-			got := ""
-			if c := choose(tc.cr, nil, &tc.s, tc.items, func(p *v1alpha1.SubscriptionPlan) bool { return p.GetName() == tc.kept }); c != nil {
-				got = c.GetName()
-			}
-			if got != tc.want {
-				t.Errorf("%s choose(...): want %q, got %q", tc.reason, tc.want, got)
-			}
-		})
-	}
-}
-
 // The input fingerprint changes with the referenced resources and the ID's owners, and at no other
 // time.
 //
@@ -349,10 +298,10 @@ func TestIndexes(t *testing.T) {
 		want       []string
 	}{
 		{"references.RestApi", team + "/books", []string{"ref"}},
-		{indexSelector, team + "/RestApi", []string{"selector"}},
+		{"references.RestApi", team + "/*", []string{"selector"}},
 		{"references.RestApi", "books", nil},
 		{"references.SubscriptionPlan", team + "/gold", []string{"ref"}},
-		{indexSelector, team + "/SubscriptionPlan", []string{"selector"}},
+		{"references.SubscriptionPlan", team + "/*", []string{"selector"}},
 		// An external-name alone owns nothing.
 		{indexID, "id", []string{"holds"}},
 		{indexID, string(subscription("ref").GetUID()), []string{"ref"}},

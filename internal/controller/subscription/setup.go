@@ -26,11 +26,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
@@ -47,8 +44,6 @@ const (
 	// indexConfirmed finds Subscriptions with a create in status: by the requested ID, and by the
 	// application if the gateway may choose the ID.
 	indexConfirmed = "subscription.confirmed"
-	// indexSelector finds Subscriptions with a selector, by namespace and selected kind.
-	indexSelector = "subscription.selector"
 	// indexPlanID finds SubscriptionPlans by their ID on the gateway.
 	indexPlanID = "subscription.planID"
 )
@@ -77,79 +72,43 @@ func newKind(c *controller, kube client.Reader) *kind.Kind[*v1alpha1.Subscriptio
 		Forget:           c.forget,
 		Index:            addIndexes,
 	}
-	// AddReferences covers references by name. Selectors need watches of their own.
-	k.Watch = func(w kind.Watches) {
-		for _, r := range references() {
-			w.Add(r.newObject(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
-				return k.Find(ctx, kube, indexSelector, r.selectorKey(o))
-			}), kind.ReferenceChanged())
-		}
-	}
-	for _, r := range references() {
-		lifecycle.AddReferences(k, kube, lifecycle.Reference[*v1alpha1.Subscription]{
-			GroupVersionKind: r.kind,
-			New:              func() client.Object { return r.newObject() },
-			Fingerprint:      referencedFingerprint,
-			Names: func(cr *v1alpha1.Subscription) []string {
-				if ref, _ := r.of(cr.Spec.ForProvider); ref != nil {
-					return []string{ref.Name}
-				}
-				return nil
-			},
-		})
-	}
+	lifecycle.AddReferences(k, kube, apiReference(), planReference())
 	return k
 }
 
-// A reference is a pair of fields by which a spec names or selects a resource of another kind.
-type reference struct {
-	kind      schema.GroupVersionKind
-	newObject func() resource.Managed
-	newList   func() resource.ManagedList
-	of        func(v1alpha1.SubscriptionParameters) (*v1alpha1.Reference, *v1alpha1.Selector)
-}
-
-func references() []reference { return []reference{apiReference(), planReference()} }
-
-func apiReference() reference {
-	return reference{
-		kind:      v1alpha1.RestApiGroupVersionKind,
-		newObject: func() resource.Managed { return &v1alpha1.RestApi{} },
-		newList:   func() resource.ManagedList { return &v1alpha1.RestApiList{} },
-		of: func(p v1alpha1.SubscriptionParameters) (*v1alpha1.Reference, *v1alpha1.Selector) {
-			return p.APIIDRef, p.APIIDSelector
+func apiReference() lifecycle.Reference[*v1alpha1.Subscription] {
+	return lifecycle.Reference[*v1alpha1.Subscription]{
+		GroupVersionKind: v1alpha1.RestApiGroupVersionKind,
+		New:              func() client.Object { return &v1alpha1.RestApi{} },
+		NewList:          func() resource.ManagedList { return &v1alpha1.RestApiList{} },
+		NameOrSelector: func(cr *v1alpha1.Subscription) (*v1alpha1.Reference, *v1alpha1.Selector) {
+			return cr.Spec.ForProvider.APIIDRef, cr.Spec.ForProvider.APIIDSelector
 		},
+		Fingerprint: referencedFingerprint,
 	}
 }
 
-func planReference() reference {
-	return reference{
-		kind:      v1alpha1.SubscriptionPlanGroupVersionKind,
-		newObject: func() resource.Managed { return &v1alpha1.SubscriptionPlan{} },
-		newList:   func() resource.ManagedList { return &v1alpha1.SubscriptionPlanList{} },
-		of: func(p v1alpha1.SubscriptionParameters) (*v1alpha1.Reference, *v1alpha1.Selector) {
-			return p.SubscriptionPlanIDRef, p.SubscriptionPlanIDSelector
+func planReference() lifecycle.Reference[*v1alpha1.Subscription] {
+	return lifecycle.Reference[*v1alpha1.Subscription]{
+		GroupVersionKind: v1alpha1.SubscriptionPlanGroupVersionKind,
+		New:              func() client.Object { return &v1alpha1.SubscriptionPlan{} },
+		NewList:          func() resource.ManagedList { return &v1alpha1.SubscriptionPlanList{} },
+		NameOrSelector: func(cr *v1alpha1.Subscription) (*v1alpha1.Reference, *v1alpha1.Selector) {
+			return cr.Spec.ForProvider.SubscriptionPlanIDRef, cr.Spec.ForProvider.SubscriptionPlanIDSelector
 		},
+		Fingerprint: referencedFingerprint,
 	}
 }
-
-// selects reports whether a spec uses the selector. A name takes precedence.
-func (r reference) selects(cr *v1alpha1.Subscription) bool {
-	ref, selector := r.of(cr.Spec.ForProvider)
-	return ref == nil && selector != nil
-}
-
-func (r reference) selectorKey(o client.Object) string { return o.GetNamespace() + "/" + r.kind.Kind }
 
 // referencedFingerprint covers the values of a RestApi or SubscriptionPlan that can cure a refusal.
 func referencedFingerprint(o client.Object) string {
 	switch o := o.(type) {
 	case *v1alpha1.RestApi:
 		at := o.Status.AtProvider
-		return fmt.Sprint(o.GetName(), o.GetLabels(), at.ID, at.Endpoint, at.GatewayID, at.SubscriptionPlans)
+		return fmt.Sprint(o.GetLabels(), at.ID, at.Endpoint, at.GatewayID, at.SubscriptionPlans)
 	case *v1alpha1.SubscriptionPlan:
 		at := o.Status.AtProvider
-		return fmt.Sprint(o.GetName(), o.GetLabels(), at.ID, at.PlanName, at.Status, at.Endpoint)
+		return fmt.Sprint(o.GetLabels(), at.ID, at.PlanName, at.Status, at.Endpoint)
 	}
 	return ""
 }
@@ -165,19 +124,9 @@ func secrets(cr *v1alpha1.Subscription) (names []string) {
 	return names
 }
 
-// fingerprint covers the resources that selectors match, and the owners of the ID that a resource
-// wants. A change ends its blocked back-off.
+// fingerprint covers the owners of the ID that a resource wants. A change ends its blocked back-off.
 func fingerprint(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
 	var parts []string
-	for _, r := range references() {
-		if r.selects(cr) {
-			// After a failed read the fingerprint changes, which only costs a retry.
-			matches, _ := referenced[client.Object](ctx, kube, r, cr)
-			for _, o := range matches {
-				parts = append(parts, referencedFingerprint(o))
-			}
-		}
-	}
 	id := cmp.Or(value(cr.Spec.ForProvider.ExternalRefID), meta.GetExternalName(cr))
 	if b, _ := loadBaseline(cr); b != nil {
 		id = b.ID
@@ -213,14 +162,6 @@ func addIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 			default:
 				return []string{idKey(v.ID), applicationKey(v.ApplicationID)}
 			}
-		}),
-		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexSelector, func(cr *v1alpha1.Subscription) (keys []string) {
-			for _, r := range references() {
-				if r.selects(cr) {
-					keys = append(keys, r.selectorKey(cr))
-				}
-			}
-			return keys
 		}),
 		addIndex(ctx, indexer, &v1alpha1.SubscriptionPlan{}, indexPlanID, func(p *v1alpha1.SubscriptionPlan) []string {
 			if id := p.Status.AtProvider.ID; id != "" {
