@@ -55,14 +55,13 @@ func (e *external[M, O, D]) prepareAdoption(ctx context.Context, mg M, o observa
 	if err := e.awaitOtherCreate(o); err != nil {
 		return step[M, O, D]{}, err
 	}
-	u, reserves := e.scheme.(reserver[M, O])
-	if reserves && o.inherits {
+	if o.inherits {
 		// The baseline comes before any update: the predecessor goes once it sees a new owner.
-		u.inherit(mg, o)
+		e.scheme.inherit(mg, o)
 		o.attempt = nil
 		return e.manage(ctx, mg, o)
 	}
-	if !e.Policies.ShouldUpdate() && !(reserves && e.Policies.ShouldCreate()) {
+	if e.scheme.adoptsInObserve() {
 		return e.manage(ctx, mg, o)
 	}
 
@@ -104,13 +103,9 @@ func (e *external[M, O, D]) Create(ctx context.Context, mg M) (managed.ExternalC
 }
 
 func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) error {
-	if u, ok := e.scheme.(reserver[M, O]); ok {
-		if err := u.reserveName(mg, s.observation); err != nil {
-			if !e.keepsAttempt(s) {
-				e.closeAttempt(mg)
-			}
-			return err
-		}
+	if err := e.scheme.reserveName(mg, s.observation); err != nil {
+		e.closeUnlessKept(mg, s)
+		return err
 	}
 	if s.action == adopt {
 		return e.adopt(ctx, mg, s)
@@ -119,7 +114,7 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 	// Status confirms the create right before it is sent. Users cannot remove that record, and it
 	// never names a create that was not sent.
 	if err := kind.RecordCreateInStatus(ctx, e.Kube, mg, e.def.Status(mg).CreateAttempt, e.now()); err != nil {
-		if !e.keepsAttempt(s) {
+		if !e.scheme.keepsAttempt(s.observation, s.earlierCreate) {
 			e.giveUp(mg, s)
 		}
 		return err
@@ -144,11 +139,7 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 // resolveConflict handles a 409 by observing again. The response does not say which value is
 // taken, or by whom: the object may come from this resource's own earlier create.
 func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M, O, D], conflict error) error {
-	u, reserves := e.scheme.(reserver[M, O])
-	if reserves && !e.keepsAttempt(s) {
-		// Without an owner annotation, a pending create would pass for proof of ownership.
-		e.closeAttempt(mg)
-	}
+	earlierCreate := e.scheme.noteConflict(mg, s.observation, s.earlierCreate)
 	o, err := e.observe(ctx, mg, s.gateway, s.read)
 	if err != nil {
 		return err
@@ -161,41 +152,30 @@ func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M,
 		e.acknowledge(mg, o, o.identity)
 		return nil
 	case adopt:
-		return e.adopt(ctx, mg, step[M, O, D]{observation: o, desired: s.desired, earlierCreate: s.earlierCreate && !reserves})
+		return e.adopt(ctx, mg, step[M, O, D]{observation: o, desired: s.desired, earlierCreate: earlierCreate})
 	case create:
 		p := e.diagnose(ctx, mg, nil, conflict)
 		if p == nil {
 			return errors.Errorf("the gateway says that the %s exists, but does not list it", e.def.Noun)
 		}
-		if !e.keepsAttempt(s) {
-			e.closeAttempt(mg)
-		}
+		e.closeUnlessKept(mg, s)
 		return p.whileCreating(true)
 	case watch, ignore, refuse:
 	}
 
-	if !e.keepsAttempt(s) {
-		e.closeAttempt(mg)
-	}
-	if reserves {
-		u.release(mg, o)
-	} else {
-		o.decision = refusal(v1alpha1.ReasonConflict, e.words().handleTaken(o.key))
-	}
+	e.closeUnlessKept(mg, s)
+	e.scheme.release(mg, o)
 	if err := e.scheme.loseToOwner(ctx, mg, o); err != nil {
 		return err
 	}
 	e.clearStatus(mg)
-	return o.problem()
+	return e.scheme.conflictProblem(o)
 }
 
 // adopt takes an existing object, and applies the spec if the management policies allow that.
 func (e *external[M, O, D]) adopt(ctx context.Context, mg M, s step[M, O, D]) error {
-	if u, ok := e.scheme.(reserver[M, O]); ok {
-		if err := u.reserveObject(mg, s.observation); err != nil {
-			u.release(mg, s.observation)
-			return err
-		}
+	if err := e.scheme.reserveObject(mg, s.observation); err != nil {
+		return err
 	}
 	// A missing owner annotation is a difference too.
 	differences, err := e.adapter.Diff(s.desired.State, s.object)
@@ -230,22 +210,18 @@ func (e *external[M, O, D]) acknowledge(mg M, o observation[M, O], id Identity) 
 	setBaseline(mg, e.scheme.baseline(mg, o, id))
 }
 
-// keepsAttempt reports whether the record of a pending create must outlive a create that made
-// nothing. Without an owner annotation, that record is the only way to find the object again.
-func (e *external[M, O, D]) keepsAttempt(s step[M, O, D]) bool {
-	if _, ok := e.scheme.(reserver[M, O]); ok {
-		return pendingAt(s.attempt, s.gateway.Endpoint)
-	}
-	return s.earlierCreate
-}
-
 // closeAttempt records that the pending create made nothing.
-func (e *external[M, O, D]) closeAttempt(mg M) { record.Refuse(mg, e.def.Status(mg).CreateAttempt) }
+func (s scope[M]) closeAttempt(mg M) { record.Refuse(mg, s.def.Status(mg).CreateAttempt) }
+
+// closeUnlessKept closes a create that made nothing, unless an earlier create needs the record.
+func (e *external[M, O, D]) closeUnlessKept(mg M, s step[M, O, D]) {
+	if !e.scheme.keepsAttempt(s.observation, s.earlierCreate) {
+		e.closeAttempt(mg)
+	}
+}
 
 // giveUp closes the pending create and releases its reservations.
 func (e *external[M, O, D]) giveUp(mg M, s step[M, O, D]) {
 	e.closeAttempt(mg)
-	if u, ok := e.scheme.(reserver[M, O]); ok {
-		u.release(mg, s.observation)
-	}
+	e.scheme.release(mg, s.observation)
 }

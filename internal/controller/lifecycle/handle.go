@@ -248,11 +248,3 @@ func (s handleScheme[M, O, D]) loseToOwner(ctx context.Context, mg M, o observat
 	patch := map[string]string{v1alpha1.AnnotationBaseline: mg.GetAnnotations()[v1alpha1.AnnotationBaseline]}
 	return errors.Wrap(kind.PatchMetadata(ctx, s.Kube, mg, map[string]any{"annotations": patch}), "cannot store the baseline annotation")
 }
-
-func (s handleScheme[M, O, D]) beginCreate(mg M, o observation[M, O]) record.Attempt {
-	if o.action == create && o.baseline != nil {
-		// The baseline may come from status, which a failed create can lose.
-		setBaseline(mg, *o.baseline)
-	}
-	return nextAttempt(o.attempt, record.Attempt{RequestedID: o.key, Preset: o.preset, AbsentBefore: o.action == create, Endpoint: o.gateway.Endpoint})
-}

@@ -331,11 +331,3 @@ func (s nameScheme[M, O, D]) loseToOwner(_ context.Context, mg M, o observation[
 	}
 	return nil
 }
-
-func (s nameScheme[M, O, D]) beginCreate(mg M, o observation[M, O]) record.Attempt {
-	next := record.Attempt{RequestedID: o.key, AbsentBefore: o.action == create, Endpoint: o.gateway.Endpoint}
-	if o.action == adopt {
-		return nextAttempt(nil, next) // No earlier create made this object.
-	}
-	return nextAttempt(record.ReadConfirmedAttempt(mg, *s.def.Status(mg).CreateAttempt), next)
-}

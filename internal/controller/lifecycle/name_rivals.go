@@ -25,7 +25,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/target"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -181,34 +180,4 @@ func (s nameScheme[M, O, D]) mayHaveCreated(mg M, id Identity) bool {
 
 func (s nameScheme[M, O, D]) mayHaveCreatedHere(mg M, o observation[M, O]) bool {
 	return s.mayHaveCreated(mg, o.identity) && (*s.def.Status(mg).CreateAttempt).Endpoint == o.gateway.Endpoint
-}
-
-func (s nameScheme[M, O, D]) reserveName(mg M, o observation[M, O]) error {
-	if !s.memory.reservations.ReserveUntil(mg.GetUID(), nameReservation(o.key, o.gateway), s.now(), o.gateway.WriteDeadline(s.now())) {
-		return &Problem{Reason: v1alpha1.ReasonConflict, Message: s.words().nameTaken(o.key)}
-	}
-	return nil
-}
-
-func (s nameScheme[M, O, D]) reserveObject(mg M, o observation[M, O]) error {
-	if !s.memory.reservations.Reserve(mg.GetUID(), objectReservation(o.identity, o.gateway), s.now()) {
-		return &Problem{Reason: v1alpha1.ReasonConflict, Message: s.words().nameTaken(o.key)}
-	}
-	return nil
-}
-
-func (s nameScheme[M, O, D]) release(mg M, o observation[M, O]) {
-	s.memory.reservations.Release(mg.GetUID(), nameReservation(o.key, o.gateway))
-	if o.object != nil {
-		s.memory.reservations.Release(mg.GetUID(), objectReservation(Identity{ID: o.identity.ID}, o.gateway))
-	}
-}
-
-func objectReservation(id Identity, at target.Target) ownership.Object {
-	return ownership.Object{ID: id.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.GatewayID, CreatedAt: id.CreatedAt}
-}
-
-// nameReservation stands for an object whose ID is not known yet.
-func nameReservation(name string, at target.Target) ownership.Object {
-	return objectReservation(Identity{ID: "name/" + name}, at)
 }

@@ -50,20 +50,39 @@ type scheme[M resource.ModernManaged, O any] interface {
 	// status.atProvider.
 	loseToOwner(ctx context.Context, mg M, o observation[M, O]) error
 
-	// beginCreate returns the record of the create or adoption that is about to be sent.
-	beginCreate(mg M, o observation[M, O]) record.Attempt
+	createRules[M, O]
 }
 
-// A reserver is a scheme whose objects name no owner at the gateway. Two resources could then
-// both get the same object, so each reserves it in memory until the cache shows its baseline.
-type reserver[M resource.ModernManaged, O any] interface {
-	// reserveName and reserveObject return a *Problem if another resource has the reservation.
+// createRules are the steps of a create or an adoption in which the schemes differ. If objects name
+// no owner at the gateway, two resources could both get the same object, and only the record of
+// a pending create can find its result.
+type createRules[M resource.ModernManaged, O any] interface {
+	// adoptsInObserve reports whether the management policies leave nothing for Create or Update
+	// to do in an adoption.
+	adoptsInObserve() bool
+
+	// inherit copies status from the observation's predecessor.
+	inherit(mg M, o observation[M, O])
+
+	// beginCreate returns the record of the create or adoption that is about to be sent.
+	beginCreate(mg M, o observation[M, O]) record.Attempt
+
+	// reserveName and reserveObject keep other resources away until the cache shows the baseline.
+	// They return a *Problem if another resource has the reservation. release ends both.
 	reserveName(mg M, o observation[M, O]) error
 	reserveObject(mg M, o observation[M, O]) error
 	release(mg M, o observation[M, O])
 
-	// inherit copies status from the observation's predecessor.
-	inherit(mg M, o observation[M, O])
+	// keepsAttempt reports whether the record of a pending create must outlive a create that made
+	// nothing. For earlierCreate, see step.
+	keepsAttempt(o observation[M, O], earlierCreate bool) bool
+
+	// noteConflict prepares the records for observing again after a 409. It returns earlierCreate
+	// for an adoption that follows.
+	noteConflict(mg M, o observation[M, O], earlierCreate bool) bool
+
+	// conflictProblem explains a 409 whose object the resource may not have.
+	conflictProblem(o observation[M, O]) *Problem
 }
 
 // An observation is all that one reconcile found out. It is passed by value.
