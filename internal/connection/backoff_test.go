@@ -86,7 +86,7 @@ func TestRetryAfterAppliesToTheEndpoint(t *testing.T) {
 	}
 	limit.Store(false)
 	calls.Store(0)
-	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 50}, concurrently(50, func() error { return twin.Probe(ctx) })); diff != "" {
+	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonSkipped: 50}, concurrently(50, func() error { return twin.Probe(ctx) })); diff != "" {
 		t.Errorf("another configuration of the endpoint: -want, +got:\n%s", diff)
 	}
 	if err := elsewhere.Probe(ctx); err != nil {
@@ -133,18 +133,18 @@ func TestDeadGatewayCostsOneProbe(t *testing.T) {
 		w.clock.advance(after)
 		calls.Store(0)
 		got := concurrently(50, func() error { return g.Probe(ctx) })
-		want := map[gateway.Reason]int{gateway.ReasonHeldOff: 50}
+		want := map[gateway.Reason]int{gateway.ReasonSkipped: 50}
 		if n := calls.Load(); n > 1 || (after > time.Second && n != 1) {
 			t.Errorf("after %v: want at most one probe, got %d", after, n)
 		} else if n == 1 {
-			want = map[gateway.Reason]int{gateway.ReasonHeldOff: 49, gateway.ReasonUnanswered: 1}
+			want = map[gateway.Reason]int{gateway.ReasonSkipped: 49, gateway.ReasonUnanswered: 1}
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("after %v: -want, +got:\n%s", after, diff)
 		}
 	}
 	err := g.DeleteSubscription(ctx, "x")
-	if gateway.ReasonOf(err) != gateway.ReasonHeldOff || gateway.RetryAfterOf(err) <= 0 || gateway.MayHaveBeenApplied(err) {
+	if gateway.ReasonOf(err) != gateway.ReasonSkipped || gateway.RetryAfterOf(err) <= 0 || gateway.MayHaveBeenApplied(err) {
 		t.Errorf("want to be held off, got %v", err)
 	}
 	dead.Store(false)
@@ -179,10 +179,10 @@ func TestListTimeoutAllowsOneRevocation(t *testing.T) {
 
 	dead.Store(true)
 	concurrently(failureThreshold, list)
-	if _, err := g.GetSubscription(ctx, "x"); gateway.ReasonOf(err) != gateway.ReasonHeldOff {
+	if _, err := g.GetSubscription(ctx, "x"); gateway.ReasonOf(err) != gateway.ReasonSkipped {
 		t.Errorf("want other reads held off, got %v", err)
 	}
-	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 49, gateway.ReasonUnanswered: 1}, concurrently(50, get)); diff != "" {
+	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonSkipped: 49, gateway.ReasonUnanswered: 1}, concurrently(50, get)); diff != "" {
 		t.Errorf("while nothing is answered: -want, +got:\n%s", diff)
 	}
 
@@ -210,7 +210,7 @@ func TestBackoffIsPerProviderConfig(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = bad.Probe(ctx)
-	if got := gateway.ReasonOf(bad.Probe(ctx)); got != gateway.ReasonHeldOff {
+	if got := gateway.ReasonOf(bad.Probe(ctx)); got != gateway.ReasonSkipped {
 		t.Errorf("the bad one: got %q", got)
 	}
 	if err := w.must(t).Probe(ctx); err != nil {
@@ -354,7 +354,7 @@ func TestOAuth2(t *testing.T) {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 	asked := calls.Load()
-	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonHeldOff: 20}, concurrently(20, func() error { return g.Probe(ctx) })); diff != "" {
+	if diff := cmp.Diff(map[gateway.Reason]int{gateway.ReasonSkipped: 20}, concurrently(20, func() error { return g.Probe(ctx) })); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 	if calls.Load() != asked {

@@ -175,7 +175,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 }
 
 func (l *gate) skip(c gateway.Call, wait time.Duration, message string) error {
-	err := &gateway.Error{Reason: gateway.ReasonHeldOff, Message: message, RetryAfter: wait}
+	err := &gateway.Error{Reason: gateway.ReasonSkipped, Message: message, RetryAfter: wait}
 	l.pool.o.Called(c, err, 0)
 	return err
 }

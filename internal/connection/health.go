@@ -220,7 +220,7 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 		if h.findings.Reachable.Status == StatusUnknown {
 			h.findings.Reachable.Message = e.Why()
 		}
-	case gateway.ReasonUnsafeID, gateway.ReasonHeldOff:
+	case gateway.ReasonUnsafeID, gateway.ReasonSkipped:
 		// No request was sent.
 	}
 }

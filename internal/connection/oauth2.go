@@ -115,7 +115,7 @@ func (t *tokenSource) get(ctx context.Context) (*oauth2.Token, error) {
 	}
 	done, wait, message := t.breaker.enter()
 	if done == nil {
-		return nil, &gateway.Error{Reason: gateway.ReasonHeldOff, Message: message, RetryAfter: wait}
+		return nil, &gateway.Error{Reason: gateway.ReasonSkipped, Message: message, RetryAfter: wait}
 	}
 	token, err := t.config.Token(context.WithValue(ctx, oauth2.HTTPClient, t.client))
 	switch {

@@ -62,7 +62,7 @@ func TestCalled(t *testing.T) {
 	want := []called{
 		{gateway.KindRestAPI, gateway.VerbList, "", 2 * time.Second},
 		{gateway.KindRestAPI, gateway.VerbList, gateway.ReasonRateLimited, 2 * time.Second},
-		{gateway.KindRestAPI, gateway.VerbList, gateway.ReasonHeldOff, 0},
+		{gateway.KindRestAPI, gateway.VerbList, gateway.ReasonSkipped, 0},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
@@ -73,7 +73,7 @@ func TestCalled(t *testing.T) {
 	for range failureThreshold + 1 {
 		_ = g.Probe(t.Context())
 	}
-	want = []called{{gateway.KindRestAPI, gateway.VerbProbe, gateway.ReasonHeldOff, 0}}
+	want = []called{{gateway.KindRestAPI, gateway.VerbProbe, gateway.ReasonSkipped, 0}}
 	if diff := cmp.Diff(want, got[len(got)-1:]); diff != "" {
 		t.Errorf("a gateway that is gone: -want, +got:\n%s", diff)
 	}

@@ -65,7 +65,7 @@ type Outcome struct {
 
 // A Gate allows or refuses each call, and receives its outcome.
 type Gate interface {
-	// Enter returns an error, usually an *Error with ReasonHeldOff, if the call must not be made.
+	// Enter returns an error, usually an *Error with ReasonSkipped, if the call must not be made.
 	// Otherwise done is called exactly once, after the call.
 	Enter(ctx context.Context, c Call) (done func(Outcome), err error)
 }

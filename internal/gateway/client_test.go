@@ -670,9 +670,9 @@ func TestGate(t *testing.T) {
 	if diff := cmp.Diff([]Call{{KindSubscription, VerbList, ""}, {KindSubscription, VerbGet, "x"}, {KindSubscription, VerbGet, "y"}, {KindSubscription, VerbDelete, "x"}}, gate.calls); diff != "" {
 		t.Errorf("calls: -want, +got:\n%s", diff)
 	}
-	gate.refuse = &Error{Reason: ReasonHeldOff, Message: "held off: connection refused", RetryAfter: time.Second}
+	gate.refuse = &Error{Reason: ReasonSkipped, Message: "held off: connection refused", RetryAfter: time.Second}
 	err := c.DeleteSubscriptionPlan(ctx, "z")
-	if diff := cmp.Diff(classification{ReasonHeldOff, "", false}, classificationOf(err)); diff != "" {
+	if diff := cmp.Diff(classification{ReasonSkipped, "", false}, classificationOf(err)); diff != "" {
 		t.Errorf("held off: -want, +got:\n%s", diff)
 	}
 	if diff := cmp.Diff(`cannot delete SubscriptionPlan "z" at `+c.Endpoint().String()+": held off: connection refused", err.Error()); diff != "" {

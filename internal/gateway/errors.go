@@ -79,9 +79,9 @@ const (
 	// ReasonUnsafeID means that no call was made because the ID could reach
 	// another object.
 	ReasonUnsafeID Reason = "UnsafeID"
-	// ReasonHeldOff means that the call was skipped because the gateway is down or sent
+	// ReasonSkipped means that the call was skipped because the gateway is down or sent
 	// Retry-After; Error.RetryAfter says for how long.
-	ReasonHeldOff Reason = "HeldOff"
+	ReasonSkipped Reason = "HeldOff"
 )
 
 // Subject is the part of a request that caused a failure, if the gateway names it.

@@ -144,7 +144,7 @@ func (m *Metrics) Called(c gateway.Call, err error, took time.Duration) {
 	}
 	o := outcomeOf(err)
 	m.calls.WithLabelValues(string(c.Kind), string(c.Verb), string(o)).Inc()
-	if o != heldOff && o != noCredentials {
+	if o != skipped && o != noCredentials {
 		m.durations.WithLabelValues(string(c.Kind), string(c.Verb)).Observe(took.Seconds())
 	}
 }

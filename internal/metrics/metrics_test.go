@@ -126,10 +126,10 @@ func TestOutcomes(t *testing.T) {
 			},
 		},
 		"HeldOff": {
-			reason: "Nor while the gateway is held off.", serve: answer(http.StatusOK, `{"id":"s"}`), call: get, verb: "get", want: heldOff, untimed: true,
+			reason: "Nor while the gateway is held off.", serve: answer(http.StatusOK, `{"id":"s"}`), call: get, verb: "get", want: skipped, untimed: true,
 			change: func(o *gateway.Options) {
 				g, _ := o.Gate.(counting)
-				g.refuse = &gateway.Error{Reason: gateway.ReasonHeldOff}
+				g.refuse = &gateway.Error{Reason: gateway.ReasonSkipped}
 				o.Gate = g
 			},
 		},

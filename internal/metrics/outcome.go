@@ -47,7 +47,7 @@ const (
 	timeout           outcome = "timeout"
 	unreachable       outcome = "unreachable"
 	cancelled         outcome = "cancelled"
-	heldOff           outcome = "held_off"
+	skipped           outcome = "held_off"
 	failed            outcome = "failed"
 )
 
@@ -82,7 +82,7 @@ func outcomeOf(err error) outcome {
 		gateway.ReasonRateLimited:       throttled,
 		gateway.ReasonUnavailable:       unavailable,
 		gateway.ReasonBadAnswer:         badAnswer,
-		gateway.ReasonHeldOff:           heldOff,
+		gateway.ReasonSkipped:           skipped,
 	}[e.Reason]
 	if !ok {
 		return failed

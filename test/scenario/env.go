@@ -129,7 +129,7 @@ func (e *Env) newPool() {
 		Now: e.Now, Random: func() float64 { return 0.5 }, DriftInterval: e.DriftInterval,
 		Enqueue: func(gateway.Kind, observation.Cause, []types.NamespacedName) {},
 		Called: func(c gateway.Call, err error, _ time.Duration) {
-			if c.Verb.Writes() && gateway.ReasonOf(err) != gateway.ReasonHeldOff {
+			if c.Verb.Writes() && gateway.ReasonOf(err) != gateway.ReasonSkipped {
 				e.writes.Add(1)
 			}
 		},

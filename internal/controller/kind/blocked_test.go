@@ -190,7 +190,7 @@ func TestErrors(t *testing.T) {
 		"Wrapped":        {reason: "Wrapping does not matter.", err: xperrors.Wrap(Blocked(cause), "cannot"), refusal: true},
 		"After":          {reason: "Some are worth another look at a certain time.", err: RetryAfter(cause, time.Second), after: time.Second, due: true},
 		"AfterWrapped":   {reason: "Also if wrapped.", err: xperrors.Wrap(RetryAfter(cause, time.Second), "cannot"), after: time.Second, due: true},
-		"HeldOff":        {reason: "A gateway that is held off says when.", err: &gateway.Error{Reason: gateway.ReasonHeldOff, RetryAfter: 7 * time.Second}, after: 7 * time.Second, due: true},
+		"HeldOff":        {reason: "A gateway that is held off says when.", err: &gateway.Error{Reason: gateway.ReasonSkipped, RetryAfter: 7 * time.Second}, after: 7 * time.Second, due: true},
 		"HeldOffWrapped": {reason: "Also if wrapped.", err: xperrors.Wrap(&gateway.Error{RetryAfter: 7 * time.Second}, "cannot"), after: 7 * time.Second, due: true},
 		"RefuseNothing":  {reason: "No error is no refusal.", err: Blocked(nil)},
 		"AtMostNothing":  {reason: "Nor this.", err: BlockedAtMost(nil, time.Second)},

@@ -146,7 +146,7 @@ var requeue = reconcile.Result{Requeue: true} //nolint:staticcheck,gochecknoglob
 //
 // contract: A3, A4
 func TestNext(t *testing.T) {
-	heldOff := &gateway.Error{Reason: gateway.ReasonHeldOff, RetryAfter: 10 * time.Second}
+	skipped := &gateway.Error{Reason: gateway.ReasonSkipped, RetryAfter: 10 * time.Second}
 	cases := map[string]struct {
 		reason  string
 		deleted bool
@@ -165,7 +165,7 @@ func TestNext(t *testing.T) {
 		"DeletedRefusal": {reason: "Nothing that is being deleted is.", deleted: true, noted: Blocked(errors.New("no")), want: []time.Duration{time.Second, 2 * time.Second, 4 * time.Second, 8 * time.Second}, share: 0.2},
 		"After":          {reason: "Some failures say when.", noted: RetryAfter(errors.New("soon"), 5*time.Second), want: []time.Duration{5 * time.Second, 5 * time.Second}, share: 0.1},
 		"Now":            {reason: "And if that is now, it is soon, and not never.", noted: RetryAfter(errors.New("now"), 0), want: []time.Duration{time.Millisecond}, share: 10},
-		"HeldOff":        {reason: "A gateway that is held off says when.", noted: heldOff, want: []time.Duration{10 * time.Second, 10 * time.Second}, share: 0.1},
+		"HeldOff":        {reason: "A gateway that is held off says when.", noted: skipped, want: []time.Duration{10 * time.Second, 10 * time.Second}, share: 0.1},
 		"RefuseForNoTime": {
 			reason: "A refusal without a time is not for ever either.", noted: BlockedAtMost(errors.New("no"), 0), want: []time.Duration{time.Millisecond}, share: 10, leisure: true,
 		},
