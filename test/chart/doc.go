@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package chart holds the Helm chart against the provider: its flags, what it really asks
-// of an API server, and what its users must never lose. The chart is installed by Helm on
-// a real API server. There is no kubelet, so the tests run the provider's binary with the
-// arguments, the environment and the ServiceAccount that its pod would have.
+// Package chart checks the Helm chart against the provider: its flags, the permissions that it
+// needs, and the resources that users must never lose. Helm installs the chart on a real API
+// server. There is no kubelet, so the tests run the provider's binary with the arguments,
+// environment and ServiceAccount of its pod.
 package chart

@@ -14,8 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package composition runs the Compositions of package/configuration the way Crossplane's
-// core does, by its own command line tool, with the function as a process beside it, and
-// judges what comes of them, and of the Composition in examples/composition, by the
-// schemas of what is composed.
+// Package composition renders the Compositions in package/configuration with Crossplane's CLI,
+// while the function runs as a separate process. It validates the composed resources, and those of
+// the Composition in examples/composition, against their schemas.
 package composition

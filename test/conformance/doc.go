@@ -14,11 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package conformance says what a gateway must do for the provider to work: the
-// facts of its management API that the provider relies on, one check each.
+// Package conformance checks each behaviour of a gateway's management API that
+// the provider relies on.
 //
-// It speaks HTTP and JSON by itself, so that it judges gateway, emulator and
-// client independently of each other. By default it runs against the emulator
+// It sends its own HTTP requests, so that a mistake in the provider's client
+// cannot hide a mistake in the emulator. By default it runs against the emulator
 // in all its variants. With GATEWAY_URL it also runs against a real gateway of
 // version 1.1.0 or later, which it leaves as it was found:
 //

@@ -32,8 +32,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// Whatever a gateway, or what stands before it, answers instead of its own 404,
-// nothing of any kind is created again, given up or changed because of it.
+// Only the gateway's own 404 means that an external resource is absent. No other response, from the
+// gateway or a proxy, makes the provider recreate, orphan or change a resource of any kind.
 //
 // contract: S31, A1, A11
 func TestNothingOfAnyKindIsGone(t *testing.T) {
@@ -106,8 +106,8 @@ func TestNothingOfAnyKindIsGone(t *testing.T) {
 	}
 }
 
-// A plan or API whose object is deleted while its create is open is not left behind,
-// and one that only has the same name is not deleted in its place.
+// A plan or API is not left behind if its managed resource is deleted while the create is pending.
+// Another plan or API with the same name is not deleted in its place.
 //
 // contract: S33, P1, R2, A11
 func TestDeletedDuringCreateOfOtherKinds(t *testing.T) {

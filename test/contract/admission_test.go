@@ -29,8 +29,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// What can be known to be wrong with a Subscription is refused by the API server,
-// with words that name the field.
+// The API server refuses an invalid Subscription, with a message that names the field.
 //
 // contract: S2, S16, S25, S27
 func TestSubscriptionAdmission(t *testing.T) {
@@ -112,9 +111,8 @@ func TestSubscriptionAdmission(t *testing.T) {
 	}
 }
 
-// A field that had no value may be given the one that the gateway has, and a value
-// may become a reference to the same; both change nothing. A reference to another
-// API is refused, and access is taken away in spite of it.
+// Filling an empty field with the gateway's value, or replacing a value by a reference to the same
+// API, causes no write. A reference to another API is refused, and blocks no revocation.
 //
 // contract: S15, S16, S23, S25
 func TestValueBecomesReference(t *testing.T) {

@@ -28,8 +28,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// Every set of management policies that the API server admits takes effect, and none keeps
-// an object from going.
+// Every set of management policies that the API server admits takes effect, and none blocks a
+// deletion.
 //
 // contract: S34
 func TestUnusualManagementPolicies(t *testing.T) {
@@ -69,8 +69,8 @@ func TestUnusualManagementPolicies(t *testing.T) {
 	}
 }
 
-// _gateway_default_ means the default hosts, after a create and after an update, which the
-// gateway would store as a host name.
+// _gateway_default_ means the default hosts after a create and after an update, although the
+// gateway would store it as a host name.
 //
 // contract: R4
 func TestDefaultVirtualHosts(t *testing.T) {
@@ -99,7 +99,7 @@ func TestDefaultVirtualHosts(t *testing.T) {
 	}
 }
 
-// An API that the gateway would store and not serve is not written, and says why.
+// An API that the gateway would store but not serve is not sent, and its conditions say why.
 //
 // contract: R5
 func TestAcceptedAndNotServed(t *testing.T) {

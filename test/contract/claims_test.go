@@ -33,8 +33,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// What one object observes no other one adopts or imports, until the observer is
-// gone.
+// No resource adopts or imports a subscription that an observe-only resource owns, until that
+// resource is gone.
 //
 // contract: S7, S12, S18, S34
 func TestObserverHolds(t *testing.T) {
@@ -60,7 +60,7 @@ func TestObserverHolds(t *testing.T) {
 		}
 		w.delete(adopter, observer)
 		w.gone(adopter, observer)
-		w.eventually("what is free now is held", func() error {
+		w.eventually("the freed subscription is owned", func() error {
 			if err := w.get(importer); err != nil || !importer.Status.Deployed {
 				return errNotYet
 			}
@@ -69,13 +69,13 @@ func TestObserverHolds(t *testing.T) {
 		w.delete(importer)
 		w.gone(importer)
 		if n := len(w.gw.Subscriptions()); n != 0 {
-			t.Errorf("%d left behind by who held it", n)
+			t.Errorf("%d left behind by its owner", n)
 		}
 	})
 }
 
-// Where several subscriptions can be the result of a lost create none is guessed at,
-// and the user says which it is.
+// If several subscriptions can be the result of a lost create, the provider does not guess, and the
+// user names the right subscription.
 //
 // contract: S11, S32, A11
 func TestAmbiguousAttempt(t *testing.T) {
@@ -112,7 +112,7 @@ func TestAmbiguousAttempt(t *testing.T) {
 			t.Errorf("%d POSTs", n)
 		}
 		edit(w, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "second") })
-		w.eventually("the one that is named is held", func() error {
+		w.eventually("the named subscription is owned", func() error {
 			if err := w.get(s); err != nil || !s.Status.Deployed || s.Status.AtProvider.ID != "second" {
 				return errNotYet
 			}
@@ -126,8 +126,8 @@ func TestAmbiguousAttempt(t *testing.T) {
 	})
 }
 
-// One that is deleted while that is open names what it may leave behind, and deletes
-// neither.
+// A resource that is deleted while the result of its create is ambiguous reports the subscriptions
+// that it may leave behind, and deletes none of them.
 //
 // contract: S33, A8, A11
 func TestAmbiguousAttemptDeleted(t *testing.T) {
@@ -153,7 +153,7 @@ func TestAmbiguousAttemptDeleted(t *testing.T) {
 		w.gone(s)
 		w.tells(s, "LeftBehind")
 		if n := w.told(s, "LeftBehind"); n != 1 {
-			t.Errorf("told %d times", n)
+			t.Errorf("recorded %d times", n)
 		}
 		if after := w.gw.Subscriptions(); len(after) != 2 || after[0] != before[0] || after[1] != before[1] {
 			t.Errorf("it was %+v and is %+v", before, after)
@@ -161,9 +161,8 @@ func TestAmbiguousAttemptDeleted(t *testing.T) {
 	})
 }
 
-// An import whose API is not there waits, and is no mistake of its user's. What it
-// does not mention is told before it is taken away, and its spec stays as it is
-// where nothing may be filled in.
+// An import waits for a missing API. A plan that its spec leaves out is removed after an event, and
+// without LateInitialize the spec stays unchanged.
 //
 // contract: S18, S19
 func TestImportWaitsAndTells(t *testing.T) {
@@ -227,8 +226,8 @@ func (w *world) leftAlone(clock *steppedClock, o resource.Managed, told string, 
 	})
 }
 
-// A conflict about an ID is looked at once a poll and not repeated; what cures it is
-// noticed.
+// After a conflict about an ID, the provider reads the conflicting subscription once per poll and
+// does not repeat the create. It notices when the conflict ends.
 //
 // contract: S9, A3
 func TestConflictIsCured(t *testing.T) {
@@ -258,14 +257,14 @@ func TestConflictIsCured(t *testing.T) {
 				w.refused(s, gatewayv1alpha1.ReasonConflict)
 				polls, alone := looks(w.gw, externalName(known)), emulator.Match{Method: http.MethodGet, ID: "taken"}
 				polled, looked := w.gw.Count(polls), w.gw.Count(alone)
-				w.eventually("what is in the way is looked at six times", func() error {
+				w.eventually("the conflicting subscription is read six times", func() error {
 					if w.gw.Count(alone)-looked < 6 {
 						return errNotYet
 					}
 					return nil
 				})
 				if n := w.gw.Count(polls) - polled; n < 2 || n > 30 {
-					t.Errorf("it was looked at six times while another one was polled %d times", n)
+					t.Errorf("it was read six times while another one was polled %d times", n)
 				}
 				if n := w.gw.Count(post) - before; n != 1 {
 					t.Errorf("want one POST, got %d", n)

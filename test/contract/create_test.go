@@ -31,8 +31,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// An answer that is lost, or is nonsense, costs neither a second subscription nor
-// a human's time.
+// A lost or malformed response to a create causes no second subscription, and needs no action from
+// the user.
 //
 // contract: S11, S13, S31
 func TestLostAnswer(t *testing.T) {
@@ -67,8 +67,8 @@ func TestLostAnswer(t *testing.T) {
 	}
 }
 
-// A restart between the create and the record of it, with the token edited meanwhile
-// or not, leaves exactly what the spec asks for.
+// After a restart between a create and the record of its result, the gateway matches the spec, even
+// if the token was edited meanwhile.
 //
 // contract: S3, S11
 func TestRestartDuringCreate(t *testing.T) {
@@ -117,7 +117,7 @@ func TestRestartDuringCreate(t *testing.T) {
 	}
 }
 
-// What is there already is adopted if it is provably ours, and only then.
+// An existing subscription is adopted only if it is provably this resource's.
 //
 // contract: S7, S8, S9, S10
 func TestAdopt(t *testing.T) {
@@ -199,7 +199,7 @@ func TestAdopt(t *testing.T) {
 					message := w.refused(s, want.reason)
 					for _, secret := range []string{"token-of-one", "somebody", there.ID + " of"} {
 						if strings.Contains(message, secret) {
-							t.Errorf("%s\nthe message tells %q: %s", tc.reason, secret, message)
+							t.Errorf("%s\nthe message reveals %q: %s", tc.reason, secret, message)
 						}
 					}
 					if is, _ := w.gw.Subscription(there.ID); is != there {
@@ -228,8 +228,8 @@ func TestAdopt(t *testing.T) {
 	}
 }
 
-// Of two objects that ask for one ID exactly one gets it, also after a restart,
-// and the other touches nothing, not even when it is deleted.
+// Of two resources that request one ID, exactly one gets it, also after a restart. The other writes
+// nothing, even when it is deleted.
 //
 // contract: S12
 func TestTwoForOneID(t *testing.T) {
@@ -269,7 +269,7 @@ func TestTwoForOneID(t *testing.T) {
 	})
 }
 
-// Many subscriptions in one apply are as many subscriptions.
+// Many Subscriptions that are applied at once get one subscription each.
 //
 // contract: S6, S11
 func TestMany(t *testing.T) {
@@ -299,8 +299,8 @@ func TestMany(t *testing.T) {
 	})
 }
 
-// What is refused is held also while plan and API are referred to, and let go at
-// once when one of them changes.
+// A refused Subscription backs off even if it has references to its plan and API, and is retried as
+// soon as a referenced resource changes.
 //
 // contract: A3, S14
 func TestRefusedWithReferencesIsHeld(t *testing.T) {
@@ -334,8 +334,8 @@ func TestRefusedWithReferencesIsHeld(t *testing.T) {
 	})
 }
 
-// What may come any moment is not waited for longer than a poll, however often it
-// was not there.
+// A Subscription that waits for a pending plan is retried at least once per poll, however often it
+// has failed.
 //
 // contract: A3, S14
 func TestWaitsAPollAtMost(t *testing.T) {
@@ -364,7 +364,7 @@ func TestWaitsAPollAtMost(t *testing.T) {
 	})
 }
 
-// Nor is a RestApi.
+// A Subscription that waits for a RestApi is retried at least once per poll too.
 //
 // contract: A3, S14
 func TestWaitsAPollAtMostForARestApi(t *testing.T) {
@@ -382,8 +382,8 @@ func TestWaitsAPollAtMostForARestApi(t *testing.T) {
 	})
 }
 
-// An API that a gateway does not know is asked for about once per poll, however many wait
-// for it, and nothing else is done meanwhile. Once it is there, all go on.
+// All Subscriptions that wait for a missing API share one request per poll, and send nothing else.
+// They all continue once the API exists.
 //
 // contract: A3, A10, S14
 func TestMissingAPIIsAskedForOnce(t *testing.T) {
@@ -419,8 +419,8 @@ func TestMissingAPIIsAskedForOnce(t *testing.T) {
 	})
 }
 
-// What is missing at the gateway is waited for, and it is said what it is: of a plan in
-// the gateway's own words.
+// A Subscription waits for a dependency that the gateway lacks, and names it. For a plan, the
+// message quotes the gateway.
 //
 // contract: S14
 func TestMissingAtGateway(t *testing.T) {
@@ -478,7 +478,7 @@ func TestMissingAtGateway(t *testing.T) {
 	}
 }
 
-// A gateway that refuses is not asked again and again.
+// A request that the gateway refused is not repeated over and over.
 //
 // contract: A3, S14
 func TestRefusedIsHeld(t *testing.T) {

@@ -29,8 +29,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// With its database down the gateway answers its own 404 for an API. That is no absence:
-// nothing is created again, and no finalizer goes.
+// While its database is down, the gateway answers its own 404 for an API. The provider does not
+// take that for absence: it recreates nothing and removes no finalizer.
 //
 // contract: S31
 func TestDatabaseDown(t *testing.T) {
@@ -74,7 +74,7 @@ func TestDatabaseDown(t *testing.T) {
 	})
 }
 
-// A 404 for an API that a later list has is no absence either.
+// A 404 does not mean that an API is absent if a later list has the API.
 //
 // contract: S31
 func TestFalse404ForAnAPI(t *testing.T) {
@@ -95,7 +95,7 @@ func TestFalse404ForAnAPI(t *testing.T) {
 	}
 }
 
-// An API that is missing at another gateway under the same address is not gone.
+// An API does not count as deleted because another gateway at the same address lacks it.
 //
 // contract: S36
 func TestDeletedAPIAtAnotherGateway(t *testing.T) {
@@ -116,7 +116,7 @@ func TestDeletedAPIAtAnotherGateway(t *testing.T) {
 	})
 }
 
-// APIs that are observed and missing cost no request of their own per poll.
+// Observed APIs that are missing share one list, and cost no request of their own per poll.
 //
 // contract: A10
 func TestMissingAPIsShareAList(t *testing.T) {

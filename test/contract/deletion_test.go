@@ -50,8 +50,8 @@ func (w *world) stays(s *gatewayv1alpha1.Subscription, texts ...string) {
 	}
 }
 
-// Whatever happens to a subscription and its provider while it is being created, if
-// the object is deleted then nothing is left at the gateway.
+// A Subscription that is deleted during its create leaves nothing at the gateway, whatever happens
+// to the request or the provider.
 //
 // contract: S11, S33, A11
 func TestDeletedDuringCreate(t *testing.T) {
@@ -91,7 +91,7 @@ func TestDeletedDuringCreate(t *testing.T) {
 				w.delete(s)
 				if tc.late {
 					// What is not there at the time-out may come yet.
-					w.eventually("the create timed out and the deletion was looked at", func() error {
+					w.eventually("the create timed out and the deletion was reconciled", func() error {
 						if err := w.get(s); err != nil {
 							return err
 						}
@@ -145,8 +145,7 @@ func (w *world) prodded(objects ...resource.Managed) {
 	}
 }
 
-// A deletion is over when the gateway says that there is nothing, and not when it
-// says that it will do something.
+// A deletion ends when the gateway reports the subscription absent, not when it accepts the DELETE.
 //
 // contract: S31, S33
 func TestSlowDelete(t *testing.T) {

@@ -14,10 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package contract tests the promises in SPECIFICATION.md. The provider's
-// controllers run in this process, against an emulated gateway and a real API
-// server with the namespace and garbage-collector controllers.
+// Package contract tests the promises in SPECIFICATION.md. The provider's controllers run in this
+// process, against an emulated gateway and a real API server with the namespace and
+// garbage-collector controllers.
 //
-// Each test has a world of its own: a gateway, a namespace with a ProviderConfig
-// in it, and a provider that reconciles this namespace alone.
+// Start at world_test.go. Each test has its own fixture, called a world: a gateway, a namespace
+// with a ProviderConfig, and a provider that reconciles only that namespace.
 package contract

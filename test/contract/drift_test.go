@@ -35,7 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// What somebody changes at the gateway is set back.
+// Drift at the gateway is corrected.
 //
 // contract: S22, S30
 func TestDrift(t *testing.T) {
@@ -51,7 +51,7 @@ func TestDrift(t *testing.T) {
 		} {
 			before := w.only()
 			w.gw.EditSubscription(id, change)
-			w.eventually(what+" is set back", func() error {
+			w.eventually(what+" is corrected", func() error {
 				at := w.only()
 				if at.Status != before.Status || at.SubscriptionPlanID != before.SubscriptionPlanID {
 					return fmt.Errorf("it is %+v", at)
@@ -64,7 +64,7 @@ func TestDrift(t *testing.T) {
 		// The token cannot be read, so somebody else's write may have changed it.
 		w.polled(id, 2)
 		w.gw.SetSubscriptionToken(id, "stolen")
-		w.eventually("our token is in force again", func() error {
+		w.eventually("our token is applied again", func() error {
 			if !w.gw.LetThrough("api", "token-of-one") || w.gw.LetThrough("api", "stolen") {
 				return fmt.Errorf("it is not")
 			}
@@ -90,8 +90,8 @@ func TestDrift(t *testing.T) {
 	})
 }
 
-// A subscription that vanishes, alone or with its API, comes back: on an in-place
-// gateway under its ID, with its token.
+// A subscription that is deleted externally, alone or with its API, is recreated with its token. On
+// an in-place gateway it keeps its ID.
 //
 // contract: S3, S30
 func TestVanished(t *testing.T) {
@@ -175,8 +175,8 @@ func TestNotReadableIsNotGone(t *testing.T) {
 	}
 }
 
-// Access is taken away first, whatever keeps the rest from being applied, and what
-// that is stays visible.
+// A revocation is sent even if a problem blocks the rest of the spec, and that problem stays
+// visible.
 //
 // contract: S23, S24
 func TestStatusFirst(t *testing.T) {
@@ -237,8 +237,8 @@ func TestStatusFirst(t *testing.T) {
 	}
 }
 
-// A legacy gateway accepts a change of plan or token and does nothing. This is
-// said, once asked for, and not tried again.
+// A legacy gateway accepts a change of plan or token and ignores it. The provider sends the change
+// once, reports that it was ignored, and does not retry.
 //
 // contract: S4, S28
 func TestLegacyGateway(t *testing.T) {
@@ -274,7 +274,7 @@ func TestLegacyGateway(t *testing.T) {
 			change.to()
 			message := w.refused(s, gatewayv1alpha1.ReasonLegacyGateway)
 			if !strings.Contains(message, "the "+what) || s.GetCondition(xpv2.TypeReady).Status != corev1.ConditionFalse {
-				t.Errorf("want to be told about the %s and not to be ready: %s", what, conditionsOf(s))
+				t.Errorf("want the %s reported, and Ready false: %s", what, conditionsOf(s))
 			}
 			w.polled(externalName(s), 3)
 			puts++
@@ -294,8 +294,8 @@ func TestLegacyGateway(t *testing.T) {
 	})
 }
 
-// A generated token is in the connection Secret before the gateway knows it, is
-// kept by restarts and repairs, and rotates when asked to.
+// A generated token is in the connection Secret before the gateway gets it. It survives restarts
+// and repairs, and is rotated on request.
 //
 // contract: S27
 func TestGeneratedToken(t *testing.T) {
@@ -362,7 +362,7 @@ func TestGeneratedToken(t *testing.T) {
 		})
 		w.refused(s, gatewayv1alpha1.ReasonRefused)
 		if !w.gw.LetThrough("api", third) {
-			t.Error("a token that cannot be handed out was put in force")
+			t.Error("a token that cannot be published was applied")
 		}
 		if err := w.kube.Delete(t.Context(), connection); err != nil {
 			t.Fatal(err)
@@ -376,8 +376,8 @@ func TestGeneratedToken(t *testing.T) {
 	})
 }
 
-// A connection Secret carries what a consumer needs, is restored, and never one
-// that is somebody else's.
+// The connection Secret has the keys that a consumer needs, and is restored. A Secret with another
+// owner is never used.
 //
 // contract: S27
 func TestConnectionSecret(t *testing.T) {
@@ -422,7 +422,7 @@ func TestConnectionSecret(t *testing.T) {
 	})
 }
 
-// References are waited for before there is anything, and followed afterwards.
+// A create waits for its references, and later changes of the references are followed.
 //
 // contract: S24, S25
 func TestReferences(t *testing.T) {
@@ -466,7 +466,7 @@ func TestReferences(t *testing.T) {
 	})
 }
 
-// All that belongs together may be applied at once, whatever of it comes first.
+// Resources that depend on each other can be applied at once, in any order.
 //
 // contract: S24, S25, A6
 func TestAnyOrder(t *testing.T) {
@@ -496,8 +496,7 @@ func TestAnyOrder(t *testing.T) {
 	}
 }
 
-// An import states what it imports, is filled in once, and afterwards differs in
-// nothing.
+// An import must describe its subscription, is late-initialised once, and then shows no drift.
 //
 // contract: S18, S19
 func TestImport(t *testing.T) {
@@ -537,8 +536,8 @@ func TestImport(t *testing.T) {
 	})
 }
 
-// What is not described by the spec is not held, and what is missing looks the
-// same as what does not fit.
+// A subscription that does not match the spec is not imported, and is reported like a missing
+// subscription.
 //
 // contract: S18, S32, A5
 func TestImportOfAStranger(t *testing.T) {
@@ -558,10 +557,10 @@ func TestImportOfAStranger(t *testing.T) {
 			w.create(w.secret(name, map[string]string{"token": name}), s)
 			message := w.refused(s, gatewayv1alpha1.ReasonImmutableField)
 			if strings.Contains(message, "somebody") {
-				t.Errorf("the message tells too much: %s", message)
+				t.Errorf("the message reveals too much: %s", message)
 			}
 			if s.Status.AtProvider.ID != "" || s.Status.Deployed {
-				t.Errorf("status tells too much: %+v", s.Status.AtProvider)
+				t.Errorf("status reveals too much: %+v", s.Status.AtProvider)
 			}
 			w.delete(s)
 			w.gone(s)
@@ -574,7 +573,7 @@ func TestImportOfAStranger(t *testing.T) {
 	})
 }
 
-// An object that only observes never writes, and says what differs.
+// An observe-only resource never writes to the gateway, and reports the fields that differ.
 //
 // contract: S34
 func TestObserveOnly(t *testing.T) {
@@ -621,7 +620,7 @@ func TestObserveOnly(t *testing.T) {
 	})
 }
 
-// Who observes another subscription from now on sees what becomes of that one.
+// An observe-only resource whose external-name is changed follows the new subscription.
 //
 // contract: S30, S34
 func TestObserveAnother(t *testing.T) {
@@ -657,8 +656,8 @@ func TestObserveAnother(t *testing.T) {
 	})
 }
 
-// An update that the provider gave up waiting for is carried out after the revocation that
-// followed it, and no list tells of that.
+// An update that timed out takes effect after a later revocation, while lists fail. The provider
+// revokes the subscription again.
 //
 // contract: S23
 func TestRevocationIsOvertaken(t *testing.T) {
@@ -684,7 +683,7 @@ func TestRevocationIsOvertaken(t *testing.T) {
 		// Not by the one look that follows each update.
 		one := emulator.Match{Method: http.MethodGet, Where: func(r emulator.Request) bool { return r.ID == externalName(s) }}
 		reads := w.gw.Count(one)
-		w.eventually("it is looked at by itself", func() error {
+		w.eventually("it is read by its ID", func() error {
 			if n := w.gw.Count(one) - reads; n < 3 {
 				return fmt.Errorf("%d times", n)
 			}

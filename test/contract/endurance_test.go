@@ -32,8 +32,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// A vanished subscription is not created again and again against somebody's will,
-// and not given up either.
+// If a subscription is deleted externally again and again, the provider pauses its recreation, but
+// does not give up.
 //
 // contract: S30, A3
 func TestVanishesAgainAndAgain(t *testing.T) {
@@ -94,8 +94,8 @@ func TestVanishesAgainAndAgain(t *testing.T) {
 	})
 }
 
-// Less access waits a minute for a plan that is about to be there, and no longer;
-// more access waits with it.
+// An update that reduces access waits at most a minute for a pending plan. An update that grants
+// access waits until the plan exists.
 //
 // contract: S23, S24, S25
 func TestRevocationWaitsAMinuteForAPlan(t *testing.T) {
@@ -155,8 +155,8 @@ func TestRevocationWaitsAMinuteForAPlan(t *testing.T) {
 	})
 }
 
-// While an object is paused nothing is done, and what it holds stays its own; then
-// all is done at once.
+// A paused resource causes no action and keeps its subscription. Once it is unpaused, all changes
+// are applied at once.
 //
 // contract: S12, S32, S35
 func TestPaused(t *testing.T) {
@@ -244,8 +244,8 @@ func TestPaused(t *testing.T) {
 	})
 }
 
-// Readiness does not flicker: a refused change takes it away once, and its cure
-// gives it back once.
+// Ready does not flicker: it turns false once when a change is refused, and true once when the spec
+// is corrected.
 //
 // contract: A1
 func TestReadyDoesNotFlicker(t *testing.T) {

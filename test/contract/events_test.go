@@ -49,15 +49,15 @@ func (w *world) told(o client.Object, reason string) int {
 // tells waits for the first event of a reason about an object.
 func (w *world) tells(o client.Object, reason string) {
 	w.t.Helper()
-	w.eventually(fmt.Sprintf("%T %s tells %s", o, o.GetName(), reason), func() error {
+	w.eventually(fmt.Sprintf("%T %s has the event %s", o, o.GetName(), reason), func() error {
 		if w.told(o, reason) == 0 {
-			return fmt.Errorf("it tells %v", w.events(o))
+			return fmt.Errorf("its events are %v", w.events(o))
 		}
 		return nil
 	})
 }
 
-// Whatever happens to a subscription is told once.
+// Each change to a subscription is recorded in one event.
 //
 // contract: A8
 func TestEvents(t *testing.T) {
@@ -148,11 +148,11 @@ func TestEvents(t *testing.T) {
 				w.tells(s, tc.tells)
 				w.polled(externalName(s), 5)
 				if n := w.told(s, tc.tells); n != 1 {
-					t.Errorf("%s\nwant it told once, got %d times", tc.reason, n)
+					t.Errorf("%s\nwant one event, got %d times", tc.reason, n)
 				}
 				for _, other := range tc.silent {
 					if n := w.told(s, other); n != 0 {
-						t.Errorf("%s\nit also tells %s", tc.reason, other)
+						t.Errorf("%s\nit also has the event %s", tc.reason, other)
 					}
 				}
 			})
@@ -160,8 +160,7 @@ func TestEvents(t *testing.T) {
 	}
 }
 
-// A refusal is told, and not told again and again: neither what is refused before
-// there is anything, nor what is refused afterwards.
+// A refused create or update is recorded in an event, but not on every retry.
 //
 // contract: A1, A3, A8
 func TestRefusalIsToldRarely(t *testing.T) {
@@ -202,10 +201,10 @@ func TestRefusalIsToldRarely(t *testing.T) {
 			})
 		}
 		if n := w.told(conflict, "CannotCreateExternalResource"); n > 5 {
-			t.Errorf("the conflict was told %d times", n)
+			t.Errorf("the conflict was recorded %d times", n)
 		}
 		if n := w.told(deployed, "CannotUpdateExternalResource"); n > 5 {
-			t.Errorf("the refusal was told %d times", n)
+			t.Errorf("the refusal was recorded %d times", n)
 		}
 		if n := w.gw.Count(emulator.Match{Method: http.MethodPost, Kind: emulator.Subscriptions}); n > 4 {
 			t.Errorf("%d POSTs", n)

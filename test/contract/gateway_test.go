@@ -60,19 +60,19 @@ func (w *world) poked(objects ...resource.Managed) {
 // holds waits until an object has an external-name.
 func (w *world) holds(o client.Object, id string) {
 	w.t.Helper()
-	w.eventually(fmt.Sprintf("%T %s holds %q", o, o.GetName(), id), func() error {
+	w.eventually(fmt.Sprintf("%T %s owns %q", o, o.GetName(), id), func() error {
 		if err := w.get(o); err != nil {
 			return err
 		}
 		if got := externalName(o); got != id {
-			return fmt.Errorf("it holds %q", got)
+			return fmt.Errorf("it owns %q", got)
 		}
 		return nil
 	})
 }
 
-// A gateway that asks to be left alone is left alone by everything, for as long as
-// it asked, but not for ever; and nothing else is.
+// Retry-After pauses all requests to that gateway for the given time, up to a limit. Other gateways
+// are not affected.
 //
 // contract: A4
 func TestRetryAfter(t *testing.T) {
@@ -143,8 +143,8 @@ func TestRetryAfter(t *testing.T) {
 	}
 }
 
-// A dead gateway costs one try per back-off, however many managed resources are
-// there, and nothing is lost by it.
+// An unreachable gateway gets one request per back-off, however many managed resources use it, and
+// nothing is lost.
 //
 // contract: A3, A4
 func TestDeadGateway(t *testing.T) {
@@ -207,8 +207,7 @@ func TestDeadGateway(t *testing.T) {
 	})
 }
 
-// What a gateway that hangs keeps waiting is its own managed resources, not those
-// of another.
+// A gateway that hangs delays only its own managed resources.
 //
 // contract: A4, A5
 func TestHangingGateway(t *testing.T) {
@@ -239,8 +238,8 @@ func TestHangingGateway(t *testing.T) {
 	})
 }
 
-// A gateway that fails for a while is asked less and less, and everything is as
-// it was as soon as it answers.
+// During an outage the provider sends fewer and fewer requests, and all resources recover as soon
+// as the gateway answers.
 //
 // contract: A3
 func TestOutage(t *testing.T) {
@@ -286,8 +285,8 @@ func TestOutage(t *testing.T) {
 	})
 }
 
-// A configuration that is pointed at another gateway does not fill that one before
-// somebody said that this is meant.
+// If a provider config is pointed at another gateway, nothing is created there until a user accepts
+// that gateway.
 //
 // contract: S36, A11
 func TestGatewayChanged(t *testing.T) {
@@ -311,12 +310,12 @@ func TestGatewayChanged(t *testing.T) {
 		for _, o := range all {
 			message := w.refused(o, gatewayv1alpha1.ReasonGatewayChanged)
 			if !strings.Contains(message, "apiplatform.crossplane.io/accept-gateway") {
-				t.Errorf("want to be told how to confirm it, got: %s", message)
+				t.Errorf("want the message to say how to accept the gateway, got: %s", message)
 			}
 		}
 		w.polledAt(other, id, 3)
 		if n := other.Count(emulator.Match{Writes: true}); n != 0 {
-			t.Errorf("%d writes at a gateway that nobody confirmed", n)
+			t.Errorf("%d writes at a gateway that was not accepted", n)
 		}
 
 		// Another endpoint is not this one.
@@ -328,7 +327,7 @@ func TestGatewayChanged(t *testing.T) {
 			w.refused(o, gatewayv1alpha1.ReasonGatewayChanged)
 		}
 		if n := other.Count(emulator.Match{Writes: true}); n != 0 {
-			t.Errorf("%d writes at a gateway that nobody confirmed", n)
+			t.Errorf("%d writes at a gateway that was not accepted", n)
 		}
 
 		// Pointed back, everything is as it was.
@@ -368,9 +367,8 @@ func TestGatewayChanged(t *testing.T) {
 	})
 }
 
-// A gateway that never held it cannot prove that something is gone: what is deleted
-// under a configuration that leads elsewhere waits for a decision, and is not left
-// behind in silence.
+// Another gateway cannot prove that an external resource is gone. A deletion through a provider
+// config that now leads elsewhere waits for the user, and orphans nothing silently.
 //
 // contract: S31, S32, S36
 func TestDeleteWhileGatewayChanged(t *testing.T) {
@@ -419,9 +417,8 @@ func TestDeleteWhileGatewayChanged(t *testing.T) {
 	})
 }
 
-// However many managed resources are idle, nothing is written: neither at the gateway
-// nor, of whatever kind, at the API server. What is read is one list of each kind per
-// poll, also by a provider that was started anew.
+// Idle managed resources of any kind cause no writes, at the gateway or the API server. They cost
+// one list per kind and poll, also after a restart.
 //
 // contract: A10, C3
 func TestManyIdle(t *testing.T) {
@@ -495,8 +492,8 @@ func (w *world) versions() map[string]string {
 	return versions
 }
 
-// No request ever has a correlation ID: a gateway takes it for the identity of a
-// change, and drops the second change under one.
+// No request has a correlation ID. A gateway identifies a change by that ID, and drops a second
+// change with the same ID.
 //
 // contract: A7
 func TestNoCorrelationID(t *testing.T) {

@@ -30,8 +30,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// However often something was edited, it counts once as a user, and not at all once
-// it is gone.
+// A managed resource counts as one user of its provider config however often it is edited, and as
+// none once it is gone.
 //
 // contract: C4, P5
 func TestEditsAreNoUsers(t *testing.T) {
@@ -82,8 +82,8 @@ func TestEditsAreNoUsers(t *testing.T) {
 	})
 }
 
-// Of the subscriptions that stand in the way one is adopted as soon as the policy
-// allows it, and a policy changes nothing of what is held already.
+// A conflicting subscription is adopted as soon as the adoption policy allows it. A later change of
+// the policy does not affect an owned subscription.
 //
 // contract: S7, S8, S10
 func TestAdoptionPolicyChanges(t *testing.T) {
@@ -128,8 +128,8 @@ func TestAdoptionPolicyChanges(t *testing.T) {
 	})
 }
 
-// What a later version recorded is not understood, so nothing is done about it:
-// nothing is written and nothing deleted.
+// A resource with records from a later version of the provider is not acted on: nothing is written
+// or deleted.
 //
 // contract: S17, A9, A11
 func TestNewerRecords(t *testing.T) {
@@ -202,8 +202,8 @@ func (w *world) refusedWhileDeleted(o resource.Managed, reason xpv2.ConditionRea
 	})
 }
 
-// The mark of an API carries the name of the cluster: under another name the API is
-// somebody else's, and neither changed nor deleted.
+// An API's owner annotation names the cluster. Under another cluster ID the API has another owner,
+// and is neither updated nor deleted.
 //
 // contract: R2, A5, A11
 func TestClusterID(t *testing.T) {

@@ -29,8 +29,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// The external-name of a deployed subscription leads nowhere else: what is revoked
-// or deleted is what was held.
+// Editing the external-name of a deployed Subscription does not redirect it: a revocation or
+// deletion still applies to the owned subscription.
 //
 // contract: S1, S3, S4, S23, S32
 func TestExternalNameStays(t *testing.T) {
@@ -98,8 +98,8 @@ func TestExternalNameStays(t *testing.T) {
 	})
 }
 
-// What cannot be an ID, or contradicts the spec, is refused before anything is
-// created, and leads to nothing of anybody else's.
+// An external-name that is no valid ID, or contradicts the spec, is refused before any create, and
+// reaches no other subscription.
 //
 // contract: S3, S5
 func TestExternalNameThatIsNoID(t *testing.T) {
@@ -144,7 +144,7 @@ func TestExternalNameThatIsNoID(t *testing.T) {
 	})
 }
 
-// A contradiction that is corrected is created.
+// The subscription is created once a contradicting external-name is corrected.
 //
 // contract: S3, A3
 func TestExternalNameCorrected(t *testing.T) {

@@ -30,7 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// A read that does not show our own create yet brings no second POST, and no false event.
+// A read that does not show the provider's own create yet causes no second POST and no false event.
 //
 // contract: S6, A8
 func TestReadLagsAfterCreate(t *testing.T) {
@@ -137,7 +137,7 @@ func TestReadMissesASubscription(t *testing.T) {
 	})
 }
 
-// Plans that are observed by name share one list per poll, and follow what the gateway has.
+// Plans that are observed by name share one list per poll, and follow changes at the gateway.
 //
 // contract: A10
 func TestObservedPlansShareAList(t *testing.T) {

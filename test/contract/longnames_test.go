@@ -36,8 +36,8 @@ func nameOfLength(prefix string, length int) string {
 	return (prefix + strings.Repeat(".x", length))[:length-1] + "z"
 }
 
-// A configuration of any name that Kubernetes admits is usable, counts its users, and is kept
-// while it has any.
+// A provider config with any name that Kubernetes admits is usable, counts its users, and is not
+// deleted while it has any.
 //
 // contract: C4
 func TestLongConfigName(t *testing.T) {

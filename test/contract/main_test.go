@@ -31,13 +31,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 )
 
-// shared is what all tests share.
+// shared is the control plane of all tests.
 var shared struct {
 	plane *controlplane.ControlPlane
 	kube  client.Client
-	// life of the gateways, which is that of all tests: the address of one must never
-	// become that of another, which would seem to hold what objects of the first left
-	// behind recorded.
+	// life keeps all gateways running until the last test ends. A new gateway could otherwise
+	// get the address that the leftover resources of an earlier test have recorded.
 	life context.Context
 }
 

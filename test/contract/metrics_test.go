@@ -32,7 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// What happens is counted, in the registry that the manager serves.
+// The provider's activity is counted in the registry that the manager serves.
 func TestMetrics(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		registry := prometheus.NewRegistry()

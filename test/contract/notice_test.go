@@ -31,8 +31,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// What is changed in the cluster is noticed at once, and not only with the next
-// poll: tokens, plans, APIs, credentials, and what somebody asks for.
+// Changes in the cluster are noticed at once, without a poll: tokens, plans, APIs, credentials and
+// reconcile requests.
 //
 // contract: S25, S26, S27, A3, A6
 func TestNoticedWithoutAPoll(t *testing.T) {
@@ -57,7 +57,7 @@ func TestNoticedWithoutAPoll(t *testing.T) {
 		id := externalName(s)
 		in := func(token string) {
 			t.Helper()
-			w.eventually(token+" is in force and handed out", func() error {
+			w.eventually(token+" is applied and published", func() error {
 				if !w.gw.LetThrough("books", token) || w.token("connection") != token {
 					return errNotYet
 				}
@@ -107,7 +107,7 @@ func TestNoticedWithoutAPoll(t *testing.T) {
 		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
 			meta.AddAnnotations(s, map[string]string{meta.AnnotationKeyReconcileRequestedAt: "now"})
 		})
-		w.eventually("it is looked at, and that is told", func() error {
+		w.eventually("it is reconciled, and reports that", func() error {
 			if err := w.get(s); err != nil {
 				return err
 			}
@@ -121,8 +121,8 @@ func TestNoticedWithoutAPoll(t *testing.T) {
 	})
 }
 
-// One with an interval of its own is looked at itself as often as that says, and no
-// other one for its sake.
+// A resource with its own poll interval is read alone at that interval, and causes no reads of
+// other resources.
 //
 // contract: A10, S30
 func TestOwnInterval(t *testing.T) {
@@ -147,8 +147,8 @@ func TestOwnInterval(t *testing.T) {
 	})
 }
 
-// What changed at the gateway while an object was paused is set back once it no longer
-// is, whether anything else happens to it or not.
+// Drift from the time when a resource was paused is corrected once it is unpaused, without any
+// other trigger.
 //
 // contract: S30, S35
 func TestChangedWhilePaused(t *testing.T) {
@@ -196,8 +196,8 @@ func (w *world) active(id string) {
 	})
 }
 
-// What a gateway says that nobody expected is shown as it is, and neither stops
-// anything nor is written against without end.
+// Unexpected values from a gateway are shown as they are, block nothing, and cause no endless
+// updates.
 //
 // contract: S29, R4, P3
 func TestUnexpectedAnswers(t *testing.T) {

@@ -46,7 +46,8 @@ func removeLimitAndExpiry(p *gatewayv1alpha1.SubscriptionPlan) {
 	f.ThrottleLimitCount, f.ThrottleLimitUnit, f.ExpiryTime = nil, nil, nil
 }
 
-// A limit and an expiry time that leave the spec are cleared, each for itself.
+// A limit or an expiry time that is removed from the spec is cleared at the gateway, independently
+// of the other.
 //
 // contract: P2
 func TestPlanLimitIsCleared(t *testing.T) {
@@ -106,7 +107,8 @@ func TestPlanLimitIsCleared(t *testing.T) {
 	})
 }
 
-// A gateway that cannot clear them is asked once at most, and the plan says what it still has.
+// A gateway that cannot clear a limit or an expiry time gets at most one such update, and the plan
+// reports the values that remain.
 //
 // contract: P2, A1
 func TestPlanLimitCannotBeCleared(t *testing.T) {
@@ -146,7 +148,8 @@ func TestPlanLimitCannotBeCleared(t *testing.T) {
 	}
 }
 
-// A plan says that its expiry time is not enforced from the moment that time has passed.
+// As soon as its expiry time has passed, a plan reports that the gateway does not enforce that
+// time.
 //
 // contract: P2
 func TestPlanPastItsExpiry(t *testing.T) {
@@ -158,7 +161,7 @@ func TestPlanPastItsExpiry(t *testing.T) {
 	})
 }
 
-// A limit that the gateway's database has no room for is a refusal, and no outage.
+// A limit that is too large for the gateway's database is reported as a refusal, not as an outage.
 //
 // contract: P3
 func TestPlanLimitOverflows(t *testing.T) {

@@ -29,7 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// What exactly the management policies allow is done, and no more.
+// The provider does exactly what the management policies allow.
 //
 // contract: S32, S34, A11
 func TestManagementPolicies(t *testing.T) {
@@ -70,7 +70,7 @@ func TestManagementPolicies(t *testing.T) {
 				id := externalName(s)
 				w.gw.SetSubscriptionStatus(id, "INACTIVE")
 				if tc.sets {
-					w.eventually("it is set back", func() error {
+					w.eventually("it is corrected", func() error {
 						if w.only().Status != "ACTIVE" {
 							return errNotYet
 						}

@@ -164,7 +164,7 @@ func newAuthorizationServer(t *testing.T) *authorizationServer {
 	return s
 }
 
-// Each way to authenticate leads to a gateway.
+// Each authentication method works.
 //
 // contract: C1
 func TestCredentials(t *testing.T) {
@@ -211,8 +211,8 @@ func TestCredentials(t *testing.T) {
 	}
 }
 
-// OAuth2 tokens are obtained once, kept, and replaced when the gateway does not
-// accept them any more, or when they end.
+// An OAuth2 token is obtained once and reused, and replaced when it expires or the gateway rejects
+// it.
 //
 // contract: C1, C2, A6
 func TestOAuth2(t *testing.T) {
@@ -272,8 +272,8 @@ func TestOAuth2(t *testing.T) {
 	})
 }
 
-// Whom to trust comes from where the configuration says, and a client certificate
-// is presented where the gateway wants one.
+// The provider config selects the trusted CAs, and a client certificate is presented if the gateway
+// requires one.
 //
 // contract: C1
 func TestTLS(t *testing.T) {
@@ -353,8 +353,8 @@ func TestInsecureSkipVerify(t *testing.T) {
 	})
 }
 
-// A new CA is trusted, and the old one no longer, without a restart. What cannot be
-// trusted is no proof that anything is gone.
+// A new CA replaces the old CA without a restart. An untrusted certificate does not make any
+// external resource count as absent.
 //
 // contract: C1, A6, S31
 func TestCARotation(t *testing.T) {
@@ -415,8 +415,8 @@ func TestCARotation(t *testing.T) {
 	}
 }
 
-// A bundle that holds nothing, or something else, is refused: it never means that
-// nothing is checked, or that the system's authorities will do.
+// An empty or invalid CA bundle is refused. It neither disables verification nor falls back to the
+// system's CAs.
 //
 // contract: C1, C2
 func TestBundleRefused(t *testing.T) {
@@ -466,8 +466,8 @@ func TestBundleRefused(t *testing.T) {
 	})
 }
 
-// What is wrong with credentials is said on the configuration and on what uses it,
-// with what is missing and where, and heals as soon as it is mended.
+// A problem with credentials is reported on the provider config and its users, names the missing
+// value and its place, and clears as soon as it is fixed.
 //
 // contract: C2, A1, A6
 func TestCredentialsWrong(t *testing.T) {
@@ -515,8 +515,8 @@ func (w *world) credentials(password string) {
 	edit(w, w.secret("gateway", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"password": []byte(password)} })
 }
 
-// A managed resource whose configuration does not exist says so, and is served as
-// soon as it does.
+// A managed resource reports a missing provider config, and is reconciled as soon as the config
+// exists.
 //
 // contract: C2, A6
 func TestConfigMissing(t *testing.T) {
@@ -535,8 +535,7 @@ func TestConfigMissing(t *testing.T) {
 	})
 }
 
-// Wrong credentials that are mended at last are in use within seconds, however long
-// nothing else was tried.
+// Corrected credentials are used within seconds, however long the back-off has grown.
 //
 // contract: A3, A6
 func TestHealsInSeconds(t *testing.T) {
@@ -561,7 +560,7 @@ func TestHealsInSeconds(t *testing.T) {
 	})
 }
 
-// The status of a configuration says what its gateway lets it do.
+// A provider config's status says which requests its gateway allows.
 //
 // contract: C3, A3
 func TestHealth(t *testing.T) {
@@ -617,8 +616,8 @@ func TestHealth(t *testing.T) {
 	})
 }
 
-// A gateway that takes no changes can still be observed, and says so where a change
-// is asked for.
+// A read-only gateway can still be observed, and a resource that needs a write reports why it
+// fails.
 //
 // contract: C3, S34
 func TestImmutableGateway(t *testing.T) {
@@ -652,8 +651,8 @@ func TestImmutableGateway(t *testing.T) {
 	})
 }
 
-// What a gateway is, is shown once it is known, kept by a restart, and learnt again
-// when it becomes another one.
+// The facts about a gateway are shown once they are known, survive a restart, and are detected
+// again when the gateway is replaced.
 //
 // contract: C3
 func TestLearntAboutGateway(t *testing.T) {
@@ -703,7 +702,7 @@ func TestLearntAboutGateway(t *testing.T) {
 	})
 }
 
-// A configuration that is looked at again and again is not written.
+// Repeated reconciles of an unchanged provider config write nothing.
 //
 // contract: A10, C3
 func TestConfigIdle(t *testing.T) {
@@ -744,8 +743,8 @@ func TestConfigIdle(t *testing.T) {
 	})
 }
 
-// A configuration serves its users until the last one is gone, and is gone with
-// it. One that nobody uses goes at once.
+// A deleted provider config keeps working until its last user is gone. An unused config is deleted
+// at once.
 //
 // contract: C4
 func TestConfigInUse(t *testing.T) {
@@ -757,7 +756,7 @@ func TestConfigInUse(t *testing.T) {
 		deleted := time.Now()
 		w.gone(unused)
 		if d := time.Since(deleted); d > 4*time.Second {
-			t.Errorf("one that nobody uses took %s to go", d)
+			t.Errorf("an unused config took %s to go", d)
 		}
 
 		c := w.itsConfig()
@@ -782,7 +781,7 @@ func TestConfigInUse(t *testing.T) {
 		// Meanwhile everything works, also after a restart.
 		w.restart()
 		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
-		w.eventually("the rotated token is in force", func() error {
+		w.eventually("the rotated token is applied", func() error {
 			if !w.gw.LetThrough("api", "rotated") {
 				return fmt.Errorf("it is not")
 			}
@@ -799,7 +798,7 @@ func TestConfigInUse(t *testing.T) {
 	})
 }
 
-// However an endpoint is written, it is the same gateway.
+// All spellings of an endpoint mean the same gateway.
 //
 // contract: C6
 func TestEndpointForms(t *testing.T) {
@@ -846,8 +845,7 @@ func TestEndpointForms(t *testing.T) {
 	})
 }
 
-// What cannot be an endpoint is refused, with what would be right, and without
-// repeating a password.
+// An invalid endpoint is refused. The message shows a valid form, and repeats no password.
 //
 // contract: C2, C6
 func TestEndpointRefused(t *testing.T) {
@@ -907,7 +905,7 @@ func TestEndpointRefused(t *testing.T) {
 	})
 }
 
-// What replaces a configuration, its credentials or its endpoint is used at once.
+// A replaced provider config, credential or endpoint is used at once.
 //
 // contract: A6, A7
 func TestConfigReplaced(t *testing.T) {
@@ -974,9 +972,9 @@ func (w *world) vanish(o client.Object) {
 	w.gone(o)
 }
 
-// A managed resource that is deleted after its configuration keeps what it holds
-// until that is back, or given up: there is no way to reach the gateway. As long as
-// the process remembers a way, it uses that.
+// A managed resource that is deleted after its provider config keeps its finalizer until the config
+// is restored, or Delete is removed from its policies. Until a restart, the provider uses the last
+// known connection.
 //
 // contract: C4, S32
 func TestDeleteWithoutConfig(t *testing.T) {
@@ -1018,7 +1016,7 @@ func TestDeleteWithoutConfig(t *testing.T) {
 	})
 }
 
-// Everything deleted in one go ends clean, in any order, and without complaints.
+// Resources that are deleted together all go, in any order, without unexpected warnings.
 //
 // contract: C4, S32
 func TestDeleteTogether(t *testing.T) {
@@ -1071,8 +1069,8 @@ func (w *world) warnings() []corev1.Event {
 	return slices.DeleteFunc(l.Items, func(e corev1.Event) bool { return e.Type != corev1.EventTypeWarning })
 }
 
-// A namespace that is deleted as a whole, with configuration, credentials, tokens
-// and managed resources in it, goes, and nothing of it is left at the gateway.
+// A namespace can be deleted with its provider config, credentials, tokens and managed resources,
+// and leaves nothing at the gateway.
 //
 // contract: C4, S32
 func TestDeleteNamespace(t *testing.T) {
@@ -1109,9 +1107,9 @@ func TestDeleteNamespace(t *testing.T) {
 	})
 }
 
-// A namespace that was deleted while no provider ran keeps what is at the gateway
-// until somebody decides: its credentials are gone, and cannot be put back. To give
-// up what is at the gateway is one way out; another configuration is another.
+// If a namespace is deleted while no provider runs, its credentials are lost, and its managed
+// resources wait for the user. The user can orphan the external resources, or name another provider
+// config.
 //
 // contract: C4, S32
 func TestDeleteNamespaceWithoutProvider(t *testing.T) {
@@ -1150,7 +1148,7 @@ func TestDeleteNamespaceWithoutProvider(t *testing.T) {
 	})
 }
 
-// What never got to a gateway goes without one.
+// A resource that never reached a gateway is deleted without a gateway.
 //
 // contract: S32
 func TestDeleteWhatNeverWas(t *testing.T) {

@@ -29,8 +29,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// What the API server stores, the provider can read. One object that it cannot read
-// would keep it from seeing any of its kind: nobody's, in no namespace.
+// The provider can decode every object that the API server stores. A single undecodable object
+// would keep it from listing that kind in all namespaces.
 //
 // contract: A5, R5
 func TestStoredIsReadable(t *testing.T) {
@@ -65,7 +65,7 @@ func TestStoredIsReadable(t *testing.T) {
 	})
 }
 
-// One plan that is odd hurts no other.
+// A plan with odd values does not affect other plans.
 //
 // contract: A5
 func TestOddPlanHurtsNoOther(t *testing.T) {

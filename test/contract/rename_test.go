@@ -80,8 +80,8 @@ func (w *world) createReady(objects ...resource.Managed) {
 	w.ready(objects...)
 }
 
-// An object that waits for a unique value follows as soon as another object frees it: here
-// neither a poll nor the end of a back-off comes in time.
+// A resource that waits for a unique value continues as soon as another resource frees it, without
+// waiting for a poll or the end of a back-off.
 //
 // contract: A13
 func TestFollowsOurOwnFreeing(t *testing.T) {
@@ -177,7 +177,7 @@ func TestFollowsOurOwnFreeing(t *testing.T) {
 	}
 }
 
-// A unique value that somebody frees at the gateway is noticed by a poll.
+// A poll notices that a unique value was freed at the gateway.
 //
 // contract: A13
 func TestFollowsFreeingAtTheGateway(t *testing.T) {
@@ -233,7 +233,7 @@ func TestFollowsFreeingAtTheGateway(t *testing.T) {
 	}
 }
 
-// A plan in use passes, with its ID, to the object that its owner was renamed to.
+// When a SubscriptionPlan is renamed, a plan in use passes to the new resource and keeps its ID.
 //
 // contract: P5, A13
 func TestRenamedPlanInUse(t *testing.T) {
@@ -280,7 +280,7 @@ func TestRenamedPlanInUse(t *testing.T) {
 	}
 }
 
-// A rename changes nothing about how the fields that a spec leaves out are read.
+// Renaming a SubscriptionPlan does not change the meaning of the fields that its spec leaves out.
 //
 // contract: P5, P2
 func TestRenamedPlanKeepsItsHistory(t *testing.T) {

@@ -34,8 +34,8 @@ import (
 // ends. Without its having let go of the lease it would be a minute.
 const handOver = 20 * time.Second
 
-// Of two replicas one works. When it ends the other one goes on soon, with all that the
-// first one knew.
+// Of two replicas only the leader works. When the leader stops, the other replica takes over soon
+// and loses no state.
 func TestReplicas(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.reconfigure(func(o *controller.Options) {
@@ -65,7 +65,7 @@ func TestReplicas(t *testing.T) {
 		began := time.Now()
 		looks := looks(w.gw, s.Status.AtProvider.ID)
 		seen := w.gw.Count(looks)
-		w.eventually("the other replica looks at the gateway", func() error {
+		w.eventually("the other replica reads the gateway", func() error {
 			if w.gw.Count(looks) == seen {
 				return errors.New("it does not")
 			}
@@ -84,9 +84,8 @@ func TestReplicas(t *testing.T) {
 	})
 }
 
-// Two providers that both work on the same objects get in each other's way, but create
-// nothing twice and lose nothing. That is how it is for a moment where one replaces another
-// without leader election.
+// Two providers that reconcile the same resources get in each other's way, but create nothing twice
+// and lose nothing. This happens briefly during a rollout without leader election.
 //
 // contract: S11
 func TestTwoAtWork(t *testing.T) {

@@ -130,8 +130,8 @@ func TestRestApiStranger(t *testing.T) {
 	})
 }
 
-// Drift is set back within a drift interval, and a deleted API comes back with
-// its subscription.
+// Drift is corrected within a drift interval, and an externally deleted API is recreated with its
+// subscription.
 //
 // contract: S30
 func TestRestApiDrift(t *testing.T) {
@@ -150,7 +150,7 @@ func TestRestApiDrift(t *testing.T) {
 		spec, _ := doc["spec"].(map[string]any)
 		spec["context"] = "/evil"
 		w.gw.Do(http.MethodPut, "/rest-apis/books", doc)
-		w.eventually("the context is set back", func() error {
+		w.eventually("the context is corrected", func() error {
 			if is := w.gatewayContext("books"); is != "/books" {
 				return fmt.Errorf("it is %v", is)
 			}
@@ -168,8 +168,8 @@ func TestRestApiDrift(t *testing.T) {
 	})
 }
 
-// What a configuration denies is not written, and both take effect with an edit: of the
-// configuration, and of the API.
+// An API is not sent while it has a template expression that its provider config denies. An edit of
+// the config or of the API takes effect at once.
 //
 // contract: R5, A3
 func TestRestApiExpressionsDenied(t *testing.T) {
@@ -212,8 +212,8 @@ func (w *world) gatewayContext(handle string) any {
 	return spec["context"]
 }
 
-// What the gateway complains about is in the conditions, in the words of the
-// spec, and an edit that cures it is applied at once.
+// The gateway's validation errors appear in the conditions with the spec's field names, and a
+// corrected spec is applied at once.
 //
 // contract: R5, A3
 func TestRestApiRefused(t *testing.T) {
@@ -255,7 +255,7 @@ func TestRestApiDeletionIsTold(t *testing.T) {
 		w.gw.AddSubscription(emulator.Subscription{APIHandle: "books"}, "some-token")
 		w.delete(a)
 		w.gone(a)
-		w.eventually("an event tells what vanished", func() error {
+		w.eventually("an event names the deleted subscriptions", func() error {
 			if got := w.events(a); !slices.Contains(got, "DeletesSubscriptions") {
 				return fmt.Errorf("events %v", got)
 			}

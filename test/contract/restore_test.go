@@ -31,8 +31,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// Objects that are restored from a backup, which has neither their status nor their
-// UIDs, hold what they held, whatever comes first.
+// Resources that are restored from a backup, without status and with new UIDs, own the same
+// external resources as before, in any order.
 //
 // contract: S3, S12, S17, S18, A11
 func TestRestored(t *testing.T) {
@@ -93,7 +93,7 @@ func TestRestored(t *testing.T) {
 				w.ready(restored...)
 				for _, o := range restored {
 					if externalName(o) != ids[o.GetName()] {
-						t.Errorf("%s held %q and holds %q", o.GetName(), ids[o.GetName()], externalName(o))
+						t.Errorf("%s owned %q and owns %q", o.GetName(), ids[o.GetName()], externalName(o))
 					}
 					w.polled(externalName(o), 3)
 				}
@@ -124,8 +124,8 @@ func TestRestored(t *testing.T) {
 	}
 }
 
-// What the gateway's own operator left in an object is believed in nothing, and
-// gone once the object is held.
+// The annotations of the gateway's own operator are not trusted, and are removed once the resource
+// owns its subscription.
 //
 // contract: S20
 func TestConvertedObject(t *testing.T) {

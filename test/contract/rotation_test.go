@@ -31,8 +31,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// At every moment of a rotation the gateway lets exactly one of the two tokens
-// through, whether consumers or the provider are the first to know the new one.
+// At every moment of a rotation the gateway accepts exactly one of the two tokens, whether
+// consumers or the provider learn the new token first.
 //
 // contract: S21, S26, S27
 func TestNoGapInRotation(t *testing.T) {
@@ -111,8 +111,8 @@ func TestNoGapInRotation(t *testing.T) {
 	})
 }
 
-// A rotation whose answer is lost, or that is interrupted by a restart, ends with
-// the token that is asked for, and locks nobody out for good.
+// A rotation whose response is lost, or that a restart interrupts, ends with the desired token and
+// locks no consumer out for good.
 //
 // contract: S21, S26, S27
 func TestInterruptedRotation(t *testing.T) {
@@ -176,7 +176,7 @@ func TestInterruptedRotation(t *testing.T) {
 				}
 				w.polled(ids[1], 3)
 				if second := w.token("connection"); !w.gw.HoldsToken(ids[1], second) || externalName(s) != ids[0] || externalName(generated) != ids[1] {
-					t.Error("the token that was handed out is not in force, or the IDs are others")
+					t.Error("the published token is not applied, or the IDs differ")
 				}
 				if all := w.gw.Subscriptions(); len(all) != 2 {
 					t.Errorf("want the two, got %+v", all)

@@ -115,8 +115,9 @@ func TestDamagedTokenIsNamed(t *testing.T) {
 	})
 }
 
-// Earlier releases sent a token with its byte order mark, and repeated it so in the connection
-// Secret. That copy is the one that works, until a change of the token's Secret replaces both.
+// Earlier releases sent a token with its byte order mark, and copied it so to the connection
+// Secret. That copy is the working token, and is kept until a change of the token Secret replaces
+// both.
 //
 // contract: S26
 func TestTokenSentWithItsMark(t *testing.T) {
@@ -203,8 +204,8 @@ func TestSavedCredentials(t *testing.T) {
 	})
 }
 
-// Odd characters inside a credential may be meant, so they are sent. They are named if the
-// credential is refused.
+// Unusual characters inside a credential may be intended, so they are sent. The message names them
+// if the credential is refused.
 //
 // contract: C1, C2
 func TestOddCredentials(t *testing.T) {

@@ -194,8 +194,8 @@ func (h *hunt) look(when string, mayHold map[string][]string) {
 	}
 }
 
-// Through a whole life, with a gateway that repeats what it is told, no token, no
-// password and no hash of one is anywhere but in the Secrets that are for them.
+// From create to delete, no token, password or hash of either appears outside its Secret, even if
+// the gateway echoes requests.
 //
 // contract: A2, S26, S27
 func TestNoSecretAnywhere(t *testing.T) {
@@ -288,8 +288,7 @@ func TestNoSecretAnywhere(t *testing.T) {
 	})
 }
 
-// Neither a client secret, nor what it is exchanged for, nor a bearer token, is
-// anywhere but in its Secret.
+// No client secret, access token or bearer token appears outside its Secret.
 //
 // contract: A2, C1
 func TestNoCredentialAnywhere(t *testing.T) {

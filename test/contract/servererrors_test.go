@@ -28,7 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// A configuration is not Ready while its gateway's database is down, whether or not it has users.
+// A provider config is not Ready while its gateway's database is down, whether or not it has users.
 //
 // contract: C3
 func TestConfigWithTheDatabaseDown(t *testing.T) {

@@ -31,8 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 )
 
-// A provider that is told to end while it starts does so at once, whatever it is
-// about.
+// A provider that is stopped at any point of its startup exits at once.
 func TestEndWhileStarting(t *testing.T) {
 	in(t, emulator.InPlace, func(_ *testing.T, w *world) {
 		for range 10 {
@@ -41,8 +40,8 @@ func TestEndWhileStarting(t *testing.T) {
 	})
 }
 
-// A kind whose definition is deleted is looked after until its objects are gone, and so is
-// what refers to them, also by a provider that starts meanwhile.
+// If a kind's CRD is deleted, its resources and those that refer to them are reconciled until they
+// are gone, also by a provider that starts meanwhile.
 //
 // contract: S23, S32, P5
 func TestDefinitionDeleted(t *testing.T) {

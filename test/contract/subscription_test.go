@@ -99,7 +99,7 @@ func TestChangeInPlace(t *testing.T) {
 		for i := range 3 {
 			token := fmt.Sprintf("rotated-%d", i)
 			edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(token + "\n")} })
-			w.eventually("the new token is in force", func() error {
+			w.eventually("the new token is applied", func() error {
 				if !w.gw.LetThrough("api", token) {
 					return fmt.Errorf("it is refused")
 				}
@@ -156,7 +156,7 @@ func TestSameTokenIsNoRotation(t *testing.T) {
 	})
 }
 
-// What cannot be changed is refused by the API server once there is something.
+// The API server refuses an edit of an immutable field once the subscription is deployed.
 //
 // contract: S15, S16
 func TestImmutableAtAdmission(t *testing.T) {

@@ -91,7 +91,7 @@ func TestPlanLostAnswer(t *testing.T) {
 	}
 }
 
-// A restart between the create and the record of it leaves one plan.
+// A restart between a create and the record of its result leaves one plan.
 //
 // contract: P1
 func TestPlanRestartDuringCreate(t *testing.T) {
@@ -185,7 +185,7 @@ func TestPlanImport(t *testing.T) {
 	})
 }
 
-// A plan in use says so, and goes when its subscriptions are gone.
+// A deleted plan reports that it is in use, and is deleted once its subscriptions are gone.
 //
 // contract: P5
 func TestPlanInUse(t *testing.T) {
@@ -218,7 +218,7 @@ func TestPlanInUse(t *testing.T) {
 	})
 }
 
-// It goes also when they have another plan, or none.
+// A deleted plan also goes once its subscriptions have another plan, or none.
 //
 // contract: P5
 func TestPlanNoLongerInUse(t *testing.T) {
@@ -275,7 +275,7 @@ func TestPlanDrift(t *testing.T) {
 		w.create(p)
 		w.ready(p)
 		w.gw.SetPlanStatus(externalName(p), "INACTIVE")
-		w.eventually("it is set back", func() error {
+		w.eventually("it is corrected", func() error {
 			if at, _ := w.gw.Plan(externalName(p)); at.Status != "ACTIVE" {
 				return fmt.Errorf("it is %s", at.Status)
 			}
@@ -292,7 +292,7 @@ func TestPlanDrift(t *testing.T) {
 	})
 }
 
-// The API server refuses what no gateway takes.
+// The API server refuses values that no gateway accepts.
 //
 // contract: P2, P3
 func TestPlanAdmission(t *testing.T) {

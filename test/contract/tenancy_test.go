@@ -84,8 +84,8 @@ func (w *world) kept(o resource.Managed) string {
 	return message
 }
 
-// No subscription can be taken over, changed, deleted or learnt of from another
-// namespace, whatever its users write.
+// Users of another namespace cannot take over, change, delete or discover a subscription, whatever
+// they write.
 //
 // contract: A5, A11, S7, S12, S17, S18, S32
 func TestNeighbourSubscription(t *testing.T) {
@@ -169,7 +169,7 @@ func TestNeighbourSubscription(t *testing.T) {
 			message := n.kept(s)
 			for _, secret := range []string{w.ns, "victim\"", string(victim.GetUID())} {
 				if strings.Contains(message, secret) {
-					t.Errorf("%s tells too much: %s", name, message)
+					t.Errorf("%s reveals too much: %s", name, message)
 				}
 			}
 			if diff := cmp.Diff(gatewayv1alpha1.SubscriptionObservation{}, s.Status.AtProvider); diff != "" || s.Status.Deployed {
@@ -184,7 +184,7 @@ func TestNeighbourSubscription(t *testing.T) {
 		})
 		held := strings.ReplaceAll(n.kept(all["observer"]), id, "ID")
 		if absent := strings.ReplaceAll(n.kept(missing), "no-such-id", "ID"); absent != held {
-			t.Errorf("want the same words for what is held and what is missing:\n%s\n%s", held, absent)
+			t.Errorf("want the same message for an owned and a missing external resource:\n%s\n%s", held, absent)
 		}
 
 		for _, s := range all {
@@ -221,7 +221,7 @@ func TestNeighbourSubscription(t *testing.T) {
 	})
 }
 
-// No plan can be taken over, changed, deleted or learnt of from another namespace.
+// Users of another namespace cannot take over, change, delete or discover a plan.
 //
 // contract: A5, A11, P1
 func TestNeighbourPlan(t *testing.T) {
@@ -269,7 +269,7 @@ func TestNeighbourPlan(t *testing.T) {
 		for name, p := range all {
 			message := n.kept(p)
 			if strings.Contains(message, w.ns) {
-				t.Errorf("%s tells too much: %s", name, message)
+				t.Errorf("%s reveals too much: %s", name, message)
 			}
 			if diff := cmp.Diff(gatewayv1alpha1.SubscriptionPlanObservation{}, p.Status.AtProvider); diff != "" || p.Status.Deployed {
 				t.Errorf("%s shows what another has: %s", name, diff)
@@ -279,7 +279,7 @@ func TestNeighbourPlan(t *testing.T) {
 		missing := like("missing", named("no-such-id"))
 		held := strings.ReplaceAll(n.kept(all["named"]), id, "ID")
 		if absent := strings.ReplaceAll(n.kept(missing), "no-such-id", "ID"); absent != held {
-			t.Errorf("want the same words for what is held and what is missing:\n%s\n%s", held, absent)
+			t.Errorf("want the same message for an owned and a missing external resource:\n%s\n%s", held, absent)
 		}
 		// No reference leads to what its referent does not hold.
 		w.gw.AddAPI("api", "Gold")
@@ -303,8 +303,8 @@ func TestNeighbourPlan(t *testing.T) {
 	})
 }
 
-// No API can be taken over, changed, deleted or learnt of from another namespace,
-// not even while its mark is missing.
+// Users of another namespace cannot take over, change, delete or discover an API, even while its
+// owner annotation is missing.
 //
 // contract: A5, A11, R2
 func TestNeighbourRestApi(t *testing.T) {
@@ -341,7 +341,7 @@ func TestNeighbourRestApi(t *testing.T) {
 		for name, a := range all {
 			message := n.kept(a)
 			if strings.Contains(message, w.ns) {
-				t.Errorf("%s tells too much: %s", name, message)
+				t.Errorf("%s reveals too much: %s", name, message)
 			}
 			if diff := cmp.Diff(gatewayv1alpha1.RestApiObservation{}, a.Status.AtProvider); diff != "" || a.Status.Deployed {
 				t.Errorf("%s shows what another has: %s", name, diff)
@@ -368,7 +368,7 @@ func TestNeighbourRestApi(t *testing.T) {
 			if code, answer := w.gw.Do(http.MethodPut, "/rest-apis/books", document); code != http.StatusOK {
 				t.Fatalf("%d %v", code, answer)
 			}
-			w.eventually(fmt.Sprintf("the mark is set back, %d", i), func() error {
+			w.eventually(fmt.Sprintf("the owner annotation is restored, %d", i), func() error {
 				if at, _ := w.gw.API("books"); at.Annotations[gatewayv1alpha1.AnnotationOwner] != before.Annotations[gatewayv1alpha1.AnnotationOwner] {
 					return fmt.Errorf("it is %q", at.Annotations[gatewayv1alpha1.AnnotationOwner])
 				}
@@ -393,8 +393,7 @@ func TestNeighbourRestApi(t *testing.T) {
 	})
 }
 
-// A namespace uses its own configuration and its own Secrets: there is no way to
-// name those of another.
+// A resource cannot name a ProviderConfig or Secret of another namespace.
 //
 // contract: A5
 func TestNoSecretOfAnotherNamespace(t *testing.T) {
@@ -448,7 +447,7 @@ func (w *world) reaching(o client.Object, namespace string, path ...string) clie
 	return u
 }
 
-// A bad Secret or configuration is the trouble of those who use it.
+// A bad Secret or provider config affects only the resources that use it.
 //
 // contract: A5
 func TestBadNeighbours(t *testing.T) {
@@ -472,7 +471,7 @@ func TestBadNeighbours(t *testing.T) {
 		}
 		good := w.subscribed("good")
 		edit(w, w.secret("good", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
-		w.eventually("the rotated token is in force", func() error {
+		w.eventually("the rotated token is applied", func() error {
 			if !w.gw.LetThrough("api", "rotated") {
 				return fmt.Errorf("it is not")
 			}
@@ -515,8 +514,8 @@ func throughCluster(config string) func(s *gatewayv1alpha1.Subscription) {
 	}
 }
 
-// A ClusterProviderConfig serves the namespaces it allows, and no other: neither to
-// create nor, by whatever records, to delete.
+// A ClusterProviderConfig serves only the namespaces that it allows. Other namespaces can neither
+// create nor delete through it, whatever their annotations say.
 //
 // contract: C4, C5, A5, A11
 func TestAllowedNamespaces(t *testing.T) {
@@ -580,7 +579,7 @@ func TestAllowedNamespaces(t *testing.T) {
 	})
 }
 
-// A managed resource that names no configuration uses ClusterProviderConfig/default.
+// A managed resource that names no provider config uses ClusterProviderConfig/default.
 //
 // contract: C1
 func TestDefaultConfig(t *testing.T) {
@@ -598,8 +597,8 @@ func TestDefaultConfig(t *testing.T) {
 	})
 }
 
-// What was made by hand at a gateway survives the provider's coming, staying and
-// going.
+// External resources that were made by hand survive the provider's installation, operation and
+// removal.
 //
 // contract: A11
 func TestHandmadeSurvives(t *testing.T) {

@@ -39,8 +39,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 )
 
-// The admission policy that is among the examples keeps tenants from what they could take
-// from others, or leave behind, by fields of their own objects, and from nothing else.
+// The example admission policy denies tenants the fields with which they could take over or orphan
+// external resources, and nothing else.
 //
 // contract: A5
 func TestTenantPolicy(t *testing.T) {

@@ -92,8 +92,7 @@ func newTokenServer(t *testing.T, config *tls.Config, next http.Handler) *tokenS
 	return s
 }
 
-// The TLS settings are the gateway's. They add to what is trusted at a token URL, and switch off
-// no check there.
+// The TLS settings are for the gateway. At a token URL they add trusted CAs, and disable no check.
 //
 // contract: C1
 func TestTokenURLTrust(t *testing.T) {

@@ -63,7 +63,7 @@ func (w *world) recorded(o resource.Managed) {
 	})
 }
 
-// Without Update, an object that already exists at the gateway is never written.
+// Without Update, an external resource that already exists is never written.
 //
 // contract: S34
 func TestCreatePolicyOverwritesNothing(t *testing.T) {
@@ -129,7 +129,7 @@ func TestCreatePolicyOverwritesNothing(t *testing.T) {
 	})
 }
 
-// Replacing an import by the manifest that it was made from changes nothing at the gateway.
+// Replacing an imported resource with its original manifest changes nothing at the gateway.
 //
 // contract: S17, S19
 func TestReplacedImportStaysAsItIs(t *testing.T) {
@@ -191,7 +191,7 @@ func TestReplacedImportStaysAsItIs(t *testing.T) {
 	})
 }
 
-// A mistyped import creates no second subscription, and follows once the cause is gone.
+// A mistyped import creates no second subscription, and succeeds once the cause is gone.
 //
 // contract: S18
 func TestMistypedImport(t *testing.T) {

@@ -51,13 +51,12 @@ import (
 // that are walked side by side.
 const stepsAtOnce = 60
 
-// Every field of every kind is given every interesting value, and after each the
-// good spec again. What the API server refuses names the field; what it accepts may
-// be refused by the gateway, but once the good spec is back, so is what it asks for,
-// as if nothing had happened: the same object at the gateway, and ready.
+// Each field of each kind is set to each interesting value, and then back to the valid spec. If the
+// API server refuses a value, its message names the field. The gateway may refuse a value too, but
+// with the valid spec the resource is ready again, with the same external resource.
 //
-// What fields there are is read from the CRDs, so that a new one is walked too. make test tries
-// a sample of the values, and make test-long all of them.
+// The fields are read from the CRDs, so that new fields are covered. make test tries a sample of
+// the values, and make test-long all of them.
 //
 // contract: A1, A3, S15, S16, S24, S25, R4, R5, P2, P3, C2, C6, A6
 func TestWalk(t *testing.T) {
@@ -130,10 +129,10 @@ func (r *reads) more(id string) func() bool {
 	}
 }
 
-// Who begins with a wrong value, and corrects it, ends where one does who began
-// right; but for what cannot be changed any more, if it was accepted, which is said.
-// Whatever came of it can be deleted. One value for each field will do, and all that
-// the gateway refuses.
+// A resource that is created with a wrong value and then corrected ends like a resource that was
+// valid from the start. The exception is an accepted value of an immutable field, which is
+// reported. The resource can always be deleted. The test tries one value for each field, and all
+// values that the gateway refuses.
 //
 // contract: A1, A3, A11, S11, S14, S15, S24, S28, R1, P1
 func TestWalkFromTheStart(t *testing.T) {
@@ -366,7 +365,8 @@ func pathsOf(t *testing.T, s *setting, walked func(kind string) bool) map[string
 	return out
 }
 
-// What both kinds of configuration have is declared for each, and the same in both.
+// ProviderConfig and ClusterProviderConfig declare their common fields separately, with the same
+// schema.
 //
 // contract: C1, C6
 func TestConfigsAlike(t *testing.T) {

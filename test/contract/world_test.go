@@ -51,9 +51,9 @@ import (
 const (
 	// poll is the drift interval of the providers under test.
 	poll = 300 * time.Millisecond
-	// patience is how long a test waits for what must come true.
+	// patience is the timeout of eventually.
 	patience = 60 * time.Second
-	// stopPatience is how long a provider may take to end.
+	// stopPatience is how long a provider may take to stop.
 	stopPatience = 20 * time.Second
 
 	user, password = "admin", "correct horse battery staple"
@@ -69,8 +69,8 @@ func newScheme() *runtime.Scheme {
 	return s
 }
 
-// A world is a gateway, a namespace whose ProviderConfig leads there, and a
-// provider for that namespace.
+// A world is the fixture of one test: an emulated gateway, a namespace with a ProviderConfig for
+// that gateway, and a provider that reconciles the namespace.
 type world struct {
 	t     *testing.T
 	gw    *emulator.Server
@@ -82,7 +82,7 @@ type world struct {
 	// inPlace is true if the gateway can change plan and token in place.
 	inPlace bool
 
-	// wide is true if the provider is shown all namespaces, and not the world's alone.
+	// wide is true if the provider can read all namespaces, not only the world's.
 	wide bool
 
 	// impersonate is the Kubernetes user that the provider runs as. Optional.
@@ -92,7 +92,7 @@ type world struct {
 	configure func(o *controller.Options)
 }
 
-// inBoth runs a test in a world of each generation.
+// inBoth runs a test against a legacy and an in-place gateway, each in its own world.
 func inBoth(t *testing.T, test func(t *testing.T, w *world)) {
 	t.Helper()
 	t.Parallel()
@@ -104,7 +104,7 @@ func inBoth(t *testing.T, test func(t *testing.T, w *world)) {
 	}
 }
 
-// in runs a test in a world of one generation.
+// in runs a test against a gateway of one generation.
 func in(t *testing.T, g emulator.Generation, test func(t *testing.T, w *world)) {
 	t.Helper()
 	t.Parallel()
@@ -116,7 +116,7 @@ func newWorld(t *testing.T, o emulator.Options) *world {
 	return newWorldOn(t, shared.plane, shared.kube, o)
 }
 
-// newWorldOn a control plane, which a client leads to.
+// newWorldOn returns a world on a given control plane, for which kube is a client.
 func newWorldOn(t *testing.T, plane *controlplane.ControlPlane, kube client.Client, o emulator.Options) *world {
 	t.Helper()
 	o.Users = []emulator.User{{Name: user, Password: password, Roles: []emulator.Role{emulator.RoleAdmin}}}
@@ -144,8 +144,8 @@ func newWorldOn(t *testing.T, plane *controlplane.ControlPlane, kube client.Clie
 			w.dump()
 		}
 		w.stop()
-		// A gateway takes a correlation ID for the identity of a change, and drops the
-		// second change under one ID: the provider never sends any.
+		// A gateway identifies a change by its correlation ID, and drops a second change with
+		// the same ID, so the provider must not send any.
 		if n := gw.Count(emulator.Match{Where: func(r emulator.Request) bool { return r.CorrelationIDGiven }}); n > 0 {
 			t.Errorf("%d requests had a correlation ID", n)
 		}
@@ -153,7 +153,7 @@ func newWorldOn(t *testing.T, plane *controlplane.ControlPlane, kube client.Clie
 	return w
 }
 
-// start a provider that reconciles the given namespaces.
+// start starts a provider that reconciles the given namespaces.
 func (w *world) start(namespaces ...string) {
 	w.t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -194,7 +194,7 @@ func (w *world) start(namespaces ...string) {
 	w.stop = func() {
 		cancel()
 		late := time.AfterFunc(stopPatience, func() {
-			w.t.Errorf("the provider has not ended after %s", stopPatience)
+			w.t.Errorf("the provider has not stopped after %s", stopPatience)
 			_ = pprof.Lookup("goroutine").WriteTo(os.Stderr, 1)
 		})
 		defer late.Stop()
@@ -202,8 +202,7 @@ func (w *world) start(namespaces ...string) {
 	}
 }
 
-// reconfigure restarts the provider with other options, for the given namespaces
-// or its own.
+// reconfigure restarts the provider with other options. The namespaces default to the world's.
 func (w *world) reconfigure(configure func(o *controller.Options), namespaces ...string) {
 	w.t.Helper()
 	w.stop()
@@ -214,7 +213,7 @@ func (w *world) reconfigure(configure func(o *controller.Options), namespaces ..
 	w.start(namespaces...)
 }
 
-// restart the provider.
+// restart stops the provider, and starts a new provider with an empty memory.
 func (w *world) restart() {
 	w.t.Helper()
 	w.stop()
@@ -233,7 +232,7 @@ func (w *world) spec() xpv2.ManagedResourceSpec {
 	return xpv2.ManagedResourceSpec{ProviderConfigReference: &xpv2.ProviderConfigReference{Kind: v1alpha1.ProviderConfigKind, Name: "gateway"}}
 }
 
-// api is a RestApi that offers plans by their names at the gateway.
+// api returns a RestApi that offers the named plans. It does not create the resource.
 func (w *world) api(name string, plans ...gatewayv1alpha1.PlanName) *gatewayv1alpha1.RestApi {
 	url := "http://upstream.example.org"
 	get := gatewayv1alpha1.Operation{Method: ptr(gatewayv1alpha1.HTTPMethod("GET")), Path: ptr("/")}
@@ -250,7 +249,7 @@ func (w *world) api(name string, plans ...gatewayv1alpha1.PlanName) *gatewayv1al
 	}
 }
 
-// plan is a SubscriptionPlan.
+// plan returns a SubscriptionPlan. It does not create the resource.
 func (w *world) plan(name, planName string) *gatewayv1alpha1.SubscriptionPlan {
 	return &gatewayv1alpha1.SubscriptionPlan{
 		ObjectMeta: w.named(name),
@@ -261,8 +260,8 @@ func (w *world) plan(name, planName string) *gatewayv1alpha1.SubscriptionPlan {
 	}
 }
 
-// subscription is a Subscription of an application to an API by its handle, with
-// the token in the Secret of the same name.
+// subscription returns a Subscription to the API with a handle, whose token is in a Secret with the
+// Subscription's name. It creates neither.
 func (w *world) subscription(name, api string, change ...func(*gatewayv1alpha1.Subscription)) *gatewayv1alpha1.Subscription {
 	app := "app-" + name
 	s := &gatewayv1alpha1.Subscription{
@@ -281,7 +280,8 @@ func (w *world) subscription(name, api string, change ...func(*gatewayv1alpha1.S
 	return s
 }
 
-// subscribed is a Subscription that is ready, on an API made by hand.
+// subscribed creates a Subscription and its token Secret, and waits until it is ready. Its API,
+// "api", is added directly to the gateway.
 func (w *world) subscribed(name string, change ...func(*gatewayv1alpha1.Subscription)) *gatewayv1alpha1.Subscription {
 	w.t.Helper()
 	if _, ok := w.gw.API("api"); !ok {
@@ -302,7 +302,7 @@ func (w *world) create(objects ...client.Object) {
 	}
 }
 
-// edit an object until the API server accepts it.
+// edit changes an object, and retries on a conflict.
 func edit[T client.Object](w *world, o T, change func(T)) {
 	w.t.Helper()
 	if err := tryEdit(w, o, change); err != nil {
@@ -340,13 +340,12 @@ func (w *world) gone(objects ...client.Object) {
 			if kerrors.IsNotFound(err) {
 				return nil
 			}
-			return fmt.Errorf("it is there (%w): %v", err, conditionsOf(o))
+			return fmt.Errorf("it still exists (%w): %v", err, conditionsOf(o))
 		})
 	}
 }
 
-// ready waits until managed resources are ready, synced, and their current
-// generation was looked at.
+// ready waits until managed resources are Ready, Synced and Applied at their current generation.
 func (w *world) ready(objects ...resource.Managed) {
 	w.t.Helper()
 	for _, o := range objects {
@@ -365,8 +364,8 @@ func (w *world) ready(objects ...resource.Managed) {
 	}
 }
 
-// refused waits until a managed resource says with the given reason that what it
-// asks for is not applied, and returns the message.
+// refused waits until a managed resource's Applied condition is not true and has the given reason.
+// It returns the condition's message.
 func (w *world) refused(o resource.Managed, reason xpv2.ConditionReason) string {
 	w.t.Helper()
 	message := ""
@@ -388,31 +387,30 @@ func (w *world) get(o client.Object) error {
 	return w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(o), o)
 }
 
-// eventually waits until a condition holds.
-func (w *world) eventually(what string, holds func() error) {
+// eventually waits until check returns nil. The description completes "waiting until".
+func (w *world) eventually(description string, check func() error) {
 	w.t.Helper()
 	deadline := time.NewTimer(patience)
 	defer deadline.Stop()
 	tick := time.NewTicker(20 * time.Millisecond)
 	defer tick.Stop()
 	for {
-		err := holds()
+		err := check()
 		if err == nil {
 			return
 		}
 		select {
 		case <-deadline.C:
-			w.t.Fatalf("waited %s in vain until %s: %v", patience, what, err)
+			w.t.Fatalf("timed out after %s waiting until %s: %v", patience, description, err)
 		case <-w.t.Context().Done():
-			w.t.Fatalf("the test ended while it waited until %s: %v", what, err)
+			w.t.Fatalf("the test ended while waiting until %s: %v", description, err)
 		case <-tick.C:
 		}
 	}
 }
 
-// polled waits until the gateway was read the given number of times more about an
-// object, by itself or as one of a list that serves all of its kind, so that what the
-// provider would do on a poll it has done.
+// polled waits for a number of further reads of an external resource, by its ID or in a list of its
+// kind. Use it in place of a sleep, to show that a poll causes no write.
 func (w *world) polled(id string, times int) {
 	w.t.Helper()
 	w.polledAt(w.gw, id, times)
@@ -422,7 +420,7 @@ func (w *world) polled(id string, times int) {
 func (w *world) polledAt(gw *emulator.Server, id string, times int) {
 	w.t.Helper()
 	if id == "" {
-		w.t.Fatal("what has no ID yet is not read")
+		w.t.Fatal("cannot wait for reads of an empty ID")
 	}
 	match := looks(gw, id)
 	before := gw.Count(match)
@@ -434,8 +432,8 @@ func (w *world) polledAt(gw *emulator.Server, id string, times int) {
 	})
 }
 
-// looks are the requests that read an object: those for it alone, and lists of all
-// there are of its kind. What is not there is a subscription.
+// looks matches the requests that read an external resource: by its ID, or in an unfiltered list of
+// its kind. An ID that is no API's or plan's is taken for a subscription's.
 func looks(gw *emulator.Server, id string) emulator.Match {
 	of := emulator.Subscriptions
 	if _, ok := gw.API(id); ok {
@@ -449,7 +447,7 @@ func looks(gw *emulator.Server, id string) emulator.Match {
 	}}
 }
 
-// writes are how many writes the gateway has seen.
+// writes returns the number of write requests that the gateway has received.
 func (w *world) writes() int { return len(w.gw.Requests(emulator.Match{Writes: true})) }
 
 // only returns the one subscription at the gateway.
@@ -462,7 +460,7 @@ func (w *world) only() emulator.Subscription {
 	return all[0]
 }
 
-// dump what is there, when a test failed.
+// dump logs the Subscriptions, and the gateway's subscriptions and requests, after a failure.
 func (w *world) dump() {
 	l := &gatewayv1alpha1.SubscriptionList{}
 	_ = w.kube.List(context.Background(), l, client.InNamespace(w.ns))
@@ -477,7 +475,7 @@ func (w *world) dump() {
 	}
 }
 
-// conditionsOf an object, in a few words.
+// conditionsOf formats an object's conditions for a failure message.
 func conditionsOf(o client.Object) string {
 	c, ok := o.(interface {
 		GetCondition(t xpv2.ConditionType) xpv2.Condition
@@ -498,7 +496,7 @@ func externalName(o client.Object) string { return meta.GetExternalName(o) }
 
 func ptr[T any](v T) *T { return &v }
 
-// events are the reasons of the events about an object.
+// events returns the distinct reasons of an object's events.
 func (w *world) events(o client.Object) []string {
 	w.t.Helper()
 	l := &corev1.EventList{}

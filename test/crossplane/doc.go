@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package crossplane tests what Crossplane's core makes of the packages: on a real API
-// server with its garbage collector, core and its RBAC manager run as their chart has
-// them, pull the packages from a registry and deploy them; what they deploy runs out of
-// the packages' images, as the service account that Crossplane gives it, and with the
-// rights that it grants that. What the pages tell people to type is done by their commands.
+// Package crossplane tests the packages with Crossplane itself, on a real API server with a garbage
+// collector. Crossplane's core and RBAC manager run as their chart configures them, pull the
+// packages from a registry and deploy them. The deployed binaries come from the packages' images,
+// and run with the ServiceAccount and permissions that Crossplane gives them. The tests run the
+// commands that the docs show.
 package crossplane

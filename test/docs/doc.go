@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package docs holds the project's Markdown files against what there is: their links
-// against the repository, their commands against a sandbox, their manifests against the
-// CRDs, their messages against the sources. CONTRIBUTING.md says what it wants of a page.
+// Package docs checks the project's Markdown files: links against the repository, commands against
+// a sandbox, manifests against the CRDs, and messages against the sources. CONTRIBUTING.md has the
+// rules for a page.
 package docs

@@ -113,7 +113,7 @@ type place struct {
 	strangers []emulator.Subscription
 	// makers of subscriptions, by ID, unless they are gone.
 	makers map[string]types.UID
-	// handmade are those that somebody made to be imported.
+	// handmade are the subscriptions that were created externally, to be imported.
 	handmade sets.Set[string]
 }
 
@@ -502,7 +502,7 @@ func (c *chaos) misdirect(*rapid.T) {
 	c.lead(!c.astray)
 }
 
-// hasOnly tells whether a Subscription holds something here, and asks for nothing.
+// hasOnly reports whether a Subscription owns a subscription here, and has no create recorded.
 func (p *place) hasOnly(cr *v1alpha1.Subscription) bool {
 	b, a := baselineOf(p.t, cr), attemptOf(p.t, cr)
 	return b != nil && b.Endpoint == p.Endpoint() && a == nil
@@ -639,7 +639,7 @@ func (c *chaos) reconcileRepeatedly(name string, n int) (quiet bool) {
 	return quiet
 }
 
-// attribute to a Subscription what was written since the last pass, and return how
+// attribute to a Subscription what was written since the last reconcile, and return how
 // many writes there were.
 func (p *place) attribute(to types.UID) int {
 	writes := p.Requests(emulator.Match{Writes: true})

@@ -517,7 +517,7 @@ func TestPolicies(t *testing.T) {
 				t.Errorf("its status is %s", got)
 			}
 
-			// It vanishes.
+			// The subscription is deleted externally.
 			if name == scenario.Paused {
 				return
 			}

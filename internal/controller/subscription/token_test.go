@@ -690,7 +690,7 @@ func TestDeletedSecretIsNotTaken(t *testing.T) {
 				}
 			}
 			refused()
-			// Its conditions tell of something else by now.
+			// Its conditions report another problem by now.
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet}, emulator.Status(http.StatusBadRequest, "no")))
 			if _, err := w.reconcile("second"); err == nil {
 				t.Fatal("want an error")

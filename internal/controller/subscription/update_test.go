@@ -152,7 +152,7 @@ func TestStatusFirst(t *testing.T) {
 					t.Errorf("%s %d events, want 1", tc.reason, n)
 				}
 				w.wantCount("apiplatform_status_only_updates_total", 1)
-				// Also when somebody sets it back while the rest cannot be applied.
+				// Also if the status is changed back externally while the rest cannot be applied.
 				w.changeByHand("uid-s", map[string]any{"status": "ACTIVE"})
 				if wake, err := w.shouldRetry("s"); !wake || err != nil {
 					t.Errorf("%s A revocation that was undone does not wake it: %v", tc.reason, err)

@@ -147,7 +147,7 @@ func (s testGateway) addPlan(name string) emulator.Plan {
 	return p
 }
 
-// byHand creates a subscription at the gateway as somebody else.
+// byHand creates a subscription at the gateway, bypassing the provider.
 func (s testGateway) byHand(fields map[string]any) string {
 	s.t.Helper()
 	status, out := s.Do(http.MethodPost, "/subscriptions", fields)
@@ -158,7 +158,7 @@ func (s testGateway) byHand(fields map[string]any) string {
 	return id
 }
 
-// changeByHand changes a subscription at the gateway as somebody else.
+// changeByHand changes a subscription at the gateway, bypassing the provider.
 func (s testGateway) changeByHand(id string, fields map[string]any) {
 	s.t.Helper()
 	if status, out := s.Do(http.MethodPut, "/subscriptions/"+id, fields); status != http.StatusOK {
