@@ -1,7 +1,7 @@
 # An APIAccess with the team's own token and a requested subscription ID. The Secret
 # mobile-app-access receives a copy of the token, with the subscription ID and the URL.
 # Editing the Secret mobile-app-token rotates the token. Gateways 1.1.0 and 1.2.0 assign
-# their own ID and cannot rotate tokens.
+# their own ID.
 #
 # The product must allow own tokens first:
 #   kubectl patch apiproduct books --type merge -p '{"spec":{"ownTokens":"Allow"}}'

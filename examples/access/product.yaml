@@ -10,6 +10,9 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default
+  # Lets teams rotate tokens and change plans on gateways 1.1.0 and 1.2.0. A plan change
+  # can refuse calls there for a few seconds.
+  replacementPolicy: AllowDowntime
   apis:
   # The API's handle on the gateway is books.v1.
   - name: v1

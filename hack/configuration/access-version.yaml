@@ -61,8 +61,8 @@ schema:
           plan:
             description: >-
               Name of a plan in the product's spec.plans. Changing this field changes the
-              subscription's plan, except on gateways 1.1.0 and 1.2.0, which keep the old
-              plan.
+              subscription's plan, which on gateways 1.1.0 and 1.2.0 needs the product's
+              spec.replacementPolicy.
             type: string
             minLength: 1
             maxLength: 63
@@ -75,15 +75,14 @@ schema:
           billingSubscriptionId:
             $schemaOf: {kind: Subscription, path: [spec, forProvider, billingSubscriptionId]}
           tokenSecretRef:
-            $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "Secret that contains a token of your own. The product must set spec.ownTokens to Allow. Editing the Secret rotates the token, except on gateways 1.1.0 and 1.2.0, where the old token stays valid. If unset, the provider generates a token. If you unset the field later, your token stays in use until you rotate it."}}
+            $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "Secret that contains a token of your own. The product must set spec.ownTokens to Allow. Editing the Secret rotates the token, which on gateways 1.1.0 and 1.2.0 needs the product's spec.replacementPolicy. If unset, the provider generates a token. If you unset the field later, your token stays in use until you rotate it."}}
           secretName:
             description: >-
               Name of the Secret, in the same namespace, that receives token,
               subscriptionId, apiId and url. Defaults to the name of the APIAccess. An
               existing Secret that was not written for this APIAccess is rejected, and its
-              content is not revealed. Changing the name replaces a generated token.
-              Gateways 1.1.0 and 1.2.0 cannot replace a token, so there the old token stays
-              valid and the new Secret has no token.
+              content is not revealed. Changing the name replaces a generated token, which on
+              gateways 1.1.0 and 1.2.0 needs the product's spec.replacementPolicy.
             type: string
             minLength: 1
             maxLength: 253
@@ -94,6 +93,8 @@ schema:
               field to false. A suspension is applied even while other changes to the
               APIAccess are failing. Works on every gateway version. Defaults to false.
             type: boolean
+          expiresAt:
+            $schemaOf: {kind: Subscription, path: [spec, expiresAt], merge: {description: "Time from which the gateway rejects calls under this subscription, as in RFC 3339, for example 2027-06-30T00:00:00Z. The provider suspends the subscription, so it must be running. A later time, or removing the field, restores access with the same token."}}
       status:
         description: Observed state of the access.
         type: object
@@ -114,9 +115,17 @@ schema:
             type: string
           state:
             description: >-
-              Status of the subscription on the gateway. The gateway accepts calls only
-              while the status is ACTIVE.
+              Status of the subscription on the gateway, or EXPIRED once spec.expiresAt has
+              suspended it. The gateway accepts calls only while the state is ACTIVE.
             type: string
+          nextRotationAt:
+            description: Time when the token is due to be rotated under the product's spec.rotation.every.
+            type: string
+            format: date-time
+          overlapEndsAt:
+            description: Time when the old token stops working. Set only during the overlap after a rotation.
+            type: string
+            format: date-time
           url:
             description: >-
               Base URL at which consumers call the gateway. Set only if the provider config

@@ -54,6 +54,8 @@ const (
 	reasonNotPublished    = "NotPublished"
 	reasonUnknown         = "Unknown"
 	reasonImmutable       = string(v1alpha1.ReasonImmutableField)
+	reasonExpired         = string(v1alpha1.ReasonExpired)
+	reasonReplacing       = string(v1alpha1.ReasonReplacing)
 )
 
 // Keys of a team's Secret.
@@ -120,7 +122,7 @@ func decideAccess(c accessFacts) decision {
 		spec["subscriptionTokenSecretRef"] = token
 	}
 
-	desired := c.subscription(*t, spec, secret)
+	desired := c.subscription(*t, c.rotationSpec(*t, sub, token != nil), spec, secret)
 	ready, applied := managedState(desired, sub)
 	published := published(secret, token != nil, sub)
 	usage := prefixUsage + t.Product
@@ -165,7 +167,7 @@ func notAccepted(reason, message string) condition {
 // Secret does.
 func published(secret string, own bool, sub *resource) condition {
 	p := condition{Type: TypeSecretPublished, Status: isFalse, Reason: reasonNotPublished}
-	onDelete := "a new token then replaces the old one, except on a legacy gateway: there the old token stays valid until this access is suspended or deleted, and the Secret gets none"
+	onDelete := "a new token then replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy"
 	if own {
 		onDelete = "the token stays the same"
 	}
@@ -201,6 +203,8 @@ var inOurTerms = strings.NewReplacer(
 	"spec.forProvider.subscriptionPlanIdRef", "spec.plan",
 	"spec.forProvider.apiIdRef", "spec.api",
 	"spec.forProvider.apiId", "spec.api",
+	"spec.replacementPolicy", "the APIProduct's spec.replacementPolicy",
+	"spec.rotation", "the APIProduct's spec.rotation",
 )
 
 // explainApplied rewrites the Subscription's Applied condition to say which team must act, and
@@ -221,6 +225,10 @@ func (c accessFacts) explainApplied(applied condition, t target, sub *resource) 
 		if detail != "" {
 			applied.Message += "; " + detail
 		}
+	case v1alpha1.ReasonExpired:
+		applied.Message = "expired: the gateway refuses calls with its token; set a later spec.expiresAt, or remove the field, to let them through again" + c.productWarning(t)
+	case v1alpha1.ReasonReplacing:
+		applied.Message = "the token or plan is being replaced, which needs no action; keep using the token in the Secret"
 	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused:
 		// The Subscription's own message suggests edits that the owner of an access cannot
 		// make.
@@ -237,7 +245,7 @@ func (c accessFacts) explainApplied(applied condition, t target, sub *resource) 
 	case v1alpha1.ReasonTokenSecretMissing:
 		applied.Message = "the owner of this access has to create the Secret with the token: " + detail
 	case v1alpha1.ReasonLegacyGateway:
-		applied.Message = "the owner of this access has to revert the change of plan or token, or delete and recreate the access, which replaces a generated token. The Subscription reports: " + detail
+		applied.Message = c.explainLegacy(t, sub, detail)
 	case v1alpha1.ReasonAmbiguousAttempt, v1alpha1.ReasonGatewayChanged, v1alpha1.ReasonNewerBaseline:
 		applied.Message = fmt.Sprintf("the platform team has to decide, on %s: %s", object, detail)
 	default:

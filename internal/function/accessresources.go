@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
@@ -143,7 +144,7 @@ const ownTokenDenied = "the APIProduct %q does not allow own tokens; remove spec
 
 // subscription returns the desired Subscription. Crossplane generates its name, so that it
 // never takes over an existing Subscription.
-func (c accessFacts) subscription(t target, forProvider map[string]any, secret string) map[string]any {
+func (c accessFacts) subscription(t target, settings, forProvider map[string]any, secret string) map[string]any {
 	annotations := map[string]any{AnnotationAPI: t.API, AnnotationPlan: t.Plan}
 	if c.RotateToken != "" {
 		annotations[v1alpha1.AnnotationRotateToken] = c.RotateToken
@@ -155,6 +156,7 @@ func (c accessFacts) subscription(t target, forProvider map[string]any, secret s
 		// secret, and adoption replaces the token.
 		"adoptionPolicy": string(v1alpha1.SubscriptionAdoptNever),
 	}
+	maps.Copy(spec, settings)
 	if len(t.ProviderConfigRef) > 0 {
 		spec["providerConfigRef"] = t.ProviderConfigRef
 	}

@@ -30,6 +30,10 @@ const (
 	tokenGenerated = "Generated"
 )
 
+// stateExpired is the status.state of an APIAccess that the gateway refuses because of
+// spec.expiresAt.
+const stateExpired = "EXPIRED"
+
 // An appliedPlan is the plan that a subscription has at the gateway.
 type appliedPlan struct {
 	// Name in the product. Empty if there is no subscription, or it has no plan.
@@ -144,17 +148,24 @@ func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedO
 		}
 		v.Status["subscription"] = subscription
 		state := text(o, "status", "atProvider", "status")
-		if state != "" {
-			v.Status["state"] = state
+		if applied.Reason == reasonExpired {
+			state = stateExpired
 		}
-		if sub.URL != "" {
-			v.Status["url"] = sub.URL
+		for name, value := range map[string]string{
+			"state":          state,
+			"url":            sub.URL,
+			"nextRotationAt": text(o, "status", "atProvider", "nextRotationAt"),
+			"overlapEndsAt":  text(o, "status", "atProvider", "retiring", "until"),
+		} {
+			if value != "" {
+				v.Status[name] = value
+			}
 		}
 		if uid := text(o, "status", "atProvider", "token", "uid"); generated && uid != "" {
 			secret["uid"] = uid
 			if c.Status.Secret.UID != "" && c.Status.Secret.UID != uid {
 				v.Events = append(v.Events, event{Reason: "TokenReplaced", Message: fmt.Sprintf(
-					"Secret %q has a new generated token, because the Secret was deleted or renamed, or the subscription was deleted. The old token is no longer accepted: switch all clients to the new token", askedSecret)})
+					"Secret %q has a new generated token, because the Secret was deleted or renamed, or the subscription was deleted. The old token stops working: switch all clients to the new token", askedSecret)})
 			}
 		}
 		if applied.Status == isTrue {

@@ -34,6 +34,6 @@ limitations under the License.
 // removed from its product is kept while an access uses it.
 //
 // No response contains a token. Crossplane passes in the content of any Secret that a
-// Subscription names, even another team's. The function uses only Secrets that contain the
-// Subscription's ID, and takes from them only the URL and the key names.
+// Subscription names, even another team's. The function uses only Secrets that the Subscription
+// wrote, and takes from them only the URL and the key names.
 package function

@@ -198,7 +198,7 @@ func observed(req *fnv1.RunFunctionRequest) map[string]*resource {
 		res := &resource{Object: &unstructured.Unstructured{Object: r.GetResource().AsMap()}, Keys: map[string]bool{}}
 		all[name] = res
 		details := r.GetConnectionDetails()
-		if !writtenBy(details, res.Object) {
+		if !writtenBy(string(details[keySubscriptionID]), res.Object) {
 			continue
 		}
 		for k, v := range details {
@@ -207,13 +207,6 @@ func observed(req *fnv1.RunFunctionRequest) map[string]*resource {
 		res.URL = string(details[keyURL])
 	}
 	return all
-}
-
-// writtenBy reports whether the Subscription wrote the connection details. Crossplane reads
-// whichever Secret the spec names, and a team may name any Secret.
-func writtenBy(details map[string][]byte, subscription *unstructured.Unstructured) bool {
-	id := text(subscription.Object, "status", "atProvider", "id")
-	return id != "" && string(details[keySubscriptionID]) == id
 }
 
 // require asks Crossplane to look up resources.

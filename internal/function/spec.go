@@ -56,6 +56,14 @@ type productSpec struct {
 	Plans             []productPlan  `json:"plans"`
 	OwnTokens         string         `json:"ownTokens,omitempty"`
 	Protected         bool           `json:"protected,omitempty"`
+	ReplacementPolicy string         `json:"replacementPolicy,omitempty"`
+	Rotation          rotation       `json:"rotation"`
+}
+
+// A rotation has the durations of a Subscription's spec.rotation.
+type rotation struct {
+	Overlap string `json:"overlap,omitempty"`
+	Every   string `json:"every,omitempty"`
 }
 
 // A productAPI is an API of a product. ForProvider is passed through to the RestApi.
@@ -98,6 +106,7 @@ type accessSpec struct {
 	TokenSecretRef        *tokenSecretRef `json:"tokenSecretRef,omitempty"`
 	SecretName            string          `json:"secretName,omitempty"`
 	Suspended             bool            `json:"suspended,omitempty"`
+	ExpiresAt             string          `json:"expiresAt,omitempty"`
 }
 
 // A tokenSecretRef names a Secret with a token.

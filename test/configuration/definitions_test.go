@@ -127,6 +127,34 @@ func TestAdmission(t *testing.T) {
 			object: product("apis: [" + api + "], plans: [{name: gold, subscriptionPlanRef: {name: the-gold}, forProvider: {planName: Gold}}]"),
 			want:   "give neither forProvider nor adoptionPolicy",
 		},
+		"Rotation": {
+			reason: "A product sets how the tokens of its accesses are rotated.",
+			object: product("apis: [" + api + "], " + plans + ", replacementPolicy: ZeroDowntime, rotation: {every: 720h, overlap: 24h}"),
+		},
+		"UnknownReplacementPolicy": {
+			reason: "A product is refused for a setting that its Subscriptions would be refused for.",
+			object: product("apis: [" + api + "], " + plans + ", replacementPolicy: Always"),
+			want:   "spec.replacementPolicy",
+		},
+		"OverlapTooLong": {
+			reason: "The same goes for the overlap.",
+			object: product("apis: [" + api + "], " + plans + ", rotation: {every: 1h, overlap: 2h}"),
+			want:   "overlap must not be longer than every",
+		},
+		"NegativeSchedule": {
+			reason: "And for the schedule.",
+			object: product("apis: [" + api + "], " + plans + ", rotation: {every: -1h}"),
+			want:   "every must be a duration between",
+		},
+		"Expiry": {
+			reason: "An access can end at a given time.",
+			object: access("productRef: {name: books}, plan: gold, application: web-shop, expiresAt: '2027-06-30T00:00:00+02:00'"),
+		},
+		"ExpiryWithoutTime": {
+			reason: "A date alone is no point in time.",
+			object: access("productRef: {name: books}, plan: gold, application: web-shop, expiresAt: '2027-06-30'"),
+			want:   "spec.expiresAt",
+		},
 		"Access": {
 			reason: "An access needs product, plan and application.",
 			object: access("productRef: {name: books}, plan: gold, application: web-shop"),

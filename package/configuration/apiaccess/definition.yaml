@@ -90,6 +90,19 @@ spec:
                 - message: billingSubscriptionId must not begin or end with white
                     space, which the gateway would keep
                   rule: self.trim() == self
+              expiresAt:
+                description: Time from which the gateway rejects calls under this
+                  subscription, as in RFC 3339, for example 2027-06-30T00:00:00Z.
+                  The provider suspends the subscription, so it must be running. A
+                  later time, or removing the field, restores access with the same
+                  token.
+                format: date-time
+                pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                type: string
+                x-kubernetes-validations:
+                - message: expiresAt must be a point in time as in RFC 3339, for example
+                    2027-06-30T00:00:00Z
+                  rule: self.getFullYear() >= 1970
               externalRefId:
                 description: |-
                   ID to request for the subscription. Must be unique across all APIs on the
@@ -106,8 +119,8 @@ spec:
                   rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]*$')
               plan:
                 description: Name of a plan in the product's spec.plans. Changing
-                  this field changes the subscription's plan, except on gateways 1.1.0
-                  and 1.2.0, which keep the old plan.
+                  this field changes the subscription's plan, which on gateways 1.1.0
+                  and 1.2.0 needs the product's spec.replacementPolicy.
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -128,9 +141,8 @@ spec:
                   token, subscriptionId, apiId and url. Defaults to the name of the
                   APIAccess. An existing Secret that was not written for this APIAccess
                   is rejected, and its content is not revealed. Changing the name
-                  replaces a generated token. Gateways 1.1.0 and 1.2.0 cannot replace
-                  a token, so there the old token stays valid and the new Secret has
-                  no token.
+                  replaces a generated token, which on gateways 1.1.0 and 1.2.0 needs
+                  the product's spec.replacementPolicy.
                 maxLength: 253
                 minLength: 1
                 pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -144,9 +156,9 @@ spec:
               tokenSecretRef:
                 description: Secret that contains a token of your own. The product
                   must set spec.ownTokens to Allow. Editing the Secret rotates the
-                  token, except on gateways 1.1.0 and 1.2.0, where the old token stays
-                  valid. If unset, the provider generates a token. If you unset the
-                  field later, your token stays in use until you rotate it.
+                  token, which on gateways 1.1.0 and 1.2.0 needs the product's spec.replacementPolicy.
+                  If unset, the provider generates a token. If you unset the field
+                  later, your token stays in use until you rotate it.
                 properties:
                   key:
                     description: Key of the Secret that contains the token. Defaults
@@ -186,6 +198,16 @@ spec:
               api:
                 description: Name of the product's API that the subscription is for.
                 type: string
+              nextRotationAt:
+                description: Time when the token is due to be rotated under the product's
+                  spec.rotation.every.
+                format: date-time
+                type: string
+              overlapEndsAt:
+                description: Time when the old token stops working. Set only during
+                  the overlap after a rotation.
+                format: date-time
+                type: string
               plan:
                 description: Name of the plan that the subscription has on the gateway.
                   Differs from spec.plan while a plan change is pending or rejected.
@@ -210,8 +232,9 @@ spec:
                     type: string
                 type: object
               state:
-                description: Status of the subscription on the gateway. The gateway
-                  accepts calls only while the status is ACTIVE.
+                description: Status of the subscription on the gateway, or EXPIRED
+                  once spec.expiresAt has suspended it. The gateway accepts calls
+                  only while the state is ACTIVE.
                 type: string
               subscription:
                 description: The Subscription that this APIAccess composes.

@@ -775,6 +775,58 @@ spec:
                 - kind
                 - name
                 type: object
+              replacementPolicy:
+                description: Lets accesses change their token or plan on gateways
+                  1.1.0 and 1.2.0, which have to replace the subscription for that.
+                  ZeroDowntime allows a new token, with or without a new plan, and
+                  refuses no call. AllowDowntime also allows a new plan with the same
+                  token, and can refuse calls for a few seconds. Defaults to Never,
+                  which allows neither.
+                enum:
+                - Never
+                - ZeroDowntime
+                - AllowDowntime
+                type: string
+              rotation:
+                description: Overlap and schedule of token rotations, for all accesses
+                  to the product. The schedule does not apply to an access with its
+                  own token.
+                properties:
+                  every:
+                    description: |-
+                      Age at which a generated token is rotated, as a duration from 1m to 87600h, for
+                      example 720h for 30 days. A token is not rotated while its subscription denies
+                      access. Gateways 1.1.0 and 1.2.0 also need a replacementPolicy. If unset, a token
+                      is rotated only on request.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: every must be a duration between 1m and 87600h, in
+                        hours, minutes or seconds, for example 720h for 30 days
+                      rule: self.matches('^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$')
+                        && duration(self) >= duration('1m') && duration(self) <= duration('87600h')
+                  overlap:
+                    description: |-
+                      How long the old token keeps working after a rotation, as a duration from 0s to
+                      8760h. An edit also applies to an overlap in progress, so 0s ends it at once.
+                      Another rotation ends it too. The gateway counts each token's quota separately.
+                      Gateways 1.1.0 and 1.2.0 also need a replacementPolicy. If unset, the old token
+                      stops working within seconds.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: overlap must be a duration between 0s and 8760h, in
+                        hours, minutes or seconds, for example 10m or 24h
+                      rule: self.matches('^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$')
+                        && duration(self) <= duration('8760h')
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .overlap
+                  message: overlap must not be longer than every, because the next
+                    rotation ends the overlap
+                  rule: '!has(self.overlap) || !has(self.every) || !self.overlap.matches(''^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$'')
+                    || !self.every.matches(''^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$'')
+                    || duration(self.overlap) <= duration(self.every)'
             required:
             - apis
             - plans

@@ -24,11 +24,10 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: 'Secret "web-shop" does not have token, subscriptionId and apiId yet;
+  - message: Secret "web-shop" does not have token, subscriptionId and apiId yet;
       it is written once the gateway has the subscription, and again after it was
-      deleted; a new token then replaces the old one, except on a legacy gateway:
-      there the old token stays valid until this access is suspended or deleted, and
-      the Secret gets none'
+      deleted; a new token then replaces the old token, which on a legacy gateway
+      needs the product's spec.replacementPolicy
     reason: NotPublished
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -25,15 +25,15 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: the managed resource is about to be updated; if that does not happen, the events of this object say why
+  - message: the managed resource is about to be updated; if that does not happen,
+      the events of this object say why
     reason: Pending
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: 'Secret "web-shop" has token, subscriptionId, apiId and, where the gateway''s
+  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
       address is known, url. If it is deleted it is written again; a new token then
-      replaces the old one, except on a legacy gateway: there the old token stays
-      valid until this access is suspended or deleted, and the Secret gets none'
+      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM

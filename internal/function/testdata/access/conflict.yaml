@@ -43,16 +43,17 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
   - message: 'the subscription ID or the token that this access asks for is taken
-      at the gateway: choose another spec.externalRefId or another token. If the existing subscription belongs to this access, the platform team can import it with the annotation crossplane.io/external-name on Subscription "web-shop-1a2b3c"'
+      at the gateway: choose another spec.externalRefId or another token. If the existing
+      subscription belongs to this access, the platform team can import it with the
+      annotation crossplane.io/external-name on Subscription "web-shop-1a2b3c"'
     reason: AdoptionRefused
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: 'Secret "web-shop" does not have token, subscriptionId and apiId yet;
+  - message: Secret "web-shop" does not have token, subscriptionId and apiId yet;
       it is written once the gateway has the subscription, and again after it was
-      deleted; a new token then replaces the old one, except on a legacy gateway:
-      there the old token stays valid until this access is suspended or deleted, and
-      the Secret gets none'
+      deleted; a new token then replaces the old token, which on a legacy gateway
+      needs the product's spec.replacementPolicy
     reason: NotPublished
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM

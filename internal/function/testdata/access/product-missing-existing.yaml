@@ -18,20 +18,23 @@ args:
   xr: access
 want:
   conditions:
-  - message: there is no APIProduct "books" in namespace "shop"; name an existing product in spec.productRef, or ask the platform team to create it; until then, this access keeps API "v1" and plan "bronze"
+  - message: there is no APIProduct "books" in namespace "shop"; name an existing
+      product in spec.productRef, or ask the platform team to create it; until then,
+      this access keeps API "v1" and plan "bronze"
     reason: ProductMissing
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: not suspended yet, the token is still accepted; the managed resource is about to be updated; if that does not happen, the events of this object say why
+  - message: not suspended yet, the token is still accepted; the managed resource
+      is about to be updated; if that does not happen, the events of this object say
+      why
     reason: Pending
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: 'Secret "web-shop" has token, subscriptionId, apiId and, where the gateway''s
+  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
       address is known, url. If it is deleted it is written again; a new token then
-      replaces the old one, except on a legacy gateway: there the old token stays
-      valid until this access is suspended or deleted, and the Secret gets none'
+      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -20,7 +20,8 @@ args:
   xr: access
 want:
   conditions:
-  - message: spec.tokenSecretRef names Secret "web-shop", which this access also writes its token, subscription ID and URL to; set spec.secretName to another name
+  - message: spec.tokenSecretRef names Secret "web-shop", which this access also writes
+      its token, subscription ID and URL to; set spec.secretName to another name
     reason: SecretNameTaken
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -31,10 +32,9 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: 'Secret "web-shop" has token, subscriptionId, apiId and, where the gateway''s
+  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
       address is known, url. If it is deleted it is written again; a new token then
-      replaces the old one, except on a legacy gateway: there the old token stays
-      valid until this access is suspended or deleted, and the Secret gets none'
+      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM

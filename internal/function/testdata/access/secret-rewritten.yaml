@@ -31,10 +31,9 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: 'Secret "web-shop" has token, subscriptionId, apiId and, where the gateway''s
+  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
       address is known, url. If it is deleted it is written again; a new token then
-      replaces the old one, except on a legacy gateway: there the old token stays
-      valid until this access is suspended or deleted, and the Secret gets none'
+      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -120,7 +119,9 @@ want:
         matchName: books
         namespace: shop
   results:
-  - message: 'Secret "web-shop" has a new generated token, because the Secret was deleted or renamed, or the subscription was deleted. The old token is no longer accepted: switch all clients to the new token'
+  - message: 'Secret "web-shop" has a new generated token, because the Secret was
+      deleted or renamed, or the subscription was deleted. The old token stops working:
+      switch all clients to the new token'
     reason: TokenReplaced
     severity: SEVERITY_WARNING
     target: TARGET_COMPOSITE_AND_CLAIM

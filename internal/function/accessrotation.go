@@ -1,0 +1,115 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// lastYear is the last year that RFC 3339 can express.
+const lastYear = 9999
+
+// rotationSpec returns a Subscription's replacementPolicy, rotation and expiresAt. Without its
+// product, a Subscription keeps the product's settings.
+//
+// Durations and times get the form in which the provider writes them back. In any other form,
+// the provider and Crossplane would overwrite each other.
+func (c accessFacts) rotationSpec(t target, sub *resource, ownToken bool) map[string]any {
+	var policy string
+	var r rotation
+	switch {
+	case c.hasProductOf(t):
+		policy, r = c.Product.Spec.ReplacementPolicy, c.Product.Spec.Rotation
+	case sub != nil:
+		spec := fields(sub.Object.Object, "spec")
+		policy, r = text(spec, "replacementPolicy"), rotation{Overlap: text(spec, "rotation", "overlap"), Every: text(spec, "rotation", "every")}
+	}
+	if ownToken {
+		// The API server would refuse the Subscription, and with it a suspension.
+		r.Every = ""
+	}
+
+	spec, durations := map[string]any{}, map[string]any{}
+	if policy != "" {
+		spec["replacementPolicy"] = policy
+	}
+	for name, value := range map[string]string{"overlap": r.Overlap, "every": r.Every} {
+		if d, err := time.ParseDuration(value); err == nil {
+			// The CRD has no unit below milliseconds.
+			durations[name] = d.Truncate(time.Millisecond).String()
+		}
+	}
+	if len(durations) > 0 {
+		spec["rotation"] = durations
+	}
+	if at, err := time.Parse(time.RFC3339, c.Spec.ExpiresAt); err == nil && at.UTC().Year() <= lastYear {
+		spec["expiresAt"] = at.UTC().Format(time.RFC3339)
+	}
+	return spec
+}
+
+// writtenBy reports whether a Subscription wrote the Secret that has this subscription ID.
+// Crossplane reads whichever Secret the spec names, and a team may name any Secret.
+func writtenBy(id string, subscription *unstructured.Unstructured) bool {
+	o := subscription.Object
+	// During a replacement, the Secret and the status change a moment apart.
+	ids, _, _ := unstructured.NestedStringSlice(o, "status", "formerIds")
+	ids = append(ids, text(o, "status", "atProvider", "id"), text(o, "status", "replacement", "secondId"))
+	switch {
+	case id == "":
+		return false
+	case slices.Contains(ids, id):
+		return true
+	}
+	// After a delete and create, the Secret has an ID that no status has announced. The
+	// provider's record of the Secret's name stands in until it has reported the outcome.
+	applied, reported := conditionOf(subscription, TypeApplied)
+	name := text(o, "status", "connectionSecretName")
+	return (!reported || applied.Reason == reasonReplacing) && flag(o, "status", "deployed") &&
+		name != "" && name == text(o, "spec", "writeConnectionSecretToRef", "name")
+}
+
+// explainLegacy says who can do what about a change that a legacy gateway cannot make in place.
+func (c accessFacts) explainLegacy(t target, sub *resource, detail string) string {
+	inForce, _ := conditionOf(sub.Object, TypeTokenInForce)
+	plan := c.appliedPlan(sub).Name
+	generated := fields(sub.Object.Object, "spec", "forProvider", "subscriptionTokenSecretRef") == nil
+	newToken := inForce.Reason == string(v1alpha1.ReasonLegacyGateway)
+	allow := func(change string, policy v1alpha1.ReplacementPolicy) string {
+		return fmt.Sprintf("this legacy gateway can change %s only by replacing the subscription: the owner of APIProduct %q has to set spec.replacementPolicy to %s", change, t.Product, policy)
+	}
+	switch {
+	case generated && !sub.Keys[keyToken]:
+		return "the Secret has lost the generated token, and " + allow("a token", v1alpha1.ReplaceZeroDowntime) + ", or the owner of this access restores the Secret"
+	case newToken && plan != t.Plan:
+		return allow("plan and token", v1alpha1.ReplaceZeroDowntime) + fmt.Sprintf("; until then, plan %q and the earlier token stay in use", plan)
+	case newToken:
+		return allow("a token", v1alpha1.ReplaceZeroDowntime) + "; until then, the earlier token stays valid"
+	case plan == t.Plan:
+		return fmt.Sprintf("the owner of APIProduct %q has to decide: %s", t.Product, detail)
+	case text(sub.Object.Object, "spec", "replacementPolicy") == string(v1alpha1.ReplaceZeroDowntime):
+		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access rotates the token, or sets spec.plan back to %q", plan)
+	default:
+		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access sets spec.plan back to %q", plan)
+	}
+}
