@@ -318,6 +318,24 @@ spec:
                   rule: '[has(self.subscriptionPlanId), has(self.subscriptionPlanIdRef),
                     has(self.subscriptionPlanIdSelector), has(self.subscriptionPlanName)].filter(x,
                     x).size() <= 1'
+              invocation:
+                description: |-
+                  How consumers call the API. The provider only writes these values to the connection
+                  Secret, and sends nothing of them to the gateway.
+                properties:
+                  header:
+                    description: |-
+                      Header in which consumers send the token, for example Subscription-Key. The
+                      connection Secret has it in the key header.
+                    pattern: ^[-A-Za-z0-9_.]{1,255}$
+                    type: string
+                  path:
+                    description: |-
+                      Base path of the API, for example /books/v1. If the provider config sets
+                      gateway.invocationURL, the connection Secret's key apiUrl has that URL with this path.
+                    maxLength: 2048
+                    type: string
+                type: object
               managementPolicies:
                 default:
                 - '*'

@@ -367,6 +367,11 @@ type SubscriptionSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970",message="expiresAt must be a point in time as in RFC 3339, for example 2027-06-30T00:00:00Z"
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
 
+	// How consumers call the API. The provider only writes these values to the connection
+	// Secret, and sends nothing of them to the gateway.
+	// +optional
+	Invocation *Invocation `json:"invocation,omitempty"`
+
 	// Desired settings of the subscription on the gateway.
 	ForProvider SubscriptionParameters `json:"forProvider"`
 }
