@@ -1,5 +1,4 @@
-# An APIAccess as a claim. The product must be in the claim's namespace, and the Secret is
-# written there.
+# An APIAccess as a claim. The Secret is written to the claim's namespace.
 apiVersion: legacy.apiplatform.crossplane.io/v1alpha1
 kind: APIAccess
 metadata:

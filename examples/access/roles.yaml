@@ -41,3 +41,15 @@ rules:
 - apiGroups: [access.apiplatform.crossplane.io]
   resources: [apiproducts]
   verbs: [get, list, watch]
+---
+# Lets Crossplane read the labels by which a product's spec.allowedNamespaces selects.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: apiplatform-crossplane-namespaces
+  labels:
+    rbac.crossplane.io/aggregate-to-crossplane: "true"
+rules:
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [get, list, watch]

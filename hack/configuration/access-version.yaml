@@ -17,18 +17,25 @@ additionalPrinterColumns:
 - name: SECRET
   type: string
   jsonPath: .status.secret.name
+- name: REASON
+  type: string
+  jsonPath: .status.reason
 - name: SUMMARY
   type: string
   jsonPath: .status.summary
+  priority: 1
+- name: MESSAGE
+  type: string
+  jsonPath: .status.message
   priority: 1
 schema:
   openAPIV3Schema:
     type: object
     description: >-
       An APIAccess gives an application access to one API of an APIProduct, under
-      one of the product's plans. It produces a Secret with the keys token,
+      one of the product's plans. It produces a Secret with the keys token, header,
       subscriptionId, apiId and, if the provider config sets gateway.invocationURL,
-      url.
+      url and apiUrl.
     required: [spec]
     properties:
       spec:
@@ -41,8 +48,7 @@ schema:
         properties:
           productRef:
             description: >-
-              The APIProduct to access, in the same namespace. Cannot be changed once the
-              subscription exists.
+              The APIProduct to access. Cannot be changed once the subscription exists.
             type: object
             required: [name]
             properties:
@@ -51,6 +57,14 @@ schema:
                 type: string
                 minLength: 1
                 maxLength: 63
+              namespace:
+                description: >-
+                  Namespace of the APIProduct, whose spec.allowedNamespaces must match the
+                  namespace of the APIAccess. Defaults to the namespace of the APIAccess.
+                type: string
+                minLength: 1
+                maxLength: 63
+                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
           api:
             description: >-
               Name of an API in the product's spec.apis. May be unset if the product has
@@ -78,8 +92,8 @@ schema:
             $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "Secret that contains a token of your own. The product must set spec.ownTokens to Allow. Editing the Secret rotates the token, which on gateways 1.1.0 and 1.2.0 needs the product's spec.replacementPolicy. If unset, the provider generates a token. If you unset the field later, your token stays in use until you rotate it."}}
           secretName:
             description: >-
-              Name of the Secret, in the same namespace, that receives token,
-              subscriptionId, apiId and url. Defaults to the name of the APIAccess. An
+              Name of the Secret, in the same namespace, that receives the token.
+              Defaults to the name of the APIAccess. An
               existing Secret that was not written for this APIAccess is rejected, and its
               content is not revealed. Changing the name replaces a generated token, which on
               gateways 1.1.0 and 1.2.0 needs the product's spec.replacementPolicy.
@@ -103,6 +117,14 @@ schema:
             description: >-
               One-line summary of the plan, the API and the state, with the reason for any
               problem.
+            type: string
+          reason:
+            description: >-
+              Reason of the first of the conditions Accepted, Applied and SecretPublished that
+              is not True. Unset if all are True.
+            type: string
+          message:
+            description: Message of that condition, which says who has to do what.
             type: string
           api:
             description: Name of the product's API that the subscription is for.
@@ -143,7 +165,7 @@ schema:
                 type: string
           secret:
             description: >-
-              The Secret that contains token, subscriptionId, apiId and url. A new Secret
+              The Secret that contains the token. A new Secret
               name or token source appears here only after it is applied.
             type: object
             properties:

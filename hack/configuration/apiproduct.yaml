@@ -18,9 +18,19 @@ spec:
     served: true
     referenceable: true
     additionalPrinterColumns:
+    - name: APIS
+      type: string
+      jsonPath: .status.catalogue.apis
+    - name: PLANS
+      type: string
+      jsonPath: .status.catalogue.plans
+    - name: WAITING
+      type: integer
+      jsonPath: .status.waitingCount
     - name: SUMMARY
       type: string
       jsonPath: .status.summary
+      priority: 1
     - name: PROTECTED
       type: string
       jsonPath: .status.conditions[?(@.type=='Protected')].status
@@ -54,7 +64,7 @@ spec:
                   kind:
                     description: >-
                       Kind of the provider config. A ProviderConfig must be in the product's
-                      namespace.
+                      namespace, and serves only the accesses there.
                     type: string
                     enum: [ClusterProviderConfig, ProviderConfig]
                   name:
@@ -66,7 +76,7 @@ spec:
                 description: >-
                   APIs of the product. Each entry becomes a RestApi that offers all of the
                   product's plans. An API that you remove from the list stays on the gateway
-                  until no Subscription in this namespace uses it.
+                  until no APIAccess, and no Subscription in this namespace, uses it.
                 type: array
                 minItems: 1
                 maxItems: 16
@@ -94,7 +104,7 @@ spec:
                 description: >-
                   Plans that an APIAccess can choose, for any API of the product. A plan that
                   you remove from the list accepts no new APIAccess, and stays until no
-                  Subscription in this namespace uses it.
+                  APIAccess, and no Subscription in this namespace, uses it.
                 type: array
                 minItems: 1
                 maxItems: 50
@@ -115,6 +125,13 @@ spec:
                       minLength: 1
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    approval:
+                      description: >-
+                        With Manual, an APIAccess gets this plan only while spec.approvals lists it.
+                        Changing a plan to Manual suspends its accesses that are not listed. Defaults
+                        to Automatic.
+                      type: string
+                      enum: [Automatic, Manual]
                     subscriptionPlanRef:
                       description: >-
                         Existing SubscriptionPlan in the same namespace to offer, so that several
@@ -133,10 +150,79 @@ spec:
                       $schemaOf: {kind: SubscriptionPlan, path: [spec, adoptionPolicy], without: [default]}
                     forProvider:
                       $schemaOf: {kind: SubscriptionPlan, path: [spec, forProvider], optional: [planName], describe: {planName: "Name of the plan, unique on the gateway. Defaults to the product's name, a dot and the plan's name within the product, for example books.gold."}}
+              allowedNamespaces:
+                description: >-
+                  Label selector for the other namespaces whose accesses may use the product. If
+                  unset, only the product's own namespace may; if empty, all may. The accesses of
+                  a namespace that stops matching are suspended. For any label but
+                  kubernetes.io/metadata.name, Crossplane needs permission to read namespaces.
+                type: object
+                x-kubernetes-map-type: atomic
+                properties:
+                  matchLabels:
+                    description: Labels that a namespace must have.
+                    type: object
+                    maxProperties: 16
+                    additionalProperties: {type: string, maxLength: 63}
+                  matchExpressions:
+                    description: Requirements that a namespace's labels must all meet.
+                    type: array
+                    maxItems: 16
+                    x-kubernetes-list-type: atomic
+                    items:
+                      type: object
+                      required: [key, operator]
+                      x-kubernetes-validations:
+                      - rule: "(self.operator in ['In', 'NotIn']) == (has(self.values) && size(self.values) > 0)"
+                        message: values must be given with the operators In and NotIn, and with no other operator
+                      properties:
+                        key:
+                          description: Key of the label.
+                          type: string
+                          minLength: 1
+                          maxLength: 317
+                        operator:
+                          description: How the label relates to values.
+                          type: string
+                          enum: [In, NotIn, Exists, DoesNotExist]
+                        values:
+                          description: Values of the label, for In and NotIn.
+                          type: array
+                          maxItems: 1000
+                          x-kubernetes-list-type: atomic
+                          items: {type: string, maxLength: 63}
+              approvals:
+                description: >-
+                  Accesses that may use a plan with approval Manual. Removing an entry suspends
+                  its access. An entry covers any APIAccess or claim of that name, also one that
+                  is created later, for any API of the product.
+                type: array
+                maxItems: 1000
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys: [namespace, name, plan]
+                items:
+                  type: object
+                  required: [namespace, name, plan]
+                  properties:
+                    namespace:
+                      description: Namespace of the APIAccess.
+                      type: string
+                      minLength: 1
+                      maxLength: 63
+                    name:
+                      description: Name of the APIAccess.
+                      type: string
+                      minLength: 1
+                      maxLength: 253
+                    plan:
+                      description: Name of the plan within the product.
+                      type: string
+                      minLength: 1
+                      maxLength: 63
               ownTokens:
                 description: >-
                   Whether an APIAccess may supply its own token in spec.tokenSecretRef. With
-                  Allow, anyone who can create an APIAccess can read any Secret in this
+                  Allow, anyone who can create an APIAccess can read any Secret in its
                   namespace by naming it as the token. After a change to Deny, an APIAccess that
                   already uses its own token keeps it as long as its Subscription exists.
                 type: string
@@ -161,6 +247,35 @@ spec:
                   Number of APIs and plans that are ready, for example "2 of 2 APIs, 1 of 2
                   plans ready".
                 type: string
+              catalogue:
+                description: The product's offer, as kubectl get shows it.
+                type: object
+                properties:
+                  apis:
+                    description: Names of the APIs.
+                    type: string
+                  plans:
+                    description: Names of the plans, each with its limit on the gateway and whether it needs approval.
+                    type: string
+              waitingCount:
+                description: Number of accesses that wait for approval. Unset if no plan needs approval.
+                type: integer
+              waiting:
+                description: The 20 accesses that have waited longest for approval, in the form of spec.approvals.
+                type: array
+                maxItems: 20
+                items:
+                  type: object
+                  properties:
+                    namespace:
+                      description: Namespace of the APIAccess.
+                      type: string
+                    name:
+                      description: Name of the APIAccess.
+                      type: string
+                    plan:
+                      description: Name of the requested plan.
+                      type: string
               apis:
                 description: State of each API of the product.
                 type: array
@@ -176,6 +291,15 @@ spec:
                       type: boolean
                     restApi:
                       description: Name of the composed RestApi, which is also the API's handle on the gateway.
+                      type: string
+                    id:
+                      description: Handle of the API, once it is on the gateway.
+                      type: string
+                    context:
+                      description: Base path of the API on the gateway, with $version replaced.
+                      type: string
+                    header:
+                      description: Header in which consumers send their token.
                       type: string
                     message:
                       description: Reason why the API is not ready, or a warning about a ready API.
@@ -200,6 +324,9 @@ spec:
                       type: boolean
                     subscriptionPlan:
                       description: Name of the composed or referenced SubscriptionPlan.
+                      type: string
+                    id:
+                      description: ID of the plan, once it is on the gateway.
                       type: string
                     message:
                       description: Reason why the plan is not ready, or a warning about a ready plan.

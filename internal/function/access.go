@@ -19,9 +19,7 @@ package function
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -32,30 +30,36 @@ import (
 const (
 	nameSubscription = "subscription"
 	prefixUsage      = "usage-of-"
+	prefixRequest    = "request-for-"
 )
 
 // Reasons of an APIAccess's conditions.
 const (
-	reasonAccepted        = "Accepted"
-	reasonLookingUp       = "LookingUp"
-	reasonClaimMissing    = "ClaimMissing"
-	reasonProductMissing  = "ProductMissing"
-	reasonProductDeleting = "ProductDeleting"
-	reasonAPIUnknown      = "ApiUnknown"
-	reasonAPINotNamed     = "ApiNotNamed"
-	reasonPlanUnknown     = "PlanUnknown"
-	reasonWithdrawn       = "Withdrawn"
-	reasonGatewayKept     = "GatewayKept"
-	reasonSecretNameTaken = "SecretNameTaken"
-	reasonOwnTokenDenied  = "OwnTokenDenied"
-	reasonNotAccepted     = "NotAccepted"
-	reasonSuspended       = "Suspended"
-	reasonPublished       = "Published"
-	reasonNotPublished    = "NotPublished"
-	reasonUnknown         = "Unknown"
-	reasonImmutable       = string(v1alpha1.ReasonImmutableField)
-	reasonExpired         = string(v1alpha1.ReasonExpired)
-	reasonReplacing       = string(v1alpha1.ReasonReplacing)
+	reasonAccepted            = "Accepted"
+	reasonLookingUp           = "LookingUp"
+	reasonClaimMissing        = "ClaimMissing"
+	reasonProductMissing      = "ProductMissing"
+	reasonProductDeleting     = "ProductDeleting"
+	reasonAPIUnknown          = "ApiUnknown"
+	reasonAPINotNamed         = "ApiNotNamed"
+	reasonPlanUnknown         = "PlanUnknown"
+	reasonWithdrawn           = "Withdrawn"
+	reasonGatewayKept         = "GatewayKept"
+	reasonSecretNameTaken     = "SecretNameTaken"
+	reasonOwnTokenDenied      = "OwnTokenDenied"
+	reasonNamespaceNotAllowed = "NamespaceNotAllowed"
+	reasonApprovalPending     = "ApprovalPending"
+	reasonApprovalWithdrawn   = "ApprovalWithdrawn"
+	reasonConfigNotShared     = "ProviderConfigNotShared"
+	reasonProductNotReady     = "ProductNotReady"
+	reasonNotAccepted         = "NotAccepted"
+	reasonSuspended           = "Suspended"
+	reasonPublished           = "Published"
+	reasonNotPublished        = "NotPublished"
+	reasonUnknown             = "Unknown"
+	reasonImmutable           = string(v1alpha1.ReasonImmutableField)
+	reasonExpired             = string(v1alpha1.ReasonExpired)
+	reasonReplacing           = string(v1alpha1.ReasonReplacing)
 )
 
 // Keys of a team's Secret.
@@ -81,11 +85,13 @@ type accessFacts struct {
 	// Product is the referenced APIProduct, or nil if it is missing or not looked up yet.
 	Product  *product
 	LookedUp bool
+	// CurrentProduct is the Subscription's product, if the spec refers to another.
+	CurrentProduct *product
 	// DeployedAPI is the RestApi that the subscription belongs to at the gateway, if the spec
 	// refers to another. That happens when the spec changes while the outcome of a create is
 	// unknown.
 	DeployedAPI *unstructured.Unstructured
-	// Plans are the SubscriptionPlans of the namespace, if needsPlanLookup.
+	// Plans are the SubscriptionPlans of the product's namespace, if needsPlanLookup.
 	Plans []*unstructured.Unstructured
 	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
@@ -94,14 +100,46 @@ type accessFacts struct {
 // A product is the part of an APIProduct that an APIAccess needs.
 type product struct {
 	Deleting bool
+	// Excluded is true if the product does not allow the namespace of the access.
+	Excluded bool
 	Spec     productSpec
 	Status   productStatus
+}
+
+// productOf returns the product of the requested or the current target, or nil.
+func (c accessFacts) productOf(t target) *product {
+	if t.Product == c.Spec.ProductRef {
+		return c.Product
+	}
+	return c.CurrentProduct
+}
+
+// hasProductOf reports whether c.Product is the target's product, and open to this access. It is
+// not after a refused move to another product.
+func (c accessFacts) hasProductOf(t target) bool {
+	return c.Product != nil && !c.Product.Excluded && t.Product == c.Spec.ProductRef
 }
 
 // decideAccess returns the desired resources, status and conditions of an APIAccess.
 func decideAccess(c accessFacts) decision {
 	sub := c.Observed[nameSubscription]
 	t, accepted := c.target(sub)
+	if sub != nil {
+		c.Namespace = cmp.Or(c.Namespace, sub.Object.GetNamespace())
+	}
+
+	v := c.grant(t, sub, accepted)
+	if accepted.Reason == reasonApprovalPending || accepted.Status == isTrue && c.Product.Spec.lacks(c.approvalOf(c.Spec.Plan)) {
+		name, request := c.request()
+		v.Composed[name] = desiredResource{Object: request, Ready: true}
+	}
+	c.showCause(&v)
+	avoidInvalidNames(c.CompositeName, v.Composed)
+	return v
+}
+
+// grant is the decision about the Subscription, and the Usage that goes with it.
+func (c accessFacts) grant(t *target, sub *resource, accepted condition) decision {
 	secret, token, refused := c.secrets(sub, t)
 	if refused != nil && accepted.Status == isTrue {
 		accepted = *refused
@@ -109,11 +147,12 @@ func decideAccess(c accessFacts) decision {
 	if sub == nil && accepted.Status != isTrue {
 		return noAccess(accepted)
 	}
-	if sub != nil {
-		c.Namespace = cmp.Or(c.Namespace, sub.Object.GetNamespace())
-	}
 
-	spec, unchanged, cleared := c.forProvider(*t, sub)
+	p := c.decidePermission(*t, sub)
+	if p.Message != "" {
+		accepted = notAccepted(p.Withheld, p.Message)
+	}
+	spec, unchanged, cleared := c.forProvider(*t, p, sub)
 	if len(unchanged) > 0 && accepted.Status == isTrue {
 		accepted = notAccepted(reasonImmutable, fmt.Sprintf(
 			"cannot change %s once the subscription is at the gateway; revert the edit, or delete and recreate this access, which replaces a generated token", list(unchanged)))
@@ -122,25 +161,33 @@ func decideAccess(c accessFacts) decision {
 		spec["subscriptionTokenSecretRef"] = token
 	}
 
-	desired := c.subscription(*t, c.rotationSpec(*t, sub, token != nil), spec, secret)
+	settings := c.rotationSpec(*t, sub, token != nil)
+	if invocation := c.invocation(*t, sub); invocation != nil {
+		settings["invocation"] = invocation
+	}
+	desired := c.subscription(*t, p, settings, spec, secret)
 	ready, applied := managedState(desired, sub)
 	published := published(secret, token != nil, sub)
-	usage := prefixUsage + t.Product
+	usage := prefixUsage + t.Product.Name
 
 	v := decision{
 		Composed: map[string]desiredResource{
 			nameSubscription: {Object: desired, Ready: ready && published.Status == isTrue},
 			usage:            {Object: c.usage(*t), Ready: isReady(c.Observed[usage])},
 		},
-		Conditions: []condition{accepted, c.explainApplied(applied, *t, sub), published, tokenInForce(sub)},
+		Conditions: []condition{accepted, c.explainApplied(applied, *t, p, sub), published, tokenInForce(sub)},
 	}
 	// An access is not ready while any part of its spec is refused or still to be applied.
-	v.NotReady = refused != nil || len(unchanged) > 0 || cleared || c.Spec.Plan != t.Plan || c.Spec.ProductRef.Name != t.Product || c.Spec.API != "" && c.Spec.API != t.API
+	v.NotReady = refused != nil || len(unchanged) > 0 || cleared || p.Withheld != "" || !c.asksFor(*t)
 	v.Waiting = accepted.Status != isTrue || !ready || cleared
 	v.Soon = ready && published.Status != isTrue
 	c.setStatus(&v, *t, secret, token != nil, sub, accepted, applied)
-	avoidInvalidNames(c.CompositeName, v.Composed)
 	return v
+}
+
+// asksFor reports whether the spec names this target.
+func (c accessFacts) asksFor(t target) bool {
+	return c.Spec.ProductRef == t.Product && c.Spec.Plan == t.Plan && cmp.Or(c.Spec.API, t.API) == t.API
 }
 
 // noAccess is the decision for an APIAccess that has no Subscription and is refused one.
@@ -174,7 +221,7 @@ func published(secret string, own bool, sub *resource) condition {
 	if sub != nil && text(sub.Object.Object, "spec", "writeConnectionSecretToRef", "name") == secret &&
 		sub.Keys[keyToken] && sub.Keys[keySubscriptionID] && sub.Keys[keyAPIID] {
 		p.Status, p.Reason = isTrue, reasonPublished
-		p.Message = fmt.Sprintf("Secret %q has token, subscriptionId, apiId and, where the gateway's address is known, url. If it is deleted it is written again; %s", secret, onDelete)
+		p.Message = fmt.Sprintf("Secret %q has token, header, subscriptionId, apiId and, where the gateway's address is known, url and apiUrl. If it is deleted it is written again; %s", secret, onDelete)
 		return p
 	}
 	p.Message = fmt.Sprintf("Secret %q does not have token, subscriptionId and apiId yet; it is written once the gateway has the subscription, and again after it was deleted; %s", secret, onDelete)
@@ -191,122 +238,4 @@ func tokenInForce(sub *resource) condition {
 		}
 	}
 	return condition{Type: TypeTokenInForce, Status: isUnknown, Reason: reasonUnknown, Message: "the state of the token is not known yet"}
-}
-
-// inOurTerms translates a Subscription's field paths to those of an APIAccess.
-var inOurTerms = strings.NewReplacer(
-	"spec.writeConnectionSecretToRef", "spec.secretName",
-	"spec.forProvider.subscriptionTokenSecretRef", "spec.tokenSecretRef",
-	"spec.forProvider.externalRefId", "spec.externalRefId",
-	"spec.forProvider.applicationId", "spec.application",
-	"spec.forProvider.billing", "spec.billing",
-	"spec.forProvider.subscriptionPlanIdRef", "spec.plan",
-	"spec.forProvider.apiIdRef", "spec.api",
-	"spec.forProvider.apiId", "spec.api",
-	"spec.replacementPolicy", "the APIProduct's spec.replacementPolicy",
-	"spec.rotation", "the APIProduct's spec.rotation",
-)
-
-// explainApplied rewrites the Subscription's Applied condition to say which team must act, and
-// how.
-func (c accessFacts) explainApplied(applied condition, t target, sub *resource) condition {
-	detail := inOurTerms.Replace(applied.Message)
-	object := "the Subscription"
-	if sub != nil {
-		object = fmt.Sprintf("Subscription %q", sub.Object.GetName())
-	}
-	switch xpv2.ConditionReason(applied.Reason) {
-	case v1alpha1.ReasonApplied:
-		applied.Message = fmt.Sprintf("application %q has access to API %q of product %q under plan %q", c.Spec.Application, t.API, t.Product, t.Plan)
-		if c.Spec.Suspended {
-			applied.Reason = reasonSuspended
-			applied.Message = "suspended: the gateway refuses calls with its token; set spec.suspended to false to let them through again" + c.productWarning(t)
-		}
-		if detail != "" {
-			applied.Message += "; " + detail
-		}
-	case v1alpha1.ReasonExpired:
-		applied.Message = "expired: the gateway refuses calls with its token; set a later spec.expiresAt, or remove the field, to let them through again" + c.productWarning(t)
-	case v1alpha1.ReasonReplacing:
-		applied.Message = "the token or plan is being replaced, which needs no action; keep using the token in the Secret"
-	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused:
-		// The Subscription's own message suggests edits that the owner of an access cannot
-		// make.
-		applied.Message = "the subscription ID or the token that this access asks for is taken at the gateway: choose another spec.externalRefId or another token. " +
-			"If the existing subscription belongs to this access, the platform team can import it with the annotation crossplane.io/external-name on " + object
-	case v1alpha1.ReasonAPIMissing, v1alpha1.ReasonPlanPending, v1alpha1.ReasonPlanMissing:
-		applied.Message = detail + c.productProblems(t)
-	case reasonReconcileError:
-		applied.Message = fmt.Sprintf("the spec cannot be applied at the moment; the gateway keeps its last applied state, and the provider retries. If this persists, the platform team has to look at %s and %s: %s",
-			object, configName(t.ProviderConfigRef), detail)
-	case v1alpha1.ReasonGatewayUnavailable:
-		applied.Message = fmt.Sprintf("the gateway of product %q is unavailable; it keeps its last applied state, and the provider retries. If this persists, the platform team has to look at %s: %s",
-			t.Product, configName(t.ProviderConfigRef), detail)
-	case v1alpha1.ReasonTokenSecretMissing:
-		applied.Message = "the owner of this access has to create the Secret with the token: " + detail
-	case v1alpha1.ReasonLegacyGateway:
-		applied.Message = c.explainLegacy(t, sub, detail)
-	case v1alpha1.ReasonAmbiguousAttempt, v1alpha1.ReasonGatewayChanged, v1alpha1.ReasonNewerBaseline:
-		applied.Message = fmt.Sprintf("the platform team has to decide, on %s: %s", object, detail)
-	default:
-		applied.Message = detail
-	}
-	if c.Spec.Suspended && sub != nil && text(sub.Object.Object, "status", "atProvider", "status") == string(v1alpha1.SubscriptionActive) && applied.Status != isTrue {
-		applied.Message = "not suspended yet, the token is still accepted; " + applied.Message
-	}
-	return applied
-}
-
-// hasProductOf reports whether c.Product is the target's product. It is not after a refused
-// move to another product.
-func (c accessFacts) hasProductOf(t target) bool {
-	return c.Product != nil && t.Product == c.Spec.ProductRef.Name
-}
-
-// productProblems returns the product's explanation of why the target's API or plan is not
-// ready.
-func (c accessFacts) productProblems(t target) string {
-	if !c.hasProductOf(t) {
-		return ""
-	}
-	var notes []string
-	for _, of := range []struct {
-		kind, name string
-		parts      []partStatus
-	}{
-		{"API", t.API, c.Product.Status.APIs},
-		{"plan", t.Plan, c.Product.Status.Plans},
-	} {
-		for _, p := range of.parts {
-			if p.Name == of.name && !p.Ready {
-				notes = append(notes, fmt.Sprintf("%s %q is not ready: %s", of.kind, p.Name, cmp.Or(p.Message, "no reason is given")))
-			}
-		}
-	}
-	if len(notes) == 0 {
-		return ""
-	}
-	return fmt.Sprintf(". For the platform team, from APIProduct %q: %s", t.Product, strings.Join(notes, "; "))
-}
-
-// productWarning returns the product's warning about a ready API, for example that it needs no
-// token.
-func (c accessFacts) productWarning(t target) string {
-	if !c.hasProductOf(t) {
-		return ""
-	}
-	for _, p := range c.Product.Status.APIs {
-		if p.Name == t.API && p.Ready && p.Message != "" {
-			return fmt.Sprintf(". But the platform team has to look at API %q of APIProduct %q: %s", t.API, t.Product, p.Message)
-		}
-	}
-	return ""
-}
-
-// configName formats a providerConfigRef for a message.
-func configName(ref map[string]any) string {
-	if len(ref) == 0 {
-		return "the provider configuration"
-	}
-	return fmt.Sprintf("%s %q", cmp.Or(text(ref, "kind"), "ClusterProviderConfig"), text(ref, "name"))
 }

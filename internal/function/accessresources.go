@@ -21,22 +21,27 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"maps"
+	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
 // forProvider returns the Subscription's spec.forProvider, a description of each field whose
 // requested value is refused, and whether a field was cleared to be set by the next reconcile.
-func (c accessFacts) forProvider(t target, sub *resource) (spec map[string]any, unchanged []string, cleared bool) {
+func (c accessFacts) forProvider(t target, p permission, sub *resource) (spec map[string]any, unchanged []string, cleared bool) {
 	status := v1alpha1.SubscriptionActive
-	if c.Spec.Suspended {
+	if c.Spec.Suspended || p.Withheld != "" {
 		status = v1alpha1.SubscriptionInactive
 	}
-	spec = map[string]any{
-		"apiIdRef": map[string]any{"name": t.APIObject},
-		"status":   string(status),
+	spec = map[string]any{"status": string(status)}
+	if t.APIID != "" {
+		spec["apiId"] = t.APIID
+	} else {
+		spec["apiIdRef"] = map[string]any{"name": t.APIObject}
 	}
-	if t.PlanObject != "" {
+	if t.PlanID != "" {
+		spec["subscriptionPlanId"] = t.PlanID
+	} else if t.PlanObject != "" {
 		spec["subscriptionPlanIdRef"] = map[string]any{"name": t.PlanObject}
 	}
 	for _, f := range []struct{ field, specPath, value string }{
@@ -114,20 +119,17 @@ func (c accessFacts) secrets(sub *resource, t *target) (name string, token map[s
 	}
 	ref := c.Spec.TokenSecretRef
 	// A product's ownTokens applies only to accesses to that product.
-	allowed := c.Product != nil && c.Product.Spec.OwnTokens == ownTokensAllow && (t == nil || t.Product == c.Spec.ProductRef.Name)
-	refuse := func(reason, format string, a ...any) *condition {
-		return new(notAccepted(reason, fmt.Sprintf(format, a...)))
-	}
+	allowed := t != nil && c.hasProductOf(*t) && c.Product.Spec.OwnTokens == ownTokensAllow
 	switch {
 	case ref == nil:
 		return name, nil, nil
 	case ref.Name == name:
-		refused = refuse(reasonSecretNameTaken, "spec.tokenSecretRef names Secret %q, which this access also writes its token, subscription ID and URL to; set spec.secretName to another name", name)
+		refused = refusal(reasonSecretNameTaken, "spec.tokenSecretRef names Secret %q, which this access also writes its token, subscription ID and URL to; set spec.secretName to another name", name)
 		if sub != nil {
 			return text(sub.Object.Object, "spec", "writeConnectionSecretToRef", "name"), currentRef, refused
 		}
 	case !allowed && (text(currentRef, "name") != ref.Name || cmp.Or(text(currentRef, "key"), keyToken) != cmp.Or(ref.Key, keyToken)):
-		return name, currentRef, refuse(reasonOwnTokenDenied, ownTokenDenied, c.Spec.ProductRef.Name)
+		return name, currentRef, refusal(reasonOwnTokenDenied, ownTokenDenied, c.Spec.ProductRef)
 	}
 	token = map[string]any{"name": ref.Name}
 	if ref.Key != "" {
@@ -140,14 +142,42 @@ func (c accessFacts) secrets(sub *resource, t *target) (name string, token map[s
 // tokens.
 const ownTokensAllow = "Allow"
 
-const ownTokenDenied = "the APIProduct %q does not allow own tokens; remove spec.tokenSecretRef to get a generated token, or ask the platform team to set spec.ownTokens of the product to " + ownTokensAllow
+const ownTokenDenied = "the APIProduct %s does not allow own tokens; remove spec.tokenSecretRef to get a generated token, or ask the platform team to set spec.ownTokens of the product to " + ownTokensAllow
+
+// invocation returns the Subscription's spec.invocation, from which the provider writes apiUrl and
+// header. It stays as it is while the product does not report the API.
+func (c accessFacts) invocation(t target, sub *resource) map[string]any {
+	if c.hasProductOf(t) {
+		if api := partOf(c.Product.Status.APIs, t.APIObject); api.Context != "" {
+			invocation := map[string]any{"path": api.Context}
+			if api.Header != "" {
+				invocation["header"] = api.Header
+			}
+			return invocation
+		}
+	}
+	if sub == nil {
+		return nil
+	}
+	return fields(sub.Object.Object, "spec", "invocation")
+}
 
 // subscription returns the desired Subscription. Crossplane generates its name, so that it
 // never takes over an existing Subscription.
-func (c accessFacts) subscription(t target, settings, forProvider map[string]any, secret string) map[string]any {
+func (c accessFacts) subscription(t target, p permission, settings, forProvider map[string]any, secret string) map[string]any {
 	annotations := map[string]any{AnnotationAPI: t.API, AnnotationPlan: t.Plan}
-	if c.RotateToken != "" {
-		annotations[v1alpha1.AnnotationRotateToken] = c.RotateToken
+	labels := map[string]any{LabelProduct: t.Product.Name}
+	if t.Product.Namespace != "" {
+		labels[LabelProductNamespace], annotations[AnnotationPlanObject] = t.Product.Namespace, t.PlanObject
+	}
+	for name, value := range map[string]string{
+		v1alpha1.AnnotationRotateToken: c.RotateToken,
+		AnnotationWithheld:             p.Withheld,
+		AnnotationManualPlans:          strings.Join(p.ManualPlans, " "),
+	} {
+		if value != "" {
+			annotations[name] = value
+		}
 	}
 	spec := map[string]any{
 		"forProvider":                forProvider,
@@ -165,7 +195,7 @@ func (c accessFacts) subscription(t target, settings, forProvider map[string]any
 		"kind":       v1alpha1.SubscriptionKind,
 		"metadata": map[string]any{
 			"namespace":   c.Namespace,
-			"labels":      map[string]any{LabelProduct: t.Product},
+			"labels":      labels,
 			"annotations": annotations,
 		},
 		"spec": spec,
@@ -179,13 +209,9 @@ func (c accessFacts) usage(t target) map[string]any {
 	return map[string]any{
 		"apiVersion": usageAPIVersion,
 		"kind":       usageKind,
-		"metadata":   map[string]any{"name": usageName(c.CompositeName, t.Product), "namespace": c.Namespace},
+		"metadata":   map[string]any{"name": usageName(c.CompositeName, t.Product.Name), "namespace": c.Namespace},
 		"spec": map[string]any{
-			"of": map[string]any{
-				"apiVersion":  Group + "/" + Version,
-				"kind":        kindProduct,
-				"resourceRef": map[string]any{"name": t.Product},
-			},
+			"of": usedProduct(t.Product),
 			"by": map[string]any{
 				"apiVersion":       v1alpha1.SchemeGroupVersion.String(),
 				"kind":             v1alpha1.SubscriptionKind,
@@ -194,6 +220,15 @@ func (c accessFacts) usage(t target) map[string]any {
 			"reason": fmt.Sprintf("APIAccess %q is an access to it; have that deleted first", c.Name),
 		},
 	}
+}
+
+// usedProduct returns the spec.of of a Usage.
+func usedProduct(ref productRef) map[string]any {
+	resourceRef := map[string]any{"name": ref.Name}
+	if ref.Namespace != "" {
+		resourceRef["namespace"] = ref.Namespace
+	}
+	return map[string]any{"apiVersion": Group + "/" + Version, "kind": kindProduct, "resourceRef": resourceRef}
 }
 
 // usageName names the access, because Crossplane shows the name when it refuses to delete the

@@ -96,7 +96,7 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 	generated := fields(sub.Object.Object, "spec", "forProvider", "subscriptionTokenSecretRef") == nil
 	newToken := inForce.Reason == string(v1alpha1.ReasonLegacyGateway)
 	allow := func(change string, policy v1alpha1.ReplacementPolicy) string {
-		return fmt.Sprintf("this legacy gateway can change %s only by replacing the subscription: the owner of APIProduct %q has to set spec.replacementPolicy to %s", change, t.Product, policy)
+		return fmt.Sprintf("this legacy gateway can change %s only by replacing the subscription: the owner of APIProduct %s has to set spec.replacementPolicy to %s", change, t.Product, policy)
 	}
 	switch {
 	case generated && !sub.Keys[keyToken]:
@@ -106,7 +106,7 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 	case newToken:
 		return allow("a token", v1alpha1.ReplaceZeroDowntime) + "; until then, the earlier token stays valid"
 	case plan == t.Plan:
-		return fmt.Sprintf("the owner of APIProduct %q has to decide: %s", t.Product, detail)
+		return fmt.Sprintf("the owner of APIProduct %s has to decide: %s", t.Product, detail)
 	case text(sub.Object.Object, "spec", "replacementPolicy") == string(v1alpha1.ReplaceZeroDowntime):
 		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access rotates the token, or sets spec.plan back to %q", plan)
 	default:

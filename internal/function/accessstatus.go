@@ -72,11 +72,14 @@ func (c accessFacts) appliedPlan(sub *resource) appliedPlan {
 	if i >= 0 {
 		return appliedPlan{Name: c.planName(*asked, c.Plans[i]), Object: c.Plans[i].GetName()}
 	}
+	if id != "" && id == asked.PlanID {
+		return appliedPlan{Name: asked.Plan, Object: asked.PlanObject}
+	}
 	// No SubscriptionPlan has the ID, as after a restore without status, or a change at the gateway.
 	name := text(observed, "subscriptionPlanName")
-	if c.hasProductOf(*asked) {
-		for _, p := range c.Product.Spec.Plans {
-			if name == cmp.Or(text(p.ForProvider, "planName"), planObject(asked.Product, p)) {
+	if of := c.productOf(*asked); of != nil {
+		for _, p := range of.Spec.Plans {
+			if name == cmp.Or(text(p.ForProvider, "planName"), planObject(asked.Product.Name, p)) {
 				return appliedPlan{Name: p.Name}
 			}
 		}
@@ -90,14 +93,14 @@ func (c accessFacts) planName(asked target, plan *unstructured.Unstructured) str
 	if object == asked.PlanObject {
 		return asked.Plan
 	}
-	if c.hasProductOf(asked) {
-		for _, p := range c.Product.Spec.Plans {
-			if planObject(asked.Product, p) == object {
+	if of := c.productOf(asked); of != nil {
+		for _, p := range of.Spec.Plans {
+			if planObject(asked.Product.Name, p) == object {
 				return p.Name
 			}
 		}
 	}
-	if plan.GetLabels()[LabelProduct] == asked.Product {
+	if plan.GetLabels()[LabelProduct] == asked.Product.Name {
 		return afterLastDot(object)
 	}
 	return object
@@ -134,7 +137,7 @@ func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedO
 		secret["uid"] = c.Status.Secret.UID
 	}
 
-	summary := t.Product + "/" + t.API
+	summary := t.Product.Name + "/" + t.API
 	plan := c.appliedPlan(sub).Name
 	if plan != "" {
 		v.Status["plan"] = plan
@@ -176,6 +179,8 @@ func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedO
 		summary += ": " + applied.Reason
 	}
 	switch {
+	case accepted.Reason == reasonNamespaceNotAllowed || accepted.Reason == reasonApprovalWithdrawn:
+		summary += " (" + accepted.Reason + ")"
 	case accepted.Status != isTrue:
 		summary += " (asked for something else: " + accepted.Reason + ")"
 	case plan != t.Plan:

@@ -26,91 +26,180 @@ import (
 // A target is a Subscription's product, API and plan, both by their names in the product and
 // by the names of their managed resources.
 type target struct {
-	Product, API, Plan    string
+	Product               productRef
+	API, Plan             string
 	APIObject, PlanObject string
-	ProviderConfigRef     map[string]any
+	// APIID and PlanID are set if the product is in another namespace, which references cannot
+	// reach.
+	APIID, PlanID     string
+	ProviderConfigRef map[string]any
 }
 
 // target returns the Subscription's target and the Accepted condition. If the requested target
 // is refused, it returns the current target, which is nil without a Subscription.
 func (c accessFacts) target(sub *resource) (*target, condition) {
+	current, _ := c.currentTarget(sub)
+	if c.Namespace != "" && !c.LookedUp {
+		return current, condition{Type: TypeAccepted, Status: isUnknown, Reason: reasonLookingUp, Message: "the product is being looked up"}
+	}
+	t, accepted := c.requestedTarget(sub)
+	if t != nil {
+		return t, accepted
+	}
+	if current != nil {
+		accepted.Message += fmt.Sprintf("; until then, this access keeps API %q and plan %q", current.API, cmp.Or(c.appliedPlan(sub).Name, current.Plan))
+	}
+	return current, accepted
+}
+
+// refusal returns an Accepted condition that is False.
+func refusal(reason, format string, a ...any) *condition {
+	return new(notAccepted(reason, fmt.Sprintf(format, a...)))
+}
+
+// requestedTarget returns the target that the spec asks for, or nil and the refusal.
+func (c accessFacts) requestedTarget(sub *resource) (*target, condition) {
 	current, atGateway := c.currentTarget(sub)
-	applied := c.appliedPlan(sub)
-	refuse := func(reason, format string, a ...any) (*target, condition) {
-		message := fmt.Sprintf(format, a...)
-		if current != nil {
-			message += fmt.Sprintf("; until then, this access keeps API %q and plan %q", current.API, cmp.Or(applied.Name, current.Plan))
-		}
-		return current, notAccepted(reason, message)
+	if refused := c.checkProduct(current, atGateway); refused != nil {
+		return nil, *refused
+	}
+	ref, spec := c.Spec.ProductRef, c.Product.Spec
+	t := &target{Product: ref, ProviderConfigRef: spec.ProviderConfigRef}
+	if refused := cmp.Or(c.chooseAPI(t, sub), c.choosePlan(t, sub)); refused != nil {
+		return nil, *refused
 	}
 
-	name := c.Spec.ProductRef.Name
+	accepted := condition{Type: TypeAccepted, Status: isTrue, Reason: reasonAccepted}
+	var notes, withdrawn []string
+	if atGateway && len(current.ProviderConfigRef) > 0 && !(isSubset(current.ProviderConfigRef, t.ProviderConfigRef) && isSubset(t.ProviderConfigRef, current.ProviderConfigRef)) {
+		// At another gateway the subscription could be neither found nor suspended.
+		accepted.Reason = reasonGatewayKept
+		notes = append(notes, fmt.Sprintf("the APIProduct %s names %s now; this access stays with %s, where its subscription is",
+			ref, configName(t.ProviderConfigRef), configName(current.ProviderConfigRef)))
+		t.ProviderConfigRef = current.ProviderConfigRef
+	}
+	if refused := cmp.Or(checkConfig(*t), c.checkApproval(current), c.resolveIDs(t, current)); refused != nil {
+		return nil, *refused
+	}
+
+	if apis := apiNames(spec); !slices.Contains(apis, t.API) {
+		withdrawn = append(withdrawn, fmt.Sprintf("API %q (it has %s)", t.API, list(apis)))
+	}
+	if _, offered := spec.plan(t.Plan); !offered {
+		withdrawn = append(withdrawn, fmt.Sprintf("plan %q (it offers %s)", t.Plan, list(planNames(spec))))
+	}
+	if len(withdrawn) > 0 {
+		accepted.Reason = reasonWithdrawn
+		notes = append(notes, fmt.Sprintf("the APIProduct %s no longer has %s; this access keeps it until its owner chooses another one", ref, list(withdrawn)))
+	}
+	accepted.Message = strings.Join(notes, "; ")
+	return t, accepted
+}
+
+// checkProduct refuses a product that the access cannot use at all.
+func (c accessFacts) checkProduct(current *target, atGateway bool) *condition {
+	ref := c.Spec.ProductRef
 	switch {
 	case c.Namespace == "":
-		return refuse(reasonClaimMissing, "this object belongs to no claim, so there is no namespace to compose in; create a claim, an APIAccess of the group %s, instead", LegacyGroup)
-	case !c.LookedUp:
-		return current, condition{Type: TypeAccepted, Status: isUnknown, Reason: reasonLookingUp, Message: "the product is being looked up"}
-	case c.Product == nil:
-		return refuse(reasonProductMissing, "there is no APIProduct %q in namespace %q; name an existing product in spec.productRef, or ask the platform team to create it", name, c.Namespace)
+		return refusal(reasonClaimMissing, "this object belongs to no claim, so there is no namespace to compose in; create a claim, an APIAccess of the group %s, instead", LegacyGroup)
+	case c.Product == nil && ref.Namespace == "":
+		return refusal(reasonProductMissing, "there is no APIProduct %q in namespace %q; name an existing product and its namespace in spec.productRef, or ask the platform team to create it", ref.Name, c.Namespace)
+	case c.Product == nil || c.Product.Excluded:
+		// The same words for both, so that a namespace learns nothing about products closed to it.
+		return refusal(reasonProductMissing, "there is no APIProduct %s that namespace %q may use; correct spec.productRef, or ask the platform team to offer the product to this namespace", ref, c.Namespace)
 	case c.Product.Deleting && current == nil:
-		return refuse(reasonProductDeleting, "the APIProduct %q is being deleted and takes no new accesses; name another one in spec.productRef", name)
+		return refusal(reasonProductDeleting, "the APIProduct %s is being deleted and takes no new accesses; name another one in spec.productRef", ref)
 	case !atGateway && c.bringsDeniedToken(current):
-		return refuse(reasonOwnTokenDenied, ownTokenDenied, name)
+		return refusal(reasonOwnTokenDenied, ownTokenDenied, ref)
 	}
+	return nil
+}
 
-	same := current != nil && current.Product == name
-	t := &target{Product: name, API: c.Spec.API, Plan: c.Spec.Plan, ProviderConfigRef: c.Product.Spec.ProviderConfigRef}
-	var withdrawn []string
-
-	apis := apiNames(c.Product.Spec)
-	switch {
+// chooseAPI sets the target's API. An access keeps an API that its product has withdrawn.
+func (c accessFacts) chooseAPI(t *target, sub *resource) *condition {
+	current, atGateway := c.currentTarget(sub)
+	same, apis := current != nil && current.Product == t.Product, apiNames(c.Product.Spec)
+	switch t.API = c.Spec.API; {
 	case t.API == "" && same:
 		t.API = current.API
 	case t.API == "" && len(apis) == 1:
 		t.API = apis[0]
 	case t.API == "":
-		return refuse(reasonAPINotNamed, "the APIProduct %q has several APIs; name one of them in spec.api: %s", name, list(apis))
+		return refusal(reasonAPINotNamed, "the APIProduct %s has several APIs; name one of them in spec.api: %s", t.Product, list(apis))
 	}
 	switch {
 	case slices.Contains(apis, t.API):
-		t.APIObject = objectName(name, t.API)
+		t.APIObject = objectName(t.Product.Name, t.API)
 	case same && current.API == t.API:
 		t.APIObject = current.APIObject
-		withdrawn = append(withdrawn, fmt.Sprintf("API %q (it has %s)", t.API, list(apis)))
 	default:
-		return refuse(reasonAPIUnknown, "the APIProduct %q has no API %q; name one of these in spec.api: %s", name, t.API, list(apis))
-	}
-	if atGateway && t.APIObject != current.APIObject && t.APIObject != deployedAPIHandle(sub) {
-		return refuse(reasonImmutable, "the API cannot be changed from %q of product %q once the subscription is at the gateway; revert spec.api and spec.productRef, or delete and recreate this access, which replaces a generated token", current.API, current.Product)
+		return refusal(reasonAPIUnknown, "the APIProduct %s has no API %q; name one of these in spec.api: %s", t.Product, t.API, list(apis))
 	}
 
-	i := slices.IndexFunc(c.Product.Spec.Plans, func(p productPlan) bool { return p.Name == t.Plan })
-	usedPlanObject, planUsed := planInUse(t.Plan, current, applied)
 	switch {
-	case i >= 0:
-		t.PlanObject = planObject(name, c.Product.Spec.Plans[i])
-	case same && planUsed:
-		t.PlanObject = usedPlanObject
-		withdrawn = append(withdrawn, fmt.Sprintf("plan %q (it offers %s)", t.Plan, list(planNames(c.Product.Spec))))
-	default:
-		return refuse(reasonPlanUnknown, "the APIProduct %q offers no plan %q; choose one of these in spec.plan: %s", name, t.Plan, list(planNames(c.Product.Spec)))
+	case current == nil || same && t.APIObject == current.APIObject:
+		return nil
+	case current.APIID != "" || t.Product.Namespace != "":
+		// A create may be on its way, and the API server refuses another apiId after it.
+	case !atGateway || t.APIObject == current.APIObject || t.APIObject == deployedAPIHandle(sub):
+		return nil
 	}
+	return refusal(reasonImmutable, "the API cannot be changed from %q of product %s once the subscription exists; revert spec.api and spec.productRef, or delete and recreate this access, which replaces a generated token", current.API, current.Product)
+}
 
-	accepted := condition{Type: TypeAccepted, Status: isTrue, Reason: reasonAccepted}
-	var notes []string
-	if atGateway && len(current.ProviderConfigRef) > 0 && !(isSubset(current.ProviderConfigRef, t.ProviderConfigRef) && isSubset(t.ProviderConfigRef, current.ProviderConfigRef)) {
-		// At another gateway the subscription could be neither found nor suspended.
-		accepted.Reason = reasonGatewayKept
-		notes = append(notes, fmt.Sprintf("the APIProduct %q names %s now; this access stays with %s, where its subscription is",
-			name, configName(t.ProviderConfigRef), configName(current.ProviderConfigRef)))
-		t.ProviderConfigRef = current.ProviderConfigRef
+// choosePlan sets the target's plan. An access keeps a plan that its product has withdrawn.
+func (c accessFacts) choosePlan(t *target, sub *resource) *condition {
+	current, _ := c.currentTarget(sub)
+	t.Plan = c.Spec.Plan
+	plan, offered := c.Product.Spec.plan(t.Plan)
+	object, used := planInUse(t.Plan, current, c.appliedPlan(sub))
+	switch {
+	case offered:
+		t.PlanObject = planObject(t.Product.Name, plan)
+	case used && current.Product == t.Product:
+		t.PlanObject = object
+	default:
+		return refusal(reasonPlanUnknown, "the APIProduct %s offers no plan %q; choose one of these in spec.plan: %s", t.Product, t.Plan, list(planNames(c.Product.Spec)))
 	}
-	if len(withdrawn) > 0 {
-		accepted.Reason = reasonWithdrawn
-		notes = append(notes, fmt.Sprintf("the APIProduct %q no longer has %s; this access keeps it until its owner chooses another one", name, list(withdrawn)))
+	return nil
+}
+
+// checkConfig refuses a ProviderConfig for another namespace, where its name would mean the
+// team's own ProviderConfig.
+func checkConfig(t target) *condition {
+	if t.Product.Namespace == "" || text(t.ProviderConfigRef, "kind") != "ProviderConfig" {
+		return nil
 	}
-	accepted.Message = strings.Join(notes, "; ")
-	return t, accepted
+	return refusal(reasonConfigNotShared, "the APIProduct %s uses a ProviderConfig, which serves only that namespace; the product's owner has to name a ClusterProviderConfig in spec.providerConfigRef", t.Product)
+}
+
+// checkApproval refuses a new plan that is not approved. decidePermission handles the current plan.
+func (c accessFacts) checkApproval(current *target) *condition {
+	a := c.approvalOf(c.Spec.Plan)
+	if !c.Product.Spec.lacks(a) || current != nil && current.Product == c.Spec.ProductRef && current.Plan == a.Plan {
+		return nil
+	}
+	return refusal(reasonApprovalPending, "plan %q needs approval: %s", a.Plan, howToApprove(c.Spec.ProductRef, a))
+}
+
+// resolveIDs sets the IDs for a product in another namespace. They come from the product's status
+// and not from its names, which may be taken at the gateway by another product's API or plan.
+func (c accessFacts) resolveIDs(t, current *target) *condition {
+	if t.Product.Namespace == "" {
+		return nil
+	}
+	t.APIID, t.PlanID = partOf(c.Product.Status.APIs, t.APIObject).ID, partOf(c.Product.Status.Plans, t.PlanObject).ID
+	if current != nil {
+		t.APIID = current.APIID
+		if current.PlanObject == t.PlanObject {
+			t.PlanID = cmp.Or(t.PlanID, current.PlanID)
+		}
+	}
+	if t.APIID != "" && t.PlanID != "" {
+		return nil
+	}
+	return refusal(reasonProductNotReady, "API %q or plan %q is not at the gateway yet; if this persists, the owner of APIProduct %s has to look at its conditions %s and %s",
+		t.API, t.Plan, t.Product, TypeAPIsReady, TypePlansReady)
 }
 
 // planInUse returns the SubscriptionPlan for a plan name that the Subscription has in its spec
@@ -126,7 +215,7 @@ func planInUse(name string, asked *target, applied appliedPlan) (object string, 
 // bringsDeniedToken reports whether an access would move its own token to a product that does
 // not allow own tokens.
 func (c accessFacts) bringsDeniedToken(from *target) bool {
-	return from != nil && from.Product != c.Spec.ProductRef.Name && c.Spec.TokenSecretRef != nil && c.Product.Spec.OwnTokens != ownTokensAllow
+	return from != nil && from.Product != c.Spec.ProductRef && c.Spec.TokenSecretRef != nil && c.Product.Spec.OwnTokens != ownTokensAllow
 }
 
 // currentTarget returns the target that a Subscription has now, and whether the Subscription
@@ -138,18 +227,23 @@ func (c accessFacts) currentTarget(sub *resource) (*target, bool) {
 	}
 	o := sub.Object
 	t := &target{
-		Product:           o.GetLabels()[LabelProduct],
+		Product:           productRef{Name: o.GetLabels()[LabelProduct]},
 		API:               o.GetAnnotations()[AnnotationAPI],
 		Plan:              o.GetAnnotations()[AnnotationPlan],
 		APIObject:         text(o.Object, "spec", "forProvider", "apiIdRef", "name"),
 		PlanObject:        text(o.Object, "spec", "forProvider", "subscriptionPlanIdRef", "name"),
 		ProviderConfigRef: fields(o.Object, "spec", "providerConfigRef"),
 	}
+	if t.APIID = text(o.Object, "spec", "forProvider", "apiId"); t.APIID != "" {
+		t.Product = productRef{Name: cmp.Or(t.Product.Name, beforeLastDot(t.APIID)), Namespace: cmp.Or(o.GetLabels()[LabelProductNamespace], c.Spec.ProductRef.Namespace)}
+		t.APIObject = objectName(t.Product.Name, cmp.Or(t.API, afterLastDot(t.APIID)))
+		t.PlanObject, t.PlanID = o.GetAnnotations()[AnnotationPlanObject], text(o.Object, "spec", "forProvider", "subscriptionPlanId")
+	}
 	if c.DeployedAPI != nil {
-		t.Product, t.API, t.APIObject = c.DeployedAPI.GetLabels()[LabelProduct], "", c.DeployedAPI.GetName()
+		t.Product.Name, t.API, t.APIObject = c.DeployedAPI.GetLabels()[LabelProduct], "", c.DeployedAPI.GetName()
 	}
 	// If the label or annotations were removed, derive the names from the referenced objects.
-	t.Product = cmp.Or(t.Product, beforeLastDot(t.APIObject))
+	t.Product.Name = cmp.Or(t.Product.Name, beforeLastDot(t.APIObject))
 	t.API = cmp.Or(t.API, afterLastDot(t.APIObject))
 	t.Plan = cmp.Or(t.Plan, afterLastDot(t.PlanObject))
 	return t, deployed(sub)

@@ -21,9 +21,13 @@ limitations under the License.
 // defines. They are named after the product and the API or plan, so their order does not
 // matter. A Usage protects each RestApi from manual deletion. An APIAccess composes a
 // Subscription, whose connection Secret is the only Secret that a team gets, and a Usage that
-// protects the product.
+// protects the product. Both are in the namespace of the access; for a product in another
+// namespace, the Subscription has the IDs from the product's status in place of references.
 //
-// decideProduct and decideAccess are pure functions of the facts that function.go reads from
+// The access applies its product's allowedNamespaces and approvals itself (accesspermission.go),
+// so they take effect without a reconcile of the product.
+//
+// decideProduct and decideAccess are pure functions of the facts that lookup.go reads from
 // the request. They do not use protocol buffers.
 //
 // They must never drop a Subscription: Crossplane deletes any resource that is missing from

@@ -28,8 +28,6 @@ import (
 	"google.golang.org/protobuf/types/known/durationpb"
 	"google.golang.org/protobuf/types/known/structpb"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
 // How long a response stays valid. If Crossplane watches the required resources, it calls the
@@ -44,14 +42,9 @@ const (
 	ttlSoon = 5 * time.Second
 )
 
-// Names of requirements.
-const (
-	requireProduct     = "product"
-	requireAccesses    = "accesses"
-	requireDeployedAPI = "held-api"
-	requirePlans       = "plans"
-	requirePlanPrefix  = "plan-"
-)
+// unresponsiveFor is how long Crossplane drops events, with a margin. The condition Responsive
+// stays False beyond that, until the next event.
+const unresponsiveFor = 6 * time.Minute
 
 // A Function composes APIProducts and APIAccesses.
 type Function struct {
@@ -73,121 +66,22 @@ func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
 	apiVersion, kind := text(xr, "apiVersion"), text(xr, "kind")
 	switch {
 	case apiVersion == Group+"/"+Version && kind == kindProduct:
-		return runProduct(req, rsp, xr)
+		facts, err := lookup{req, rsp}.productFacts(xr)
+		if err != nil {
+			return err
+		}
+		return respond(req, rsp, decideProduct(facts))
 	case apiVersion == Group+"/"+Version && kind == kindAccess,
 		apiVersion == LegacyGroup+"/"+Version && kind == kindLegacyAccess:
-		return runAccess(req, rsp, xr)
+		facts, err := lookup{req, rsp}.accessFacts(xr)
+		if err != nil {
+			return err
+		}
+		return respond(req, rsp, decideAccess(facts))
 	default:
 		return errors.Errorf("function-apiplatform does not know %s %s; it composes %s and %s of %s/%s, and %s of %s/%s; name another function in the Composition's pipeline, or the right type in its compositeTypeRef",
 			apiVersion, kind, kindProduct, kindAccess, Group, Version, kindLegacyAccess, LegacyGroup, Version)
 	}
-}
-
-func runProduct(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr map[string]any) error {
-	p := &compositeResource[productSpec, struct{}]{}
-	if err := decode(xr, p); err != nil {
-		return err
-	}
-	c := productFacts{
-		Name:          p.Metadata.Name,
-		Namespace:     p.Metadata.Namespace,
-		Spec:          p.Spec,
-		Observed:      observed(req),
-		Plans:         map[string]*resource{},
-		PlansLookedUp: map[string]bool{},
-	}
-	if c.needsAccessLookup() {
-		// Require all Subscriptions of the namespace: one that uses an API or plan may not be
-		// composed, may belong to another product, or may have lost its label.
-		require(rsp, requireAccesses, &fnv1.ResourceSelector{
-			ApiVersion: v1alpha1.SchemeGroupVersion.String(),
-			Kind:       v1alpha1.SubscriptionKind,
-			Namespace:  &c.Namespace,
-			Match:      &fnv1.ResourceSelector_MatchLabels{MatchLabels: &fnv1.MatchLabels{}},
-		})
-		c.Accesses, c.LookedUp = required(req, requireAccesses)
-	}
-	for _, plan := range p.Spec.Plans {
-		if plan.SubscriptionPlanRef == nil {
-			continue
-		}
-		name := requirePlanPrefix + plan.Name
-		require(rsp, name, &fnv1.ResourceSelector{
-			ApiVersion: v1alpha1.SchemeGroupVersion.String(),
-			Kind:       v1alpha1.SubscriptionPlanKind,
-			Namespace:  &c.Namespace,
-			Match:      &fnv1.ResourceSelector_MatchName{MatchName: plan.SubscriptionPlanRef.Name},
-		})
-		found, known := required(req, name)
-		c.PlansLookedUp[plan.Name] = known
-		if len(found) > 0 {
-			c.Plans[plan.Name] = &resource{Object: found[0]}
-		}
-	}
-	return respond(req, rsp, decideProduct(c))
-}
-
-func runAccess(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, xr map[string]any) error {
-	a := &compositeResource[accessSpec, accessStatus]{}
-	if err := decode(xr, a); err != nil {
-		return err
-	}
-	c := accessFacts{
-		Name:          a.Metadata.Name,
-		Namespace:     a.Metadata.Namespace,
-		CompositeName: a.Metadata.Name,
-		Spec:          a.Spec,
-		Status:        a.Status,
-		RotateToken:   a.Metadata.Annotations[v1alpha1.AnnotationRotateToken],
-		Observed:      observed(req),
-	}
-	if text(xr, "kind") == kindLegacyAccess {
-		// The team knows the access by the claim's name and namespace.
-		c.Name, c.Namespace = text(xr, "spec", "claimRef", "name"), text(xr, "spec", "claimRef", "namespace")
-	}
-	if c.Namespace != "" {
-		require(rsp, requireProduct, &fnv1.ResourceSelector{
-			ApiVersion: Group + "/" + Version,
-			Kind:       kindProduct,
-			Namespace:  &c.Namespace,
-			Match:      &fnv1.ResourceSelector_MatchName{MatchName: a.Spec.ProductRef.Name},
-		})
-		found, known := required(req, requireProduct)
-		c.LookedUp = known
-		if len(found) > 0 {
-			p := &compositeResource[productSpec, productStatus]{}
-			if err := decode(found[0].Object, p); err != nil {
-				return err
-			}
-			c.Product = &product{Deleting: p.Metadata.DeletionTimestamp != nil, Spec: p.Spec, Status: p.Status}
-		}
-	}
-	if sub := c.Observed[nameSubscription]; sub != nil {
-		if handle := deployedAPIHandle(sub); handle != "" && handle != text(sub.Object.Object, "spec", "forProvider", "apiIdRef", "name") {
-			namespace := sub.Object.GetNamespace()
-			require(rsp, requireDeployedAPI, &fnv1.ResourceSelector{
-				ApiVersion: v1alpha1.SchemeGroupVersion.String(),
-				Kind:       v1alpha1.RestApiKind,
-				Namespace:  &namespace,
-				Match:      &fnv1.ResourceSelector_MatchName{MatchName: handle},
-			})
-			found, known := required(req, requireDeployedAPI)
-			c.LookedUp = c.LookedUp && known
-			if len(found) > 0 {
-				c.DeployedAPI = found[0]
-			}
-		}
-	}
-	if sub := c.Observed[nameSubscription]; needsPlanLookup(sub) {
-		require(rsp, requirePlans, &fnv1.ResourceSelector{
-			ApiVersion: v1alpha1.SchemeGroupVersion.String(),
-			Kind:       v1alpha1.SubscriptionPlanKind,
-			Namespace:  new(sub.Object.GetNamespace()),
-			Match:      &fnv1.ResourceSelector_MatchLabels{MatchLabels: &fnv1.MatchLabels{}},
-		})
-		c.Plans, _ = required(req, requirePlans)
-	}
-	return respond(req, rsp, decideAccess(c))
 }
 
 // observed returns the composed resources. Of their connection details it keeps only the URL
@@ -207,27 +101,6 @@ func observed(req *fnv1.RunFunctionRequest) map[string]*resource {
 		res.URL = string(details[keyURL])
 	}
 	return all
-}
-
-// require asks Crossplane to look up resources.
-func require(rsp *fnv1.RunFunctionResponse, name string, s *fnv1.ResourceSelector) {
-	if rsp.GetRequirements() == nil {
-		rsp.Requirements = &fnv1.Requirements{}
-	}
-	if rsp.GetRequirements().GetResources() == nil {
-		rsp.Requirements.Resources = map[string]*fnv1.ResourceSelector{}
-	}
-	rsp.Requirements.Resources[name] = s
-}
-
-// required returns the resources that Crossplane found, and whether it has looked them up yet.
-func required(req *fnv1.RunFunctionRequest, name string) ([]*unstructured.Unstructured, bool) {
-	found, ok := req.GetRequiredResources()[name]
-	var all []*unstructured.Unstructured
-	for _, r := range found.GetItems() {
-		all = append(all, &unstructured.Unstructured{Object: r.GetResource().AsMap()})
-	}
-	return all, ok
 }
 
 // respond adds a decision to the desired state of earlier pipeline steps.
@@ -298,13 +171,21 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v deci
 	}
 
 	responsive, _ := conditionOf(&unstructured.Unstructured{Object: req.GetObserved().GetComposite().GetResource().AsMap()}, typeResponsive)
+	rsp.Meta.Ttl = durationpb.New(decideTTL(v, responsive, time.Now()))
+	return nil
+}
+
+// decideTTL returns how long a decision stays valid.
+func decideTTL(v decision, responsive condition, now time.Time) time.Duration {
+	since, err := time.Parse(time.RFC3339, responsive.Since)
 	switch {
 	case v.Soon:
-		rsp.Meta.Ttl = durationpb.New(ttlSoon)
-	case responsive.Status == isFalse:
-		rsp.Meta.Ttl = durationpb.New(ttlUnresponsive)
-	case v.Waiting:
-		rsp.Meta.Ttl = durationpb.New(ttlWaiting)
+		return ttlSoon
+	case responsive.Status == isFalse && (err != nil || now.Sub(since) < unresponsiveFor):
+		return ttlUnresponsive
+	case v.Waiting || responsive.Status == isFalse:
+		return ttlWaiting
+	default:
+		return ttlSettled
 	}
-	return nil
 }

@@ -60,14 +60,16 @@ type productFacts struct {
 	Spec            productSpec
 	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
-	// Accesses are all Subscriptions of the namespace. They are looked up only while an API or
-	// plan is withdrawn.
+	// Accesses are all Subscriptions of the namespace, and those elsewhere to its products. They
+	// are looked up only while an API or plan is withdrawn.
 	Accesses []*unstructured.Unstructured
 	LookedUp bool
 	// Plans holds the referenced SubscriptionPlans that exist, by their names in the product.
 	// PlansLookedUp says which references Crossplane has looked up.
 	Plans         map[string]*resource
 	PlansLookedUp map[string]bool
+	// Requests are the Usages of the accesses that wait for approval.
+	Requests []*unstructured.Unstructured
 }
 
 // A part of a product: an API or a plan.
@@ -78,6 +80,8 @@ type part struct {
 	message      string
 	// withdrawn says why the part is kept after its removal from the spec.
 	withdrawn string
+	// observed is the managed resource, or nil.
+	observed *resource
 }
 
 // decideProduct returns the desired resources, status and conditions of an APIProduct.
@@ -155,10 +159,14 @@ func decideProduct(c productFacts) decision {
 		protected,
 	}
 	v.Status = map[string]any{
-		"apis":  statusOf(apis, "restApi"),
-		"plans": statusOf(plans, "subscriptionPlan"),
+		"apis":      statusOf(apis, "restApi", apiDetails),
+		"plans":     statusOf(plans, "subscriptionPlan", planDetails),
+		"catalogue": c.catalogue(plans),
 		"summary": fmt.Sprintf("%d of %s, %d of %s ready",
 			readyOf(apis), count(len(apis), "API", "APIs"), readyOf(plans), count(len(plans), "plan", "plans")),
+	}
+	if c.Spec.hasManualPlan() {
+		v.Status["waiting"], v.Status["waitingCount"] = c.waiting()
 	}
 	v.Waiting = readyOf(apis) < len(apis) || readyOf(plans) < len(plans) || withdrawn.any()
 	avoidInvalidNames(c.Name, v.Composed)
@@ -169,6 +177,7 @@ func decideProduct(c productFacts) decision {
 func (v *decision) compose(name string, r *resource, desired map[string]any, p part) part {
 	ready, applied := managedState(desired, r)
 	v.Composed[name] = desiredResource{Object: desired, Ready: ready}
+	p.observed = r
 	// If the resource is applied, its message is a warning.
 	p.ready, p.message = ready, inProductsTerms.Replace(planOfAPI.ReplaceAllString(applied.Message, ""))
 	if !ready || applied.Status != isTrue {
@@ -241,6 +250,7 @@ func (c productFacts) observedSpec(r *resource) map[string]any {
 func (c productFacts) reference(p productPlan) part {
 	entry := part{name: p.Name, object: p.SubscriptionPlanRef.Name}
 	r := c.Plans[p.Name]
+	entry.observed = r
 	switch {
 	case !c.PlansLookedUp[p.Name]:
 		entry.reason, entry.message = reasonLookingUp, "it is being looked up"

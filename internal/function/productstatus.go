@@ -75,8 +75,8 @@ func readyOf(parts []part) int {
 }
 
 // statusOf returns status.apis or status.plans. object is the key for the managed resource's
-// name.
-func statusOf(parts []part, object string) []any {
+// name, and details adds the fields that come from that resource.
+func statusOf(parts []part, object string, details func(managed map[string]any) map[string]string) []any {
 	all := make([]any, 0, len(parts))
 	for _, p := range parts {
 		entry := map[string]any{"name": p.name, "ready": p.ready, object: p.object}
@@ -85,6 +85,13 @@ func statusOf(parts []part, object string) []any {
 		}
 		if p.withdrawn != "" {
 			entry["withdrawn"] = true
+		}
+		if p.observed != nil {
+			for name, value := range details(p.observed.Object.Object) {
+				if value != "" {
+					entry[name] = value
+				}
+			}
 		}
 		all = append(all, entry)
 	}

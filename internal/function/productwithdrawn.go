@@ -21,8 +21,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
 // withdrawals are the APIs and plans that are kept after their removal from the spec, with the
@@ -72,18 +70,15 @@ func (c productFacts) removed() (apis, plans []string) {
 				apis = append(apis, name)
 			}
 			// A referenced plan is observed only through the APIs that offer it.
-			refs, _, _ := unstructured.NestedSlice(r.Object.Object, "spec", "forProvider", "subscriptionPlanRefs")
-			for _, ref := range refs {
-				if m, ok := ref.(map[string]any); ok {
-					addIfRemoved(text(m, "name"))
-				}
+			for _, ref := range objects(r.Object.Object, "spec", "forProvider", "subscriptionPlanRefs") {
+				addIfRemoved(text(ref, "name"))
 			}
 		}
 	}
 	return apis, plans
 }
 
-// needsAccessLookup reports whether the decision depends on the namespace's Subscriptions.
+// needsAccessLookup reports whether the decision depends on Subscriptions.
 func (c productFacts) needsAccessLookup() bool {
 	apis, plans := c.removed()
 	return len(apis)+len(plans) > 0
@@ -137,6 +132,7 @@ func usesAPI(object string) func(s map[string]any) bool {
 	return func(s map[string]any) bool {
 		return text(s, "spec", "forProvider", "apiIdRef", "name") == object ||
 			text(s, "spec", "forProvider", "apiId") == object ||
+			text(s, "metadata", "labels", LabelProductNamespace) != "" && objectName(text(s, "metadata", "labels", LabelProduct), text(s, "metadata", "annotations", AnnotationAPI)) == object ||
 			text(s, "status", "atProvider", "apiId") == object ||
 			text(s, "status", "createAttempt", "apiId") == object
 	}
@@ -151,6 +147,7 @@ func usesPlan(object string, r *resource) func(s map[string]any) bool {
 	}
 	return func(s map[string]any) bool {
 		return text(s, "spec", "forProvider", "subscriptionPlanIdRef", "name") == object ||
+			text(s, "metadata", "annotations", AnnotationPlanObject) == object ||
 			id != "" && text(s, "spec", "forProvider", "subscriptionPlanId") == id ||
 			id != "" && text(s, "status", "atProvider", "subscriptionPlanId") == id ||
 			name != "" && text(s, "spec", "forProvider", "subscriptionPlanName") == name

@@ -17,6 +17,7 @@ limitations under the License.
 package function
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -232,7 +233,9 @@ func TestReadyOnlyWhenSpecIsApplied(t *testing.T) {
 		rsp := runFunction(t, req)
 		spec := fields(req.GetObserved().GetComposite().GetResource().AsMap(), "spec")
 		sub := rsp.GetDesired().GetResources()["subscription"]
-		if rsp.GetDesired().GetComposite().GetReady() == fnv1.Ready_READY_FALSE || sub.GetReady() != fnv1.Ready_READY_TRUE {
+		// Whether the Usage is ready is beside the point.
+		maps.DeleteFunc(rsp.GetDesired().GetResources(), func(name string, _ *fnv1.Resource) bool { return strings.HasPrefix(name, prefixUsage) })
+		if !readyIn(rsp) {
 			return
 		}
 		shall := sub.GetResource().AsMap()
@@ -469,7 +472,7 @@ func TestConverges(t *testing.T) {
 					t.Errorf("what is desired changes (-before +after):\n%s", diff)
 				}
 			}
-			for name := range again.GetDesired().GetResources() {
+			for name := range objectsOf(again) {
 				if _, ok := rsp.GetDesired().GetResources()[name]; !ok {
 					t.Errorf("%s is desired only now", name)
 				}
@@ -522,11 +525,13 @@ func asObserved(t *rapid.T, desired, was *fnv1.Resource, name string) *fnv1.Reso
 	return &fnv1.Resource{Resource: asStruct(t, o), ConnectionDetails: was.GetConnectionDetails()}
 }
 
-// objectsOf what is desired.
+// objectsOf what is desired, without the ConfigMap that shows a cause, which follows the conditions.
 func objectsOf(rsp *fnv1.RunFunctionResponse) map[string]any {
 	all := map[string]any{}
 	for name, r := range rsp.GetDesired().GetResources() {
-		all[name] = r.GetResource().AsMap()
+		if o := r.GetResource().AsMap(); text(o, "kind") != "ConfigMap" {
+			all[name] = o
+		}
 	}
 	return all
 }

@@ -17,9 +17,12 @@ limitations under the License.
 package function
 
 import (
+	"cmp"
 	"encoding/json"
+	"fmt"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // Groups and kinds of the composite resources, as package/configuration defines them.
@@ -42,11 +45,40 @@ const (
 	// the product.
 	AnnotationAPI  = Group + "/api"
 	AnnotationPlan = Group + "/plan"
+
+	// LabelProductNamespace is on a Subscription whose product is in another namespace, and on
+	// the Usage of a request for approval.
+	LabelProductNamespace = Group + "/product-namespace"
+	// AnnotationPlanObject names the SubscriptionPlan of a Subscription that cannot refer to it,
+	// because it is in another namespace.
+	AnnotationPlanObject = Group + "/subscription-plan"
+	// AnnotationWithheld records why a product has suspended a Subscription, and
+	// AnnotationManualPlans which of its plans need approval. Both outlast the product or plan.
+	AnnotationWithheld    = Group + "/withheld"
+	AnnotationManualPlans = Group + "/manual-plans"
+
+	// LabelRequestedProduct and AnnotationAccess are on the Usage of a request for approval.
+	LabelRequestedProduct = Group + "/requested-product"
+	AnnotationAccess      = Group + "/access"
 )
 
 // named refers to an object in the same namespace.
 type named struct {
 	Name string `json:"name"`
+}
+
+// A productRef names an APIProduct. Namespace is empty for the namespace of the access.
+type productRef struct {
+	Name      string `json:"name"`
+	Namespace string `json:"namespace,omitempty"`
+}
+
+// String formats the reference for a message.
+func (r productRef) String() string {
+	if r.Namespace == "" {
+		return fmt.Sprintf("%q", r.Name)
+	}
+	return fmt.Sprintf("%q in namespace %q", r.Name, r.Namespace)
 }
 
 // A productSpec is the spec of an APIProduct.
@@ -58,6 +90,16 @@ type productSpec struct {
 	Protected         bool           `json:"protected,omitempty"`
 	ReplacementPolicy string         `json:"replacementPolicy,omitempty"`
 	Rotation          rotation       `json:"rotation"`
+
+	AllowedNamespaces *metav1.LabelSelector `json:"allowedNamespaces,omitempty"`
+	Approvals         []approval            `json:"approvals,omitempty"`
+}
+
+// An approval names an access and a plan.
+type approval struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	Plan      string `json:"plan"`
 }
 
 // A rotation has the durations of a Subscription's spec.rotation.
@@ -76,6 +118,7 @@ type productAPI struct {
 // A productPlan is a plan that a product defines or refers to.
 type productPlan struct {
 	Name                string         `json:"name"`
+	Approval            string         `json:"approval,omitempty"`
 	SubscriptionPlanRef *named         `json:"subscriptionPlanRef,omitempty"`
 	AdoptionPolicy      string         `json:"adoptionPolicy,omitempty"`
 	ForProvider         map[string]any `json:"forProvider,omitempty"`
@@ -92,11 +135,28 @@ type partStatus struct {
 	Name    string `json:"name"`
 	Ready   bool   `json:"ready"`
 	Message string `json:"message,omitempty"`
+	// RestAPI or SubscriptionPlan names the managed resource, and ID its object at the gateway.
+	RestAPI          string `json:"restApi,omitempty"`
+	SubscriptionPlan string `json:"subscriptionPlan,omitempty"`
+	ID               string `json:"id,omitempty"`
+	// Context and Header say how to call an API.
+	Context string `json:"context,omitempty"`
+	Header  string `json:"header,omitempty"`
+}
+
+// partOf returns the status of the API or plan with this managed resource, or an empty status.
+func partOf(parts []partStatus, object string) partStatus {
+	for _, p := range parts {
+		if cmp.Or(p.RestAPI, p.SubscriptionPlan) == object {
+			return p
+		}
+	}
+	return partStatus{}
 }
 
 // An accessSpec is the spec of an APIAccess.
 type accessSpec struct {
-	ProductRef            named           `json:"productRef"`
+	ProductRef            productRef      `json:"productRef"`
 	API                   string          `json:"api,omitempty"`
 	Plan                  string          `json:"plan"`
 	Application           string          `json:"application"`

@@ -71,6 +71,8 @@ type condition struct {
 	Status  string
 	Reason  string
 	Message string
+	// Since is the lastTransitionTime of an observed condition.
+	Since string
 }
 
 // An event is recorded as a warning on the composite resource and its claim.
@@ -122,7 +124,7 @@ func conditionOf(o *unstructured.Unstructured, t string) (condition, bool) {
 			}
 		}
 		text := func(k string) string { s, _ := c[k].(string); return s }
-		return condition{Type: t, Status: text("status"), Reason: text("reason"), Message: text("message")}, true
+		return condition{Type: t, Status: text("status"), Reason: text("reason"), Message: text("message"), Since: text("lastTransitionTime")}, true
 	}
 	return condition{}, false
 }
@@ -230,6 +232,18 @@ func text(o map[string]any, path ...string) string {
 func fields(o map[string]any, path ...string) map[string]any {
 	m, _, _ := unstructured.NestedMap(o, path...)
 	return m
+}
+
+// objects returns the maps in the list at a path.
+func objects(o map[string]any, path ...string) []map[string]any {
+	items, _, _ := unstructured.NestedSlice(o, path...)
+	var all []map[string]any
+	for _, item := range items {
+		if m, ok := item.(map[string]any); ok {
+			all = append(all, m)
+		}
+	}
+	return all
 }
 
 // flag returns the boolean at a path, or false.

@@ -127,6 +127,30 @@ func TestAdmission(t *testing.T) {
 			object: product("apis: [" + api + "], plans: [{name: gold, subscriptionPlanRef: {name: the-gold}, forProvider: {planName: Gold}}]"),
 			want:   "give neither forProvider nor adoptionPolicy",
 		},
+		"OpenProduct": {
+			reason: "A product can be open to other namespaces, with a plan that needs approval.",
+			object: product("apis: [" + api + "], plans: [{name: gold, approval: Manual}], approvals: [{namespace: shop, name: web-shop, plan: gold}], " +
+				"allowedNamespaces: {matchLabels: {a: b}, matchExpressions: [{key: c, operator: Exists}, {key: d, operator: In, values: [e]}]}"),
+		},
+		"SelectorWithoutValues": {
+			reason: "NotIn without values would allow every namespace.",
+			object: product("apis: [" + api + "], " + plans + ", allowedNamespaces: {matchExpressions: [{key: a, operator: NotIn}]}"),
+			want:   "values must be given with the operators In and NotIn",
+		},
+		"ApprovalWithoutNamespace": {
+			reason: "Names are unique only within a namespace.",
+			object: product("apis: [" + api + "], " + plans + ", approvals: [{name: web-shop, plan: gold}]"),
+			want:   "spec.approvals[0].namespace",
+		},
+		"ProductElsewhere": {
+			reason: "An access can name its product's namespace.",
+			object: access("productRef: {namespace: platform, name: books}, plan: gold, application: web-shop"),
+		},
+		"NoSelfApproval": {
+			reason: "Only a product has approvals.",
+			object: access("productRef: {name: books}, plan: gold, application: web-shop, approvals: [{namespace: default, name: it, plan: gold}]"),
+			want:   "unknown field",
+		},
 		"Rotation": {
 			reason: "A product sets how the tokens of its accesses are rotated.",
 			object: product("apis: [" + api + "], " + plans + ", replacementPolicy: ZeroDowntime, rotation: {every: 720h, overlap: 24h}"),

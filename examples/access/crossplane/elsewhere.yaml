@@ -1,6 +1,6 @@
-# Access to a product's API from another namespace. A product tracks only the
-# Subscriptions in its own namespace, so add a Usage: Crossplane then refuses to delete
-# the API while this Subscription exists.
+# A plain Subscription to a product's API from another namespace. There, a product tracks
+# only APIAccesses, so add a Usage: Crossplane then refuses to delete the API while this
+# Subscription exists.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

@@ -140,3 +140,48 @@ goldAtGateway:
   kind: SubscriptionPlan
   metadata: {name: books.gold, namespace: shop, labels: {access.apiplatform.crossplane.io/product: books}}
   status: {atProvider: {id: plan-id-2}}
+# A product in another namespace, an access to it, and that access's Subscription and namespace.
+openProduct:
+  apiVersion: access.apiplatform.crossplane.io/v1alpha1
+  kind: APIProduct
+  metadata: {name: books, namespace: platform}
+  spec:
+    providerConfigRef: {kind: ClusterProviderConfig, name: default}
+    allowedNamespaces: {matchLabels: {team: "true"}}
+    apis: [{name: v1, forProvider: {}}, {name: v2, forProvider: {}}]
+    plans: [{name: bronze}, {name: gold, approval: Manual}]
+  status:
+    apis:
+    - {name: v1, ready: true, restApi: books.v1, id: books.v1, context: /books/v1, header: Subscription-Key}
+    - {name: v2, ready: true, restApi: books.v2, id: books.v2, context: /books/v2, header: Subscription-Key}
+    plans:
+    - {name: bronze, ready: true, subscriptionPlan: books.bronze, id: plan-id-1}
+    - {name: gold, ready: true, subscriptionPlan: books.gold, id: plan-id-2}
+teamSubscription:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: Subscription
+  metadata:
+    name: web-shop-1a2b3c
+    namespace: shop
+    generation: 2
+    labels: {access.apiplatform.crossplane.io/product: books, access.apiplatform.crossplane.io/product-namespace: platform}
+    annotations:
+      access.apiplatform.crossplane.io/api: v1
+      access.apiplatform.crossplane.io/plan: bronze
+      access.apiplatform.crossplane.io/subscription-plan: books.bronze
+  spec:
+    adoptionPolicy: Never
+    providerConfigRef: {kind: ClusterProviderConfig, name: default}
+    writeConnectionSecretToRef: {name: web-shop}
+    invocation: {path: /books/v1, header: Subscription-Key}
+    forProvider: {apiId: books.v1, subscriptionPlanId: plan-id-1, applicationId: web-shop, status: ACTIVE}
+  status:
+    deployed: true
+    atProvider: {id: 11111111-2222, apiId: books.v1, status: ACTIVE, subscriptionPlanId: plan-id-1}
+    conditions:
+    - {type: Ready, status: "True", reason: Available, observedGeneration: 2}
+    - {type: Applied, status: "True", reason: Applied, observedGeneration: 2}
+namespace:
+  apiVersion: v1
+  kind: Namespace
+  metadata: {name: shop, labels: {kubernetes.io/metadata.name: shop, team: "true"}}

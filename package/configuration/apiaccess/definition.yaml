@@ -33,8 +33,15 @@ spec:
     - jsonPath: .status.secret.name
       name: SECRET
       type: string
+    - jsonPath: .status.reason
+      name: REASON
+      type: string
     - jsonPath: .status.summary
       name: SUMMARY
+      priority: 1
+      type: string
+    - jsonPath: .status.message
+      name: MESSAGE
       priority: 1
       type: string
     name: v1alpha1
@@ -43,8 +50,8 @@ spec:
       openAPIV3Schema:
         description: An APIAccess gives an application access to one API of an APIProduct,
           under one of the product's plans. It produces a Secret with the keys token,
-          subscriptionId, apiId and, if the provider config sets gateway.invocationURL,
-          url.
+          header, subscriptionId, apiId and, if the provider config sets gateway.invocationURL,
+          url and apiUrl.
         properties:
           spec:
             description: The access that the application requests.
@@ -125,24 +132,31 @@ spec:
                 minLength: 1
                 type: string
               productRef:
-                description: The APIProduct to access, in the same namespace. Cannot
-                  be changed once the subscription exists.
+                description: The APIProduct to access. Cannot be changed once the
+                  subscription exists.
                 properties:
                   name:
                     description: Name of the APIProduct.
                     maxLength: 63
                     minLength: 1
                     type: string
+                  namespace:
+                    description: Namespace of the APIProduct, whose spec.allowedNamespaces
+                      must match the namespace of the APIAccess. Defaults to the namespace
+                      of the APIAccess.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
                 required:
                 - name
                 type: object
               secretName:
                 description: Name of the Secret, in the same namespace, that receives
-                  token, subscriptionId, apiId and url. Defaults to the name of the
-                  APIAccess. An existing Secret that was not written for this APIAccess
-                  is rejected, and its content is not revealed. Changing the name
-                  replaces a generated token, which on gateways 1.1.0 and 1.2.0 needs
-                  the product's spec.replacementPolicy.
+                  the token. Defaults to the name of the APIAccess. An existing Secret
+                  that was not written for this APIAccess is rejected, and its content
+                  is not revealed. Changing the name replaces a generated token, which
+                  on gateways 1.1.0 and 1.2.0 needs the product's spec.replacementPolicy.
                 maxLength: 253
                 minLength: 1
                 pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -198,6 +212,9 @@ spec:
               api:
                 description: Name of the product's API that the subscription is for.
                 type: string
+              message:
+                description: Message of that condition, which says who has to do what.
+                type: string
               nextRotationAt:
                 description: Time when the token is due to be rotated under the product's
                   spec.rotation.every.
@@ -213,10 +230,13 @@ spec:
                   Differs from spec.plan while a plan change is pending or rejected.
                   Unset until the subscription exists.
                 type: string
+              reason:
+                description: Reason of the first of the conditions Accepted, Applied
+                  and SecretPublished that is not True. Unset if all are True.
+                type: string
               secret:
-                description: The Secret that contains token, subscriptionId, apiId
-                  and url. A new Secret name or token source appears here only after
-                  it is applied.
+                description: The Secret that contains the token. A new Secret name
+                  or token source appears here only after it is applied.
                 properties:
                   name:
                     description: Name of the Secret.

@@ -18,8 +18,18 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .status.catalogue.apis
+      name: APIS
+      type: string
+    - jsonPath: .status.catalogue.plans
+      name: PLANS
+      type: string
+    - jsonPath: .status.waitingCount
+      name: WAITING
+      type: integer
     - jsonPath: .status.summary
       name: SUMMARY
+      priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=='Protected')].status
       name: PROTECTED
@@ -35,11 +45,64 @@ spec:
           spec:
             description: The APIs and plans that the product offers.
             properties:
+              allowedNamespaces:
+                description: Label selector for the other namespaces whose accesses
+                  may use the product. If unset, only the product's own namespace
+                  may; if empty, all may. The accesses of a namespace that stops matching
+                  are suspended. For any label but kubernetes.io/metadata.name, Crossplane
+                  needs permission to read namespaces.
+                properties:
+                  matchExpressions:
+                    description: Requirements that a namespace's labels must all meet.
+                    items:
+                      properties:
+                        key:
+                          description: Key of the label.
+                          maxLength: 317
+                          minLength: 1
+                          type: string
+                        operator:
+                          description: How the label relates to values.
+                          enum:
+                          - In
+                          - NotIn
+                          - Exists
+                          - DoesNotExist
+                          type: string
+                        values:
+                          description: Values of the label, for In and NotIn.
+                          items:
+                            maxLength: 63
+                            type: string
+                          maxItems: 1000
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                      x-kubernetes-validations:
+                      - message: values must be given with the operators In and NotIn,
+                          and with no other operator
+                        rule: (self.operator in ['In', 'NotIn']) == (has(self.values)
+                          && size(self.values) > 0)
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      maxLength: 63
+                      type: string
+                    description: Labels that a namespace must have.
+                    maxProperties: 16
+                    type: object
+                type: object
+                x-kubernetes-map-type: atomic
               apis:
                 description: APIs of the product. Each entry becomes a RestApi that
                   offers all of the product's plans. An API that you remove from the
-                  list stays on the gateway until no Subscription in this namespace
-                  uses it.
+                  list stays on the gateway until no APIAccess, and no Subscription
+                  in this namespace, uses it.
                 items:
                   properties:
                     adoptionPolicy:
@@ -596,11 +659,45 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              approvals:
+                description: Accesses that may use a plan with approval Manual. Removing
+                  an entry suspends its access. An entry covers any APIAccess or claim
+                  of that name, also one that is created later, for any API of the
+                  product.
+                items:
+                  properties:
+                    name:
+                      description: Name of the APIAccess.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      description: Namespace of the APIAccess.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    plan:
+                      description: Name of the plan within the product.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                  required:
+                  - namespace
+                  - name
+                  - plan
+                  type: object
+                maxItems: 1000
+                type: array
+                x-kubernetes-list-map-keys:
+                - namespace
+                - name
+                - plan
+                x-kubernetes-list-type: map
               ownTokens:
                 default: Deny
                 description: Whether an APIAccess may supply its own token in spec.tokenSecretRef.
                   With Allow, anyone who can create an APIAccess can read any Secret
-                  in this namespace by naming it as the token. After a change to Deny,
+                  in its namespace by naming it as the token. After a change to Deny,
                   an APIAccess that already uses its own token keeps it as long as
                   its Subscription exists.
                 enum:
@@ -610,7 +707,8 @@ spec:
               plans:
                 description: Plans that an APIAccess can choose, for any API of the
                   product. A plan that you remove from the list accepts no new APIAccess,
-                  and stays until no Subscription in this namespace uses it.
+                  and stays until no APIAccess, and no Subscription in this namespace,
+                  uses it.
                 items:
                   properties:
                     adoptionPolicy:
@@ -625,6 +723,14 @@ spec:
                       enum:
                       - Never
                       - IfUnique
+                      type: string
+                    approval:
+                      description: With Manual, an APIAccess gets this plan only while
+                        spec.approvals lists it. Changing a plan to Manual suspends
+                        its accesses that are not listed. Defaults to Automatic.
+                      enum:
+                      - Automatic
+                      - Manual
                       type: string
                     forProvider:
                       description: |-
@@ -761,7 +867,8 @@ spec:
                 properties:
                   kind:
                     description: Kind of the provider config. A ProviderConfig must
-                      be in the product's namespace.
+                      be in the product's namespace, and serves only the accesses
+                      there.
                     enum:
                     - ClusterProviderConfig
                     - ProviderConfig
@@ -838,6 +945,16 @@ spec:
                 description: State of each API of the product.
                 items:
                   properties:
+                    context:
+                      description: Base path of the API on the gateway, with $version
+                        replaced.
+                      type: string
+                    header:
+                      description: Header in which consumers send their token.
+                      type: string
+                    id:
+                      description: Handle of the API, once it is on the gateway.
+                      type: string
                     message:
                       description: Reason why the API is not ready, or a warning about
                         a ready API.
@@ -861,10 +978,24 @@ spec:
                   - ready
                   type: object
                 type: array
+              catalogue:
+                description: The product's offer, as kubectl get shows it.
+                properties:
+                  apis:
+                    description: Names of the APIs.
+                    type: string
+                  plans:
+                    description: Names of the plans, each with its limit on the gateway
+                      and whether it needs approval.
+                    type: string
+                type: object
               plans:
                 description: State of each plan of the product.
                 items:
                   properties:
+                    id:
+                      description: ID of the plan, once it is on the gateway.
+                      type: string
                     message:
                       description: Reason why the plan is not ready, or a warning
                         about a ready plan.
@@ -891,6 +1022,27 @@ spec:
                 description: Number of APIs and plans that are ready, for example
                   "2 of 2 APIs, 1 of 2 plans ready".
                 type: string
+              waiting:
+                description: The 20 accesses that have waited longest for approval,
+                  in the form of spec.approvals.
+                items:
+                  properties:
+                    name:
+                      description: Name of the APIAccess.
+                      type: string
+                    namespace:
+                      description: Namespace of the APIAccess.
+                      type: string
+                    plan:
+                      description: Name of the requested plan.
+                      type: string
+                  type: object
+                maxItems: 20
+                type: array
+              waitingCount:
+                description: Number of accesses that wait for approval. Unset if no
+                  plan needs approval.
+                type: integer
             type: object
         required:
         - spec

@@ -48,6 +48,9 @@ want:
         kind: APIAccess
         status:
           api: v2
+          message: the managed resource is about to be updated; if that does not happen,
+            the events of this object say why
+          reason: Pending
           secret:
             name: web-shop
             token: Generated

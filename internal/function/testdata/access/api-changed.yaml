@@ -22,9 +22,9 @@ args:
 want:
   conditions:
   - message: the API cannot be changed from "v1" of product "books" once the subscription
-      is at the gateway; revert spec.api and spec.productRef, or delete and recreate
-      this access, which replaces a generated token; until then, this access keeps
-      API "v1" and plan "bronze"
+      exists; revert spec.api and spec.productRef, or delete and recreate this access,
+      which replaces a generated token; until then, this access keeps API "v1" and
+      plan "bronze"
     reason: ImmutableField
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -35,9 +35,10 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token then
-      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
+  - message: Secret "web-shop" has token, header, subscriptionId, apiId and, where
+      the gateway's address is known, url and apiUrl. If it is deleted it is written
+      again; a new token then replaces the old token, which on a legacy gateway needs
+      the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -49,13 +50,17 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
           api: v1
+          message: the API cannot be changed from "v1" of product "books" once the
+            subscription exists; revert spec.api and spec.productRef, or delete and
+            recreate this access, which replaces a generated token; until then, this
+            access keeps API "v1" and plan "bronze"
           plan: bronze
+          reason: ImmutableField
           secret:
             name: web-shop
             token: Generated
@@ -67,6 +72,18 @@ want:
           summary: 'bronze on books/v1, ACTIVE (asked for something else: ImmutableField)'
           url: https://gateway.example.org/books/v1
     resources:
+      ImmutableField:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: the API cannot be changed from "v1" of product "books" once the
+              subscription exists; revert spec.api and spec.productRef, or delete
+              and recreate this access, which replaces a generated token; until then,
+              this access keeps API "v1" and plan "bronze"
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_TRUE
         resource:

@@ -32,12 +32,25 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
+          message: 'the APIProduct "books" has no API "v3"; name one of these in spec.api:
+            v1, v2'
+          reason: ApiUnknown
           summary: 'no access: ApiUnknown'
+    resources:
+      ApiUnknown:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: 'the APIProduct "books" has no API "v3"; name one of these in
+              spec.api: v1, v2'
+          kind: ConfigMap
+          metadata:
+            namespace: shop
   meta:
     tag: a-tag
     ttl: 60s

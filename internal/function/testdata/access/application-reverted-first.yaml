@@ -53,9 +53,10 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token then
-      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
+  - message: Secret "web-shop" has token, header, subscriptionId, apiId and, where
+      the gateway's address is known, url and apiUrl. If it is deleted it is written
+      again; a new token then replaces the old token, which on a legacy gateway needs
+      the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -67,13 +68,16 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
           api: v1
+          message: spec.application cannot be changed from "" to "x" once the subscription
+            exists at the gateway; set it back, or delete this object and create another
+            one
           plan: bronze
+          reason: ImmutableField
           secret:
             name: web-shop
             token: Generated
@@ -85,6 +89,17 @@ want:
           summary: 'bronze on books/v1: ImmutableField'
           url: https://gateway.example.org/books/v1
     resources:
+      ImmutableField:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: spec.application cannot be changed from "" to "x" once the subscription
+              exists at the gateway; set it back, or delete this object and create
+              another one
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_TRUE
         resource:

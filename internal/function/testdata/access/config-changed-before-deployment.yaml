@@ -54,6 +54,9 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: the managed resource is about to be updated; if that does not happen,
+            the events of this object say why
+          reason: Pending
           secret:
             name: web-shop
             token: Generated

@@ -52,6 +52,11 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: 'the spec cannot be applied at the moment; the gateway keeps its
+            last applied state, and the provider retries. If this persists, the platform
+            team has to look at Subscription "web-shop-1a2b3c" and ClusterProviderConfig
+            "default": connect failed: ClusterProviderConfig "default" does not exist'
+          reason: ReconcileError
           secret:
             name: web-shop
             token: Generated
@@ -59,6 +64,19 @@ want:
             name: web-shop-1a2b3c
           summary: 'books/v1: ReconcileError (asked for bronze)'
     resources:
+      ReconcileError:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: 'the spec cannot be applied at the moment; the gateway keeps
+              its last applied state, and the provider retries. If this persists,
+              the platform team has to look at Subscription "web-shop-1a2b3c" and
+              ClusterProviderConfig "default": connect failed: ClusterProviderConfig
+              "default" does not exist'
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_FALSE
         resource:

@@ -70,6 +70,12 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: 'the subscription ID or the token that this access asks for is
+            taken at the gateway: choose another spec.externalRefId or another token.
+            If the existing subscription belongs to this access, the platform team
+            can import it with the annotation crossplane.io/external-name on Subscription
+            "web-shop-1a2b3c"'
+          reason: AdoptionRefused
           secret:
             name: web-shop
             token: Generated
@@ -77,6 +83,19 @@ want:
             name: web-shop-1a2b3c
           summary: 'books/v1: AdoptionRefused (asked for bronze)'
     resources:
+      AdoptionRefused:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: 'the subscription ID or the token that this access asks for is
+              taken at the gateway: choose another spec.externalRefId or another token.
+              If the existing subscription belongs to this access, the platform team
+              can import it with the annotation crossplane.io/external-name on Subscription
+              "web-shop-1a2b3c"'
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_FALSE
         resource:

@@ -29,9 +29,10 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token then
-      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
+  - message: Secret "web-shop" has token, header, subscriptionId, apiId and, where
+      the gateway's address is known, url and apiUrl. If it is deleted it is written
+      again; a new token then replaces the old token, which on a legacy gateway needs
+      the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -48,7 +49,9 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: the managed resource is being deleted, and will then be recreated
           plan: bronze
+          reason: Deleting
           secret:
             name: web-shop
             token: Generated
@@ -60,6 +63,15 @@ want:
           summary: 'bronze on books/v1: Deleting'
           url: https://gateway.example.org/books/v1
     resources:
+      Deleting:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: the managed resource is being deleted, and will then be recreated
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_FALSE
         resource:

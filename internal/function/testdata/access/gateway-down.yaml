@@ -43,15 +43,16 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
   - message: 'the gateway of product "books" is unavailable; it keeps its last applied
-      state, and the provider retries. If this persists, the platform team has to
+      state, and the provider retries; if this persists, the platform team has to
       look at ClusterProviderConfig "default": http://gateway: connection refused'
     reason: GatewayUnavailable
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token then
-      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
+  - message: Secret "web-shop" has token, header, subscriptionId, apiId and, where
+      the gateway's address is known, url and apiUrl. If it is deleted it is written
+      again; a new token then replaces the old token, which on a legacy gateway needs
+      the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -68,7 +69,12 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: 'the gateway of product "books" is unavailable; it keeps its last
+            applied state, and the provider retries; if this persists, the platform
+            team has to look at ClusterProviderConfig "default": http://gateway: connection
+            refused'
           plan: bronze
+          reason: GatewayUnavailable
           secret:
             name: web-shop
             token: Generated

@@ -34,9 +34,10 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token then
-      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
+  - message: Secret "web-shop" has token, header, subscriptionId, apiId and, where
+      the gateway's address is known, url and apiUrl. If it is deleted it is written
+      again; a new token then replaces the old token, which on a legacy gateway needs
+      the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -48,13 +49,16 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
           api: v1
+          message: cannot change spec.application from "web-shop" to "other" once
+            the subscription is at the gateway; revert the edit, or delete and recreate
+            this access, which replaces a generated token
           plan: bronze
+          reason: ImmutableField
           secret:
             name: web-shop
             token: Generated
@@ -66,6 +70,17 @@ want:
           summary: 'bronze on books/v1: Pending (asked for something else: ImmutableField)'
           url: https://gateway.example.org/books/v1
     resources:
+      ImmutableField:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: cannot change spec.application from "web-shop" to "other" once
+              the subscription is at the gateway; revert the edit, or delete and recreate
+              this access, which replaces a generated token
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_FALSE
         resource:

@@ -35,6 +35,10 @@ want:
         apiVersion: legacy.apiplatform.crossplane.io/v1alpha1
         kind: XAPIAccess
         status:
+          message: this object belongs to no claim, so there is no namespace to compose
+            in; create a claim, an APIAccess of the group legacy.apiplatform.crossplane.io,
+            instead
+          reason: ClaimMissing
           summary: 'no access: ClaimMissing'
   meta:
     tag: a-tag

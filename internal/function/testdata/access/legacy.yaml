@@ -37,6 +37,8 @@ want:
         kind: XAPIAccess
         status:
           api: v1
+          message: the managed resource is being created
+          reason: Creating
           secret:
             name: web-shop
             token: Generated

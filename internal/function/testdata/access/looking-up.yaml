@@ -30,6 +30,8 @@ want:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
+          message: the product is being looked up
+          reason: LookingUp
           summary: 'no access: LookingUp'
   meta:
     tag: a-tag

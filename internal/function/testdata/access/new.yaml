@@ -37,6 +37,8 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: the managed resource is being created
+          reason: Creating
           secret:
             name: web-shop
             token: Generated

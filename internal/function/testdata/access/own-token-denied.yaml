@@ -11,7 +11,9 @@ args:
   xr: access
 want:
   conditions:
-  - message: the APIProduct "books" does not allow own tokens; remove spec.tokenSecretRef to get a generated token, or ask the platform team to set spec.ownTokens of the product to Allow
+  - message: the APIProduct "books" does not allow own tokens; remove spec.tokenSecretRef
+      to get a generated token, or ask the platform team to set spec.ownTokens of
+      the product to Allow
     reason: OwnTokenDenied
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -33,12 +35,27 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
+          message: the APIProduct "books" does not allow own tokens; remove spec.tokenSecretRef
+            to get a generated token, or ask the platform team to set spec.ownTokens
+            of the product to Allow
+          reason: OwnTokenDenied
           summary: 'no access: OwnTokenDenied'
+    resources:
+      OwnTokenDenied:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: the APIProduct "books" does not allow own tokens; remove spec.tokenSecretRef
+              to get a generated token, or ask the platform team to set spec.ownTokens
+              of the product to Allow
+          kind: ConfigMap
+          metadata:
+            namespace: shop
   meta:
     tag: a-tag
     ttl: 60s

@@ -35,9 +35,10 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token then
-      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
+  - message: Secret "web-shop" has token, header, subscriptionId, apiId and, where
+      the gateway's address is known, url and apiUrl. If it is deleted it is written
+      again; a new token then replaces the old token, which on a legacy gateway needs
+      the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -49,13 +50,16 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
           api: v1
+          message: 'the APIProduct "books" offers no plan "silver"; choose one of
+            these in spec.plan: bronze, gold; until then, this access keeps API "v1"
+            and plan "bronze"'
           plan: bronze
+          reason: PlanUnknown
           secret:
             name: web-shop
             token: Generated
@@ -67,6 +71,17 @@ want:
           summary: 'bronze on books/v1: Pending (asked for something else: PlanUnknown)'
           url: https://gateway.example.org/books/v1
     resources:
+      PlanUnknown:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: 'the APIProduct "books" offers no plan "silver"; choose one of
+              these in spec.plan: bronze, gold; until then, this access keeps API
+              "v1" and plan "bronze"'
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_FALSE
         resource:

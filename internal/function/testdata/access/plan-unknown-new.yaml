@@ -32,12 +32,25 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
+          message: 'the APIProduct "books" offers no plan "silver"; choose one of
+            these in spec.plan: bronze, gold'
+          reason: PlanUnknown
           summary: 'no access: PlanUnknown'
+    resources:
+      PlanUnknown:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: 'the APIProduct "books" offers no plan "silver"; choose one of
+              these in spec.plan: bronze, gold'
+          kind: ConfigMap
+          metadata:
+            namespace: shop
   meta:
     tag: a-tag
     ttl: 60s

@@ -32,12 +32,25 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
+          message: the APIProduct "books" is being deleted and takes no new accesses;
+            name another one in spec.productRef
+          reason: ProductDeleting
           summary: 'no access: ProductDeleting'
+    resources:
+      ProductDeleting:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: the APIProduct "books" is being deleted and takes no new accesses;
+              name another one in spec.productRef
+          kind: ConfigMap
+          metadata:
+            namespace: shop
   meta:
     tag: a-tag
     ttl: 60s

@@ -19,8 +19,8 @@ args:
 want:
   conditions:
   - message: there is no APIProduct "books" in namespace "shop"; name an existing
-      product in spec.productRef, or ask the platform team to create it; until then,
-      this access keeps API "v1" and plan "bronze"
+      product and its namespace in spec.productRef, or ask the platform team to create
+      it; until then, this access keeps API "v1" and plan "bronze"
     reason: ProductMissing
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -32,9 +32,10 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token then
-      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
+  - message: Secret "web-shop" has token, header, subscriptionId, apiId and, where
+      the gateway's address is known, url and apiUrl. If it is deleted it is written
+      again; a new token then replaces the old token, which on a legacy gateway needs
+      the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -51,7 +52,11 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: there is no APIProduct "books" in namespace "shop"; name an existing
+            product and its namespace in spec.productRef, or ask the platform team
+            to create it; until then, this access keeps API "v1" and plan "bronze"
           plan: bronze
+          reason: ProductMissing
           secret:
             name: web-shop
             token: Generated
@@ -63,6 +68,17 @@ want:
           summary: 'bronze on books/v1: Pending (asked for something else: ProductMissing)'
           url: https://gateway.example.org/books/v1
     resources:
+      ProductMissing:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: there is no APIProduct "books" in namespace "shop"; name an existing
+              product and its namespace in spec.productRef, or ask the platform team
+              to create it; until then, this access keeps API "v1" and plan "bronze"
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_FALSE
         resource:

@@ -5,7 +5,9 @@ args:
   xr: access
 want:
   conditions:
-  - message: there is no APIProduct "books" in namespace "shop"; name an existing product in spec.productRef, or ask the platform team to create it
+  - message: there is no APIProduct "books" in namespace "shop"; name an existing
+      product and its namespace in spec.productRef, or ask the platform team to create
+      it
     reason: ProductMissing
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -27,12 +29,27 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
+          message: there is no APIProduct "books" in namespace "shop"; name an existing
+            product and its namespace in spec.productRef, or ask the platform team
+            to create it
+          reason: ProductMissing
           summary: 'no access: ProductMissing'
+    resources:
+      ProductMissing:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: there is no APIProduct "books" in namespace "shop"; name an existing
+              product and its namespace in spec.productRef, or ask the platform team
+              to create it
+          kind: ConfigMap
+          metadata:
+            namespace: shop
   meta:
     tag: a-tag
     ttl: 60s

@@ -67,6 +67,10 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: 'spec.api names RestApi "books.v1", which is not at the gateway
+            yet. For the platform team, from APIProduct "books": API "v1" is not ready:
+            the handle "books.v1" is taken'
+          reason: ApiMissing
           secret:
             name: web-shop
             token: Generated
@@ -74,6 +78,17 @@ want:
             name: web-shop-1a2b3c
           summary: 'books/v1: ApiMissing (asked for bronze)'
     resources:
+      ApiMissing:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: 'spec.api names RestApi "books.v1", which is not at the gateway
+              yet. For the platform team, from APIProduct "books": API "v1" is not
+              ready: the handle "books.v1" is taken'
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_FALSE
         resource:

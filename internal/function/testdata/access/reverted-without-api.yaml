@@ -66,9 +66,10 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token then
-      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
+  - message: Secret "web-shop" has token, header, subscriptionId, apiId and, where
+      the gateway's address is known, url and apiUrl. If it is deleted it is written
+      again; a new token then replaces the old token, which on a legacy gateway needs
+      the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -85,7 +86,10 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: the managed resource is about to be updated; if that does not happen,
+            the events of this object say why
           plan: books.bronze
+          reason: Pending
           secret:
             name: web-shop
             token: Generated
@@ -148,6 +152,11 @@ want:
     ttl: 60s
   requirements:
     resources:
+      current-product:
+        apiVersion: access.apiplatform.crossplane.io/v1alpha1
+        kind: APIProduct
+        matchName: films
+        namespace: shop
       held-api:
         apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
         kind: RestApi

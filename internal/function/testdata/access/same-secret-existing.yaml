@@ -32,9 +32,10 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
-  - message: Secret "web-shop" has token, subscriptionId, apiId and, where the gateway's
-      address is known, url. If it is deleted it is written again; a new token then
-      replaces the old token, which on a legacy gateway needs the product's spec.replacementPolicy
+  - message: Secret "web-shop" has token, header, subscriptionId, apiId and, where
+      the gateway's address is known, url and apiUrl. If it is deleted it is written
+      again; a new token then replaces the old token, which on a legacy gateway needs
+      the product's spec.replacementPolicy
     reason: Published
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -46,13 +47,16 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
           api: v1
+          message: spec.tokenSecretRef names Secret "web-shop", which this access
+            also writes its token, subscription ID and URL to; set spec.secretName
+            to another name
           plan: bronze
+          reason: SecretNameTaken
           secret:
             name: web-shop
             token: Generated
@@ -64,6 +68,17 @@ want:
           summary: 'bronze on books/v1, ACTIVE (asked for something else: SecretNameTaken)'
           url: https://gateway.example.org/books/v1
     resources:
+      SecretNameTaken:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: spec.tokenSecretRef names Secret "web-shop", which this access
+              also writes its token, subscription ID and URL to; set spec.secretName
+              to another name
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_TRUE
         resource:

@@ -10,7 +10,8 @@ args:
   xr: access
 want:
   conditions:
-  - message: spec.tokenSecretRef names Secret "web-shop", which this access also writes its token, subscription ID and URL to; set spec.secretName to another name
+  - message: spec.tokenSecretRef names Secret "web-shop", which this access also writes
+      its token, subscription ID and URL to; set spec.secretName to another name
     reason: SecretNameTaken
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -32,12 +33,27 @@ want:
     type: TokenInForce
   desired:
     composite:
-      ready: READY_FALSE
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIAccess
         status:
+          message: spec.tokenSecretRef names Secret "web-shop", which this access
+            also writes its token, subscription ID and URL to; set spec.secretName
+            to another name
+          reason: SecretNameTaken
           summary: 'no access: SecretNameTaken'
+    resources:
+      SecretNameTaken:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: spec.tokenSecretRef names Secret "web-shop", which this access
+              also writes its token, subscription ID and URL to; set spec.secretName
+              to another name
+          kind: ConfigMap
+          metadata:
+            namespace: shop
   meta:
     tag: a-tag
     ttl: 60s

@@ -43,7 +43,12 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: Secret "web-shop" does not have token, subscriptionId and apiId
+            yet; it is written once the gateway has the subscription, and again after
+            it was deleted; a new token then replaces the old token, which on a legacy
+            gateway needs the product's spec.replacementPolicy
           plan: bronze
+          reason: NotPublished
           secret:
             name: web-shop
             token: Generated

@@ -74,6 +74,9 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: spec.secretName names Secret "database", which was not written
+            by this object; name another one, or delete it if nobody uses it
+          reason: Refused
           secret:
             name: database
             token: Generated
@@ -81,6 +84,16 @@ want:
             name: web-shop-1a2b3c
           summary: 'books/v1: Refused (asked for bronze)'
     resources:
+      Refused:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: spec.secretName names Secret "database", which was not written
+              by this object; name another one, or delete it if nobody uses it
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_FALSE
         resource:

@@ -62,6 +62,9 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: 'the owner of this access has to create the Secret with the token:
+            spec.tokenSecretRef names Secret "my-token", which does not exist'
+          reason: TokenSecretMissing
           secret:
             name: web-shop
             token: Own
@@ -69,6 +72,16 @@ want:
             name: web-shop-1a2b3c
           summary: 'books/v1: TokenSecretMissing (asked for bronze)'
     resources:
+      TokenSecretMissing:
+        ready: READY_FALSE
+        resource:
+          apiVersion: v1
+          data:
+            message: 'the owner of this access has to create the Secret with the token:
+              spec.tokenSecretRef names Secret "my-token", which does not exist'
+          kind: ConfigMap
+          metadata:
+            namespace: shop
       subscription:
         ready: READY_FALSE
         resource:

@@ -48,8 +48,8 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: PlansReady
-  - message: 'API "v2" is kept: 1 access uses it: ask their owners to delete them, or
-      put the API back into spec.apis'
+  - message: 'API "v2" is kept: 1 access uses it: ask their owners to delete them,
+      or put the API back into spec.apis'
     reason: InUse
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -73,6 +73,9 @@ want:
             ready: true
             restApi: books.v2
             withdrawn: true
+          catalogue:
+            apis: v1
+            plans: bronze (not ready), gold (not ready)
           plans:
           - name: bronze
             ready: true
@@ -215,3 +218,9 @@ want:
         kind: Subscription
         matchLabels: {}
         namespace: shop
+      accesses-elsewhere:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: Subscription
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product-namespace: shop

@@ -59,6 +59,9 @@ want:
           - name: v1
             ready: true
             restApi: books.v1
+          catalogue:
+            apis: v1
+            plans: bronze (not ready), gold (not ready)
           plans:
           - name: bronze
             ready: true
@@ -157,3 +160,9 @@ want:
         kind: Subscription
         matchLabels: {}
         namespace: shop
+      accesses-elsewhere:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: Subscription
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product-namespace: shop

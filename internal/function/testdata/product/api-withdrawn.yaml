@@ -66,6 +66,9 @@ want:
             ready: true
             restApi: books.v2
             withdrawn: true
+          catalogue:
+            apis: v1
+            plans: bronze (not ready), gold (not ready)
           plans:
           - name: bronze
             ready: true
@@ -192,3 +195,9 @@ want:
         kind: Subscription
         matchLabels: {}
         namespace: shop
+      accesses-elsewhere:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: Subscription
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product-namespace: shop

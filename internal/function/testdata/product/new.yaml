@@ -4,13 +4,14 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating: the managed resource is being created'
+  - message: 'API "v1": Creating: the managed resource is being created; API "v2":
+      Creating: the managed resource is being created'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: ApisReady
-  - message: 'plan "bronze": Creating: the managed resource is being created; plan "gold": Creating:
-      the managed resource is being created'
+  - message: 'plan "bronze": Creating: the managed resource is being created; plan
+      "gold": Creating: the managed resource is being created'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -40,6 +41,9 @@ want:
             name: v2
             ready: false
             restApi: books.v2
+          catalogue:
+            apis: v1, v2
+            plans: bronze (not ready), gold (not ready)
           plans:
           - message: the managed resource is being created
             name: bronze

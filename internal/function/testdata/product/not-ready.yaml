@@ -40,12 +40,15 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API or the product another name'
+  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give
+      the API or the product another name'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: ApisReady
-  - message: 'plan "bronze": GatewayUnavailable: the gateway is unavailable; it keeps its last applied state, and the provider retries; if this persists, check ClusterProviderConfig "default": no answer'
+  - message: 'plan "bronze": GatewayUnavailable: the gateway is unavailable; it keeps
+      its last applied state, and the provider retries; if this persists, check ClusterProviderConfig
+      "default": no answer'
     reason: GatewayUnavailable
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -67,15 +70,21 @@ want:
         kind: APIProduct
         status:
           apis:
-          - message: the handle "books.v1" is taken at the gateway; give the API or the product another name
+          - message: the handle "books.v1" is taken at the gateway; give the API or
+              the product another name
             name: v1
             ready: false
             restApi: books.v1
           - name: v2
             ready: true
             restApi: books.v2
+          catalogue:
+            apis: v1, v2
+            plans: bronze (not ready), gold (not ready)
           plans:
-          - message: 'the gateway is unavailable; it keeps its last applied state, and the provider retries; if this persists, check ClusterProviderConfig "default": no answer'
+          - message: 'the gateway is unavailable; it keeps its last applied state,
+              and the provider retries; if this persists, check ClusterProviderConfig
+              "default": no answer'
             name: bronze
             ready: true
             subscriptionPlan: books.bronze

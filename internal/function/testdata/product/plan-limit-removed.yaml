@@ -54,6 +54,9 @@ want:
           - name: v2
             ready: true
             restApi: books.v2
+          catalogue:
+            apis: v1, v2
+            plans: bronze (not ready), gold (not ready)
           plans:
           - name: bronze
             ready: true

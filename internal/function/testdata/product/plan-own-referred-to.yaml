@@ -39,7 +39,9 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: ApisReady
   - message: 'plan "gold": OwnPlan: SubscriptionPlan "books.gold" is composed by this
-      product and would be deleted if the product only referred to it, so it is kept unchanged; give plan "gold" its forProvider back and drop subscriptionPlanRef. Other products can still refer to it'
+      product and would be deleted if the product only referred to it, so it is kept
+      unchanged; give plan "gold" its forProvider back and drop subscriptionPlanRef.
+      Other products can still refer to it'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -68,11 +70,16 @@ want:
           - name: v2
             ready: true
             restApi: books.v2
+          catalogue:
+            apis: v1, v2
+            plans: bronze (not ready), gold (not ready)
           plans:
           - name: bronze
             ready: true
             subscriptionPlan: books.bronze
-          - message: SubscriptionPlan "books.gold" is composed by this product and would be deleted if the product only referred to it, so it is kept unchanged; give plan "gold" its forProvider back and drop subscriptionPlanRef.
+          - message: SubscriptionPlan "books.gold" is composed by this product and
+              would be deleted if the product only referred to it, so it is kept unchanged;
+              give plan "gold" its forProvider back and drop subscriptionPlanRef.
               Other products can still refer to it
             name: gold
             ready: false

@@ -70,6 +70,9 @@ want:
           - name: v2
             ready: true
             restApi: books.v2
+          catalogue:
+            apis: v1, v2
+            plans: best (not ready), bronze (not ready), gold (not ready)
           plans:
           - name: bronze
             ready: true

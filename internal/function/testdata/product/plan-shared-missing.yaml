@@ -11,7 +11,8 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating: the managed resource is being created'
+  - message: 'API "v1": Creating: the managed resource is being created; API "v2":
+      Creating: the managed resource is being created'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -48,6 +49,9 @@ want:
             name: v2
             ready: false
             restApi: books.v2
+          catalogue:
+            apis: v1, v2
+            plans: silver (not ready)
           plans:
           - message: there is no SubscriptionPlan "the-silver" in namespace "shop";
               create it, or name another one in subscriptionPlanRef

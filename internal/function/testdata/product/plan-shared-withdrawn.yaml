@@ -32,7 +32,8 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v2": Pending: the managed resource is about to be updated; if that does not happen, the events of this object say why'
+  - message: 'API "v2": Pending: the managed resource is about to be updated; if that
+      does not happen, the events of this object say why'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -63,10 +64,14 @@ want:
           - name: v1
             ready: true
             restApi: books.v1
-          - message: the managed resource is about to be updated; if that does not happen, the events of this object say why
+          - message: the managed resource is about to be updated; if that does not
+              happen, the events of this object say why
             name: v2
             ready: false
             restApi: books.v2
+          catalogue:
+            apis: v1, v2
+            plans: gold (not ready)
           plans:
           - name: gold
             ready: true
@@ -191,3 +196,9 @@ want:
         kind: Subscription
         matchLabels: {}
         namespace: shop
+      accesses-elsewhere:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: Subscription
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product-namespace: shop

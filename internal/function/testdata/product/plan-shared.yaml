@@ -15,7 +15,8 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating: the managed resource is being created'
+  - message: 'API "v1": Creating: the managed resource is being created; API "v2":
+      Creating: the managed resource is being created'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -50,6 +51,9 @@ want:
             name: v2
             ready: false
             restApi: books.v2
+          catalogue:
+            apis: v1, v2
+            plans: silver (not ready)
           plans:
           - name: silver
             ready: true

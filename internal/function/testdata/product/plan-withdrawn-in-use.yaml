@@ -33,8 +33,8 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: PlansReady
-  - message: 'plan "bronze" is kept: 1 access uses it: ask their owners to choose another
-      plan, or put it back into spec.plans'
+  - message: 'plan "bronze" is kept: 1 access uses it: ask their owners to choose
+      another plan, or put it back into spec.plans'
     reason: InUse
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -57,6 +57,9 @@ want:
           - name: v2
             ready: true
             restApi: books.v2
+          catalogue:
+            apis: v1, v2
+            plans: gold (not ready)
           plans:
           - name: bronze
             ready: true
@@ -200,3 +203,9 @@ want:
         kind: Subscription
         matchLabels: {}
         namespace: shop
+      accesses-elsewhere:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: Subscription
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product-namespace: shop

@@ -73,8 +73,8 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: PlansReady
-  - message: 'plan "bronze" is kept: 4 accesses use it: ask their owners to choose another
-      plan, or put it back into spec.plans'
+  - message: 'plan "bronze" is kept: 4 accesses use it: ask their owners to choose
+      another plan, or put it back into spec.plans'
     reason: InUse
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -97,8 +97,12 @@ want:
           - name: v2
             ready: true
             restApi: books.v2
+          catalogue:
+            apis: v1, v2
+            plans: gold (not ready)
           plans:
-          - name: bronze
+          - id: id-of-bronze
+            name: bronze
             ready: true
             subscriptionPlan: books.bronze
             withdrawn: true
@@ -240,3 +244,9 @@ want:
         kind: Subscription
         matchLabels: {}
         namespace: shop
+      accesses-elsewhere:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: Subscription
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product-namespace: shop

@@ -1,0 +1,41 @@
+# A product for teams in other namespaces. See docs/self-service.md#offer-a-product.
+apiVersion: access.apiplatform.crossplane.io/v1alpha1
+kind: APIProduct
+metadata:
+  namespace: platform
+  name: music
+spec:
+  # The namespaces that may request access, besides the product's own.
+  allowedNamespaces:
+    matchLabels:
+      api-consumer: "true"
+  # Lets teams rotate tokens and change plans on gateways 1.1.0 and 1.2.0. A plan change
+  # can refuse calls there for a few seconds.
+  replacementPolicy: AllowDowntime
+  apis:
+  - name: v1
+    forProvider:
+      displayName: Music
+      version: v1.0
+      context: /music/$version
+      upstream:
+        main:
+          url: http://music.example.org:8080
+      # Without this policy, anyone can call the API without a token.
+      policies:
+      - name: subscription-validation
+        version: v1
+      operations:
+      - method: GET
+        path: /albums
+  plans:
+  - name: bronze
+    forProvider:
+      throttleLimitCount: 100
+      throttleLimitUnit: Hour
+  # Only the accesses in spec.approvals get this plan.
+  - name: gold
+    approval: Manual
+    forProvider:
+      throttleLimitCount: 10000
+      throttleLimitUnit: Hour

@@ -1,0 +1,12 @@
+# A request as a claim, for a plan that needs approval. See docs/self-service.md#approve-a-request.
+apiVersion: legacy.apiplatform.crossplane.io/v1alpha1
+kind: APIAccess
+metadata:
+  namespace: mobile
+  name: player
+spec:
+  productRef:
+    namespace: platform
+    name: music
+  plan: gold
+  application: player

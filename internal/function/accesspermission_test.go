@@ -1,0 +1,255 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
+	"github.com/google/go-cmp/cmp"
+	"google.golang.org/protobuf/testing/protocmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"pgregory.net/rapid"
+)
+
+// A teamCase has merge patches for an access to a product in another namespace. Several patches
+// for one object are applied in order.
+type teamCase struct {
+	access, product, namespace []string
+	// subscription is nil if there is no Subscription.
+	subscription   []string
+	productMissing bool
+}
+
+// Patches of a teamCase.
+const (
+	asIs       = `{}`
+	wantsGold  = `spec: {plan: gold}`
+	approved   = `spec: {approvals: [{namespace: shop, name: web-shop, plan: gold}]}`
+	unlabelled = `metadata: {labels: {team: other}}`
+	specGold   = `{metadata: {annotations: {` + AnnotationPlan + `: gold, ` + AnnotationPlanObject + `: books.gold, ` + AnnotationManualPlans + `: gold}}, spec: {forProvider: {subscriptionPlanId: plan-id-2}}}`
+	hasGold    = `status: {atProvider: {subscriptionPlanId: plan-id-2}}`
+	unapplied  = `status: {conditions: [{type: Applied, status: "False", reason: LegacyGateway}]}`
+	withheld   = `{metadata: {annotations: {` + AnnotationWithheld + `: ApprovalWithdrawn}}, spec: {forProvider: {status: INACTIVE}}}`
+	onlyBronze = `spec: {plans: [{name: bronze}]}`
+)
+
+// run answers the function's requirements as Crossplane does, until they are stable.
+func (tc teamCase) run(t *testing.T, xr string) *fnv1.RunFunctionResponse {
+	t.Helper()
+	object := func(is string, patches ...string) testObject {
+		var change any = map[string]any{}
+		for _, p := range patches {
+			change = merge(change, patch(t, p))
+		}
+		return testObject{Is: is, Change: change.(map[string]any)}
+	}
+	args := testArgs{XR: xr, Change: object(xr, append([]string{`spec: {productRef: {namespace: platform}}`}, tc.access...)...).Change}
+	if tc.subscription != nil {
+		args.Observed = map[string]testObserved{
+			nameSubscription:      {testObject: object("teamSubscription", tc.subscription...), Keys: []string{keyToken, keySubscriptionID, keyAPIID}},
+			prefixUsage + "books": {testObject: object("usage")},
+		}
+	}
+	cluster := map[string][]testObject{
+		"Namespace//shop":            {object("namespace", tc.namespace...)},
+		"SubscriptionPlan/platform/": {object("bronzeAtGateway"), object("goldAtGateway")},
+		"APIProduct/platform/films":  {object("openProduct", `{metadata: {name: films}, spec: {allowedNamespaces: {matchLabels: {team: other}}}}`)},
+	}
+	if !tc.productMissing {
+		cluster["APIProduct/platform/books"] = []testObject{object("openProduct", tc.product...)}
+	}
+	const maxIterations = 5
+	for range maxIterations {
+		rsp, required := runArgs(t, args), map[string][]testObject{}
+		for name, s := range rsp.GetRequirements().GetResources() {
+			required[name] = cluster[s.GetKind()+"/"+s.GetNamespace()+"/"+s.GetMatchName()]
+		}
+		if len(required) == len(args.Required) {
+			return rsp
+		}
+		args.Required = required
+	}
+	t.Fatal("the requirements are not stable")
+	return nil
+}
+
+func TestAcrossNamespaces(t *testing.T) {
+	type outcome struct {
+		// Accepted is the reason of that condition. Gets is the Subscription's API, plan and status.
+		Accepted, Gets string
+		Ready, Waits   bool
+	}
+	const bronze, gold, suspendedBronze, suspendedGold = "books.v1 plan-id-1 ACTIVE", "books.v1 plan-id-2 ACTIVE", "books.v1 plan-id-1 INACTIVE", "books.v1 plan-id-2 INACTIVE"
+	existing, onGold := []string{asIs}, []string{specGold, hasGold}
+	cases := map[string]struct {
+		reason string
+		args   teamCase
+		want   outcome
+	}{
+		"New":     {"A Subscription has IDs in place of references.", teamCase{}, outcome{Accepted: reasonAccepted, Gets: bronze}},
+		"InForce": {"Nothing changes at rest.", teamCase{subscription: existing}, outcome{Accepted: reasonAccepted, Gets: bronze, Ready: true}},
+		"NotAllowed": {"A product that is closed to a namespace does not exist for it.",
+			teamCase{namespace: []string{unlabelled}, access: []string{wantsGold}}, outcome{Accepted: reasonProductMissing}},
+		"NoLongerAllowed": {"The subscription is suspended, not deleted.",
+			teamCase{namespace: []string{unlabelled}, subscription: existing}, outcome{Accepted: reasonNamespaceNotAllowed, Gets: suspendedBronze}},
+		"AllowedAgain": {"The suspension ends.", teamCase{subscription: []string{withheld}}, outcome{Accepted: reasonAccepted, Gets: bronze}},
+		"OwnSuspensionStays": {"The team's own suspension does not end with the product's.",
+			teamCase{subscription: []string{withheld}, access: []string{`spec: {suspended: true}`}}, outcome{Accepted: reasonAccepted, Gets: suspendedBronze, Ready: true}},
+		"NamesAnotherProduct": {"The Subscription's product decides, whichever product the spec names.",
+			teamCase{namespace: []string{unlabelled}, subscription: existing, access: []string{`spec: {productRef: {name: films}}`}},
+			outcome{Accepted: reasonNamespaceNotAllowed, Gets: suspendedBronze}},
+		"NamesMissingProduct": {"The same goes for a product that does not exist.",
+			teamCase{subscription: onGold, access: []string{`spec: {productRef: {name: nothing}}`}}, outcome{Accepted: reasonApprovalWithdrawn, Gets: suspendedGold}},
+		"ProductMissing": {"A working access outlasts its product.",
+			teamCase{subscription: existing, productMissing: true}, outcome{Accepted: reasonProductMissing, Gets: bronze, Ready: true}},
+		"ProductMissingWhileWithheld": {"So does a suspension.",
+			teamCase{subscription: []string{withheld}, productMissing: true}, outcome{Accepted: reasonProductMissing, Gets: suspendedBronze}},
+
+		"ApprovalPending": {"A plan that needs approval gives nothing without it.", teamCase{access: []string{wantsGold}}, outcome{Accepted: reasonApprovalPending, Waits: true}},
+		"Approved":        {"An approval gives the plan.", teamCase{access: []string{wantsGold}, product: []string{approved}}, outcome{Accepted: reasonAccepted, Gets: gold}},
+		"OthersApproved": {"An approval is for one namespace, name and plan.",
+			teamCase{access: []string{wantsGold}, product: []string{
+				`spec: {approvals: [{namespace: mobile, name: web-shop, plan: gold}, {namespace: shop, name: other, plan: gold}, {namespace: shop, name: web-shop, plan: bronze}]}`}},
+			outcome{Accepted: reasonApprovalPending, Waits: true}},
+		"MovePending": {"An access keeps its plan while it waits.",
+			teamCase{access: []string{wantsGold}, subscription: existing}, outcome{Accepted: reasonApprovalPending, Gets: bronze, Waits: true}},
+		"MoveApproved": {"Then it moves.", teamCase{access: []string{wantsGold}, product: []string{approved}, subscription: existing}, outcome{Accepted: reasonAccepted, Gets: gold}},
+		"ApprovalWithdrawn": {"Without its approval an access is suspended, and waits again.",
+			teamCase{access: []string{wantsGold}, subscription: onGold}, outcome{Accepted: reasonApprovalWithdrawn, Gets: suspendedGold, Waits: true}},
+		"LeavingUnapprovedPlan": {"The suspension lasts as long as the gateway has the plan.",
+			teamCase{subscription: []string{hasGold, unapplied}}, outcome{Accepted: reasonApprovalWithdrawn, Gets: suspendedBronze}},
+		"RemovedPlanUnapproved": {"Removing a plan does not lift its need for approval.",
+			teamCase{access: []string{wantsGold}, product: []string{onlyBronze}, subscription: onGold}, outcome{Accepted: reasonApprovalWithdrawn, Gets: suspendedGold}},
+		"RemovedPlanApproved": {"An approved access keeps a removed plan.",
+			teamCase{access: []string{wantsGold}, product: []string{onlyBronze, approved}, subscription: onGold}, outcome{Accepted: reasonWithdrawn, Gets: gold, Ready: true}},
+		"PlanNowAutomatic": {"The product's spec outranks the Subscription's record.",
+			teamCase{access: []string{wantsGold}, product: []string{`spec: {plans: [{name: gold}]}`}, subscription: onGold}, outcome{Accepted: reasonAccepted, Gets: gold, Ready: true}},
+
+		"ProviderConfig": {"The name would mean the team's own ProviderConfig.",
+			teamCase{product: []string{`spec: {providerConfigRef: {kind: ProviderConfig}}`}}, outcome{Accepted: reasonConfigNotShared}},
+		"ProviderConfigLater": {"An existing subscription stays at its gateway.",
+			teamCase{product: []string{`spec: {providerConfigRef: {kind: ProviderConfig}}`}, subscription: existing}, outcome{Accepted: reasonGatewayKept, Gets: bronze, Ready: true}},
+		"APINotDeployed": {"The handle may be another product's.", teamCase{product: []string{`status: {apis: []}`}}, outcome{Accepted: reasonProductNotReady}},
+		"StatusLost": {"A product that was restored without status takes nothing away.",
+			teamCase{product: []string{`status: {apis: [], plans: []}`}, subscription: existing}, outcome{Accepted: reasonAccepted, Gets: bronze, Ready: true}},
+		"PlanRecreated": {"The Subscription follows the plan's ID.",
+			teamCase{product: []string{`status: {plans: [{name: bronze, subscriptionPlan: books.bronze, id: new}]}`}, subscription: existing},
+			outcome{Accepted: reasonAccepted, Gets: "books.v1 new ACTIVE"}},
+		"OtherAPI": {"The API is fixed before the create is confirmed.",
+			teamCase{access: []string{`spec: {api: v2}`}, subscription: []string{`status: {deployed: false}`}}, outcome{Accepted: reasonImmutable, Gets: bronze}},
+		"UnknownAPI":  {"The API must be the product's.", teamCase{access: []string{`spec: {api: v3}`}}, outcome{Accepted: reasonAPIUnknown}},
+		"UnknownPlan": {"So must the plan.", teamCase{access: []string{`spec: {plan: platinum}`}}, outcome{Accepted: reasonPlanUnknown}},
+	}
+	for name, tc := range cases {
+		for _, xr := range []string{"access", "legacyAccess"} {
+			t.Run(name+"/"+xr, func(t *testing.T) {
+				rsp := tc.args.run(t, xr)
+				composed := rsp.GetDesired().GetResources()
+				got := outcome{Accepted: conditionIn(rsp, TypeAccepted).GetReason(), Ready: readyIn(rsp), Waits: composed[prefixRequest+"platform/books/gold"] != nil}
+				if sub := composed[nameSubscription]; sub != nil {
+					spec := fields(sub.GetResource().AsMap(), "spec")
+					got.Gets = text(spec, "forProvider", "apiId") + " " + text(spec, "forProvider", "subscriptionPlanId") + " " + text(spec, "forProvider", "status")
+					if path := text(spec, "invocation", "path"); path != "/books/v1" {
+						t.Errorf("the API's path is %q", path)
+					}
+					if of := fields(composed[prefixUsage+"books"].GetResource().AsMap(), "spec", "of", "resourceRef"); of["namespace"] != "platform" {
+						t.Errorf("the Usage protects %v", of)
+					}
+				}
+				if diff := cmp.Diff(tc.want, got); diff != "" {
+					t.Errorf("%s\n-want, +got:\n%s", tc.reason, diff)
+				}
+				if refused := conditionIn(rsp, TypeAccepted).GetStatus() == fnv1.Status_STATUS_CONDITION_FALSE; refused && !got.Ready {
+					// Crossplane prints the names of unready resources only if it decides readiness itself.
+					if composed[got.Accepted] == nil || rsp.GetDesired().GetComposite().GetReady() != fnv1.Ready_READY_UNSPECIFIED || text(statusIn(rsp), "reason") != got.Accepted {
+						t.Errorf("the cause is not shown: %v, %v", slices.Collect(maps.Keys(composed)), statusIn(rsp))
+					}
+				}
+			})
+		}
+	}
+}
+
+// A namespace that is not allowed cannot tell the product from one that does not exist.
+func TestClosedProductLooksMissing(t *testing.T) {
+	for _, access := range []string{asIs, wantsGold, `spec: {api: v3}`, `spec: {tokenSecretRef: {name: mine}}`} {
+		missing := teamCase{access: []string{access}, productMissing: true}.run(t, "access")
+		closed := teamCase{access: []string{access}, namespace: []string{unlabelled}}.run(t, "access")
+		if diff := cmp.Diff(missing, closed, protocmp.Transform(), protocmp.IgnoreFields(missing, "requirements")); diff != "" {
+			t.Errorf("%s: -missing, +closed:\n%s", access, diff)
+		}
+	}
+}
+
+// Crossplane may read Namespaces only if it was allowed to, so the function asks only if it must.
+func TestNamespaceIsRequiredOnlyForLabels(t *testing.T) {
+	for selector, want := range map[string]struct{ required, accepted bool }{
+		`null`:                  {},
+		`{matchLabels: null}`:   {accepted: true},
+		`{matchLabels: {a: b}}`: {required: true},
+		`{matchLabels: null, matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [shop]}]}`: {accepted: true},
+		`{matchLabels: null, matchExpressions: [{key: team, operator: Exists}]}`:                                    {required: true, accepted: true},
+	} {
+		args := testArgs{XR: "access", Change: patch(t, `spec: {productRef: {namespace: platform}}`), Required: map[string][]testObject{
+			requireProduct:   {{Is: "openProduct", Change: patch(t, `spec: {allowedNamespaces: `+selector+`}`)}},
+			requireNamespace: {{Is: "namespace"}},
+		}}
+		rsp := runArgs(t, args)
+		required, accepted := rsp.GetRequirements().GetResources()[requireNamespace] != nil, conditionIn(rsp, TypeAccepted).GetReason() == reasonAccepted
+		if required != want.required || accepted != want.accepted {
+			t.Errorf("%s: want %+v, got required %t, accepted %t", selector, want, required, accepted)
+		}
+	}
+}
+
+// allows agrees with Kubernetes on every valid selector.
+func TestAllows(t *testing.T) {
+	word := rapid.SampledFrom([]string{"a", "b", "c"})
+	rapid.Check(t, func(t *rapid.T) {
+		s := &metav1.LabelSelector{MatchLabels: rapid.MapOfN(word, word, 0, 1).Draw(t, "matchLabels")}
+		for range rapid.IntRange(0, 2).Draw(t, "expressions") {
+			r := metav1.LabelSelectorRequirement{Key: word.Draw(t, "key"), Operator: rapid.SampledFrom([]metav1.LabelSelectorOperator{"In", "NotIn", "Exists", "DoesNotExist"}).Draw(t, "operator")}
+			if strings.HasSuffix(string(r.Operator), "In") {
+				r.Values = rapid.SliceOfN(word, 1, 2).Draw(t, "values")
+			}
+			s.MatchExpressions = append(s.MatchExpressions, r)
+		}
+		selector, err := metav1.LabelSelectorAsSelector(s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		has := rapid.MapOf(word, word).Draw(t, "labels")
+		if want := selector.Matches(labels.Set(has)); allows(s, has) != want {
+			t.Errorf("want %t", want)
+		}
+	})
+}
+
+func TestDecideTTL(t *testing.T) {
+	now := time.Date(2027, 1, 1, 12, 0, 0, 0, time.UTC)
+	for since, want := range map[string]time.Duration{"2027-01-01T11:56:00Z": ttlUnresponsive, "": ttlUnresponsive, "2027-01-01T11:50:00Z": ttlWaiting} {
+		if got := decideTTL(decision{}, condition{Status: isFalse, Since: since}, now); got != want {
+			t.Errorf("unresponsive since %q: want %s, got %s", since, want, got)
+		}
+	}
+}

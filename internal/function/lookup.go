@@ -1,0 +1,201 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"cmp"
+
+	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// Names of requirements.
+const (
+	requireProduct        = "product"
+	requireCurrentProduct = "current-product"
+	requireNamespace      = "namespace"
+	requireAccesses       = "accesses"
+	requireOtherAccesses  = "accesses-elsewhere"
+	requireRequests       = "requests"
+	requireDeployedAPI    = "held-api"
+	requirePlans          = "plans"
+	requirePlanPrefix     = "plan-"
+)
+
+// gatewayAPIVersion is that of the managed resources.
+const gatewayAPIVersion = v1alpha1.Group + "/" + v1alpha1.Version
+
+// A lookup asks Crossplane for resources. Crossplane calls the function again with the results,
+// and reconciles the composite whenever one of these resources changes.
+type lookup struct {
+	req *fnv1.RunFunctionRequest
+	rsp *fnv1.RunFunctionResponse
+}
+
+// byName returns a resource or nil, and whether Crossplane has looked it up yet.
+func (l lookup) byName(requirement, apiVersion, kind, namespace, name string) (*unstructured.Unstructured, bool) {
+	found, known := l.require(requirement, namespace, &fnv1.ResourceSelector{
+		ApiVersion: apiVersion, Kind: kind, Match: &fnv1.ResourceSelector_MatchName{MatchName: name},
+	})
+	if len(found) == 0 {
+		return nil, known
+	}
+	return found[0], known
+}
+
+// byLabels returns the matching resources of a namespace, or of all namespaces if that is empty.
+func (l lookup) byLabels(requirement, apiVersion, kind, namespace string, labels map[string]string) ([]*unstructured.Unstructured, bool) {
+	return l.require(requirement, namespace, &fnv1.ResourceSelector{
+		ApiVersion: apiVersion, Kind: kind, Match: &fnv1.ResourceSelector_MatchLabels{MatchLabels: &fnv1.MatchLabels{Labels: labels}},
+	})
+}
+
+func (l lookup) require(requirement, namespace string, s *fnv1.ResourceSelector) ([]*unstructured.Unstructured, bool) {
+	if namespace != "" {
+		s.Namespace = &namespace
+	}
+	if l.rsp.GetRequirements() == nil {
+		l.rsp.Requirements = &fnv1.Requirements{Resources: map[string]*fnv1.ResourceSelector{}}
+	}
+	l.rsp.Requirements.Resources[requirement] = s
+
+	found, known := l.req.GetRequiredResources()[requirement]
+	var all []*unstructured.Unstructured
+	for _, r := range found.GetItems() {
+		all = append(all, &unstructured.Unstructured{Object: r.GetResource().AsMap()})
+	}
+	return all, known
+}
+
+// productFacts gathers the input of decideProduct. At rest it looks up no access, so that a
+// change of an access does not reconcile its product.
+func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
+	p := &compositeResource[productSpec, struct{}]{}
+	if err := decode(xr, p); err != nil {
+		return productFacts{}, err
+	}
+	c := productFacts{
+		Name:          p.Metadata.Name,
+		Namespace:     p.Metadata.Namespace,
+		Spec:          p.Spec,
+		Observed:      observed(l.req),
+		Plans:         map[string]*resource{},
+		PlansLookedUp: map[string]bool{},
+	}
+	if c.needsAccessLookup() {
+		// Require all Subscriptions of the namespace: one that uses an API or plan may not be
+		// composed, may belong to another product, or may have lost its label. Crossplane
+		// answers both requirements together.
+		c.Accesses, c.LookedUp = l.byLabels(requireAccesses, gatewayAPIVersion, v1alpha1.SubscriptionKind, c.Namespace, nil)
+		elsewhere, _ := l.byLabels(requireOtherAccesses, gatewayAPIVersion, v1alpha1.SubscriptionKind, "", map[string]string{LabelProductNamespace: c.Namespace})
+		c.Accesses = append(c.Accesses, elsewhere...)
+	}
+	if c.Spec.hasManualPlan() {
+		c.Requests, _ = l.byLabels(requireRequests, usageAPIVersion, usageKind, "", map[string]string{LabelRequestedProduct: c.Name, LabelProductNamespace: c.Namespace})
+	}
+	for _, plan := range p.Spec.Plans {
+		if plan.SubscriptionPlanRef == nil {
+			continue
+		}
+		found, known := l.byName(requirePlanPrefix+plan.Name, gatewayAPIVersion, v1alpha1.SubscriptionPlanKind, c.Namespace, plan.SubscriptionPlanRef.Name)
+		c.PlansLookedUp[plan.Name] = known
+		if found != nil {
+			c.Plans[plan.Name] = &resource{Object: found}
+		}
+	}
+	return c, nil
+}
+
+// accessFacts gathers the input of decideAccess.
+func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
+	a := &compositeResource[accessSpec, accessStatus]{}
+	if err := decode(xr, a); err != nil {
+		return c, err
+	}
+	c = accessFacts{
+		Name:          a.Metadata.Name,
+		Namespace:     a.Metadata.Namespace,
+		CompositeName: a.Metadata.Name,
+		Spec:          a.Spec,
+		Status:        a.Status,
+		RotateToken:   a.Metadata.Annotations[v1alpha1.AnnotationRotateToken],
+		Observed:      observed(l.req),
+	}
+	if text(xr, "kind") == kindLegacyAccess {
+		// The team knows the access by the claim's name and namespace.
+		c.Name, c.Namespace = text(xr, "spec", "claimRef", "name"), text(xr, "spec", "claimRef", "namespace")
+	}
+	if c.Spec.ProductRef.Namespace == c.Namespace {
+		c.Spec.ProductRef.Namespace = ""
+	}
+	if c.Namespace != "" {
+		if c.Product, c.LookedUp, err = l.product(requireProduct, c.Spec.ProductRef, c.Namespace); err != nil {
+			return c, err
+		}
+	}
+	sub := c.Observed[nameSubscription]
+	if sub == nil {
+		return c, nil
+	}
+
+	namespace, referenced := sub.Object.GetNamespace(), text(sub.Object.Object, "spec", "forProvider", "apiIdRef", "name")
+	if handle := deployedAPIHandle(sub); handle != "" && referenced != "" && handle != referenced {
+		var known bool
+		c.DeployedAPI, known = l.byName(requireDeployedAPI, gatewayAPIVersion, v1alpha1.RestApiKind, namespace, handle)
+		c.LookedUp = c.LookedUp && known
+	}
+	current, _ := c.currentTarget(sub)
+	if needsPlanLookup(sub) {
+		c.Plans, _ = l.byLabels(requirePlans, gatewayAPIVersion, v1alpha1.SubscriptionPlanKind, cmp.Or(current.Product.Namespace, namespace), nil)
+	}
+	if current.Product != c.Spec.ProductRef && current.Product.Name != "" {
+		// Naming another product must not free a subscription from its own product's decisions.
+		c.CurrentProduct, _, err = l.product(requireCurrentProduct, current.Product, namespace)
+	}
+	return c, err
+}
+
+// product returns a product as an access in this namespace sees it, or nil, and whether the
+// lookup is complete.
+func (l lookup) product(requirement string, ref productRef, namespace string) (*product, bool, error) {
+	found, known := l.byName(requirement, Group+"/"+Version, kindProduct, cmp.Or(ref.Namespace, namespace), ref.Name)
+	if found == nil {
+		return nil, known, nil
+	}
+	xr := &compositeResource[productSpec, productStatus]{}
+	if err := decode(found.Object, xr); err != nil {
+		return nil, false, err
+	}
+	p := &product{Deleting: xr.Metadata.DeletionTimestamp != nil, Spec: xr.Spec, Status: xr.Status}
+	if ref.Namespace == "" {
+		return p, true, nil
+	}
+	labels := map[string]string{corev1.LabelMetadataName: namespace}
+	if needsLabels(p.Spec.AllowedNamespaces) {
+		found, known := l.byName(requireNamespace, "v1", "Namespace", "", namespace)
+		if found == nil {
+			// A namespace exists as long as an access is in it, so Crossplane's cache is behind.
+			return nil, known, nil
+		}
+		labels = found.GetLabels()
+	}
+	p.Excluded = !allows(p.Spec.AllowedNamespaces, labels)
+	return p, true, nil
+}

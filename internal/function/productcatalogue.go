@@ -1,0 +1,125 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// The policy that checks tokens, its parameter for the header, and that parameter's default.
+const (
+	tokenPolicy     = "subscription-validation"
+	headerParameter = "subscriptionKeyHeader"
+	defaultHeader   = "Subscription-Key"
+)
+
+// maxWaiting bounds status.waiting. Every access receives the whole product with each reconcile.
+const maxWaiting = 20
+
+// validHeader matches the names that a Subscription's spec.invocation.header admits.
+var validHeader = regexp.MustCompile(`^[-A-Za-z0-9_.]{1,255}$`)
+
+// apiDetails returns what an access needs to know of a RestApi.
+func apiDetails(api map[string]any) map[string]string {
+	id, context := text(api, "status", "atProvider", "id"), text(api, "status", "atProvider", "context")
+	if id == "" || len(context) > v1alpha1.MaxInvocationPath {
+		return map[string]string{"id": id}
+	}
+	return map[string]string{"id": id, "context": context, "header": tokenHeader(fields(api, "spec", "forProvider"))}
+}
+
+// tokenHeader returns the header that the API's first token policy reads. It is empty if only
+// the gateway can tell, as for a template expression.
+func tokenHeader(api map[string]any) string {
+	policies := objects(api, "policies")
+	for _, operation := range objects(api, "operations") {
+		policies = append(policies, objects(operation, "policies")...)
+	}
+	header := defaultHeader
+	if i := slices.IndexFunc(policies, func(p map[string]any) bool { return text(p, "name") == tokenPolicy }); i >= 0 {
+		header = cmp.Or(text(policies[i], "params", headerParameter), header)
+	}
+	if !validHeader.MatchString(header) {
+		return ""
+	}
+	return header
+}
+
+// planDetails returns what an access needs to know of a SubscriptionPlan.
+func planDetails(plan map[string]any) map[string]string {
+	return map[string]string{"id": text(plan, "status", "atProvider", "id")}
+}
+
+// catalogue returns the product's offer as the columns of kubectl get show it.
+func (c productFacts) catalogue(parts []part) map[string]any {
+	var plans []string
+	for _, name := range planNames(c.Spec) {
+		plan, _ := c.Spec.plan(name)
+		i := slices.IndexFunc(parts, func(p part) bool { return p.name == name && p.withdrawn == "" })
+		terms := limit(parts[i].observed)
+		if plan.Approval == approvalManual {
+			terms += ", needs approval"
+		}
+		plans = append(plans, fmt.Sprintf("%s (%s)", name, terms))
+	}
+	return map[string]any{"apis": list(apiNames(c.Spec)), "plans": list(plans)}
+}
+
+// limit describes the rate limit that the gateway has for a plan.
+func limit(plan *resource) string {
+	var at map[string]any
+	if plan != nil {
+		at = fields(plan.Object.Object, "status", "atProvider")
+	}
+	n, limited := number(at["throttleLimitCount"])
+	switch {
+	case text(at, "id") == "":
+		return "not ready"
+	case !limited:
+		return "unlimited"
+	default:
+		return fmt.Sprintf("%.0f/%s", n, text(at, "throttleLimitUnit"))
+	}
+}
+
+// waiting returns the oldest requests for approval, and the number of all.
+func (c productFacts) waiting() (oldest []any, total int) {
+	requests := slices.SortedFunc(slices.Values(c.Requests), func(a, b *unstructured.Unstructured) int {
+		return cmp.Or(a.GetCreationTimestamp().Compare(b.GetCreationTimestamp().Time),
+			strings.Compare(a.GetNamespace(), b.GetNamespace()), strings.Compare(a.GetName(), b.GetName()))
+	})
+	oldest, seen := []any{}, map[approval]bool{}
+	for _, r := range requests {
+		a := approval{Namespace: r.GetNamespace(), Name: r.GetAnnotations()[AnnotationAccess], Plan: r.GetAnnotations()[AnnotationPlan]}
+		if seen[a] || r.GetDeletionTimestamp() != nil || !c.Spec.lacks(a) {
+			continue
+		}
+		seen[a] = true
+		if len(oldest) < maxWaiting {
+			oldest = append(oldest, map[string]any{"namespace": a.Namespace, "name": a.Name, "plan": a.Plan})
+		}
+	}
+	return oldest, len(seen)
+}
