@@ -44,7 +44,10 @@ type reconcileState struct {
 	// read is the managed resource as the runtime read it.
 	read resource.Managed
 
-	// due is when a condition will change just because time passes, or zero.
+	// reconciled is the managed resource that the external client works on.
+	reconciled resource.Managed
+
+	// due is the earliest time given to ReconcileAt, or zero.
 	due time.Time
 	// settled is true if Observe found nothing to do.
 	settled bool
@@ -75,9 +78,6 @@ func stateFrom(ctx context.Context) *reconcileState {
 // KeepPolling requeues the managed resource after the poll interval even if it is up to date.
 // Call it if a change at the gateway might not enqueue the resource.
 func KeepPolling(ctx context.Context) { stateFrom(ctx).keepPolling = true }
-
-// ReconcileAt has the managed resource reconciled again at the given time at the latest.
-func ReconcileAt(ctx context.Context, due time.Time) { stateFrom(ctx).due = due }
 
 func recordError(ctx context.Context, err error) {
 	if err != nil {
@@ -229,6 +229,7 @@ func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.Externa
 	}
 	recordError(ctx, err)
 	state := stateFrom(ctx)
+	state.reconciled = mg
 	state.settled = err == nil && o.ResourceExists && o.ResourceUpToDate && !o.ResourceLateInitialized && settled(mg)
 	state.creating = err == nil && !o.ResourceExists && !meta.WasDeleted(mg) && n.policies.ShouldCreate()
 	return o, err

@@ -181,6 +181,10 @@ type Kind[T resource.ModernManaged] struct {
 	// enqueued. Optional.
 	ShouldRetry func(ctx context.Context, mg T, env Environment) (bool, error)
 
+	// Due returns the times at which a managed resource has work that only the clock triggers, and
+	// that is not done yet. The resource is reconciled then, whatever its back-off. Optional.
+	Due func(mg T) []time.Time
+
 	// Occupies returns the unique values that a managed resource has at its gateway. Awaits
 	// returns the keys of the values that it is waiting for. Both are optional.
 	Occupies func(mg T) UniqueValues

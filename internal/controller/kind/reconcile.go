@@ -100,11 +100,25 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 		return reconcile.Result{RequeueAfter: lag}, nil
 	}
 
+	state, began := &reconcileState{}, r.clock.Now()
+	if overdue, _ := r.splitDue(mg, began); overdue > 0 {
+		r.limiter.grant(toRepair, req)
+	}
+	res, err := r.reconcileUnlessDelayed(ctx, req, mg, state)
+	if err != nil {
+		return res, err
+	}
+	return r.requeueWhenDue(req, res, mg, state, began), nil
+}
+
+// reconcileUnlessDelayed calls the runtime's reconciler, unless the rate limit, the fair queue, an
+// outage or the blocked back-off delays the resource.
+func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcile.Request, mg T, state *reconcileState) (reconcile.Result, error) {
 	to, d := r.limiter.begin(req, userIsWaiting(mg))
 	if d > 0 {
 		return requeueLowPriority(d), nil
 	}
-	state, part := &reconcileState{}, partitionOf(mg)
+	uid, part := mg.GetUID(), partitionOf(mg)
 	if !r.fairQueue.enter(part, state, req, to.refine(r.kind.MayOwn(mg)), r.clock.Now()) {
 		r.limiter.postpone(req, to)
 		return reconcile.Result{RequeueAfter: jitter(maxQueueWait, 0.2)}, nil
@@ -172,11 +186,7 @@ func (r *reconciler[T]) next(mg T, fingerprint string, res reconcile.Result, sta
 	r.requeues.forget(uid)
 	if state.settled && !state.keepPolling && r.options.Gateways.IsSubscribed(r.subscriber(client.ObjectKeyFromObject(mg))) {
 		// The resource is enqueued when its gateway object changes, so it need not poll.
-		wait := jitter(r.options.ResyncInterval, 0.2)
-		if !state.due.IsZero() {
-			wait = min(wait, nonZero(state.due.Sub(r.clock.Now())))
-		}
-		return requeueLowPriority(wait)
+		return requeueLowPriority(jitter(r.options.ResyncInterval, 0.2))
 	}
 	return requeueLowPriority(res.RequeueAfter)
 }
@@ -222,8 +232,9 @@ func (r *reconciler[T]) shouldRetry(ctx context.Context, mg T) bool {
 // inputFingerprint covers every input whose change could fix a blocking error.
 func (r *reconciler[T]) inputFingerprint(ctx context.Context, mg T) string {
 	a := mg.GetAnnotations()
+	overdue, _ := r.splitDue(mg, r.clock.Now())
 	fingerprint := []string{
-		fmt.Sprint(mg.GetGeneration()),
+		fmt.Sprint(mg.GetGeneration(), overdue),
 		a[meta.AnnotationKeyExternalName],
 		a[meta.AnnotationKeyReconcileRequestedAt],
 		a[meta.AnnotationKeyReconciliationPaused],
