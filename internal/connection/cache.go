@@ -19,6 +19,7 @@ package connection
 import (
 	"context"
 	"reflect"
+	"strings"
 	"sync"
 	"time"
 
@@ -34,6 +35,22 @@ type ReadOptions struct {
 	// Subscriber is the managed resource. It is enqueued whenever the object changes afterwards.
 	Subscriber types.NamespacedName
 	observation.Freshness
+
+	// Second subscribes the resource to this object in addition to its own, until ForgetSecond.
+	Second bool
+}
+
+// secondSuffix makes a second subscriber of a resource's name, which cannot contain a slash.
+const secondSuffix = "/second"
+
+func secondOf(name types.NamespacedName) types.NamespacedName {
+	name.Name += secondSuffix
+	return name
+}
+
+// ForgetSecond ends a managed resource's subscription to a second object.
+func (g *Gateway) ForgetSecond(subscriber Subscriber) {
+	g.gate.caches.forget(Subscriber{subscriber.Kind, secondOf(subscriber.Name)})
 }
 
 // Live turns a cached read into a live read.
@@ -98,7 +115,12 @@ func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, 
 	if source.Same == nil {
 		source.Same = func(a, b *T) bool { return reflect.DeepEqual(a, b) }
 	}
-	o.Notify = func(cause observation.Cause, names []types.NamespacedName) { enqueue(c.subscriber, cause, names) }
+	o.Notify = func(cause observation.Cause, names []types.NamespacedName) {
+		for i := range names {
+			names[i].Name = strings.TrimSuffix(names[i].Name, secondSuffix)
+		}
+		enqueue(c.subscriber, cause, names)
+	}
 	return cache{sharedList: observation.New(source, o), subscriber: c.subscriber, lookup: c.lookup}
 }
 
@@ -113,7 +135,10 @@ func (c *collection[T]) get(ctx context.Context, g *Gateway, l ReadOptions, key 
 	endWait := beginWait(ctx)
 	defer endWait()
 	subscriber := Subscriber{c.subscriber, l.Subscriber}
-	if c.lookup == referenced {
+	if l.Second {
+		l.Subscriber = secondOf(l.Subscriber)
+	}
+	if c.lookup == referenced || l.Second {
 		g.gate.pool.subscribers.move(subscriber, o)
 		return shared.Get(ctx, l.Subscriber, key, l.Freshness)
 	}
@@ -199,6 +224,7 @@ func (o *cacheSet) forget(subscriber Subscriber) {
 	for _, c := range o.all() {
 		if c.subscriber == subscriber.Kind {
 			c.Forget(subscriber.Name)
+			c.Forget(secondOf(subscriber.Name))
 		}
 	}
 }

@@ -124,6 +124,36 @@ func TestObserve(t *testing.T) {
 	}
 }
 
+// A resource can subscribe to a second object, which shares the list.
+//
+// contract: S40
+func TestObserveSecond(t *testing.T) {
+	w := newCacheFixture(t)
+	w.AddAPI("books")
+	gw, read := w.must(t), cachedRead("s")
+	for _, id := range []string{"a", "b"} {
+		w.Do(http.MethodPost, "/subscriptions", map[string]any{"apiId": "books", "subscriptionToken": id, "externalRefId": id})
+	}
+	change := func(id, status string, want ...string) {
+		t.Helper()
+		w.SetSubscriptionStatus(id, status)
+		w.clock.advance(30 * time.Second)
+		if got := w.tick(t.Context()); !slices.Equal(got, want) {
+			t.Errorf("%s is %s: enqueued %v, want %v", id, status, got, want)
+		}
+	}
+	for _, id := range []string{"a", "b"} {
+		read.Second = id == "b"
+		if _, err := gw.ObserveSubscription(t.Context(), read, id); err != nil {
+			t.Fatal(err)
+		}
+	}
+	change("b", "INACTIVE", "Subscription s changed")
+	gw.ForgetSecond(Subscriber{Kind: gateway.KindSubscription, Name: read.Subscriber})
+	change("b", "REVOKED")
+	change("a", "INACTIVE", "Subscription s changed")
+}
+
 // What was written is read again for itself, whatever was read for all.
 //
 // contract: A10
