@@ -73,6 +73,28 @@ type Attempt struct {
 	// Conflict is set after a conflict with an existing object. It is a fingerprint of the inputs
 	// whose change could let the create succeed.
 	Conflict string `json:"conflict,omitempty"`
+
+	// Replaces is set if the create is part of the replacement of a subscription.
+	Replaces *Replaces `json:"replaces,omitempty"`
+}
+
+// Replaces says which subscription a create replaces, and with which token.
+type Replaces struct {
+	ID string `json:"id"`
+	// Token is the version of the token's Secret, or nil for an unpublished generated token.
+	Token *v1alpha1.TokenVersion `json:"token,omitempty"`
+	// Rotation is the value of the annotation rotate-token.
+	Rotation string `json:"rotation,omitempty"`
+
+	// DeletesFirst is true once the replaced subscription may have been deleted. PlanID is its
+	// plan, which a second create restores if the first is refused.
+	DeletesFirst bool   `json:"deletesFirst,omitempty"`
+	PlanID       string `json:"planId,omitempty"`
+}
+
+// MayHavePlan reports whether the result of the create can have a plan.
+func (a *Attempt) MayHavePlan(id string) bool {
+	return id == a.PlanID || a.Replaces != nil && a.Replaces.DeletesFirst && id == a.Replaces.PlanID
 }
 
 // A Baseline records the gateway object that a managed resource owns.
@@ -97,6 +119,10 @@ type Baseline struct {
 	// RecreateSent is true once the provider has tried to recreate the object, which may have left
 	// a copy at a different gateway behind the same endpoint.
 	RecreateSent bool `json:"askedAgain,omitempty"`
+
+	// Replacement and FormerIDs are copies from a Subscription's status, for a restore without it.
+	Replacement *v1alpha1.Replacement `json:"replacement,omitempty"`
+	FormerIDs   []string              `json:"formerIds,omitempty"`
 }
 
 // ReadAttempt returns the create-attempt annotation, or nil if it is missing or malformed.

@@ -56,6 +56,16 @@ type Annotations struct {
 // o, and removes the ones that o lacks. It leaves all other fields unchanged, in o and at the API
 // server.
 func (a *Annotations) UpdateCriticalAnnotations(ctx context.Context, o client.Object) error {
+	return errors.Wrap(PatchMetadata(ctx, a.client, o, map[string]any{"annotations": ownAnnotationsPatch(o)}), "cannot update annotations")
+}
+
+// StoreAnnotations is UpdateCriticalAnnotations for an update, and fails if o is out of date.
+func StoreAnnotations(ctx context.Context, c client.Client, o client.Object) error {
+	metadata := map[string]any{"annotations": ownAnnotationsPatch(o), "resourceVersion": o.GetResourceVersion()}
+	return errors.Wrap(PatchMetadata(ctx, c, o, metadata), "cannot update annotations")
+}
+
+func ownAnnotationsPatch(o client.Object) map[string]*string {
 	want := o.GetAnnotations()
 	patch := map[string]*string{}
 	for _, k := range ownAnnotations() {
@@ -68,7 +78,7 @@ func (a *Annotations) UpdateCriticalAnnotations(ctx context.Context, o client.Ob
 			patch[k] = &v
 		}
 	}
-	return errors.Wrap(PatchMetadata(ctx, a.client, o, map[string]any{"annotations": patch}), "cannot update annotations")
+	return patch
 }
 
 // RecordOwnership stores the external-name, baseline and create-attempt annotations. It also marks a

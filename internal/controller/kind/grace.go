@@ -58,9 +58,16 @@ func (g *CreationGrace) End(uid types.UID) {
 func (g *CreationGrace) Pending(uid types.UID, now time.Time) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	created, ok := g.created[uid]
+	if created, ok := g.created[uid]; ok {
+		return AwaitFirstRead(created, now)
+	}
+	return nil
+}
+
+// AwaitFirstRead is Pending for an object whose create was acknowledged at a known time.
+func AwaitFirstRead(created, now time.Time) error {
 	age := now.Sub(created)
-	if !ok || age >= creationGracePeriod {
+	if age >= creationGracePeriod {
 		return nil
 	}
 	// Waiting as long as the create is old doubles the time between reads.

@@ -25,7 +25,6 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -62,6 +61,7 @@ func (e *external) compare(ctx context.Context, cr *v1alpha1.Subscription, in in
 		Immutable:      checkImmutable(in.baseline, d, live),
 		Token:          t.state,
 		TokenProblem:   t.problem,
+		Refusal:        in.refusal,
 		Accepted:       accepted,
 		PlanPendingFor: e.trackPendingPlan(cr, d.Plan, now),
 		Rewritten:      !e.memory.mayHaveWritten && !e.memory.rewritten.IsZero() && now.Sub(e.memory.rewritten) < contest.Pause,
@@ -128,7 +128,7 @@ func (e *external) upToDate(ctx context.Context, cr *v1alpha1.Subscription, o ob
 		// The ignored plan was reverted. An ignored token has to be remembered for longer.
 		cr.Status.AtProvider.IgnoredUpdate = nil
 	}
-	conditions.Set(cr, conditions.Applied(""), xpv2.Available())
+	e.reportApplied(cr)
 	return &observation{result: managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}}, nil
 }
 
@@ -156,6 +156,9 @@ type updateFacts struct {
 
 	Token        tokenState
 	TokenProblem *lifecycle.Problem
+
+	// Refusal is set if plan or token needs a replacement, which is refused.
+	Refusal *lifecycle.Problem
 
 	// Accepted is the updatedAt that was last accepted, or zero.
 	Accepted time.Time
@@ -252,7 +255,7 @@ func (f updateFacts) blocker() *lifecycle.Problem {
 	case f.Token == tokenMissing:
 		return f.TokenProblem
 	case !f.Desired.Plan.Pending:
-		return f.Desired.Plan.Problem
+		return cmp.Or(f.Desired.Plan.Problem, f.Refusal)
 	}
 	return nil
 }

@@ -24,6 +24,7 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/time/rate"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -44,6 +45,7 @@ type controller struct {
 	grace        kind.CreationGrace
 	locks        createLocks
 	missing      missingAPIs
+	rotations    *rate.Limiter
 
 	mu       sync.Mutex
 	memories map[types.UID]*memory
@@ -58,7 +60,10 @@ type controller struct {
 }
 
 func newController(now func() time.Time) *controller {
-	return &controller{memories: map[types.UID]*memory{}, macKey: rand.Text() + rand.Text(), now: now}
+	return &controller{
+		rotations: rate.NewLimiter(rotationsPerSecond, rotationBurst),
+		memories:  map[types.UID]*memory{}, macKey: rand.Text() + rand.Text(), now: now,
+	}
 }
 
 // An external is the external client for one reconcile of one Subscription.
@@ -117,7 +122,7 @@ func (c *controller) mac(token gateway.Secret) []byte {
 }
 
 // A memory carries the state of one resource from reconcile to reconcile. A restart loses it, which
-// costs at most one request that changes nothing.
+// costs at most one request that changes nothing, or restarts a replacement.
 type memory struct {
 	// token is the MAC of the last applied token, and ignoredToken of the last token that a legacy
 	// gateway ignored.
@@ -147,6 +152,16 @@ type memory struct {
 	// conflict is the fingerprint of a create that got a 409, which is not repeated until the
 	// fingerprint changes. obstacles is the part of it that comes from the gateway.
 	conflict, obstacles string
+
+	// sent is the token of a replacement, until it is published. A generated token is nowhere else.
+	sent gateway.Secret
+
+	// restored is when a replacement last had to restore the old plan, at restoredGeneration.
+	restored           time.Time
+	restoredGeneration int64
+
+	// rotationTurn is when a scheduled rotation that is due may start.
+	rotationTurn time.Time
 
 	// deleted is true if the gateway acknowledged the delete.
 	deleted bool

@@ -168,7 +168,10 @@ func (e *external) recordCreated(cr *v1alpha1.Subscription, o observation, s *ga
 	if was := o.baseline; was != nil {
 		e.contests.Recreated(cr.GetUID(), e.now())
 		e.Recorder.Event(cr, kind.Recreated(describeRecreated(was.ID, s.ID)))
-		b.LateInitialized, b.RecreateSent = was.LateInitialized, true
+		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDs
+		if was.ID != s.ID && replaceable(cr) {
+			b.FormerIDs = withFormerID(was.FormerIDs, was.ID, meta.GetExternalName(cr))
+		}
 		if t == nil || o.create.keepToken {
 			// The subscription may lack the token that a rotation requested.
 			rotation = cr.Status.AtProvider.HandledRotation

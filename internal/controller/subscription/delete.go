@@ -41,7 +41,7 @@ func mayOwn(cr *v1alpha1.Subscription) bool {
 // observeDeleted is the phase for a resource that is being deleted.
 func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (*observation, error) {
 	conditions.Set(cr, xpv2.Deleting())
-	find := e.findOwnedToDelete
+	find := e.findBothToDelete
 	if in.baseline == nil {
 		find = e.findPendingToDelete
 	}
@@ -50,6 +50,20 @@ func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription
 		return &observation{}, err
 	}
 	return &observation{inputs: in, live: *live, result: managed.ExternalObservation{ResourceExists: true}}, nil
+}
+
+// findBothToDelete returns the second subscription of a replacement, and then the owned subscription.
+// A failure to read the second subscription does not keep the owned subscription alive.
+func (e *external) findBothToDelete(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (*gateway.Subscription, error) {
+	second, secondErr := e.readSecond(ctx, cr, in.baseline, true)
+	if second != nil {
+		return second, nil
+	}
+	live, err := e.findOwnedToDelete(ctx, cr, in)
+	if live == nil && err == nil {
+		return nil, secondErr
+	}
+	return live, err
 }
 
 // findOwnedToDelete returns the recorded subscription, or nil if it is gone or another resource's.
@@ -157,7 +171,7 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		return managed.ExternalDelete{}, err
 	}
 	if o.baseline != nil {
-		e.memory.deleted = err == nil
+		e.memory.deleted = err == nil && o.live.ID != secondID(cr)
 		return managed.ExternalDelete{}, nil
 	}
 	e.closeAttempt(cr, o)

@@ -33,6 +33,9 @@ limitations under the License.
 // an error, and revocation.go limits the wait for lists. revokeOnly (revocation.go) also revokes a
 // subscription that could not be verified, and so must not be updated otherwise.
 //
+// A new token or plan that needs a new subscription is a state machine of its own, which replace.go
+// maps. schedule.go has the work that the clock triggers: scheduled rotation and expiry.
+//
 // The files that are no phase serve several: owners.go ranks the resources that want the same
 // subscription, token.go reads the token, publish.go writes the connection Secret, status.go
 // writes status, and retry.go ends a blocked back-off early.

@@ -129,7 +129,7 @@ func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscrip
 	if in.desired, err = e.resolve(ctx, cr, in, e.Read.Live()); err != nil {
 		return nil, err
 	}
-	compared, err := e.compare(ctx, cr, in, live)
+	compared, err := e.observeExisting(ctx, cr, in, live)
 	if err != nil && late {
 		// After an error the runtime does not store the baseline, so nothing is owned yet.
 		cr.Status.Deployed, cr.Status.AtProvider = false, v1alpha1.SubscriptionObservation{}

@@ -23,6 +23,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -36,6 +37,12 @@ type inputs struct {
 
 	// desired is empty during a deletion.
 	desired desiredState
+
+	// rotationDue is true if the schedule asks for a new generated token now.
+	rotationDue bool
+
+	// refusal says why a new token or plan does not get the replacement that it needs.
+	refusal *lifecycle.Problem
 }
 
 // An observation is the result of Observe. The phase that decides the reconcile builds it, and
@@ -52,8 +59,9 @@ type observation struct {
 	// token is the token to create or update with.
 	token token
 
-	create creation
-	update update
+	create      creation
+	update      update
+	replacement replacement
 }
 
 // Observe a Subscription.
@@ -74,6 +82,9 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 	// 1. Load the baseline and the pending create (records.go).
 	in, err := e.loadRecords(ctx, cr)
 	if err != nil {
+		return nil, err
+	}
+	if err := e.restoreReplacement(ctx, cr, in); err != nil {
 		return nil, err
 	}
 	if !e.pendingHere(in) && !e.Confirming {
@@ -113,11 +124,15 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 			if in.baseline, o, err = e.verifyOwned(ctx, cr, in, live); o != nil || err != nil {
 				return o, err
 			}
-			// 6. Compare it with the spec, and decide the update (compare.go).
-			return e.compare(ctx, cr, in, live)
+			// 6. Decide the update.
+			return e.observeExisting(ctx, cr, in, live)
 		}
 
-		// 7. It was deleted externally: check that it may be recreated (recreate.go).
+		// 7. It is gone. Unless a replacement deleted it (replace.go), check that it may be
+		// recreated (recreate.go).
+		if in, o, err = e.observeReplacement(ctx, cr, in, nil); o != nil || err != nil {
+			return o, err
+		}
 		if keepToken, o, err = e.checkRecreate(ctx, cr, in); o != nil || err != nil {
 			return o, err
 		}
@@ -131,4 +146,18 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 
 	// 9. Check that a create can be sent, and record it (prepare.go).
 	return e.prepareCreate(ctx, cr, in, keepToken)
+}
+
+// observeExisting runs the phases for an owned subscription that exists.
+func (e *external) observeExisting(ctx context.Context, cr *v1alpha1.Subscription, in inputs, live *gateway.Subscription) (o *observation, err error) {
+	// 6a. Find out whether a rotation is due (schedule.go).
+	if in.rotationDue, err = e.scheduleRotation(ctx, cr, in, live); err != nil {
+		return nil, err
+	}
+	// 6b. Start or continue a replacement, if a change needs a new subscription (replace.go).
+	if in, o, err = e.observeReplacement(ctx, cr, in, live); o != nil || err != nil {
+		return o, err
+	}
+	// 6c. Compare the subscription with the spec (compare.go).
+	return e.compare(ctx, cr, in, live)
 }

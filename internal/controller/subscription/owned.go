@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
@@ -77,10 +78,11 @@ func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in 
 	return live, err
 }
 
-// checkExternalName refuses an external-name that is not the ID of the owned subscription.
+// checkExternalName refuses an external-name that is not the ID of the owned subscription, nor of a
+// subscription that it replaced.
 func checkExternalName(b *record.Baseline, cr *v1alpha1.Subscription) *lifecycle.Problem {
 	name := meta.GetExternalName(cr)
-	if name == "" || name == b.ID {
+	if name == "" || name == b.ID || slices.Contains(b.FormerIDs, name) {
 		return nil
 	}
 	return lifecycle.Problemf(v1alpha1.ReasonImmutableField,

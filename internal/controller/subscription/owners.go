@@ -76,6 +76,8 @@ func (e *external) asOwner(cr *v1alpha1.Subscription, h ownership.Object) owners
 	}
 	if at := cr.Status.AtProvider; at.ID == h.ID {
 		o.ObjectCreatedAt = at.CreationStamp
+	} else if r := cr.Status.Replacement; r != nil && r.SecondID == h.ID {
+		o.ObjectCreatedAt = r.SecondCreationStamp
 	}
 	return o
 }
@@ -83,8 +85,8 @@ func (e *external) asOwner(cr *v1alpha1.Subscription, h ownership.Object) owners
 // statusNames reports whether status has the ID and the endpoint. An ID alone may come from another
 // gateway.
 func statusNames(cr *v1alpha1.Subscription, h ownership.Object) bool {
-	at := cr.Status.AtProvider
-	return at.ID != "" && at.ID == h.ID && at.Endpoint == h.Endpoint
+	at, r := cr.Status.AtProvider, cr.Status.Replacement
+	return at.ID != "" && (at.ID == h.ID || r != nil && r.SecondID == h.ID) && at.Endpoint == h.Endpoint
 }
 
 // createConfirmsBaseline reports whether status has an acknowledged create at that endpoint, which
@@ -134,6 +136,9 @@ func (e *external) rivals(ctx context.Context, cr *v1alpha1.Subscription, h owne
 	var rivals []ownership.Candidate
 	for i := range others {
 		theirs := identifyOwned(&others[i])
+		if secondID(&others[i]) == h.ID {
+			theirs.ID = h.ID
+		}
 		theirs.CreatedAt = h.CreatedAt
 		o := e.asOwner(&others[i], theirs)
 		if h.CreatedAt.IsZero() || onAnotherAPI(theirs.Scope, h.Scope) {
@@ -358,6 +363,7 @@ func (e *external) mayHaveCreated(ctx context.Context, o *v1alpha1.Subscription,
 func (e *external) reportLost(cr *v1alpha1.Subscription, b *record.Baseline) *lifecycle.Problem {
 	confirmed := e.confirmedByStatus(cr, b)
 	cr.Status.Deployed, cr.Status.AtProvider, cr.Status.RefusedID = false, v1alpha1.SubscriptionObservation{}, b.ID
+	cr.Status.Replacement = nil
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce, v1alpha1.TypeContested, v1alpha1.TypeDrifted)
 	if !confirmed {
 		return unproven()

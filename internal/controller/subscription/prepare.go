@@ -137,7 +137,7 @@ func (e *external) tokenForCreate(ctx context.Context, cr *v1alpha1.Subscription
 		t.value = generate()
 		details[keyToken] = []byte(t.value.Reveal())
 	}
-	_, after, err := e.publish(ctx, cr, details)
+	_, after, err := e.publish(ctx, cr, details, t.issued(e.now()))
 	if err != nil {
 		return token{}, err
 	}

@@ -21,6 +21,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -32,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -41,6 +43,7 @@ import (
 // Keys of a connection Secret. They are permanent.
 const (
 	keyToken          = v1alpha1.DefaultTokenKey
+	keyPreviousToken  = "previousToken"
 	keySubscriptionID = "subscriptionId"
 	keyAPIID          = "apiId"
 	keyURL            = "url"
@@ -66,8 +69,9 @@ func (e *external) publishOwned(ctx context.Context, cr *v1alpha1.Subscription, 
 	if cr.GetWriteConnectionSecretToReference() == nil {
 		return t.version, nil
 	}
+	overlapping := cr.Status.Replacement != nil
 	state := func(token, secret *v1alpha1.TokenVersion) string {
-		return fmt.Sprintf("%q %q %q %v %v", b.Fields[fieldAPIID], b.ID, e.Gateway.InvocationURL(), token, secret)
+		return fmt.Sprintf("%q %q %q %v %v %t", b.Fields[fieldAPIID], b.ID, e.Gateway.InvocationURL(), token, secret, overlapping)
 	}
 	cached, err := e.cachedVersion(ctx, cr, connectionSecretName(cr), keyToken)
 	if err != nil {
@@ -80,6 +84,9 @@ func (e *external) publishOwned(ctx context.Context, cr *v1alpha1.Subscription, 
 	}
 
 	details, generated := e.details(b.Fields[fieldAPIID], b.ID), generatesToken(cr)
+	if !overlapping {
+		details[keyPreviousToken] = nil
+	}
 	if t.state == tokenApplied && !generated {
 		read, err := e.loadToken(ctx, cr, t)
 		if err == nil && sameVersion(read.version, t.version) {
@@ -89,7 +96,7 @@ func (e *external) publishOwned(ctx context.Context, cr *v1alpha1.Subscription, 
 			return nil, err
 		}
 	}
-	before, after, err := e.publish(ctx, cr, details)
+	before, after, err := e.publish(ctx, cr, details, time.Time{})
 	if err != nil {
 		return nil, err
 	}
@@ -121,16 +128,36 @@ func (e *external) tokenToPublish(ctx context.Context, cr *v1alpha1.Subscription
 }
 
 // publish writes the connection Secret, and records in status that this resource is its writer.
-func (e *external) publish(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte) (before, after *v1alpha1.TokenVersion, err error) {
-	if before, after, err = writeSecret(ctx, e.Kube, cr, details); err == nil {
-		cr.Status.ConnectionSecretName = connectionSecretName(cr)
+// issuedAt is zero unless details has a newly generated token.
+func (e *external) publish(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+	if before, after, err = writeSecret(ctx, e.Kube, cr, details, issuedAt); err != nil {
+		return nil, nil, err
 	}
-	return before, after, err
+	cr.Status.ConnectionSecretName = connectionSecretName(cr)
+	if !issuedAt.IsZero() {
+		cr.Status.AtProvider.TokenIssuedAt, e.memory.rotationTurn = conditions.Seconds(issuedAt), time.Time{}
+	}
+	return before, after, nil
+}
+
+// mergeDetails sets the keys of a connection Secret, and removes those whose value is empty.
+func mergeDetails(s *corev1.Secret, details map[string][]byte, issuedAt time.Time) {
+	if s.Data == nil {
+		s.Data = map[string][]byte{}
+	}
+	for key, v := range details {
+		if s.Data[key] = v; len(v) == 0 {
+			delete(s.Data, key)
+		}
+	}
+	if !issuedAt.IsZero() {
+		meta.AddAnnotations(s, map[string]string{v1alpha1.AnnotationTokenIssuedAt: issuedAt.UTC().Format(time.RFC3339Nano)})
+	}
 }
 
 // writeSecret merges details into the connection Secret, unless that is not this resource's. It
 // returns the Secret's version before (nil if there was no Secret) and after.
-func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription, details map[string][]byte) (before, after *v1alpha1.TokenVersion, err error) {
+func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
 	name, s := connectionSecretName(cr), &corev1.Secret{}
 	fresh := resource.LocalConnectionSecretFor(cr, v1alpha1.SubscriptionGroupVersionKind)
 	switch err := kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s); {
@@ -138,7 +165,7 @@ func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscript
 		if err := leaveToItsWriter(ctx, kube, cr, name); err != nil {
 			return nil, nil, err
 		}
-		fresh.Data = details
+		mergeDetails(fresh, details, issuedAt)
 		err := kube.Create(ctx, fresh)
 		return nil, versionOf(fresh, keyToken), unwritable(err, name)
 	case err != nil:
@@ -150,10 +177,7 @@ func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscript
 	if metav1.GetControllerOf(s) == nil {
 		s.OwnerReferences = append(s.OwnerReferences, fresh.OwnerReferences...)
 	}
-	if s.Data == nil {
-		s.Data = map[string][]byte{}
-	}
-	maps.Copy(s.Data, details)
+	mergeDetails(s, details, issuedAt)
 	if metav1.GetControllerOf(was) == nil || !maps.EqualFunc(was.Data, s.Data, bytes.Equal) {
 		err = kube.Patch(ctx, s, client.MergeFrom(was))
 	}

@@ -26,6 +26,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -90,7 +91,7 @@ func createdOrAdopted(cr *v1alpha1.Subscription) bool {
 func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
 	at, p := cr.Status.AtProvider, cr.Spec.ForProvider
 	b := &record.Baseline{
-		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, APIInternalID: at.APIInternalID,
+		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, APIInternalID: at.APIInternalID, FormerIDs: cr.Status.FormerIDs,
 		Fields: desiredState{
 			ExternalRefID:         cmp.Or(at.ExternalRefID, value(p.ExternalRefID)),
 			APIID:                 at.APIID,
@@ -172,8 +173,12 @@ func operatorAnnotations() []string {
 
 // setBaseline sets the baseline and the external-name in memory, and removes obsolete annotations.
 func setBaseline(cr *v1alpha1.Subscription, b *record.Baseline, obsolete ...string) {
-	record.WriteBaseline(cr, *b)
-	meta.SetExternalName(cr, b.ID)
+	if !pinsFormerID(cr, b) {
+		meta.SetExternalName(cr, b.ID)
+	}
+	stored := *b
+	stored.Replacement = replacementForBaseline(cr)
+	record.WriteBaseline(cr, stored)
 	meta.RemoveAnnotations(cr, obsolete...)
 }
 
@@ -184,7 +189,7 @@ func (e *external) storeBaseline(ctx context.Context, cr *v1alpha1.Subscription,
 	setBaseline(cr, b, obsolete...)
 	patch := map[string]*string{
 		v1alpha1.AnnotationBaseline:    new(cr.GetAnnotations()[v1alpha1.AnnotationBaseline]),
-		meta.AnnotationKeyExternalName: new(b.ID),
+		meta.AnnotationKeyExternalName: new(meta.GetExternalName(cr)),
 	}
 	for _, k := range obsolete {
 		patch[k] = nil
@@ -192,11 +197,13 @@ func (e *external) storeBaseline(ctx context.Context, cr *v1alpha1.Subscription,
 	return errors.Wrapf(kind.PatchMetadata(ctx, e.Kube, cr, map[string]any{"annotations": patch}), "cannot record the baseline of subscription %q", b.ID)
 }
 
-// needsStoring reports whether the annotations were removed or edited, or are the operator's.
+// needsStoring reports whether the annotations were removed or edited, lag behind status, or are
+// the operator's.
 func needsStoring(cr *v1alpha1.Subscription, b *record.Baseline) bool {
 	stored, err := record.ReadBaseline(cr)
 	converted := slices.ContainsFunc(operatorAnnotations(), func(k string) bool { return metav1.HasAnnotation(cr.ObjectMeta, k) })
-	return meta.GetExternalName(cr) == "" || err != nil || stored == nil || !sameSubscription(stored, b) || converted
+	return meta.GetExternalName(cr) == "" || err != nil || stored == nil || !sameSubscription(stored, b) || converted ||
+		!equality.Semantic.DeepEqual(stored.Replacement, replacementForBaseline(cr))
 }
 
 // confirmedCreate returns the pending create that status confirms, or nil.

@@ -188,7 +188,7 @@ func decideRecovery(a *record.Attempt, born time.Time, listed []gateway.Subscrip
 	var ids []string
 	for i, s := range listed {
 		switch {
-		case taken(s.ID), applicationOf(&s) != a.ApplicationID, s.SubscriptionPlanID != a.PlanID,
+		case taken(s.ID), applicationOf(&s) != a.ApplicationID, !a.MayHavePlan(s.SubscriptionPlanID),
 			s.BillingCustomerID != a.BillingCustomerID, s.BillingSubscriptionID != a.BillingSubscriptionID:
 		case s.ID == a.RequestedID:
 			if a.AbsentBefore {

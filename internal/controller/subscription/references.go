@@ -109,9 +109,9 @@ func (e *external) resolve(ctx context.Context, cr *v1alpha1.Subscription, in in
 // desiredStatus defaults to ACTIVE, except for an import.
 func (e *external) desiredStatus(cr *v1alpha1.Subscription, b *record.Baseline) string {
 	if imported(b) || b == nil && e.Policies.ShouldOnlyObserve() {
-		return value(cr.Spec.ForProvider.Status)
+		return e.specStatus(cr)
 	}
-	return cmp.Or(value(cr.Spec.ForProvider.Status), gateway.SubscriptionActive)
+	return cmp.Or(e.specStatus(cr), gateway.SubscriptionActive)
 }
 
 // resolveAPI returns the handle of the API that a spec names.

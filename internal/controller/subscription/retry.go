@@ -95,7 +95,7 @@ func (e *external) apiIsBack(ctx context.Context, cr *v1alpha1.Subscription, in 
 }
 
 // ownedChanged reports whether the owned subscription was deleted externally, is back, or has
-// another status or perhaps another token.
+// another status or perhaps another token, or a second subscription no longer matches it.
 func (e *external) ownedChanged(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) (bool, error) {
 	if lost, err := e.losesRecorded(ctx, cr, b); err != nil || lost {
 		return false, err
@@ -107,6 +107,9 @@ func (e *external) ownedChanged(ctx context.Context, cr *v1alpha1.Subscription, 
 		return !renamed && !e.at.Unconfirmed(b, e.at.GatewayID) && !e.contests.RecreationPaused(cr.GetUID(), e.now()), nil //nolint:nilerr // A 404 is the result here.
 	case err != nil:
 		return false, err
+	}
+	if second, _ := e.readSecond(ctx, cr, b, false); cr.Status.Replacement != nil && e.Policies.ShouldUpdate() && (second == nil || second.Status != live.Status) {
+		return true, nil
 	}
 	isCopy := e.isCopy(cr, b, live)
 	gatewayIsBack := !isCopy && appliedReason(cr) == v1alpha1.ReasonGatewayChanged && matchesBaseline(b, live)

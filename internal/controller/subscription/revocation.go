@@ -44,21 +44,25 @@ type revocationFacts struct {
 
 	// MayBeUndone is true if an update that grants access failed, and may take effect late.
 	MayBeUndone bool
+
+	// HasSecond is true during a replacement: status does not show the second subscription's status.
+	HasSecond bool
 }
 
 // revocationPending reports whether access may still have to be revoked.
 func revocationPending(f revocationFacts) bool {
-	return desiredState{Status: f.Desired}.revokes() && (f.Desired != f.Observed || !f.ObservedSinceEdit || f.MayBeUndone)
+	return desiredState{Status: f.Desired}.revokes() && (f.Desired != f.Observed || !f.ObservedSinceEdit || f.MayBeUndone || f.HasSecond)
 }
 
 // revoking reports whether this reconcile may have to revoke access, and so must not wait for lists.
 func (e *external) revoking(cr *v1alpha1.Subscription, b *record.Baseline) bool {
 	return b != nil && e.Policies.ShouldUpdate() && revocationPending(revocationFacts{
-		Desired:  value(cr.Spec.ForProvider.Status),
+		Desired:  e.specStatus(cr),
 		Observed: cr.Status.AtProvider.Status,
 		// Ready stays as it is while the gateway cannot be read.
 		ObservedSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),
 		MayBeUndone:       !e.memory.mayBeUndoneUntil.IsZero(),
+		HasSecond:         cr.Status.Replacement != nil,
 	})
 }
 
@@ -76,7 +80,7 @@ func (e *external) read(ctx context.Context, cr *v1alpha1.Subscription, b *recor
 	}
 	settled := e.now().After(e.memory.mayBeUndoneUntil)
 	live, err := e.Gateway.ObserveSubscription(connection.ForRevocation(ctx), opts, b.ID)
-	if err == nil && settled && live.Status == value(cr.Spec.ForProvider.Status) {
+	if err == nil && settled && live.Status == e.specStatus(cr) {
 		e.memory.mayBeUndoneUntil = time.Time{}
 	}
 	return live, err

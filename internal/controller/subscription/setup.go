@@ -36,7 +36,7 @@ import (
 
 // Field indexes.
 const (
-	// indexID finds Subscriptions by the ID that they own, and by their UID, which is the default
+	// indexID finds Subscriptions by the IDs that they own, and by their UID, which is the default
 	// ID. For most the two are equal, so one index needs half the memory of two.
 	indexID = "subscription.id"
 	// indexPending finds Subscriptions with a confirmed pending create, by its create lock.
@@ -69,6 +69,7 @@ func newKind(c *controller, kube client.Reader) *kind.Kind[*v1alpha1.Subscriptio
 		Secrets:          secrets,
 		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string { return fingerprint(ctx, kube, cr) },
 		ShouldRetry:      c.shouldRetry,
+		Due:              dueTimes,
 		Forget:           c.forget,
 		Index:            addIndexes,
 	}
@@ -145,7 +146,8 @@ func fingerprint(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscript
 func addIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 	return cmp.Or(
 		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexID, func(cr *v1alpha1.Subscription) []string {
-			return slices.Compact([]string{string(cr.GetUID()), cmp.Or(identifyOwned(cr).ID, string(cr.GetUID()))})
+			id := cmp.Or(identifyOwned(cr).ID, string(cr.GetUID()))
+			return slices.Compact([]string{string(cr.GetUID()), id, cmp.Or(secondID(cr), id)})
 		}),
 		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexPending, func(cr *v1alpha1.Subscription) []string {
 			if a := confirmedCreate(cr); a != nil {

@@ -58,6 +58,7 @@ func (e *external) reportLive(ctx context.Context, cr *v1alpha1.Subscription, in
 	if in.baseline != nil {
 		// The spec may have a refused edit.
 		at.APIID = cmp.Or(in.baseline.Fields[fieldAPIID], at.APIID)
+		cr.Status.FormerIDs = in.baseline.FormerIDs
 	}
 	at.BillingCustomerID, at.BillingSubscriptionID = s.BillingCustomerID, s.BillingSubscriptionID
 	at.GatewayID, at.Endpoint = s.GatewayID, e.at.Endpoint

@@ -23,6 +23,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"strings"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -61,14 +62,25 @@ type token struct {
 	// version of the Secret that holds the token.
 	version *v1alpha1.TokenVersion
 
-	// rotate is true if a new token is to be generated.
-	rotate bool
+	// issuedAt is the time that a connection Secret gives for its generated token, or zero.
+	issuedAt time.Time
+
+	// rotate is true if a new token is to be generated, and lost if no rotation was asked for.
+	rotate, lost bool
 
 	// unreadable is true if reading the Secret failed, so that the token may well exist.
 	unreadable bool
 
 	// sentBefore is true if this is the token that a legacy gateway last ignored.
 	sentBefore bool
+}
+
+// issued returns the time to publish a token with, which is zero unless the token is newly generated.
+func (t token) issued(at time.Time) time.Time {
+	if t.rotate {
+		return at
+	}
+	return time.Time{}
 }
 
 // tokenSource returns the Secret and key that hold the token. The name is empty if there is none.
@@ -133,7 +145,7 @@ func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, 
 		return token{state: tokenUnmanaged}, nil
 	}
 	last := e.lastAppliedToken(cr, in, live)
-	requested := generatesToken(cr) && rotationRequested(cr) && !keepToken
+	requested := generatesToken(cr) && (rotationRequested(cr) || in.rotationDue) && !keepToken
 	ignored := cr.Status.AtProvider.IgnoredUpdate != nil && cr.Status.AtProvider.IgnoredUpdate.Token != nil
 	// A gateway that was wrongly taken for a legacy gateway may have applied the ignored token.
 	unsure := ignored && !e.legacy()
@@ -160,7 +172,7 @@ func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, 
 		Ignored:    ignored,
 	})
 	if rotate || state == tokenUnmanaged {
-		return token{state: state, rotate: rotate}, nil
+		return token{state: state, rotate: rotate, lost: rotate && !requested}, nil
 	}
 	t.state = state
 	t.sentBefore = ignored && state == tokenChanged && hmac.Equal(e.memory.ignoredToken, e.mac(t.value))
@@ -259,7 +271,8 @@ func readToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscriptio
 	case err != nil:
 		return missing(lifecycle.Problemf(reason, "key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), err))
 	}
-	return token{value: gateway.Secret(value), uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), version: versionOf(s, key)}, nil
+	issuedAt, _ := time.Parse(time.RFC3339Nano, s.GetAnnotations()[v1alpha1.AnnotationTokenIssuedAt]) // Zero if absent.
+	return token{value: gateway.Secret(value), issuedAt: issuedAt, uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), version: versionOf(s, key)}, nil
 }
 
 // cachedVersion returns the version of a Secret in the metadata cache, or nil.

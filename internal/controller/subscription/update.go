@@ -21,6 +21,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
@@ -39,14 +40,25 @@ import (
 // Update a Subscription as Observe decided.
 func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalUpdate, error) {
 	o := e.observation
+	carryOut := e.updateInPlace
+	if o.replacement.step != stepNone {
+		carryOut = e.replace
+	}
+	err := reportError(cr, carryOut(ctx, cr, o), false)
+	e.noteTokenRivals(ctx, cr, o.baseline)
+	return managed.ExternalUpdate{}, err
+}
+
+func (e *external) updateInPlace(ctx context.Context, cr *v1alpha1.Subscription, o observation) error {
 	after, err := e.apply(ctx, cr, o)
 	if fields := differs(o.desired, after); err != nil && len(fields) > 0 {
 		// Even if the gateway is unavailable now, these fields are known to differ.
 		conditions.Set(cr, xpv2.Unavailable().WithMessage(describeDifferences(o.desired, after, fields)))
 	}
-	err = reportError(cr, err, false)
-	e.noteTokenRivals(ctx, cr, o.baseline)
-	return managed.ExternalUpdate{}, err
+	if p := (*lifecycle.Problem)(nil); o.token.lost && errors.As(err, &p) && p.Reason == v1alpha1.ReasonLegacyGateway {
+		return lifecycle.Problemf(p.Reason, "connection Secret %q no longer has the generated token, and this legacy gateway cannot change the token of a subscription; %s, or restore the Secret", connectionSecretName(cr), allowReplacement)
+	}
+	return err
 }
 
 // apply carries out the update. Like putAll and putStatus, it returns the last known state of the
@@ -74,25 +86,9 @@ func fullUpdate(d desiredState, t token) gateway.SubscriptionUpdate {
 // putAll sends status, plan and token in one request. If the token cannot be read or published, or
 // the gateway refuses plan or token, the status is sent alone.
 func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription, o observation) (gateway.Subscription, error) {
-	t, err := e.loadToken(ctx, cr, o.token)
+	t, err := e.tokenToSend(ctx, cr, o, e.legacy())
 	if err != nil {
-		return o.live, err
-	}
-	if t.problem != nil {
-		return e.putStatus(ctx, cr, o, t.problem)
-	}
-	if t.rotate {
-		// A token that cannot be published must not replace the token that clients have.
-		if _, _, err := writeSecret(ctx, client.NewDryRunClient(e.Kube), cr, e.detailsWithToken(o.baseline, t)); err != nil {
-			return e.putStatus(ctx, cr, o, err)
-		}
-		if !rotationRequested(cr) {
-			outcome := "a new token replaces it"
-			if e.legacy() {
-				outcome = "this legacy gateway cannot replace the token, so it stays valid until the subscription is revoked or deleted"
-			}
-			e.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q no longer has the generated token; %s", connectionSecretName(cr), outcome)))
-		}
+		return e.putStatus(ctx, cr, o, err)
 	}
 	after, err := e.put(ctx, o.baseline.ID, fullUpdate(o.desired, t))
 	if err != nil {
@@ -107,14 +103,44 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription, o obse
 	return *after, e.recordUpdated(ctx, cr, o, t, after)
 }
 
+// tokenToSend reads or generates the token, and checks that a generated token can be published.
+// ignored is true if the gateway is known to ignore the token.
+func (e *external) tokenToSend(ctx context.Context, cr *v1alpha1.Subscription, o observation, ignored bool) (token, error) {
+	t, err := e.loadToken(ctx, cr, o.token)
+	switch {
+	case err != nil:
+		return t, err
+	case t.problem != nil:
+		return t, t.problem
+	case !t.rotate:
+		return t, nil
+	}
+	// A token that cannot be published must not replace the token that clients have.
+	if _, _, err := writeSecret(ctx, client.NewDryRunClient(e.Kube), cr, e.detailsWithToken(o.baseline, t), time.Time{}); err != nil {
+		return t, err
+	}
+	if t.lost {
+		outcome := "a new token replaces it"
+		if ignored {
+			outcome = "this legacy gateway cannot replace the token, so it stays valid until the subscription is replaced, revoked or deleted"
+		}
+		e.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q no longer has the generated token; %s", connectionSecretName(cr), outcome)))
+	}
+	return t, nil
+}
+
 // retryStatusAlone reports whether the status is sent alone after a full update failed: if plan or
 // token was refused, or for a revocation may have been. Gateways also answer 500 to invalid input.
 func retryStatusAlone(err error, d desiredState) bool {
 	if rejected(err) {
 		return gateway.SubjectOf(err) != gateway.SubjectStatus
 	}
+	return d.revokes() && isInternalError(err)
+}
+
+func isInternalError(err error) bool {
 	failure := gateway.AsError(err)
-	return d.revokes() && failure != nil && failure.HTTPStatus == http.StatusInternalServerError
+	return failure != nil && failure.HTTPStatus == http.StatusInternalServerError
 }
 
 // recordUpdated records and reports a full update that the gateway accepted.
@@ -142,7 +168,7 @@ func (e *external) recordUpdated(ctx context.Context, cr *v1alpha1.Subscription,
 	}
 	cr.Status.AtProvider.IgnoredUpdate = nil
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeContested)
-	conditions.Set(cr, conditions.Applied(""), xpv2.Available())
+	e.reportApplied(cr)
 	return nil
 }
 
@@ -159,7 +185,7 @@ func (e *external) recordToken(ctx context.Context, cr *v1alpha1.Subscription, b
 	if cr.GetWriteConnectionSecretToReference() == nil {
 		return nil
 	}
-	_, version, err := e.publish(ctx, cr, e.detailsWithToken(b, t))
+	_, version, err := e.publish(ctx, cr, e.detailsWithToken(b, t), t.issued(e.now()))
 	switch {
 	case !generatesToken(cr):
 	case err != nil:
@@ -184,17 +210,19 @@ func checkIgnored(legacy, planKept, tokenChanges bool) *lifecycle.Problem {
 	return nil
 }
 
+const allowReplacement = "set spec.replacementPolicy to ZeroDowntime to have the subscription replaced"
+
 func legacyProblem(plan, token bool) *lifecycle.Problem {
-	const undoPlan, undoToken = "restore the plan in the spec", "restore the earlier token, which stays valid, in its Secret (and undo any change of the annotation rotate-token)"
-	what, undo := "the token", undoToken
+	const undoPlan, undoToken = "restore the plan in the spec", "restore the earlier token, which stays valid, in its Secret (and undo any change of the annotation rotate-token or of spec.rotation.every)"
+	what, allow, undo := "the token", allowReplacement, undoToken
 	switch {
 	case plan && token:
 		what, undo = "the plan and the token", undoPlan+" and "+undoToken
 	case plan:
 		what, undo = "the plan", undoPlan
+		allow = "set spec.replacementPolicy to AllowDowntime to have the subscription deleted and created again with the same token, or set it to ZeroDowntime and rotate the token"
 	}
-	return lifecycle.Problemf(v1alpha1.ReasonLegacyGateway,
-		"this legacy gateway cannot change %s of a subscription, and ignored the update; %s, or delete this object and create another, which gets a new ID", what, undo)
+	return lifecycle.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change %s of a subscription; %s, or %s", what, allow, undo)
 }
 
 // requestedChange identifies a change of plan and token, which a legacy gateway is sent only once.

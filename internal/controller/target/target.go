@@ -19,6 +19,7 @@ limitations under the License.
 package target
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -49,6 +50,9 @@ type Target struct {
 	Timeout time.Duration
 	// ExpressionsDenied is true if the provider config forbids template expressions.
 	ExpressionsDenied bool
+
+	// EventPollInterval is zero unless the provider config sets it.
+	EventPollInterval time.Duration
 }
 
 // Of returns the Target of a connection. If the provider config is gone, as it may be during a
@@ -74,10 +78,19 @@ func (t *Target) readConfig(ctx context.Context, c client.Reader, ref connection
 		return resource.IgnoreNotFound(err)
 	}
 	t.ExpressionsDenied = settings.TemplateExpressions == v1alpha1.TemplateExpressionsDeny
+	if g := settings.Gateway; g != nil && g.EventPollInterval != nil {
+		t.EventPollInterval = g.EventPollInterval.Duration
+	}
 	confirmed, err := gateway.ParseEndpoint(config.GetAnnotations()[v1alpha1.AnnotationAcceptGateway])
 	t.Accepted = err == nil && confirmed.String() == t.Endpoint
 	return nil
 }
+
+// defaultEventPoll is the default of the gateway's setting event_hub.poll_interval.
+const defaultEventPoll = 3 * time.Second
+
+// EventPoll returns how often the gateway's router learns of changed subscriptions.
+func (t Target) EventPoll() time.Duration { return cmp.Or(t.EventPollInterval, defaultEventPoll) }
 
 // Identify reads the gateway's current ID from its list of plans. A 404 carries no ID, so it may
 // come from a different gateway than the recorded one, at the same endpoint. A gateway that has

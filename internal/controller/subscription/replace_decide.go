@@ -1,0 +1,218 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// A step is the next thing that a replacement does.
+type step int
+
+const (
+	// stepNone leaves the reconcile to the other phases.
+	stepNone step = iota
+
+	// stepStatus sends the desired status to both subscriptions, and stepPlan the desired plan.
+	stepStatus
+	stepPlan
+
+	// stepCreate creates a second subscription with the spec's token. If the gateway has that token
+	// already and only the plan differs, it deletes the subscription and creates it again.
+	stepCreate
+	// stepRecreate repeats the create that follows such a delete.
+	stepRecreate
+
+	// These steps are for a create whose response was lost: its result was found, may still
+	// appear, or does not exist.
+	stepRecordCreate
+	stepAwaitCreate
+	stepForgetCreate
+
+	// stepAwaitRouter waits until the router knows a new token, and stepPublish then publishes it.
+	stepAwaitRouter
+	stepPublish
+
+	// stepRotateOwned gives the owned subscription a further token during an in-place overlap.
+	stepRotateOwned
+
+	// stepDeleteSecond ends an overlap, or abandons a replacement. stepMerge also moves the second
+	// subscription's token to the owned subscription.
+	stepDeleteSecond
+	stepMerge
+
+	// These steps refuse a replacement.
+	stepNotAllowed
+	stepUnknownToken
+	stepPaused
+)
+
+// A createState is the state of a replacement's create.
+type createState int
+
+const (
+	createNone       createState = iota // No create is pending.
+	createUnanswered                    // Its result is not there, and may still appear.
+	createFound                         // Its result is there.
+	createOver                          // It made nothing, or its result is recorded already.
+)
+
+// replacementFacts are known of a Subscription that may be, or is being, replaced.
+type replacementFacts struct {
+	// Legacy is true if the gateway changes only a subscription's status.
+	Legacy bool
+
+	// Policy and Overlap are from the spec. Allowed is true if the management policies include
+	// Create and Delete.
+	Policy           v1alpha1.ReplacementPolicy
+	Overlap, Allowed bool
+
+	// Blocked is true if a problem keeps plan and token from being sent. Paused is true if the old
+	// plan had to be restored a short while ago.
+	Blocked, Paused bool
+
+	// Token compares the spec's token with the published token. Tried is true if the token is
+	// unknown, and a create has shown that some subscription to the API has it.
+	Token tokenState
+	Tried bool
+
+	// Gone is true if the gateway lacks the owned subscription. MustRevoke is true if that
+	// subscription's status differs, and the desired status denies access.
+	Gone, StatusDiffers, MustRevoke, PlanDiffers bool
+
+	// Create is the pending create, and DeletesFirst is true if a delete precedes it.
+	Create       createState
+	DeletesFirst bool
+
+	// Phase is empty if there is no second subscription. Due is true if the phase's time is over.
+	Phase                                              v1alpha1.ReplacementPhase
+	Due                                                bool
+	SecondGone, SecondStatusDiffers, SecondPlanDiffers bool
+
+	// HasSentToken is true if the token that the replacement sent is still known, and still desired.
+	HasSentToken bool
+}
+
+// decideReplacement returns the next step. Statuses go first, so that no replacement delays a
+// revocation.
+func decideReplacement(f replacementFacts) step {
+	switch {
+	case f.MustRevoke && (f.Phase != "" || f.Create != createNone || decideStart(f) == stepCreate):
+		return stepStatus
+	case f.Create == createNone && f.secondIsObsolete():
+		return stepDeleteSecond
+	case f.SecondStatusDiffers:
+		return stepStatus
+	case f.Create != createNone:
+		return decidePendingCreate(f)
+	case f.propagating() && f.Due:
+		return stepPublish
+	case f.propagating():
+		return stepAwaitRouter
+	case f.bridging():
+		return decideBridging(f)
+	}
+	return decideStart(f)
+}
+
+// propagating reports whether a new token is at the gateway, and waits to be published.
+func (f replacementFacts) propagating() bool { return unpublished(f.Phase) && f.HasSentToken }
+
+// bridging reports whether the second subscription has the published token.
+func (f replacementFacts) bridging() bool {
+	return f.Phase == v1alpha1.ReplacementBridging || f.Phase == v1alpha1.ReplacementRotating
+}
+
+// unpublished reports whether a phase has a new token that is yet to be published.
+func unpublished(p v1alpha1.ReplacementPhase) bool {
+	return p == v1alpha1.ReplacementPropagating || p == v1alpha1.ReplacementRotating
+}
+
+func (f replacementFacts) secondIsObsolete() bool {
+	switch {
+	case f.Phase == "":
+		return false
+	case f.Gone:
+		// The owned subscription is then recreated with the spec's token.
+		return true
+	case f.Phase == v1alpha1.ReplacementPropagating:
+		return f.SecondGone || !f.HasSentToken
+	}
+	return f.Phase == v1alpha1.ReplacementRetiring && (f.SecondGone || f.Due)
+}
+
+// newToken reports whether the spec's token is, or may be, new to the gateway.
+func (f replacementFacts) newToken() bool {
+	return f.Token == tokenChanged || f.Token == tokenUnknown && !f.Tried
+}
+
+// decideStart decides whether a change needs a new subscription.
+func decideStart(f replacementFacts) step {
+	replaces := f.Legacy && f.Policy != "" && f.Policy != v1alpha1.ReplaceNever || !f.Legacy && f.Overlap
+	recreates := f.Legacy && f.Policy == v1alpha1.ReplaceAllowDowntime && f.PlanDiffers
+	switch {
+	case f.Gone, f.Blocked, !replaces, !f.newToken() && !recreates:
+		return stepNone
+	case !f.Allowed && f.Token == tokenUnknown && !recreates:
+		// The token is probably unchanged.
+		return stepNone
+	case !f.Allowed:
+		return stepNotAllowed
+	case f.newToken():
+		return stepCreate
+	case f.Token != tokenApplied:
+		return stepUnknownToken
+	case f.Paused:
+		return stepPaused
+	}
+	return stepCreate
+}
+
+// decidePendingCreate settles a create whose outcome is not recorded.
+func decidePendingCreate(f replacementFacts) step {
+	switch {
+	case f.DeletesFirst && !f.Gone:
+		// The create is sent only after the delete, and its result may be the owned subscription by now.
+		return stepForgetCreate
+	case f.Create == createFound:
+		return stepRecordCreate
+	case f.DeletesFirst && f.HasSentToken:
+		// Calls are being refused. A token is unique, so two creates cannot both succeed.
+		return stepRecreate
+	case f.Create == createUnanswered:
+		return stepAwaitCreate
+	}
+	return stepForgetCreate
+}
+
+// decideBridging continues an overlap on an in-place gateway. The owned subscription cannot get the
+// published token while the second subscription has it, so it gets no full update.
+func decideBridging(f replacementFacts) step {
+	switch {
+	case f.SecondGone:
+		return stepMerge
+	case f.newToken() && !f.Blocked:
+		return stepRotateOwned
+	case f.Token == tokenApplied && (f.Due || f.Phase == v1alpha1.ReplacementRotating):
+		return stepMerge
+	case f.StatusDiffers:
+		return stepStatus
+	case (f.PlanDiffers || f.SecondPlanDiffers) && !f.Blocked:
+		return stepPlan
+	}
+	return stepNone
+}

@@ -1,0 +1,79 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+func drawReplacementFacts(t *rapid.T) replacementFacts {
+	flag := func(name string) bool { return rapid.Bool().Draw(t, name) }
+	f := replacementFacts{
+		Legacy: flag("legacy"), Overlap: flag("overlap"), Allowed: flag("allowed"), Blocked: flag("blocked"), Paused: flag("paused"),
+		Policy: draw(t, "policy", "", v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime, v1alpha1.ReplaceAllowDowntime),
+		Token:  draw(t, "token", tokenUnmanaged, tokenApplied, tokenChanged, tokenUnknown, tokenMissing), Tried: flag("tried"),
+		Gone: draw(t, "gone", false, false, true), HasSentToken: flag("sent"),
+		Create: draw(t, "create", createNone, createNone, createNone, createUnanswered, createFound, createOver),
+		Phase:  draw(t, "phase", "", "", v1alpha1.ReplacementPropagating, v1alpha1.ReplacementRetiring, v1alpha1.ReplacementBridging, v1alpha1.ReplacementRotating),
+	}
+	f.DeletesFirst = f.Create != createNone && flag("deletesFirst")
+	if !f.Gone {
+		f.StatusDiffers, f.PlanDiffers = flag("status"), flag("plan")
+		f.MustRevoke = f.StatusDiffers && flag("revoke")
+	}
+	if f.Phase != "" {
+		f.Due, f.SecondGone = flag("due"), flag("secondGone")
+		f.SecondStatusDiffers, f.SecondPlanDiffers = !f.SecondGone && flag("secondStatus"), !f.SecondGone && flag("secondPlan")
+	}
+	return f
+}
+
+// No facts lead to a step that delays a revocation, exceeds the policy or drops the published token.
+//
+// contract: S37, S38, S40
+func TestDecideReplacement(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		for range 50 {
+			f := drawReplacementFacts(t)
+			got := decideReplacement(f)
+			leavesToUpdate := got == stepNone || refusalOf(got) != nil
+			for rule, broken := range map[string]bool{
+				"a revocation goes first":                   f.MustRevoke && got != stepStatus && !leavesToUpdate,
+				"the second subscription gets the status":   f.SecondStatusDiffers && got != stepStatus && got != stepDeleteSecond,
+				"a create needs the management policies":    got == stepCreate && !f.Allowed,
+				"a legacy gateway needs a policy":           got == stepCreate && f.Legacy && (f.Policy == "" || f.Policy == v1alpha1.ReplaceNever),
+				"an in-place gateway needs an overlap":      got == stepCreate && !f.Legacy && !f.Overlap,
+				"only AllowDowntime keeps the token":        got == stepCreate && f.Token == tokenApplied && f.Policy != v1alpha1.ReplaceAllowDowntime,
+				"a blocked spec is not sent":                f.Blocked && (got == stepCreate || got == stepRotateOwned || got == stepPlan),
+				"one create is pending at a time":           got == stepCreate && f.Create != createNone,
+				"the router gets its time":                  got == stepPublish && (!f.Due || !f.HasSentToken),
+				"the published token is not deleted":        got == stepDeleteSecond && f.bridging() && !f.Gone,
+				"an overlap is not cut short":               got == stepDeleteSecond && f.Phase == v1alpha1.ReplacementRetiring && !f.Due && !f.Gone && !f.SecondGone,
+				"only a known token moves":                  got == stepMerge && !f.SecondGone && f.Token != tokenApplied,
+				"a create that may still land is not ended": got == stepForgetCreate && f.Create == createUnanswered && !(f.DeletesFirst && !f.Gone),
+			} {
+				if broken {
+					t.Fatalf("%s, but the step is %d for %+v", rule, got, f)
+				}
+			}
+		}
+	})
+}

@@ -1,0 +1,127 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+)
+
+// An interruption stops the provider at its nth write, to the API server or the gateway.
+type interruption struct {
+	left atomic.Int32
+
+	// after lets the gateway carry out the last write, and loses the response.
+	after bool
+
+	// atGateway is set if the last write was to the gateway.
+	atGateway atomic.Bool
+}
+
+func (i *interruption) stopped() bool { return i.left.Add(-1) < 0 }
+
+func (i *interruption) Fault(r emulator.Request) *emulator.Fault {
+	switch {
+	case !r.IsWrite() || !i.stopped():
+		return nil
+	case i.left.Load() == -1:
+		if i.atGateway.Store(true); i.after {
+			return new(emulator.Cut().After())
+		}
+	}
+	return new(emulator.Cut())
+}
+
+// Wherever a replacement is interrupted, one subscription is left, and it has the published token.
+// test/crash does the same to the real process, and this test also loses status.
+//
+// contract: S37, S38, S40
+func TestReplacementInterrupted(t *testing.T) {
+	own, generated := tokenKinds()["Own"], tokenKinds()["Generated"]
+	newPlan := func(w *world, _ string) { w.edit("s", planID(w.addPlan("gold").ID)) }
+	for name, way := range map[string]struct {
+		g        emulator.Generation
+		k        tokenKind
+		newToken bool
+	}{
+		"LegacyOwn":        {emulator.Legacy, own, true},
+		"LegacyGenerated":  {emulator.Legacy, generated, true},
+		"LegacyPlan":       {emulator.Legacy, tokenKind{generated.spec, newPlan}, false},
+		"InPlaceOwn":       {emulator.InPlace, own, true},
+		"InPlaceGenerated": {emulator.InPlace, generated, true},
+	} {
+		for how, restores := range map[string]bool{"Restart": false, "LostStatus": true} {
+			t.Run(name+"/"+how, func(t *testing.T) {
+				t.Parallel()
+				// run reports whether the write exists.
+				run := func(i *interruption, write int) bool {
+					w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: way.g}, Unrecorded: true},
+						tokenSecret("tok", secretToken), subscription("s", way.k.spec, allowDowntime, overlap(time.Minute)))
+					w.settle("s")
+					old := w.published()
+					way.k.rotate(w, otherToken)
+					exists := w.interrupt(i, write)
+					if restores {
+						w.loseStatus("s")
+					}
+					w.restart()
+					w.finish()
+					// Without status, a request for a generated token looks like a restored annotation.
+					if s := w.wantFinished(); !restores && way.newToken == (w.published() == old) || !way.newToken && s.SubscriptionPlanID == "" {
+						t.Errorf("the change is not applied: %+v", s)
+					}
+					if t.Failed() {
+						t.Fatalf("interrupted at write %d, after it: %t", write, i.after)
+					}
+					return exists
+				}
+				stride := 1
+				if testing.Short() {
+					stride = 5
+				}
+				for write, exists := stride/2, true; exists; write += stride {
+					i := &interruption{}
+					if exists = run(i, write); i.atGateway.Load() {
+						run(&interruption{after: true}, write)
+					}
+				}
+			})
+		}
+	}
+}
+
+// interrupt reconciles Subscription s until the given write, and reports whether there was one.
+func (w *world) interrupt(i *interruption, write int) bool {
+	w.t.Helper()
+	i.left.Store(int32(write)) //nolint:gosec // A small count.
+	defer w.Inject(i)()
+	w.h.RefuseWrites(i.stopped)
+	w.h.RefuseSecretWrites(i.stopped)
+	defer w.h.RefuseWrites(nil)
+	defer w.h.RefuseSecretWrites(nil)
+	for _, d := range []time.Duration{0, routerWait, time.Minute, 0} {
+		w.wait(d)
+		if _, _ = w.reconcile("s"); i.left.Load() < 0 {
+			return true
+		}
+	}
+	return false
+}
