@@ -21,6 +21,8 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"net/url"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -47,6 +49,8 @@ const (
 	keySubscriptionID = "subscriptionId"
 	keyAPIID          = "apiId"
 	keyURL            = "url"
+	keyAPIURL         = "apiUrl"
+	keyHeader         = "header"
 )
 
 // details returns the content of a connection Secret, without the token.
@@ -71,7 +75,7 @@ func (e *external) publishOwned(ctx context.Context, cr *v1alpha1.Subscription, 
 	}
 	overlapping := cr.Status.Replacement != nil
 	state := func(token, secret *v1alpha1.TokenVersion) string {
-		return fmt.Sprintf("%q %q %q %v %v %t", b.Fields[fieldAPIID], b.ID, e.Gateway.InvocationURL(), token, secret, overlapping)
+		return fmt.Sprintf("%q %q %q %v %v %v %t", b.Fields[fieldAPIID], b.ID, e.Gateway.InvocationURL(), cr.Spec.Invocation, token, secret, overlapping)
 	}
 	cached, err := e.cachedVersion(ctx, cr, connectionSecretName(cr), keyToken)
 	if err != nil {
@@ -130,6 +134,9 @@ func (e *external) tokenToPublish(ctx context.Context, cr *v1alpha1.Subscription
 // publish writes the connection Secret, and records in status that this resource is its writer.
 // issuedAt is zero unless details has a newly generated token.
 func (e *external) publish(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+	if i := cr.Spec.Invocation; i != nil {
+		details[keyAPIURL], details[keyHeader] = []byte(apiURL(e.Gateway.InvocationURL(), i.Path)), []byte(i.Header)
+	}
 	if before, after, err = writeSecret(ctx, e.Kube, cr, details, issuedAt); err != nil {
 		return nil, nil, err
 	}
@@ -138,6 +145,16 @@ func (e *external) publish(ctx context.Context, cr *v1alpha1.Subscription, detai
 		cr.Status.AtProvider.TokenIssuedAt, e.memory.rotationTurn = conditions.Seconds(issuedAt), time.Time{}
 	}
 	return before, after, nil
+}
+
+// apiURL joins a gateway's URL and an API's path, without a slash at the end. It is empty unless
+// both are known.
+func apiURL(gatewayURL, path string) string {
+	if gatewayURL == "" || path == "" {
+		return ""
+	}
+	escaped := (&url.URL{Path: strings.Trim(path, "/")}).EscapedPath()
+	return strings.TrimRight(strings.TrimRight(gatewayURL, "/")+"/"+escaped, "/")
 }
 
 // mergeDetails sets the keys of a connection Secret, and removes those whose value is empty.
