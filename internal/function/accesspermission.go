@@ -153,7 +153,10 @@ func (c accessFacts) request() (name string, object map[string]any) {
 			"annotations": map[string]any{AnnotationAccess: c.Name, AnnotationPlan: c.Spec.Plan},
 		},
 		"spec": map[string]any{
-			"of":     usedProduct(ref),
+			"of": usedProduct(ref),
+			// A Usage across namespaces needs a using resource. A waiting access always has the
+			// ConfigMap of showCause, and perhaps nothing else.
+			"by":     map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "resourceSelector": map[string]any{"matchControllerRef": true}},
 			"reason": fmt.Sprintf("APIAccess %q waits for approval; have that deleted first, or stop allowing its namespace", c.Name),
 		},
 	}
