@@ -190,6 +190,16 @@ func TestAcrossNamespaces(t *testing.T) {
 	}
 }
 
+// A provider config that does not admit the namespace is no outage, although its reason is the same.
+func TestConfigDoesNotAdmitNamespace(t *testing.T) {
+	rsp := teamCase{subscription: []string{
+		`status: {conditions: [{type: Applied, status: Unknown, reason: GatewayUnavailable, message: 'ClusterProviderConfig "default": namespace "shop" may not use it'}]}`,
+	}}.run(t, "access")
+	if got := text(statusIn(rsp), "message"); !strings.HasPrefix(got, `the platform team has to admit namespace "shop"`) {
+		t.Errorf("the access says %q", got)
+	}
+}
+
 // A namespace that is not allowed cannot tell the product from one that does not exist.
 func TestClosedProductLooksMissing(t *testing.T) {
 	for _, access := range []string{asIs, wantsGold, `spec: {api: v3}`, `spec: {tokenSecretRef: {name: mine}}`} {
