@@ -150,18 +150,22 @@ func TestSelfService(t *testing.T) {
 		w.play("docs/self-service.md#prepare-for-teams")
 	})
 
+	w.then("Teams", teamsInTheirNamespaces)
+
+	// From here on, product and teams share a namespace.
 	w.then("Offer", func(w *world) {
-		w.play("docs/self-service.md#offer-a-product")
+		w.apply(product)
+		w.has(ready, product)
+		w.shows(product, "summary", "2 of 2 APIs, 2 of 2 plans ready")
 		w.marked()
 	})
 
-	howToAsk := map[string]string{"CompositeResource": "docs/self-service.md#request-access", "Claim": "docs/self-service.md#use-a-claim"}
 	for name, ask := range asks {
 		secret := ask.GetName()
 		w.then("Ask/"+name, func(w *world) {
 			w.apply(rights(ask)...)
 			started := time.Now()
-			w.as(secret).play(howToAsk[name])
+			w.as(secret).create(ask)
 			got := w.gives(secret, "gives access", w.letThrough)
 			took := time.Since(started)
 			w.t.Logf("Secret %s gives access %.1f s after it was asked for", secret, took.Seconds())
@@ -173,6 +177,8 @@ func TestSelfService(t *testing.T) {
 				w.t.Errorf("the plan at the gateway: want %s, got %s", want, w.planOf(got.sub))
 			}
 			w.has(ready, ask)
+			w.shows(ask, "plan", plan)
+			w.shows(ask, "state", "ACTIVE")
 			if url, _, _ := unstructured.NestedString(w.get(ask).Object, "status", "url"); url != calledAt {
 				w.t.Errorf("status.url is %q", url)
 			}
@@ -231,9 +237,10 @@ func TestSelfService(t *testing.T) {
 
 	for name, ask := range asks {
 		secret := ask.GetName()
-		before := w.gives(secret, "gives access", w.letThrough)
+		var before *access
 
 		w.then("ChangePlan/"+name, func(w *world) {
+			before = w.gives(secret, "gives access", w.letThrough)
 			was := w.planOf(before.sub)
 			to := map[string]string{"books.bronze": "gold", "books.gold": "bronze"}[was]
 			w.as(secret).edit(ask, fmt.Sprintf(`{"spec":{"plan":%q}}`, to))
@@ -487,7 +494,11 @@ spec:
 		w.gone(protection...)
 	})
 
-	w.then("ProductIsProtected", func(w *world) { w.play("docs/self-service.md#change-a-product") })
+	w.then("ProductIsProtected", func(w *world) {
+		if err := w.kube.Delete(w.t.Context(), product.DeepCopy()); err == nil || !strings.Contains(err.Error(), `*v1beta1.Usage "apiaccess-`) {
+			w.t.Fatalf("deleting a product in use: want it refused, got: %v", err)
+		}
+	})
 
 	w.then("GiveUp", func(w *world) {
 		for name, ask := range asks {
@@ -543,6 +554,8 @@ spec:
 			return nil
 		})
 	})
+
+	w.then("TeamsAreGone", teamsAreGone)
 
 	w.then("NothingForbidden", func(w *world) {
 		w.nothingForbidden(providerName)

@@ -301,7 +301,8 @@ func (w *world) nothingForbidden(name string) {
 	lines.Buffer(nil, 1<<20)
 	n := 0
 	for ; lines.Scan(); n++ {
-		if strings.Contains(strings.ToLower(lines.Text()), "forbidden") {
+		// A namespace that is being deleted forbids new objects, whatever the permissions.
+		if line := strings.ToLower(lines.Text()); strings.Contains(line, "forbidden") && !strings.Contains(line, "because it is being terminated") {
 			w.t.Errorf("%s: %s", name, lines.Text())
 		}
 	}
