@@ -1,9 +1,13 @@
 # Composes an APIAccess with function-patch-and-transform instead of this project's
-# function. Install function-patch-and-transform next to the configuration, then select
+# function. Install that function (bundle/function.yaml) next to the configuration, then select
 # this Composition in an APIAccess (access.yaml). See docs/compositions.md.
 #
 # Limits compared with the default Composition:
 # - spec.api is required.
+# - The product must be in the APIAccess's namespace: productRef.namespace is ignored.
+# - Approvals are not checked. Any team in that namespace can select this Composition, so do
+#   not install it if plans there have approval: Manual.
+# - spec.expiresAt and the product's replacementPolicy and rotation are ignored.
 # - API and plan are not checked against the product. A wrong name shows only as
 #   ApiMissing or PlanMissing on the Subscription.
 # - An APIAccess does not keep its plan when it requests a plan that is not offered.

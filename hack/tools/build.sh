@@ -21,6 +21,7 @@ case "$name" in
   promql)                  module=promql;        package=. ;;
   gitops)                  module=gitops;        package=. ;;
   crossplane-cli)          module=crossplane-cli; package=github.com/crossplane/cli/v2/cmd/crossplane ;;
+  function-patch-and-transform) module=$name;    package=github.com/crossplane-contrib/$name ;;
   crane)                   module=crane;         package=github.com/google/go-containerregistry/cmd/crane ;;
   xpkg)                    module=xpkg;          package=. ;;
   helm)                    module=helm;          package=helm.sh/helm/v4/cmd/helm ;;
@@ -44,6 +45,10 @@ unset GOFLAGS
 export GOWORK=off CGO_ENABLED=0
 cd "$here/$module"
 
+# A tool that needs a newer Go than the provider pins that Go, and the go command fetches it.
+toolchain=$(awk '$1 == "toolchain" {print $2}' go.mod)
+[[ -z $toolchain ]] || export GOTOOLCHAIN=$toolchain
+
 if [[ $name == crossplane-core ]]; then
   # The RBAC manager has no flag for where it serves metrics; on one machine the usual
   # port is soon taken. This is where it serves them unless told otherwise.
@@ -53,6 +58,15 @@ if [[ $name == crossplane-core ]]; then
   [[ $version == v* ]] || { echo "build.sh: no version of crossplane in $PWD/go.mod" >&2; exit 1; }
   ldflags+=" -X github.com/crossplane/crossplane-runtime/v2/pkg/version.version=$version"
 fi
+
+# copy_beside FOLDER copies a folder of the tool's module next to its binary.
+copy_beside() {
+  local copy=${binary%/*}/$1 source
+  source=$(go list -f '{{.Module.Dir}}' "$package")
+  rm -rf "$copy"
+  cp -R "$source/$1" "$copy"
+  chmod -R u+w "$copy"
+}
 
 shopt -s nullglob
 key=$({ cat go.mod go.sum ./*.go; go env GOVERSION GOOS GOARCH; echo "$ldflags $package"; } | { sha256sum 2>/dev/null || shasum -a 256; } | cut -c1-16)
@@ -69,12 +83,10 @@ if [[ ! -x $binary ]]; then
     started=$SECONDS
     # Nobody debugs these, and the compiler is the faster the less garbage it collects.
     GOGC=400 go build -gcflags=all=-dwarf=false -buildvcs=false -trimpath -ldflags "$ldflags" -o "$binary.$$" "$package" >&2 9>&- || { rm -f "$binary.$$"; exit 1; }
-    if [[ $name == crossplane-core ]]; then
-      # What its image and its chart have beside the binary: CRDs, webhooks, rights.
-      rm -rf "$(dirname "$binary")/cluster"
-      cp -R "$(go list -m -f '{{.Dir}}' github.com/crossplane/crossplane/v2)/cluster" "$(dirname "$binary")/cluster"
-      chmod -R u+w "$(dirname "$binary")/cluster"
-    fi
+    case "$name" in
+      crossplane-core)              copy_beside cluster ;; # CRDs, webhooks and the chart.
+      function-patch-and-transform) copy_beside package ;; # Metadata and the schema of its input.
+    esac
     mv "$binary.$$" "$binary"
     echo "built $name in $((SECONDS - started)) s" >&2
   fi

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package composition renders the Compositions in package/configuration with Crossplane's CLI,
-// while the function runs as a separate process. It validates the composed resources, and those of
-// the Composition in examples/composition, against their schemas.
+// Package composition renders the Compositions for APIProduct and APIAccess with Crossplane's
+// CLI and core, and validates the results against their schemas. This project's function and
+// function-patch-and-transform, which hack/tools builds, run as processes beside the tests.
 package composition

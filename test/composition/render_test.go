@@ -43,12 +43,12 @@ import (
 // How long the function may take to listen.
 const startTimeout = 30 * time.Second
 
-// A bench is what the tests of this package share: the tools, and a running function.
+// A bench is what the tests of this package share: the tools, and the running functions.
 type bench struct {
 	root string
 	// cli is Crossplane's command line tool, and core its core, which renders.
 	cli, core string
-	// functions is a file that tells the tool where the function listens.
+	// functions is a file that tells the tool where the functions listen.
 	functions string
 	// schemas are files and folders with the schemas of all that is composed.
 	schemas []string
@@ -89,35 +89,63 @@ func prepare(m *testing.M) (code int, err error) {
 	}
 	shared.schemas = append(shared.schemas, definitions...)
 
-	stop, err := startFunction(ctx, dir)
+	own := filepath.Join(dir, "function-apiplatform")
+	build := exec.CommandContext(ctx, "go", "build", "-o", own, "./cmd/function-apiplatform")
+	build.Dir = shared.root
+	if out, err := build.CombinedOutput(); err != nil {
+		return 1, fmt.Errorf("cannot build the function: %w\n%s", err, out)
+	}
+	patches, err := controlplane.FindBinary(ctx, "function-patch-and-transform")
 	if err != nil {
 		return 1, err
 	}
-	defer stop()
+	shared.schemas = append(shared.schemas, filepath.Join(filepath.Dir(patches), "package", "input"))
+
+	var functions []byte
+	for binary, args := range map[string][]string{own: {"--metrics-bind-address", "0"}, patches: nil} {
+		address, stop, err := startFunction(ctx, dir, binary, args)
+		if err != nil {
+			return 1, err
+		}
+		defer stop()
+		functions = fmt.Appendf(functions, functionManifest, filepath.Base(binary), address)
+	}
+	shared.functions = filepath.Join(dir, "functions.yaml")
+	if err := os.WriteFile(shared.functions, functions, 0o600); err != nil {
+		return 1, err
+	}
 	return m.Run(), nil
 }
 
-// startFunction builds the function and starts it as a process of its own.
-func startFunction(ctx context.Context, dir string) (func(), error) {
-	binary := filepath.Join(dir, "function")
-	build := exec.CommandContext(ctx, "go", "build", "-o", binary, "./cmd/function-apiplatform")
-	build.Dir = shared.root
-	if out, err := build.CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("cannot build the function: %w\n%s", err, out)
-	}
+// functionManifest tells Crossplane's CLI the address of a function that is already running.
+const functionManifest = `---
+apiVersion: pkg.crossplane.io/v1
+kind: Function
+metadata:
+  name: crossplane-contrib-%[1]s
+  annotations:
+    render.crossplane.io/runtime: Development
+    render.crossplane.io/runtime-development-target: %[2]s
+spec:
+  package: xpkg.crossplane.io/crossplane-contrib/%[1]s:v0.1.0
+`
+
+// startFunction starts a function as a process, and waits until it listens.
+func startFunction(ctx context.Context, dir, binary string, args []string) (address string, stop func(), err error) {
 	port, err := controlplane.FreePort(ctx)
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
-	address := fmt.Sprintf("127.0.0.1:%d", port)
+	name := filepath.Base(binary)
+	address = fmt.Sprintf("127.0.0.1:%d", port)
 	p, err := process.Start(ctx, process.Options{
-		Name: "function", Path: binary, LogPath: filepath.Join(dir, "function.log"),
-		Args: []string{"--insecure", "--address", address, "--metrics-bind-address", "0"},
+		Name: name, Path: binary, LogPath: filepath.Join(dir, name+".log"),
+		Args: append([]string{"--insecure", "--address", address}, args...),
 	})
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
-	stop := func() { p.Stop(5 * time.Second) }
+	stop = func() { p.Stop(5 * time.Second) }
 
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
@@ -127,34 +155,17 @@ func startFunction(ctx context.Context, dir string) (func(), error) {
 		conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", address)
 		if err == nil {
 			_ = conn.Close()
-			break
+			return address, stop, nil
 		}
 		select {
 		case <-ctx.Done():
 			stop()
-			return nil, fmt.Errorf("the function does not listen: %w\n%s", err, p.Tail(20))
+			return "", nil, fmt.Errorf("%s does not listen: %w\n%s", name, err, p.Tail(20))
 		case <-p.Done():
-			return nil, fmt.Errorf("the function ended: %w\n%s", p.Err(), p.Tail(20))
+			return "", nil, fmt.Errorf("%s ended: %w\n%s", name, p.Err(), p.Tail(20))
 		case <-ticker.C:
 		}
 	}
-
-	shared.functions = filepath.Join(dir, "functions.yaml")
-	functions := fmt.Sprintf(`apiVersion: pkg.crossplane.io/v1
-kind: Function
-metadata:
-  name: crossplane-contrib-function-apiplatform
-  annotations:
-    render.crossplane.io/runtime: Development
-    render.crossplane.io/runtime-development-target: %s
-spec:
-  package: xpkg.crossplane.io/crossplane-contrib/function-apiplatform:v0.1.0
-`, address)
-	if err := os.WriteFile(shared.functions, []byte(functions), 0o600); err != nil {
-		stop()
-		return nil, err
-	}
-	return stop, nil
 }
 
 // crossplane runs the command line tool.
@@ -173,9 +184,8 @@ func crossplane(t *testing.T, stdin []byte, args ...string) ([]byte, error) {
 	return out, nil
 }
 
-// validate objects by the schemas of their kinds, which must all be there but for those
-// that are said not to be.
-func validate(t *testing.T, objects []byte, unknown ...string) {
+// validate objects by the schemas of their kinds, which must all be there.
+func validate(t *testing.T, objects []byte) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "objects.yaml")
 	if err := os.WriteFile(file, objects, 0o600); err != nil {
@@ -187,10 +197,7 @@ func validate(t *testing.T, objects []byte, unknown ...string) {
 		return
 	}
 	said := string(out)
-	for _, u := range unknown {
-		said = strings.Replace(said, "could not find CRD/XRD for: "+u+"\n", "", 1)
-	}
-	if strings.Contains(said, "could not find") || !strings.Contains(said, fmt.Sprintf(" %d missing schemas", len(unknown))) || !strings.Contains(said, " 0 failure cases") || strings.Contains(said, " 0 success cases") {
+	if strings.Contains(said, "could not find") || !strings.Contains(said, " 0 missing schemas") || !strings.Contains(said, " 0 failure cases") || strings.Contains(said, " 0 success cases") {
 		t.Errorf("crossplane resource validate says:\n%s", out)
 	}
 }

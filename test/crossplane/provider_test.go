@@ -320,6 +320,8 @@ spec:
 
 	w.then("ProtectAnAPI", func(w *world) { w.play("docs/resources.md#protect-an-api") })
 
+	w.then("Bundle", bundle)
+
 	// As GitOps tools do that find a folder empty: all at once, and again where it is refused.
 	w.then("Prune", func(w *world) {
 		all := slices.Concat(examples, w.example("restapi/crossplane/protected.yaml"))

@@ -81,11 +81,15 @@ func (k *kubelet) run(ctx context.Context, d *appsv1.Deployment, p *pod) (*proce
 }
 
 // arguments drops the bind-address flags, which would override the environment from listen,
-// and adds providerArgs for this project's provider.
+// and adds providerArgs for this project's provider. A function gets its address as a flag,
+// since not every function reads it from the environment.
 func (k *kubelet) arguments(p *pod, args []string) []string {
 	args = slices.DeleteFunc(args, func(arg string) bool { return strings.Contains(arg, "-bind-address=") })
 	if strings.HasSuffix(p.labels[labelProvider], "provider-apiplatform") {
 		return slices.Concat(k.providerArgs, args)
+	}
+	if address := p.ports[portGRPC]; address != "" {
+		return append(args, "--address="+address)
 	}
 	return args
 }
@@ -111,7 +115,7 @@ func (p *pod) listen(ctx context.Context) (ports map[string]string, env []string
 			}
 			return conn.Close()
 		}
-		return map[string]string{portGRPC: main}, []string{"ADDRESS=" + main, "METRICS_BIND_ADDRESS=" + metrics}, nil
+		return map[string]string{portGRPC: main}, []string{"METRICS_BIND_ADDRESS=" + metrics}, nil
 	}
 	p.probe = func(ctx context.Context) error { return probe(ctx, "http://"+main+"/readyz") }
 	return nil, []string{"HEALTH_PROBE_BIND_ADDRESS=" + main, "METRICS_BIND_ADDRESS=" + metrics}, nil

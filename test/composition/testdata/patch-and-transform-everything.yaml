@@ -1,9 +1,8 @@
-# The same, with everything given that can be; written by hand.
+# The same for access-with-everything.yaml.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   namespace: default
-  name: tablet-app
   annotations:
     crossplane.io/composition-resource-name: subscription
     gateway.apiplatform.crossplane.io/rotate-token: once
@@ -31,7 +30,6 @@ apiVersion: protection.crossplane.io/v1beta1
 kind: Usage
 metadata:
   namespace: default
-  name: tablet-app
   annotations:
     crossplane.io/composition-resource-name: usage
 spec:

@@ -1,10 +1,9 @@
-# What function-patch-and-transform should make of examples/composition/access.yaml, with
-# the metadata that the core adds; written by hand.
+# What function-patch-and-transform should make of examples/composition/access.yaml,
+# without names and owners.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   namespace: default
-  name: tablet-app
   annotations:
     crossplane.io/composition-resource-name: subscription
   labels:
@@ -28,7 +27,6 @@ apiVersion: protection.crossplane.io/v1beta1
 kind: Usage
 metadata:
   namespace: default
-  name: tablet-app
   annotations:
     crossplane.io/composition-resource-name: usage
 spec:

@@ -1,0 +1,129 @@
+# Composes an APIBundle from a RestApi, two SubscriptionPlans and two Subscriptions. It needs
+# the provider and a ClusterProviderConfig named default, but not the configuration.
+#
+# function-patch-and-transform has no loops: add a plan or an application here and in
+# definition.yaml. There is no Usage, because the API and its subscriptions are deleted together.
+apiVersion: apiextensions.crossplane.io/v1
+kind: Composition
+metadata:
+  name: apibundles.example.org
+spec:
+  compositeTypeRef:
+    apiVersion: example.org/v1alpha1
+    kind: APIBundle
+  mode: Pipeline
+  pipeline:
+  - step: patch-and-transform
+    functionRef:
+      name: crossplane-contrib-function-patch-and-transform
+    input:
+      apiVersion: pt.fn.crossplane.io/v1beta1
+      kind: Resources
+      resources:
+      - name: api
+        base:
+          apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+          kind: RestApi
+          spec:
+            forProvider:
+              version: v1.0
+              # Without this policy, anyone can call the API without a token.
+              policies:
+              - name: subscription-validation
+                version: v1
+              operations:
+              - method: GET
+                path: /
+              - method: GET
+                path: /{id}
+        patches:
+        # The name becomes the API's handle, so Crossplane must not generate it.
+        - fromFieldPath: metadata.name
+          toFieldPath: metadata.name
+        - fromFieldPath: metadata.name
+          toFieldPath: spec.forProvider.displayName
+        - fromFieldPath: metadata.name
+          toFieldPath: spec.forProvider.context
+          transforms: [{type: string, string: {type: Format, fmt: "/%s"}}]
+        - fromFieldPath: spec.upstreamUrl
+          toFieldPath: spec.forProvider.upstream.main.url
+        # A RestApi has no selector for plans, so it lists their names on the gateway.
+        - fromFieldPath: metadata.name
+          toFieldPath: spec.forProvider.subscriptionPlans[0]
+          transforms: [{type: string, string: {type: Format, fmt: "%s-bronze"}}]
+        - fromFieldPath: metadata.name
+          toFieldPath: spec.forProvider.subscriptionPlans[1]
+          transforms: [{type: string, string: {type: Format, fmt: "%s-gold"}}]
+
+      - name: plan-bronze
+        base:
+          apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+          kind: SubscriptionPlan
+          metadata:
+            labels:
+              example.org/plan: bronze
+          spec:
+            forProvider:
+              throttleLimitUnit: Hour
+        patches:
+        - fromFieldPath: metadata.name
+          toFieldPath: spec.forProvider.planName
+          transforms: [{type: string, string: {type: Format, fmt: "%s-bronze"}}]
+        - fromFieldPath: spec.requestsPerHour.bronze
+          toFieldPath: spec.forProvider.throttleLimitCount
+
+      - name: plan-gold
+        base:
+          apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+          kind: SubscriptionPlan
+          metadata:
+            labels:
+              example.org/plan: gold
+          spec:
+            forProvider:
+              throttleLimitUnit: Hour
+        patches:
+        - fromFieldPath: metadata.name
+          toFieldPath: spec.forProvider.planName
+          transforms: [{type: string, string: {type: Format, fmt: "%s-gold"}}]
+        - fromFieldPath: spec.requestsPerHour.gold
+          toFieldPath: spec.forProvider.throttleLimitCount
+
+      - name: subscription-web
+        base:
+          apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+          kind: Subscription
+          spec:
+            adoptionPolicy: Never
+            forProvider:
+              applicationId: web
+              # matchControllerRef leaves out the APIs and plans of other bundles.
+              apiIdSelector:
+                matchControllerRef: true
+              subscriptionPlanIdSelector:
+                matchControllerRef: true
+        patches:
+        - fromFieldPath: spec.subscriptions.web
+          toFieldPath: spec.forProvider.subscriptionPlanIdSelector.matchLabels[example.org/plan]
+        - fromFieldPath: metadata.name
+          toFieldPath: spec.writeConnectionSecretToRef.name
+          transforms: [{type: string, string: {type: Format, fmt: "%s-web"}}]
+
+      - name: subscription-mobile
+        base:
+          apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+          kind: Subscription
+          spec:
+            adoptionPolicy: Never
+            forProvider:
+              applicationId: mobile
+              apiIdSelector:
+                matchControllerRef: true
+              subscriptionPlanIdSelector:
+                matchControllerRef: true
+        patches:
+        - fromFieldPath: spec.subscriptions.mobile
+          toFieldPath: spec.forProvider.subscriptionPlanIdSelector.matchLabels[example.org/plan]
+        - fromFieldPath: metadata.name
+          toFieldPath: spec.writeConnectionSecretToRef.name
+          transforms: [{type: string, string: {type: Format, fmt: "%s-mobile"}}]
