@@ -19,7 +19,7 @@ package examples
 
 import "embed"
 
-// Files has the folders quickstart and access.
+// Files has the folders quickstart, access and access/teams.
 //
-//go:embed quickstart/*.yaml access/*.yaml
+//go:embed quickstart/*.yaml access/*.yaml access/teams/*.yaml
 var Files embed.FS

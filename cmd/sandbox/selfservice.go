@@ -19,10 +19,9 @@ package main
 import (
 	"context"
 	"fmt"
-	"time"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -31,19 +30,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 )
 
-const (
-	// Names in examples/access.
-	productName = "books"
-	accessName  = "web-shop"
-)
-
-// selfService is the scenario for a sandbox with Crossplane: a platform team offers a product,
-// and another team requests access.
+// selfService is the scenario for a sandbox with Crossplane: a platform team offers a product
+// to two teams, each with its own namespace.
 type selfService struct {
 	*scenario
 
-	product, access *unstructured.Unstructured
-	asked           time.Time
+	// teams are the roles, the namespaces and the bindings.
+	teams   []*unstructured.Unstructured
+	product *unstructured.Unstructured
 }
 
 func newSelfService(box *sandbox.Sandbox) (*selfService, error) {
@@ -60,20 +54,26 @@ func newSelfService(box *sandbox.Sandbox) (*selfService, error) {
 		}
 	}
 	t.quickstart = gateway
-	objects, err := readObjects(examples.Files, "access")
+	access, err := readObjects(examples.Files, "access")
 	if err != nil {
 		return nil, err
 	}
-	for _, o := range objects {
-		switch o.GetKind() + " " + o.GetName() {
-		case "APIProduct " + productName:
+	s.teams = slices.DeleteFunc(access, func(o *unstructured.Unstructured) bool { return o.GetKind() != "ClusterRole" })
+	teams, err := readObjects(examples.Files, "access/teams")
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range teams {
+		switch o.GetKind() {
+		case "APIProduct":
 			s.product = o
-		case "APIAccess " + accessName:
-			s.access = o
+		case "APIAccess": // The user requests access, with teamCommands.
+		default:
+			s.teams = append(s.teams, o)
 		}
 	}
-	if s.product == nil || s.access == nil {
-		return nil, errors.Errorf("examples/access has no APIProduct %s or no APIAccess %s", productName, accessName)
+	if s.product == nil {
+		return nil, errors.New("examples/access/teams has no APIProduct")
 	}
 	t.apis, t.plans = composedNames(s.product, "apis"), composedNames(s.product, "plans")
 	return s, nil
@@ -94,84 +94,54 @@ func composedNames(product *unstructured.Unstructured, field string) []string {
 func (s *selfService) steps() []step {
 	return []step{
 		{
-			name:   "The platform team connects the gateway and offers a product: examples/quickstart/1-gateway.yaml, examples/access/product.yaml",
-			do:     func(ctx context.Context) error { return errors.Join(s.apply(ctx), s.applyOne(ctx, s.product)) },
+			name: "Create the roles and the namespaces platform, shop and mobile: examples/access/roles.yaml, examples/access/teams/1-namespaces.yaml",
+			do:   func(ctx context.Context) error { return s.applyAll(ctx, s.teams...) },
+		},
+		{
+			name:   "The platform team connects the gateway and offers a product: examples/quickstart/1-gateway.yaml, examples/access/teams/2-product.yaml",
+			do:     func(ctx context.Context) error { return errors.Join(s.apply(ctx), s.applyAll(ctx, s.product)) },
 			until:  func(ctx context.Context) error { return s.ready(ctx, s.product) },
 			within: 4 * stepTimeout,
 		},
-		{
-			name: "A product team requests access: examples/access/access.yaml",
-			do: func(ctx context.Context) error {
-				s.asked = time.Now()
-				return s.applyOne(ctx, s.access)
-			},
-			until:  s.hasSecret,
-			within: 2 * stepTimeout,
-			report: s.reportAccess,
-		},
 	}
 }
 
-func (s *selfService) applyOne(ctx context.Context, o *unstructured.Unstructured) error {
-	err := s.kube.Apply(ctx, client.ApplyConfigurationFromUnstructured(o.DeepCopy()), client.FieldOwner("sandbox"), client.ForceOwnership)
-	return errors.Wrapf(err, "cannot apply %s %s", o.GetKind(), o.GetName())
-}
-
-// hasSecret returns an error until the team's Secret is complete.
-func (s *selfService) hasSecret(ctx context.Context) error {
-	secret := &corev1.Secret{}
-	if err := s.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: accessName}, secret); err != nil {
-		return errors.Join(err, s.ready(ctx, s.access))
-	}
-	for _, key := range []string{"token", "subscriptionId"} {
-		if len(secret.Data[key]) == 0 {
-			return errors.Errorf("Secret %s has no %s yet", accessName, key)
+func (s *selfService) applyAll(ctx context.Context, objects ...*unstructured.Unstructured) error {
+	for _, o := range objects {
+		if err := s.kube.Apply(ctx, client.ApplyConfigurationFromUnstructured(o.DeepCopy()), client.FieldOwner("sandbox"), client.ForceOwnership); err != nil {
+			return errors.Wrapf(err, "cannot apply %s %s", o.GetKind(), o.GetName())
 		}
 	}
 	return nil
 }
 
-func (s *selfService) reportAccess(ctx context.Context) ([]string, error) {
-	secret := &corev1.Secret{}
-	if err := s.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: accessName}, secret); err != nil {
-		return nil, err
-	}
-	took := time.Since(s.asked)
-	sub, err := s.gateway.GetSubscription(ctx, string(secret.Data["subscriptionId"]))
-	if err != nil {
-		return nil, err
-	}
-	return []string{
-		fmt.Sprintf("Secret %s was written after %.1f s, with the token and the subscription ID", accessName, took.Seconds()),
-		fmt.Sprintf("gateway: subscription %s, %s", sub.ID, sub.Status),
-	}, nil
-}
+// teamCommands are also in docs/getting-started.md, where test/crossplane runs them.
+const teamCommands = `As the team shop, browse the catalogue, request access, read the token and suspend the access:
 
-// instructions suggests commands to try on the product and the access.
+  kubectl get apiproducts -A --as=dev --as-group=shop
+  kubectl apply -f examples/access/teams/3-access.yaml --as=dev --as-group=shop
+  kubectl -n shop wait apiaccess/jukebox --for=condition=Ready --timeout=1m --as=dev --as-group=shop
+  kubectl -n shop get secret jukebox -o jsonpath='{.data.token}' --as=dev --as-group=shop | base64 -d
+  kubectl -n shop patch apiaccess jukebox --type merge -p '{"spec":{"suspended":true}}' --as=dev --as-group=shop
+
+As the team mobile, request a plan that needs approval, with a claim:
+
+  kubectl apply -f examples/access/teams/4-claim.yaml --as=dev --as-group=mobile
+  kubectl -n mobile get apiaccesses.legacy.apiplatform.crossplane.io --as=dev --as-group=mobile
+
+As the platform team, approve the request and look at the gateway:
+
+  kubectl -n platform patch apiproduct music --type merge -p '{"spec":{"approvals":[{"namespace":"mobile","name":"player","plan":"gold"}]}}'
+`
+
+// instructions suggests commands to try as each team.
 func (s *selfService) instructions(ctx context.Context) string {
 	return fmt.Sprintf(`
 Crossplane is running, with the provider, function and configuration installed. In another terminal, run:
 
 %s
-The gateway's management API is at %s (user %s).
-
-As a product team:
-
-  kubectl get apiaccess %[4]s
-  kubectl get secret %[4]s -o jsonpath='{.data.token}' | base64 -d
-  kubectl patch apiaccess %[4]s --type merge -p '{"spec":{"plan":"gold"}}'
-  kubectl annotate apiaccess %[4]s gateway.apiplatform.crossplane.io/rotate-token="$(date)" --overwrite
-  kubectl patch apiaccess %[4]s --type merge -p '{"spec":{"suspended":true}}'
-  kubectl apply -f examples/access/claim.yaml
-  kubectl get apiaccesses.legacy.apiplatform.crossplane.io
-
-As the platform team:
-
-  kubectl get apiproduct,restapi,subscriptionplan,subscription
-  kubectl get pkg
-  kubectl delete apiproduct %[5]s        # refused while a team has access
-  curl -s -u %[6]s '%[2]s/subscriptions'
+%s  curl -s -u %s "$GATEWAY/subscriptions?apiId=%s"
 
 docs/self-service.md explains these objects. Ctrl-C stops the sandbox.
-`, s.shellSetup(ctx), s.gateway.Location(), s.box.Gateway.Username, accessName, productName, s.curlUser())
+`, s.shellSetup(ctx), teamCommands, s.curlUser(), s.apis[0])
 }

@@ -146,16 +146,13 @@ func TestGettingStarted(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := &world{t: t, core: box.Crossplane, kube: kube, gw: box.Emulator, kubeconfig: box.ControlPlane.Kubeconfig()}
-	product := w.example("access/product.yaml")
-	w.apply(slices.Concat(w.example("quickstart/1-gateway.yaml"), product)...)
+	product := w.example("access/teams/2-product.yaml")
+	w.apply(slices.Concat(w.example("access/roles.yaml"), w.example("access/teams/1-namespaces.yaml"), w.example("quickstart/1-gateway.yaml"), product)...)
 	w.has(ready, product...)
-	w.apply(w.example("access/access.yaml")...)
 	w.play("docs/getting-started.md")
+	w.has(ready, w.example("access/teams/4-claim.yaml")...)
 
-	// The sandbox also suggests a claim. A real gateway must not keep any of this.
-	claim := w.example("access/claim.yaml")
-	w.apply(claim...)
-	w.has(ready, claim...)
+	// A real gateway must not keep any of this.
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	if _, err := box.CleanUp(ctx); err != nil {
