@@ -21,6 +21,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"net"
@@ -55,6 +56,8 @@ type bench struct {
 }
 
 var shared bench
+
+var update = flag.Bool("update", false, "rewrite the recordings of TestRender")
 
 func TestMain(m *testing.M) {
 	code, err := prepare(m)
@@ -288,7 +291,13 @@ func TestRender(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			want, err := os.ReadFile(filepath.Join(testdata, name+".yaml"))
+			recording := filepath.Join(testdata, name+".yaml")
+			if *update {
+				if err := os.WriteFile(recording, out, 0o600); err != nil {
+					t.Fatal(err)
+				}
+			}
+			want, err := os.ReadFile(recording)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -15,6 +15,9 @@ spec:
     - apiVersion: protection.crossplane.io/v1beta1
       kind: Usage
       name: apiaccess-web-shop-6e317bcd
+    - apiVersion: v1
+      kind: ConfigMap
+      name: web-shop-f066fac6b6a5
   plan: bronze
   productRef:
     name: books
@@ -26,21 +29,23 @@ status:
     status: "True"
     type: Responsive
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: there is no APIProduct "books" in namespace "default"; name an existing product in spec.productRef, or ask the platform team to create it; until then, this access keeps API "v1" and plan "bronze"
+    message: there is no APIProduct "books" in namespace "default"; name an existing
+      product and its namespace in spec.productRef, or ask the platform team to create
+      it; until then, this access keeps API "v1" and plan "bronze"
     reason: ProductMissing
     status: "False"
     type: Accepted
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: the managed resource is about to be updated; if that does not happen, the events of this object say why
+    message: the managed resource is about to be updated; if that does not happen,
+      the events of this object say why
     reason: Pending
     status: Unknown
     type: Applied
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: 'Secret "web-shop" does not have token, subscriptionId and apiId yet; it is
-      written once the gateway has the subscription, and again after it was
-      deleted; a new token then replaces the old one, except on a legacy gateway:
-      there the old token stays valid until this access is suspended or deleted,
-      and the Secret gets none'
+    message: Secret "web-shop" does not have token, subscriptionId and apiId yet;
+      it is written once the gateway has the subscription, and again after it was
+      deleted; a new token then replaces the old token, which on a legacy gateway
+      needs the product's spec.replacementPolicy
     reason: NotPublished
     status: "False"
     type: SecretPublished
@@ -54,17 +59,43 @@ status:
     status: "True"
     type: Synced
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: 'Unready resources: subscription, usage-of-books'
+    message: 'Unready resources: ProductMissing, subscription, and usage-of-books'
     reason: Creating
     status: "False"
     type: Ready
+  message: there is no APIProduct "books" in namespace "default"; name an existing
+    product and its namespace in spec.productRef, or ask the platform team to create
+    it; until then, this access keeps API "v1" and plan "bronze"
   plan: bronze
+  reason: ProductMissing
   secret:
     name: web-shop
     token: Generated
   subscription:
     name: web-shop-1a2b3c
   summary: 'bronze on books/v1: Pending (asked for something else: ProductMissing)'
+---
+apiVersion: v1
+data:
+  message: there is no APIProduct "books" in namespace "default"; name an existing
+    product and its namespace in spec.productRef, or ask the platform team to create
+    it; until then, this access keeps API "v1" and plan "bronze"
+kind: ConfigMap
+metadata:
+  annotations:
+    crossplane.io/composition-resource-name: ProductMissing
+  generateName: web-shop-
+  labels:
+    crossplane.io/composite: web-shop
+  name: web-shop-f066fac6b6a5
+  namespace: default
+  ownerReferences:
+  - apiVersion: access.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: APIAccess
+    name: web-shop
+    uid: a1a6e92a-4880-5f34-95e8-7f887c526a1c
 ---
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription

@@ -8,7 +8,10 @@ spec:
   api: v1
   application: web-shop
   crossplane:
-    resourceRefs: []
+    resourceRefs:
+    - apiVersion: v1
+      kind: ConfigMap
+      name: web-shop-f066fac6b6a5
   plan: bronze
   productRef:
     name: books
@@ -19,7 +22,9 @@ status:
     status: "True"
     type: Responsive
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: there is no APIProduct "books" in namespace "default"; name an existing product in spec.productRef, or ask the platform team to create it
+    message: there is no APIProduct "books" in namespace "default"; name an existing
+      product and its namespace in spec.productRef, or ask the platform team to create
+      it
     reason: ProductMissing
     status: "False"
     type: Accepted
@@ -43,7 +48,34 @@ status:
     status: "True"
     type: Synced
   - lastTransitionTime: "2024-01-01T00:00:00Z"
+    message: 'Unready resources: ProductMissing'
     reason: Creating
     status: "False"
     type: Ready
+  message: there is no APIProduct "books" in namespace "default"; name an existing
+    product and its namespace in spec.productRef, or ask the platform team to create
+    it
+  reason: ProductMissing
   summary: 'no access: ProductMissing'
+---
+apiVersion: v1
+data:
+  message: there is no APIProduct "books" in namespace "default"; name an existing
+    product and its namespace in spec.productRef, or ask the platform team to create
+    it
+kind: ConfigMap
+metadata:
+  annotations:
+    crossplane.io/composition-resource-name: ProductMissing
+  generateName: web-shop-
+  labels:
+    crossplane.io/composite: web-shop
+  name: web-shop-f066fac6b6a5
+  namespace: default
+  ownerReferences:
+  - apiVersion: access.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: APIAccess
+    name: web-shop
+    uid: a1a6e92a-4880-5f34-95e8-7f887c526a1c

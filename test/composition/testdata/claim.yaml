@@ -48,11 +48,10 @@ status:
     status: Unknown
     type: Applied
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: 'Secret "reports" does not have token, subscriptionId and apiId yet; it is
-      written once the gateway has the subscription, and again after it was
-      deleted; a new token then replaces the old one, except on a legacy gateway:
-      there the old token stays valid until this access is suspended or deleted,
-      and the Secret gets none'
+    message: Secret "reports" does not have token, subscriptionId and apiId yet; it
+      is written once the gateway has the subscription, and again after it was deleted;
+      a new token then replaces the old token, which on a legacy gateway needs the
+      product's spec.replacementPolicy
     reason: NotPublished
     status: "False"
     type: SecretPublished
@@ -70,6 +69,8 @@ status:
     reason: Creating
     status: "False"
     type: Ready
+  message: the managed resource is being created
+  reason: Creating
   secret:
     name: reports
     token: Generated
@@ -109,6 +110,7 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default
+  replacementPolicy: AllowDowntime
   writeConnectionSecretToRef:
     name: reports
 ---

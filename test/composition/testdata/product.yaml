@@ -72,6 +72,7 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default
+  replacementPolicy: AllowDowntime
 status:
   apis:
   - message: the managed resource is being created
@@ -82,19 +83,23 @@ status:
     name: v2
     ready: false
     restApi: books.v2
+  catalogue:
+    apis: v1, v2
+    plans: bronze (not ready), gold (not ready)
   conditions:
   - lastTransitionTime: "2024-01-01T00:00:00Z"
     reason: WatchCircuitClosed
     status: "True"
     type: Responsive
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating: the managed resource is being created'
+    message: 'API "v1": Creating: the managed resource is being created; API "v2":
+      Creating: the managed resource is being created'
     reason: NotReady
     status: "False"
     type: ApisReady
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: 'plan "bronze": Creating: the managed resource is being created; plan "gold": Creating:
-      the managed resource is being created'
+    message: 'plan "bronze": Creating: the managed resource is being created; plan
+      "gold": Creating: the managed resource is being created'
     reason: NotReady
     status: "False"
     type: PlansReady
@@ -153,12 +158,12 @@ spec:
       path: /books
     - method: GET
       path: /books/{id}
-    subscriptionPlanRefs:
-    - name: books.bronze
-    - name: books.gold
     policies:
     - name: subscription-validation
       version: v1
+    subscriptionPlanRefs:
+    - name: books.bronze
+    - name: books.gold
     upstream:
       main:
         url: http://books.example.org:8080
@@ -193,12 +198,12 @@ spec:
       path: /books
     - method: POST
       path: /books
-    subscriptionPlanRefs:
-    - name: books.bronze
-    - name: books.gold
     policies:
     - name: subscription-validation
       version: v1
+    subscriptionPlanRefs:
+    - name: books.bronze
+    - name: books.gold
     upstream:
       main:
         url: http://books.example.org:8080/v2
