@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -97,6 +98,22 @@ func TestSecondRotationEndsFirstOverlap(t *testing.T) {
 			t.Errorf("the ID has become %s", s.ID)
 		}
 	})
+}
+
+// contract: S40
+func TestReturnToPreviousToken(t *testing.T) {
+	w, old := overlapping(t, emulator.Legacy, tokenKinds()["Own"])
+	w.setToken("tok", old)
+	cr, err := w.reconcile("s")
+	if wantRefused(t, cr, err, v1alpha1.ReasonConflict); !strings.Contains(err.Error(), "overlap to 0s") {
+		t.Errorf("no way out: %v", err)
+	}
+	w.wantWorking(true, old, otherToken)
+	w.edit("s", overlap(0))
+	w.finish()
+	if w.wantFinished(); w.published() != old {
+		t.Error("the previous token is not back")
+	}
 }
 
 // contract: S40

@@ -25,11 +25,11 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	"k8s.io/apimachinery/pkg/util/uuid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -74,8 +74,7 @@ func (e *external) prepareSecond(ctx context.Context, cr *v1alpha1.Subscription,
 		return o, err
 	}
 	a := record.Attempt{
-		// No subscription has a random ID.
-		RequestedID: string(uuid.NewUUID()), AbsentBefore: true,
+		RequestedID: e.newSecondID(cr), AbsentBefore: true,
 		Endpoint: e.at.Endpoint, Outcome: record.Pending,
 		APIID: d.APIID, ApplicationID: d.ApplicationID, PlanID: d.Plan.ID,
 		// An import's spec may lack the billing IDs.
@@ -96,6 +95,14 @@ func (e *external) prepareSecond(ctx context.Context, cr *v1alpha1.Subscription,
 		_ = e.forgetCreate(ctx, cr, o.baseline)
 	}
 	return o, err
+}
+
+// newSecondID returns an ID that no other client can guess, and so has not taken. It stays the same
+// while a create keeps failing, because the gateway client's errors quote it.
+func (e *external) newSecondID(cr *v1alpha1.Subscription) string {
+	at := cr.Status.AtProvider
+	sum := e.mac(gateway.Secret(fmt.Sprint(cr.GetUID(), at.ID, at.Token, secondID(cr))))
+	return fmt.Sprintf("%x-%x-%x-%x-%x", sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
 }
 
 // storeCreate stores the observation's create as pending, in the annotations and then in status.
@@ -149,6 +156,8 @@ func (e *external) handleTakenToken(ctx context.Context, cr *v1alpha1.Subscripti
 		// The gateway accepts this update only if the token is the owned subscription's.
 		_, err := e.putAll(ctx, cr, o)
 		return err
+	case o.token.state == tokenChanged && o.replacement.second != nil:
+		return e.sendStatusAlone(ctx, cr, o, lifecycle.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token, or to return to the previous token, end its overlap by setting spec.rotation.overlap to 0s"))
 	case o.token.state == tokenChanged:
 		return e.sendStatusAlone(ctx, cr, o, conflict)
 	}

@@ -141,6 +141,9 @@ func TestReplacementRefused(t *testing.T) {
 				w.reconcileThrice("s")
 				cr, err := w.reconcile("s")
 				wantRefused(t, cr, err, tc.want)
+				if _, again := w.reconcile("s"); again.Error() != err.Error() {
+					t.Errorf("the message changes from %q to %q", err, again)
+				}
 			}
 			if !w.HoldsToken(id, secretToken) || len(w.Subscriptions()) != before || w.count(http.MethodDelete) != 0 {
 				t.Errorf("the subscriptions have changed: %+v", w.Subscriptions())
