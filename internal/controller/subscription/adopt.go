@@ -38,7 +38,7 @@ import (
 // adopt handles the 409 of a create. It adopts the conflicting subscription if that is provably
 // this resource's, and reports a conflict otherwise.
 func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription, o observation, t token) error {
-	if o.create.repeated {
+	if o.create.earlierPending {
 		// The create may have conflicted with the late result of this resource's earlier create.
 		switch found, ambiguous, err := e.findResult(ctx, cr, o.inputs); {
 		case err != nil:
@@ -55,7 +55,7 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription, o obser
 	if err != nil {
 		return err
 	}
-	if b := o.baseline; b != nil && !o.create.unsettled && slices.ContainsFunc(there.listed, func(s gateway.Subscription) bool { return s.ID == b.ID && e.asRecorded(b, &s) }) {
+	if b := o.baseline; b != nil && !o.create.earlierInFlight && slices.ContainsFunc(there.listed, func(s gateway.Subscription) bool { return s.ID == b.ID && e.asRecorded(b, &s) }) {
 		e.closeAttempt(cr, o)
 		e.memory.conflict = ""
 		return kind.RetryAfter(errors.Errorf("a read missed subscription %q, but the gateway still has it; reading it again", b.ID), lockPause)
@@ -68,7 +68,7 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription, o obser
 	// The proof is an update, which the management policies may forbid.
 	if candidate == nil || needsProof && !e.Policies.ShouldUpdate() || !e.reservations.Reserve(cr.GetUID(), e.identify(candidate), e.now()) {
 		e.memory.conflict = e.conflictFingerprint(cr, t, there)
-		if !o.create.unsettled {
+		if !o.create.earlierInFlight {
 			// Recorded, so that a restart does not repeat the create.
 			a := *o.attempt
 			a.Conflict = e.memory.conflict

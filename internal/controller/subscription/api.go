@@ -100,7 +100,7 @@ func (e *external) noteMissingAPI(d desiredState, err error) error {
 	if !gateway.IsAPIMissing(err) {
 		return err
 	}
-	e.missing.add(apiKey{e.Gateway.Ref(), e.at.Endpoint, d.APIID}, e.now(), e.Options.PollInterval)
+	e.missing.add(apiKey{e.Gateway.Ref(), e.target.Endpoint, d.APIID}, e.now(), e.Options.PollInterval)
 	return e.apiMissing(d)
 }
 
@@ -112,7 +112,7 @@ func (e *external) checkAPI(ctx context.Context, d desiredState) error {
 	if e.Read.Urgent {
 		maxAge = 0
 	}
-	key := apiKey{e.Gateway.Ref(), e.at.Endpoint, d.APIID}
+	key := apiKey{e.Gateway.Ref(), e.target.Endpoint, d.APIID}
 	missing, check := e.missing.has(key, e.now(), maxAge)
 	if !missing {
 		return nil

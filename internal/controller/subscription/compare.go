@@ -55,19 +55,19 @@ func (e *external) compare(ctx context.Context, cr *v1alpha1.Subscription, in in
 
 	d, now := in.desired, e.now()
 	u := decideUpdate(updateFacts{
-		Desired:        d,
-		Observed:       *live,
-		Renamed:        checkExternalName(in.baseline, cr),
-		Immutable:      checkImmutable(in.baseline, d, live),
-		Token:          t.state,
-		TokenProblem:   t.problem,
-		Refusal:        in.refusal,
-		Accepted:       accepted,
-		PlanPendingFor: e.trackPendingPlan(cr, d.Plan, now),
-		Rewritten:      !e.memory.mayHaveWritten && !e.memory.rewritten.IsZero() && now.Sub(e.memory.rewritten) < contest.Pause,
-		Legacy:         e.legacy(),
-		Lost:           e.contests.FieldsPaused(cr.GetUID(), cr.GetGeneration(), differs(d, *live), now),
-		SentAlready:    equality.Semantic.DeepEqual(cr.Status.AtProvider.IgnoredUpdate, requestedChange(cr, d, t)),
+		Desired:          d,
+		Observed:         *live,
+		Renamed:          checkExternalName(in.baseline, cr),
+		Immutable:        checkImmutable(in.baseline, d, live),
+		Token:            t.state,
+		TokenProblem:     t.problem,
+		Refusal:          in.refusal,
+		Accepted:         accepted,
+		PlanPendingFor:   e.trackPendingPlan(cr, d.Plan, now),
+		ResentRecently:   !e.memory.mayHaveWritten && !e.memory.resent.IsZero() && now.Sub(e.memory.resent) < contest.Pause,
+		Legacy:           e.legacy(),
+		KeepsBeingUndone: e.contests.FieldsPaused(cr.GetUID(), cr.GetGeneration(), differs(d, *live), now),
+		SentAlready:      equality.Semantic.DeepEqual(cr.Status.AtProvider.IgnoredUpdate, requestedChange(cr, d, t)),
 	})
 	o := observation{inputs: in, live: *live, token: t, update: u}
 
@@ -165,12 +165,12 @@ type updateFacts struct {
 
 	PlanPendingFor time.Duration
 
-	// Rewritten is true if a full update followed an external write within contest.Pause, and no
+	// ResentRecently is true if a full update followed an external write within contest.Pause, and no
 	// update by the provider explains a new updatedAt.
-	Rewritten bool
+	ResentRecently bool
 
-	// Lost is true if the same update was undone several times in a row.
-	Lost bool
+	// KeepsBeingUndone is true if the same update was undone several times in a row.
+	KeepsBeingUndone bool
 
 	// Legacy is true if the gateway updates only the status. SentAlready is true if it has
 	// ignored this plan and token before.
@@ -195,8 +195,8 @@ type update struct {
 	Problem *lifecycle.Problem
 	Waiting bool
 
-	// Foreign is true if updatedAt shows an external write, and Contested if such writes recur.
-	Foreign, Contested bool
+	// ExternalWrite is true if updatedAt shows an external write, and Contested if such writes recur.
+	ExternalWrite, Contested bool
 }
 
 // planPatience is how long a revocation waits for a pending plan, so that one request has both.
@@ -232,15 +232,15 @@ func decideUpdate(f updateFacts) update {
 		return statusOnly(legacyProblem(planDiffers, tokenDiffers))
 	case f.Legacy && (planDiffers || tokenDiffers):
 		return update{Action: actionFull}
-	case anyDiffers && f.Lost && !(statusDiffers && d.revokes()):
+	case anyDiffers && f.KeepsBeingUndone && !(statusDiffers && d.revokes()):
 		return update{Contested: true, Problem: lifecycle.Problemf(v1alpha1.ReasonRefused,
 			"the gateway or another client keeps undoing updates, so they are sent at most every ten minutes: %s; stop that client, or change the spec to match", describeDifferences(d, f.Observed, differs(d, f.Observed)))}
 	case anyDiffers:
 		return update{Action: actionFull}
-	case externalWrite && f.Rewritten:
-		return update{Foreign: true, Contested: true}
+	case externalWrite && f.ResentRecently:
+		return update{ExternalWrite: true, Contested: true}
 	case externalWrite:
-		return update{Action: actionFull, Foreign: true}
+		return update{Action: actionFull, ExternalWrite: true}
 	}
 	return update{}
 }
@@ -307,7 +307,7 @@ func differs(d desiredState, s gateway.Subscription) []string {
 // differences are the fields of differs, and the token if that may differ.
 func (o observation) differences() []string {
 	fields := differs(o.desired, o.live)
-	if o.token.state == tokenChanged || o.token.state == tokenUnknown || o.update.Foreign {
+	if o.token.state == tokenChanged || o.token.state == tokenUnknown || o.update.ExternalWrite {
 		fields = append(fields, "subscriptionToken")
 	}
 	return fields

@@ -71,7 +71,7 @@ type external struct {
 	*controller
 	kind.Environment
 
-	at     target.Target
+	target target.Target
 	memory *memory
 
 	// observation is set by Observe, and only read afterwards.
@@ -84,7 +84,7 @@ func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, env
 	if err != nil {
 		return nil, err
 	}
-	return &external{controller: c, Environment: env, at: at, memory: c.memoryOf(cr)}, nil
+	return &external{controller: c, Environment: env, target: at, memory: c.memoryOf(cr)}, nil
 }
 
 // Disconnect does nothing: connections are shared.
@@ -137,8 +137,8 @@ type memory struct {
 	// mayHaveWritten is true if a status-only or unanswered update may explain a new updatedAt.
 	mayHaveWritten bool
 
-	// rewritten is when a full update last followed an external write.
-	rewritten time.Time
+	// resent is when a full update last followed an external write.
+	resent time.Time
 
 	// mayBeUndoneUntil is until when a failed update that grants access may still take effect. It
 	// is reset once a read after that time shows the revocation.

@@ -80,14 +80,14 @@ func (e *external) beforePost(ctx context.Context, cr *v1alpha1.Subscription, o 
 
 // reserveID reserves the requested ID until a create that is sent now has settled.
 func (e *external) reserveID(cr *v1alpha1.Subscription, a *record.Attempt) bool {
-	return e.reservations.ReserveUntil(cr.GetUID(), e.identifyID(a.RequestedID), e.now(), e.at.WriteDeadline(e.now()))
+	return e.reservations.ReserveUntil(cr.GetUID(), e.identifyID(a.RequestedID), e.now(), e.target.WriteDeadline(e.now()))
 }
 
 func (e *external) reserveAndLock(cr *v1alpha1.Subscription, o observation) error {
 	if !e.reserveID(cr, o.attempt) {
 		return conflict(cr, o.attempt)
 	}
-	if name := lockOf(o.attempt); !e.inPlace() && !e.locks.take(cr.GetUID(), name, o.create.lockFreeAt, e.at.WriteDeadline(e.now())) {
+	if name := lockOf(o.attempt); !e.inPlace() && !e.locks.take(cr.GetUID(), name, o.create.lockFreeAt, e.target.WriteDeadline(e.now())) {
 		return lockHeld(name)
 	}
 	return nil
@@ -115,7 +115,7 @@ func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, o observ
 			e.closeAttempt(cr, o)
 		}
 		return e.noteMissingAPI(d, err)
-	case e.at.Unconfirmed(o.baseline, s.GatewayID):
+	case e.target.Unconfirmed(o.baseline, s.GatewayID):
 		return e.rollBack(ctx, cr, o, s)
 	}
 	e.reservations.Reserve(cr.GetUID(), e.identify(s), e.now())
@@ -137,14 +137,14 @@ func (e *external) rollBack(ctx context.Context, cr *v1alpha1.Subscription, o ob
 		// The create stays pending, to be recovered if a user accepts this gateway.
 		e.Recorder.Event(cr, kind.LeftAtUnexpectedGateway("subscription", s.ID, s.GatewayID))
 	}
-	return gatewayChanged(o.baseline, e.at.Endpoint, s.GatewayID)
+	return gatewayChanged(o.baseline, e.target.Endpoint, s.GatewayID)
 }
 
 // recordRecovered records the result of an earlier create, with the fields that this create
 // requested. An edit since then counts as an edit of the subscription.
 func (e *external) recordRecovered(cr *v1alpha1.Subscription, o observation, s *gateway.Subscription) error {
 	a := o.attempt
-	if e.at.Unconfirmed(o.baseline, s.GatewayID) {
+	if e.target.Unconfirmed(o.baseline, s.GatewayID) {
 		return e.refuseGateway(cr, o.inputs, s.GatewayID)
 	}
 	if !e.reservations.Reserve(cr.GetUID(), e.identify(s), e.now()) {
@@ -181,11 +181,11 @@ func (e *external) recordCreated(cr *v1alpha1.Subscription, o observation, s *ga
 		// A recreated import stays an import, whose status the spec may leave open.
 		origin = v1alpha1.OriginImported
 	}
-	setBaseline(cr, e.locate(b, s), v1alpha1.AnnotationCreateAttempt)
+	setBaseline(cr, e.withLocation(b, s), v1alpha1.AnnotationCreateAttempt)
 
 	// Status gets enough to rebuild the baseline, should that be removed before the first read.
 	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{
-		ID: s.ID, Endpoint: e.at.Endpoint, Origin: origin, HandledRotation: rotation,
+		ID: s.ID, Endpoint: e.target.Endpoint, Origin: origin, HandledRotation: rotation,
 		APIID: fields[fieldAPIID], ApplicationID: fields[fieldApplicationID],
 		BillingCustomerID: fields[fieldBillingCustomerID], BillingSubscriptionID: fields[fieldBillingSubscriptionID],
 	}
@@ -216,7 +216,7 @@ func describeRecreated(oldID, newID string) string {
 // closeAttempt records that a create made nothing, and frees its reservations. A create that was
 // sent before without a response stays pending until it has settled.
 func (e *external) closeAttempt(cr *v1alpha1.Subscription, o observation) {
-	if !o.create.unsettled {
+	if !o.create.earlierInFlight {
 		e.release(cr.GetUID())
 		record.Refuse(cr, &cr.Status.CreateAttempt)
 	}

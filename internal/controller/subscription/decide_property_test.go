@@ -94,14 +94,14 @@ func drawTaken(t *rapid.T) func(string) bool {
 
 func drawUpdateFacts(t *rapid.T) updateFacts {
 	c := updateFacts{
-		Desired:        drawDesired(t),
-		Observed:       drawSubscription(t, "id"),
-		Token:          draw(t, "token", tokenUnmanaged, tokenApplied, tokenChanged, tokenUnknown, tokenMissing),
-		PlanPendingFor: draw(t, "pending for", 0, planPatience-1, planPatience, time.Hour),
-		Rewritten:      rapid.Bool().Draw(t, "rewritten"),
-		Lost:           rapid.Bool().Draw(t, "lost"),
-		Legacy:         rapid.Bool().Draw(t, "legacy"),
-		SentAlready:    rapid.Bool().Draw(t, "sent already"),
+		Desired:          drawDesired(t),
+		Observed:         drawSubscription(t, "id"),
+		Token:            draw(t, "token", tokenUnmanaged, tokenApplied, tokenChanged, tokenUnknown, tokenMissing),
+		PlanPendingFor:   draw(t, "pending for", 0, planPatience-1, planPatience, time.Hour),
+		ResentRecently:   rapid.Bool().Draw(t, "rewritten"),
+		KeepsBeingUndone: rapid.Bool().Draw(t, "lost"),
+		Legacy:           rapid.Bool().Draw(t, "legacy"),
+		SentAlready:      rapid.Bool().Draw(t, "sent already"),
 	}
 	if c.Token == tokenMissing {
 		c.TokenProblem = lifecycle.Problemf(v1alpha1.ReasonTokenSecretMissing, "missing")
@@ -139,13 +139,13 @@ func TestDecideUpdateInvariants(t *testing.T) {
 		check(u.Action != actionFull || u.Problem == nil, "while a problem stands not everything is sent")
 		check(u.Action != actionStatus || u.Problem != nil && differs, "the status goes out alone only if it differs and the rest cannot")
 		check(!differs || !less || u.Action != actionNone || waits, "what takes access away is sent, unless a plan is about to be there")
-		check(!differs || u.Action != actionNone || waits || c.Lost && !less || c.Renamed != nil && !less, "so is what gives access, unless it does not last or it is in doubt what is meant")
+		check(!differs || u.Action != actionNone || waits || c.KeepsBeingUndone && !less || c.Renamed != nil && !less, "so is what gives access, unless it does not last or it is in doubt what is meant")
 		check(c.Renamed == nil || u.Action == actionNone || u.Action == actionStatus && less, "under another name access is taken away, and nothing else is sent")
 		check(c.Renamed == nil || u.Problem == c.Renamed, "another name is complained about")
 		check(!stranded && c.Desired.Plan.Problem == nil || u.Problem != nil, "what cannot be is complained about")
 		check(u.Waiting == waits, "only for a plan that is about to be there is there anything to wait for")
-		check(!u.Foreign || !c.Accepted.IsZero() && !sameMillisecond(c.Accepted, c.Observed.UpdatedAt), "somebody else wrote only if updatedAt is another one than the known one")
-		check(!c.Legacy || !u.Foreign && (u.Action != actionFull || !c.SentAlready || differs && !planDiffers), "a legacy gateway is sent plan and token once")
+		check(!u.ExternalWrite || !c.Accepted.IsZero() && !sameMillisecond(c.Accepted, c.Observed.UpdatedAt), "somebody else wrote only if updatedAt is another one than the known one")
+		check(!c.Legacy || !u.ExternalWrite && (u.Action != actionFull || !c.SentAlready || differs && !planDiffers), "a legacy gateway is sent plan and token once")
 		inForce := !stranded && c.Desired.Plan.Problem == nil && !differs && !planDiffers && (c.Token == tokenApplied || c.Token == tokenUnmanaged)
 		check(!inForce || !c.Accepted.IsZero() && !sameMillisecond(c.Accepted, c.Observed.UpdatedAt) || reflect.DeepEqual(u, update{}), "nothing is done about what is applied")
 		check(!reflect.DeepEqual(u, update{}) || inForce || !stranded && !differs && !planDiffers && c.Legacy && c.Token == tokenUnknown, "nothing is done only about what is applied")

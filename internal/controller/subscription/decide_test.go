@@ -450,19 +450,21 @@ func TestDecideUpdate(t *testing.T) {
 		}, want: update{Problem: pending, Waiting: true}},
 		"PendingUnset": {reason: "Nor without a status.", change: waitsFor(pending, "", time.Hour), want: update{Problem: pending, Waiting: true}},
 
-		"Foreign":        {reason: "A write that left only its stamp is answered.", change: func(c *updateFacts) { c.Observed.UpdatedAt = stamp.Add(time.Second) }, want: update{Action: actionFull, Foreign: true}},
-		"ForeignEarlier": {reason: "Whatever clock it came from.", change: func(c *updateFacts) { c.Observed.UpdatedAt = stamp.Add(-time.Second) }, want: update{Action: actionFull, Foreign: true}},
+		"Foreign":        {reason: "A write that left only its stamp is answered.", change: func(c *updateFacts) { c.Observed.UpdatedAt = stamp.Add(time.Second) }, want: update{Action: actionFull, ExternalWrite: true}},
+		"ForeignEarlier": {reason: "Whatever clock it came from.", change: func(c *updateFacts) { c.Observed.UpdatedAt = stamp.Add(-time.Second) }, want: update{Action: actionFull, ExternalWrite: true}},
 		"ForeignMicros":  {reason: "Stamps are compared in milliseconds.", change: func(c *updateFacts) { c.Observed.UpdatedAt = stamp.Add(900 * time.Microsecond) }, want: update{}},
 		"StampUnknown":   {reason: "Without a known stamp none is foreign.", change: func(c *updateFacts) { c.Accepted = time.Time{} }, want: update{}},
-		"Rewritten":      {reason: "Not twice within ten minutes.", change: func(c *updateFacts) { c.Observed.UpdatedAt, c.Rewritten = stamp.Add(time.Second), true }, want: update{Foreign: true, Contested: true}},
+		"Rewritten":      {reason: "Not twice within ten minutes.", change: func(c *updateFacts) { c.Observed.UpdatedAt, c.ResentRecently = stamp.Add(time.Second), true }, want: update{ExternalWrite: true, Contested: true}},
 		"RewrittenStatus": {reason: "That delays no status.", change: func(c *updateFacts) {
-			c.Accepted, c.Rewritten, c.Desired.Status = stamp.Add(time.Second), true, "REVOKED"
+			c.Accepted, c.ResentRecently, c.Desired.Status = stamp.Add(time.Second), true, "REVOKED"
 		}, want: update{Action: actionFull}},
-		"RewrittenToken":  {reason: "And no token.", change: func(c *updateFacts) { c.Accepted, c.Rewritten, c.Token = stamp.Add(time.Second), true, tokenChanged }, want: update{Action: actionFull}},
+		"RewrittenToken": {reason: "And no token.", change: func(c *updateFacts) {
+			c.Accepted, c.ResentRecently, c.Token = stamp.Add(time.Second), true, tokenChanged
+		}, want: update{Action: actionFull}},
 		"LegacyForeign":   {reason: "On a legacy gateway no drift is left to correct.", change: func(c *updateFacts) { c.Legacy, c.Accepted = true, stamp.Add(time.Second) }, want: update{}},
-		"LostPlan":        {reason: "What does not last is not written again and again.", change: func(c *updateFacts) { c.Lost, c.Observed.SubscriptionPlanID = true, "silver" }, want: update{Contested: true, Problem: &lifecycle.Problem{Reason: v1alpha1.ReasonRefused}}},
-		"LostAccess":      {reason: "Not to give access either.", change: func(c *updateFacts) { c.Lost, c.Observed.Status = true, "SUSPENDED" }, want: update{Contested: true, Problem: &lifecycle.Problem{Reason: v1alpha1.ReasonRefused}}},
-		"LostRevocation":  {reason: "But always to take it away.", change: func(c *updateFacts) { c.Lost, c.Desired.Status = true, "REVOKED" }, want: update{Action: actionFull}},
+		"LostPlan":        {reason: "What does not last is not written again and again.", change: func(c *updateFacts) { c.KeepsBeingUndone, c.Observed.SubscriptionPlanID = true, "silver" }, want: update{Contested: true, Problem: &lifecycle.Problem{Reason: v1alpha1.ReasonRefused}}},
+		"LostAccess":      {reason: "Not to give access either.", change: func(c *updateFacts) { c.KeepsBeingUndone, c.Observed.Status = true, "SUSPENDED" }, want: update{Contested: true, Problem: &lifecycle.Problem{Reason: v1alpha1.ReasonRefused}}},
+		"LostRevocation":  {reason: "But always to take it away.", change: func(c *updateFacts) { c.KeepsBeingUndone, c.Desired.Status = true, "REVOKED" }, want: update{Action: actionFull}},
 		"LegacyToken":     {reason: "A legacy gateway is sent a token once.", change: func(c *updateFacts) { c.Legacy, c.Token = true, tokenChanged }, want: update{Action: actionFull}},
 		"LegacyTokenSent": {reason: "And then told of.", change: func(c *updateFacts) { c.Legacy, c.SentAlready, c.Token = true, true, tokenChanged }, want: update{Problem: legacyProblem(false, true)}},
 		"LegacyPlan":      {reason: "So is a plan.", change: func(c *updateFacts) { c.Legacy, c.Desired.Plan.ID = true, "silver" }, want: update{Action: actionFull}},

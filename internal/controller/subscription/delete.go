@@ -100,15 +100,15 @@ func (e *external) findOwnedToDelete(ctx context.Context, cr *v1alpha1.Subscript
 		return nil, err
 	} else if !fits {
 		// Another gateway may well have another subscription with this ID.
-		if err := checkGateway(b, e.at); err != nil {
+		if err := checkGateway(b, e.target); err != nil {
 			return nil, err
 		}
 		e.Recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("subscription %q has another API or application than this Subscription recorded, so it is not deleted", live.ID)))
 		return nil, nil
 	}
-	if b.Endpoint != e.at.Endpoint || b.GatewayID != live.GatewayID {
+	if b.Endpoint != e.target.Endpoint || b.GatewayID != live.GatewayID {
 		// After the delete, its absence counts only on the recorded gateway.
-		return live, e.storeBaseline(ctx, cr, e.locate(*b, live))
+		return live, e.storeBaseline(ctx, cr, e.withLocation(*b, live))
 	}
 	return live, nil
 }
@@ -118,7 +118,7 @@ func (e *external) confirmGone(ctx context.Context, cr *v1alpha1.Subscription, b
 	if err := e.grace.Pending(cr.GetUID(), e.now()); err != nil {
 		return err
 	}
-	at := e.at
+	at := e.target
 	if !e.memory.deleted {
 		if err := at.Identify(ctx, e.Gateway, b.GatewayID); err != nil {
 			return err
@@ -134,7 +134,7 @@ func (e *external) findPendingToDelete(ctx context.Context, cr *v1alpha1.Subscri
 	if a == nil || a.Outcome != record.Pending {
 		return nil, nil
 	}
-	if a.Endpoint != e.at.Endpoint {
+	if a.Endpoint != e.target.Endpoint {
 		// This endpoint may be an alias. An ID that is this resource's UID can be no other resource's.
 		if e.pendingElsewhere(cr) && a.RequestedID == string(cr.GetUID()) {
 			if found, _, err := e.findResult(ctx, cr, in); err != nil || found != nil && found.ID == a.RequestedID {
@@ -150,7 +150,7 @@ func (e *external) findPendingToDelete(ctx context.Context, cr *v1alpha1.Subscri
 		case ambiguous != nil:
 			e.Recorder.Event(cr, kind.LeftBehind(errors.Wrap(ambiguous, kind.BecauseDeleted+", and")))
 			return nil, nil
-		case found != nil && e.at.Unconfirmed(in.baseline, found.GatewayID):
+		case found != nil && e.target.Unconfirmed(in.baseline, found.GatewayID):
 			return nil, e.refuseGateway(cr, in, found.GatewayID)
 		case found != nil || err != nil:
 			return found, err

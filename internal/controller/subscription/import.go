@@ -113,7 +113,7 @@ func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscrip
 	} else if e.Policies.ShouldUpdate() && d.Plan.ID == "" && d.Plan.Problem == nil && live.SubscriptionPlanID != "" {
 		e.Recorder.Event(cr, event.Normal("PlanCleared", fmt.Sprintf("The spec names no plan, so plan %q is removed from imported subscription %q", live.SubscriptionPlanID, live.ID)))
 	}
-	in.baseline = e.locate(record.Baseline{Fields: d.fields(), PlanChoice: d.Plan.Choice, LateInitialized: append(filled, fieldStatus)}, live)
+	in.baseline = e.withLocation(record.Baseline{Fields: d.fields(), PlanChoice: d.Plan.Choice, LateInitialized: append(filled, fieldStatus)}, live)
 
 	// The records of an earlier create say nothing about an imported subscription.
 	obsolete := []string{v1alpha1.AnnotationCreateAttempt, v1alpha1.AnnotationTokenMemory}
@@ -170,7 +170,7 @@ func (e *external) findImport(ctx context.Context, cr *v1alpha1.Subscription, in
 // listForImport lists the subscriptions on an API. For an observe-only resource that found its
 // subscription there before, a cached read is enough.
 func (e *external) listForImport(ctx context.Context, cr *v1alpha1.Subscription, api, id string) ([]gateway.Subscription, error) {
-	if was := cr.Status.AtProvider; e.Policies.ShouldOnlyObserve() && was.ID == id && was.APIID == api && was.Endpoint == e.at.Endpoint {
+	if was := cr.Status.AtProvider; e.Policies.ShouldOnlyObserve() && was.ID == id && was.APIID == api && was.Endpoint == e.target.Endpoint {
 		live, err := e.Gateway.ObserveSubscription(ctx, e.Read, id)
 		switch {
 		case err == nil && live.APIID == was.APIInternalID:

@@ -105,11 +105,11 @@ func (e *external) awaitLock(ctx context.Context, cr *v1alpha1.Subscription, d d
 	if e.inPlace() {
 		return time.Time{}, nil
 	}
-	name, now := lockName{e.at.Endpoint, d.APIID, d.ApplicationID}, e.now()
+	name, now := lockName{e.target.Endpoint, d.APIID, d.ApplicationID}, e.now()
 	others, err := e.pendingAfterRestart(ctx, cr, name)
 	// An earlier process took its locks with it, but its creates may still take effect.
 	inherited := slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
-		return sentAt(&o).Before(e.started.Truncate(time.Second)) && now.Before(e.at.WriteDeadline(sentAt(&o)))
+		return sentAt(&o).Before(e.started.Truncate(time.Second)) && now.Before(e.target.WriteDeadline(sentAt(&o)))
 	})
 	if err == nil && (inherited || e.locks.heldByOther(cr.GetUID(), name, now)) {
 		err = lockHeld(name)

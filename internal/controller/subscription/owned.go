@@ -121,7 +121,7 @@ func (e *external) verifyOwned(ctx context.Context, cr *v1alpha1.Subscription, i
 
 // asRecorded reports whether a subscription matches the baseline and is on the recorded gateway.
 func (e *external) asRecorded(b *record.Baseline, live *gateway.Subscription) bool {
-	return matchesBaseline(b, live) && b.Endpoint == e.at.Endpoint && b.GatewayID == live.GatewayID
+	return matchesBaseline(b, live) && b.Endpoint == e.target.Endpoint && b.GatewayID == live.GatewayID
 }
 
 // relocate checks a subscription that is not as recorded like an import, and records its location.
@@ -136,7 +136,7 @@ func (e *external) relocate(ctx context.Context, cr *v1alpha1.Subscription, b *r
 		}
 		return nil, p
 	}
-	b = e.locate(*b, live)
+	b = e.withLocation(*b, live)
 	if checkExternalName(b, cr) != nil {
 		// Storing the baseline would overwrite the external-name that the user edited.
 		return b, nil //nolint:nilerr // compare reports the edit.
@@ -160,9 +160,9 @@ func (e *external) fitsBaseline(ctx context.Context, b *record.Baseline, live *g
 // creation time, whatever ID its gateway reports.
 func (e *external) isCopy(cr *v1alpha1.Subscription, b *record.Baseline, s *gateway.Subscription) bool {
 	created := cr.Status.AtProvider.CreationStamp
-	recreated := b.RecreateSent && b.Endpoint == e.at.Endpoint || confirmedCreate(cr) != nil
+	recreated := b.RecreateSent && b.Endpoint == e.target.Endpoint || confirmedCreate(cr) != nil
 	original := created != nil && sameMillisecond(created.Time, s.CreatedAt)
-	return recreated && !original && e.at.Unconfirmed(b, s.GatewayID)
+	return recreated && !original && e.target.Unconfirmed(b, s.GatewayID)
 }
 
 // observeCopy refuses to own a copy. The copy grants access all the same, so it is revoked.
@@ -190,7 +190,7 @@ func (e *external) refuseGateway(cr *v1alpha1.Subscription, in inputs, gatewayID
 		}
 		kind.ReportPendingCreate(e.Recorder, cr, what, gatewayID)
 	}
-	return gatewayChanged(in.baseline, e.at.Endpoint, gatewayID)
+	return gatewayChanged(in.baseline, e.target.Endpoint, gatewayID)
 }
 
 // checkGateway refuses a gateway that never had the subscription: its absence there proves nothing,

@@ -36,12 +36,12 @@ import (
 
 // identifyID identifies a subscription that may exist at this endpoint.
 func (e *external) identifyID(id string) ownership.Object {
-	return ownership.Object{ID: id, Endpoint: e.at.Endpoint}
+	return ownership.Object{ID: id, Endpoint: e.target.Endpoint}
 }
 
 // identify identifies a subscription that was read at this endpoint.
 func (e *external) identify(s *gateway.Subscription) ownership.Object {
-	return ownership.Object{ID: s.ID, Endpoint: e.at.Endpoint, GatewayID: e.Gateway.GatewayID(), Scope: s.APIID, CreatedAt: s.CreatedAt}
+	return ownership.Object{ID: s.ID, Endpoint: e.target.Endpoint, GatewayID: e.Gateway.GatewayID(), Scope: s.APIID, CreatedAt: s.CreatedAt}
 }
 
 func identifyBaseline(b *record.Baseline) ownership.Object {
@@ -258,7 +258,7 @@ func (e *external) lostToOthers(ctx context.Context, cr *v1alpha1.Subscription, 
 		self, lastOwner := e.asOwner(cr, h), e.lastOwners.Of(h)
 		if a != nil && a.Endpoint == h.Endpoint && record.CreatedNear(cr.Status.CreateAttempt, h.CreatedAt) {
 			// A subscription created after this create had settled is another resource's.
-			self.PendingInStatus = !e.at.WriteDeadline(sentAt(cr)).Before(h.CreatedAt)
+			self.PendingInStatus = !e.target.WriteDeadline(sentAt(cr)).Before(h.CreatedAt)
 			rivals = slices.DeleteFunc(rivals, func(o ownership.Candidate) bool { return !o.ConfirmedByStatus() && lastOwner != o.UID })
 		}
 		if e.reservedByOther(cr, &s) || ownership.Loses(self, rivals, lastOwner) || slices.ContainsFunc(rivals, func(o ownership.Candidate) bool { return o.HasObserved(h.CreatedAt) }) {
@@ -285,7 +285,7 @@ func (e *external) createdForOther(ctx context.Context, cr *v1alpha1.Subscriptio
 			return false, err
 		}
 	}
-	recordedHere := in.baseline != nil && in.baseline.ID == s.ID && in.baseline.Endpoint == e.at.Endpoint
+	recordedHere := in.baseline != nil && in.baseline.ID == s.ID && in.baseline.Endpoint == e.target.Endpoint
 	for _, key := range []string{idKey(s.ID), applicationKey(applicationOf(s))} {
 		others, err := e.others(ctx, cr, indexConfirmed, key)
 		if err != nil {
@@ -309,7 +309,7 @@ func (e *external) createdForOther(ctx context.Context, cr *v1alpha1.Subscriptio
 // createdHere reports whether a resource's status has a create at this endpoint.
 func (e *external) createdHere(cr *v1alpha1.Subscription) bool {
 	v := cr.Status.CreateAttempt
-	return v != nil && v.Endpoint == e.at.Endpoint
+	return v != nil && v.Endpoint == e.target.Endpoint
 }
 
 // recoveryPatience is how long a resource has to recover its create, once that has settled or this
@@ -322,7 +322,7 @@ func (e *external) recoversFirst(o, cr *v1alpha1.Subscription) bool {
 	if !ownership.Older(o, cr) || meta.IsPaused(o) {
 		return false
 	}
-	settled := e.at.WriteDeadline(sentAt(o))
+	settled := e.target.WriteDeadline(sentAt(o))
 	waitFrom := settled
 	if !e.createdHere(o) {
 		if a, err := record.ReadAttempt(o); err != nil || a != nil && confirmedCreate(o) == nil {
@@ -330,7 +330,7 @@ func (e *external) recoversFirst(o, cr *v1alpha1.Subscription) bool {
 			return false
 		}
 		// It may be sending create after create to another gateway.
-		waitFrom = e.at.WriteDeadline(sentAt(cr))
+		waitFrom = e.target.WriteDeadline(sentAt(cr))
 	}
 	patient := e.now().Before(waitFrom.Add(recoveryPatience)) || e.now().Before(e.started.Add(recoveryPatience))
 	return patient && !settled.Before(sentAt(cr))

@@ -42,9 +42,9 @@ type creation struct {
 	// keepToken is true if a requested rotation is postponed; see checkRecreate.
 	keepToken bool
 
-	// repeated is true if an earlier create's outcome is unknown, and unsettled if that create may
-	// even take effect only now.
-	repeated, unsettled bool
+	// earlierPending is true if an earlier create's outcome is unknown, and earlierInFlight if that
+	// create may still take effect.
+	earlierPending, earlierInFlight bool
 
 	// lockFreeAt is when the create lock was seen free, before the API's subscriptions were listed.
 	lockFreeAt time.Time
@@ -54,11 +54,11 @@ type creation struct {
 // annotations, which the runtime stores before it calls Create.
 func (e *external) prepareCreate(ctx context.Context, cr *v1alpha1.Subscription, in inputs, keepToken bool) (*observation, error) {
 	c := creation{
-		status:    statusForCreate(cr, in),
-		keepToken: keepToken,
-		repeated:  e.pendingHere(in) || e.pendingElsewhere(cr),
+		status:         statusForCreate(cr, in),
+		keepToken:      keepToken,
+		earlierPending: e.pendingHere(in) || e.pendingElsewhere(cr),
 		// Unless status confirms a record, it is unknown whether anything was sent.
-		unsettled: e.pendingHere(in) && confirmedCreate(cr) != nil && e.now().Before(e.at.WriteDeadline(sentAt(cr))),
+		earlierInFlight: e.pendingHere(in) && confirmedCreate(cr) != nil && e.now().Before(e.target.WriteDeadline(sentAt(cr))),
 	}
 	if p := cmp.Or(in.desired.APIProblem, in.desired.Plan.Problem); p != nil {
 		return nil, p
@@ -155,15 +155,15 @@ func (e *external) tokenForCreate(ctx context.Context, cr *v1alpha1.Subscription
 // newAttempt completes the record of a create, of which the requested ID is given.
 func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in inputs, c creation, t token, a record.Attempt) (*record.Attempt, error) {
 	d, earlier := in.desired, in.attempt
-	a.Endpoint, a.Outcome = e.at.Endpoint, record.Pending
+	a.Endpoint, a.Outcome = e.target.Endpoint, record.Pending
 	a.APIID, a.ApplicationID, a.PlanID = d.APIID, d.ApplicationID, d.Plan.ID
 	a.BillingCustomerID, a.BillingSubscriptionID = d.BillingCustomerID, d.BillingSubscriptionID
 	if earlier != nil && earlier.Outcome == record.Refused {
 		a.Conflict = earlier.Conflict
 	}
-	if c.repeated {
+	if c.earlierPending {
 		same := sameRequest(*earlier, a) && (e.inPlace() || sameVersion(createToken(cr), t.version))
-		if same && c.unsettled {
+		if same && c.earlierInFlight {
 			return earlier, nil
 		}
 		// On an in-place gateway, two creates of the same ID make one subscription.

@@ -156,9 +156,9 @@ func imported(b *record.Baseline) bool {
 	return b != nil && slices.Contains(b.LateInitialized, fieldStatus)
 }
 
-// locate returns a copy of a baseline with the ID, gateway and API of a subscription found here.
-func (e *external) locate(b record.Baseline, s *gateway.Subscription) *record.Baseline {
-	b.ID, b.Endpoint, b.GatewayID, b.APIInternalID = s.ID, e.at.Endpoint, s.GatewayID, s.APIID
+// withLocation returns a copy of a baseline with the ID, gateway and API of a subscription found here.
+func (e *external) withLocation(b record.Baseline, s *gateway.Subscription) *record.Baseline {
+	b.ID, b.Endpoint, b.GatewayID, b.APIInternalID = s.ID, e.target.Endpoint, s.GatewayID, s.APIID
 	return &b
 }
 
@@ -213,13 +213,13 @@ func confirmedCreate(cr *v1alpha1.Subscription) *record.Attempt {
 
 // pendingHere reports whether an earlier create at this endpoint may have succeeded.
 func (e *external) pendingHere(in inputs) bool {
-	return in.attempt != nil && in.attempt.Outcome == record.Pending && in.attempt.Endpoint == e.at.Endpoint
+	return in.attempt != nil && in.attempt.Outcome == record.Pending && in.attempt.Endpoint == e.target.Endpoint
 }
 
 // pendingElsewhere reports whether a confirmed create at another endpoint may have succeeded.
 func (e *external) pendingElsewhere(cr *v1alpha1.Subscription) bool {
 	a := confirmedCreate(cr)
-	return a != nil && a.Endpoint != e.at.Endpoint
+	return a != nil && a.Endpoint != e.target.Endpoint
 }
 
 // sentAt is when, according to status, a create was about to be sent.
@@ -232,5 +232,5 @@ func sentAt(cr *v1alpha1.Subscription) time.Time {
 
 // untilSettled is for how much longer an unanswered create may still take effect.
 func (e *external) untilSettled(cr *v1alpha1.Subscription) time.Duration {
-	return e.at.CreateDeadline(cr, cr.Status.CreateAttempt, e.now()).Sub(e.now())
+	return e.target.CreateDeadline(cr, cr.Status.CreateAttempt, e.now()).Sub(e.now())
 }

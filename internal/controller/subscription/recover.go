@@ -104,7 +104,7 @@ func (e *external) findResult(ctx context.Context, cr *v1alpha1.Subscription, in
 	}
 
 	// Any user can write a record that status does not confirm.
-	confirmed, here := confirmedCreate(cr) != nil, a.Endpoint == e.at.Endpoint
+	confirmed, here := confirmedCreate(cr) != nil, a.Endpoint == e.target.Endpoint
 	switch {
 	case ambiguous != nil && !confirmed:
 		// Its author must not learn the candidates' IDs.
@@ -151,7 +151,7 @@ func (e *external) listCandidates(ctx context.Context, cr *v1alpha1.Subscription
 		}
 		var later []*record.Attempt
 		for i := range others {
-			if o := confirmedCreate(&others[i]); o != nil && o.Endpoint == a.Endpoint && sentAt(&others[i]).After(e.at.CreateDeadline(cr, cr.Status.CreateAttempt, e.now())) {
+			if o := confirmedCreate(&others[i]); o != nil && o.Endpoint == a.Endpoint && sentAt(&others[i]).After(e.target.CreateDeadline(cr, cr.Status.CreateAttempt, e.now())) {
 				later = append(later, o)
 			}
 		}

@@ -33,7 +33,7 @@ import (
 // keepToken postpones a requested rotation: this may be another gateway, and the connection Secret
 // has the only copy of the token that the original gateway accepts.
 func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (keepToken bool, o *observation, err error) {
-	b, at := in.baseline, e.at
+	b, at := in.baseline, e.target
 	if renamed := checkExternalName(b, cr); renamed != nil {
 		if o, err := e.recoverNamed(ctx, cr, in); o != nil || err != nil {
 			return false, o, err

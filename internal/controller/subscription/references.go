@@ -142,10 +142,10 @@ func (e *external) resolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in
 	case api.Status.AtProvider.ID == "":
 		return missing("waiting for RestApi %q in namespace %q to be deployed", api.GetName(), api.GetNamespace())
 	case !e.deployedHere(api.Status.AtProvider.Endpoint):
-		return "", lifecycle.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, e.at.Endpoint), nil
-	case !e.at.Matches(e.at.Endpoint, api.Status.AtProvider.GatewayID):
+		return "", lifecycle.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, e.target.Endpoint), nil
+	case !e.target.Matches(e.target.Endpoint, api.Status.AtProvider.GatewayID):
 		// An API with that handle on this gateway has another owner.
-		return missing("RestApi %q in namespace %q is not deployed on the gateway that answers at %s now; see the RestApi's condition Applied", api.GetName(), api.GetNamespace(), e.at.Endpoint)
+		return missing("RestApi %q in namespace %q is not deployed on the gateway that answers at %s now; see the RestApi's condition Applied", api.GetName(), api.GetNamespace(), e.target.Endpoint)
 	}
 	return api.Status.AtProvider.ID, nil, nil
 }
@@ -187,7 +187,7 @@ func (e *external) resolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b
 		d.Pending = true
 		d.Problem = retryWithin(e.Options.PollInterval, lifecycle.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be deployed", plan.GetName(), plan.GetNamespace()))
 	case !e.deployedHere(plan.Status.AtProvider.Endpoint):
-		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "SubscriptionPlan %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", plan.GetName(), plan.GetNamespace(), plan.Status.AtProvider.Endpoint, e.at.Endpoint)
+		d.Problem = lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "SubscriptionPlan %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", plan.GetName(), plan.GetNamespace(), plan.Status.AtProvider.Endpoint, e.target.Endpoint)
 	default:
 		d.ID = plan.Status.AtProvider.ID
 	}
@@ -208,7 +208,7 @@ func (e *external) planNamed(ctx context.Context, opts connection.ReadOptions, n
 
 // deployedHere reports whether another resource's status has this endpoint, or none yet.
 func (e *external) deployedHere(endpoint string) bool {
-	return endpoint == "" || endpoint == e.at.Endpoint
+	return endpoint == "" || endpoint == e.target.Endpoint
 }
 
 func value[T ~string](s *T) string { return string(ptr.Deref(s, "")) }

@@ -75,7 +75,7 @@ func (e *external) prepareSecond(ctx context.Context, cr *v1alpha1.Subscription,
 	}
 	a := record.Attempt{
 		RequestedID: e.newSecondID(cr), AbsentBefore: true,
-		Endpoint: e.at.Endpoint, Outcome: record.Pending,
+		Endpoint: e.target.Endpoint, Outcome: record.Pending,
 		APIID: d.APIID, ApplicationID: d.ApplicationID, PlanID: d.Plan.ID,
 		// An import's spec may lack the billing IDs.
 		BillingCustomerID: o.live.BillingCustomerID, BillingSubscriptionID: o.live.BillingSubscriptionID,

@@ -57,12 +57,12 @@ func (e *external) phaseEnd(cr *v1alpha1.Subscription) time.Time {
 	switch {
 	case unpublished(state.Phase):
 		// A poll that began just before the write may have missed it.
-		return state.Since.Add(2 * e.at.EventPoll())
+		return state.Since.Add(2 * e.target.EventPoll())
 	case r != nil && r.Overlap != nil:
 		return state.Since.Add(r.Overlap.Duration)
 	}
 	// Calls that began with the old token may still be on their way.
-	return state.Since.Add(e.at.EventPoll())
+	return state.Since.Add(e.target.EventPoll())
 }
 
 // reportOverlap derives status.atProvider.retiring from the state of the replacement.
@@ -170,7 +170,7 @@ func (e *external) storeRecords(ctx context.Context, cr *v1alpha1.Subscription, 
 // own makes a new subscription the owned subscription, in memory, and returns the new baseline.
 func (e *external) own(ctx context.Context, cr *v1alpha1.Subscription, in inputs, s *gateway.Subscription) *record.Baseline {
 	was := in.baseline
-	in.baseline = e.locate(*was, s)
+	in.baseline = e.withLocation(*was, s)
 	in.baseline.FormerIDs = withFormerID(was.FormerIDs, was.ID, meta.GetExternalName(cr))
 	e.reportLive(ctx, cr, in, s)
 	e.acceptUpdatedAt(cr, s)

@@ -91,7 +91,7 @@ func (e *external) read(ctx context.Context, cr *v1alpha1.Subscription, b *recor
 func (e *external) put(ctx context.Context, id string, u gateway.SubscriptionUpdate) (*gateway.Subscription, error) {
 	after, err := e.Gateway.UpdateSubscription(ctx, id, u)
 	if err != nil && gateway.MayHaveBeenApplied(err) && u.Status == gateway.SubscriptionActive {
-		e.memory.mayBeUndoneUntil = e.at.WriteDeadline(e.now())
+		e.memory.mayBeUndoneUntil = e.target.WriteDeadline(e.now())
 	}
 	return after, err
 }

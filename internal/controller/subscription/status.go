@@ -61,7 +61,7 @@ func (e *external) reportLive(ctx context.Context, cr *v1alpha1.Subscription, in
 		cr.Status.FormerIDs = in.baseline.FormerIDs
 	}
 	at.BillingCustomerID, at.BillingSubscriptionID = s.BillingCustomerID, s.BillingSubscriptionID
-	at.GatewayID, at.Endpoint = s.GatewayID, e.at.Endpoint
+	at.GatewayID, at.Endpoint = s.GatewayID, e.target.Endpoint
 	at.CreatedAt, at.CreationStamp = conditions.Seconds(s.CreatedAt), conditions.Microseconds(s.CreatedAt)
 	e.reportMutable(ctx, cr, in.desired, s)
 	cr.Status.RefusedID, cr.Status.CreateAttempt = "", nil
@@ -104,7 +104,7 @@ func reportAbsent(cr *v1alpha1.Subscription, message string) *observation {
 func (e *external) reportDrift(cr *v1alpha1.Subscription, o observation) *observation {
 	if o.token.state != tokenUnmanaged && e.mayHaveOtherToken(e.acceptedUpdatedAt(cr), &o.live) {
 		// The old updatedAt stays, so that a full update follows once Update is allowed.
-		o.update.Foreign = true
+		o.update.ExternalWrite = true
 	} else {
 		cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(o.live.UpdatedAt)
 	}
@@ -142,7 +142,7 @@ func (e *external) tokenCondition(o observation, accepted time.Time) xpv2.Condit
 		return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionFalse, r, message)
 	}
 	switch state := o.token.state; {
-	case o.update.Contested && o.update.Foreign:
+	case o.update.Contested && o.update.ExternalWrite:
 		return tokenUnsure("another client updated this subscription on the gateway, and may have changed its token")
 	case state == tokenApplied && e.mayHaveOtherToken(accepted, &o.live):
 		return tokenWrittenOver()

@@ -148,8 +148,8 @@ func (e *external) recordUpdated(ctx context.Context, cr *v1alpha1.Subscription,
 	if fields := differs(o.desired, o.live); len(fields) > 0 {
 		e.contests.Wrote(cr.GetUID(), cr.GetGeneration(), fields, e.now())
 	}
-	if o.update.Foreign && !e.memory.mayHaveWritten {
-		e.memory.rewritten = e.now()
+	if o.update.ExternalWrite && !e.memory.mayHaveWritten {
+		e.memory.resent = e.now()
 		e.Recorder.Event(cr, event.Normal("Rewritten", "Another client updated the subscription on the gateway, so the spec was sent again"))
 	}
 	e.memory.mayHaveWritten = false
