@@ -235,4 +235,21 @@ var mutants = []mutant{
 		pkg: lifecycle, fn: "external.confirmGone", edit: returns("nil"),
 		test: "TestLifecycle/DeletedDuringPendingCreate", testPkg: plan,
 	},
+
+	// A replacement refuses no call, and leaves no token working that should not.
+	{
+		name: "replacement-outruns-router", promise: "S37",
+		pkg: subscription, fn: "external.phaseEnd", edit: forces("unpublished", false),
+		test: "TestReplaceWithNewToken",
+	},
+	{
+		name: "revocation-spares-second", promise: "S40",
+		pkg: subscription, fn: "external.putStatuses", edit: returns("nil"),
+		test: "TestStatusReachesBoth",
+	},
+	{
+		name: "deletion-leaves-second", promise: "S40",
+		pkg: subscription, fn: "external.restoreReplacement", edit: returns("nil"),
+		test: "TestDeletionReachesBoth",
+	},
 }
