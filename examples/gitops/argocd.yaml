@@ -39,8 +39,8 @@ data:
 
         if current(applied) and applied.status == "False" then
           health.message = applied.message
-          -- These pass by themselves once what is missing is there.
-          local passes = {ApiMissing = true, PlanPending = true, PlanMissing = true, TokenSecretMissing = true}
+          -- These reasons pass without an edit of this resource.
+          local passes = {ApiMissing = true, PlanPending = true, PlanMissing = true, TokenSecretMissing = true, Replacing = true}
           if not passes[applied.reason] then
             health.status = "Degraded"
           end
@@ -67,6 +67,9 @@ data:
         end
         if current(ready) and ready.status == "True" then
           health.status, health.message = "Healthy", "is in force at the gateway"
+          if applied ~= nil and applied.reason == "Expired" then
+            health.message = "has expired"
+          end
         end
         return health
     "*.apiplatform.crossplane.io/*APIAccess":
@@ -79,6 +82,8 @@ data:
         for _, c in ipairs(obj.status.conditions) do
           if c.type == "Synced" and c.status == "False" then
             return {status = "Degraded", message = c.message}
+          elseif c.type == "Applied" and c.reason == "Replacing" then
+            return {status = "Progressing", message = c.message}
           elseif c.type == "Ready" and c.status == "True" and (c.observedGeneration == nil or c.observedGeneration == obj.metadata.generation) then
             health.status = "Healthy"
           end

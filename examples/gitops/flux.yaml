@@ -32,6 +32,7 @@ spec:
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
       !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False') &&
+      !status.conditions.exists(c, c.type == 'Applied' && c.reason == 'Replacing') &&
       !(spec.forProvider.?status.orValue('ACTIVE') != 'ACTIVE' && status.?atProvider.?status.orValue('') == 'ACTIVE')
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: SubscriptionPlan
@@ -70,6 +71,7 @@ spec:
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
       !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False') &&
+      !status.conditions.exists(c, c.type == 'Applied' && c.reason == 'Replacing') &&
       !(spec.?suspended.orValue(false) && status.?state.orValue('') == 'ACTIVE')
   - apiVersion: apiplatform.crossplane.io/v1alpha1
     kind: ClusterProviderConfig

@@ -173,6 +173,25 @@ func TestHealth(t *testing.T) {
 	all = append(all, want{"A mistake of a person", patched(subscription, `{"metadata":{"annotations":{"crossplane.io/external-name":"another"}}}`, says("Applied", "False", "ImmutableField")), "Degraded", "Failed", "external-name"})
 	patched(subscription, `{"metadata":{"annotations":{"crossplane.io/external-name":"books-web-shop"}}}`, ready)
 
+	content, err := os.ReadFile(filepath.Join(root(t), "examples", "subscription", "rotation.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	example, err := manifest.Parse(content)
+	if err != nil {
+		t.Fatal(err)
+	}
+	partner := example[0]
+	if err := w.kube.Create(ctx, partner.DeepCopy()); err != nil {
+		t.Fatal(err)
+	}
+	all = append(all,
+		want{"With a schedule and an expiry", must(w.until(ctx, partner, ready)), "Healthy", "Current", ""},
+		want{"Expired", patched(partner, `{"spec":{"expiresAt":"2020-01-01T00:00:00Z"}}`, says("Applied", "True", "Expired")), "Healthy", "Current", "expired"},
+		want{"Extended", patched(partner, `{"spec":{"expiresAt":null}}`, says("Applied", "True", "Applied")), "Healthy", "Current", ""},
+		want{"Being replaced", patched(partner, `{"metadata":{"annotations":{"`+group+`/rotate-token":"1"}}}`, says("Applied", "False", "Replacing")), "Progressing", "InProgress", ""},
+	)
+
 	all = append(all, want{"A name that is taken", patched(plan, `{"spec":{"forProvider":{"planName":"Bronze"}}}`, says("Applied", "False", "Conflict")), "Degraded", "Failed", "Bronze"})
 	patched(plan, `{"spec":{"forProvider":{"planName":"Gold"}}}`, ready)
 
@@ -190,7 +209,7 @@ func TestHealth(t *testing.T) {
 	}), "Healthy", "Current", ""})
 
 	// There is no Crossplane here. An access stays Ready while its gateway cannot be reached.
-	access := func(suspended bool, state string) map[string]any {
+	access := func(suspended bool, state, applied, reason string) map[string]any {
 		return map[string]any{
 			"apiVersion": "access.apiplatform.crossplane.io/v1alpha1", "kind": "APIAccess",
 			"metadata": map[string]any{"name": "web-shop", "generation": int64(2)},
@@ -198,13 +217,16 @@ func TestHealth(t *testing.T) {
 			"status": map[string]any{"state": state, "conditions": []any{
 				map[string]any{"type": "Ready", "status": "True", "observedGeneration": int64(2)},
 				map[string]any{"type": "Synced", "status": "True", "observedGeneration": int64(2)},
+				map[string]any{"type": "Applied", "status": applied, "reason": reason, "message": "", "observedGeneration": int64(2)},
 			}},
 		}
 	}
 	all = append(all,
-		want{"An access", access(false, "ACTIVE"), "Healthy", "Current", ""},
-		want{"Suspended in Git only", access(true, "ACTIVE"), "Progressing", "InProgress", "spec.suspended"},
-		want{"Suspended", access(true, "INACTIVE"), "Healthy", "Current", ""},
+		want{"An access", access(false, "ACTIVE", "True", "Applied"), "Healthy", "Current", ""},
+		want{"Suspended in Git only", access(true, "ACTIVE", "False", "GatewayUnavailable"), "Progressing", "InProgress", "spec.suspended"},
+		want{"Suspended", access(true, "INACTIVE", "True", "Suspended"), "Healthy", "Current", ""},
+		want{"An access that is being replaced", access(false, "ACTIVE", "False", "Replacing"), "Progressing", "InProgress", ""},
+		want{"An expired access", access(false, "INACTIVE", "True", "Expired"), "Healthy", "Current", ""},
 	)
 	patched(subscription, `{"spec":{"forProvider":{"status":"ACTIVE"}}}`, ready)
 
