@@ -21,6 +21,7 @@ import (
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -32,54 +33,64 @@ import (
 )
 
 func (t *scenario) steps() []step {
+	// Calls can be refused only where the provider has to send a delete and another request
+	// back to back.
+	never := func() bool { return false }
+	onLegacy := func() bool { return t.legacy }
+	onInPlace := func() bool { return !t.legacy }
 	return []step{
 		{
 			name:   "Apply the quickstart: a ClusterProviderConfig, two plans, an API, a token Secret and a Subscription",
 			do:     t.apply,
-			until:  t.allReady,
-			within: 2 * stepTimeout,
+			until:  allOf(t.allReady, t.tokenPublished, t.routerCaughtUp),
+			within: 2*stepTimeout + t.eventPoll,
 			report: t.reportGateway,
 		},
-		{
+		t.consumer.counted(step{
 			name:   "Change the plan from Bronze to Gold",
-			skip:   t.inPlaceOnly,
 			do:     t.changePlan,
-			until:  t.planIs("Gold"),
-			within: stepTimeout,
-			report: t.reportSubscription("same ID, same token"),
-		},
-		{
-			name:   "Rotate the token by editing its Secret",
-			skip:   t.inPlaceOnly,
+			until:  allOf(t.specApplied, t.planIs("Gold"), t.routerCaughtUp),
+			within: stepTimeout + t.eventPoll,
+			report: t.reportPlanChange,
+		}, onLegacy),
+		t.consumer.counted(step{
+			name:   "Rotate the token by editing its Secret, with an overlap of one hour",
 			do:     t.rotate,
-			until:  t.tokenRotated,
-			within: stepTimeout,
-			report: t.reportTokens("the old token is refused, the new token is accepted"),
-		},
+			until:  allOf(t.tokenPublished, t.overlapIs(true), t.routerCaughtUp),
+			within: stepTimeout + 3*t.eventPoll,
+			report: t.reportOverlap(true),
+		}, never),
+		t.consumer.counted(step{
+			name:   "End the overlap early by setting it to 0s",
+			do:     t.setOverlap(0),
+			until:  allOf(t.specApplied, t.overlapIs(false), t.routerCaughtUp),
+			within: stepTimeout + t.eventPoll,
+			report: t.reportOverlap(false),
+		}, onInPlace),
 		{
 			name:   "Cause drift: deactivate the subscription directly on the gateway",
 			do:     t.deactivate,
-			until:  t.statusIs(gateway.SubscriptionActive),
-			within: driftTimeout,
+			until:  allOf(t.statusIs(gateway.SubscriptionActive), t.routerCaughtUp),
+			within: driftTimeout + t.eventPoll,
 			report: t.reportSubscription("the provider corrected the drift"),
 		},
-		{
+		t.consumer.counted(step{
 			name:   "Try to change applicationId, which is immutable",
 			do:     t.editImmutableField,
 			report: t.reportRefusal,
-		},
-		{
+		}, never),
+		t.consumer.counted(step{
 			name:   "Delete the unused plan",
-			do:     t.deleteSparePlan,
-			until:  t.sparePlanGone,
+			do:     t.deleteBronze,
+			until:  t.bronzeGone,
 			within: stepTimeout,
 			report: t.reportGateway,
-		},
+		}, never),
 		{
 			name:   "Revoke the subscription, in an edit that also names the deleted plan",
 			do:     t.revokeWithoutPlan,
 			until:  t.revokedWithoutPlan,
-			within: stepTimeout,
+			within: stepTimeout + t.eventPoll,
 			report: t.reportRevoked,
 		},
 		{
@@ -92,29 +103,47 @@ func (t *scenario) steps() []step {
 	}
 }
 
-// inPlaceOnly returns the reason to skip a step on a legacy gateway.
-func (t *scenario) inPlaceOnly() string {
-	if t.legacy {
-		return "gateways 1.1.0 and 1.2.0 cannot change a subscription's plan or token"
+// routerCaughtUp keeps a step open until its effect on calls shows. A real gateway does not
+// report that.
+func (t *scenario) routerCaughtUp(context.Context) error {
+	if t.box.Emulator != nil && t.box.Emulator.RouterBehind() {
+		return errors.New("the router has not polled the last change yet")
 	}
-	return ""
+	return nil
 }
 
 func (t *scenario) changePlan(ctx context.Context) error {
-	return t.edit(ctx, func(p *gatewayv1alpha1.SubscriptionParameters) {
-		p.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: gold}
+	return t.edit(ctx, func(s *gatewayv1alpha1.SubscriptionSpec) {
+		s.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: gold}
 	})
 }
 
 // edit patches the Subscription, as a user would with kubectl.
-func (t *scenario) edit(ctx context.Context, change func(*gatewayv1alpha1.SubscriptionParameters)) error {
-	sub := &gatewayv1alpha1.Subscription{}
-	if err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: subscriptionRef}, sub); err != nil {
-		return errors.Wrap(err, "cannot get the Subscription")
+func (t *scenario) edit(ctx context.Context, change func(*gatewayv1alpha1.SubscriptionSpec)) error {
+	sub, err := t.subscription(ctx)
+	if err != nil {
+		return err
 	}
 	before := sub.DeepCopy()
-	change(&sub.Spec.ForProvider)
+	change(&sub.Spec)
 	return t.kube.Patch(ctx, sub, client.MergeFrom(before))
+}
+
+func (t *scenario) subscription(ctx context.Context) (*gatewayv1alpha1.Subscription, error) {
+	sub := &gatewayv1alpha1.Subscription{}
+	err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: subscriptionRef}, sub)
+	return sub, errors.Wrap(err, "cannot get the Subscription")
+}
+
+func (t *scenario) specApplied(ctx context.Context) error {
+	sub, err := t.subscription(ctx)
+	if err != nil {
+		return err
+	}
+	if c := sub.GetCondition(gatewayv1alpha1.TypeApplied); c.Status != corev1.ConditionTrue || c.ObservedGeneration != sub.GetGeneration() {
+		return errors.Errorf("the Subscription's last edit is not applied: %s", formatConditions(sub.Status.Conditions))
+	}
+	return nil
 }
 
 func (t *scenario) planIs(name string) func(context.Context) error {
@@ -143,57 +172,37 @@ func (t *scenario) statusIs(status string) func(context.Context) error {
 	}
 }
 
-// atGateway returns the subscription at the gateway, and the name of its plan.
+// atGateway returns the subscription that external-name names now, and the name of its plan.
 func (t *scenario) atGateway(ctx context.Context) (*gateway.Subscription, string, error) {
-	sub, err := t.gateway.GetSubscription(ctx, t.subscriptionID)
+	resource, err := t.subscription(ctx)
 	if err != nil {
 		return nil, "", err
 	}
+	sub, err := t.gateway.GetSubscription(ctx, meta.GetExternalName(resource))
+	if err != nil {
+		return nil, "", err
+	}
+	plan, err := t.planOf(ctx, sub)
+	return sub, plan, err
+}
+
+func (t *scenario) planOf(ctx context.Context, sub *gateway.Subscription) (string, error) {
 	if sub.SubscriptionPlanID == "" {
-		return sub, "none", nil
+		return "none", nil
 	}
 	plan, err := t.gateway.GetSubscriptionPlan(ctx, sub.SubscriptionPlanID)
 	if err != nil {
-		return nil, "", err
+		return "", err
 	}
-	return sub, plan.PlanName, nil
+	return plan.PlanName, nil
 }
 
-func (t *scenario) rotate(ctx context.Context) error {
-	t.oldToken, t.token = t.token, "another-long-and-random-token"
-	secret := &corev1.Secret{}
-	if err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: tokenSecret}, secret); err != nil {
-		return errors.Wrap(err, "cannot get the token Secret")
-	}
-	before := secret.DeepCopy()
-	secret.Data[gatewayv1alpha1.DefaultTokenKey] = []byte(t.token)
-	return errors.Wrap(t.kube.Patch(ctx, secret, client.MergeFrom(before)), "cannot edit the token Secret")
-}
-
-// tokenRotated tries both tokens on the emulator. A real gateway shows only that updatedAt has
-// advanced.
-func (t *scenario) tokenRotated(ctx context.Context) error {
-	if t.box.Emulator != nil {
-		if !t.box.Emulator.LetThrough(apiName, t.token) {
-			return errors.New("the gateway refuses the new token")
-		}
-		if t.box.Emulator.LetThrough(apiName, t.oldToken) {
-			return errors.New("the gateway still accepts the old token")
-		}
-		return nil
-	}
+func (t *scenario) deactivate(ctx context.Context) error {
 	sub, _, err := t.atGateway(ctx)
 	if err != nil {
 		return err
 	}
-	if !sub.UpdatedAt.After(t.changed) {
-		return errors.New("the subscription was not changed at the gateway")
-	}
-	return nil
-}
-
-func (t *scenario) deactivate(ctx context.Context) error {
-	sub, err := t.gateway.UpdateSubscription(ctx, t.subscriptionID, gateway.SubscriptionUpdate{Status: gateway.SubscriptionInactive})
+	sub, err = t.gateway.UpdateSubscription(ctx, sub.ID, gateway.SubscriptionUpdate{Status: gateway.SubscriptionInactive})
 	if err != nil {
 		return err
 	}
@@ -205,9 +214,9 @@ func (t *scenario) deactivate(ctx context.Context) error {
 
 // editImmutableField expects the API server to refuse the edit and to name the field.
 func (t *scenario) editImmutableField(ctx context.Context) error {
-	err := t.edit(ctx, func(p *gatewayv1alpha1.SubscriptionParameters) {
+	err := t.edit(ctx, func(s *gatewayv1alpha1.SubscriptionSpec) {
 		other := "mobile-app"
-		p.ApplicationID = &other
+		s.ForProvider.ApplicationID = &other
 	})
 	if err == nil {
 		return errors.New("the edit was accepted")
@@ -219,25 +228,14 @@ func (t *scenario) editImmutableField(ctx context.Context) error {
 	return nil
 }
 
-// spare returns the object name and the plan name of the plan that the
-// subscription does not use.
-func (t *scenario) spare() (object, plan string) {
-	if t.legacy {
-		return gold, "Gold"
-	}
-	return bronze, "Bronze"
+func (t *scenario) deleteBronze(ctx context.Context) error {
+	return t.kube.Delete(ctx, &gatewayv1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: bronze}})
 }
 
-func (t *scenario) deleteSparePlan(ctx context.Context) error {
-	name, _ := t.spare()
-	return t.kube.Delete(ctx, &gatewayv1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}})
-}
-
-func (t *scenario) sparePlanGone(ctx context.Context) error {
-	object, name := t.spare()
-	err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: object}, &gatewayv1alpha1.SubscriptionPlan{})
+func (t *scenario) bronzeGone(ctx context.Context) error {
+	err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: bronze}, &gatewayv1alpha1.SubscriptionPlan{})
 	if err == nil {
-		return errors.Errorf("SubscriptionPlan %s is still there", object)
+		return errors.Errorf("SubscriptionPlan %s is still there", bronze)
 	}
 	if !kerrors.IsNotFound(err) {
 		return err
@@ -247,19 +245,18 @@ func (t *scenario) sparePlanGone(ctx context.Context) error {
 		return err
 	}
 	for _, p := range plans {
-		if p.PlanName == name {
-			return errors.Errorf("the gateway still has the plan %s", name)
+		if p.PlanName == "Bronze" {
+			return errors.Errorf("the gateway still has the plan %s", p.PlanName)
 		}
 	}
 	return nil
 }
 
 func (t *scenario) revokeWithoutPlan(ctx context.Context) error {
-	name, _ := t.spare()
-	return t.edit(ctx, func(p *gatewayv1alpha1.SubscriptionParameters) {
+	return t.edit(ctx, func(s *gatewayv1alpha1.SubscriptionSpec) {
 		revoked := gatewayv1alpha1.SubscriptionRevoked
-		p.Status = &revoked
-		p.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: name}
+		s.ForProvider.Status = &revoked
+		s.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: bronze}
 	})
 }
 
@@ -282,11 +279,8 @@ func (t *scenario) revokedWithoutPlan(ctx context.Context) error {
 
 // applied returns the Subscription's Applied condition.
 func (t *scenario) applied(ctx context.Context) (xpv2.Condition, error) {
-	sub := &gatewayv1alpha1.Subscription{}
-	if err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: subscriptionRef}, sub); err != nil {
-		return xpv2.Condition{}, err
-	}
-	return sub.GetCondition(gatewayv1alpha1.TypeApplied), nil
+	sub, err := t.subscription(ctx)
+	return sub.GetCondition(gatewayv1alpha1.TypeApplied), err
 }
 
 // deleteAll deletes all objects at once, like kubectl delete -f. The provider must order the

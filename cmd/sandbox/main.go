@@ -56,7 +56,7 @@ type options struct {
 	GatewayURL        string `help:"URL of a real gateway's management API, to use instead of the emulator. On exit, the sandbox deletes the objects that it created there, and leaves imported and adopted ones." env:"GATEWAY_URL" placeholder:"URL"`
 	GatewayUser       string `help:"User name for the real gateway." env:"GATEWAY_USER" default:"admin"`
 	GatewayPassword   string `help:"Password for the real gateway." env:"GATEWAY_PASSWORD" default:"admin"`
-	GatewayGeneration string `help:"Gateway to emulate: ${enum}. Legacy behaves like the released gateways, which cannot change a subscription's plan or token." env:"GATEWAY_GENERATION" enum:"in-place,legacy" default:"in-place"`
+	GatewayGeneration string `help:"Gateway to emulate: ${enum}. Legacy behaves like the released gateways, where a new plan or token replaces the subscription." env:"GATEWAY_GENERATION" enum:"in-place,legacy" default:"in-place"`
 	Provider          string `help:"Provider binary to run. Default: the provider built into this binary." placeholder:"PATH" type:"path"`
 	LogDir            string `help:"Folder for logs. Default: provider-apiplatform/logs in your cache folder." placeholder:"DIR" type:"path"`
 }
@@ -81,13 +81,23 @@ func (o options) start(ctx context.Context, out io.Writer, so sandbox.Options) (
 
 type demoCommand struct {
 	options `embed:""`
+
+	GatewayEventPoll time.Duration `help:"How often the gateway's router learns of changes, from 100ms to 1m: the emulator's delay, or a real gateway's event_hub.poll_interval." default:"3s"`
+}
+
+// Validate applies the bounds of the provider config's eventPollInterval before anything starts.
+func (d *demoCommand) Validate() error {
+	if d.GatewayEventPoll < 100*time.Millisecond || d.GatewayEventPoll > time.Minute {
+		return errors.Errorf("--gateway-event-poll must be between 100ms and 1m, but is %s", d.GatewayEventPoll)
+	}
+	return nil
 }
 
 // Run the demo.
 func (d *demoCommand) Run(ctx context.Context, out io.Writer) error {
 	started := time.Now()
 	// The demo needs no garbage collection, and so runs on envtest's binaries alone.
-	box, err := d.start(ctx, out, sandbox.Options{NoControllers: true})
+	box, err := d.start(ctx, out, sandbox.Options{NoControllers: true, RouterPoll: d.GatewayEventPoll})
 	if err != nil {
 		return err
 	}
@@ -99,6 +109,13 @@ func (d *demoCommand) Run(ctx context.Context, out io.Writer) error {
 	if err := t.checkNamesFree(ctx); err != nil {
 		return err
 	}
+	t.eventPoll = d.GatewayEventPoll
+	if box.Emulator != nil {
+		t.consumer = &consumer{readToken: t.publishedToken, accepts: func(token string) bool { return box.Emulator.LetThrough(apiName, token) }}
+		stop := t.consumer.start(ctx)
+		defer stop()
+		_, _ = fmt.Fprintf(out, "a consumer calls the API every %s with the token in Secret %s; the router learns of changes every %s\n", callInterval, connectionSecret, t.eventPoll)
+	}
 	n := &runner{out: out, failed: box.Failed}
 	if err := n.run(ctx, t.steps()); err != nil {
 		if ctx.Err() == nil {
@@ -109,6 +126,9 @@ func (d *demoCommand) Run(ctx context.Context, out io.Writer) error {
 			err = errors.Join(err, cleanup)
 		}
 		return err
+	}
+	if t.consumer != nil {
+		_, _ = fmt.Fprintf(out, "\nThe consumer, while it was meant to have access: %s.", t.consumer.total)
 	}
 	memory, err := box.ProviderMemory(ctx)
 	if err != nil {

@@ -38,6 +38,17 @@ func (t *scenario) reportSubscription(remark string) func(context.Context) ([]st
 	}
 }
 
+func (t *scenario) reportPlanChange(ctx context.Context) ([]string, error) {
+	sub, _, err := t.atGateway(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if sub.ID != t.firstID {
+		return t.reportSubscription("replaced: new ID, same token")(ctx)
+	}
+	return t.reportSubscription("same ID, same token")(ctx)
+}
+
 func describe(sub *gateway.Subscription, plan string) string {
 	return fmt.Sprintf("subscription %s of %s, plan %s, %s", sub.ID, sub.ApplicationID, plan, sub.Status)
 }
@@ -52,8 +63,8 @@ func (t *scenario) reportGateway(ctx context.Context) ([]string, error) {
 	for _, h := range found {
 		lines = append(lines, "gateway: "+h)
 	}
-	about, err := t.reportTokens("the token is accepted")(ctx)
-	return append(lines, about...), err
+	about, err := t.reportTokens("the token is accepted", false)
+	return append(lines, about), err
 }
 
 // gatewayObjects describes the gateway's objects that have the scenario's names, regardless of
@@ -103,21 +114,21 @@ func (t *scenario) gatewayObjects(ctx context.Context) ([]string, error) {
 	return found, nil
 }
 
-// reportTokens checks the tokens and returns the remark. Only the emulator has a data plane to
-// check.
-func (t *scenario) reportTokens(remark string) func(context.Context) ([]string, error) {
-	return func(context.Context) ([]string, error) {
-		if t.box.Emulator == nil {
-			return []string{"(not checked on a real gateway: " + remark + ")"}, nil
-		}
-		if !t.box.Emulator.LetThrough(apiName, t.token) {
-			return nil, errors.New("the gateway refuses the token")
-		}
-		if t.oldToken != "" && t.box.Emulator.LetThrough(apiName, t.oldToken) {
-			return nil, errors.New("the gateway still accepts the old token")
-		}
-		return []string{"gateway: " + remark}, nil
+// reportTokens checks that the token is accepted, and the old token only during an overlap, and
+// returns the remark. Only the emulator has a data plane to check.
+func (t *scenario) reportTokens(remark string, overlap bool) (string, error) {
+	if t.box.Emulator == nil {
+		return "(not checked on a real gateway: " + remark + ")", nil
 	}
+	switch oldAccepted := t.box.Emulator.LetThrough(apiName, t.oldToken); {
+	case !t.box.Emulator.LetThrough(apiName, t.token):
+		return "", errors.New("the gateway refuses the token")
+	case overlap && !oldAccepted:
+		return "", errors.New("the gateway refuses the old token during the overlap")
+	case !overlap && oldAccepted:
+		return "", errors.New("the gateway still accepts the old token")
+	}
+	return "gateway: " + remark, nil
 }
 
 func (t *scenario) reportRefusal(ctx context.Context) ([]string, error) {

@@ -44,13 +44,14 @@ import (
 
 // Names in examples/quickstart.
 const (
-	namespace       = "default"
-	apiName         = "books-v1"
-	bronze, gold    = "bronze", "gold"
-	subscriptionRef = "web-shop"
-	tokenSecret     = "web-shop-token" //nolint:gosec // The name of a Secret.
-	passwordSecret  = "gateway-admin"
-	passwordKey     = "password"
+	namespace        = "default"
+	apiName          = "books-v1"
+	bronze, gold     = "bronze", "gold"
+	subscriptionRef  = "web-shop"
+	tokenSecret      = "web-shop-token"      //nolint:gosec // The name of a Secret.
+	connectionSecret = "web-shop-connection" //nolint:gosec // The name of a Secret.
+	passwordSecret   = "gateway-admin"
+	passwordKey      = "password"
 )
 
 const (
@@ -70,14 +71,17 @@ type scenario struct {
 	// apis and plans are the names that the scenario uses at the gateway.
 	apis, plans []string
 
-	// subscriptionID is the ID at the gateway.
-	subscriptionID string
+	// eventPoll is the gateway's event_hub.poll_interval. Zero leaves the provider's default.
+	eventPoll time.Duration
+	// consumer calls the API during the demo. Nil without an emulated router to call.
+	consumer *consumer
+
+	// firstID is the subscription's ID at the gateway before any replacement.
+	firstID string
 	// legacy gateways cannot change plan and token in place.
 	legacy bool
 	// token and oldToken are the current and the previous subscription token.
 	token, oldToken string
-	// changed is the subscription's updatedAt when it became ready.
-	changed time.Time
 	// refusal is the API server's error for the edit of an immutable field.
 	refusal string
 }
@@ -124,6 +128,9 @@ func (t *scenario) apply(ctx context.Context) error {
 				unstructured.SetNestedField(o.Object, t.box.Gateway.URL, "spec", "endpoint"),
 				unstructured.SetNestedField(o.Object, t.box.Gateway.Username, "spec", "credentials", "basic", "username"),
 			)
+			if t.eventPoll > 0 {
+				err = errors.Join(err, unstructured.SetNestedField(o.Object, t.eventPoll.String(), "spec", "gateway", "eventPollInterval"))
+			}
 		case o.GetName() == passwordSecret:
 			err = unstructured.SetNestedField(o.Object, t.box.Gateway.Password, "stringData", passwordKey)
 		case o.GetName() == tokenSecret:
@@ -150,17 +157,12 @@ func (t *scenario) allReady(ctx context.Context) error {
 			return err
 		}
 	}
-	sub := &gatewayv1alpha1.Subscription{}
-	if err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: subscriptionRef}, sub); err != nil {
-		return err
-	}
-	t.subscriptionID = sub.GetAnnotations()["crossplane.io/external-name"]
-	atGateway, err := t.gateway.GetSubscription(ctx, t.subscriptionID)
+	sub, err := t.subscription(ctx)
 	if err != nil {
 		return err
 	}
-	t.changed = atGateway.UpdatedAt
-	t.legacy = atGateway.ID != *sub.Spec.ForProvider.ExternalRefID
+	t.firstID = sub.Status.AtProvider.ID
+	t.legacy = t.firstID != *sub.Spec.ForProvider.ExternalRefID
 	return nil
 }
 

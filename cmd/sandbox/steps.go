@@ -33,8 +33,6 @@ const pollInterval = 100 * time.Millisecond
 type step struct {
 	// name describes the step in one line.
 	name string
-	// skip returns a reason to skip the step, or "". Optional.
-	skip func() string
 	// do performs the action. Optional.
 	do func(ctx context.Context) error
 	// until returns an error while the condition is not met. Optional.
@@ -43,6 +41,18 @@ type step struct {
 	within time.Duration
 	// report describes the result in short lines. Optional.
 	report func(ctx context.Context) ([]string, error)
+}
+
+// allOf returns a condition that checks the conditions in order.
+func allOf(conditions ...func(context.Context) error) func(context.Context) error {
+	return func(ctx context.Context) error {
+		for _, met := range conditions {
+			if err := met(ctx); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
 }
 
 // A runner runs steps and prints their progress.
@@ -66,12 +76,6 @@ func (n *runner) run(ctx context.Context, steps []step) error {
 func (n *runner) runStep(ctx context.Context, s step) error {
 	n.count++
 	n.printf("\n%d. %s\n", n.count, s.name)
-	if s.skip != nil {
-		if why := s.skip(); why != "" {
-			n.printf("   skipped: %s\n", why)
-			return nil
-		}
-	}
 	started := time.Now()
 	if s.do != nil {
 		if err := s.do(ctx); err != nil {

@@ -65,14 +65,6 @@ func TestRunner(t *testing.T) {
 			},
 			want: want{out: "\n1. One\n   first\n   second\n   third\n   (? s)\n\n2. Two\n   (? s)\n"},
 		},
-		"LeftOut": {
-			reason: "A step that is left out does nothing and says why; the next one is told.",
-			steps: []step{
-				{name: "One", skip: func() string { return "not today" }, do: fails},
-				{name: "Two", skip: func() string { return "" }},
-			},
-			want: want{out: "\n1. One\n   skipped: not today\n\n2. Two\n   (? s)\n"},
-		},
 		"DoFails": {
 			reason: "A step that cannot be done ends the story.",
 			steps:  []step{{name: "One", do: fails}, {name: "Two"}},

@@ -22,6 +22,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
@@ -59,7 +60,9 @@ func TestInstalled(t *testing.T) {
 			}
 			t.Run("ProviderGetsItsCRDs", func(t *testing.T) { providerGetsItsCRDs(t, provider) })
 			must(t, os.Remove(provider))
-			t.Run("DemoRunsAlone", func(t *testing.T) { demoRunsAlone(t, sandbox) })
+			// Each installation runs the demo on another generation of gateways.
+			generation := map[string]string{"GoInstall": "in-place", "Archive": "legacy"}[name]
+			t.Run("DemoRunsAlone", func(t *testing.T) { demoRunsAlone(t, sandbox, generation) })
 			if name == "Archive" {
 				t.Run("SandboxRunsAlone", func(t *testing.T) { sandboxRunsAlone(t, sandbox) })
 			}
@@ -111,11 +114,18 @@ func withoutGo(t *testing.T) []string {
 	return []string{"HOME=" + t.TempDir(), "XDG_CACHE_HOME=", "TOOLS_CACHE=", "PATH=" + t.TempDir(), "KUBEBUILDER_ASSETS=" + assets}
 }
 
-func demoRunsAlone(t *testing.T, sandbox string) {
+func demoRunsAlone(t *testing.T, sandbox, generation string) {
 	t.Helper()
 	empty := t.TempDir()
-	if out := run(t, empty, withoutGo(t), sandbox, "demo"); !strings.Contains(out, "The demo passed") {
+	out := run(t, empty, withoutGo(t), sandbox, "demo", "--gateway-generation="+generation, "--gateway-event-poll=300ms")
+	if !strings.Contains(out, "The demo passed") {
 		t.Errorf("the demo did not reach its end:\n%s", out)
+	}
+	if !regexp.MustCompile(`Rotate the token.*\n(   .*\n)*   consumer: 0 of [1-9]\d* calls refused\n`).MatchString(out) {
+		t.Errorf("the demo does not report a rotation without a refused call:\n%s", out)
+	}
+	if replaced := strings.Contains(out, "replaced: new ID"); replaced != (generation == "legacy") {
+		t.Errorf("want the plan change to replace the subscription only on a legacy gateway:\n%s", out)
 	}
 	if left, _ := os.ReadDir(empty); len(left) > 0 {
 		t.Errorf("the demo left %v in the working directory", left)
