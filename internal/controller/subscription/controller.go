@@ -160,8 +160,8 @@ type memory struct {
 	restored           time.Time
 	restoredGeneration int64
 
-	// rotationTurn is when a scheduled rotation that is due may start.
-	rotationTurn time.Time
+	// rotateAfter is when a scheduled rotation that is due may start.
+	rotateAfter time.Time
 
 	// deleted is true if the gateway acknowledged the delete.
 	deleted bool

@@ -22,6 +22,8 @@ import (
 	"testing"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -257,4 +259,28 @@ func TestSecondBelongsToItsOwner(t *testing.T) {
 			wantApplied(t, w.reconcileThrice("s"))
 		})
 	}
+}
+
+// contract: S40
+func TestLeakDespiteMissingPlan(t *testing.T) {
+	k := tokenKinds()["Generated"]
+	w, first := overlapping(t, emulator.InPlace, k)
+	second := w.published()
+	w.edit("s", planRef("missing"), overlap(0))
+	k.rotate(w, thirdToken)
+	w.propagate()
+	w.wantWorking(false, first, second)
+	w.wantWorking(true, w.published())
+}
+
+// contract: S40
+func TestNotReadyWhileTokenMoves(t *testing.T) {
+	w, _ := overlapping(t, emulator.InPlace, tokenKinds()["Own"])
+	w.wait(time.Hour)
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Status(http.StatusServiceUnavailable, "no")))
+	if cr, _ := w.reconcile("s"); cr.GetCondition(xpv2.TypeReady).Status != corev1.ConditionFalse {
+		t.Error("Ready although the gateway lacks the published token")
+	}
+	w.reconcileThrice("s")
+	w.wantFinished()
 }

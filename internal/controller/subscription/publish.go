@@ -135,7 +135,7 @@ func (e *external) publish(ctx context.Context, cr *v1alpha1.Subscription, detai
 	}
 	cr.Status.ConnectionSecretName = connectionSecretName(cr)
 	if !issuedAt.IsZero() {
-		cr.Status.AtProvider.TokenIssuedAt, e.memory.rotationTurn = conditions.Seconds(issuedAt), time.Time{}
+		cr.Status.AtProvider.TokenIssuedAt, e.memory.rotateAfter = conditions.Seconds(issuedAt), time.Time{}
 	}
 	return before, after, nil
 }

@@ -69,8 +69,7 @@ type replacement struct {
 func (e *external) observeReplacement(ctx context.Context, cr *v1alpha1.Subscription, in inputs, live *gateway.Subscription) (inputs, *observation, error) {
 	e.reportOverlap(cr)
 	active := cr.Status.Replacement != nil || pendingReplacement(in) != nil
-	wanted := e.legacy() && replaceable(cr) || e.inPlace() && overlaps(cr)
-	if !e.Policies.ShouldUpdate() || !active && (!wanted || live == nil) {
+	if !e.Policies.ShouldUpdate() || !active && (!e.wantsReplacements(cr) || live == nil) {
 		return in, nil, nil
 	}
 	o, f, err := e.gatherFacts(ctx, cr, in, live)
@@ -103,14 +102,20 @@ func (e *external) observeReplacement(ctx context.Context, cr *v1alpha1.Subscrip
 	return in, &o, nil
 }
 
+func (e *external) wantsReplacements(cr *v1alpha1.Subscription) bool {
+	return e.legacy() && replaceable(cr) || e.inPlace() && overlaps(cr)
+}
+
 // gatherFacts reads the token, the second subscription and the result of a pending create.
 func (e *external) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in inputs, live *gateway.Subscription) (o observation, f replacementFacts, err error) {
 	d, b := in.desired, in.baseline
 	o = observation{inputs: in, replacement: replacement{status: statusForCreate(cr, in)}}
 	f = replacementFacts{
-		Legacy: e.legacy(), Policy: cr.Spec.ReplacementPolicy, Overlap: overlaps(cr), Gone: live == nil,
+		Legacy: e.legacy(), Gone: live == nil,
+		Wanted: e.wantsReplacements(cr), AllowDowntime: cr.Spec.ReplacementPolicy == v1alpha1.ReplaceAllowDowntime,
 		Allowed: e.Policies.ShouldCreate() && e.Policies.ShouldDelete(),
-		Paused:  e.memory.restoredGeneration == cr.GetGeneration() && e.now().Sub(e.memory.restored) < contest.Pause,
+
+		PlanRestoredRecently: e.memory.restoredGeneration == cr.GetGeneration() && e.now().Sub(e.memory.restored) < contest.Pause,
 	}
 	if live == nil {
 		if err := e.confirmGone(ctx, cr, b); err != nil {
@@ -148,7 +153,8 @@ func (e *external) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 		f.Create, f.DeletesFirst = createUnanswered, pending.DeletesFirst
 	}
 	if f.MustRevoke || f.SecondStatusDiffers && d.revokes() {
-		// A revocation must not wait for a list or a Secret, nor fail with them.
+		// A revocation must not wait for a list or a Secret, nor fail with them. The sent token is
+		// assumed to be known, or the second subscription would be deleted for lack of it.
 		f.HasSentToken = true
 		return o, f, nil
 	}
@@ -266,7 +272,7 @@ func refusalOf(s step) *lifecycle.Problem {
 		return lifecycle.Problemf(v1alpha1.ReasonRefused, "the new token or plan needs a new subscription, but spec.managementPolicies lacks Create or Delete; add both, or undo the change, or on an in-place gateway remove spec.rotation.overlap")
 	case stepUnknownToken:
 		return lifecycle.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan of a subscription, and the provider cannot create it again because it does not know the subscription's token for certain; rotate the token, which also applies the plan, or restore the plan in the spec")
-	case stepPaused:
+	case stepRestoredRecently:
 		return retryWithin(contest.Pause, lifecycle.Problemf(v1alpha1.ReasonPlanMissing, "the gateway refused to create the subscription with the new plan, so the old plan was restored; the event PlanRestored has the gateway's reason, and the provider tries again after ten minutes or an edit of the spec"))
 	}
 	return nil

@@ -52,6 +52,9 @@ func (e *external) createSecond(ctx context.Context, cr *v1alpha1.Subscription, 
 		return e.recordCreate(ctx, cr, o, s, nil)
 	case gateway.IsConflict(err):
 		return e.handleTakenToken(ctx, cr, o, err)
+	case rejected(err) && t.state == tokenUnknown && o.attempt.PlanID == o.live.SubscriptionPlanID:
+		// Probably only the Secret was restored, and the plan takes no new subscriptions.
+		return e.giveUpOnSecond(ctx, cr, o)
 	case !gateway.MayHaveBeenApplied(err):
 		err = cmp.Or(e.forgetCreate(ctx, cr, o.baseline), err)
 	}
@@ -145,36 +148,40 @@ func (e *external) postReplacement(ctx context.Context, o observation, planID st
 // handleTakenToken handles the 409 of createSecond: a subscription to the API has the token. The
 // gateway checks the plan first, so the 409 also shows that the plan is active and offered.
 func (e *external) handleTakenToken(ctx context.Context, cr *v1alpha1.Subscription, o observation, conflict error) error {
-	if e.legacy() && o.token.state == tokenApplied {
-		return e.deleteAndCreate(ctx, cr, o)
-	}
-	if err := e.forgetCreate(ctx, cr, o.baseline); err != nil {
-		return err
-	}
 	switch {
 	case !e.legacy():
-		// The gateway accepts this update only if the token is the owned subscription's.
-		_, err := e.putAll(ctx, cr, o)
-		return err
-	case o.token.state == tokenChanged && o.replacement.second != nil:
-		return e.sendStatusAlone(ctx, cr, o, lifecycle.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token, or to return to the previous token, end its overlap by setting spec.rotation.overlap to 0s"))
+		return e.giveUpOnSecond(ctx, cr, o)
+	case o.token.state == tokenApplied:
+		return e.deleteAndCreate(ctx, cr, o)
 	case o.token.state == tokenChanged:
-		return e.sendStatusAlone(ctx, cr, o, conflict)
+		if o.replacement.second != nil {
+			conflict = lifecycle.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token, or to return to the previous token, end its overlap by setting spec.rotation.overlap to 0s")
+		}
+		return e.sendStatusAlone(ctx, cr, o, cmp.Or(e.forgetCreate(ctx, cr, o.baseline), conflict))
 	}
-
 	listed, err := e.listAPI(ctx, o.attempt.APIID)
-	if err != nil {
-		return err
+	if err == nil && len(listed) > 1 && !generatesToken(cr) {
+		return e.giveUpOnSecond(ctx, cr, o)
 	}
-	if generatesToken(cr) || len(listed) == 1 {
+	if err == nil {
 		// No other subscription can have the token.
 		e.memory.token, cr.Status.AtProvider.Token = e.mac(o.token.value), o.token.version
-		return nil
 	}
-	// The token stays unknown, and is not tried again.
-	tried := record.Attempt{Outcome: record.Refused, Replaces: o.attempt.Replaces}
-	record.WriteAttempt(cr, tried)
-	return e.storeRecords(ctx, cr, o.baseline)
+	return cmp.Or(e.forgetCreate(ctx, cr, o.baseline), err)
+}
+
+// giveUpOnSecond follows a refused create whose token may well be the owned subscription's. An
+// in-place gateway gets a normal update. On a legacy gateway the token stays unknown, and the
+// record of the create keeps it from being tried again.
+func (e *external) giveUpOnSecond(ctx context.Context, cr *v1alpha1.Subscription, o observation) error {
+	if e.endCreate(cr); e.legacy() {
+		record.WriteAttempt(cr, record.Attempt{Outcome: record.Refused, Replaces: o.attempt.Replaces})
+	}
+	if err := e.storeRecords(ctx, cr, o.baseline); err != nil || e.legacy() {
+		return err
+	}
+	_, err := e.putAll(ctx, cr, o)
+	return err
 }
 
 // deleteAndCreate applies a new plan under the same token. Nothing is stored between the two

@@ -50,15 +50,15 @@ const (
 	// stepRotateOwned gives the owned subscription a further token during an in-place overlap.
 	stepRotateOwned
 
-	// stepDeleteSecond ends an overlap, or abandons a replacement. stepMerge also moves the second
+	// stepDeleteSecond ends an overlap, or abandons a replacement. stepMoveToken also moves the second
 	// subscription's token to the owned subscription.
 	stepDeleteSecond
-	stepMerge
+	stepMoveToken
 
 	// These steps refuse a replacement.
 	stepNotAllowed
 	stepUnknownToken
-	stepPaused
+	stepRestoredRecently
 )
 
 // A createState is the state of a replacement's create.
@@ -76,17 +76,17 @@ type replacementFacts struct {
 	// Legacy is true if the gateway changes only a subscription's status.
 	Legacy bool
 
-	// Policy and Overlap are from the spec. Allowed is true if the management policies include
-	// Create and Delete.
-	Policy           v1alpha1.ReplacementPolicy
-	Overlap, Allowed bool
+	// Wanted is true if the spec has a replacement policy for a legacy gateway, or an overlap for an
+	// in-place gateway. Allowed is true if the management policies include Create and Delete.
+	Wanted, AllowDowntime, Allowed bool
 
-	// Blocked is true if a problem keeps plan and token from being sent. Paused is true if the old
-	// plan had to be restored a short while ago.
-	Blocked, Paused bool
+	// Blocked is true if a problem keeps plan and token from being sent.
+	Blocked bool
+
+	PlanRestoredRecently bool
 
 	// Token compares the spec's token with the published token. Tried is true if the token is
-	// unknown, and a create has shown that some subscription to the API has it.
+	// unknown, and a create with it was refused without showing whether it is new.
 	Token tokenState
 	Tried bool
 
@@ -150,7 +150,8 @@ func (f replacementFacts) secondIsObsolete() bool {
 		// The owned subscription is then recreated with the spec's token.
 		return true
 	case f.Phase == v1alpha1.ReplacementPropagating:
-		return f.SecondGone || !f.HasSentToken
+		// One apply edits a Secret and a spec in turn, and a legacy gateway cannot add the plan later.
+		return f.SecondGone || !f.HasSentToken || f.Legacy && f.SecondPlanDiffers
 	}
 	return f.Phase == v1alpha1.ReplacementRetiring && (f.SecondGone || f.Due)
 }
@@ -162,10 +163,9 @@ func (f replacementFacts) newToken() bool {
 
 // decideStart decides whether a change needs a new subscription.
 func decideStart(f replacementFacts) step {
-	replaces := f.Legacy && f.Policy != "" && f.Policy != v1alpha1.ReplaceNever || !f.Legacy && f.Overlap
-	recreates := f.Legacy && f.Policy == v1alpha1.ReplaceAllowDowntime && f.PlanDiffers
+	recreates := f.Legacy && f.AllowDowntime && f.PlanDiffers
 	switch {
-	case f.Gone, f.Blocked, !replaces, !f.newToken() && !recreates:
+	case f.Gone, f.Blocked, !f.Wanted, !f.newToken() && !recreates:
 		return stepNone
 	case !f.Allowed && f.Token == tokenUnknown && !recreates:
 		// The token is probably unchanged.
@@ -176,8 +176,8 @@ func decideStart(f replacementFacts) step {
 		return stepCreate
 	case f.Token != tokenApplied:
 		return stepUnknownToken
-	case f.Paused:
-		return stepPaused
+	case f.PlanRestoredRecently:
+		return stepRestoredRecently
 	}
 	return stepCreate
 }
@@ -204,11 +204,12 @@ func decidePendingCreate(f replacementFacts) step {
 func decideBridging(f replacementFacts) step {
 	switch {
 	case f.SecondGone:
-		return stepMerge
-	case f.newToken() && !f.Blocked:
+		return stepMoveToken
+	case f.newToken():
+		// Only the token is sent, so a problem with the plan does not keep a leaked token alive.
 		return stepRotateOwned
 	case f.Token == tokenApplied && (f.Due || f.Phase == v1alpha1.ReplacementRotating):
-		return stepMerge
+		return stepMoveToken
 	case f.StatusDiffers:
 		return stepStatus
 	case (f.PlanDiffers || f.SecondPlanDiffers) && !f.Blocked:

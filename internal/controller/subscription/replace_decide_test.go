@@ -27,9 +27,9 @@ import (
 func drawReplacementFacts(t *rapid.T) replacementFacts {
 	flag := func(name string) bool { return rapid.Bool().Draw(t, name) }
 	f := replacementFacts{
-		Legacy: flag("legacy"), Overlap: flag("overlap"), Allowed: flag("allowed"), Blocked: flag("blocked"), Paused: flag("paused"),
-		Policy: draw(t, "policy", "", v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime, v1alpha1.ReplaceAllowDowntime),
-		Token:  draw(t, "token", tokenUnmanaged, tokenApplied, tokenChanged, tokenUnknown, tokenMissing), Tried: flag("tried"),
+		Legacy: flag("legacy"), Wanted: flag("wanted"), Allowed: flag("allowed"), Blocked: flag("blocked"),
+		AllowDowntime: flag("downtime"), PlanRestoredRecently: flag("restored"),
+		Token: draw(t, "token", tokenUnmanaged, tokenApplied, tokenChanged, tokenUnknown, tokenMissing), Tried: flag("tried"),
 		Gone: draw(t, "gone", false, false, true), HasSentToken: flag("sent"),
 		Create: draw(t, "create", createNone, createNone, createNone, createUnanswered, createFound, createOver),
 		Phase:  draw(t, "phase", "", "", v1alpha1.ReplacementPropagating, v1alpha1.ReplacementRetiring, v1alpha1.ReplacementBridging, v1alpha1.ReplacementRotating),
@@ -59,15 +59,14 @@ func TestDecideReplacement(t *testing.T) {
 				"a revocation goes first":                   f.MustRevoke && got != stepStatus && !leavesToUpdate,
 				"the second subscription gets the status":   f.SecondStatusDiffers && got != stepStatus && got != stepDeleteSecond,
 				"a create needs the management policies":    got == stepCreate && !f.Allowed,
-				"a legacy gateway needs a policy":           got == stepCreate && f.Legacy && (f.Policy == "" || f.Policy == v1alpha1.ReplaceNever),
-				"an in-place gateway needs an overlap":      got == stepCreate && !f.Legacy && !f.Overlap,
-				"only AllowDowntime keeps the token":        got == stepCreate && f.Token == tokenApplied && f.Policy != v1alpha1.ReplaceAllowDowntime,
-				"a blocked spec is not sent":                f.Blocked && (got == stepCreate || got == stepRotateOwned || got == stepPlan),
+				"the spec has to ask for a create":          got == stepCreate && !f.Wanted,
+				"only AllowDowntime keeps the token":        got == stepCreate && f.Token == tokenApplied && !f.AllowDowntime,
+				"a blocked spec is not sent":                f.Blocked && (got == stepCreate || got == stepPlan),
 				"one create is pending at a time":           got == stepCreate && f.Create != createNone,
 				"the router gets its time":                  got == stepPublish && (!f.Due || !f.HasSentToken),
 				"the published token is not deleted":        got == stepDeleteSecond && f.bridging() && !f.Gone,
 				"an overlap is not cut short":               got == stepDeleteSecond && f.Phase == v1alpha1.ReplacementRetiring && !f.Due && !f.Gone && !f.SecondGone,
-				"only a known token moves":                  got == stepMerge && !f.SecondGone && f.Token != tokenApplied,
+				"only a known token moves":                  got == stepMoveToken && !f.SecondGone && f.Token != tokenApplied,
 				"a create that may still land is not ended": got == stepForgetCreate && f.Create == createUnanswered && !(f.DeletesFirst && !f.Gone),
 			} {
 				if broken {

@@ -19,11 +19,13 @@ package subscription
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
@@ -57,8 +59,8 @@ func (e *external) replace(ctx context.Context, cr *v1alpha1.Subscription, o obs
 		err = e.rotateOwned(ctx, cr, o)
 	case stepDeleteSecond:
 		err = e.endReplacement(ctx, cr, o)
-	case stepMerge:
-		err = e.merge(ctx, cr, o)
+	case stepMoveToken:
+		err = e.moveTokenToOwned(ctx, cr, o)
 	}
 	if err == nil {
 		kind.ReconcileAt(ctx, e.now().Add(pause))
@@ -215,9 +217,9 @@ func (e *external) endReplacement(ctx context.Context, cr *v1alpha1.Subscription
 	return e.saveReplacement(ctx, cr, o.baseline, nil)
 }
 
-// merge ends an overlap on an in-place gateway. A token is unique on its API, so the second
+// moveTokenToOwned ends an overlap on an in-place gateway. A token is unique on its API, so the second
 // subscription has to go first, and nothing is read or stored between the two requests.
-func (e *external) merge(ctx context.Context, cr *v1alpha1.Subscription, o observation) (err error) {
+func (e *external) moveTokenToOwned(ctx context.Context, cr *v1alpha1.Subscription, o observation) (err error) {
 	if o.replacement.second != nil {
 		observed := o.token.version
 		if o.token, err = e.tokenToSend(ctx, cr, o, false); err != nil {
@@ -234,6 +236,7 @@ func (e *external) merge(ctx context.Context, cr *v1alpha1.Subscription, o obser
 	// A plan that the gateway refuses must not take the token with it.
 	o.desired.Plan, o.desired.Status = desiredPlan{ID: o.live.SubscriptionPlanID}, o.replacement.status
 	if _, err := e.putAll(ctx, cr, o); err != nil {
+		conditions.Set(cr, xpv2.Unavailable().WithMessage(fmt.Sprintf("the overlap has ended, and subscription %q does not have the new token yet", o.baseline.ID)))
 		return err
 	}
 	e.Recorder.Event(cr, overlapEnded())

@@ -291,3 +291,39 @@ func TestPinnedExternalName(t *testing.T) {
 		t.Errorf("left: %+v", w.Subscriptions())
 	}
 }
+
+// One apply edits the token Secret and then the plan.
+//
+// contract: S37
+func TestPlanFollowsToken(t *testing.T) {
+	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", writesTo("conn"), zeroDowntime))
+	w.settle("s")
+	gold := w.addPlan("gold")
+	w.setToken("tok", otherToken)
+	w.reconcileThrice("s")
+	w.edit("s", planID(gold.ID))
+	w.finish()
+	if s := w.wantFinished(); s.SubscriptionPlanID != gold.ID || w.published() != otherToken {
+		t.Errorf("want the new plan and the new token: %+v", s)
+	}
+}
+
+// A restore makes a token unknown, which must not break a subscription whose plan takes no new ones.
+//
+// contract: S37
+func TestRestoreOnInactivePlan(t *testing.T) {
+	for name, g := range sorted(generations()) {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken))
+			plan := w.addPlan("bronze")
+			w.add(subscription("s", planID(plan.ID), zeroDowntime, overlap(time.Hour)))
+			w.settle("s")
+			w.SetPlanStatus(plan.ID, "INACTIVE")
+			w.restore()
+			if wantApplied(t, w.finish()); w.count(http.MethodPost) != 2 {
+				t.Errorf("%d creates, want the first and one more", w.count(http.MethodPost))
+			}
+			w.wantWorking(true, secretToken)
+		})
+	}
+}

@@ -77,6 +77,9 @@ func (e *external) reportApplied(cr *v1alpha1.Subscription) {
 	case expired(cr, e.now()) && cr.Status.AtProvider.Status != gateway.SubscriptionActive:
 		applied.Reason = v1alpha1.ReasonExpired
 		applied.Message = fmt.Sprintf("access expired at %s; to restore access, set a later spec.expiresAt or remove the field", cr.Spec.ExpiresAt.UTC().Format(time.RFC3339))
+		if cr.Spec.ForProvider.Status == nil && cr.Status.AtProvider.Origin == v1alpha1.OriginImported {
+			applied.Message += ", and set spec.forProvider.status to ACTIVE"
+		}
 		if appliedReason(cr) != v1alpha1.ReasonExpired {
 			e.Recorder.Event(cr, event.Normal("Expired", "Suspended the subscription, because spec.expiresAt has passed"))
 		}
@@ -95,7 +98,7 @@ func (e *external) scheduleRotation(ctx context.Context, cr *v1alpha1.Subscripti
 		return false, nil
 	}
 	due := func() bool { return !now.Before(at.TokenIssuedAt.Add(r.Every.Duration)) }
-	turn := at.TokenIssuedAt != nil && due() && e.takeTurn(ctx, now)
+	turn := at.TokenIssuedAt != nil && due() && e.mayRotateNow(ctx, now)
 	if at.TokenIssuedAt == nil || turn {
 		// The Secret has the time beside the token, and so also knows a rotation that status missed.
 		t, err := readToken(ctx, e.Kube, cr)
@@ -106,10 +109,10 @@ func (e *external) scheduleRotation(ctx context.Context, cr *v1alpha1.Subscripti
 	}
 	at.NextRotationAt = conditions.Seconds(at.TokenIssuedAt.Add(r.Every.Duration))
 	if !due() {
-		e.memory.rotationTurn = time.Time{}
+		e.memory.rotateAfter = time.Time{}
 		return false, nil
 	}
-	return e.takeTurn(ctx, now), nil
+	return e.mayRotateNow(ctx, now), nil
 }
 
 // issueTime is the later of the times in the Secret and in status. A token that has neither is as
@@ -124,14 +127,14 @@ func issueTime(inSecret time.Time, inStatus *metav1.Time, created time.Time) tim
 	return inSecret
 }
 
-// takeTurn reports whether a rotation that is due may start, and otherwise has the resource
+// mayRotateNow reports whether a rotation that is due may start, and otherwise has the resource
 // reconciled when it may.
-func (e *external) takeTurn(ctx context.Context, now time.Time) bool {
-	if e.memory.rotationTurn.IsZero() {
-		e.memory.rotationTurn = now.Add(e.rotations.ReserveN(now, 1).DelayFrom(now))
+func (e *external) mayRotateNow(ctx context.Context, now time.Time) bool {
+	if e.memory.rotateAfter.IsZero() {
+		e.memory.rotateAfter = now.Add(e.rotations.ReserveN(now, 1).DelayFrom(now))
 	}
-	if now.Before(e.memory.rotationTurn) {
-		kind.ReconcileAt(ctx, e.memory.rotationTurn)
+	if now.Before(e.memory.rotateAfter) {
+		kind.ReconcileAt(ctx, e.memory.rotateAfter)
 		return false
 	}
 	return true

@@ -104,10 +104,10 @@ func TestRotationsAreSpread(t *testing.T) {
 	perSecond := map[int64]int{}
 	for range n {
 		e := &external{controller: c, memory: &memory{}}
-		if now := e.takeTurn(t.Context(), start); now != e.memory.rotationTurn.Equal(start) || !e.takeTurn(t.Context(), e.memory.rotationTurn) {
-			t.Fatalf("a rotation does not start at its turn, %s", e.memory.rotationTurn)
+		if now := e.mayRotateNow(t.Context(), start); now != e.memory.rotateAfter.Equal(start) || !e.mayRotateNow(t.Context(), e.memory.rotateAfter) {
+			t.Fatalf("a rotation does not start at its turn, %s", e.memory.rotateAfter)
 		}
-		perSecond[e.memory.rotationTurn.Unix()]++
+		perSecond[e.memory.rotateAfter.Unix()]++
 	}
 	if most := slices.Max(slices.Collect(maps.Values(perSecond))); most > rotationBurst+rotationsPerSecond || len(perSecond) > n/rotationsPerSecond {
 		t.Errorf("up to %d rotations a second, over %d seconds", most, len(perSecond))
