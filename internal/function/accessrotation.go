@@ -94,9 +94,10 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 	inForce, _ := conditionOf(sub.Object, TypeTokenInForce)
 	plan := c.appliedPlan(sub).Name
 	generated := fields(sub.Object.Object, "spec", "forProvider", "subscriptionTokenSecretRef") == nil
+	policy := v1alpha1.ReplacementPolicy(text(sub.Object.Object, "spec", "replacementPolicy"))
 	newToken := inForce.Reason == string(v1alpha1.ReasonLegacyGateway)
-	allow := func(change string, policy v1alpha1.ReplacementPolicy) string {
-		return fmt.Sprintf("this legacy gateway can change %s only by replacing the subscription: the owner of APIProduct %q has to set spec.replacementPolicy to %s", change, t.Product, policy)
+	allow := func(change string, needed v1alpha1.ReplacementPolicy) string {
+		return fmt.Sprintf("this legacy gateway can change %s only by replacing the subscription: the owner of APIProduct %q has to set spec.replacementPolicy to %s", change, t.Product, needed)
 	}
 	switch {
 	case generated && !sub.Keys[keyToken]:
@@ -107,7 +108,9 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 		return allow("a token", v1alpha1.ReplaceZeroDowntime) + "; until then, the earlier token stays valid"
 	case plan == t.Plan:
 		return fmt.Sprintf("the owner of APIProduct %q has to decide: %s", t.Product, detail)
-	case text(sub.Object.Object, "spec", "replacementPolicy") == string(v1alpha1.ReplaceZeroDowntime):
+	case policy == v1alpha1.ReplaceAllowDowntime:
+		return fmt.Sprintf("this legacy gateway can change a plan only by replacing the subscription, and the provider is not sure of the token: the owner of this access has to rotate the token, or set spec.plan back to %q", plan)
+	case policy == v1alpha1.ReplaceZeroDowntime:
 		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access rotates the token, or sets spec.plan back to %q", plan)
 	default:
 		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access sets spec.plan back to %q", plan)

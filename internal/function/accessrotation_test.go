@@ -206,27 +206,34 @@ func TestExplainLegacy(t *testing.T) {
 		gold     = metadata + "spec: {forProvider: {subscriptionPlanIdRef: {name: books.gold}}}\n"
 	)
 	sameToken, newToken := `status: {`+reports(isFalse, "LegacyGateway", "InForce")+`}`, `status: {`+reports(isFalse, "LegacyGateway", "LegacyGateway")+`}`
+	const allow = `the owner of APIProduct "books" has to set spec.replacementPolicy to `
 	cases := map[string]struct {
 		args accessCase
 		want string
 	}{
-		"Token":        {args: accessCase{subscription: newToken}, want: "ZeroDowntime; until then, the earlier token stays valid"},
-		"PlanAndToken": {args: accessCase{access: asksGold, subscription: gold + newToken}, want: `ZeroDowntime; until then, plan "bronze" and the earlier token stay in use`},
-		"Plan":         {args: accessCase{access: asksGold, subscription: gold + sameToken}, want: `AllowDowntime, or the owner of this access sets spec.plan back to "bronze"`},
+		"Token":        {args: accessCase{subscription: newToken}, want: allow + "ZeroDowntime; until then, the earlier token stays valid"},
+		"PlanAndToken": {args: accessCase{access: asksGold, subscription: gold + newToken}, want: allow + `ZeroDowntime; until then, plan "bronze" and the earlier token stay in use`},
+		"Plan":         {args: accessCase{access: asksGold, subscription: gold + sameToken}, want: allow + `AllowDowntime, or the owner of this access sets spec.plan back to "bronze"`},
 		"PlanWithNextRotation": {
 			args: accessCase{
 				access: asksGold, product: `spec: {replacementPolicy: ZeroDowntime}`,
 				subscription: metadata + "spec: {replacementPolicy: ZeroDowntime, forProvider: {subscriptionPlanIdRef: {name: books.gold}}}\n" + sameToken,
 			},
-			want: `AllowDowntime, or the owner of this access rotates the token, or sets spec.plan back to "bronze"`,
+			want: allow + `AllowDowntime, or the owner of this access rotates the token, or sets spec.plan back to "bronze"`,
 		},
-		"SecretLost": {args: accessCase{subscription: newToken, tokenLost: true}, want: "ZeroDowntime, or the owner of this access restores the Secret"},
+		"TokenUnknown": {
+			args: accessCase{
+				access: asksGold, product: `spec: {replacementPolicy: AllowDowntime}`,
+				subscription: metadata + "spec: {replacementPolicy: AllowDowntime, forProvider: {subscriptionPlanIdRef: {name: books.gold}}}\n" + sameToken,
+			},
+			want: `the owner of this access has to rotate the token, or set spec.plan back to "bronze"`,
+		},
+		"SecretLost": {args: accessCase{subscription: newToken, tokenLost: true}, want: allow + "ZeroDowntime, or the owner of this access restores the Secret"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			want := `the owner of APIProduct "books" has to set spec.replacementPolicy to ` + tc.want
-			if got := conditionIn(tc.args.run(t), TypeApplied).GetMessage(); !strings.HasSuffix(got, want) {
-				t.Errorf("want a message that ends with %q, got %q", want, got)
+			if got := conditionIn(tc.args.run(t), TypeApplied).GetMessage(); !strings.HasSuffix(got, tc.want) {
+				t.Errorf("want a message that ends with %q, got %q", tc.want, got)
 			}
 		})
 	}

@@ -42,7 +42,8 @@ func (w *world) shows(o *unstructured.Unstructured, field, want string) {
 	})
 }
 
-// What a legacy gateway cannot change, products and accesses report and do not show as done.
+// On a legacy gateway, accesses change plan and token if their product allows replacement. What the
+// gateway cannot change, products and accesses report and do not show as done.
 //
 // contract: R6
 func TestSelfServiceOnLegacyGateway(t *testing.T) {
@@ -80,6 +81,7 @@ func TestSelfServiceOnLegacyGateway(t *testing.T) {
 
 	w.then("LongNames", func(w *world) {
 		w.apply(slices.Concat(w.example("quickstart/1-gateway.yaml"), []*unstructured.Unstructured{product})...)
+		w.edit(w.example("quickstart/1-gateway.yaml")[1], `{"spec":{"gateway":{"eventPollInterval":"100ms","invocationURL":"`+calledAt+`"}}}`)
 		w.has(ready, product)
 		w.apply(asks...)
 		w.has(ready, asks...)
@@ -90,9 +92,61 @@ func TestSelfServiceOnLegacyGateway(t *testing.T) {
 			w.edit(ask, `{"spec":{"plan":"gold"}}`)
 		}
 		for _, ask := range asks {
-			w.tells(ask, "Applied", "LegacyGateway", "")
+			w.tells(ask, "Applied", "LegacyGateway", "has to set spec.replacementPolicy to AllowDowntime")
 			w.shows(ask, "plan", "bronze")
 		}
+	})
+
+	// New accesses, because Crossplane throttles an access after about fifty events.
+	rotating, expired := accessTo("access/access.yaml", "rotating"), accessTo("access/claim.yaml", "expired")
+	expired.Object["spec"].(map[string]any)["expiresAt"] = "2020-01-01T02:00:00+02:00"
+
+	w.then("PlanReplaced", func(w *world) {
+		before := w.gives(asks[0].GetName(), "gives access", w.letThrough)
+		w.edit(product, `{"spec":{"replacementPolicy":"AllowDowntime","rotation":{"every":"720h","overlap":"1h"}}}`)
+		w.apply(rotating, expired)
+		for _, ask := range asks {
+			w.shows(ask, "plan", "gold")
+		}
+		w.has(ready, asks...)
+		after := w.gives(asks[0].GetName(), "gives access", w.letThrough)
+		if after.token != before.token || w.planOf(after.sub) != product.GetName()+".gold" {
+			w.t.Errorf("want the same token under plan gold, got plan %s", w.planOf(after.sub))
+		}
+	})
+
+	w.then("Overlap", func(w *world) {
+		ask := rotating
+		w.has(ready, ask)
+		before := w.gives(ask.GetName(), "gives access", w.letThrough)
+		w.edit(ask, `{"metadata":{"annotations":{"gateway.apiplatform.crossplane.io/rotate-token":"once"}}}`)
+		w.gives(ask.GetName(), "has another token, and both work", func(a *access) error {
+			if a.token == before.token {
+				return errors.New("it has the same")
+			}
+			return errors.Join(w.letThrough(a), w.letThrough(before))
+		})
+		w.eventually("the status has the times", func() error {
+			if status, _, _ := unstructured.NestedMap(w.get(ask).Object, "status"); status["overlapEndsAt"] == nil || status["nextRotationAt"] == nil {
+				return fmt.Errorf("it is %v", status)
+			}
+			return nil
+		})
+		w.has(ready, ask)
+		w.edit(product, `{"spec":{"rotation":{"overlap":"0s"}}}`)
+		w.eventually("the old token is refused", func() error {
+			if w.letThrough(before) == nil {
+				return errors.New("it is let through")
+			}
+			return nil
+		})
+	})
+
+	w.then("Expiry", func(w *world) {
+		w.shows(expired, "state", "EXPIRED")
+		w.tells(expired, "Applied", "Expired", "spec.expiresAt")
+		w.edit(expired, `{"spec":{"expiresAt":null}}`)
+		w.gives(expired.GetName(), "gives access", w.letThrough)
 	})
 
 	w.then("LimitRemoved", func(w *world) {
@@ -105,7 +159,7 @@ func TestSelfServiceOnLegacyGateway(t *testing.T) {
 		w.shows(late, "state", "INACTIVE")
 		w.delete(late)
 		w.eventually("its subscription is deleted", func() error {
-			if n := len(w.gw.Subscriptions()); n != len(asks) {
+			if n := len(w.gw.Subscriptions()); n != len(asks)+2 {
 				return fmt.Errorf("there are %d", n)
 			}
 			return nil
