@@ -36,7 +36,7 @@ func (c *scene) violation() error {
 	if err := c.provider.Err(); err != nil && c.trap.victim() == nil {
 		return err
 	}
-	if err := errors.Join(c.duplicates(), c.foreignChanges()); err != nil {
+	if err := errors.Join(c.duplicates(), c.foreignChanges(), c.audit.err()); err != nil {
 		return err
 	}
 	for _, mg := range c.about {
@@ -63,6 +63,11 @@ func (c *scene) duplicates() error {
 		if r.Committed {
 			created[r.Kind]++
 		}
+	}
+	if c.rotates {
+		// A restart may discard the second subscription and create another, but never keeps a third.
+		asked[emulator.Subscriptions]++
+		delete(created, emulator.Subscriptions)
 	}
 	for _, at := range []emulator.Kind{emulator.Subscriptions, emulator.RestAPIs, emulator.SubscriptionPlans} {
 		if are[at] > asked[at] || created[at] > asked[at] {

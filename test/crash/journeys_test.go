@@ -43,11 +43,20 @@ type journey struct {
 	// anyGeneration is true if both gateway generations behave the same, so that one is enough.
 	anyGeneration bool
 
+	// only is the single generation that the journey applies to. Optional.
+	only emulator.Generation
+
+	// rotates is true if a Subscription may own a second subscription for a while.
+	rotates bool
+
 	// shape edits the managed resources before they are created. Optional.
 	shape func(c *scene)
 
 	// there adds objects to the gateway beforehand. Optional.
 	there func(c *scene)
+
+	// prepare takes the ready managed resources to the state in which the change is made. Optional.
+	prepare func(c *scene)
 
 	// act makes the change, once the managed resources are ready. If act is nil, the change is
 	// their creation.
@@ -65,6 +74,12 @@ type journey struct {
 
 	// settled returns nil once the result is reached, and otherwise the difference.
 	settled func(c *scene) error
+
+	// invariant must be true after every write that follows the change. Optional.
+	invariant func(c *scene) error
+
+	// finish makes and checks a last change, without a kill, once the result has lasted. Optional.
+	finish func(c *scene)
 }
 
 // unlimited is the writeCount of a journey whose write is refused, and so retried.
@@ -117,7 +132,8 @@ func journeys() []journey {
 // generationsOf returns the gateway generations that a journey runs on.
 func generationsOf(j journey) map[string]emulator.Generation {
 	all := generations()
-	if j.anyGeneration {
+	maps.DeleteFunc(all, func(_ string, g emulator.Generation) bool { return j.only != "" && g != j.only })
+	if j.anyGeneration && len(all) > 1 {
 		// The seed chooses the generation.
 		delete(all, slices.Sorted(maps.Keys(all))[seededRand(j.name).IntN(len(all))])
 	}

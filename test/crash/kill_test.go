@@ -58,10 +58,10 @@ func (f killSequence) String() string {
 // with exactly the desired objects: no duplicate, no orphan, no need for a human, and no change to
 // a foreign object.
 //
-// contract: S8, S11, S12, S18, S19, S23, S27, S33, R1, R2, P1, P4, P5, A11
+// contract: S8, S11, S12, S18, S19, S23, S27, S33, S37, S38, S39, S40, R1, R2, P1, P4, P5, A11
 func TestKill(t *testing.T) {
 	t.Parallel()
-	for _, j := range journeys() {
+	for _, j := range slices.Concat(journeys(), replacementJourneys()) {
 		for name, g := range generationsOf(j) {
 			t.Run(j.name+"/"+name, func(t *testing.T) {
 				t.Parallel()
@@ -70,6 +70,10 @@ func TestKill(t *testing.T) {
 					return
 				}
 				sequences := choose(t.Name(), writes)
+				if j.rotates && !shared.all {
+					// These journeys are long, so the sample has no double kills.
+					sequences = sequences[:sampled]
+				}
 				t.Logf("%d writes, killed at %v", len(writes), sequences)
 				for _, f := range sequences {
 					t.Run(f.String(), func(t *testing.T) {
@@ -156,7 +160,7 @@ func runKilled(t *testing.T, j journey, g emulator.Generation, f killSequence) [
 	}
 	c.eventually("the result is reached", settled)
 	writes = c.trap.seen()
-	c.checkStableAndDelete(settled)
+	c.checkStableAndDelete(settled, j.finish)
 	return writes
 }
 
@@ -166,6 +170,7 @@ func (c *scene) setUp(j journey) {
 	if j.there != nil {
 		j.there(c)
 	}
+	c.rotates = j.rotates
 	c.set(j.about, j.shape)
 	c.start(point{})
 	c.connected()
@@ -174,6 +179,9 @@ func (c *scene) setUp(j journey) {
 	}
 	c.createResources()
 	c.eventually("all is ready", c.converged)
+	if j.prepare != nil {
+		j.prepare(c)
+	}
 	c.waitUntilIdle()
 }
 
@@ -196,6 +204,9 @@ func (c *scene) converged() error {
 // do makes the journey's change.
 func (c *scene) do(j journey) {
 	c.t.Helper()
+	if j.invariant != nil {
+		c.audit.begin(func() error { return j.invariant(c) })
+	}
 	if j.act != nil {
 		j.act(c)
 	} else {
@@ -205,11 +216,17 @@ func (c *scene) do(j journey) {
 
 // checkStableAndDelete checks that the result lasts, and that deleting the managed resources
 // leaves nothing on the gateway.
-func (c *scene) checkStableAndDelete(settled func() error) {
+func (c *scene) checkStableAndDelete(settled func() error, finish func(c *scene)) {
 	c.t.Helper()
 	c.waitUntilIdle()
 	if err := settled(); err != nil {
 		c.t.Errorf("the result did not last: %v", err)
+	}
+	if finish != nil {
+		finish(c)
+	}
+	if err := c.audit.end(); err != nil {
+		c.t.Error(err)
 	}
 	if c.fresh() == nil {
 		c.delete()

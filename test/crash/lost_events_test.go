@@ -264,5 +264,5 @@ func lose(t *testing.T, l loss, g emulator.Generation, silence bool) {
 	c.sluices.cut(l.resource, !silence)
 	settled := func() error { return l.settled(c) }
 	c.eventually("all is as it should be", settled)
-	c.checkStableAndDelete(settled)
+	c.checkStableAndDelete(settled, nil)
 }

@@ -52,6 +52,8 @@ const (
 	tick = 100 * time.Millisecond
 	// timeout of calls to the gateway.
 	timeout = 2 * time.Second
+	// eventPoll is the shortest spec.gateway.eventPollInterval.
+	eventPoll = 100 * time.Millisecond
 
 	user, password = "admin", "correct horse battery staple"
 
@@ -85,6 +87,7 @@ type scene struct {
 	dir     string
 
 	trap               *trap
+	audit              *audit
 	sluices            *sluices
 	toGateway, toPlane *relay
 
@@ -100,6 +103,12 @@ type scene struct {
 	others map[thing]any
 	tokens map[string]string
 
+	// ignored is a foreign object that the test itself changes.
+	ignored thing
+
+	// rotates is copied from the journey.
+	rotates bool
+
 	// about lists those of s, a and p that the test creates.
 	about []resource.ModernManaged
 	s     *gatewayv1alpha1.Subscription
@@ -112,8 +121,8 @@ type scene struct {
 	// story lists the writes and kills so far, for the log of a failed test.
 	story []string
 
-	// oldToken is the published token before a rotation.
-	oldToken string
+	// oldToken and oldID are the published token and the subscription's ID before a rotation.
+	oldToken, oldID string
 
 	firstKill firstKill
 }
@@ -149,18 +158,18 @@ func newScene(t *testing.T, g emulator.Generation) *scene {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &scene{t: t, kube: shared.kube, gw: gw, inPlace: g == emulator.InPlace, dir: t.TempDir(), trap: &trap{}, tokens: map[string]string{}}
+	c := &scene{t: t, kube: shared.kube, gw: gw, inPlace: g == emulator.InPlace, dir: t.TempDir(), trap: &trap{}, audit: &audit{}, tokens: map[string]string{}}
 
 	target, err := url.Parse(gw.URL())
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.toGateway = newRelay(t, relay{to: gatewayName, trap: c.trap, target: target, transport: &http.Transport{}, counts: isWrite, looks: looksFor})
+	c.toGateway = newRelay(t, relay{to: gatewayName, trap: c.trap, target: target, transport: c.audit.around(&http.Transport{}), counts: isWrite, looks: looksFor})
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "crash-"}}
 	c.create(ns)
 	c.ns = ns.GetName()
 	c.sluices = newSluices(c.ns)
-	c.toPlane = newRelay(t, relay{to: "API server", trap: c.trap, target: shared.server, transport: shared.transport, counts: changesCluster, sluices: c.sluices, shown: c.ns})
+	c.toPlane = newRelay(t, relay{to: "API server", trap: c.trap, target: shared.server, transport: c.audit.around(shared.transport), counts: changesCluster, sluices: c.sluices, shown: c.ns})
 	c.create(c.secret("gateway", "password", password), c.secret(tokenSecret, "token", firstToken), c.providerConfig())
 	c.addForeignObjects()
 	c.s, c.a, c.p = c.subscription(), c.restAPI(), c.plan()
@@ -172,7 +181,10 @@ func (c *scene) providerConfig() *v1alpha1.ProviderConfig {
 	return &v1alpha1.ProviderConfig{
 		ObjectMeta: c.named("gateway"),
 		Spec: v1alpha1.ProviderConfigSpec{
-			ConnectionSettings: v1alpha1.ConnectionSettings{Endpoint: c.toGateway.URL, Timeout: &metav1.Duration{Duration: timeout}},
+			ConnectionSettings: v1alpha1.ConnectionSettings{
+				Endpoint: c.toGateway.URL, Timeout: &metav1.Duration{Duration: timeout},
+				Gateway: &v1alpha1.GatewaySettings{EventPollInterval: &metav1.Duration{Duration: eventPoll}},
+			},
 			Credentials: v1alpha1.Credentials{Source: v1alpha1.CredentialsBasic, Basic: &v1alpha1.BasicCredentials{
 				Username: user, PasswordSecretRef: v1alpha1.SecretKeyReference{Name: "gateway", Key: "password"},
 			}},

@@ -307,7 +307,11 @@ func (s *injection) meanwhile(j journey, settled func() error) {
 // contract: S6, S8, S11, S12, S17, S26, S27, S33, R1, R2, P1, P4, P5, A10, A11
 func TestStumble(t *testing.T) {
 	t.Parallel()
-	for _, j := range journeys() {
+	all := journeys()
+	if shared.all {
+		all = append(all, replacementJourneys()...)
+	}
+	for _, j := range all {
 		// These journeys are many, and TestKill runs them too.
 		few := j.meanwhile != nil && !shared.all
 		j.anyGeneration = j.anyGeneration || few
@@ -350,7 +354,7 @@ func runWithLateEvents(t *testing.T, j journey, g emulator.Generation) ([]write,
 	shared.late.Add(1)
 	c.checkSingleCreate(j, true)
 	c.checkWriteCount(j, fault{})
-	c.checkStableAndDelete(settled)
+	c.checkStableAndDelete(settled, j.finish)
 	return writes, c.watches()
 }
 
@@ -404,7 +408,7 @@ func runWithFault(t *testing.T, j journey, g emulator.Generation, h fault) {
 	}
 	c.checkSingleCreate(j, h.answer == nil)
 	c.checkWriteCount(j, h)
-	c.checkStableAndDelete(settled)
+	c.checkStableAndDelete(settled, j.finish)
 }
 
 // writes returns the number of gateway writes so far.
@@ -416,7 +420,7 @@ func (c *scene) checkWriteCount(j journey, h fault) {
 	c.t.Helper()
 	need := j.writeCount
 	switch {
-	case need == unlimited, c.firstKill.happened:
+	case need == unlimited, j.rotates, c.firstKill.happened:
 		return
 	case need == 0:
 		need = len(c.about)

@@ -148,6 +148,7 @@ func (c *scene) things() map[thing]any {
 	for _, p := range c.gw.Plans() {
 		all[thing{emulator.SubscriptionPlans, p.ID}] = p
 	}
+	delete(all, c.ignored)
 	return all
 }
 
