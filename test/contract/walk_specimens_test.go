@@ -150,6 +150,9 @@ forProvider:
 	{"Subscription", "ByReference", `
 providerConfigRef: {kind: ProviderConfig, name: gateway}
 writeConnectionSecretToRef: {name: NAME-connection}
+replacementPolicy: Never
+rotation: {overlap: 10m, every: 720h}
+expiresAt: "2099-01-02T03:04:05Z"
 forProvider:
   apiIdRef: {name: api}
   applicationId: app-NAME
@@ -177,7 +180,7 @@ forProvider:
 var configs = []specimen{
 	{"", "Basic", `
 endpoint: HTTP-URL
-gateway: {generation: InPlace, invocationURL: "https://api.example.org/x"}
+gateway: {generation: InPlace, eventPollInterval: 2s, invocationURL: "https://api.example.org/x"}
 timeout: 2s
 credentials: {source: Basic, basic: {username: admin, passwordSecretRef: {name: gateway, key: passwordIN}}}
 tls: {insecureSkipVerify: false}

@@ -253,6 +253,11 @@ func texts(s *apiextensionsv1.JSONSchemaProps, good any) []value {
 			out = append(out, value{what: "a time", v: text})
 		}
 	}
+	if slices.ContainsFunc(s.XValidations, func(r apiextensionsv1.ValidationRule) bool { return strings.Contains(r.Rule, "duration(self)") }) {
+		for _, text := range []string{"0s", "1.5s", "1m", "1h30m", "8760h", "-1s", "30d", "1e3s", "2562048h", "999999h999999h999999h"} {
+			out = append(out, value{what: "a duration", v: text})
+		}
+	}
 	out = append(out,
 		value{what: "empty", v: ""}, value{what: "blank", v: "   "}, value{what: "unicode", v: "é漢\U0001f600"}, value{what: "right to left", v: "\u202egpj"},
 		value{what: "zero byte", v: g + "\x00"}, value{what: "bell", v: "a\ab"}, value{what: "line break", v: g + "\nb"},
