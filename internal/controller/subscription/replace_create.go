@@ -65,6 +65,13 @@ func (e *external) sendStatusAlone(ctx context.Context, cr *v1alpha1.Subscriptio
 	if rejected(cause) {
 		cause = problemOf(cause)
 	}
+	if o.token.state == tokenApplied {
+		// The ID that a restored plan gave is published here, as no reconcile compares while the new
+		// plan is refused. Should that fail, the refusal matters more.
+		if version, err := e.publishOwned(ctx, cr, o.baseline, o.token); err == nil {
+			cr.Status.AtProvider.Token = version
+		}
+	}
 	_, err := e.putStatus(ctx, cr, o, cause)
 	return err
 }
@@ -194,7 +201,10 @@ func (e *external) deleteAndCreate(ctx context.Context, cr *v1alpha1.Subscriptio
 		return err
 	}
 	if err := e.Gateway.DeleteSubscription(ctx, o.baseline.ID); err != nil && !gateway.IsNotFound(err) {
-		return err
+		if gateway.MayHaveBeenApplied(err) {
+			return err
+		}
+		return cmp.Or(e.forgetCreate(ctx, cr, o.baseline), err)
 	}
 	return e.createOrRestore(ctx, cr, o, false)
 }

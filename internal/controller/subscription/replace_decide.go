@@ -185,6 +185,9 @@ func decideStart(f replacementFacts) step {
 // decidePendingCreate settles a create whose outcome is not recorded.
 func decidePendingCreate(f replacementFacts) step {
 	switch {
+	case f.DeletesFirst && !f.Gone && f.Create == createUnanswered:
+		// The delete may still be carried out, and only this record has the old plan.
+		return stepAwaitCreate
 	case f.DeletesFirst && !f.Gone:
 		// The create is sent only after the delete, and its result may be the owned subscription by now.
 		return stepForgetCreate

@@ -67,7 +67,7 @@ func TestDecideReplacement(t *testing.T) {
 				"the published token is not deleted":        got == stepDeleteSecond && f.bridging() && !f.Gone,
 				"an overlap is not cut short":               got == stepDeleteSecond && f.Phase == v1alpha1.ReplacementRetiring && !f.Due && !f.Gone && !f.SecondGone,
 				"only a known token moves":                  got == stepMoveToken && !f.SecondGone && f.Token != tokenApplied,
-				"a create that may still land is not ended": got == stepForgetCreate && f.Create == createUnanswered && !(f.DeletesFirst && !f.Gone),
+				"a create that may still land is not ended": got == stepForgetCreate && f.Create == createUnanswered,
 			} {
 				if broken {
 					t.Fatalf("%s, but the step is %d for %+v", rule, got, f)

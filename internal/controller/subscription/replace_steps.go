@@ -52,7 +52,7 @@ func (e *external) replace(ctx context.Context, cr *v1alpha1.Subscription, o obs
 	case stepRecordCreate:
 		err = e.recordCreate(ctx, cr, o, o.replacement.found, nil)
 	case stepAwaitCreate:
-		err = kind.RetryAfter(errors.Errorf("the gateway did not answer the create of the subscription that replaces %q, and may still carry it out; the replacement waits until that create has expired", o.baseline.ID), min(e.untilSettled(cr), pendingCreatePoll))
+		err = kind.RetryAfter(errors.Errorf("the gateway did not answer a request that replaces subscription %q, and may still carry it out; the replacement waits until that request has expired", o.baseline.ID), min(e.untilSettled(cr), pendingCreatePoll))
 	case stepPublish:
 		err = e.publishSent(ctx, cr, o)
 	case stepRotateOwned:

@@ -211,6 +211,36 @@ func TestPlanRestored(t *testing.T) {
 	}
 }
 
+// The old plan is restored, and the new ID published, if a restart comes between a delete and its
+// late effect, and another restart before the connection Secret is written.
+//
+// contract: S38, S39
+func TestPlanRestoredAfterLateDelete(t *testing.T) {
+	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", writesTo("conn"), allowDowntime))
+	w.settle("s")
+	first, gold := w.only(), w.addPlan("gold")
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodDelete}, emulator.Cut()))
+	w.edit("s", planID(gold.ID))
+	_, _ = w.reconcile("s")
+
+	w.SetPlanStatus(gold.ID, "INACTIVE")
+	w.restart()
+	_, _ = w.reconcile("s")
+	w.DeleteSubscription(first.ID)
+	_, _ = w.reconcile("s")
+	restored := w.only()
+	if restored.SubscriptionPlanID != "" || !w.HoldsToken(restored.ID, secretToken) {
+		t.Errorf("the old plan is not restored: %+v", restored)
+	}
+
+	w.restart()
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonPlanMissing)
+	if id := keys(w.secret("conn"))[keySubscriptionID]; id != restored.ID {
+		t.Errorf("the connection Secret names subscription %q, want %q", id, restored.ID)
+	}
+}
+
 // A gateway that keeps failing on the new plan does not keep the subscription away.
 //
 // contract: S38
