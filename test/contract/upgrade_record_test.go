@@ -25,6 +25,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -59,9 +60,13 @@ var storedKinds = []schema.GroupVersionKind{
 func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	w := newWorld(t, emulator.Options{Generation: g, GatewayID: recordedGateway})
 	w.reconfigure(inCluster)
+	w.setEventPoll(shortestEventPoll)
 	w.create(w.clusterConfig(w.ns, nil))
 	all := w.plansToRecord()
 	all = append(all, w.apisToRecord()...)
+	template := w.template("template")
+	w.createReady(template)
+	all = append(all, template)
 	subscriptions := w.subscriptionsToRecord()
 	for _, s := range subscriptions {
 		w.polled(externalName(s), 3)
@@ -79,12 +84,20 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 		if err := w.get(s); err != nil {
 			t.Fatal(err)
 		}
-		tokens[externalName(o)] = string(s.Data["token"])
-		if !w.gw.HoldsToken(externalName(o), tokens[externalName(o)]) {
-			t.Fatalf("Subscription %s has another token at the gateway than in its Secret", o.GetName())
+		for _, key := range []string{"token", "previousToken"} {
+			if token, ok := s.Data[key]; ok {
+				tokens[w.subscriptionWith(string(token))] = string(token)
+			}
 		}
 	}
-	w.write(dir, recordingOf(w.gw, tokens))
+	for _, s := range w.gw.Subscriptions() {
+		if tokens[s.ID] == "" {
+			t.Fatalf("no Secret has the token of the subscription of %s", s.ApplicationID)
+		}
+	}
+	r := recordingOf(w.gw, tokens)
+	r.At = time.Now()
+	w.write(dir, r)
 }
 
 func (w *world) useClusterConfig(o resource.ModernManaged) {
@@ -236,6 +249,21 @@ func (w *world) subscriptionsToRecord() []*gatewayv1alpha1.Subscription {
 		s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 	})
 	w.ready(revoked)
+
+	replaceable := withPolicy(gatewayv1alpha1.ReplaceAllowDowntime)
+	add("scheduled", generated, published, replaceable, withEvery(720*time.Hour), withExpiry(time.Now().Add(time.Hour)))
+	add("expired", withExpiry(time.Now().Add(-time.Hour)))
+	overlapping := add("overlapping", generated, published, replaceable, withOverlap(time.Hour))
+	old := w.connection(overlapping)["token"]
+	w.rotate(overlapping)
+	w.overlapping(overlapping, old)
+	overlapped := add("overlap-ended", generated, published, replaceable, withOverlap(time.Second))
+	old = w.connection(overlapped)["token"]
+	w.rotate(overlapped)
+	w.overlapEnded(overlapped, old)
+	moved := add("plan-changed", replaceable)
+	edit(w, moved, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanName = ptr("Bronze") })
+	w.ready(moved)
 	if !w.inPlace {
 		return all
 	}

@@ -141,12 +141,15 @@ type recording struct {
 	APIs          []emulator.API
 	Plans         []emulator.Plan
 	Subscriptions []emulator.Subscription
+	Templates     []emulator.Template
 	// Tokens of subscriptions, by their IDs. They are made up.
 	Tokens map[string]string
+	// At is the time of the recording, if it has an overlap, a schedule or an expiry.
+	At time.Time `json:",omitzero"`
 }
 
 func recordingOf(gw *emulator.Server, tokens map[string]string) recording {
-	return recording{APIs: gw.APIs(), Plans: gw.Plans(), Subscriptions: gw.Subscriptions(), Tokens: tokens}
+	return recording{APIs: gw.APIs(), Plans: gw.Plans(), Subscriptions: gw.Subscriptions(), Templates: gw.Templates(), Tokens: tokens}
 }
 
 // placeholder in a recording for what an API server gives an object.
@@ -191,9 +194,14 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	// Nobody else's objects are about the same gateway.
 	w := newWorld(t, emulator.Options{Generation: g, GatewayID: "gateway-" + string(uuid.NewUUID()), Now: r.now, NewID: r.newID})
 	w.stop()
-	w.configure = inCluster
 	objects, texts := w.unpacked(dir, keepStatus)
-	tokens := w.filled(dir, texts, r)
+	recorded := w.filled(dir, texts, r)
+	tokens, clock := recorded.Tokens, &steppedClock{}
+	if !recorded.At.IsZero() {
+		// The provider continues from then, so that nothing is due however old the release is.
+		clock.step(time.Until(recorded.At))
+	}
+	w.configure = func(o *controller.Options) { o.ClusterID, o.Clock = recordedCluster, clock }
 	before := recordingOf(w.gw, nil)
 
 	mayPut := w.mayPut(objects, keepStatus)
@@ -211,6 +219,8 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 			mg = &gatewayv1alpha1.SubscriptionPlan{}
 		case gatewayv1alpha1.SubscriptionKind:
 			mg = &gatewayv1alpha1.Subscription{}
+		case gatewayv1alpha1.LlmProviderTemplateKind:
+			mg = &gatewayv1alpha1.LlmProviderTemplate{}
 		default:
 			continue
 		}
@@ -243,8 +253,12 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	if len(all) == 0 {
 		t.Error("no managed resource was stored")
 	}
-	asked := false
+	asked, probes := false, mayProbe(objects, keepStatus)
 	for _, req := range w.gw.Requests(emulator.Match{Writes: true}) {
+		if probes > 0 && req.Method == http.MethodPost && req.Kind == emulator.Subscriptions && req.Status == http.StatusConflict {
+			probes--
+			continue
+		}
 		if !mayPut[req.ID] || req.Method != http.MethodPut {
 			t.Errorf("%s of %s %q at the gateway", req.Method, req.Kind, req.ID)
 		}
@@ -285,9 +299,23 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	for _, s := range w.gw.Subscriptions() {
 		left[s.ID] = true
 	}
+	for _, template := range w.gw.Templates() {
+		left[template.Handle] = true
+	}
 	if diff := cmp.Diff(observed, left); diff != "" {
 		t.Errorf("deletion must leave exactly what was only observed: -want, +got:\n%s", diff)
 	}
+}
+
+// mayProbe returns how many creates may get a 409. Without status, a Subscription that has an
+// overlap sends such a create to find out whether its token is new.
+func mayProbe(objects []unstructured.Unstructured, keepStatus bool) (n int) {
+	for _, o := range objects {
+		if _, overlaps, _ := unstructured.NestedString(o.Object, "spec", "rotation", "overlap"); overlaps && !keepStatus {
+			n++
+		}
+	}
+	return n
 }
 
 // askedID is the ID at the gateway of what was stored, or was to get as it was asked
@@ -426,9 +454,8 @@ func render(t *testing.T, o unstructured.Unstructured, texts []string) unstructu
 	return out
 }
 
-// filled with what the recorded gateway had is the world's. It returns the tokens of
-// subscriptions, by their IDs.
-func (w *world) filled(dir string, texts *strings.Replacer, r *replay) map[string]string {
+// filled with what the recorded gateway had is the world's. It returns the recording.
+func (w *world) filled(dir string, texts *strings.Replacer, r *replay) recording {
 	w.t.Helper()
 	content, err := os.ReadFile(filepath.Join(dir, "gateway.json"))
 	if err != nil {
@@ -468,6 +495,10 @@ func (w *world) filled(dir string, texts *strings.Replacer, r *replay) map[strin
 			events = append(events, event{p.UpdatedAt, "", do(http.MethodPut, "/subscription-plans/"+p.ID, map[string]any{})})
 		}
 	}
+	for _, t := range want.Templates {
+		document := map[string]any{"apiVersion": t.Document["apiVersion"], "kind": t.Document["kind"], "metadata": t.Document["metadata"], "spec": t.Document["spec"]}
+		events = append(events, event{t.CreatedAt, "", do(http.MethodPost, "/llm-provider-templates", document)})
+	}
 	for _, s := range want.Subscriptions {
 		events = append(events, event{s.CreatedAt, "", func() bool { _, ok := w.gw.AddSubscription(s, want.Tokens[s.ID]); return ok }})
 		if !s.UpdatedAt.Equal(s.CreatedAt) {
@@ -482,8 +513,8 @@ func (w *world) filled(dir string, texts *strings.Replacer, r *replay) map[strin
 		}
 	}
 	r.set("", time.Time{})
-	if diff := cmp.Diff(want, recordingOf(w.gw, want.Tokens), cmpopts.EquateEmpty()); diff != "" {
+	if diff := cmp.Diff(want, recordingOf(w.gw, want.Tokens), cmpopts.EquateEmpty(), cmpopts.IgnoreFields(recording{}, "At")); diff != "" {
 		w.t.Fatalf("the gateway has not what it had: -recorded, +filled:\n%s", diff)
 	}
-	return want.Tokens
+	return want
 }
