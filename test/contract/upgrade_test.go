@@ -246,6 +246,10 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 		if err := w.get(now); err != nil {
 			t.Fatal(err)
 		}
+		if spec, _ := o.Object["spec"].(map[string]any); o.GetKind() == gatewayv1alpha1.SubscriptionKind && spec["replacementPolicy"] == nil {
+			// The API server adds the default of a field that the release did not have.
+			spec["replacementPolicy"] = string(gatewayv1alpha1.ReplaceNever)
+		}
 		if diff := cmp.Diff(o.Object["spec"], now.Object["spec"]); diff != "" {
 			t.Errorf("%s %s: the spec changes: -stored, +now:\n%s", o.GetKind(), o.GetName(), diff)
 		}
