@@ -87,7 +87,8 @@ func (e *external) compare(ctx context.Context, cr *v1alpha1.Subscription, in in
 		return e.reportDrift(cr, o), nil
 	}
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
-	conditions.Set(cr, e.tokenCondition(o, accepted))
+	conditions.Set(cr, e.tokenCondition(cr, o, accepted))
+	e.reportIgnoredRotation(cr)
 
 	switch {
 	case u.Action == actionNone && u.Problem == nil:

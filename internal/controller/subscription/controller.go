@@ -160,6 +160,9 @@ type memory struct {
 	restored           time.Time
 	restoredGeneration int64
 
+	// ignoredRotation is the last value of rotate-token that got the event RotationIgnored.
+	ignoredRotation string
+
 	// rotateAfter is when a scheduled rotation that is due may start.
 	rotateAfter time.Time
 

@@ -107,10 +107,11 @@ func TestReturnToPreviousToken(t *testing.T) {
 	w, old := overlapping(t, emulator.Legacy, tokenKinds()["Own"])
 	w.setToken("tok", old)
 	cr, err := w.reconcile("s")
-	if wantRefused(t, cr, err, v1alpha1.ReasonConflict); !strings.Contains(err.Error(), "overlap to 0s") {
+	if wantRefused(t, cr, err, v1alpha1.ReasonConflict); !strings.Contains(err.Error(), "overlap has ended") {
 		t.Errorf("no way out: %v", err)
 	}
 	w.wantWorking(true, old, otherToken)
+	wantTokenCondition(t, cr, corev1.ConditionFalse)
 	w.edit("s", overlap(0))
 	w.finish()
 	if w.wantFinished(); w.published() != old {

@@ -90,7 +90,7 @@ func (e *external) observeReplacement(ctx context.Context, cr *v1alpha1.Subscrip
 		e.acceptUpdatedAt(cr, live)
 	}
 	if in.refusal = refusalOf(next); in.refusal != nil || next == stepNone {
-		return in, nil, nil
+		return in, nil, nil //nolint:nilerr // compare reports the refusal, and still sends the status.
 	}
 
 	o.inputs, o.replacement.step = in, next
@@ -292,5 +292,8 @@ func (e *external) reportStep(ctx context.Context, cr *v1alpha1.Subscription, o 
 	}
 	if slices.Contains([]step{stepCreate, stepRecordCreate, stepAwaitCreate, stepAwaitRouter, stepRotateOwned}, o.replacement.step) {
 		conditions.Set(cr, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new token or plan is being applied; the old token works meanwhile"))
+		if o.token.state == tokenChanged {
+			conditions.Set(cr, tokenNotApplied())
+		}
 	}
 }

@@ -162,7 +162,7 @@ func (e *external) handleTakenToken(ctx context.Context, cr *v1alpha1.Subscripti
 		return e.deleteAndCreate(ctx, cr, o)
 	case o.token.state == tokenChanged:
 		if o.replacement.second != nil {
-			conflict = lifecycle.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token, or to return to the previous token, end its overlap by setting spec.rotation.overlap to 0s")
+			conflict = lifecycle.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token (if it is the previous token of this Subscription, it can return once its overlap has ended)")
 		}
 		return e.sendStatusAlone(ctx, cr, o, cmp.Or(e.forgetCreate(ctx, cr, o.baseline), conflict))
 	}

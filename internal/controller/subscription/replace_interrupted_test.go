@@ -112,7 +112,8 @@ func TestReplacementInterrupted(t *testing.T) {
 func (w *world) interrupt(i *interruption, write int) bool {
 	w.t.Helper()
 	i.left.Store(int32(write)) //nolint:gosec // A small count.
-	defer w.Inject(i)()
+	remove := w.Inject(i)
+	defer remove()
 	w.h.RefuseWrites(i.stopped)
 	w.h.RefuseSecretWrites(i.stopped)
 	defer w.h.RefuseWrites(nil)

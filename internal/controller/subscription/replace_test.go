@@ -357,3 +357,13 @@ func TestRestoreOnInactivePlan(t *testing.T) {
 		})
 	}
 }
+
+// contract: S27
+func TestRotationOfOwnTokenIgnored(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+	w.settle("s")
+	w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "now"))
+	w.reconcileThrice("s")
+	w.wantEvents("RotationIgnored", 1)
+	w.wantWorking(true, secretToken)
+}

@@ -127,6 +127,15 @@ func (e *external) reportContested(cr *v1alpha1.Subscription, c xpv2.Condition) 
 	conditions.Set(cr, c)
 }
 
+// reportIgnoredRotation warns, once for each request, that rotate-token cannot rotate a user's token.
+func (e *external) reportIgnoredRotation(cr *v1alpha1.Subscription) {
+	ref, requested := cr.Spec.ForProvider.SubscriptionTokenSecretRef, cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	if ref != nil && rotationRequested(cr) && e.memory.ignoredRotation != requested {
+		e.memory.ignoredRotation = requested
+		e.Recorder.Event(cr, event.Warning("RotationIgnored", errors.Errorf("the annotation rotate-token rotates only generated tokens; to rotate this token, edit Secret %q", ref.Name)))
+	}
+}
+
 // foreignWrites is the condition for recurring external writes that only updatedAt shows.
 func foreignWrites() xpv2.Condition {
 	return conditions.New(v1alpha1.TypeContested, corev1.ConditionTrue, reasonForeign, "another client keeps updating this subscription on the gateway, so the spec is sent again at most every ten minutes; stop that client, or set spec.managementPolicies to Observe")
@@ -137,7 +146,7 @@ func appliedReason(cr *v1alpha1.Subscription) xpv2.ConditionReason {
 }
 
 // tokenCondition returns the condition TokenInForce, given the updatedAt accepted before the read.
-func (e *external) tokenCondition(o observation, accepted time.Time) xpv2.Condition {
+func (e *external) tokenCondition(cr *v1alpha1.Subscription, o observation, accepted time.Time) xpv2.Condition {
 	notApplied := func(r xpv2.ConditionReason, message string) xpv2.Condition {
 		return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionFalse, r, message)
 	}
@@ -148,22 +157,26 @@ func (e *external) tokenCondition(o observation, accepted time.Time) xpv2.Condit
 		return tokenWrittenOver()
 	case state == tokenApplied:
 		return tokenIsApplied()
-	case state == tokenChanged && e.legacy():
+	case state == tokenChanged && e.legacy() && !replaceable(cr):
 		return notApplied(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change a token, and still accepts the token that the subscription was created with")
 	case state == tokenChanged:
-		return notApplied(reasonNotApplied, "the token was changed, and the gateway has not accepted the new token yet")
+		return tokenNotApplied()
 	case state == tokenMissing:
 		return notApplied(v1alpha1.ReasonTokenSecretMissing, o.token.problem.Message)
 	case state == tokenUnknown:
 		return tokenUnsure("the gateway does not reveal tokens, and the provider does not know which token it applied last")
-	case e.legacy():
-		return tokenUnsure("the token was set outside the provider; it stays valid, and this legacy gateway cannot replace it")
+	case e.legacy() && !replaceable(cr):
+		return tokenUnsure("the token was set outside the provider; it stays valid, and this legacy gateway cannot replace it unless spec.replacementPolicy allows that")
 	}
 	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef and request a new token with the annotation " + v1alpha1.AnnotationRotateToken)
 }
 
 func tokenIsApplied() xpv2.Condition {
 	return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionTrue, reasonInForce, "")
+}
+
+func tokenNotApplied() xpv2.Condition {
+	return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionFalse, reasonNotApplied, "the token was changed, and the new token is not in force yet")
 }
 
 func tokenUnsure(why string) xpv2.Condition {

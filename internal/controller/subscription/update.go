@@ -220,7 +220,7 @@ func legacyProblem(plan, token bool) *lifecycle.Problem {
 		what, undo = "the plan and the token", undoPlan+" and "+undoToken
 	case plan:
 		what, undo = "the plan", undoPlan
-		allow = "set spec.replacementPolicy to AllowDowntime to have the subscription deleted and created again with the same token, or set it to ZeroDowntime and rotate the token"
+		allow = "set spec.replacementPolicy to AllowDowntime to have the subscription deleted and created again with the same token, or rotate the token as well, for which ZeroDowntime is enough"
 	}
 	return lifecycle.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change %s of a subscription; %s, or %s", what, allow, undo)
 }
