@@ -71,7 +71,7 @@ type external struct {
 	*controller
 	kind.Environment
 
-	at     target.Target
+	target target.Target
 	memory *memory
 
 	// observation is set by Observe, and only read afterwards.
@@ -84,7 +84,7 @@ func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, env
 	if err != nil {
 		return nil, err
 	}
-	return &external{controller: c, Environment: env, at: at, memory: c.memoryOf(cr)}, nil
+	return &external{controller: c, Environment: env, target: at, memory: c.memoryOf(cr)}, nil
 }
 
 // Disconnect does nothing: connections are shared.
@@ -137,8 +137,8 @@ type memory struct {
 	// mayHaveWritten is true if a status-only or unanswered update may explain a new updatedAt.
 	mayHaveWritten bool
 
-	// rewritten is when a full update last followed an external write.
-	rewritten time.Time
+	// resent is when a full update last followed an external write.
+	resent time.Time
 
 	// mayBeUndoneUntil is until when a failed update that grants access may still take effect. It
 	// is reset once a read after that time shows the revocation.
@@ -160,8 +160,11 @@ type memory struct {
 	restored           time.Time
 	restoredGeneration int64
 
-	// rotationTurn is when a scheduled rotation that is due may start.
-	rotationTurn time.Time
+	// ignoredRotation is the last value of rotate-token that got the event RotationIgnored.
+	ignoredRotation string
+
+	// rotateAfter is when a scheduled rotation that is due may start.
+	rotateAfter time.Time
 
 	// deleted is true if the gateway acknowledged the delete.
 	deleted bool

@@ -18,9 +18,12 @@ package subscription
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -97,6 +100,23 @@ func TestSecondRotationEndsFirstOverlap(t *testing.T) {
 			t.Errorf("the ID has become %s", s.ID)
 		}
 	})
+}
+
+// contract: S40
+func TestReturnToPreviousToken(t *testing.T) {
+	w, old := overlapping(t, emulator.Legacy, tokenKinds()["Own"])
+	w.setToken("tok", old)
+	cr, err := w.reconcile("s")
+	if wantRefused(t, cr, err, v1alpha1.ReasonConflict); !strings.Contains(err.Error(), "overlap has ended") {
+		t.Errorf("no way out: %v", err)
+	}
+	w.wantWorking(true, old, otherToken)
+	wantTokenCondition(t, cr, corev1.ConditionFalse)
+	w.edit("s", overlap(0))
+	w.finish()
+	if w.wantFinished(); w.published() != old {
+		t.Error("the previous token is not back")
+	}
 }
 
 // contract: S40
@@ -240,4 +260,28 @@ func TestSecondBelongsToItsOwner(t *testing.T) {
 			wantApplied(t, w.reconcileThrice("s"))
 		})
 	}
+}
+
+// contract: S40
+func TestLeakDespiteMissingPlan(t *testing.T) {
+	k := tokenKinds()["Generated"]
+	w, first := overlapping(t, emulator.InPlace, k)
+	second := w.published()
+	w.edit("s", planRef("missing"), overlap(0))
+	k.rotate(w, thirdToken)
+	w.propagate()
+	w.wantWorking(false, first, second)
+	w.wantWorking(true, w.published())
+}
+
+// contract: S40
+func TestNotReadyWhileTokenMoves(t *testing.T) {
+	w, _ := overlapping(t, emulator.InPlace, tokenKinds()["Own"])
+	w.wait(time.Hour)
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Status(http.StatusServiceUnavailable, "no")))
+	if cr, _ := w.reconcile("s"); cr.GetCondition(xpv2.TypeReady).Status != corev1.ConditionFalse {
+		t.Error("Ready although the gateway lacks the published token")
+	}
+	w.reconcileThrice("s")
+	w.wantFinished()
 }

@@ -25,11 +25,11 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	"k8s.io/apimachinery/pkg/util/uuid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -52,6 +52,9 @@ func (e *external) createSecond(ctx context.Context, cr *v1alpha1.Subscription, 
 		return e.recordCreate(ctx, cr, o, s, nil)
 	case gateway.IsConflict(err):
 		return e.handleTakenToken(ctx, cr, o, err)
+	case rejected(err) && t.state == tokenUnknown && o.attempt.PlanID == o.live.SubscriptionPlanID:
+		// Probably only the Secret was restored, and the plan takes no new subscriptions.
+		return e.giveUpOnSecond(ctx, cr, o)
 	case !gateway.MayHaveBeenApplied(err):
 		err = cmp.Or(e.forgetCreate(ctx, cr, o.baseline), err)
 	}
@@ -61,6 +64,13 @@ func (e *external) createSecond(ctx context.Context, cr *v1alpha1.Subscription, 
 func (e *external) sendStatusAlone(ctx context.Context, cr *v1alpha1.Subscription, o observation, cause error) error {
 	if rejected(cause) {
 		cause = problemOf(cause)
+	}
+	if o.token.state == tokenApplied {
+		// The ID that a restored plan gave is published here, as no reconcile compares while the new
+		// plan is refused. Should that fail, the refusal matters more.
+		if version, err := e.publishOwned(ctx, cr, o.baseline, o.token); err == nil {
+			cr.Status.AtProvider.Token = version
+		}
 	}
 	_, err := e.putStatus(ctx, cr, o, cause)
 	return err
@@ -74,9 +84,8 @@ func (e *external) prepareSecond(ctx context.Context, cr *v1alpha1.Subscription,
 		return o, err
 	}
 	a := record.Attempt{
-		// No subscription has a random ID.
-		RequestedID: string(uuid.NewUUID()), AbsentBefore: true,
-		Endpoint: e.at.Endpoint, Outcome: record.Pending,
+		RequestedID: e.newSecondID(cr), AbsentBefore: true,
+		Endpoint: e.target.Endpoint, Outcome: record.Pending,
 		APIID: d.APIID, ApplicationID: d.ApplicationID, PlanID: d.Plan.ID,
 		// An import's spec may lack the billing IDs.
 		BillingCustomerID: o.live.BillingCustomerID, BillingSubscriptionID: o.live.BillingSubscriptionID,
@@ -96,6 +105,14 @@ func (e *external) prepareSecond(ctx context.Context, cr *v1alpha1.Subscription,
 		_ = e.forgetCreate(ctx, cr, o.baseline)
 	}
 	return o, err
+}
+
+// newSecondID returns an ID that no other client can guess, and so has not taken. It stays the same
+// while a create keeps failing, because the gateway client's errors quote it.
+func (e *external) newSecondID(cr *v1alpha1.Subscription) string {
+	at := cr.Status.AtProvider
+	sum := e.mac(gateway.Secret(fmt.Sprint(cr.GetUID(), at.ID, at.Token, secondID(cr))))
+	return fmt.Sprintf("%x-%x-%x-%x-%x", sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
 }
 
 // storeCreate stores the observation's create as pending, in the annotations and then in status.
@@ -138,34 +155,40 @@ func (e *external) postReplacement(ctx context.Context, o observation, planID st
 // handleTakenToken handles the 409 of createSecond: a subscription to the API has the token. The
 // gateway checks the plan first, so the 409 also shows that the plan is active and offered.
 func (e *external) handleTakenToken(ctx context.Context, cr *v1alpha1.Subscription, o observation, conflict error) error {
-	if e.legacy() && o.token.state == tokenApplied {
-		return e.deleteAndCreate(ctx, cr, o)
-	}
-	if err := e.forgetCreate(ctx, cr, o.baseline); err != nil {
-		return err
-	}
 	switch {
 	case !e.legacy():
-		// The gateway accepts this update only if the token is the owned subscription's.
-		_, err := e.putAll(ctx, cr, o)
-		return err
+		return e.giveUpOnSecond(ctx, cr, o)
+	case o.token.state == tokenApplied:
+		return e.deleteAndCreate(ctx, cr, o)
 	case o.token.state == tokenChanged:
-		return e.sendStatusAlone(ctx, cr, o, conflict)
+		if o.replacement.second != nil {
+			conflict = lifecycle.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token (if it is the previous token of this Subscription, it can return once its overlap has ended)")
+		}
+		return e.sendStatusAlone(ctx, cr, o, cmp.Or(e.forgetCreate(ctx, cr, o.baseline), conflict))
 	}
-
 	listed, err := e.listAPI(ctx, o.attempt.APIID)
-	if err != nil {
-		return err
+	if err == nil && len(listed) > 1 && !generatesToken(cr) {
+		return e.giveUpOnSecond(ctx, cr, o)
 	}
-	if generatesToken(cr) || len(listed) == 1 {
+	if err == nil {
 		// No other subscription can have the token.
 		e.memory.token, cr.Status.AtProvider.Token = e.mac(o.token.value), o.token.version
-		return nil
 	}
-	// The token stays unknown, and is not tried again.
-	tried := record.Attempt{Outcome: record.Refused, Replaces: o.attempt.Replaces}
-	record.WriteAttempt(cr, tried)
-	return e.storeRecords(ctx, cr, o.baseline)
+	return cmp.Or(e.forgetCreate(ctx, cr, o.baseline), err)
+}
+
+// giveUpOnSecond follows a refused create whose token may well be the owned subscription's. An
+// in-place gateway gets a normal update. On a legacy gateway the token stays unknown, and the
+// record of the create keeps it from being tried again.
+func (e *external) giveUpOnSecond(ctx context.Context, cr *v1alpha1.Subscription, o observation) error {
+	if e.endCreate(cr); e.legacy() {
+		record.WriteAttempt(cr, record.Attempt{Outcome: record.Refused, Replaces: o.attempt.Replaces})
+	}
+	if err := e.storeRecords(ctx, cr, o.baseline); err != nil || e.legacy() {
+		return err
+	}
+	_, err := e.putAll(ctx, cr, o)
+	return err
 }
 
 // deleteAndCreate applies a new plan under the same token. Nothing is stored between the two
@@ -178,7 +201,10 @@ func (e *external) deleteAndCreate(ctx context.Context, cr *v1alpha1.Subscriptio
 		return err
 	}
 	if err := e.Gateway.DeleteSubscription(ctx, o.baseline.ID); err != nil && !gateway.IsNotFound(err) {
-		return err
+		if gateway.MayHaveBeenApplied(err) {
+			return err
+		}
+		return cmp.Or(e.forgetCreate(ctx, cr, o.baseline), err)
 	}
 	return e.createOrRestore(ctx, cr, o, false)
 }

@@ -141,6 +141,9 @@ func TestReplacementRefused(t *testing.T) {
 				w.reconcileThrice("s")
 				cr, err := w.reconcile("s")
 				wantRefused(t, cr, err, tc.want)
+				if _, again := w.reconcile("s"); again.Error() != err.Error() {
+					t.Errorf("the message changes from %q to %q", err, again)
+				}
 			}
 			if !w.HoldsToken(id, secretToken) || len(w.Subscriptions()) != before || w.count(http.MethodDelete) != 0 {
 				t.Errorf("the subscriptions have changed: %+v", w.Subscriptions())
@@ -205,6 +208,36 @@ func TestPlanRestored(t *testing.T) {
 	w.reconcileThrice("s")
 	if s := w.wantFinished(); s.SubscriptionPlanID != gold.ID {
 		t.Errorf("the plan is not changed after the pause: %+v", s)
+	}
+}
+
+// The old plan is restored, and the new ID published, if a restart comes between a delete and its
+// late effect, and another restart before the connection Secret is written.
+//
+// contract: S38, S39
+func TestPlanRestoredAfterLateDelete(t *testing.T) {
+	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", writesTo("conn"), allowDowntime))
+	w.settle("s")
+	first, gold := w.only(), w.addPlan("gold")
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodDelete}, emulator.Cut()))
+	w.edit("s", planID(gold.ID))
+	_, _ = w.reconcile("s")
+
+	w.SetPlanStatus(gold.ID, "INACTIVE")
+	w.restart()
+	_, _ = w.reconcile("s")
+	w.DeleteSubscription(first.ID)
+	_, _ = w.reconcile("s")
+	restored := w.only()
+	if restored.SubscriptionPlanID != "" || !w.HoldsToken(restored.ID, secretToken) {
+		t.Errorf("the old plan is not restored: %+v", restored)
+	}
+
+	w.restart()
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonPlanMissing)
+	if id := keys(w.secret("conn"))[keySubscriptionID]; id != restored.ID {
+		t.Errorf("the connection Secret names subscription %q, want %q", id, restored.ID)
 	}
 }
 
@@ -287,4 +320,50 @@ func TestPinnedExternalName(t *testing.T) {
 	if w.awaitGone("s"); len(w.Subscriptions()) != 0 {
 		t.Errorf("left: %+v", w.Subscriptions())
 	}
+}
+
+// One apply edits the token Secret and then the plan.
+//
+// contract: S37
+func TestPlanFollowsToken(t *testing.T) {
+	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", writesTo("conn"), zeroDowntime))
+	w.settle("s")
+	gold := w.addPlan("gold")
+	w.setToken("tok", otherToken)
+	w.reconcileThrice("s")
+	w.edit("s", planID(gold.ID))
+	w.finish()
+	if s := w.wantFinished(); s.SubscriptionPlanID != gold.ID || w.published() != otherToken {
+		t.Errorf("want the new plan and the new token: %+v", s)
+	}
+}
+
+// A restore makes a token unknown, which must not break a subscription whose plan takes no new ones.
+//
+// contract: S37
+func TestRestoreOnInactivePlan(t *testing.T) {
+	for name, g := range sorted(generations()) {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken))
+			plan := w.addPlan("bronze")
+			w.add(subscription("s", planID(plan.ID), zeroDowntime, overlap(time.Hour)))
+			w.settle("s")
+			w.SetPlanStatus(plan.ID, "INACTIVE")
+			w.restore()
+			if wantApplied(t, w.finish()); w.count(http.MethodPost) != 2 {
+				t.Errorf("%d creates, want the first and one more", w.count(http.MethodPost))
+			}
+			w.wantWorking(true, secretToken)
+		})
+	}
+}
+
+// contract: S27
+func TestRotationOfOwnTokenIgnored(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
+	w.settle("s")
+	w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "now"))
+	w.reconcileThrice("s")
+	w.wantEvents("RotationIgnored", 1)
+	w.wantWorking(true, secretToken)
 }

@@ -148,8 +148,8 @@ func (e *external) recordUpdated(ctx context.Context, cr *v1alpha1.Subscription,
 	if fields := differs(o.desired, o.live); len(fields) > 0 {
 		e.contests.Wrote(cr.GetUID(), cr.GetGeneration(), fields, e.now())
 	}
-	if o.update.Foreign && !e.memory.mayHaveWritten {
-		e.memory.rewritten = e.now()
+	if o.update.ExternalWrite && !e.memory.mayHaveWritten {
+		e.memory.resent = e.now()
 		e.Recorder.Event(cr, event.Normal("Rewritten", "Another client updated the subscription on the gateway, so the spec was sent again"))
 	}
 	e.memory.mayHaveWritten = false
@@ -220,7 +220,7 @@ func legacyProblem(plan, token bool) *lifecycle.Problem {
 		what, undo = "the plan and the token", undoPlan+" and "+undoToken
 	case plan:
 		what, undo = "the plan", undoPlan
-		allow = "set spec.replacementPolicy to AllowDowntime to have the subscription deleted and created again with the same token, or set it to ZeroDowntime and rotate the token"
+		allow = "set spec.replacementPolicy to AllowDowntime to have the subscription deleted and created again with the same token, or rotate the token as well, for which ZeroDowntime is enough"
 	}
 	return lifecycle.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change %s of a subscription; %s, or %s", what, allow, undo)
 }
