@@ -137,12 +137,16 @@ func (c *Crossplane) startCore(ctx context.Context, webhooks int) error {
 	if err != nil {
 		return err
 	}
+	c.pid = core.PID()
 	if _, err := c.startProcess(ctx, serviceAccountRBAC, "rbac-manager", nil, "rbac", "start", "--debug"); err != nil {
 		return err
 	}
 	url := "http://" + net.JoinHostPort("127.0.0.1", strconv.Itoa(health)) + "/readyz"
 	return wait(ctx, core, func(ctx context.Context) error { return probe(ctx, url) })
 }
+
+// PID returns the process ID of core.
+func (c *Crossplane) PID() int { return c.pid }
 
 // startProcess runs the core binary as a service account.
 func (c *Crossplane) startProcess(ctx context.Context, serviceAccount, name string, env []string, args ...string) (*process.Process, error) {

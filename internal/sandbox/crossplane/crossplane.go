@@ -127,6 +127,7 @@ type Crossplane struct {
 	services *services
 	kubelet  *kubelet
 	running  []*process.Process
+	pid      int
 	once     sync.Once
 }
 
