@@ -30,7 +30,8 @@ rules:
 ---
 # Lets teams browse products. Readers see each whole APIProduct, with its upstream URLs,
 # policy parameters and approvals, even if their namespace may not request it. So this role
-# is not aggregated. Bind it in the products' namespace:
+# is not aggregated. Bind it for all namespaces, as teams/1-namespaces.yaml does, or only in the
+# products' namespace, where teams then browse with kubectl -n platform get apiproducts:
 #
 #   kubectl -n platform create rolebinding catalogue --clusterrole=apiplatform-catalogue --group=shop --group=mobile
 apiVersion: rbac.authorization.k8s.io/v1

@@ -258,7 +258,7 @@ spec:
                     description: Names of the plans, each with its limit on the gateway and whether it needs approval.
                     type: string
               waitingCount:
-                description: Number of accesses that wait for approval. Unset if no plan needs approval.
+                description: Number of accesses that wait for approval, counted up to 20. Unset if no plan needs approval.
                 type: integer
               waiting:
                 description: The 20 accesses that have waited longest for approval, in the form of spec.approvals.

@@ -128,8 +128,8 @@ func decideAccess(c accessFacts) decision {
 		c.Namespace = cmp.Or(c.Namespace, sub.Object.GetNamespace())
 	}
 
-	v := c.grant(t, sub, accepted)
-	if accepted.Reason == reasonApprovalPending || accepted.Status == isTrue && c.Product.Spec.lacks(c.approvalOf(c.Spec.Plan)) {
+	v := c.decideSubscription(t, sub, accepted)
+	if accepted.Reason == reasonApprovalPending || accepted.Status == isTrue && c.Product.Spec.needsApproval(c.approvalOf(c.Spec.Plan)) {
 		name, request := c.request()
 		v.Composed[name] = desiredResource{Object: request, Ready: true}
 	}
@@ -138,8 +138,8 @@ func decideAccess(c accessFacts) decision {
 	return v
 }
 
-// grant is the decision about the Subscription, and the Usage that goes with it.
-func (c accessFacts) grant(t *target, sub *resource, accepted condition) decision {
+// decideSubscription decides about the Subscription, and the Usage that goes with it.
+func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condition) decision {
 	secret, token, refused := c.secrets(sub, t)
 	if refused != nil && accepted.Status == isTrue {
 		accepted = *refused
@@ -150,7 +150,12 @@ func (c accessFacts) grant(t *target, sub *resource, accepted condition) decisio
 
 	p := c.decidePermission(*t, sub)
 	if p.Message != "" {
-		accepted = notAccepted(p.Withheld, p.Message)
+		message := p.Message
+		if p.Withheld == reasonApprovalWithdrawn && accepted.Status != isTrue && c.Spec.Plan != t.Plan {
+			// The team has tried to move to another plan, and needs to know why that failed.
+			message += "; the move has not happened: " + accepted.Message
+		}
+		accepted = notAccepted(p.Withheld, message)
 	}
 	spec, unchanged, cleared := c.forProvider(*t, p, sub)
 	if len(unchanged) > 0 && accepted.Status == isTrue {

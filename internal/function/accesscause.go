@@ -32,8 +32,8 @@ func (c accessFacts) showCause(v *decision) {
 	cause := v.Conditions[i]
 	v.Status["reason"], v.Status["message"] = cause.Reason, cause.Message
 
-	passing := slices.Contains([]string{reasonLookingUp, reasonCreating, reasonPending, reasonReplacing, reasonNotPublished}, cause.Reason)
-	if passing || c.Namespace == "" || !v.NotReady && v.Composed[nameSubscription].Ready {
+	transient := slices.Contains([]string{reasonLookingUp, reasonCreating, reasonPending, reasonReplacing, reasonNotPublished}, cause.Reason)
+	if transient || c.Namespace == "" || !v.NotReady && v.Composed[nameSubscription].Ready {
 		return
 	}
 	v.Composed[cause.Reason] = desiredResource{Object: map[string]any{
@@ -42,6 +42,6 @@ func (c accessFacts) showCause(v *decision) {
 		"metadata":   map[string]any{"namespace": c.Namespace},
 		"data":       map[string]any{"message": cause.Message},
 	}}
-	// The ConfigMap keeps the access unready. An explicit verdict would suppress the message.
+	// The ConfigMap keeps the access unready. Setting Ready to false would suppress the message.
 	v.NotReady = false
 }

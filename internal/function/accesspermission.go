@@ -79,8 +79,8 @@ func (s productSpec) hasManualPlan() bool {
 	return slices.ContainsFunc(s.Plans, func(p productPlan) bool { return p.Approval == approvalManual })
 }
 
-// lacks reports whether the product offers the plan only with this approval, and has not given it.
-func (s productSpec) lacks(a approval) bool {
+// needsApproval reports whether the product offers the plan only with this approval, and has not given it.
+func (s productSpec) needsApproval(a approval) bool {
 	p, _ := s.plan(a.Plan)
 	return p.Approval == approvalManual && !slices.Contains(s.Approvals, a)
 }
@@ -107,7 +107,7 @@ type permission struct {
 
 // decidePermission decides whether the target's product suspends the Subscription. Removing the
 // product, or a plan that needed approval, must not end a suspension, so the Subscription
-// records what it needs of them.
+// records the suspension and its Manual plans in annotations.
 func (c accessFacts) decidePermission(t target, sub *resource) permission {
 	var earlier permission
 	if sub != nil {
@@ -144,7 +144,8 @@ func (c accessFacts) decidePermission(t target, sub *resource) permission {
 func (c accessFacts) request() (name string, object map[string]any) {
 	ref := c.Spec.ProductRef
 	namespace := cmp.Or(ref.Namespace, c.Namespace)
-	return fmt.Sprintf("%s%s/%s/%s", prefixRequest, namespace, ref.Name, c.Spec.Plan), map[string]any{
+	// The name has no plan: a Usage that is dropped stays until its using resource is gone.
+	return fmt.Sprintf("%s%s/%s", prefixRequest, namespace, ref.Name), map[string]any{
 		"apiVersion": usageAPIVersion,
 		"kind":       usageKind,
 		"metadata": map[string]any{
@@ -157,7 +158,7 @@ func (c accessFacts) request() (name string, object map[string]any) {
 			// A Usage across namespaces needs a using resource. A waiting access always has the
 			// ConfigMap of showCause, and perhaps nothing else.
 			"by":     map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "resourceSelector": map[string]any{"matchControllerRef": true}},
-			"reason": fmt.Sprintf("APIAccess %q waits for approval; have that deleted first, or stop allowing its namespace", c.Name),
+			"reason": fmt.Sprintf("APIAccess %q waits for approval; delete that APIAccess first, or stop allowing its namespace", c.Name),
 		},
 	}
 }

@@ -165,7 +165,7 @@ func TestAcrossNamespaces(t *testing.T) {
 			t.Run(name+"/"+xr, func(t *testing.T) {
 				rsp := tc.args.run(t, xr)
 				composed := rsp.GetDesired().GetResources()
-				got := outcome{Accepted: conditionIn(rsp, TypeAccepted).GetReason(), Ready: readyIn(rsp), Waits: composed[prefixRequest+"platform/books/gold"] != nil}
+				got := outcome{Accepted: conditionIn(rsp, TypeAccepted).GetReason(), Ready: readyIn(rsp), Waits: composed[prefixRequest+"platform/books"] != nil}
 				if sub := composed[nameSubscription]; sub != nil {
 					spec := fields(sub.GetResource().AsMap(), "spec")
 					got.Gets = text(spec, "forProvider", "apiId") + " " + text(spec, "forProvider", "subscriptionPlanId") + " " + text(spec, "forProvider", "status")
@@ -261,5 +261,13 @@ func TestDecideTTL(t *testing.T) {
 		if got := decideTTL(decision{}, condition{Status: isFalse, Since: since}, now); got != want {
 			t.Errorf("unresponsive since %q: want %s, got %s", since, want, got)
 		}
+	}
+}
+
+// A suspended team that moves to another plan learns why the move fails.
+func TestSuspensionShowsRefusedMove(t *testing.T) {
+	rsp := teamCase{access: []string{`spec: {plan: platinum}`}, subscription: []string{specGold, hasGold}}.run(t, "access")
+	if c := conditionIn(rsp, TypeAccepted); c.GetReason() != reasonApprovalWithdrawn || !strings.Contains(c.GetMessage(), `"platinum"`) {
+		t.Errorf("the access says %s: %s", c.GetReason(), c.GetMessage())
 	}
 }

@@ -32,8 +32,7 @@ const lastYear = 9999
 // rotationSpec returns a Subscription's replacementPolicy, rotation and expiresAt. Without its
 // product, a Subscription keeps the product's settings.
 //
-// Durations and times get the form in which the provider writes them back. In any other form,
-// the provider and Crossplane would overwrite each other.
+// Durations and times are parsed, and left out if the Subscription's CRD would refuse them.
 func (c accessFacts) rotationSpec(t target, sub *resource, ownToken bool) map[string]any {
 	var policy string
 	var r rotation

@@ -176,7 +176,7 @@ func checkConfig(t target) *condition {
 // checkApproval refuses a new plan that is not approved. decidePermission handles the current plan.
 func (c accessFacts) checkApproval(current *target) *condition {
 	a := c.approvalOf(c.Spec.Plan)
-	if !c.Product.Spec.lacks(a) || current != nil && current.Product == c.Spec.ProductRef && current.Plan == a.Plan {
+	if !c.Product.Spec.needsApproval(a) || current != nil && current.Product == c.Spec.ProductRef && current.Plan == a.Plan {
 		return nil
 	}
 	return refusal(reasonApprovalPending, "plan %q needs approval: %s", a.Plan, howToApprove(c.Spec.ProductRef, a))

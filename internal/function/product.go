@@ -166,7 +166,8 @@ func decideProduct(c productFacts) decision {
 			readyOf(apis), count(len(apis), "API", "APIs"), readyOf(plans), count(len(plans), "plan", "plans")),
 	}
 	if c.Spec.hasManualPlan() {
-		v.Status["waiting"], v.Status["waitingCount"] = c.waiting()
+		waiting := c.waiting()
+		v.Status["waiting"], v.Status["waitingCount"] = waiting, len(waiting)
 	}
 	v.Waiting = readyOf(apis) < len(apis) || readyOf(plans) < len(plans) || withdrawn.any()
 	avoidInvalidNames(c.Name, v.Composed)

@@ -35,7 +35,8 @@ const (
 	defaultHeader   = "Subscription-Key"
 )
 
-// maxWaiting bounds status.waiting. Every access receives the whole product with each reconcile.
+// maxWaiting bounds status.waiting and its count. Every access receives the whole product, and is
+// reconciled when the product's status changes.
 const maxWaiting = 20
 
 // validHeader matches the names that a Subscription's spec.invocation.header admits.
@@ -104,8 +105,8 @@ func limit(plan *resource) string {
 	}
 }
 
-// waiting returns the oldest requests for approval, and the number of all.
-func (c productFacts) waiting() (oldest []any, total int) {
+// waiting returns the oldest requests for approval.
+func (c productFacts) waiting() []any {
 	requests := slices.SortedFunc(slices.Values(c.Requests), func(a, b *unstructured.Unstructured) int {
 		return cmp.Or(a.GetCreationTimestamp().Compare(b.GetCreationTimestamp().Time),
 			strings.Compare(a.GetNamespace(), b.GetNamespace()), strings.Compare(a.GetName(), b.GetName()))
@@ -113,7 +114,7 @@ func (c productFacts) waiting() (oldest []any, total int) {
 	oldest, seen := []any{}, map[approval]bool{}
 	for _, r := range requests {
 		a := approval{Namespace: r.GetNamespace(), Name: r.GetAnnotations()[AnnotationAccess], Plan: r.GetAnnotations()[AnnotationPlan]}
-		if seen[a] || r.GetDeletionTimestamp() != nil || !c.Spec.lacks(a) {
+		if seen[a] || r.GetDeletionTimestamp() != nil || !c.Spec.needsApproval(a) {
 			continue
 		}
 		seen[a] = true
@@ -121,5 +122,5 @@ func (c productFacts) waiting() (oldest []any, total int) {
 			oldest = append(oldest, map[string]any{"namespace": a.Namespace, "name": a.Name, "plan": a.Plan})
 		}
 	}
-	return oldest, len(seen)
+	return oldest
 }

@@ -79,7 +79,7 @@ func TestWaiting(t *testing.T) {
 	}
 	rsp := runArgs(t, testArgs{XR: "openProduct", Change: patch(t, approved), Required: map[string][]testObject{requireRequests: requests}})
 	waiting := objects(statusIn(rsp), "waiting")
-	if total := statusIn(rsp)["waitingCount"]; len(waiting) != maxWaiting || total != 30.0 {
+	if total := statusIn(rsp)["waitingCount"]; len(waiting) != maxWaiting || total != float64(maxWaiting) {
 		t.Fatalf("%d of %v requests are listed", len(waiting), total)
 	}
 	if diff := cmp.Diff(map[string]any{"namespace": "shop", "name": "app-1", "plan": "gold"}, waiting[0]); diff != "" {
@@ -87,7 +87,7 @@ func TestWaiting(t *testing.T) {
 	}
 
 	// The product's selector matches the Usage of a waiting access.
-	usage := teamCase{access: []string{wantsGold}}.run(t, "access").GetDesired().GetResources()[prefixRequest+"platform/books/gold"].GetResource().AsMap()
+	usage := teamCase{access: []string{wantsGold}}.run(t, "access").GetDesired().GetResources()[prefixRequest+"platform/books"].GetResource().AsMap()
 	for key, want := range rsp.GetRequirements().GetResources()[requireRequests].GetMatchLabels().GetLabels() {
 		if got := text(usage, "metadata", "labels", key); got != want {
 			t.Errorf("label %s: want %q, got %q", key, want, got)

@@ -99,7 +99,7 @@ func TestManyAccesses(t *testing.T) {
 			w.edit(ask, `{"spec":{"plan":"gold"}}`)
 		}
 		w.eventually("the product counts them", func() error {
-			if got, _, _ := unstructured.NestedInt64(w.get(product).Object, "status", "waitingCount"); got != int64(n-1) {
+			if got, _, _ := unstructured.NestedInt64(w.get(product).Object, "status", "waitingCount"); got != int64(min(n-1, 20)) {
 				return fmt.Errorf("it counts %d", got)
 			}
 			return nil

@@ -1040,8 +1040,8 @@ spec:
                 maxItems: 20
                 type: array
               waitingCount:
-                description: Number of accesses that wait for approval. Unset if no
-                  plan needs approval.
+                description: Number of accesses that wait for approval, counted up
+                  to 20. Unset if no plan needs approval.
                 type: integer
             type: object
         required:
