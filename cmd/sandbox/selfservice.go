@@ -131,7 +131,7 @@ As the team mobile, request a plan that needs approval, with a claim:
 
 As the platform team, approve the request and look at the gateway:
 
-  kubectl -n platform patch apiproduct music --type merge -p '{"spec":{"approvals":[{"namespace":"mobile","name":"player","plan":"gold"}]}}'
+  kubectl -n platform patch apiproduct music --type json -p '[{"op":"add","path":"/spec/approvals/-","value":{"namespace":"mobile","name":"player","plan":"gold"}}]'
 `
 
 // instructions suggests commands to try as each team.

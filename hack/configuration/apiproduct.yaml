@@ -197,6 +197,8 @@ spec:
                   its access. An entry covers any APIAccess or claim of that name, also one that
                   is created later, for any API of the product.
                 type: array
+                # So that a JSON patch can append the first entry.
+                default: []
                 maxItems: 1000
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [namespace, name, plan]

@@ -660,6 +660,7 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               approvals:
+                default: []
                 description: Accesses that may use a plan with approval Manual. Removing
                   an entry suspends its access. An entry covers any APIAccess or claim
                   of that name, also one that is created later, for any API of the
