@@ -38,6 +38,7 @@ spec:
           url: http://books.example.org:8080/v2
       version: v2.0
     name: v2
+  approvals: []
   crossplane:
     resourceRefs:
     - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
