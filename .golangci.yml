@@ -216,12 +216,12 @@ linters:
               desc: the function is a program of its own
         protocol-buffers-stay-at-the-door:
           list-mode: lax
-          files: ["**/internal/function/**", "!**/internal/function/function.go", "!$test"]
+          files: ["**/internal/function/**", "!**/internal/function/function.go", "!**/internal/function/lookup.go", "!$test"]
           deny:
             - pkg: google.golang.org/protobuf
-              desc: what judges knows no protocol buffers
+              desc: only function.go and lookup.go use protocol buffers
             - pkg: github.com/crossplane/function-sdk-go
-              desc: what judges knows no protocol buffers
+              desc: only function.go and lookup.go use protocol buffers
         the-product-needs-no-emulator:
           list-mode: lax
           files:

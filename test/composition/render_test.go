@@ -110,7 +110,7 @@ func prepare(m *testing.M) (code int, err error) {
 		if err != nil {
 			return 1, err
 		}
-		defer stop()
+		defer stop() //nolint:revive // Both functions serve until the tests end.
 		functions = fmt.Appendf(functions, functionManifest, filepath.Base(binary), address)
 	}
 	shared.functions = filepath.Join(dir, "functions.yaml")
