@@ -35,9 +35,9 @@ import (
 // TestManyAccesses measures ACCESSES accesses to one product, in 20 namespaces, for docs/performance.md.
 // Run it alone: it leaves its objects in the shared cluster.
 func TestManyAccesses(t *testing.T) {
-	const namespaces, rest = 20, time.Minute
+	const namespaces, batch, rest = 20, 10, time.Minute
 	n, err := strconv.Atoi(os.Getenv("ACCESSES"))
-	if err != nil || n < 1 {
+	if err != nil || n < 4 {
 		t.Skip("ACCESSES gives no number of accesses")
 	}
 	w := in(t)
@@ -79,13 +79,18 @@ func TestManyAccesses(t *testing.T) {
 		w.apply(asks[0])
 		w.has(ready, asks[0])
 	})
-	measure("all Ready", func() {
-		w.apply(asks[1:]...)
-		w.has(ready, asks...)
-	})
-	before := w.coreCPU()
-	time.Sleep(rest)
-	t.Logf("at rest: %.1f%% of a core", 100*(w.coreCPU()-before).Seconds()/rest.Seconds())
+	// A burst would saturate a small API server, and Crossplane then reconciles each access in a loop.
+	for _, upTo := range [][2]int{{1, n / 4}, {n / 4, n}} {
+		measure(fmt.Sprintf("accesses %d to %d Ready", upTo[0]+1, upTo[1]), func() {
+			for some := range slices.Chunk(asks[upTo[0]:upTo[1]], batch) {
+				w.apply(some...)
+				w.has(ready, some...)
+			}
+		})
+		before := w.coreCPU()
+		time.Sleep(rest)
+		t.Logf("%d at rest: %.1f%% of a core", upTo[1], 100*(w.coreCPU()-before).Seconds()/rest.Seconds())
+	}
 	measure("withdrawal at the gateway", func() {
 		w.edit(product, `{"spec":{"approvals":null}}`)
 		w.granted(asks[0], "gold", "INACTIVE")
@@ -94,8 +99,8 @@ func TestManyAccesses(t *testing.T) {
 		w.edit(product, approval)
 		w.granted(asks[0], "gold", "ACTIVE")
 	})
-	measure("all others wait for approval", func() {
-		for _, ask := range asks[1:] {
+	measure("more wait for approval than the status lists", func() {
+		for _, ask := range asks[1:min(n, 25)] {
 			w.edit(ask, `{"spec":{"plan":"gold"}}`)
 		}
 		w.eventually("the product counts them", func() error {
