@@ -161,7 +161,7 @@ func (s handleScheme[M, O, D]) chooseHandle(ctx context.Context, mg M, o observa
 	case s.adapter.Identify(earlier).Owner == s.owner(mg).String():
 		return a.RequestedID, a.Preset, nil
 	}
-	return handle, preset, waitFor(s.createWindow(mg), "waiting for an earlier create with another handle: its response was lost, and it may still take effect")
+	return handle, preset, WaitFor(s.createWindow(mg), "waiting for an earlier create with another handle: its response was lost, and it may still take effect")
 }
 
 // read adds the object with the handle to an observation.

@@ -131,7 +131,7 @@ func (e *external[M, O, D]) refuse(ctx context.Context, mg M, o observation[M, O
 // confirmGone returns nil once a deleted resource can leave nothing behind.
 func (e *external[M, O, D]) confirmGone(mg M, o observation[M, O]) error {
 	if a := o.attempt; pending(a) && (o.object == nil || cmp.Or(o.identity.Name, o.identity.ID) != a.RequestedID) {
-		if err := waitFor(e.createWindow(mg), "waiting for an earlier create: its response was lost, and it may still take effect"); err != nil {
+		if err := WaitFor(e.createWindow(mg), "waiting for an earlier create: its response was lost, and it may still take effect"); err != nil {
 			return err
 		}
 	}
@@ -175,5 +175,5 @@ func (e *external[M, O, D]) manage(ctx context.Context, mg M, o observation[M, O
 }
 
 func (e *external[M, O, D]) awaitOtherCreate(o observation[M, O]) error {
-	return waitFor(o.otherCreate, e.words().otherCreatePending())
+	return WaitFor(o.otherCreate, e.words().otherCreatePending())
 }

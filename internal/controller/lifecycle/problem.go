@@ -110,8 +110,8 @@ func Report(mg resource.Managed, err error) error {
 // pendingCreatePoll is how often the gateway is read while a create may still take effect.
 const pendingCreatePoll = 10 * time.Second
 
-// waitFor returns an error that requeues the resource, unless no time remains.
-func waitFor(remaining time.Duration, message string) error {
+// WaitFor returns an error that requeues the resource, unless no time remains.
+func WaitFor(remaining time.Duration, message string) error {
 	if remaining <= 0 {
 		return nil
 	}

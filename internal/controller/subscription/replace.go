@@ -45,7 +45,7 @@ import (
 // Each reconcile takes one step. This file gathers the facts, replace_decide.go chooses the step,
 // replace_create.go and replace_steps.go take it, and replace_records.go stores the state.
 //
-// The type is the part of an observation that the steps read.
+// The struct holds the part of an observation that the steps read.
 type replacement struct {
 	step step
 
@@ -129,7 +129,7 @@ func (e *external) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 		u := updateFacts{Desired: d, Renamed: checkExternalName(b, cr), Immutable: checkImmutable(b, d, live), Token: o.token.state, TokenProblem: o.token.problem}
 		o.live, o.replacement.status = *live, statusForBoth(u, live)
 		f.Blocked = u.blocker() != nil || d.Plan.Pending
-		f.Token, f.Tried = o.token.state, triedBefore(in, o.token)
+		f.Token, f.TokenUnverifiable = o.token.state, tokenUnverifiable(in, o.token)
 		f.StatusDiffers = o.replacement.status != live.Status
 		f.MustRevoke = f.StatusDiffers && d.revokes()
 		f.PlanDiffers = d.Plan.ID != live.SubscriptionPlanID

@@ -85,10 +85,12 @@ type replacementFacts struct {
 
 	PlanRestoredRecently bool
 
-	// Token compares the spec's token with the published token. Tried is true if the token is
-	// unknown, and a create with it was refused without showing whether it is new.
+	// Token compares the spec's token with the published token.
 	Token tokenState
-	Tried bool
+
+	// TokenUnverifiable is true if the token is unknown, and a create with that token was refused
+	// without showing whether the token is new.
+	TokenUnverifiable bool
 
 	// Gone is true if the gateway lacks the owned subscription. MustRevoke is true if that
 	// subscription's status differs, and the desired status denies access.
@@ -158,7 +160,7 @@ func (f replacementFacts) secondIsObsolete() bool {
 
 // newToken reports whether the spec's token is, or may be, new to the gateway.
 func (f replacementFacts) newToken() bool {
-	return f.Token == tokenChanged || f.Token == tokenUnknown && !f.Tried
+	return f.Token == tokenChanged || f.Token == tokenUnknown && !f.TokenUnverifiable
 }
 
 // decideStart decides whether a change needs a new subscription.

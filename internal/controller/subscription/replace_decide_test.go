@@ -29,7 +29,7 @@ func drawReplacementFacts(t *rapid.T) replacementFacts {
 	f := replacementFacts{
 		Legacy: flag("legacy"), Wanted: flag("wanted"), Allowed: flag("allowed"), Blocked: flag("blocked"),
 		AllowDowntime: flag("downtime"), PlanRestoredRecently: flag("restored"),
-		Token: draw(t, "token", tokenUnmanaged, tokenApplied, tokenChanged, tokenUnknown, tokenMissing), Tried: flag("tried"),
+		Token: draw(t, "token", tokenUnmanaged, tokenApplied, tokenChanged, tokenUnknown, tokenMissing), TokenUnverifiable: flag("tried"),
 		Gone: draw(t, "gone", false, false, true), HasSentToken: flag("sent"),
 		Create: draw(t, "create", createNone, createNone, createNone, createUnanswered, createFound, createOver),
 		Phase:  draw(t, "phase", "", "", v1alpha1.ReplacementPropagating, v1alpha1.ReplacementRetiring, v1alpha1.ReplacementBridging, v1alpha1.ReplacementRotating),

@@ -81,8 +81,8 @@ func pendingReplacement(in inputs) *record.Replaces {
 	return in.attempt.Replaces
 }
 
-// triedBefore reports whether a create with this version of the token's Secret was refused.
-func triedBefore(in inputs, t token) bool {
+// tokenUnverifiable reports whether a create with this version of the token's Secret was refused.
+func tokenUnverifiable(in inputs, t token) bool {
 	a := in.attempt
 	return a != nil && a.Outcome == record.Refused && a.Replaces != nil && a.Replaces.ID == in.baseline.ID && sameVersion(a.Replaces.Token, t.version)
 }

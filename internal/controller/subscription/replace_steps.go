@@ -22,7 +22,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -30,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -52,7 +52,7 @@ func (e *external) replace(ctx context.Context, cr *v1alpha1.Subscription, o obs
 	case stepRecordCreate:
 		err = e.recordCreate(ctx, cr, o, o.replacement.found, nil)
 	case stepAwaitCreate:
-		err = kind.RetryAfter(errors.Errorf("the gateway did not answer a request that replaces subscription %q, and may still carry it out; the replacement waits until that request has expired", o.baseline.ID), min(e.untilSettled(cr), pendingCreatePoll))
+		err = lifecycle.WaitFor(e.untilSettled(cr), fmt.Sprintf("the gateway did not answer a request that replaces subscription %q, and may still carry it out; the replacement waits until that request has expired", o.baseline.ID))
 	case stepPublish:
 		err = e.publishSent(ctx, cr, o)
 	case stepRotateOwned:
@@ -67,9 +67,6 @@ func (e *external) replace(ctx context.Context, cr *v1alpha1.Subscription, o obs
 	}
 	return err
 }
-
-// pendingCreatePoll is how often the result of an unanswered create is looked for.
-const pendingCreatePoll = 10 * time.Second
 
 // putStatuses sends the status to each subscription that lacks it, even if the other request fails.
 func (e *external) putStatuses(ctx context.Context, cr *v1alpha1.Subscription, o observation) error {
