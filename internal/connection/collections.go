@@ -27,7 +27,10 @@ import (
 
 // collections are the lists that the provider caches of each gateway. A new kind declares its
 // collection in this file and adds it here.
-var collections = []cacheable{restAPIs, plans, plansByName, subscriptions, planNames, llmProviderTemplates}
+var collections = []cacheable{
+	restAPIs, plans, plansByName, subscriptions, planNames,
+	managedSecrets, mcps, llmProviderTemplates, llmProviders, llmProxies,
+}
 
 var restAPIs = &collection[ObservedRestAPI]{
 	subscriber: gateway.KindRestAPI,
@@ -113,6 +116,37 @@ var llmProviderTemplates = &collection[gateway.LLMProviderTemplate]{
 	},
 }
 
+var managedSecrets = &collection[gateway.ManagedSecret]{
+	subscriber: gateway.KindManagedSecret,
+	source: func(c *gateway.Client) observation.Source[gateway.ManagedSecret] {
+		return observation.Source[gateway.ManagedSecret]{
+			List: c.ListManagedSecrets,
+			Get:  c.GetManagedSecret,
+			ID:   func(s *gateway.ManagedSecret) string { return s.Name },
+			Same: (*gateway.ManagedSecret).SameVersion,
+		}
+	},
+}
+
+var (
+	mcps         = artifactCollection[gateway.MCPSpec](gateway.KindMCP)
+	llmProviders = artifactCollection[gateway.LLMProviderSpec](gateway.KindLLMProvider)
+	llmProxies   = artifactCollection[gateway.LLMProxySpec](gateway.KindLLMProxy)
+)
+
+func artifactCollection[S gateway.ArtifactSpec[S]](kind gateway.Kind) *collection[gateway.Artifact[S]] {
+	return &collection[gateway.Artifact[S]]{
+		subscriber: kind,
+		source: func(c *gateway.Client) observation.Source[gateway.Artifact[S]] {
+			return observation.Source[gateway.Artifact[S]]{
+				List: gateway.ArtifactsOf[S](c).List,
+				Get:  gateway.ArtifactsOf[S](c).Get,
+				ID:   func(a *gateway.Artifact[S]) string { return a.Metadata.Name },
+			}
+		},
+	}
+}
+
 // ObserveRestAPI returns the API with a handle, from the cache if that is recent enough.
 func (g *Gateway) ObserveRestAPI(ctx context.Context, l ReadOptions, handle string) (*ObservedRestAPI, error) {
 	return restAPIs.get(ctx, g, l, handle)
@@ -137,6 +171,31 @@ func (g *Gateway) ObserveSubscription(ctx context.Context, l ReadOptions, id str
 // ObserveLLMProviderTemplate returns the template with a handle in the same way.
 func (g *Gateway) ObserveLLMProviderTemplate(ctx context.Context, l ReadOptions, handle string) (*gateway.LLMProviderTemplate, error) {
 	return llmProviderTemplates.get(ctx, g, l, handle)
+}
+
+// ObserveManagedSecret returns the secret with a handle in the same way, and always detailed. A
+// list has no details, so the secret itself is read once after each write.
+func (g *Gateway) ObserveManagedSecret(ctx context.Context, l ReadOptions, handle string) (*gateway.ManagedSecret, error) {
+	s, err := managedSecrets.get(ctx, g, l, handle)
+	if err != nil {
+		return nil, err
+	}
+	return g.DetailManagedSecret(ctx, s)
+}
+
+// ObserveMCP returns the MCP proxy with a handle in the same way.
+func (g *Gateway) ObserveMCP(ctx context.Context, l ReadOptions, handle string) (*gateway.MCP, error) {
+	return mcps.get(ctx, g, l, handle)
+}
+
+// ObserveLLMProvider returns the LLM provider with a handle in the same way.
+func (g *Gateway) ObserveLLMProvider(ctx context.Context, l ReadOptions, handle string) (*gateway.LLMProvider, error) {
+	return llmProviders.get(ctx, g, l, handle)
+}
+
+// ObserveLLMProxy returns the LLM proxy with a handle in the same way.
+func (g *Gateway) ObserveLLMProxy(ctx context.Context, l ReadOptions, handle string) (*gateway.LLMProxy, error) {
+	return llmProxies.get(ctx, g, l, handle)
 }
 
 // ObservePlanID returns the ID of the plan with a name, or "" if there is none, for a

@@ -38,12 +38,14 @@ func RestAPIExpression(spec gateway.RestAPISpec, observed *gateway.RestAPI) (str
 		}
 	}
 	spec.SubscriptionPlans = nil
+	return Expression(spec)
+}
+
+// Expression returns the first field of a spec that has a template expression, or "".
+func Expression[S any](spec S) (string, error) {
 	// Decoding also reveals expressions that are escaped in a policy's params.
 	decoded, err := decode(spec)
-	if err != nil {
-		return "", err
-	}
-	return expressionUnder("spec.forProvider", decoded), nil
+	return expressionUnder("spec.forProvider", decoded), err
 }
 
 func expressionUnder(path string, value any) string {

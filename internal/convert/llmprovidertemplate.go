@@ -18,32 +18,20 @@ package convert
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // LLMProviderTemplate returns the body for a spec. Owner is the value of the owner annotation, if
-// any. A spec has the gateway's field names and shapes, so JSON converts it.
+// any.
 func LLMProviderTemplate(handle string, p v1alpha1.LlmProviderTemplateParameters, owner string) (gateway.LLMProviderTemplateWrite, error) {
-	out := gateway.LLMProviderTemplateWrite{Name: handle, Labels: maps.Clone(p.Labels), Annotations: map[string]string{}}
-	maps.Copy(out.Annotations, p.Annotations)
-	if out.Annotations[v1alpha1.AnnotationOwner] = owner; owner == "" {
-		delete(out.Annotations, v1alpha1.AnnotationOwner)
-	}
-	raw, err := json.Marshal(p)
-	if err != nil {
-		return out, errors.Wrap(err, "cannot encode forProvider")
-	}
-	err = json.Unmarshal(raw, &out.Spec)
-	return out, errors.Wrap(err, "cannot decode forProvider")
+	spec, err := wireSpec[gateway.LLMProviderTemplateSpec](p)
+	return gateway.LLMProviderTemplateWrite{Name: handle, Labels: maps.Clone(p.Labels), Annotations: withOwner(p.Annotations, owner), Spec: spec}, err
 }
 
 // KeepGroupAndVersion adds the template's group and version to an update that leaves them out. The
@@ -116,9 +104,6 @@ func IsBuiltInTemplate(handle string, observed *gateway.LLMProviderTemplate) boo
 		observed != nil && observed.Spec.ManagedBy == BuiltInManager && observed.Metadata.Annotations[v1alpha1.AnnotationOwner] == ""
 }
 
-// maxTemplateUsers limits how many LLM providers a message names.
-const maxTemplateUsers = 5
-
 // TemplateUsers describes the first few LLM providers that name a template, sorted by handle. A
 // provider that names its template by an expression counts too: only the gateway can render it.
 func TemplateUsers(handle string, providers []gateway.LLMProvider) []string {
@@ -131,9 +116,5 @@ func TemplateUsers(handle string, providers []gateway.LLMProvider) []string {
 			users = append(users, fmt.Sprintf("%q (whose template is an expression that may name this one)", p.Metadata.Name))
 		}
 	}
-	slices.Sort(users)
-	if more := len(users) - maxTemplateUsers; more > 0 {
-		return append(users[:maxTemplateUsers], fmt.Sprintf("and %d more", more))
-	}
-	return users
+	return firstUsers(users)
 }

@@ -17,45 +17,19 @@ limitations under the License.
 package convert
 
 import (
-	"encoding/json"
-	"maps"
 	"slices"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// annotationArtifactID pins the internal ID of an API. A create with the internal ID of another
-// API overwrites that API, so no spec may set the annotation.
-const annotationArtifactID = "gateway.api-platform.wso2.com/artifact-id"
-
 // RestAPI returns the body for a spec. Plans are the names of all its plans, with references
 // resolved, and owner is the value of the owner annotation, if any.
-//
-// A spec has the gateway's field names and shapes, so JSON converts it. A test fills every field
-// to prove that.
 func RestAPI(handle string, p v1alpha1.RestApiParameters, plans []string, owner string) (gateway.RestAPIWrite, error) {
-	out := gateway.RestAPIWrite{Name: handle, Labels: maps.Clone(p.Labels), Annotations: maps.Clone(p.Annotations)}
-	if out.Annotations == nil {
-		out.Annotations = map[string]string{}
-	}
-	out.Annotations[v1alpha1.AnnotationOwner] = owner
-	if owner == "" {
-		delete(out.Annotations, v1alpha1.AnnotationOwner)
-	}
-
-	raw, err := json.Marshal(p)
-	if err != nil {
-		return out, errors.Wrap(err, "cannot encode forProvider")
-	}
-	if err := json.Unmarshal(raw, &out.Spec); err != nil {
-		return out, errors.Wrap(err, "cannot decode forProvider")
-	}
+	out, err := artifact[gateway.RestAPISpec](handle, p, p.Labels, p.Annotations, owner)
 	out.Spec.SubscriptionPlans = slices.Clone(plans)
 	out.Spec.Vhosts = withoutDefaults(out.Spec.Vhosts)
-	return out, nil
+	return out, err
 }
 
 // gatewayDefault stands for the gateway's default host.
@@ -78,18 +52,4 @@ func withoutDefaults(v *gateway.Vhosts) *gateway.Vhosts {
 		return nil
 	}
 	return &out
-}
-
-// KeepArtifactID adds the API's pinned ID to an update, which would otherwise erase it.
-func KeepArtifactID(w gateway.RestAPIWrite, observed *gateway.RestAPI) gateway.RestAPIWrite {
-	id, ok := observed.Metadata.Annotations[annotationArtifactID]
-	if !ok {
-		return w
-	}
-	w.Annotations = maps.Clone(w.Annotations)
-	if w.Annotations == nil {
-		w.Annotations = map[string]string{}
-	}
-	w.Annotations[annotationArtifactID] = id
-	return w
 }

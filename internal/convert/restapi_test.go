@@ -56,6 +56,8 @@ func fill(v reflect.Value, n *int) {
 		v.SetString("text-" + strconv.Itoa(*n))
 	case reflect.Int64:
 		v.SetInt(int64(*n))
+	case reflect.Bool:
+		v.SetBool(true)
 	default:
 		panic("fill does not know " + v.Kind().String())
 	}
@@ -153,6 +155,8 @@ func fillWire(v reflect.Value) {
 		v.SetString("x")
 	case reflect.Int64:
 		v.SetInt(1)
+	case reflect.Bool:
+		v.SetBool(true)
 	default:
 		panic("fillWire does not know " + v.Kind().String())
 	}

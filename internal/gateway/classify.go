@@ -76,6 +76,9 @@ func readEnvelope(status int, body []byte) (envelope, bool) {
 // gateway's own error format.
 func classify(kind Kind, verb Verb, status int, env envelope, fromGateway bool) (Reason, Subject) {
 	message := strings.ToLower(env.message)
+	if reason, subject, ok := classifyMisleading(kind, verb, status, message); ok && fromGateway {
+		return reason, subject
+	}
 	switch status {
 	case http.StatusUnauthorized:
 		return ReasonUnauthorized, ""
@@ -173,7 +176,7 @@ func classifyInvalid(kind Kind, message string, fields []FieldError) (Reason, Su
 
 func conflictSubject(kind Kind, message string) Subject {
 	switch kind {
-	case KindRestAPI:
+	case KindRestAPI, KindMCP, KindLLMProvider, KindLLMProxy:
 		if strings.Contains(message, "handle") {
 			return SubjectID
 		}
@@ -182,10 +185,8 @@ func conflictSubject(kind Kind, message string) Subject {
 		}
 	case KindSubscriptionPlan:
 		return SubjectName
-	case KindLLMProviderTemplate:
+	case KindLLMProviderTemplate, KindManagedSecret:
 		return SubjectID
-	case KindLLMProvider:
-		// The client does not write LLM providers.
 	case KindSubscription:
 		// The message does not help: a taken ID and a taken token give the same conflict.
 	}

@@ -99,6 +99,8 @@ type Client struct {
 	o        Options
 	http     *http.Client
 	location atomic.Pointer[Endpoint]
+
+	secretDetails secretDetails
 }
 
 // New returns a client.

@@ -96,6 +96,9 @@ const (
 	SubjectID     Subject = "id"
 	SubjectName   Subject = "name"
 	SubjectSecret Subject = "secret"
+
+	SubjectTemplate Subject = "template"
+	SubjectProvider Subject = "provider"
 )
 
 // FieldError is a validation error for one field of the request.
@@ -155,6 +158,8 @@ func (e *Error) operation() string {
 	switch {
 	case e.Verb == VerbProbe || e.Kind == "":
 		return "reach the gateway"
+	case e.Verb == VerbList && e.Kind == KindLLMProxy:
+		return "list the LlmProxies"
 	case e.Verb == VerbList:
 		return "list the " + string(e.Kind) + "s"
 	case e.ID == "":

@@ -26,12 +26,20 @@ const (
 	KindSubscription        Kind = "Subscription"
 	KindLLMProviderTemplate Kind = "LlmProviderTemplate"
 	KindLLMProvider         Kind = "LlmProvider"
+	KindLLMProxy            Kind = "LlmProxy"
+	KindMCP                 Kind = "Mcp"
+	// KindManagedSecret is the one kind that the gateway names otherwise: Secret.
+	KindManagedSecret Kind = "ManagedSecret"
 )
 
 // ManagedKinds returns the kinds that have a managed resource of the same name. A kind comes
 // after the kinds that it refers to.
 func ManagedKinds() []Kind {
-	return []Kind{KindSubscriptionPlan, KindRestAPI, KindSubscription, KindLLMProviderTemplate}
+	return []Kind{
+		KindManagedSecret,
+		KindSubscriptionPlan, KindRestAPI, KindSubscription,
+		KindMCP, KindLLMProviderTemplate, KindLLMProvider, KindLLMProxy,
+	}
 }
 
 // ShowsGatewayID reports whether objects of the kind contain the ID of their gateway.
@@ -39,4 +47,6 @@ func (k Kind) ShowsGatewayID() bool { return k == KindSubscriptionPlan || k == K
 
 // ListsFromMemory reports whether the gateway answers a list of the kind from its memory while its
 // database is down, so that a successful list does not show that the gateway works.
-func (k Kind) ListsFromMemory() bool { return k == KindLLMProviderTemplate || k == KindLLMProvider }
+func (k Kind) ListsFromMemory() bool {
+	return k == KindLLMProviderTemplate || k == KindLLMProvider || k == KindLLMProxy
+}

@@ -16,26 +16,92 @@ limitations under the License.
 
 package gateway
 
-import "context"
+// LLMProvider is the connection to an LLM vendor's API.
+type LLMProvider = Artifact[LLMProviderSpec]
 
-// LLMProvider is the part of an LLM provider that shows which template it uses. The rest is not
-// decoded: gateway 1.1.0 includes the vendor's key.
-type LLMProvider struct {
-	Metadata Metadata        `json:"metadata"`
-	Spec     LLMProviderSpec `json:"spec"`
-}
+// LLMProviderWrite creates an LLM provider or replaces it.
+type LLMProviderWrite = ArtifactWrite[LLMProviderSpec]
 
-// LLMProviderSpec is the decoded part of an LLM provider's spec.
+// LLMProviders returns the calls for LLM providers.
+func (c *Client) LLMProviders() Artifacts[LLMProviderSpec] { return ArtifactsOf[LLMProviderSpec](c) }
+
+// LLMProviderSpec is everything a gateway accepts in the spec of an LLM provider.
 type LLMProviderSpec struct {
+	Common
+
 	// Template is the handle of a template, or an expression that the gateway renders to a handle.
-	Template string `json:"template"`
+	Template            string                `json:"template"`
+	UpstreamDefinitions []UpstreamDefinition  `json:"upstreamDefinitions,omitempty"`
+	Upstream            AuthenticatedUpstream `json:"upstream"`
+	AccessControl       AccessControl         `json:"accessControl"`
+
+	LLMPolicies
 }
 
-// ListLLMProviders returns all LLM providers, deployed or not.
-func (c *Client) ListLLMProviders(ctx context.Context) ([]LLMProvider, error) {
-	return listAll(ctx, c, resource[LLMProvider]{
-		kind: KindLLMProvider, path: "llm-providers", list: "providers",
-		id:          func(p *LLMProvider) string { return p.Metadata.Name },
-		gatewayInfo: func(*LLMProvider) Outcome { return Outcome{} },
-	}, nil)
+// Modes of an AccessControl.
+const (
+	AllowAll = "allow_all"
+	DenyAll  = "deny_all"
+)
+
+// AccessControl says which paths of a vendor's API the gateway forwards.
+type AccessControl struct {
+	Mode       string     `json:"mode"`
+	Exceptions []LLMRoute `json:"exceptions,omitempty"`
+}
+
+// LLMRoute selects requests by path and method. Both may be wildcards.
+type LLMRoute struct {
+	Path    string   `json:"path"`
+	Methods []string `json:"methods"`
+}
+
+// LLMPolicies are the policies of an LLM provider or proxy.
+type LLMPolicies struct {
+	GlobalPolicies    []Policy     `json:"globalPolicies,omitempty"`
+	OperationPolicies []PathPolicy `json:"operationPolicies,omitempty"`
+	// Policies is the older form of OperationPolicies, which has no execution condition.
+	Policies []PathPolicy `json:"policies,omitempty"`
+}
+
+// PathPolicy applies a policy to some paths.
+type PathPolicy struct {
+	Name               string       `json:"name"`
+	Version            string       `json:"version"`
+	ExecutionCondition string       `json:"executionCondition,omitempty"`
+	Paths              []PolicyPath `json:"paths"`
+}
+
+// PolicyPath holds a policy's params for some requests.
+type PolicyPath struct {
+	LLMRoute
+
+	Params Params `json:"params,omitempty"`
+}
+
+// WithAuth implements ArtifactSpec.
+func (s LLMProviderSpec) WithAuth(replace func(path string, a *Auth) *Auth) LLMProviderSpec {
+	s.Upstream.Auth = replace("upstream.auth", s.Upstream.Auth)
+	return s
+}
+
+func (LLMProviderSpec) route() artifactRoute {
+	return artifactRoute{KindLLMProvider, "llm-providers", "providers"}
+}
+
+func (s LLMProviderSpec) droppedBy110() []FieldError {
+	return append(s.LLMPolicies.droppedBy110(), removeIfSet(
+		fieldUse{"resilience", s.Resilience.isSet()},
+		fieldUse{"upstreamDefinitions", len(s.UpstreamDefinitions) > 0},
+		fieldUse{"upstream.auth", s.Upstream.Auth.isOther()})...)
+}
+
+func (a *Auth) isOther() bool { return a != nil && a.Type == AuthOther }
+
+func (p LLMPolicies) droppedBy110() []FieldError {
+	fields := removeIfSet(fieldUse{"globalPolicies", len(p.GlobalPolicies) > 0}, fieldUse{"operationPolicies", len(p.OperationPolicies) > 0})
+	for i := range fields {
+		fields[i].Message = "use policies instead"
+	}
+	return fields
 }

@@ -93,13 +93,8 @@ func (w LLMProviderTemplateWrite) wire(at Endpoint) any {
 func (w LLMProviderTemplateWrite) secrets() []Secret { return nil }
 
 func (w LLMProviderTemplateWrite) droppedBy110() []FieldError {
-	var fields []FieldError
-	for _, f := range []struct{ name, value string }{{"groupId", w.Spec.GroupID}, {"version", w.Spec.Version}, {"managedBy", w.Spec.ManagedBy}} {
-		if f.value != "" {
-			fields = append(fields, FieldError{Field: "spec." + f.name, Message: "remove it"})
-		}
-	}
-	return fields
+	s := w.Spec
+	return removeIfSet(fieldUse{"groupId", s.GroupID != ""}, fieldUse{"version", s.Version != ""}, fieldUse{"managedBy", s.ManagedBy != ""})
 }
 
 func llmProviderTemplates() resource[LLMProviderTemplate] {
@@ -133,7 +128,7 @@ func (c *Client) UpdateLLMProviderTemplate(ctx context.Context, handle string, w
 }
 
 // DeleteLLMProviderTemplate deletes a template, even if an LLM provider names it. The gateway then
-// fails at its next start, so check ListLLMProviders first.
+// fails at its next start, so list the LLM providers first.
 func (c *Client) DeleteLLMProviderTemplate(ctx context.Context, handle string) error {
 	return deleteOne(ctx, c, llmProviderTemplates(), handle)
 }

@@ -19,7 +19,6 @@ package gateway
 import (
 	"context"
 	"errors"
-	"strings"
 	"time"
 )
 
@@ -29,15 +28,9 @@ const (
 	StateUndeployed = "undeployed"
 )
 
-// RestAPI is an API as the gateway reports it. Its identity is the handle,
-// Metadata.Name. A list resolves $version in Spec.Context, a get does not.
-type RestAPI struct {
-	APIVersion string          `json:"apiVersion,omitempty"`
-	Kind       string          `json:"kind,omitempty"`
-	Metadata   Metadata        `json:"metadata"`
-	Spec       RestAPISpec     `json:"spec"`
-	Status     *ResourceStatus `json:"status,omitempty"`
-}
+// RestAPI is an API as the gateway reports it. A list resolves $version in Spec.Context, a get
+// does not.
+type RestAPI = Artifact[RestAPISpec]
 
 // Metadata of an object that has a handle.
 type Metadata struct {
@@ -76,9 +69,19 @@ type RestAPISpec struct {
 }
 
 // ResolvedContext is the context with $version resolved, as a list has it.
-func (s *RestAPISpec) ResolvedContext() string {
-	return strings.ReplaceAll(s.Context, "$version", s.Version)
+func (s RestAPISpec) ResolvedContext() string { return s.Summary().ResolvedContext() }
+
+// Summary implements ArtifactSpec.
+func (s RestAPISpec) Summary() Summary {
+	return Summary{DisplayName: s.DisplayName, Version: s.Version, Context: s.Context, DeploymentState: s.DeploymentState}
 }
+
+// WithAuth implements ArtifactSpec. An API has no auth.
+func (s RestAPISpec) WithAuth(func(path string, a *Auth) *Auth) RestAPISpec { return s }
+
+func (RestAPISpec) route() artifactRoute { return artifactRoute{KindRestAPI, "rest-apis", "apis"} }
+
+func (s RestAPISpec) droppedBy110() []FieldError { return droppedBy110(s) }
 
 // UpstreamDefinition is a backend that upstreams can refer to by name.
 type UpstreamDefinition struct {
@@ -188,62 +191,34 @@ type HeaderMatch struct {
 	Type string `json:"type,omitempty"`
 }
 
-// RestAPIWrite creates an API or replaces it as a whole: labels, annotations and
-// fields that are absent are gone afterwards.
-type RestAPIWrite struct {
-	// Name is the handle.
-	Name        string
-	Labels      map[string]string
-	Annotations map[string]string
-	Spec        RestAPISpec
-}
+// RestAPIWrite creates an API or replaces it.
+type RestAPIWrite = ArtifactWrite[RestAPISpec]
 
-func (w RestAPIWrite) wire(at Endpoint) any {
-	return RestAPI{
-		APIVersion: at.apiVersion(), Kind: string(KindRestAPI),
-		Metadata: Metadata{Name: w.Name, Labels: w.Labels, Annotations: w.Annotations},
-		Spec:     w.Spec,
-	}
-}
-
-func (w RestAPIWrite) secrets() []Secret { return nil }
-
-func (w RestAPIWrite) droppedBy110() []FieldError { return droppedBy110(w.Spec) }
-
-func restAPIs() resource[RestAPI] {
-	return resource[RestAPI]{
-		kind: KindRestAPI, path: "rest-apis", list: "apis",
-		id:          func(a *RestAPI) string { return a.Metadata.Name },
-		gatewayInfo: func(*RestAPI) Outcome { return Outcome{} },
-	}
-}
+func restAPIs() resource[RestAPI] { return artifacts[RestAPISpec]() }
 
 // ListRestAPIs returns all APIs.
 func (c *Client) ListRestAPIs(ctx context.Context) ([]RestAPI, error) {
-	return listAll(ctx, c, restAPIs(), nil)
+	return ArtifactsOf[RestAPISpec](c).List(ctx)
 }
 
 // GetRestAPI returns the API with a handle.
 func (c *Client) GetRestAPI(ctx context.Context, handle string) (*RestAPI, error) {
-	return getOne(ctx, c, restAPIs(), handle)
+	return ArtifactsOf[RestAPISpec](c).Get(ctx, handle)
 }
 
 // CreateRestAPI creates an API under the handle w.Name.
 func (c *Client) CreateRestAPI(ctx context.Context, w RestAPIWrite) (*RestAPI, error) {
-	// A handle that could not be used in a path afterwards must not be created.
-	return createOne(ctx, c, restAPIs(), w.Name, w, &w.Name)
+	return ArtifactsOf[RestAPISpec](c).Create(ctx, w)
 }
 
-// UpdateRestAPI replaces the API with a handle, which w.Name must equal.
+// UpdateRestAPI replaces the API with a handle, whatever w.Name is.
 func (c *Client) UpdateRestAPI(ctx context.Context, handle string, w RestAPIWrite) (*RestAPI, error) {
-	// For some kinds, a different handle in the body renames the object.
-	w.Name = handle
-	return updateOne(ctx, c, restAPIs(), handle, w)
+	return ArtifactsOf[RestAPISpec](c).Update(ctx, handle, w)
 }
 
 // DeleteRestAPI deletes an API, and with it its subscriptions and keys.
 func (c *Client) DeleteRestAPI(ctx context.Context, handle string) error {
-	return deleteOne(ctx, c, restAPIs(), handle)
+	return ArtifactsOf[RestAPISpec](c).Delete(ctx, handle)
 }
 
 // Probe makes a cheap authenticated read: a list of APIs with a filter that matches none. Both

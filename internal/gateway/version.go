@@ -128,7 +128,7 @@ func probeQuery() url.Values { return url.Values{"displayName": {"~"}} }
 func droppedBy110(s RestAPISpec) []FieldError {
 	var fields []FieldError
 	resilience := func(path string, r *Resilience) {
-		if r != nil && *r != (Resilience{}) {
+		if r.isSet() {
 			fields = append(fields, FieldError{Field: path + ".resilience", Message: "remove it"})
 		}
 	}

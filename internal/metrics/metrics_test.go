@@ -289,9 +289,9 @@ func TestCounters(t *testing.T) {
 
 // A rate needs a first value, so what can be counted is there before it is.
 func TestCountersBeginAtZero(t *testing.T) {
-	m := New("v1")
+	m, kinds := New("v1"), len(gateway.ManagedKinds())
 	for name, want := range map[string]int{
-		"apiplatform_wakeups_total": 20, "apiplatform_holdoffs_total": 4, "apiplatform_adoptions_total": 4, "apiplatform_conflicts_total": 4,
+		"apiplatform_wakeups_total": 5 * kinds, "apiplatform_holdoffs_total": kinds, "apiplatform_adoptions_total": kinds, "apiplatform_conflicts_total": kinds,
 		"apiplatform_status_only_updates_total": 1, "apiplatform_token_rotations_total": 1,
 	} {
 		if got := testutil.CollectAndCount(m, name); got != want {

@@ -241,7 +241,7 @@ func templateClientChecks() []check {
 		}},
 		{fact: "the client sees which template an LLM provider names", run: func(t *testing.T, g *gatewayUnderTest) {
 			provider := g.provider(t, "openai")
-			listed, err := g.typed(t, g.admin).ListLLMProviders(t.Context())
+			listed, err := g.typed(t, g.admin).LLMProviders().List(t.Context())
 			if err != nil {
 				t.Fatal(err)
 			}

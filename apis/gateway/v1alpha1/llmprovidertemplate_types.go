@@ -168,6 +168,10 @@ type LlmProviderTemplateObservation struct {
 	// Who maintains the template, according to the gateway. Unset on gateway 1.1.0.
 	// +optional
 	ManagedBy string `json:"managedBy,omitempty"`
+	// Digest of the settings that the gateway copies into LLM providers and proxies. When it
+	// changes, the provider updates the LlmProviders that use this template.
+	// +optional
+	Revision string `json:"revision,omitempty"`
 	// True if the template comes with the gateway, so that it can only be observed.
 	// +optional
 	BuiltIn bool `json:"builtIn,omitempty"`
@@ -213,8 +217,9 @@ type LlmProviderTemplateSpec struct {
 
 	// Complete definition of the template on the gateway. An update replaces the whole
 	// template, so settings that are missing here are removed, also from an adopted
-	// template. An LLM provider keeps its copy of the former settings until the LLM
-	// provider is updated. Strings may contain template expressions such as
+	// template. After a change, the provider updates the LlmProviders and LlmProxies that
+	// use the template. LLM providers that it does not manage keep the former settings
+	// until their next update. Strings may contain template expressions such as
 	// {{ env "NAME" }}, which the gateway evaluates, unless the provider config sets
 	// templateExpressions to Deny.
 	ForProvider LlmProviderTemplateParameters `json:"forProvider"`

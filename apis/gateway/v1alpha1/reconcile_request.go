@@ -56,3 +56,43 @@ func (mg *LlmProviderTemplate) GetLastHandledReconcileAt() string {
 func (mg *LlmProviderTemplate) SetLastHandledReconcileAt(token string) {
 	mg.Status.SetLastHandledReconcileAt(token)
 }
+
+// GetLastHandledReconcileAt of this ManagedSecret.
+func (mg *ManagedSecret) GetLastHandledReconcileAt() string {
+	return mg.Status.GetLastHandledReconcileAt()
+}
+
+// SetLastHandledReconcileAt of this ManagedSecret.
+func (mg *ManagedSecret) SetLastHandledReconcileAt(token string) {
+	mg.Status.SetLastHandledReconcileAt(token)
+}
+
+// GetLastHandledReconcileAt of this Mcp.
+func (mg *Mcp) GetLastHandledReconcileAt() string {
+	return mg.Status.GetLastHandledReconcileAt()
+}
+
+// SetLastHandledReconcileAt of this Mcp.
+func (mg *Mcp) SetLastHandledReconcileAt(token string) {
+	mg.Status.SetLastHandledReconcileAt(token)
+}
+
+// GetLastHandledReconcileAt of this LlmProvider.
+func (mg *LlmProvider) GetLastHandledReconcileAt() string {
+	return mg.Status.GetLastHandledReconcileAt()
+}
+
+// SetLastHandledReconcileAt of this LlmProvider.
+func (mg *LlmProvider) SetLastHandledReconcileAt(token string) {
+	mg.Status.SetLastHandledReconcileAt(token)
+}
+
+// GetLastHandledReconcileAt of this LlmProxy.
+func (mg *LlmProxy) GetLastHandledReconcileAt() string {
+	return mg.Status.GetLastHandledReconcileAt()
+}
+
+// SetLastHandledReconcileAt of this LlmProxy.
+func (mg *LlmProxy) SetLastHandledReconcileAt(token string) {
+	mg.Status.SetLastHandledReconcileAt(token)
+}

@@ -114,7 +114,7 @@ func (a adapter) Validate(mg managed, desired body, observed *object) error {
 // CheckDelete keeps a template that an LLM provider names. The gateway would delete the template,
 // and then fail at its next start. The list is read live, and its failure blocks the deletion too.
 func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
-	providers, err := a.Gateway.ListLLMProviders(ctx)
+	providers, err := a.Gateway.LLMProviders().List(ctx)
 	users := convert.TemplateUsers(observed.Metadata.Name, providers)
 	if err != nil || len(users) == 0 {
 		return nil, err

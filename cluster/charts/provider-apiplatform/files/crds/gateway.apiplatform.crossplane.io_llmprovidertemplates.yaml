@@ -87,8 +87,9 @@ spec:
                 description: |-
                   Complete definition of the template on the gateway. An update replaces the whole
                   template, so settings that are missing here are removed, also from an adopted
-                  template. An LLM provider keeps its copy of the former settings until the LLM
-                  provider is updated. Strings may contain template expressions such as
+                  template. After a change, the provider updates the LlmProviders and LlmProxies that
+                  use the template. LLM providers that it does not manage keep the former settings
+                  until their next update. Strings may contain template expressions such as
                   {{ env "NAME" }}, which the gateway evaluates, unless the provider config sets
                   templateExpressions to Deny.
                 properties:
@@ -576,6 +577,11 @@ spec:
                       How this resource came to own the template: Created, Adopted (under
                       spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
                       annotation).
+                    type: string
+                  revision:
+                    description: |-
+                      Digest of the settings that the gateway copies into LLM providers and proxies. When it
+                      changes, the provider updates the LlmProviders that use this template.
                     type: string
                   updatedAt:
                     description: Time when any client last updated the template on

@@ -1,0 +1,80 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package convert
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// LLMProvider returns the body for a spec. Template is the handle of its template, with references
+// resolved, and owner is the value of the owner annotation, if any. The auth has no value yet.
+func LLMProvider(handle string, p v1alpha1.LlmProviderParameters, template, owner string) (gateway.LLMProviderWrite, error) {
+	out, err := artifact[gateway.LLMProviderSpec](handle, p, p.Labels, p.Annotations, owner)
+	out.Spec.Template = template
+	return out, err
+}
+
+// LLMProxy returns the body for a spec. Providers are the handles of its provider and then of each
+// additional one, with references resolved. Owner is the value of the owner annotation, if any. No
+// auth has a value yet.
+func LLMProxy(handle string, p v1alpha1.LlmProxyParameters, providers []string, owner string) (gateway.LLMProxyWrite, error) {
+	out, err := artifact[gateway.LLMProxySpec](handle, p, p.Labels, p.Annotations, owner)
+	if err != nil {
+		return out, err
+	}
+	if want := 1 + len(p.AdditionalProviders); len(providers) != want {
+		return out, errors.Errorf("got %d handles for %d LLM providers", len(providers), want)
+	}
+	out.Spec.Provider.ID = providers[0]
+	for i, id := range providers[1:] {
+		out.Spec.AdditionalProviders[i].ID = id
+	}
+	return out, nil
+}
+
+// ProviderUsers describes the first few LLM proxies that name an LLM provider, sorted by handle. A
+// proxy that names a provider by an expression counts too: only the gateway can render it.
+func ProviderUsers(handle string, proxies []gateway.LLMProxy) []string {
+	var users []string
+	for _, p := range proxies {
+		switch ids := p.Spec.ProviderIDs(); {
+		case slices.ContainsFunc(ids, func(id string) bool { return strings.EqualFold(id, handle) }): // SQL Server ignores case.
+			users = append(users, fmt.Sprintf("%q", p.Metadata.Name))
+		case strings.Contains(strings.Join(ids, " "), ExpressionStart):
+			users = append(users, fmt.Sprintf("%q (whose provider is an expression that may name this one)", p.Metadata.Name))
+		}
+	}
+	return firstUsers(users)
+}
+
+// maxUsers limits how many users of an object a message names.
+const maxUsers = 5
+
+func firstUsers(users []string) []string {
+	slices.Sort(users)
+	if more := len(users) - maxUsers; more > 0 {
+		return append(users[:maxUsers], fmt.Sprintf("and %d more", more))
+	}
+	return users
+}

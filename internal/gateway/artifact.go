@@ -1,0 +1,244 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import (
+	"context"
+	"strings"
+)
+
+// An Artifact is an object that the gateway routes requests to: an API, an MCP proxy, an LLM
+// provider or an LLM proxy. Its identity is the handle, Metadata.Name.
+type Artifact[S ArtifactSpec[S]] struct {
+	APIVersion string          `json:"apiVersion,omitempty"`
+	Kind       string          `json:"kind,omitempty"`
+	Metadata   Metadata        `json:"metadata"`
+	Spec       S               `json:"spec"`
+	Status     *ResourceStatus `json:"status,omitempty"`
+}
+
+// An ArtifactSpec is everything a gateway accepts in the spec of one kind of artifact. S is the
+// type of the spec itself.
+type ArtifactSpec[S any] interface {
+	// Summary returns the fields that all kinds have.
+	Summary() Summary
+
+	// WithAuth returns a copy in which every auth, absent or not, is the result of replace. The
+	// path is the auth's in the spec, such as upstream.auth.
+	WithAuth(replace func(path string, a *Auth) *Auth) S
+
+	versionedPayload
+	route() artifactRoute
+}
+
+// An artifactRoute locates a kind of artifact in the management API.
+type artifactRoute struct {
+	kind       Kind
+	path, list string
+}
+
+// Summary holds the fields that all kinds of artifact have.
+type Summary struct {
+	DisplayName, Version, Context, DeploymentState string
+}
+
+// ResolvedContext is the context with $version resolved.
+func (s Summary) ResolvedContext() string {
+	return strings.ReplaceAll(s.Context, "$version", s.Version)
+}
+
+// Common holds the fields that MCP proxies, LLM providers and LLM proxies share.
+type Common struct {
+	DisplayName     string      `json:"displayName"`
+	Version         string      `json:"version"`
+	Context         string      `json:"context,omitempty"`
+	Vhost           string      `json:"vhost,omitempty"`
+	Resilience      *Resilience `json:"resilience,omitempty"`
+	DeploymentState string      `json:"deploymentState,omitempty"`
+}
+
+// Summary returns the fields that all kinds have.
+func (c Common) Summary() Summary {
+	return Summary{DisplayName: c.DisplayName, Version: c.Version, Context: c.Context, DeploymentState: c.DeploymentState}
+}
+
+// Types of Auth. An MCP proxy sends its header whatever the type.
+const (
+	AuthAPIKey = "api-key"
+	AuthOther  = "other"
+	AuthNone   = "none"
+)
+
+// Auth is the credential that an artifact sends to its backend.
+type Auth struct {
+	Type   string `json:"type"`
+	Header string `json:"header,omitempty"`
+	// Value is a template expression that names a secret, never the credential itself. It is empty
+	// in every response: gateway 1.2.0 hides it, and the client drops the value that 1.1.0 shows.
+	Value string `json:"value,omitempty"`
+}
+
+// WithoutValue returns a copy without the value, or nil for nil.
+func (a *Auth) WithoutValue() *Auth {
+	if a == nil {
+		return nil
+	}
+	return &Auth{Type: a.Type, Header: a.Header}
+}
+
+// AuthenticatedUpstream is a backend with the credential for it.
+type AuthenticatedUpstream struct {
+	Upstream
+
+	Auth *Auth `json:"auth,omitempty"`
+}
+
+// ArtifactWrite creates an artifact or replaces it as a whole: labels, annotations and fields that
+// are absent are gone afterwards. The exception is the auth of an MCP proxy, see MCPSpec.
+type ArtifactWrite[S ArtifactSpec[S]] struct {
+	// Name is the handle.
+	Name        string
+	Labels      map[string]string
+	Annotations map[string]string
+	Spec        S
+}
+
+func (w ArtifactWrite[S]) wire(at Endpoint) any {
+	kind := w.Spec.route().kind
+	return Artifact[S]{
+		APIVersion: at.apiVersion(), Kind: string(kind),
+		Metadata: Metadata{Name: w.Name, Labels: w.Labels, Annotations: w.Annotations},
+		Spec: w.Spec.WithAuth(func(_ string, a *Auth) *Auth {
+			switch {
+			case at.is110() && (a == nil || a.Type != AuthAPIKey):
+				// Gateway 1.1.0 knows no other type, and takes absence for no credential.
+				return nil
+			case a == nil && kind != KindMCP:
+				// Gateway 1.2.0 would keep the stored credential, and send it to a changed URL.
+				return &Auth{Type: AuthNone}
+			}
+			return a
+		}),
+	}
+}
+
+func (w ArtifactWrite[S]) secrets() []Secret { return nil }
+
+func (w ArtifactWrite[S]) droppedBy110() []FieldError { return w.Spec.droppedBy110() }
+
+// Artifacts calls the gateway for one kind of artifact.
+type Artifacts[S ArtifactSpec[S]] struct{ client *Client }
+
+// ArtifactsOf returns the calls for the kind of artifact whose spec is S.
+func ArtifactsOf[S ArtifactSpec[S]](c *Client) Artifacts[S] { return Artifacts[S]{c} }
+
+// Kind returns the kind of the artifacts.
+func (Artifacts[S]) Kind() Kind { return artifacts[S]().kind }
+
+func artifacts[S ArtifactSpec[S]]() resource[Artifact[S]] {
+	var spec S
+	r := spec.route()
+	return resource[Artifact[S]]{
+		kind: r.kind, path: r.path, list: r.list,
+		id:          func(a *Artifact[S]) string { return a.Metadata.Name },
+		gatewayInfo: func(*Artifact[S]) Outcome { return Outcome{} },
+	}
+}
+
+func withoutValues[S ArtifactSpec[S]](a *Artifact[S], err error) (*Artifact[S], error) {
+	if a != nil {
+		a.Spec = a.Spec.WithAuth(func(_ string, auth *Auth) *Auth { return auth.WithoutValue() })
+	}
+	return a, err
+}
+
+// List returns all artifacts of the kind, deployed or not.
+func (a Artifacts[S]) List(ctx context.Context) ([]Artifact[S], error) {
+	listed, err := listAll(ctx, a.client, artifacts[S](), nil)
+	for i := range listed {
+		_, _ = withoutValues(&listed[i], nil)
+	}
+	return listed, err
+}
+
+// Get returns the artifact with a handle. Its 404 proves absence, except for an API.
+func (a Artifacts[S]) Get(ctx context.Context, handle string) (*Artifact[S], error) {
+	return withoutValues(getOne(ctx, a.client, artifacts[S](), handle))
+}
+
+// Create creates an artifact under the handle w.Name. The gateway deploys it whatever its
+// deploymentState says.
+func (a Artifacts[S]) Create(ctx context.Context, w ArtifactWrite[S]) (*Artifact[S], error) {
+	// A handle that could not be used in a path afterwards must not be created.
+	return withoutValues(createOne(ctx, a.client, artifacts[S](), w.Name, w, &w.Name))
+}
+
+// Update replaces the artifact with a handle, whatever w.Name is.
+func (a Artifacts[S]) Update(ctx context.Context, handle string, w ArtifactWrite[S]) (*Artifact[S], error) {
+	// For all kinds but RestApi, another handle in the body would rename the artifact.
+	w.Name = handle
+	updated, err := withoutValues(updateOne(ctx, a.client, artifacts[S](), handle, w))
+	if kind := a.Kind(); IsNotFound(err) && (kind == KindMCP || kind == KindLLMProxy) {
+		return nil, a.explainNotFound(ctx, handle, *AsError(err))
+	}
+	return updated, err
+}
+
+// explainNotFound corrects the 404 of an update if the artifact exists. The gateway answers 404 to
+// almost every failed update of an MCP proxy, and to an LLM proxy with an unknown LLM provider.
+func (a Artifacts[S]) explainNotFound(ctx context.Context, handle string, failure Error) error {
+	switch _, err := a.Get(ctx, handle); {
+	case IsNotFound(err):
+		return &failure
+	case err != nil:
+		return err
+	}
+	if failure.Kind == KindLLMProxy {
+		failure.Reason, failure.Subject = ReasonMissingDependency, SubjectProvider
+		failure.Message = "one of its LLM providers does not exist"
+		return &failure
+	}
+	failure.Reason = ReasonInvalid
+	failure.Message = "the gateway gives this answer, and no reason, to any invalid update; check specVersion, and the names, versions and params of the policies"
+	return &failure
+}
+
+// Delete deletes an artifact, and with it its keys and subscriptions.
+//
+// Before deleting an LLM provider, check that no LLM proxy names it. If one has it as its provider,
+// the gateway deletes the keys and then refuses. If one has it in additionalProviders, the gateway
+// deletes it and then fails at its next start.
+func (a Artifacts[S]) Delete(ctx context.Context, handle string) error {
+	return deleteOne(ctx, a.client, artifacts[S](), handle)
+}
+
+// removeIfSet returns an error for each field that is set.
+func removeIfSet(fields ...fieldUse) (errs []FieldError) {
+	for _, f := range fields {
+		if f.set {
+			errs = append(errs, FieldError{Field: "spec." + f.name, Message: "remove it"})
+		}
+	}
+	return errs
+}
+
+type fieldUse struct {
+	name string
+	set  bool
+}
+
+func (r *Resilience) isSet() bool { return r != nil && *r != (Resilience{}) }

@@ -1,0 +1,92 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import (
+	"fmt"
+	"slices"
+)
+
+// LLMProxy is an application's entry to LLM providers.
+type LLMProxy = Artifact[LLMProxySpec]
+
+// LLMProxyWrite creates an LLM proxy or replaces it.
+type LLMProxyWrite = ArtifactWrite[LLMProxySpec]
+
+// LLMProxies returns the calls for LLM proxies.
+func (c *Client) LLMProxies() Artifacts[LLMProxySpec] { return ArtifactsOf[LLMProxySpec](c) }
+
+// LLMProxySpec is everything a gateway accepts in the spec of an LLM proxy.
+type LLMProxySpec struct {
+	Common
+
+	Provider            ProxyProvider        `json:"provider"`
+	AdditionalProviders []AdditionalProvider `json:"additionalProviders,omitempty"`
+
+	LLMPolicies
+}
+
+// ProxyProvider names an LLM provider, with the API key that the proxy sends to it.
+type ProxyProvider struct {
+	ID   string `json:"id"`
+	Auth *Auth  `json:"auth,omitempty"`
+}
+
+// AdditionalProvider is an LLM provider that policies can select.
+type AdditionalProvider struct {
+	ProxyProvider
+
+	As          string       `json:"as,omitempty"`
+	Transformer *Transformer `json:"transformer,omitempty"`
+}
+
+// Transformer is a policy that translates requests and responses for another vendor.
+type Transformer struct {
+	Type    string `json:"type"`
+	Version string `json:"version"`
+	Params  Params `json:"params,omitempty"`
+}
+
+// ProviderIDs returns the handles of the proxy's LLM providers, the default one first.
+func (s LLMProxySpec) ProviderIDs() []string {
+	ids := []string{s.Provider.ID}
+	for _, p := range s.AdditionalProviders {
+		ids = append(ids, p.ID)
+	}
+	return ids
+}
+
+// WithAuth implements ArtifactSpec.
+func (s LLMProxySpec) WithAuth(replace func(path string, a *Auth) *Auth) LLMProxySpec {
+	s.Provider.Auth = replace("provider.auth", s.Provider.Auth)
+	s.AdditionalProviders = slices.Clone(s.AdditionalProviders)
+	for i, p := range s.AdditionalProviders {
+		s.AdditionalProviders[i].Auth = replace(fmt.Sprintf("additionalProviders[%d].auth", i), p.Auth)
+	}
+	return s
+}
+
+func (LLMProxySpec) route() artifactRoute {
+	return artifactRoute{KindLLMProxy, "llm-proxies", "proxies"}
+}
+
+func (s LLMProxySpec) droppedBy110() []FieldError {
+	return append(s.LLMPolicies.droppedBy110(), removeIfSet(
+		fieldUse{"resilience", s.Resilience.isSet()},
+		fieldUse{"additionalProviders", len(s.AdditionalProviders) > 0},
+		fieldUse{"provider.auth", s.Provider.Auth.isOther()})...)
+}
