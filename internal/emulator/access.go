@@ -23,6 +23,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"golang.org/x/crypto/bcrypt"
 )
 
 const (
@@ -76,25 +78,28 @@ type refusal struct {
 
 // refuse returns the refusal of a request, or nil if it is allowed.
 func (a *access) refuse(r *http.Request, allowed []Role) *refusal {
+	// Checking a hash is slow, so it runs outside the lock. set replaces users and tokens, and
+	// never changes them in place.
 	a.mu.RLock()
-	defer a.mu.RUnlock()
-	if a.immutable && (r.Method == http.MethodPost || r.Method == http.MethodPut || r.Method == http.MethodDelete) {
+	users, bearer, immutable := a.users, a.bearer, a.immutable
+	a.mu.RUnlock()
+	if immutable && (r.Method == http.MethodPost || r.Method == http.MethodPut || r.Method == http.MethodDelete) {
 		return &refusal{
 			status:  http.StatusMethodNotAllowed,
 			message: "Gateway is in immutable mode. Mutating operations are not allowed.",
 		}
 	}
-	if len(a.users) == 0 && len(a.bearer) == 0 {
+	if len(users) == 0 && len(bearer) == 0 {
 		return nil
 	}
 	header := r.Header.Get("Authorization")
 	var roles []Role
 	var known bool
 	switch {
-	case len(a.users) > 0 && strings.HasPrefix(header, schemeBasic):
-		roles, known = a.basic(strings.TrimPrefix(header, schemeBasic))
-	case len(a.bearer) > 0 && strings.HasPrefix(header, schemeBearer):
-		roles, known = a.bearer[strings.TrimPrefix(header, schemeBearer)]
+	case len(users) > 0 && strings.HasPrefix(header, schemeBasic):
+		roles, known = basicRoles(users, strings.TrimPrefix(header, schemeBasic))
+	case len(bearer) > 0 && strings.HasPrefix(header, schemeBearer):
+		roles, known = bearer[strings.TrimPrefix(header, schemeBearer)]
 	default:
 		return &refusal{http.StatusUnauthorized, "skip_authz", "no valid authentication credentials provided"}
 	}
@@ -109,7 +114,7 @@ func (a *access) refuse(r *http.Request, allowed []Role) *refusal {
 	return &refusal{http.StatusForbidden, "forbidden", "forbidden"}
 }
 
-func (a *access) basic(encoded string) ([]Role, bool) {
+func basicRoles(users []User, encoded string) ([]Role, bool) {
 	decoded, err := base64.StdEncoding.DecodeString(encoded)
 	if err != nil {
 		return nil, false
@@ -118,10 +123,17 @@ func (a *access) basic(encoded string) ([]Role, bool) {
 	if !ok {
 		return nil, false
 	}
-	for _, u := range a.users {
+	for _, u := range users {
 		if strings.EqualFold(u.Name, name) {
-			return u.Roles, subtle.ConstantTimeCompare([]byte(u.Password), []byte(password)) == 1
+			return u.Roles, u.hasPassword(password)
 		}
 	}
 	return nil, false
+}
+
+func (u User) hasPassword(password string) bool {
+	if u.PasswordHash != "" {
+		return bcrypt.CompareHashAndPassword([]byte(u.PasswordHash), []byte(password)) == nil
+	}
+	return subtle.ConstantTimeCompare([]byte(u.Password), []byte(password)) == 1
 }

@@ -83,6 +83,10 @@ type User struct {
 	// Password in clear text.
 	Password string
 
+	// PasswordHash is a bcrypt hash that takes the place of Password. As on a real gateway, it
+	// is verified on every request.
+	PasswordHash string
+
 	// Roles the user has.
 	Roles []Role
 }

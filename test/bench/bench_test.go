@@ -18,18 +18,15 @@ package main
 
 import (
 	"bytes"
-	"fmt"
 	"math"
 	"net/http"
 	"net/url"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 func TestCallOf(t *testing.T) {
@@ -54,8 +51,8 @@ func TestCallOf(t *testing.T) {
 			want: call{Verb: "get", Resource: "namespaces", Name: "kube-system", Whole: true},
 		},
 		"Event": {
-			reason: "Events are counted apart.", method: http.MethodPost, url: "/apis/events.k8s.io/v1/namespaces/ns/events",
-			want: call{Verb: "create", Group: "events.k8s.io", Resource: "events", Namespace: "ns", Whole: true},
+			reason: "An event is a write.", method: http.MethodPost, url: "/apis/events.k8s.io/v1/namespaces/ns/events",
+			want: call{Verb: "create", Group: "events.k8s.io", Resource: "events", Namespace: "ns", Whole: true}, writes: true,
 		},
 		"Lease": {
 			reason: "A lease is not work.", method: http.MethodPut, url: "/apis/coordination.k8s.io/v1/namespaces/ns/leases/l",
@@ -107,49 +104,6 @@ func TestCallOf(t *testing.T) {
 	}
 }
 
-func TestVisitOf(t *testing.T) {
-	cases := map[string]struct {
-		reason, path string
-		want         visit
-	}{
-		"One":       {"It has an ID.", "/api/management/v1/subscriptions/one", visit{Method: http.MethodGet, Kind: "subscriptions", ID: "one"}},
-		"All":       {"A list has none.", "/api/management/v1/subscriptions", visit{Method: http.MethodGet, Kind: "subscriptions"}},
-		"Shortened": {"The base path may be left out.", "/subscription-plans/gold", visit{Method: http.MethodGet, Kind: "subscription-plans", ID: "gold"}},
-	}
-	for name, tc := range cases {
-		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(tc.want, visitOf(http.MethodGet, tc.path, time.Time{})); diff != "" {
-				t.Errorf("%s -want, +got:\n%s", tc.reason, diff)
-			}
-		})
-	}
-}
-
-// The writes to an object that was edited tell nothing about a creation.
-func TestWritesPerObject(t *testing.T) {
-	var calls []call
-	for _, name := range []string{"a", "b", "c", "d"} {
-		calls = append(calls,
-			call{Verb: "patch", Resource: "subscriptions", Name: name, Status: http.StatusOK},
-			call{Verb: "create", Resource: "providerconfigusages", Status: http.StatusCreated},
-			call{Verb: "create", Resource: "events"},
-			call{Verb: "get", Resource: "secrets", Name: name},
-		)
-	}
-	calls = append(calls,
-		call{Verb: "patch", Resource: "subscriptions", Name: "a", Status: http.StatusOK},
-		call{Verb: "update", Resource: "subscriptions", Subresource: "status", Name: "b", Status: http.StatusConflict},
-	)
-	got, parts := writesPerObject(calls, 4, sets.New("a"))
-	want := 1 + 1 + 1.0/3
-	if math.Abs(got-want) > 1e-9 {
-		t.Errorf("%v writes per object, want %v", got, want)
-	}
-	if diff := cmp.Diff("providerconfigusages create 1, subscriptions patch 1, subscriptions/status update (409) 0.33", parts); diff != "" {
-		t.Errorf("-want, +got:\n%s", diff)
-	}
-}
-
 func TestPercentile(t *testing.T) {
 	var hundred []time.Duration
 	for i := range 100 {
@@ -194,7 +148,7 @@ func TestParseUsage(t *testing.T) {
 		}
 	}
 	if _, err := parseUsage(stat, "Name: x"); err == nil {
-		t.Error("memory that nobody told was read")
+		t.Error("a status without memory was accepted")
 	}
 }
 
@@ -223,130 +177,105 @@ func TestVerdict(t *testing.T) {
 	}
 }
 
-func aReport(n int, date string, figure float64) *report {
-	r := &report{n: n, machine: machine{date: date, commit: "abc", cpu: "A CPU, fast", cores: 2, version: "go1", load: "0.1"}}
-	r.add(
-		row{"4 idle", figureRequests, "1/min", figure, none(), 1000, atMost(10)},
-		row{"8 memory", figureRSS, "MiB", 40, none(), 60, atMost(100)},
-	)
-	return r
-}
-
-func TestTable(t *testing.T) {
-	r := aReport(1000, "2026-01-02", 12.5)
-	r.note("a note")
-	var out bytes.Buffer
-	if err := r.table(&out); err != nil {
-		t.Fatal(err)
-	}
-	want := `N = 1000, at abc, on A CPU, fast, 2 cores, go1, 2026-01-02, load 0.1 before
-
-scenario  figure                                        unit   provider  floor  direct  goal    verdict
-4 idle    gateway requests, direct without its limit  1/min  12.5      -      1000    <= 10   NOT REACHED
-8 memory  memory after settling                       MiB    40        -      60      <= 100  reached
-
-a note
-`
-	squeeze := func(s string) string { return strings.Join(strings.Fields(s), " ") }
-	if diff := cmp.Diff(squeeze(want), squeeze(out.String())); diff != "" {
-		t.Errorf("-want, +got:\n%s", diff)
-	}
-	var widths []int
-	for line := range strings.Lines(out.String()) {
-		if i := strings.Index(line, "1/min"); i > 0 {
-			widths = append(widths, i)
-		}
-		if i := strings.Index(line, "MiB"); i > 0 {
-			widths = append(widths, i)
-		}
-	}
-	if len(widths) != 2 || widths[0] != widths[1] {
-		t.Errorf("the columns are not aligned:\n%s", out.String())
-	}
-	if missed := r.missed(); len(missed) != 1 || missed[0].scenario != "4 idle" {
-		t.Errorf("missed %v", missed)
-	}
-}
-
-// What was measured again is replaced, all else is kept, and pictures show the last.
-func TestSave(t *testing.T) {
-	dir := t.TempDir()
-	var records [][]string
-	for _, r := range []*report{aReport(10000, "2026-01-02", 30), aReport(1000, "2026-01-02", 20), aReport(1000, "2026-01-02", 10), aReport(1000, "2026-01-03", 5), aReport(100, "2026-01-01", 0)} {
-		var err error
-		if records, err = r.save(dir); err != nil {
-			t.Fatal(err)
-		}
-	}
-	var got []string
-	for _, r := range records {
-		if r[columnFigure] == figureRequests {
-			got = append(got, fmt.Sprint(r[columnN], " ", r[columnDate], " ", r[columnProvider]))
-		}
-	}
-	if diff := cmp.Diff([]string{"100 2026-01-01 0", "1000 2026-01-02 10", "1000 2026-01-03 5", "10000 2026-01-02 30"}, got); diff != "" {
-		t.Errorf("records -want, +got:\n%s", diff)
-	}
-	again, err := load(filepath.Join(dir, csvName))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(records, again); diff != "" {
-		t.Errorf("read again -want, +got:\n%s", diff)
-	}
-	if diff := cmp.Diff([]point{{100, 0}, {1000, 5}, {10000, 30}}, series(records, figureRequests, columnProvider), cmp.AllowUnexported(point{})); diff != "" {
-		t.Errorf("series -want, +got:\n%s", diff)
-	}
-	if err := draw(records, dir); err != nil {
-		t.Fatal(err)
-	}
-	for _, p := range pictures() {
-		if b, err := os.ReadFile(filepath.Join(dir, p.file)); err != nil || !bytes.Contains(b, []byte("direct")) {
-			t.Errorf("%s does not show the direct one: %v", p.file, err)
-		}
-	}
-}
-
-// There is no figure of somebody whom a row does not apply to.
-func TestSeriesWithout(t *testing.T) {
-	r := aReport(1000, "2026-01-02", 1)
-	if got := series(r.records(), figureRequests, columnFloor); got != nil {
-		t.Errorf("got %v", got)
-	}
-}
-
-func TestDecades(t *testing.T) {
-	cases := map[string]struct {
-		reason           string
-		from, to         float64
-		wantFrom, wantTo float64
-	}{
-		"Between": {"What lies between is shown.", 20, 300, 10, 1000},
-		"Exact":   {"A power of ten is a bound.", 0.1, 1000, 0.1, 1000},
-		"One":     {"One point has room on both sides.", 1000, 1000, 100, 10000},
-	}
-	for name, tc := range cases {
-		t.Run(name, func(t *testing.T) {
-			if from, to := decades(tc.from, tc.to); math.Abs(from/tc.wantFrom-1)+math.Abs(to/tc.wantTo-1) > 1e-9 {
-				t.Errorf("%s got %v to %v", tc.reason, from, to)
-			}
-		})
-	}
-}
-
-func TestWhole(t *testing.T) {
-	for d, want := range map[time.Duration]time.Duration{0: time.Minute, time.Second: time.Minute, time.Minute: time.Minute, 61 * time.Second: 2 * time.Minute} {
-		if got := whole(d, time.Minute); got != want {
-			t.Errorf("%s is %s, want %s", d, got, want)
-		}
-	}
-}
-
 func TestCPUModel(t *testing.T) {
 	if got := cpuModel("processor\t: 0\nmodel name\t: A  CPU: fast\nflags\t: x\n"); got != "A CPU: fast" {
 		t.Errorf("got %q", got)
 	}
 	if got := cpuModel("nothing"); got != "" {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestRequestLabel(t *testing.T) {
+	for path, want := range map[string]string{
+		"/api/management/v1/subscriptions/one":  "GET subscriptions/{id}",
+		"/api/management/v1/subscriptions":      "GET subscriptions",
+		"/proxy/api/management/v0.9/rest-apis/": "GET rest-apis",
+		"/subscription-plans/gold":              "GET subscription-plans/{id}",
+	} {
+		if got := requestOf(http.MethodGet, path).label(); got != want {
+			t.Errorf("%s is %q, want %q", path, got, want)
+		}
+	}
+}
+
+func TestWritesOf(t *testing.T) {
+	got := writesOf([]call{
+		{Verb: "patch", Resource: "subscriptions"},
+		{Verb: "update", Resource: "subscriptions", Subresource: "status", Status: http.StatusConflict},
+		{Verb: "create", Resource: "events"},
+		{Verb: "create", Resource: "events"},
+		{Verb: "delete", Resource: "providerconfigusages", Status: http.StatusOK},
+		{Verb: "update", Resource: "providerconfigs", Subresource: "status"},
+		{Verb: "get", Resource: "secrets"},
+	}, 2)
+	want := "events create 1, providerconfigusages delete 0.50, providerconfigusages delete (garbage collector) 0.50, " +
+		"subscriptions patch 0.50, subscriptions/status update (409) 0.50"
+	if diff := cmp.Diff(want, got.per(2)); diff != "" || got.total() != 6 {
+		t.Errorf("%v writes, want 6; -want, +got:\n%s", got.total(), diff)
+	}
+}
+
+func TestSelectScenarios(t *testing.T) {
+	for only, want := range map[string]string{
+		"burst/*/bcrypt":     "burst/legacy/bcrypt burst/in-place/bcrypt",
+		"hang, burst/legacy": "burst/legacy/plain burst/legacy/bcrypt hang",
+		"lone,lone":          "lone",
+		"lone,bursts":        "",
+	} {
+		c := defaults()
+		c.only = only
+		selected, err := selectScenarios(c)
+		var names []string
+		for _, s := range selected {
+			names = append(names, s.name)
+		}
+		if got := strings.Join(names, " "); got != want || (err != nil) != (want == "") {
+			t.Errorf("-only %q selects %q (%v), want %q", only, got, err, want)
+		}
+	}
+}
+
+func runsOf(figures ...float64) []result {
+	var runs []result
+	for _, f := range figures {
+		runs = append(runs, result{rows: []row{{"requests", "1/min", f, none(), atMost(10)}}, notes: []string{"a note"}})
+	}
+	return runs
+}
+
+func TestSummary(t *testing.T) {
+	s := summarize(scenario{name: "steady", n: 1000}, runsOf(30, 2, 12.5))
+	var out bytes.Buffer
+	s.print(&out)
+	want := "steady, N = 1000, median of 3 runs figure unit provider floor goal verdict requests 1/min 12.5 (2 to 30) - <= 10 NOT REACHED a note"
+	if diff := cmp.Diff(want, strings.Join(strings.Fields(out.String()), " ")); diff != "" || s.missed() != 1 {
+		t.Errorf("%d goals missed, want 1; -want, +got:\n%s", s.missed(), diff)
+	}
+}
+
+// A scenario's figures replace the earlier figures of the same size only.
+func TestSave(t *testing.T) {
+	dir := t.TempDir()
+	for _, s := range []summary{
+		summarize(scenario{name: "steady", n: 1000}, runsOf(1)),
+		summarize(scenario{name: "steady", n: 10000}, runsOf(2)),
+		summarize(scenario{name: "hang", n: 1000}, runsOf(3)),
+		summarize(scenario{name: "steady", n: 1000}, runsOf(4, 5)),
+	} {
+		if err := save(dir, machine{}, s); err != nil {
+			t.Fatal(err)
+		}
+	}
+	records, err := load(filepath.Join(dir, csvName))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, r := range records {
+		got = append(got, r[columnScenario]+" "+r[columnN]+" "+r[columnProvider])
+	}
+	if diff := cmp.Diff([]string{"hang 1000 3", "steady 1000 4.50", "steady 10000 2"}, got); diff != "" {
+		t.Errorf("-want, +got:\n%s", diff)
 	}
 }

@@ -26,14 +26,13 @@ import (
 	"time"
 )
 
-// A machine is where and when something was measured, without which absolute figures
-// say nothing.
+// A machine says where and when figures were measured.
 type machine struct {
 	date, commit string
 	cpu          string
 	cores        int
 	version      string
-	// load of the machine when it began, over the last minute.
+	// load is the one-minute load average at the start.
 	load string
 }
 
@@ -41,7 +40,7 @@ func (m machine) String() string {
 	return fmt.Sprintf("%s, %d cores, %s, %s, load %s before", m.cpu, m.cores, m.version, m.date, m.load)
 }
 
-// thisMachine, as far as it tells.
+// thisMachine describes the machine that runs the benchmark.
 func thisMachine(ctx context.Context, root string) machine {
 	m := machine{date: time.Now().UTC().Format(time.DateOnly), commit: "unknown", cpu: runtime.GOARCH, cores: runtime.NumCPU(), version: runtime.Version(), load: "unknown"}
 	git := exec.CommandContext(ctx, "git", "describe", "--always", "--dirty", "--match=")

@@ -14,192 +14,72 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command bench measures the provider as it is shipped, on a real API server, against
-// emulated gateways, and beside two references in the same run:
+// Command bench measures the provider as it is shipped, on a real API server, and prints each
+// figure with its goal (see goals.go):
 //
-//	go run ./test/bench -n 1000
+//	make bench                                       # every scenario
+//	make bench ARGS=-quick                           # small numbers, within 5 minutes
+//	make bench ARGS='-only burst/*/bcrypt -runs 3'   # medians of three runs
+//	make bench ARGS='-burst -- --debug'              # the bursts, with a flag for the provider
+//	make bench N=300 ARGS='-gateway-url http://localhost:9090'   # a real gateway
 //
-// docs/performance.md has the results. Each run saves its figures in
-// docs/benchmarks/all.csv, replacing those of the same N, date and machine, and redraws
-// the charts there. A missed goal is marked NOT REACHED, and fails the run only with
-// BENCH_STRICT=1. A run fails, and saves nothing, if an object never becomes Ready, an
-// edit is lost, drift is not corrected or a process exits.
+// A missed goal is marked NOT REACHED, and fails the run only with BENCH_STRICT=1. A scenario
+// fails if a change never takes effect or a process exits. Figures of the provider with its
+// defaults replace those of the same scenario and size in docs/benchmarks/all.csv.
 //
-//	make bench ARGS='-drift=10s -- --poll=10s'   # provider flags, with the drift goal adapted
-//	make bench ARGS=-burst                       # creation only; saves nothing
+// # Method
 //
-// # Subjects
+// The floor (see floor.go) makes only the requests that any Crossplane provider must make. The
+// provider and the floor each get a new control plane and gateway, warmed up with a few objects,
+// and reach both through relays that log their requests. With -quick, one control plane is
+// emptied and reused. CPU time and memory come from /proc.
 //
-// Each subject gets a new control plane and gateway, and reaches the API server through a
-// relay that logs its calls. CPU time and memory come from /proc.
-//
-//   - provider: cmd/provider with its default flags.
-//   - floor: only the writes that any Crossplane provider needs to create a subscription
-//     (see floor.go), with no watches and no reads.
-//   - direct: a controller of the conventional design (see the package direct). Its limit of
-//     ten reconciles a second cannot poll more than 600 objects a minute, so the rows
-//     "direct without its limit" show the cost of keeping the interval.
+// Requests, writes and CPU time include the quiet time after a phase. Writes include failed
+// writes, events, and the garbage collector's deletion of each ProviderConfigUsage. They exclude
+// leases, access reviews and the user's own request; ProviderConfig status has its own row.
 //
 // # Scenarios
 //
-// The goals are in provider.go.
+//   - burst/GENERATION/PASSWORD: 16 users create, revoke and delete N subscriptions to ten APIs,
+//     at a legacy or in-place gateway that checks a plain password or a bcrypt hash of cost 10.
+//     A phase ends when the gateway has every change and a watch shows it.
+//   - lone: single revocations with bcrypt, from sending the edit until the PUT is answered.
+//   - busy: 5% of N subscriptions are edited during their creation. Once all are applied, five
+//     older subscriptions are suspended.
+//   - steady: with N subscriptions, the latency of edits, idle cost, memory, a restart, and the
+//     correction of drift that happens just after a poll, which is the worst case.
+//   - hang: the latency of edits at nine gateways, with and without a tenth gateway hanging.
+//   - restapis: creation and idle cost per RestApi of 100 operations, at two sizes.
 //
-//  1. Create: 16 users apply N subscriptions whose token Secrets exist; direct creates 200.
-//     Measures the time until a watch shows them Ready, and CPU time per object.
-//  2. Writes: API server writes per object in that burst, including failed writes and the
-//     ProviderConfigUsage. Events and ProviderConfig status are counted separately; leases,
-//     access reviews and edited objects are excluded.
-//  3. Edits in the burst: 5% of the subscriptions are edited while being created. Counts lost
-//     edits and duplicate POSTs, and times a suspension requested once all are applied.
-//  4. Idle: requests, writes and CPU over two minutes, after 15 s without a write.
-//  5. Edit to PUT: 1,000 edits of status, plan and token, 50 ms apart, timed from the API
-//     server's response to the PUT's arrival. direct gets five edits, none of them to a Secret.
-//  6. Drift: 20 subscriptions are changed at the gateway and 20 deleted. Reports the slowest
-//     correction, which mostly depends on when the next list is due.
-//  7. Restart: writes, Secret reads and gateway requests in the first minute, and the time
-//     from process start until an edit reaches the gateway.
-//  8. Memory: resident memory once settled, and its peak.
-//  9. One gateway hangs: compares the latency of edits at nine other gateways with and
-//     without the first gateway hanging.
+// With -gateway-url the scenarios are burst/real and lone/real. They create their own APIs and
+// plans, and delete them afterwards. The rate's goal is that of a plain password.
 //
 // # Reading the results
 //
 // Counts carry over to other machines. Times do not, because the API server, etcd, gateways,
-// users and relays share the machine with the subject. etcd does not sync to disk, so writes
-// are slower on a real cluster. The p99 of 1,000 edits depends on the ten slowest; repeat an
-// odd result with -seed=2.
-//
-// On two cores, CPU time bounds the rate of creation. The provider makes as many writes as the
-// floor, but they cost the API server more: the objects are larger, there is one more watch to
-// serve, and the token Secret is read. In scenario 9, edited objects of the hanging gateway
-// report their failure at once, and these status writes can raise the p99 at the others.
+// users and relays share the machine with the provider. etcd does not sync to disk, so writes
+// are slower on a real cluster. A p99 depends on a few edits; repeat an odd result with -runs.
 package main
 
 import (
 	"context"
 	"flag"
 	"fmt"
-	"io"
 	"os"
 	"os/signal"
-	"path/filepath"
-	"strings"
 	"syscall"
-	"time"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/go-logr/logr"
-	ctrl "sigs.k8s.io/controller-runtime"
-
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 )
 
-// envStrict makes a goal that is not reached a failure.
-const envStrict = "BENCH_STRICT"
-
-// A config says what is measured, and how long.
-type config struct {
-	// n is how many subscriptions there are, and seed chooses which of them something
-	// happens to.
-	n    int
-	seed uint64
-	// burst is whether only their creation is measured, beside the floor.
-	burst bool
-	// idle is how long is measured while nothing happens.
-	idle time.Duration
-	// still is how long nothing may have been written to count as settled.
-	still time.Duration
-	// restart is how long is measured after a restart.
-	restart time.Duration
-	// drift is within which time the provider is to notice what others changed, slack
-	// apart.
-	drift time.Duration
-	// edits are how many are made one after the other, and foreign how many subscriptions
-	// are changed, and deleted, by others.
-	edits, foreign int
-	// sites are how many gateways there are where one of them hangs, and besides how many edits
-	// are made at the others: before that, after it, and after each soak meanwhile. After the
-	// first one calls still wait; after the second one they have timed out, and objects say so.
-	sites, besides int
-	soak           [2]time.Duration
-	// directCreate and directEdits are how many the direct one creates in a burst, and
-	// edits; it takes its time. directPoll is how often it looks at each, directRate how
-	// many reconciles a second it may do.
-	directCreate, directEdits, directRate int
-	directPoll                            time.Duration
-	// warm is the longest that the direct one is waited for until it has looked at all.
-	warm time.Duration
-	// providerArgs are given to the provider.
-	providerArgs []string
-	// log is told in short lines what happens.
-	log io.Writer
-}
-
-func defaults() config {
-	return config{
-		n: 1000, seed: 1, idle: 2 * time.Minute, still: 15 * time.Second, restart: time.Minute, drift: 30 * time.Second,
-		edits: 1000, foreign: 20, sites: 10, besides: 500, soak: [2]time.Duration{10 * time.Second, 90 * time.Second},
-		directCreate: 200, directEdits: 5, directRate: 10, directPoll: time.Minute, warm: 2 * time.Minute, log: io.Discard,
-	}
-}
-
 func main() {
-	c := defaults()
-	c.log = os.Stderr
-	flag.IntVar(&c.n, "n", c.n, "how many subscriptions")
-	flag.BoolVar(&c.burst, "burst", c.burst, "measure nothing but their creation, beside the floor, and keep no figures")
-	flag.Uint64Var(&c.seed, "seed", c.seed, "chooses which of them something happens to")
-	flag.DurationVar(&c.idle, "idle", c.idle, "how long to measure while nothing happens")
-	flag.DurationVar(&c.drift, "drift", c.drift, "within which time the provider is to notice what others changed at a gateway")
-	flag.DurationVar(&c.directPoll, "direct-poll", c.directPoll, "how often the direct reference looks at each object")
-	out := flag.String("out", filepath.Join("docs", "benchmarks"), "folder of the figures and pictures; empty writes none")
-	flag.Usage = func() {
-		fmt.Fprintln(flag.CommandLine.Output(), "usage: bench [flags] [-- flags of the provider]")
-		flag.PrintDefaults()
-	}
-	flag.Parse()
-	c.providerArgs = flag.Args()
-
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	if err := run(ctx, c, *out, os.Stdout); err != nil {
-		fmt.Fprintln(os.Stderr, err)
+	c, err := parseFlags(flag.CommandLine, os.Args[1:])
+	if err == nil {
+		c.log = os.Stderr
+		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+		err = run(ctx, c, os.Stdout)
 		stop()
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
-}
-
-// run the benchmark, tell what came of it, and write it down.
-func run(ctx context.Context, c config, dir string, out io.Writer) error {
-	ctrl.SetLogger(logr.Discard())
-	if c.n < 20 {
-		return errors.New("-n must be 20 or more")
-	}
-	root, err := controlplane.FindRoot()
-	if err != nil {
-		return err
-	}
-	r, err := measure(ctx, c, root)
-	if err != nil {
-		return err
-	}
-	if err := r.table(out); err != nil {
-		return err
-	}
-	if len(r.broken) > 0 {
-		return errors.Errorf("something is broken, and the figures are not kept:\n%s", strings.Join(r.broken, "\n"))
-	}
-	if dir != "" && !c.burst {
-		records, err := r.save(dir)
-		if err != nil {
-			return err
-		}
-		if err := draw(records, dir); err != nil {
-			return err
-		}
-	}
-	if missed := r.missed(); len(missed) > 0 && os.Getenv(envStrict) == "1" {
-		return errors.Errorf("%d goals are not reached (%s)", len(missed), envStrict)
-	}
-	return nil
 }

@@ -34,9 +34,8 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
-// A relay stands between somebody who is measured and the API server, and keeps a log
-// of what they ask it. Each of them has one, also those who are only compared with,
-// so that it costs all the same.
+// A relay logs the calls of the provider or the floor to the API server. Both use a relay, so
+// that both pay for it.
 type relay struct {
 	calls log[call]
 
@@ -64,13 +63,13 @@ func newRelay(ctx context.Context, cfg *rest.Config) (*relay, error) {
 	r.http, r.url, err = serve(ctx, http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 		c := callOf(req.Method, req.URL, req.Header)
 		s := &statusWriter{ResponseWriter: w}
-		// A proxied request ends with a panic where who made it has gone.
+		// A proxied request ends with a panic if its client has gone.
 		defer func() {
 			c.Status = s.status
 			r.calls.add(c)
 		}()
 		if c.Verb == "watch" {
-			// It is over only at the end, and counts from now on.
+			// A watch counts when it begins.
 			r.calls.add(c)
 			c.Verb = "watched"
 		}
@@ -103,7 +102,7 @@ func serve(ctx context.Context, h http.Handler) (*http.Server, string, error) {
 	}
 	s := &http.Server{Handler: h, ReadHeaderTimeout: 30 * time.Second, ErrorLog: stdlog.New(io.Discard, "", 0)}
 	go func() {
-		// It returns when the server is closed; then there is nothing to say.
+		// Serve returns only when the server is closed.
 		_ = s.Serve(l)
 	}()
 	return s, "http://" + l.Addr().String(), nil
@@ -124,7 +123,7 @@ func (w *statusWriter) WriteHeader(status int) {
 // Unwrap lets a proxy flush what it has written.
 func (w *statusWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// buffers are used again, so that relaying leaves little to collect.
+// buffers are reused, so that relaying leaves little garbage.
 type buffers struct{ pool sync.Pool }
 
 func (b *buffers) Get() []byte {

@@ -20,136 +20,106 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 	"text/tabwriter"
 )
 
-// none is the figure of whoever a row does not apply to.
-func none() float64 { return math.NaN() }
-
-// A goal is what a figure shall be.
-type goal struct {
-	// atMost or atLeast the limit; neither, and there is none.
-	atMost, atLeast bool
-	limit           float64
-}
-
-func atMost(limit float64) goal  { return goal{atMost: true, limit: limit} }
-func atLeast(limit float64) goal { return goal{atLeast: true, limit: limit} }
-
-func (g goal) String() string {
-	switch {
-	case g.atMost && g.limit == 0:
-		return "0"
-	case g.atMost:
-		return "<= " + number(g.limit)
-	case g.atLeast:
-		return ">= " + number(g.limit)
-	}
-	return ""
-}
-
-// Verdicts.
-const (
-	reached    = "reached"
-	notReached = "NOT REACHED"
-)
-
-// verdict on a figure; empty if there is nothing to judge.
-func (g goal) verdict(figure float64) string {
-	switch {
-	case math.IsNaN(figure), !g.atMost && !g.atLeast:
-		return ""
-	case g.atMost && figure <= g.limit, g.atLeast && figure >= g.limit:
-		return reached
-	}
-	return notReached
-}
-
-// A row is one figure of a scenario, for each of those who are compared.
+// A row is one figure of one run. The goal applies to the provider.
 type row struct {
-	scenario, figure, unit  string
-	provider, floor, direct float64
-	goal                    goal
+	figure, unit    string
+	provider, floor float64
+	goal            goal
 }
 
-func (r row) verdict() string { return r.goal.verdict(r.provider) }
-
-// A report is what a run has found out.
-type report struct {
-	n       int
-	machine machine
-	rows    []row
-	// broken is what must not be, whatever the figures are.
-	broken []string
-	// notes are what does not fit into a row.
+// A result is one run of a scenario. Every complete run has the same rows.
+type result struct {
+	rows  []row
 	notes []string
 }
 
-func (r *report) add(rows ...row) { r.rows = append(r.rows, rows...) }
+// add a figure that has no floor.
+func (r *result) add(figure, unit string, provider float64, g goal) {
+	r.compare(figure, unit, provider, none(), g)
+}
 
-func (r *report) note(format string, args ...any) {
+// compare adds a figure with the floor beside it.
+func (r *result) compare(figure, unit string, provider, floor float64, g goal) {
+	r.rows = append(r.rows, row{figure, unit, provider, floor, g})
+}
+
+func (r *result) note(format string, args ...any) {
 	r.notes = append(r.notes, fmt.Sprintf(format, args...))
 }
 
-// missed are the goals that were not reached.
-func (r *report) missed() []row {
-	var missed []row
-	for _, row := range r.rows {
-		if row.verdict() == notReached {
-			missed = append(missed, row)
+// A summaryRow is one figure over all runs. The goal applies to the provider's median.
+type summaryRow struct {
+	figure, unit    string
+	provider, floor spread
+	goal            goal
+}
+
+func (r summaryRow) verdict() string { return r.goal.verdict(r.provider.median) }
+
+// A summary has the figures of all runs of a scenario, and the notes of the last run.
+type summary struct {
+	scenario string
+	n, runs  int
+	rows     []summaryRow
+	notes    []string
+}
+
+func summarize(sc scenario, runs []result) summary {
+	last := runs[len(runs)-1]
+	s := summary{scenario: sc.name, n: sc.n, runs: len(runs), notes: last.notes}
+	for i, r := range last.rows {
+		provider, floor := make([]float64, len(runs)), make([]float64, len(runs))
+		for j, run := range runs {
+			provider[j], floor[j] = run.rows[i].provider, run.rows[i].floor
 		}
+		s.rows = append(s.rows, summaryRow{r.figure, r.unit, spreadOf(provider), spreadOf(floor), r.goal})
 	}
-	return missed
+	return s
 }
 
-// number as it is read best.
-func number(f float64) string {
-	switch {
-	case math.IsNaN(f):
-		return "-"
-	case f == math.Trunc(f) && math.Abs(f) < 1e9:
-		return strconv.FormatFloat(f, 'f', 0, 64)
-	case math.Abs(f) >= 100:
-		return strconv.FormatFloat(f, 'f', 0, 64)
-	case math.Abs(f) >= 10:
-		return strconv.FormatFloat(f, 'f', 1, 64)
-	}
-	return strconv.FormatFloat(f, 'f', 2, 64)
+// missed returns the number of goals that were not reached.
+func (s summary) missed() int {
+	return count(s.rows, func(r summaryRow) bool { return r.verdict() == notReached })
 }
 
-// table writes the report for people.
-func (r *report) table(out io.Writer) error {
+func (s summary) print(out io.Writer) {
 	b := &strings.Builder{}
-	fmt.Fprintf(b, "N = %d, at %s, on %s\n\n", r.n, r.machine.commit, r.machine)
-	slices.SortStableFunc(r.rows, func(a, b row) int { return strings.Compare(a.scenario, b.scenario) })
-	t := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "scenario\tfigure\tunit\tprovider\tfloor\tdirect\tgoal\tverdict")
-	last := ""
-	for _, row := range r.rows {
-		scenario := row.scenario
-		if scenario == last {
-			scenario = ""
-		}
-		last = row.scenario
-		fmt.Fprintln(t, strings.Join([]string{
-			scenario, row.figure, row.unit, number(row.provider), number(row.floor), number(row.direct), row.goal.String(), row.verdict(),
-		}, "\t"))
+	fmt.Fprintf(b, "\n%s, N = %d", s.scenario, s.n)
+	if s.runs > 1 {
+		fmt.Fprintf(b, ", median of %d runs", s.runs)
 	}
-	if err := t.Flush(); err != nil {
-		return err
+	t := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(t, "\nfigure\tunit\tprovider\tfloor\tgoal\tverdict")
+	for _, r := range s.rows {
+		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%s\n", r.figure, r.unit, r.provider, r.floor, r.goal, r.verdict())
+	}
+	_ = t.Flush() // A strings.Builder cannot fail.
+	for _, note := range s.notes {
+		fmt.Fprintln(b, " ", note)
 	}
 	// Empty cells at the end of a line leave blanks behind.
 	for line := range strings.Lines(b.String()) {
-		if _, err := fmt.Fprintln(out, strings.TrimRight(line, " \n")); err != nil {
-			return err
-		}
+		fmt.Fprintln(out, strings.TrimRight(line, " \n"))
 	}
-	fmt.Fprintln(out)
-	for _, n := range r.notes {
-		fmt.Fprintln(out, n)
+}
+
+// number formats a figure with about three digits.
+func number(f float64) string {
+	decimals := 2
+	switch size := math.Abs(f); {
+	case math.IsNaN(f):
+		return "-"
+	case f == math.Trunc(f), size >= 100:
+		decimals = 0
+	case size >= 10:
+		decimals = 1
+	case size < 0.1:
+		decimals = 3
 	}
-	return nil
+	return strconv.FormatFloat(f, 'f', decimals, 64)
 }

@@ -17,47 +17,74 @@ limitations under the License.
 package main
 
 import (
-	"bytes"
-	"math"
-	"os"
+	"net/http/httptest"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// All scenarios work from beginning to end. What they measure here says nothing: there
-// is next to nothing, and no time.
+// Every scenario runs to its end. The sizes are too small for the times to mean anything.
 func TestSmoke(t *testing.T) {
 	c := defaults()
-	c.n, c.edits, c.foreign, c.directCreate, c.directEdits, c.sites, c.besides = 20, 9, 5, 10, 2, 3, 6
-	c.idle, c.still, c.restart, c.soak = 3*time.Second, 2*time.Second, 3*time.Second, [2]time.Duration{time.Second}
-	c.drift, c.directPoll = 3*time.Second, 3*time.Second
-	c.providerArgs = []string{"--poll=3s", "--min-poll=1s"}
-	c.log = t.Output()
-	dir := t.TempDir()
-	var out bytes.Buffer
-	if err := run(t.Context(), c, dir, &out); err != nil {
-		t.Fatalf("%v\n%s", err, out.String())
+	c.shrink()
+	c.n, c.nBcrypt, c.nLone, c.nAPIs, c.nWarmUp = 10, 2, 2, 10, 1
+	c.edits, c.gateways, c.hangEdits, c.apiLists = 6, 2, 3, 1
+	c.poll, c.idle, c.quiet = time.Second, time.Second, 100*time.Millisecond
+	c.configPatch, c.outDir, c.log = `{"timeout":"20s"}`, t.TempDir(), t.Output()
+	t.Setenv(envStrict, "")
+	if err := run(t.Context(), c, t.Output()); err != nil {
+		t.Fatal(err)
 	}
-	t.Log(out.String())
-	records, err := load(filepath.Join(dir, csvName))
+	records, err := load(filepath.Join(c.outDir, csvName))
 	if err != nil {
 		t.Fatal(err)
 	}
-	scenarios := map[string]bool{}
+	want, got := sets.New[string](), sets.New[string]()
+	for _, s := range allScenarios(c) {
+		want.Insert(s.name)
+	}
 	for _, r := range records {
-		scenarios[strings.Fields(r[columnScenario])[0]] = true
-		if r[columnProvider] == "" || r[columnProvider] == exact(math.Inf(1)) {
-			t.Errorf("%s, %s: there is no figure of the provider", r[columnScenario], r[columnFigure])
+		got.Insert(r[columnScenario])
+		// A single API can cost too little to divide by.
+		if r[columnProvider] == number(none()) && r[columnScenario] != "restapis" {
+			t.Errorf("%s, %s: the provider has no figure", r[columnScenario], r[columnFigure])
 		}
 	}
-	if len(scenarios) != 9 {
-		t.Errorf("there are figures of the scenarios %v, want nine", scenarios)
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("scenarios with figures: -want, +got:\n%s", diff)
 	}
-	for _, p := range pictures() {
-		if b, err := os.ReadFile(filepath.Join(dir, p.file)); err != nil || !bytes.Contains(b, []byte("<svg")) {
-			t.Errorf("%s is no picture: %v", p.file, err)
-		}
+}
+
+// A gateway given by URL is reached through the relay, and is left as it was found.
+func TestGatewayByURL(t *testing.T) {
+	g := emulator.New(emulator.Options{Users: []emulator.User{{Name: "u", Password: "p", Roles: []emulator.Role{emulator.RoleAdmin}}}})
+	g.AddAPI("existing")
+	server := httptest.NewServer(g)
+	defer server.Close()
+	tenant, err := newTenant(t.Context(), gatewayOptions{url: server.URL, user: "u", password: "p"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	relayed, err := newGatewayClient(tenant.endpoint, tenant.user, tenant.password)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := relayed.CreateSubscription(t.Context(), gateway.SubscriptionCreate{APIID: tenant.apis[0], SubscriptionPlanID: tenant.plans[0], SubscriptionToken: "token"}); err != nil {
+		t.Fatal(err)
+	}
+	if err := tenant.close(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if got := countBy(tenant.relay.requests.since(0), request.label).per(1); got != "POST subscriptions 1" {
+		t.Errorf("the relay logged %s, want only the POST", got)
+	}
+	if apis, plans, subscriptions := len(g.APIs()), len(g.Plans()), len(g.Subscriptions()); apis != 1 || plans+subscriptions > 0 {
+		t.Errorf("%d APIs, %d plans and %d subscriptions remain, want only the existing API", apis, plans, subscriptions)
 	}
 }

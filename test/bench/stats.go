@@ -22,8 +22,8 @@ import (
 	"time"
 )
 
-// percentile is the smallest of the durations that is not exceeded by this share of
-// them. Of none it is zero.
+// percentile returns the smallest duration that this share of the durations does not exceed, or
+// zero if there are none.
 func percentile(of []time.Duration, share float64) time.Duration {
 	if len(of) == 0 {
 		return 0
@@ -33,23 +33,27 @@ func percentile(of []time.Duration, share float64) time.Duration {
 	return sorted[min(max(i, 0), len(sorted)-1)]
 }
 
-// longest of the durations; zero if there is none.
-func longest(of []time.Duration) time.Duration {
-	if len(of) == 0 {
-		return 0
+// A spread is one figure over several runs.
+type spread struct{ median, least, most float64 }
+
+func spreadOf(figures []float64) spread {
+	s := slices.Sorted(slices.Values(figures))
+	return spread{median: (s[(len(s)-1)/2] + s[len(s)/2]) / 2, least: s[0], most: s[len(s)-1]}
+}
+
+func (s spread) String() string {
+	if number(s.least) == number(s.most) {
+		return number(s.median)
 	}
-	return slices.Max(of)
+	return number(s.median) + " (" + number(s.least) + " to " + number(s.most) + ")"
 }
 
 func ms(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
 
-// perMinute is how many there are in a minute if there were n in this time.
-func perMinute(n int, in time.Duration) float64 { return float64(n) / in.Minutes() }
-
-// ratio of two figures; not a number if there is nothing to compare with.
+// ratio returns a/b, or none if b is zero.
 func ratio(a, b float64) float64 {
 	if b == 0 {
-		return math.NaN()
+		return none()
 	}
 	return a / b
 }

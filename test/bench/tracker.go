@@ -18,89 +18,114 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"sync"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// A tracker watches when Subscriptions become Ready, as a user would see it.
-type tracker struct {
-	mu sync.Mutex
-	// ready is when each became Ready first.
-	ready map[string]time.Time
-	// said is what those say of themselves that are not Ready.
-	said map[string]string
+// A state that a watch can show an object in.
+type state string
+
+const (
+	stateReady   state = "Ready"
+	stateRevoked state = "revoked"
+	stateGone    state = "gone"
+)
+
+type objectState struct {
+	key   string
+	state state
 }
 
-// newTracker watches all Subscriptions until the context ends.
+// A tracker records when a watch first shows a Subscription or RestApi in each state.
+type tracker struct {
+	mu    sync.Mutex
+	first map[objectState]time.Time
+	// conditions explain a timeout.
+	conditions map[string]string
+}
+
+// newTracker watches until the context ends.
 func newTracker(ctx context.Context, cfg *rest.Config, scheme *runtime.Scheme) (*tracker, error) {
 	c, err := cache.New(cfg, cache.Options{Scheme: scheme, DefaultTransform: cache.TransformStripManagedFields()})
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot watch Subscriptions")
+		return nil, errors.Wrap(err, "cannot create a cache")
 	}
-	t := &tracker{ready: map[string]time.Time{}, said: map[string]string{}}
+	t := &tracker{first: map[objectState]time.Time{}, conditions: map[string]string{}}
+	for _, kind := range []client.Object{&v1alpha1.Subscription{}, &v1alpha1.RestApi{}} {
+		informer, err := c.GetInformer(ctx, kind)
+		if err == nil {
+			_, err = informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
+				AddFunc: t.changed, UpdateFunc: func(_, o any) { t.changed(o) }, DeleteFunc: t.deleted,
+			})
+		}
+		if err != nil {
+			return nil, errors.Wrapf(err, "cannot watch %T", kind)
+		}
+	}
 	go func() {
-		// It ends with the context; then there is nothing to say.
+		// Start returns only when the context ends.
 		_ = c.Start(ctx)
 	}()
-	i, err := c.GetInformer(ctx, &v1alpha1.Subscription{})
-	if err != nil {
-		return nil, errors.Wrap(err, "cannot watch Subscriptions")
+	if !c.WaitForCacheSync(ctx) {
+		return nil, errors.New("the watches did not start")
 	}
-	_, err = i.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
-		AddFunc:    t.saw,
-		UpdateFunc: func(_, o any) { t.saw(o) },
-	})
-	return t, errors.Wrap(err, "cannot watch Subscriptions")
+	return t, nil
 }
 
-func (t *tracker) saw(o any) {
-	cr, ok := o.(*v1alpha1.Subscription)
+func (t *tracker) changed(o any) {
+	mg, ok := o.(resource.Managed)
 	if !ok {
 		return
 	}
-	now, key := time.Now(), cr.GetNamespace()+"/"+cr.GetName()
+	key := client.ObjectKeyFromObject(mg).String()
+	ready, synced := mg.GetCondition(xpv2.TypeReady), mg.GetCondition(xpv2.TypeSynced)
+	if ready.Status == corev1.ConditionTrue {
+		t.record(key, stateReady)
+	}
+	if s, ok := o.(*v1alpha1.Subscription); ok && s.Status.AtProvider.Status == gateway.SubscriptionRevoked {
+		t.record(key, stateRevoked)
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
-		if t.ready[key].IsZero() {
-			t.ready[key] = now
-		}
-		delete(t.said, key)
-		return
-	}
-	t.said[key] = ""
-	for _, c := range cr.Status.Conditions {
-		t.said[key] += fmt.Sprintf("%s=%s %s %s; ", c.Type, c.Status, c.Reason, c.Message)
+	t.conditions[key] = "Ready: " + string(ready.Reason) + " " + ready.Message + "; Synced: " + string(synced.Reason) + " " + synced.Message
+}
+
+func (t *tracker) deleted(o any) {
+	if key, err := toolscache.DeletionHandlingMetaNamespaceKeyFunc(o); err == nil {
+		t.record(key, stateGone)
 	}
 }
 
-// readyAt is when an object became Ready; zero if it did not.
-func (t *tracker) readyAt(o *object) time.Time {
+func (t *tracker) record(key string, s state) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.ready[o.key()]
+	if at := (objectState{key, s}); t.first[at].IsZero() {
+		t.first[at] = time.Now()
+	}
 }
 
-// stuck are how many are not Ready yet, and what one of them says.
-func (t *tracker) stuck(all []*object) (n int, example string) {
+// reached returns when an object was first in a state, or the zero time.
+func (t *tracker) reached(key string, s state) time.Time {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for _, o := range all {
-		if t.ready[o.key()].IsZero() {
-			n++
-			example = o.key() + ": " + t.said[o.key()]
-		}
-	}
-	return n, example
+	return t.first[objectState{key, s}]
+}
+
+func (t *tracker) conditionsOf(key string) string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.conditions[key]
 }

@@ -27,23 +27,22 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
-// ticks are how many units of processor time Linux tells programs that a second has,
-// whatever the kernel uses itself.
+// ticks is the number of units of CPU time in a second, as /proc reports them.
 const ticks = 100
 
-// Names of programs that are not measured themselves.
+// Names of programs in a cpuTimes.
 const (
 	apiServerName = "kube-apiserver"
 	etcdName      = "etcd"
-	// benchName is this one: users, gateways and relays are a part of it.
+	// benchName is this process, which runs the users, gateways, relays and the floor.
 	benchName = "bench"
 )
 
-// A usage is what a process has used.
+// A usage is the CPU time and memory of a process.
 type usage struct {
 	// CPU time so far.
 	CPU time.Duration
-	// RSS is what it has in memory, and Peak the most it had, in bytes.
+	// RSS is the resident memory, and Peak its maximum, in bytes.
 	RSS, Peak int64
 }
 
@@ -51,11 +50,11 @@ type usage struct {
 func usageOf(pid int) (usage, error) {
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
-		return usage{}, errors.Wrap(err, "cannot read what a process has used")
+		return usage{}, errors.Wrap(err, "cannot read the usage of a process")
 	}
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
-		return usage{}, errors.Wrap(err, "cannot read what a process has used")
+		return usage{}, errors.Wrap(err, "cannot read the usage of a process")
 	}
 	return parseUsage(string(stat), string(status))
 }
@@ -101,26 +100,26 @@ func parseUsage(stat, status string) (usage, error) {
 		*into = n << 10
 	}
 	if u.RSS == 0 {
-		return u, errors.New("a process does not tell its memory")
+		return u, errors.New("the status of a process has no VmRSS")
 	}
 	return u, nil
 }
 
-// spending is processor time by program.
-type spending map[string]time.Duration
+// cpuTimes is CPU time by program.
+type cpuTimes map[string]time.Duration
 
-// spent is what this process and those that it has started have used so far.
-func spent() (spending, error) {
+// readCPUTimes returns the CPU time of this process and of its children.
+func readCPUTimes() (cpuTimes, error) {
 	dirs, err := filepath.Glob("/proc/[0-9]*/stat")
 	if err != nil {
 		return nil, err
 	}
 	self := os.Getpid()
-	s := spending{}
+	s := cpuTimes{}
 	for _, d := range dirs {
 		stat, err := os.ReadFile(d) //nolint:gosec // A process of this machine.
 		if err != nil {
-			// It has ended meanwhile.
+			// The process has exited.
 			continue
 		}
 		pid, program, parent, cpu, err := parseStat(string(stat))
@@ -136,9 +135,9 @@ func spent() (spending, error) {
 	return s, nil
 }
 
-// since is what was used after something was.
-func (s spending) since(before spending) spending {
-	used := spending{}
+// since returns the CPU time used after an earlier reading.
+func (s cpuTimes) since(before cpuTimes) cpuTimes {
+	used := cpuTimes{}
 	for program, cpu := range s {
 		used[program] = cpu - before[program]
 	}
@@ -146,7 +145,7 @@ func (s spending) since(before spending) spending {
 }
 
 // of some programs together.
-func (s spending) of(programs ...string) time.Duration {
+func (s cpuTimes) of(programs ...string) time.Duration {
 	sum := time.Duration(0)
 	for _, p := range programs {
 		sum += s[p]

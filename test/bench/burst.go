@@ -1,0 +1,168 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+)
+
+// A burst is the outcome of one phase.
+type burst struct {
+	cost
+
+	// took is the time until the gateway had the last change and the watch showed it.
+	took   time.Duration
+	writes breakdown
+}
+
+func runBurst(ctx context.Context, b *bench, sc scenario, r *result) error {
+	var floorBursts []burst
+	var err error
+	if !b.noFloor {
+		if floorBursts, err = b.measureBursts(ctx, sc, true); err != nil {
+			return errors.Wrap(err, "floor")
+		}
+	}
+	bursts, err := b.measureBursts(ctx, sc, false)
+	for i, provider := range bursts {
+		var floor *burst
+		if !b.noFloor {
+			floor = &floorBursts[i]
+		}
+		reportBurst(r, sc, phases()[i], &provider, floor)
+	}
+	return err
+}
+
+// measureBursts measures all phases for the floor or the provider. With an error, it returns the
+// phases that ended.
+func (b *bench) measureBursts(ctx context.Context, sc scenario, ofFloor bool) ([]burst, error) {
+	var bursts []burst
+	err := b.inEnvironment(ctx, sc.gateway, func(e *environment) error {
+		all, err := e.prepare(ctx, e.tenant, "s", sc.n)
+		if err != nil {
+			return err
+		}
+		var f *floor
+		if ofFloor {
+			f, err = e.newFloor()
+		} else {
+			err = e.startProvider(ctx, defaultPoll)
+		}
+		if err != nil {
+			return err
+		}
+		if err := e.warmUp(ctx, f); err != nil {
+			return err
+		}
+		if err := e.settle(ctx); err != nil {
+			return err
+		}
+		for _, p := range phases() {
+			stop, err := e.startProfiles(ctx, strings.ReplaceAll(sc.name, "/", "-")+"-"+p.name)
+			if err != nil {
+				return err
+			}
+			measured, err := e.measureBurst(ctx, p, f, all)
+			if err := errors.Join(err, stop()); err != nil {
+				return errors.Wrap(err, p.name)
+			}
+			b.logf("%s: %s %d in %.1f s", subjectName(f), p.name, sc.n, measured.took.Seconds())
+			bursts = append(bursts, measured)
+		}
+		return nil
+	})
+	return bursts, err
+}
+
+// settle waits for the provider's late work, such as events. The floor has no late work.
+func (e *environment) settle(ctx context.Context) error {
+	if e.process == nil {
+		return nil
+	}
+	return e.waitQuiet(ctx, e.quiet)
+}
+
+func (e *environment) measureBurst(ctx context.Context, p phase, f *floor, all []*subscription) (burst, error) {
+	var last time.Time
+	deletedUsages := 0
+	c, err := e.measure(func() (err error) {
+		if last, err = e.runPhase(ctx, p, f, all); err != nil {
+			return err
+		}
+		if p.state == stateGone {
+			deletedUsages = len(all)
+			if err := e.waitUsagesGone(ctx); err != nil {
+				return err
+			}
+		}
+		return e.settle(ctx)
+	})
+	if err != nil {
+		return burst{}, err
+	}
+	for _, r := range c.requests {
+		if r.isWrite() && r.answered.After(last) {
+			last = r.answered
+		}
+	}
+	return burst{cost: c, took: last.Sub(c.began), writes: writesOf(c.calls, deletedUsages)}, e.tenant.verify(ctx, all, p.status)
+}
+
+// reportBurst adds the rows of a phase. floor is nil if the floor was not measured.
+func reportBurst(r *result, sc scenario, p phase, provider, floor *burst) {
+	n := float64(sc.n)
+	var shareGoal, writesGoal, requestsGoal goal
+	if p.writesGoal > 0 {
+		shareGoal, writesGoal = atLeast(goalSharePlain), atMost(p.writesGoal)
+		if sc.gateway.bcrypt {
+			shareGoal = atLeast(goalShareBcrypt)
+		}
+	}
+	if sc.n >= goalRequestsFrom {
+		requestsGoal = atMost(goalRequests)
+	}
+	both := func(figure, unit string, g goal, of func(*burst) float64) {
+		floorFigure := none()
+		if floor != nil {
+			floorFigure = of(floor)
+		}
+		r.compare(p.name+": "+figure, unit, of(provider), floorFigure, g)
+	}
+	both("time", "s", goal{}, func(b *burst) float64 { return b.took.Seconds() })
+	both("rate", "1/s", goal{}, func(b *burst) float64 { return n / b.took.Seconds() })
+	if floor != nil {
+		r.add(p.name+": share of the floor's rate", "%", 100*floor.took.Seconds()/provider.took.Seconds(), shareGoal)
+	}
+	both("gateway requests per object", "", requestsGoal, func(b *burst) float64 { return float64(len(b.requests)) / n })
+	both("API-server writes per object", "", writesGoal, func(b *burst) float64 { return b.writes.total() / n })
+	r.add(p.name+": ProviderConfig writes in all", "", float64(count(provider.calls, func(c call) bool { return c.writes() && c.isConfig() })), goal{})
+	both("CPU per object, API server and etcd", "ms", goal{}, func(b *burst) float64 { return ms(b.cpu.of(apiServerName, etcdName)) / n })
+	r.add(p.name+": CPU per object, provider", "ms", ms(provider.provider.CPU)/n, goal{})
+	both("CPU per object, users, emulator, relays and floor", "ms", goal{}, func(b *burst) float64 { return ms(b.cpu.of(benchName)) / n })
+
+	r.note("%s, gateway requests: %s", p.name, countBy(provider.requests, request.label).per(n))
+	r.note("%s, API-server writes: %s", p.name, provider.writes.per(n))
+	r.note("%s, API-server reads: %s", p.name, countBy(filter(provider.calls, call.reads), call.label).per(n))
+	if floor != nil {
+		r.note("%s, API-server writes of the floor: %s", p.name, floor.writes.per(n))
+	}
+}
