@@ -110,6 +110,16 @@ const (
 	TemplateExpressionsDeny TemplateExpressionsPolicy = "Deny"
 )
 
+// A CertificatesPolicy decides whether Certificates may use a provider config.
+// +kubebuilder:validation:Enum=Allow;Deny
+type CertificatesPolicy string
+
+// Policies for Certificates.
+const (
+	CertificatesAllow CertificatesPolicy = "Allow"
+	CertificatesDeny  CertificatesPolicy = "Deny"
+)
+
 // A CredentialsSource is a way to authenticate with a gateway.
 // +kubebuilder:validation:Enum=Basic;BearerToken;OAuth2ClientCredentials;None
 type CredentialsSource string
@@ -226,6 +236,13 @@ type ConnectionSettings struct {
 	// the gateway stay unchanged. The same applies to LlmProviderTemplates.
 	// +optional
 	TemplateExpressions TemplateExpressionsPolicy `json:"templateExpressions,omitempty"`
+
+	// Whether Certificates may use this provider config. Defaults to Deny, because
+	// every API on the gateway trusts every uploaded certificate. With Deny,
+	// certificates that are already on the gateway stay there until you delete their
+	// Certificates.
+	// +optional
+	Certificates CertificatesPolicy `json:"certificates,omitempty"`
 }
 
 // OAuth2Settings are the non-secret settings of an OAuth2 client.

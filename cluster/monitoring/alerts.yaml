@@ -174,3 +174,16 @@ spec:
           -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,EXPIRES:.spec.expiresAt,STATUS:.status.atProvider.status
           | grep -v -e '<none>' -e INACTIVE -e REVOKED`.
           To keep an access, set a later spec.expiresAt on the Subscription, or on its APIAccess.
+
+    - alert: ApiPlatformCertificateExpiring
+      expr: min by (certificate_namespace, certificate_name) (apiplatform_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: Certificate {{ $labels.certificate_namespace }}/{{ $labels.certificate_name }} expires within 14 days.
+        description: >-
+          A certificate in the bundle of {{ $labels.certificate_namespace }}/{{ $labels.certificate_name }} expires within
+          14 days, or has expired. The gateway then cannot verify the upstreams that depend on that certificate. Run
+          `kubectl -n {{ $labels.certificate_namespace }} describe gwcert {{ $labels.certificate_name }}`, and renew the
+          certificate in its source. If the source is already renewed, read the Synced and Applied conditions.

@@ -28,7 +28,7 @@ import (
 // collections are the lists that the provider caches of each gateway. A new kind declares its
 // collection in this file and adds it here.
 var collections = []cacheable{
-	restAPIs, plans, plansByName, subscriptions, planNames,
+	trustStores, restAPIs, plans, plansByName, subscriptions, planNames,
 	managedSecrets, mcps, llmProviderTemplates, llmProviders, llmProxies,
 }
 

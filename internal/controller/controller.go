@@ -26,6 +26,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/providerconfig"
@@ -36,6 +37,7 @@ import (
 
 // optionalKinds are the kinds that came after the first release. Add a new kind here.
 var optionalKinds = []optionalKind{
+	{schema.GroupResource{Group: v1alpha1.Group, Resource: "certificates"}, certificate.Setup},
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "llmprovidertemplates"}, llmprovidertemplate.Setup},
 }
 

@@ -34,6 +34,7 @@ const (
 	RestAPIs             Kind = "rest-apis"
 	SubscriptionPlans    Kind = "subscription-plans"
 	Subscriptions        Kind = "subscriptions"
+	Certificates         Kind = "certificates"
 	LLMProviderTemplates Kind = "llm-provider-templates"
 	LLMProviders         Kind = "llm-providers"
 )
@@ -236,7 +237,7 @@ func target(u *url.URL) (Kind, string) {
 	path := strings.TrimPrefix(strings.TrimPrefix(u.EscapedPath(), BasePath), basePath110)
 	parts := strings.Split(strings.TrimPrefix(path, "/"), "/")
 	kind := Kind(parts[0])
-	if !slices.Contains([]Kind{RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, LLMProviders}, kind) {
+	if !slices.Contains([]Kind{Certificates, RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, LLMProviders}, kind) {
 		return "", ""
 	}
 	if len(parts) < 2 {

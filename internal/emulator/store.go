@@ -113,6 +113,7 @@ type store struct {
 	apis       map[string]*apiRow
 	plans      map[string]*planRow
 	subs       map[string]*subscriptionRow
+	trust      trustStore
 	templates  map[string]*templateRow
 	providers  map[string]*providerRow
 
@@ -135,6 +136,7 @@ func (s *store) clear() {
 	s.apis = map[string]*apiRow{}
 	s.plans = map[string]*planRow{}
 	s.subs = map[string]*subscriptionRow{}
+	s.trust = trustStore{}
 	s.templates = builtInTemplates(s.now())
 	s.providers = map[string]*providerRow{}
 	s.events = map[string]struct{}{}

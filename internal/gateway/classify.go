@@ -183,7 +183,7 @@ func conflictSubject(kind Kind, message string) Subject {
 		if strings.Contains(message, "displayname") || strings.Contains(message, "name") {
 			return SubjectName
 		}
-	case KindSubscriptionPlan:
+	case KindSubscriptionPlan, KindCertificate:
 		return SubjectName
 	case KindLLMProviderTemplate, KindManagedSecret:
 		return SubjectID

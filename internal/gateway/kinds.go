@@ -24,6 +24,7 @@ const (
 	KindRestAPI             Kind = "RestApi"
 	KindSubscriptionPlan    Kind = "SubscriptionPlan"
 	KindSubscription        Kind = "Subscription"
+	KindCertificate         Kind = "Certificate"
 	KindLLMProviderTemplate Kind = "LlmProviderTemplate"
 	KindLLMProvider         Kind = "LlmProvider"
 	KindLLMProxy            Kind = "LlmProxy"
@@ -36,7 +37,7 @@ const (
 // after the kinds that it refers to.
 func ManagedKinds() []Kind {
 	return []Kind{
-		KindManagedSecret,
+		KindCertificate, KindManagedSecret,
 		KindSubscriptionPlan, KindRestAPI, KindSubscription,
 		KindMCP, KindLLMProviderTemplate, KindLLMProvider, KindLLMProxy,
 	}

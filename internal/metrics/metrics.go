@@ -65,6 +65,8 @@ type Metrics struct {
 	rotations   prometheus.Counter
 	connections *connections
 	deadlines   *deadlines
+
+	certificates *certificates
 }
 
 // New returns the metrics of a version of the provider.
@@ -98,6 +100,8 @@ func New(version string) *Metrics {
 			"Completed token rotations.")),
 		connections: newConnections(),
 		deadlines:   newDeadlines(),
+
+		certificates: newCertificates(),
 	}
 	m.build.WithLabelValues(version).Set(1)
 	for _, kind := range gateway.ManagedKinds() {
@@ -113,7 +117,7 @@ func New(version string) *Metrics {
 
 func (m *Metrics) collectors() []prometheus.Collector {
 	return []prometheus.Collector{
-		m.build, m.calls, m.durations, m.wakeUps, m.holdOffs, m.adoptions, m.conflicts, m.statusOnly, m.rotations, m.connections, m.deadlines,
+		m.build, m.calls, m.durations, m.wakeUps, m.holdOffs, m.adoptions, m.conflicts, m.statusOnly, m.rotations, m.connections, m.deadlines, m.certificates,
 	}
 }
 

@@ -189,6 +189,7 @@ func run(t *testing.T, to target) {
 		{"RestApi", restAPIChecks()},
 		{"SubscriptionPlan", planChecks()},
 		{"Subscription", subscriptionChecks()},
+		{"Certificate", certificateChecks()},
 		{"LlmProviderTemplate", templateChecks()},
 		{"InPlace", inPlaceChecks()},
 		{"Version", versionChecks()},
@@ -525,6 +526,10 @@ func (g *gatewayUnderTest) inventory(t *testing.T) map[string]string {
 			stamp, _ := field(o, "status.updatedAt").(string)
 			out[path+"/"+url.PathEscape(name)] = stamp
 		}
+	}
+	for _, c := range g.certificates(t) {
+		id, _ := c["id"].(string)
+		out[certificatesPath+"/"+url.PathEscape(id)] = id
 	}
 	for _, p := range g.plans(t) {
 		id, _ := p["id"].(string)

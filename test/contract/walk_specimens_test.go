@@ -132,6 +132,19 @@ forProvider:
   labels: {team: a}
   annotations: {note: b}
 `},
+	{"Certificate", "Inline", `
+managementPolicies: ["*"]
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider: {certificate: CA-BUNDLE}
+`},
+	{"Certificate", "FromSecret", `
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider: {certificateSecretRef: {name: walk, key: ca.crt}}
+`},
+	{"Certificate", "FromConfigMap", `
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider: {certificateConfigMapRef: {name: walk, key: ca.crt}}
+`},
 	{"Subscription", "ByValue", `
 adoptionPolicy: IfUnique
 managementPolicies: ["*"]
@@ -236,6 +249,7 @@ var refusals = map[string][]string{
 	"Subscription forProvider.subscriptionPlanIdRef.name":                 {"nowhere", "iron"},
 	"Subscription forProvider.subscriptionTokenSecretRef.name":            {"taken", "nowhere"},
 	"Subscription forProvider.subscriptionTokenSecretRef.key":             {"nowhere", "blank"},
+	"Certificate forProvider.certificateSecretRef.key":                    {"tls.key", "nowhere"},
 	"ProviderConfig endpoint":                                             {"http://127.0.0.1:1", "OTHER-URL", "HTTP-URL/nowhere"},
 	"ProviderConfig credentials.basic.username":                           {"stranger"},
 	"ProviderConfig credentials.oauth2.tokenURL":                          {"http://127.0.0.1:1/token"},
@@ -261,6 +275,7 @@ type setting struct {
 
 func newSetting(w *world) *setting {
 	w.t.Helper()
+	w.allowCertificates()
 	// Whatever happens here is noticed, and need not be found by a poll.
 	w.reconfigure(func(o *controller.Options) { o.Poll = patience / 4 })
 	secure := w.listening(emulator.Listen{TLS: true, ClientCertificates: true})

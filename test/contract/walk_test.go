@@ -258,6 +258,9 @@ func (s *setting) inventory() []string {
 	for _, t := range s.gw.Templates() {
 		out = append(out, "template "+t.Handle)
 	}
+	for _, c := range s.gw.Certificates() {
+		out = append(out, "certificate "+c.Name)
+	}
 	for _, p := range s.gw.Plans() {
 		out = append(out, "plan "+p.PlanName)
 	}
@@ -485,6 +488,9 @@ func prepared(s *setting, of specimen, name string) *walker {
 		w.object, w.managed = o, []resource.Managed{o}
 	case gatewayv1alpha1.LlmProviderTemplateKind:
 		o := &gatewayv1alpha1.LlmProviderTemplate{ObjectMeta: own}
+		w.object, w.managed = o, []resource.Managed{o}
+	case gatewayv1alpha1.CertificateKind:
+		o := &gatewayv1alpha1.Certificate{ObjectMeta: own}
 		w.object, w.managed = o, []resource.Managed{o}
 	case gatewayv1alpha1.SubscriptionPlanKind:
 		o := &gatewayv1alpha1.SubscriptionPlan{ObjectMeta: own}
@@ -791,6 +797,14 @@ func (w *walker) states() map[string]any {
 		case *gatewayv1alpha1.LlmProviderTemplate:
 			t, ok := w.gw.Template(id)
 			out["template"] = []any{ok, t.Document["metadata"], t.Document["spec"], t.CreatedAt}
+		case *gatewayv1alpha1.Certificate:
+			var bundles []string
+			for _, c := range w.gw.Certificates() {
+				if strings.HasPrefix(c.Name, id+"-") {
+					bundles = append(bundles, c.PEM)
+				}
+			}
+			out["certificate"] = bundles
 		case *gatewayv1alpha1.SubscriptionPlan:
 			p, ok := w.gw.Plan(id)
 			p.UpdatedAt = p.CreatedAt

@@ -374,6 +374,8 @@ func looksFor(w write, req *http.Request) bool {
 	switch {
 	case req.Method != http.MethodGet:
 		return false
+	case strings.Contains(w.Line, "/"+string(emulator.Certificates)):
+		return strings.Contains(path, "/"+string(emulator.Certificates))
 	case strings.Contains(w.Line, "/"+string(emulator.SubscriptionPlans)):
 		return strings.Contains(path, "/"+string(emulator.SubscriptionPlans))
 	case strings.Contains(w.Line, "/"+string(emulator.RestAPIs)):

@@ -26,6 +26,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	dto "github.com/prometheus/client_model/go"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -131,6 +132,9 @@ func ours(t *testing.T) catalog {
 		t.Fatal(err)
 	}
 	m.ExportDeadlines(slices.Values([]*gatewayv1alpha1.Subscription{}), time.Now)
+	certificate := &gatewayv1alpha1.Certificate{}
+	certificate.Status.AtProvider.NotAfter = new(metav1.Now())
+	m.ExportCertificates(slices.Values([]*gatewayv1alpha1.Certificate{certificate}))
 	m.Called(gateway.Call{Kind: gateway.KindSubscription, Verb: gateway.VerbGet}, nil, time.Second)
 	described, used := describe(t, m), gather(t, r)
 	for name, d := range described {

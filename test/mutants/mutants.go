@@ -22,6 +22,7 @@ const (
 	gateway      = "internal/gateway"
 	kind         = "internal/controller/kind"
 	lifecycle    = "internal/controller/lifecycle"
+	certificate  = "internal/controller/certificate"
 	ownership    = "internal/ownership"
 	plan         = "internal/controller/subscriptionplan"
 	record       = "internal/record"
@@ -229,6 +230,16 @@ var mutants = []mutant{
 		name: "deletion-takes-template-in-use", promise: "T1",
 		pkg: template, fn: "adapter.CheckDelete", edit: returns("nil", "nil"),
 		test: "TestTemplateInUse", testPkg: contract,
+	},
+	{
+		name: "deletes-foreign-certificate", promise: "X3",
+		pkg: certificate, fn: "hash", edit: returns(`"0123456789abcdef"`),
+		test: "TestOwners",
+	},
+	{
+		name: "deletion-leaves-certificate", promise: "X2",
+		pkg: certificate, fn: "external.awaitUpload", edit: returns("nil"),
+		test: "TestDeletionAwaitsLostUpload",
 	},
 	{
 		name: "deletion-leaves-plan", promise: "S33",

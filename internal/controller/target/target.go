@@ -50,6 +50,8 @@ type Target struct {
 	Timeout time.Duration
 	// ExpressionsDenied is true if the provider config forbids template expressions.
 	ExpressionsDenied bool
+	// CertificatesAllowed is true if the provider config allows Certificates.
+	CertificatesAllowed bool
 
 	// EventPollInterval is zero unless the provider config sets it.
 	EventPollInterval time.Duration
@@ -78,6 +80,7 @@ func (t *Target) readConfig(ctx context.Context, c client.Reader, ref connection
 		return resource.IgnoreNotFound(err)
 	}
 	t.ExpressionsDenied = settings.TemplateExpressions == v1alpha1.TemplateExpressionsDeny
+	t.CertificatesAllowed = settings.Certificates == v1alpha1.CertificatesAllow
 	if g := settings.Gateway; g != nil && g.EventPollInterval != nil {
 		t.EventPollInterval = g.EventPollInterval.Duration
 	}

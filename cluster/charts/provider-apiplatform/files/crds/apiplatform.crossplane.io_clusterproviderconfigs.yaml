@@ -115,6 +115,16 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-map-type: atomic
+              certificates:
+                description: |-
+                  Whether Certificates may use this provider config. Defaults to Deny, because
+                  every API on the gateway trusts every uploaded certificate. With Deny,
+                  certificates that are already on the gateway stay there until you delete their
+                  Certificates.
+                enum:
+                - Allow
+                - Deny
+                type: string
               credentials:
                 description: |-
                   Credentials for the gateway's management API. The provider picks up changes to

@@ -1,0 +1,184 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package v1alpha1
+
+import (
+	"reflect"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// Reasons of the condition Applied that only a Certificate has.
+const (
+	ReasonCertificateMissing       xpv2.ConditionReason = "CertificateMissing"
+	ReasonCertificateSourceMissing xpv2.ConditionReason = "CertificateSourceMissing"
+	ReasonCertificateExpired       xpv2.ConditionReason = "CertificateExpired"
+)
+
+// DefaultCertificateKey is the key under which cert-manager stores a CA.
+const DefaultCertificateKey = "ca.crt"
+
+// A CertificateKeyReference names a key of a Secret or ConfigMap in the same namespace.
+type CertificateKeyReference struct {
+	// Name of the Secret or ConfigMap, in the same namespace.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name"`
+
+	// Key that contains the certificates in PEM format.
+	// +optional
+	// +kubebuilder:default="ca.crt"
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Key string `json:"key,omitempty"`
+}
+
+// CertificateParameters name the certificates that the gateway is to trust.
+// +kubebuilder:validation:XValidation:rule="[has(self.certificate), has(self.certificateSecretRef), has(self.certificateConfigMapRef)].filter(x, x).size() <= 1",message="at most one of certificate, certificateSecretRef and certificateConfigMapRef may be given"
+type CertificateParameters struct {
+	// One or more certificates in PEM format.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1048576
+	Certificate *string `json:"certificate,omitempty"`
+
+	// Secret key that contains one or more certificates in PEM format, such as ca.crt
+	// or tls.crt of a Secret from cert-manager. The provider follows changes of the
+	// Secret.
+	// +optional
+	CertificateSecretRef *CertificateKeyReference `json:"certificateSecretRef,omitempty"`
+
+	// ConfigMap key that contains one or more certificates in PEM format, such as the
+	// target of a Bundle from trust-manager. The provider follows changes of the
+	// ConfigMap.
+	// +optional
+	CertificateConfigMapRef *CertificateKeyReference `json:"certificateConfigMapRef,omitempty"`
+}
+
+// CertificateObservation is the state of a bundle of certificates on the gateway.
+type CertificateObservation struct {
+	// ID that the gateway assigned to the bundle. Each rotation changes the ID.
+	// +optional
+	ID string `json:"id,omitempty"`
+	// Name of the bundle on the gateway: the base name, a hash that identifies this
+	// resource, and a hash of the certificates.
+	// +optional
+	Name string `json:"name,omitempty"`
+	// Subject of the bundle's first certificate.
+	// +optional
+	Subject string `json:"subject,omitempty"`
+	// Issuer of the bundle's first certificate.
+	// +optional
+	Issuer string `json:"issuer,omitempty"`
+	// Number of certificates in the bundle.
+	// +optional
+	Count int64 `json:"count,omitempty"`
+	// Time when the next certificate of the bundle expires, or when the last one
+	// expired. For a bundle that another client uploaded, the gateway reports only the
+	// expiry of the first certificate.
+	// +optional
+	NotAfter *metav1.Time `json:"notAfter,omitempty"`
+	// Management API endpoint of the gateway that has the bundle.
+	// +optional
+	Endpoint string `json:"endpoint,omitempty"`
+	// How this resource came to own a bundle: Created, or Imported (by the
+	// crossplane.io/external-name annotation).
+	// +optional
+	Origin Origin `json:"origin,omitempty"`
+}
+
+// A CertificateSpec is the desired state of a Certificate.
+// +kubebuilder:validation:XValidation:rule="!has(self.providerConfigRef) || self.providerConfigRef.kind in ['ProviderConfig', 'ClusterProviderConfig']",message="providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig"
+// +kubebuilder:validation:XValidation:rule="has(self.forProvider) && (has(self.forProvider.certificate) || has(self.forProvider.certificateSecretRef) || has(self.forProvider.certificateConfigMapRef)) || has(self.managementPolicies) && !('*' in self.managementPolicies || 'Create' in self.managementPolicies || 'Update' in self.managementPolicies)",message="forProvider must give certificate, certificateSecretRef or certificateConfigMapRef, unless managementPolicies allow neither Create nor Update"
+type CertificateSpec struct {
+	xpv2.ManagedResourceSpec `json:",inline"`
+
+	// Source of the certificates. Set exactly one field; a resource that only observes
+	// needs none. Only CERTIFICATE blocks are sent to the gateway, never a private key.
+	// A source that is unreadable, or whose certificates have all expired, changes
+	// nothing on the gateway.
+	ForProvider CertificateParameters `json:"forProvider"`
+}
+
+// A CertificateStatus is the observed state of a Certificate.
+type CertificateStatus struct {
+	xpv2.ManagedResourceStatus `json:",inline"`
+
+	// True once this resource has owned a bundle on the gateway.
+	// +optional
+	Deployed bool `json:"deployed,omitempty"`
+
+	// State of the bundle as observed on the gateway.
+	// +optional
+	AtProvider CertificateObservation `json:"atProvider,omitempty"`
+}
+
+// A Certificate adds a bundle of certificates to the trust store with which a gateway
+// verifies upstreams. The trust applies to every API on the gateway, so the provider
+// config must set certificates to Allow. The bundle's name on the gateway starts with
+// the base name: the crossplane.io/external-name annotation or, if that is unset,
+// metadata.name. A changed bundle is uploaded before the former bundle is deleted.
+// +kubebuilder:object:root=true
+// +kubebuilder:storageversion
+// +kubebuilder:subresource:status
+// +kubebuilder:resource:scope=Namespaced,categories={crossplane,managed,apiplatform},shortName=gwcert
+// +kubebuilder:printcolumn:name="READY",type="string",JSONPath=".status.conditions[?(@.type=='Ready')].status"
+// +kubebuilder:printcolumn:name="SYNCED",type="string",JSONPath=".status.conditions[?(@.type=='Synced')].status"
+// +kubebuilder:printcolumn:name="EXTERNAL-NAME",type="string",JSONPath=".metadata.annotations.crossplane\\.io/external-name"
+// +kubebuilder:printcolumn:name="EXPIRES",type="string",JSONPath=".status.atProvider.notAfter"
+// +kubebuilder:printcolumn:name="SUBJECT",type="string",JSONPath=".status.atProvider.subject",priority=1
+// +kubebuilder:printcolumn:name="COUNT",type="integer",JSONPath=".status.atProvider.count",priority=1
+// +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+type Certificate struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	// Desired state of the bundle.
+	Spec CertificateSpec `json:"spec"`
+	// Observed state of the bundle.
+	Status CertificateStatus `json:"status,omitempty"`
+}
+
+// GetLastHandledReconcileAt of this Certificate.
+func (mg *Certificate) GetLastHandledReconcileAt() string {
+	return mg.Status.GetLastHandledReconcileAt()
+}
+
+// SetLastHandledReconcileAt of this Certificate.
+func (mg *Certificate) SetLastHandledReconcileAt(token string) {
+	mg.Status.SetLastHandledReconcileAt(token)
+}
+
+// CertificateList is a list of Certificates.
+// +kubebuilder:object:root=true
+type CertificateList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+
+	Items []Certificate `json:"items"`
+}
+
+// Kind, and group, version and kind, of a Certificate.
+var (
+	CertificateKind             = reflect.TypeFor[Certificate]().Name()
+	CertificateGroupVersionKind = SchemeGroupVersion.WithKind(CertificateKind)
+)
+
+func init() {
+	SchemeBuilder.Register(&Certificate{}, &CertificateList{})
+}

@@ -1,0 +1,318 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.23.0
+  name: certificates.gateway.apiplatform.crossplane.io
+spec:
+  group: gateway.apiplatform.crossplane.io
+  names:
+    categories:
+    - crossplane
+    - managed
+    - apiplatform
+    kind: Certificate
+    listKind: CertificateList
+    plural: certificates
+    shortNames:
+    - gwcert
+    singular: certificate
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.conditions[?(@.type=='Ready')].status
+      name: READY
+      type: string
+    - jsonPath: .status.conditions[?(@.type=='Synced')].status
+      name: SYNCED
+      type: string
+    - jsonPath: .metadata.annotations.crossplane\.io/external-name
+      name: EXTERNAL-NAME
+      type: string
+    - jsonPath: .status.atProvider.notAfter
+      name: EXPIRES
+      type: string
+    - jsonPath: .status.atProvider.subject
+      name: SUBJECT
+      priority: 1
+      type: string
+    - jsonPath: .status.atProvider.count
+      name: COUNT
+      priority: 1
+      type: integer
+    - jsonPath: .metadata.creationTimestamp
+      name: AGE
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          A Certificate adds a bundle of certificates to the trust store with which a gateway
+          verifies upstreams. The trust applies to every API on the gateway, so the provider
+          config must set certificates to Allow. The bundle's name on the gateway starts with
+          the base name: the crossplane.io/external-name annotation or, if that is unset,
+          metadata.name. A changed bundle is uploaded before the former bundle is deleted.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: Desired state of the bundle.
+            properties:
+              forProvider:
+                description: |-
+                  Source of the certificates. Set exactly one field; a resource that only observes
+                  needs none. Only CERTIFICATE blocks are sent to the gateway, never a private key.
+                  A source that is unreadable, or whose certificates have all expired, changes
+                  nothing on the gateway.
+                properties:
+                  certificate:
+                    description: One or more certificates in PEM format.
+                    maxLength: 1048576
+                    minLength: 1
+                    type: string
+                  certificateConfigMapRef:
+                    description: |-
+                      ConfigMap key that contains one or more certificates in PEM format, such as the
+                      target of a Bundle from trust-manager. The provider follows changes of the
+                      ConfigMap.
+                    properties:
+                      key:
+                        default: ca.crt
+                        description: Key that contains the certificates in PEM format.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of the Secret or ConfigMap, in the same
+                          namespace.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  certificateSecretRef:
+                    description: |-
+                      Secret key that contains one or more certificates in PEM format, such as ca.crt
+                      or tls.crt of a Secret from cert-manager. The provider follows changes of the
+                      Secret.
+                    properties:
+                      key:
+                        default: ca.crt
+                        description: Key that contains the certificates in PEM format.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of the Secret or ConfigMap, in the same
+                          namespace.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                    required:
+                    - name
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: at most one of certificate, certificateSecretRef and certificateConfigMapRef
+                    may be given
+                  rule: '[has(self.certificate), has(self.certificateSecretRef), has(self.certificateConfigMapRef)].filter(x,
+                    x).size() <= 1'
+              managementPolicies:
+                default:
+                - '*'
+                description: |-
+                  THIS IS A BETA FIELD. It is on by default but can be opted out
+                  through a Crossplane feature flag.
+                  ManagementPolicies specify the array of actions Crossplane is allowed to
+                  take on the managed and external resources.
+                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                items:
+                  description: |-
+                    A ManagementAction represents an action that the Crossplane controllers
+                    can take on an external resource.
+                  enum:
+                  - Observe
+                  - Create
+                  - Update
+                  - Delete
+                  - LateInitialize
+                  - '*'
+                  type: string
+                type: array
+              providerConfigRef:
+                default:
+                  kind: ClusterProviderConfig
+                  name: default
+                description: |-
+                  ProviderConfigReference specifies how the provider that will be used to
+                  create, observe, update, and delete this managed resource should be
+                  configured.
+                properties:
+                  kind:
+                    description: Kind of the referenced object.
+                    type: string
+                  name:
+                    description: Name of the referenced object.
+                    type: string
+                required:
+                - kind
+                - name
+                type: object
+              writeConnectionSecretToRef:
+                description: |-
+                  WriteConnectionSecretToReference specifies the namespace and name of a
+                  Secret to which any connection details for this managed resource should
+                  be written. Connection details frequently include the endpoint, username,
+                  and password required to connect to the managed resource.
+                properties:
+                  name:
+                    description: Name of the secret.
+                    type: string
+                required:
+                - name
+                type: object
+            required:
+            - forProvider
+            type: object
+            x-kubernetes-validations:
+            - message: providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig
+              rule: '!has(self.providerConfigRef) || self.providerConfigRef.kind in
+                [''ProviderConfig'', ''ClusterProviderConfig'']'
+            - message: forProvider must give certificate, certificateSecretRef or
+                certificateConfigMapRef, unless managementPolicies allow neither Create
+                nor Update
+              rule: has(self.forProvider) && (has(self.forProvider.certificate) ||
+                has(self.forProvider.certificateSecretRef) || has(self.forProvider.certificateConfigMapRef))
+                || has(self.managementPolicies) && !('*' in self.managementPolicies
+                || 'Create' in self.managementPolicies || 'Update' in self.managementPolicies)
+          status:
+            description: Observed state of the bundle.
+            properties:
+              atProvider:
+                description: State of the bundle as observed on the gateway.
+                properties:
+                  count:
+                    description: Number of certificates in the bundle.
+                    format: int64
+                    type: integer
+                  endpoint:
+                    description: Management API endpoint of the gateway that has the
+                      bundle.
+                    type: string
+                  id:
+                    description: ID that the gateway assigned to the bundle. Each
+                      rotation changes the ID.
+                    type: string
+                  issuer:
+                    description: Issuer of the bundle's first certificate.
+                    type: string
+                  name:
+                    description: |-
+                      Name of the bundle on the gateway: the base name, a hash that identifies this
+                      resource, and a hash of the certificates.
+                    type: string
+                  notAfter:
+                    description: |-
+                      Time when the next certificate of the bundle expires, or when the last one
+                      expired. For a bundle that another client uploaded, the gateway reports only the
+                      expiry of the first certificate.
+                    format: date-time
+                    type: string
+                  origin:
+                    description: |-
+                      How this resource came to own a bundle: Created, or Imported (by the
+                      crossplane.io/external-name annotation).
+                    type: string
+                  subject:
+                    description: Subject of the bundle's first certificate.
+                    type: string
+                type: object
+              conditions:
+                description: Conditions of the resource.
+                items:
+                  description: A Condition that may apply to a resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        LastTransitionTime is the last time this condition transitioned from one
+                        status to another.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        A Message containing details about this condition's last transition from
+                        one status to another, if any.
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      type: integer
+                    reason:
+                      description: A Reason for this condition's last transition from
+                        one status to another.
+                      type: string
+                    status:
+                      description: Status of this condition; is it currently True,
+                        False, or Unknown?
+                      type: string
+                    type:
+                      description: |-
+                        Type of this condition. At most one of each condition type may apply to
+                        a resource at any point in time.
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              deployed:
+                description: True once this resource has owned a bundle on the gateway.
+                type: boolean
+              lastHandledReconcileAt:
+                description: |-
+                  LastHandledReconcileAt holds the value of the most recent
+                  reconcile-requested-at annotation token that the controller has
+                  processed. Users can compare this to the annotation to determine
+                  whether a reconcile request has been handled.
+                type: string
+              observedGeneration:
+                description: |-
+                  ObservedGeneration is the latest metadata.generation
+                  which resulted in either a ready state, or stalled due to error
+                  it can not recover from without human intervention.
+                format: int64
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,268 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package certificate
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/contest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/target"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// An external is the client for one reconcile of one Certificate.
+type external struct {
+	kind.Environment
+
+	target   target.Target
+	contests *contest.Tracker
+
+	// facts and plan are the result of Observe, which Crossplane has no way to pass on.
+	facts facts
+	plan  plan
+}
+
+func (e *external) now() time.Time { return e.Options.Clock.Now() }
+
+// Disconnect does nothing: connections are shared.
+func (e *external) Disconnect(context.Context) error { return nil }
+
+// Observe reads the gateway, and tells Crossplane whether to create, update or delete.
+func (e *external) Observe(ctx context.Context, mg certificate) (managed.ExternalObservation, error) {
+	observe := e.observe
+	if meta.WasDeleted(mg) {
+		observe = e.observeDeleted
+	}
+	o, err := observe(ctx, mg)
+	return o, lifecycle.Report(mg, err)
+}
+
+func (e *external) observeDeleted(ctx context.Context, mg certificate) (managed.ExternalObservation, error) {
+	conditions.Set(mg, xpv2.Deleting())
+	f, err := e.read(ctx, mg, e.Read)
+	if err != nil {
+		return managed.ExternalObservation{}, err
+	}
+	if e.facts, e.plan = f, f.decideDeletion(); e.plan.isEmpty() {
+		return managed.ExternalObservation{}, e.awaitUpload(f.recorded)
+	}
+	return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, nil
+}
+
+func (e *external) observe(ctx context.Context, mg certificate) (managed.ExternalObservation, error) {
+	if !e.target.CertificatesAllowed {
+		config := kind.ConfigOf(mg)
+		return managed.ExternalObservation{}, lifecycle.Problemf(v1alpha1.ReasonRefused,
+			"the %s %q does not allow Certificates, which every API at the gateway would trust; set its spec.certificates to Allow", config.Kind, config.Name)
+	}
+	f, err := e.read(ctx, mg, e.Read)
+	if err == nil && len(f.owned()) == 0 && e.mayOwn() {
+		// An import or an upload must not rest on an old list.
+		f, err = e.read(ctx, mg, e.Read.Live())
+	}
+	if err != nil {
+		return managed.ExternalObservation{}, err
+	}
+	var unusable error
+	if f.desired, unusable = desiredBundle(ctx, e.Kube, mg, e.now()); unusable == nil {
+		if f.recorded, err = e.recordOwnership(ctx, mg, f); err != nil {
+			return managed.ExternalObservation{}, err
+		}
+	}
+	bundles := f.owned()
+	if len(bundles) == 0 && !e.mayOwn() {
+		bundles = f.unowned()
+	}
+	e.show(ctx, mg, f, bundles)
+	if unusable != nil {
+		return managed.ExternalObservation{}, unusable
+	}
+	e.facts, e.plan = f, f.decide(e.Policies.ShouldUpdate())
+	if len(bundles) == 0 {
+		return e.reportAbsent(mg, f)
+	}
+	return e.compare(mg, f, bundles), nil
+}
+
+// mayOwn is false for a resource that only observes.
+func (e *external) mayOwn() bool {
+	return e.Policies.ShouldCreate() || e.Policies.ShouldUpdate() || e.Policies.ShouldDelete()
+}
+
+// read lists the certificates. It fails if the resource's bundle is absent because the provider
+// config now leads to another gateway.
+func (e *external) read(ctx context.Context, mg certificate, how connection.ReadOptions) (facts, error) {
+	recorded, err := readBaseline(mg)
+	if err != nil {
+		return facts{}, err
+	}
+	f := facts{
+		base:     cmp.Or(meta.GetExternalName(mg), recorded.base, mg.GetName()),
+		owner:    e.Options.ClusterID + "/" + mg.GetNamespace() + "/" + mg.GetName(),
+		recorded: recorded,
+	}
+	if f.listed, err = e.Gateway.ObserveCertificates(ctx, how); err != nil {
+		return f, lifecycle.Unavailable(err)
+	}
+	if !recorded.exists() || len(f.owned()) > 0 || e.target.Accepted || !e.mayOwn() {
+		return f, nil
+	}
+	if err := e.target.Identify(ctx, e.Gateway, recorded.gatewayID); err != nil {
+		return f, lifecycle.Unavailable(err)
+	}
+	if !e.target.Matches(recorded.endpoint, recorded.gatewayID) {
+		return f, lifecycle.Problemf(v1alpha1.ReasonGatewayChanged, "the provider config now leads to another gateway, which does not have this certificate. "+
+			"Restore the endpoint, or set the provider config's annotation apiplatform.crossplane.io/accept-gateway to the new endpoint; the certificate then stays at the old gateway")
+	}
+	return f, nil
+}
+
+// recordOwnership imports the bundle that the external name of a new resource names, and brings the
+// annotations of an owner up to date. It returns the baseline that is stored afterwards.
+func (e *external) recordOwnership(ctx context.Context, mg certificate, f facts) (baseline, error) {
+	owns, candidates := len(f.owned()) > 0, f.unowned()
+	imports := !owns && len(candidates) > 0 && meta.GetExternalName(mg) != "" && !f.recorded.exists() && !mg.Status.Deployed
+	if !e.mayOwn() || !owns && !imports {
+		return f.recorded, nil
+	}
+	next := e.baselineFor(f)
+	if imports {
+		if len(f.differences(candidates)) > 0 {
+			p := lifecycle.Problemf(v1alpha1.ReasonConflict, "the gateway has other certificates under the name %q; to import them, give the same certificates in spec.forProvider, "+
+				"or choose another name with the annotation crossplane.io/external-name", f.base)
+			p.RetryWithin = e.Options.PollInterval
+			return f.recorded, p
+		}
+		next.importedID = candidates[0].ID
+	}
+	if err := next.store(ctx, e.Kube, mg); err != nil {
+		return f.recorded, err
+	}
+	if imports {
+		e.Recorder.Event(mg, event.Normal("Imported", fmt.Sprintf("Imported the certificate %q from the gateway", f.base)))
+	}
+	if meta.GetExternalName(mg) == "" || meta.ExternalCreateIncomplete(mg) && !e.Confirming {
+		meta.SetExternalName(mg, f.base)
+		return next, errors.Wrap(kind.RecordOwnership(ctx, e.Kube, mg), "cannot store the external name")
+	}
+	return next, nil
+}
+
+// baselineFor returns the baseline that names this resource and this gateway.
+func (e *external) baselineFor(f facts) baseline {
+	next := f.recorded
+	if next.owner != f.owner {
+		next.importedID = ""
+	}
+	if next.endpoint != e.target.Endpoint || e.target.GatewayID != "" {
+		next.gatewayID = e.target.GatewayID
+	}
+	if e.awaitUpload(next) == nil {
+		next.uploadSent = time.Time{}
+	}
+	next.base, next.owner, next.endpoint = f.base, f.owner, e.target.Endpoint
+	return next
+}
+
+// show fills status from the desired bundle if the gateway has it, or else from the newest.
+func (e *external) show(ctx context.Context, mg certificate, f facts, bundles []gateway.Certificate) {
+	was := mg.Status.AtProvider
+	if len(bundles) == 0 {
+		mg.Status.AtProvider = v1alpha1.CertificateObservation{}
+		return
+	}
+	c := bundles[max(0, slices.IndexFunc(bundles, f.isDesired))]
+	notAfter := c.NotAfter
+	switch {
+	case f.isDesired(c):
+		if notAfter, _ = f.desired.Expiry(e.now()); notAfter.After(e.now()) {
+			kind.ReconcileAt(ctx, notAfter)
+		}
+	case was.ID == c.ID && was.NotAfter != nil:
+		// The source no longer has this bundle, and the gateway reports only its first certificate.
+		notAfter = was.NotAfter.Time
+	}
+	origin := v1alpha1.OriginCreated
+	if f.recorded.importedID != "" || ownerHash(c.Name) == "" {
+		origin = v1alpha1.OriginImported
+	}
+	mg.Status.Deployed = mg.Status.Deployed || e.mayOwn()
+	mg.Status.AtProvider = v1alpha1.CertificateObservation{
+		ID: c.ID, Name: c.Name, Subject: c.Subject, Issuer: c.Issuer, Count: c.Count,
+		NotAfter: conditions.Seconds(notAfter), Endpoint: e.target.Endpoint, Origin: origin,
+	}
+}
+
+func (e *external) reportAbsent(mg certificate, f facts) (managed.ExternalObservation, error) {
+	conditions.Drop(&mg.Status.ConditionedStatus, v1alpha1.TypeDrifted)
+	if !e.Policies.ShouldCreate() {
+		lifecycle.Problemf(v1alpha1.ReasonCertificateMissing, "the gateway has no certificate %q, or another resource owns it; "+
+			"check the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", f.base).SetConditions(mg)
+		// Up to date, so that Crossplane tries no update.
+		return managed.ExternalObservation{ResourceUpToDate: true}, nil
+	}
+	if mg.Status.Deployed && e.contests.RecreationPaused(mg.GetUID(), e.now()) {
+		return managed.ExternalObservation{}, lifecycle.Contested(conditions.RepeatedlyDeleted())
+	}
+	return managed.ExternalObservation{}, nil
+}
+
+func (e *external) compare(mg certificate, f facts, bundles []gateway.Certificate) managed.ExternalObservation {
+	status := &mg.Status.ConditionedStatus
+	conditions.Drop(status, v1alpha1.TypeDrifted, v1alpha1.TypeContested)
+	switch differences := f.differences(bundles); {
+	case e.Policies.ShouldUpdate() && !e.plan.isEmpty():
+		return managed.ExternalObservation{ResourceExists: true, Diff: noun}
+	case e.Policies.ShouldUpdate():
+		e.reportApplied(mg, f)
+	case e.Policies.ShouldCreate() && e.plan.reload:
+		// The create is not complete until the gateway trusts the bundle.
+		return managed.ExternalObservation{}
+	case len(differences) > 0:
+		conditions.Drop(status, v1alpha1.TypeApplied)
+		conditions.Set(mg, xpv2.Available(), conditions.Drifted(differences))
+	default:
+		e.reportApplied(mg, f)
+		conditions.Set(mg, conditions.Drifted(nil))
+	}
+	return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}
+}
+
+func (e *external) reportApplied(mg certificate, f facts) {
+	note := ""
+	if f.desired != nil {
+		if _, expired := f.desired.Expiry(e.now()); expired > 0 {
+			note = fmt.Sprintf("the bundle contains %s; the others are valid", conditions.Count(expired, "expired certificate"))
+		}
+	}
+	conditions.Set(mg, conditions.Applied(note), xpv2.Available())
+}

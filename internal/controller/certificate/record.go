@@ -1,0 +1,98 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package certificate
+
+import (
+	"context"
+	"maps"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// Keys in the fields of the baseline annotation. They are permanent.
+const (
+	fieldImportedID = "importedId"
+	fieldReload     = "reload"
+	fieldUploadSent = "uploadSent"
+)
+
+// A baseline is the content of the baseline annotation. The zero value means no annotation.
+type baseline struct {
+	base, owner, endpoint, gatewayID string
+
+	// importedID names a bundle that another client uploaded, and that the resource now owns.
+	importedID string
+	// reload is true from before a write until the gateway acknowledges it. A write that fails can
+	// change the list and leave the trust store as it was.
+	reload bool
+	// uploadSent is the time of the last upload that the gateway did not acknowledge.
+	uploadSent time.Time
+}
+
+func (b baseline) exists() bool { return b.base != "" }
+
+func readBaseline(mg certificate) (baseline, error) {
+	stored, err := record.ReadBaseline(mg)
+	if err != nil {
+		return baseline{}, &lifecycle.Problem{Reason: v1alpha1.ReasonNewerBaseline, Message: err.Error()}
+	}
+	if stored == nil {
+		return baseline{}, nil
+	}
+	sent, _ := time.Parse(time.RFC3339, stored.Fields[fieldUploadSent]) // No time means no pending upload.
+	return baseline{
+		base: stored.ID, owner: stored.Owner, endpoint: stored.Endpoint, gatewayID: stored.GatewayID,
+		importedID: stored.Fields[fieldImportedID], reload: stored.Fields[fieldReload] != "", uploadSent: sent,
+	}, nil
+}
+
+// store writes the annotation unless it is current.
+func (b baseline) store(ctx context.Context, kube client.Client, mg certificate) error {
+	before := mg.GetAnnotations()[v1alpha1.AnnotationBaseline]
+	var value *string
+	if b.exists() {
+		record.WriteBaseline(mg, record.Baseline{ID: b.base, Owner: b.owner, Endpoint: b.endpoint, GatewayID: b.gatewayID, Fields: b.fields()})
+		value = new(mg.GetAnnotations()[v1alpha1.AnnotationBaseline])
+	} else {
+		meta.RemoveAnnotations(mg, v1alpha1.AnnotationBaseline)
+	}
+	if mg.GetAnnotations()[v1alpha1.AnnotationBaseline] == before {
+		return nil
+	}
+	patch := map[string]*string{v1alpha1.AnnotationBaseline: value}
+	return errors.Wrap(kind.PatchMetadata(ctx, kube, mg, map[string]any{"annotations": patch}), "cannot store the baseline annotation")
+}
+
+func (b baseline) fields() map[string]string {
+	fields := map[string]string{fieldImportedID: b.importedID}
+	if b.reload {
+		fields[fieldReload] = "pending"
+	}
+	if !b.uploadSent.IsZero() {
+		fields[fieldUploadSent] = b.uploadSent.UTC().Format(time.RFC3339)
+	}
+	maps.DeleteFunc(fields, func(_, value string) bool { return value == "" })
+	return fields
+}

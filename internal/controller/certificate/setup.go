@@ -1,0 +1,117 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package certificate reconciles Certificates with a gateway's trust store.
+//
+// The gateway can only list, upload and delete bundles, stores no owner, and never returns the PEM.
+// So a bundle's name carries a hash of its owner and a hash of its content (names.go). Every
+// reconcile derives its work from the list alone (decide.go), and an interrupted rotation needs no
+// record. The baseline annotation keeps only what the list cannot show (record.go).
+package certificate
+
+import (
+	"context"
+	"iter"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/contest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/target"
+)
+
+type certificate = *v1alpha1.Certificate
+
+const (
+	noun = "certificate"
+
+	// indexConfigMap finds the Certificates that read a ConfigMap. Its values are namespace/name.
+	indexConfigMap = "certificate.configMap"
+)
+
+// Setup adds a controller for Certificates.
+func Setup(mgr ctrl.Manager, o kind.Options) error {
+	k := Kind(mgr.GetClient())
+	k.Export = func(all iter.Seq[certificate], _ func() time.Time) { o.Metrics.ExportCertificates(all) }
+	return k.Setup(mgr, o)
+}
+
+// Kind returns the wiring of Certificates.
+func Kind(kube client.Client) *kind.Kind[*v1alpha1.Certificate] {
+	contests := &contest.Tracker{}
+	k := &kind.Kind[certificate]{
+		GroupVersionKind: v1alpha1.CertificateGroupVersionKind,
+		New:              func() certificate { return &v1alpha1.Certificate{} },
+		NewList:          func() resource.ManagedList { return &v1alpha1.CertificateList{} },
+		Client: func(ctx context.Context, _ certificate, env kind.Environment) (managed.TypedExternalClient[certificate], error) {
+			at, err := target.Of(ctx, env.Kube, env.Gateway)
+			return &external{Environment: env, target: at, contests: contests}, errors.Wrap(err, "cannot get the provider config")
+		},
+		MayOwn: func(mg certificate) bool {
+			return mg.Status.Deployed || mg.GetAnnotations()[v1alpha1.AnnotationBaseline] != ""
+		},
+		Secrets: func(mg certificate) []string {
+			if ref := mg.Spec.ForProvider.CertificateSecretRef; ref != nil {
+				return []string{ref.Name}
+			}
+			return nil
+		},
+		Forget: contests.Forget,
+	}
+	followConfigMaps(k, kube)
+	return k
+}
+
+// followConfigMaps does for ConfigMaps what Kind.Secrets does for Secrets.
+func followConfigMaps(k *kind.Kind[certificate], kube client.Client) {
+	metadata := func() client.Object {
+		m := &metav1.PartialObjectMetadata{}
+		m.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(connection.KindConfigMap))
+		return m
+	}
+	k.Index = func(ctx context.Context, indexer client.FieldIndexer) error {
+		return indexer.IndexField(ctx, k.New(), indexConfigMap, func(o client.Object) []string {
+			if mg, ok := o.(certificate); ok && mg.Spec.ForProvider.CertificateConfigMapRef != nil {
+				return []string{mg.GetNamespace() + "/" + mg.Spec.ForProvider.CertificateConfigMapRef.Name}
+			}
+			return nil
+		})
+	}
+	k.Watch = func(w kind.Watches) {
+		w.Add(metadata(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
+			return k.Find(ctx, kube, indexConfigMap, o.GetNamespace()+"/"+o.GetName())
+		}), predicate.ResourceVersionChangedPredicate{})
+	}
+	k.InputFingerprint = func(ctx context.Context, mg certificate) string {
+		ref, m := mg.Spec.ForProvider.CertificateConfigMapRef, metadata()
+		if ref == nil || kube.Get(ctx, client.ObjectKey{Namespace: mg.GetNamespace(), Name: ref.Name}, m) != nil {
+			return ""
+		}
+		return m.GetResourceVersion()
+	}
+}

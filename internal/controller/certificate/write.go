@@ -1,0 +1,133 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package certificate
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// Create uploads the first bundle.
+func (e *external) Create(ctx context.Context, mg certificate) (managed.ExternalCreation, error) {
+	f := e.facts
+	if _, err := e.write(ctx, mg, f, e.plan); err != nil {
+		return managed.ExternalCreation{}, lifecycle.Report(mg, err)
+	}
+	// Only now, because an external name without a baseline asks for an import.
+	meta.SetExternalName(mg, f.base)
+	switch former := f.uploadedBy(f.recorded.owner); {
+	case f.recorded.owner != f.owner && len(former) > 0:
+		// The original of a copied resource may still exist, and need its bundle.
+		e.Recorder.Event(mg, kind.LeftBehind(fmt.Errorf("the gateway still trusts the certificate %q, which this resource uploaded under another cluster ID, namespace or name; "+
+			"delete it at the gateway unless the original resource still exists", former[0].Name)))
+	case mg.Status.Deployed && e.plan.upload != nil:
+		e.contests.Recreated(mg.GetUID(), e.now())
+		e.Recorder.Event(mg, kind.Recreated(noun))
+	}
+	return managed.ExternalCreation{}, nil
+}
+
+// Update rotates the bundle.
+func (e *external) Update(ctx context.Context, mg certificate) (managed.ExternalUpdate, error) {
+	uploaded, err := e.write(ctx, mg, e.facts, e.plan)
+	if uploaded != nil {
+		e.show(ctx, mg, e.facts, []gateway.Certificate{*uploaded})
+	}
+	if err == nil {
+		e.reportApplied(mg, e.facts)
+	}
+	return managed.ExternalUpdate{}, lifecycle.Report(mg, err)
+}
+
+// Delete deletes all bundles of the resource. It succeeds only if no other can appear.
+func (e *external) Delete(ctx context.Context, mg certificate) (managed.ExternalDelete, error) {
+	if _, err := e.write(ctx, mg, e.facts, e.plan); err != nil {
+		return managed.ExternalDelete{}, lifecycle.Report(mg, err)
+	}
+	return managed.ExternalDelete{}, e.awaitUpload(e.facts.recorded)
+}
+
+// awaitUpload returns an error while an upload whose response was lost may still take effect.
+func (e *external) awaitUpload(b baseline) error {
+	if b.uploadSent.IsZero() {
+		return nil
+	}
+	return lifecycle.WaitFor(e.target.WriteDeadline(b.uploadSent).Sub(e.now()), "waiting for an earlier upload: its response was lost, and it may still take effect")
+}
+
+// write carries out a plan, and returns the bundle that it uploaded. The baseline says that the
+// writes are pending until the gateway has acknowledged them.
+func (e *external) write(ctx context.Context, mg certificate, f facts, p plan) (*gateway.Certificate, error) {
+	done := e.baselineFor(f)
+	done.reload = false
+	pending := done
+	pending.reload = true
+	if p.upload != nil {
+		pending.uploadSent = e.now()
+	}
+	if err := pending.store(ctx, e.Kube, mg); err != nil {
+		return nil, err
+	}
+
+	uploaded, changed, err := e.send(ctx, p)
+	switch {
+	case err == nil:
+		return uploaded, done.store(ctx, e.Kube, mg)
+	case !changed:
+		pending = f.recorded
+	case uploaded != nil:
+		pending.uploadSent = done.uploadSent
+	}
+	if storeErr := pending.store(ctx, e.Kube, mg); storeErr != nil {
+		return uploaded, errors.Join(err, storeErr)
+	}
+	if failure := gateway.AsError(err); failure != nil && failure.Reason == gateway.ReasonInvalid {
+		return uploaded, &lifecycle.Problem{Reason: v1alpha1.ReasonRefused, Message: failure.Refusal(noun)}
+	}
+	return uploaded, lifecycle.Unavailable(err)
+}
+
+// send stops at the first error, so that no bundle is deleted before its successor is stored.
+// changed is false if the gateway is known to be as it was.
+func (e *external) send(ctx context.Context, p plan) (uploaded *gateway.Certificate, changed bool, err error) {
+	if p.reload {
+		return nil, true, e.Gateway.ReloadCertificates(ctx)
+	}
+	if p.upload != nil {
+		if uploaded, err = e.Gateway.CreateCertificate(ctx, *p.upload); err != nil {
+			return nil, gateway.MayHaveBeenApplied(err), err
+		}
+		changed = true
+	}
+	for _, c := range p.remove {
+		// A 404 is an error too, because the gateway also sends it when its database fails.
+		if err := e.Gateway.DeleteCertificate(ctx, c.ID); err != nil {
+			return uploaded, changed || gateway.MayHaveBeenApplied(err), err
+		}
+		changed = true
+	}
+	return uploaded, changed, nil
+}

@@ -1,0 +1,100 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package convert
+
+import (
+	"crypto/x509"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+)
+
+const pemCertificate = "CERTIFICATE"
+
+// certificateMarker matches the first and the last line of a certificate, also in forms that the
+// gateway would ignore, such as OpenSSL's TRUSTED CERTIFICATE.
+var certificateMarker = regexp.MustCompile(`(?m)^-----(BEGIN|END) ([A-Z0-9]+ )?CERTIFICATE-----$`)
+
+// A Bundle is one or more certificates.
+type Bundle []*x509.Certificate
+
+// ParseBundle returns the certificates in PEM text as people save it, and drops everything else,
+// such as private keys. An error starts with "it" for the text, and quotes none of the text.
+func ParseBundle(raw string) (Bundle, error) {
+	text, err := savedtext.PEM(raw)
+	if err != nil {
+		return nil, err
+	}
+	var b Bundle
+	for block, rest := pem.Decode([]byte(text)); block != nil; block, rest = pem.Decode(rest) {
+		if block.Type != pemCertificate {
+			continue
+		}
+		c, err := x509.ParseCertificate(block.Bytes)
+		if err != nil {
+			return nil, fmt.Errorf("its CERTIFICATE block number %d is not a valid X.509 certificate; export the certificate again", len(b)+1)
+		}
+		b = append(b, c)
+	}
+	// encoding/pem skips a damaged block, whose certificate would then silently lose its trust.
+	if len(certificateMarker.FindAllString(text, -1)) != 2*len(b) {
+		return nil, errors.New("it has a certificate that is cut off, damaged or not in a plain CERTIFICATE block; export the certificate again with openssl x509")
+	}
+	if len(b) == 0 {
+		return nil, errors.New("it has no certificate; give PEM text with a line -----BEGIN CERTIFICATE-----")
+	}
+	return b, nil
+}
+
+// PEM returns the certificates in a canonical form, so that the same certificates have the same text.
+func (b Bundle) PEM() string {
+	var out strings.Builder
+	for _, c := range b {
+		out.Write(pem.EncodeToMemory(&pem.Block{Type: pemCertificate, Bytes: c.Raw}))
+	}
+	return out.String()
+}
+
+// Expiry returns when the next certificate expires, or when the last one expired. It also returns
+// the number of expired certificates.
+func (b Bundle) Expiry(now time.Time) (notAfter time.Time, expired int) {
+	ends := make([]time.Time, len(b))
+	for i, c := range b {
+		ends[i] = c.NotAfter
+		if !c.NotAfter.After(now) {
+			expired++
+		}
+	}
+	slices.SortFunc(ends, time.Time.Compare)
+	return ends[min(expired, len(ends)-1)].UTC(), expired
+}
+
+// Resembles reports whether everything that the gateway shows of a bundle matches b.
+func (b Bundle) Resembles(observed gateway.Certificate) bool {
+	first := b[0]
+	// The gateway may report the expiry in its local time, without the zone.
+	offset := observed.NotAfter.Sub(first.NotAfter).Abs()
+	return observed.Count == int64(len(b)) && observed.Subject == first.Subject.String() && observed.Issuer == first.Issuer.String() &&
+		offset <= 14*time.Hour && offset%(15*time.Minute) == 0
+}

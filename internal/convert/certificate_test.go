@@ -1,0 +1,99 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package convert
+
+import (
+	"encoding/base64"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+)
+
+// contract: X4
+func TestParseBundle(t *testing.T) {
+	one, two, key := certtest.CA("one"), certtest.CA("two"), certtest.Key("one")
+	utf16 := "\xff\xfe" + strings.Join(strings.Split(one, ""), "\x00") + "\x00"
+	cases := map[string]struct{ text, want, problem string }{
+		"Plain":         {text: one + two, want: one + two},
+		"PrivateKey":    {text: key + one + key, want: one},
+		"Comments":      {text: "# Issuer: one\n" + one + "subject=two\n" + two, want: one + two},
+		"Headers":       {text: strings.Replace(one, "-\n", "-\nComment: password\n", 1), want: one},
+		"Windows":       {text: "\ufeff" + strings.ReplaceAll(one, "\n", "\r\n"), want: one},
+		"UTF16":         {text: utf16, want: one},
+		"Concatenated":  {text: strings.TrimSpace(one) + two, want: one + two},
+		"Folded":        {text: strings.ReplaceAll(one, "\n", " "), want: one},
+		"CommentedOut":  {text: "#" + strings.ReplaceAll(strings.TrimSpace(one), "\n", "\n#") + "\n" + two, want: two},
+		"Blank":         {text: "\n", problem: "blank"},
+		"OnlyKey":       {text: key, problem: "no certificate"},
+		"Base64":        {text: base64.StdEncoding.EncodeToString([]byte(one)), problem: "base64"},
+		"EndCutOff":     {text: one + two[:100], problem: "cut off"},
+		"StartCutOff":   {text: one[100:] + two, problem: "cut off"},
+		"Damaged":       {text: strings.Replace(one, "M", "!", 1) + two, problem: "damaged"},
+		"Trusted":       {text: strings.ReplaceAll(one, "CERTIFICATE", "TRUSTED CERTIFICATE") + two, problem: "plain CERTIFICATE block"},
+		"KeyInDisguise": {text: one + strings.ReplaceAll(key, "PRIVATE KEY", "CERTIFICATE"), problem: "block number 2"},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			b, err := ParseBundle(tc.text)
+			if b.PEM() != tc.want || (err == nil) != (tc.problem == "") || err != nil && !strings.Contains(err.Error(), tc.problem) {
+				t.Errorf("got %q and error %v; want %q and problem %q", b.PEM(), err, tc.want, tc.problem)
+			}
+		})
+	}
+}
+
+func TestBundleExpiry(t *testing.T) {
+	year := func(y int) time.Time { return time.Date(y, time.January, 1, 0, 0, 0, 0, time.UTC) }
+	b, err := ParseBundle(certtest.Until("late", year(2040)) + certtest.Until("early", year(2030)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, tc := range []struct{ now, want, expired int }{{2020, 2030, 0}, {2030, 2040, 1}, {2050, 2040, 2}} {
+		if got, expired := b.Expiry(year(tc.now)); !got.Equal(year(tc.want)) || expired != tc.expired {
+			t.Errorf("in %d: %s and %d expired; want %d and %d", tc.now, got, expired, tc.want, tc.expired)
+		}
+	}
+}
+
+func TestBundleResembles(t *testing.T) {
+	b, err := ParseBundle(certtest.CA("one"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	cases := map[string]struct {
+		change func(*gateway.Certificate)
+		want   bool
+	}{
+		"Same":      {func(*gateway.Certificate) {}, true},
+		"LocalTime": {func(c *gateway.Certificate) { c.NotAfter = c.NotAfter.Add(330 * time.Minute) }, true},
+		"Reissued":  {func(c *gateway.Certificate) { c.NotAfter = c.NotAfter.Add(time.Second) }, false},
+		"Renewed":   {func(c *gateway.Certificate) { c.NotAfter = c.NotAfter.AddDate(1, 0, 0) }, false},
+		"Subject":   {func(c *gateway.Certificate) { c.Subject = "CN=two" }, false},
+		"Issuer":    {func(c *gateway.Certificate) { c.Issuer = "CN=two" }, false},
+		"Count":     {func(c *gateway.Certificate) { c.Count = 2 }, false},
+	}
+	for name, tc := range cases {
+		observed := gateway.Certificate{Subject: "CN=one", Issuer: "CN=one", NotAfter: b[0].NotAfter, Count: 1}
+		tc.change(&observed)
+		if got := b.Resembles(observed); got != tc.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}

@@ -1,0 +1,64 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package certtest makes certificates for tests.
+package certtest
+
+import (
+	"crypto/ed25519"
+	"crypto/sha256"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/pem"
+	"math/big"
+	"time"
+)
+
+// CA returns a self-signed certificate that is valid until 2100, as PEM.
+func CA(name string) string {
+	return Until(name, time.Date(2100, time.January, 1, 0, 0, 0, 0, time.UTC))
+}
+
+// Until returns a self-signed certificate as PEM. The same arguments give the same bytes.
+func Until(name string, notAfter time.Time) string {
+	key := keyOf(name)
+	template := &x509.Certificate{
+		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: name}, SubjectKeyId: []byte{1},
+		NotBefore: time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC), NotAfter: notAfter,
+		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
+	}
+	// Ed25519 signs without randomness.
+	der, err := x509.CreateCertificate(nil, template, template, key.Public(), key)
+	return encode("CERTIFICATE", der, err)
+}
+
+// Key returns the private key of the certificates with a name, as PEM.
+func Key(name string) string {
+	der, err := x509.MarshalPKCS8PrivateKey(keyOf(name))
+	return encode("PRIVATE KEY", der, err)
+}
+
+func keyOf(name string) ed25519.PrivateKey {
+	seed := sha256.Sum256([]byte(name))
+	return ed25519.NewKeyFromSeed(seed[:])
+}
+
+func encode(blockType string, der []byte, err error) string {
+	if err != nil {
+		panic(err)
+	}
+	return string(pem.EncodeToMemory(&pem.Block{Type: blockType, Bytes: der}))
+}

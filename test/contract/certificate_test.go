@@ -1,0 +1,122 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package contract
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+)
+
+func (w *world) allowCertificates() {
+	w.t.Helper()
+	edit(w, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) { c.Spec.Certificates = v1alpha1.CertificatesAllow })
+}
+
+func (w *world) certificate(name string, p gatewayv1alpha1.CertificateParameters) *gatewayv1alpha1.Certificate {
+	return &gatewayv1alpha1.Certificate{ObjectMeta: w.named(name), Spec: gatewayv1alpha1.CertificateSpec{ManagedResourceSpec: w.spec(), ForProvider: p}}
+}
+
+// storesOnly waits until the gateway has exactly these different bundles.
+func (w *world) storesOnly(bundles ...string) {
+	w.t.Helper()
+	w.eventually("the gateway has the bundles", func() error {
+		stored := w.gw.Certificates()
+		for _, b := range bundles {
+			if !w.gw.Trusts(b) || len(stored) != len(bundles) {
+				return fmt.Errorf("it has %+v", stored)
+			}
+		}
+		return nil
+	})
+}
+
+// contract: X1, X2, X4, X5, X6
+func TestCertificateLifeCycle(t *testing.T) {
+	in(t, emulator.Legacy, func(t *testing.T, w *world) {
+		registry := prometheus.NewRegistry()
+		// With this interval, only a watch or a timer can bring a change in time.
+		w.reconfigure(func(o *controller.Options) { o.Poll, o.Registerer = time.Hour, registry })
+		if err := w.kube.Create(t.Context(), w.certificate("empty", gatewayv1alpha1.CertificateParameters{})); !kerrors.IsInvalid(err) {
+			t.Errorf("a Certificate without a source: %v", err)
+		}
+
+		ref := &gatewayv1alpha1.CertificateKeyReference{Name: "source"}
+		fromSecret := w.certificate("from-secret", gatewayv1alpha1.CertificateParameters{CertificateSecretRef: ref})
+		fromConfigMap := w.certificate("from-config-map", gatewayv1alpha1.CertificateParameters{CertificateConfigMapRef: ref})
+		w.create(fromSecret, fromConfigMap)
+		w.refused(fromSecret, gatewayv1alpha1.ReasonRefused)
+		w.allowCertificates()
+		w.refused(fromSecret, gatewayv1alpha1.ReasonCertificateSourceMissing)
+		w.refused(fromConfigMap, gatewayv1alpha1.ReasonCertificateSourceMissing)
+
+		secret := w.secret("source", map[string]string{"ca.crt": certtest.CA("a"), "tls.crt": certtest.CA("leaf"), "tls.key": certtest.Key("leaf")})
+		configMap := &corev1.ConfigMap{ObjectMeta: w.named("source"), Data: map[string]string{"ca.crt": certtest.CA("b")}}
+		w.create(secret, configMap)
+		w.ready(fromSecret, fromConfigMap)
+		w.storesOnly(certtest.CA("a"), certtest.CA("b"))
+
+		edit(w, secret, func(s *corev1.Secret) { s.Data["ca.crt"] = []byte(certtest.CA("c")) })
+		expiry := time.Now().Add(5 * time.Second).Truncate(time.Second)
+		brief := certtest.Until("brief", expiry)
+		edit(w, configMap, func(c *corev1.ConfigMap) { c.Data["ca.crt"] = brief + certtest.CA("d") })
+		w.storesOnly(certtest.CA("c"), brief)
+		w.says(fromConfigMap, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, "1 expired certificate")
+		if n := w.writes(); n != 6 {
+			t.Errorf("%d writes for two uploads and two rotations", n)
+		}
+		w.eventually("the metric has the expiry of both", func() error {
+			families, err := registry.Gather()
+			for _, f := range families {
+				if m := f.GetMetric(); f.GetName() == "apiplatform_certificate_expiry_timestamp_seconds" && len(m) == 2 &&
+					m[0].GetGauge().GetValue() == float64(fromConfigMap.Status.AtProvider.NotAfter.Unix()) {
+					return err
+				}
+			}
+			return errNotYet
+		})
+
+		w.reconfigure(nil)
+		lists := emulator.Match{Kind: emulator.Certificates, Lists: true}
+		before := w.gw.Count(lists)
+		w.eventually("the gateway is polled", func() error {
+			if w.gw.Count(lists) < before+3 {
+				return errNotYet
+			}
+			return nil
+		})
+		w.gw.Do(http.MethodDelete, "/certificates/"+w.gw.Certificates()[0].ID, nil)
+		w.storesOnly(certtest.CA("c"), brief)
+
+		w.delete(secret, fromSecret, fromConfigMap)
+		w.gone(fromSecret, fromConfigMap)
+		if left := w.gw.Certificates(); len(left) > 0 || w.writes() != 9 {
+			t.Errorf("%d writes, left %+v", w.writes(), left)
+		}
+	})
+}
