@@ -18,10 +18,14 @@ package emulator
 
 import "net/http"
 
+// databaseError ends the messages that pass on the error of the database.
+const databaseError = "connection refused"
+
 // SetDatabaseDown takes the gateway's database away, or brings it back with its content.
 // While it is down, GET, PUT and DELETE of one REST API answer the same 404 as for an unknown
-// handle, lists of LLM providers and their templates are answered from memory, and every other
-// request that needs the database answers 500. The data plane, Do and the
+// handle, lists of LLM providers, proxies and templates are answered from memory, some writes of
+// secrets and of MCP and LLM kinds answer 400 or 404, and every other request that needs the database
+// answers 500. The data plane, Do and the
 // other accessors for tests keep working.
 func (g *Gateway) SetDatabaseDown(down bool) { g.databaseDown.Store(down) }
 

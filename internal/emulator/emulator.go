@@ -68,7 +68,8 @@ const (
 	// RoleAdmin may do everything.
 	RoleAdmin Role = "admin"
 
-	// RoleDeveloper may do everything with REST APIs.
+	// RoleDeveloper may do everything with REST APIs, MCP proxies and LLM proxies, and read LLM
+	// providers.
 	RoleDeveloper Role = "developer"
 
 	// RoleConsumer may do nothing with the kinds emulated here.
@@ -127,8 +128,8 @@ type Options struct {
 	// ("v1") of each. Nil accepts every policy name in every major version.
 	Policies map[string][]string
 
-	// Env holds the values of the template function env; other names are empty. Other
-	// templates are not rendered and pass validation.
+	// Env holds the values of the template function env; other names are empty. Apart from
+	// env and secret, templates are not rendered and pass validation.
 	Env map[string]string
 
 	// RouterPoll is the gateway's setting event_hub.poll_interval, which is 3s on a real

@@ -26,6 +26,7 @@ import (
 var (
 	secretTemplate = regexp.MustCompile(`\{\{-?\s*secret\s+\\"([^"\\]*)\\"`)
 	anyTemplate    = regexp.MustCompile(`\{\{-?\s*([A-Za-z_][A-Za-z0-9_]*)`)
+	plainSecret    = regexp.MustCompile(`\{\{-?\s*secret\s+\\"([^"\\]*)\\"\s*-?\}\}`)
 	envTemplate    = regexp.MustCompile(`\{\{-?\s*env\s+\\"([^"\\]*)\\"\s*-?\}\}`)
 )
 
@@ -33,30 +34,38 @@ var (
 var templateFunctions = []string{"env", "secret", "default", "lower", "upper", "trim", "replace", "required", "redact"}
 
 // rendered returns a spec with its template expressions rendered, as far as the emulator
-// knows them. The emulator has no secrets, so asking for a secret fails.
-func rendered[Spec any](spec Spec, env map[string]string) (Spec, error) {
+// knows them: env and secret, without a pipeline. Every secret that is named must exist.
+func rendered[Spec any](g *Gateway, spec Spec) (Spec, error) {
 	var out Spec
 	b, err := json.Marshal(spec)
 	if err != nil {
 		return out, err
 	}
-	if m := secretTemplate.FindSubmatch(b); m != nil {
-		return out, fmt.Errorf("failed to resolve secret %q: configuration not found: id=%s", m[1], m[1])
+	for _, m := range secretTemplate.FindAllSubmatch(b, -1) {
+		if g.store.secrets[string(m[1])] == nil {
+			return out, fmt.Errorf("failed to resolve secret %q: configuration not found: id=%s", m[1], m[1])
+		}
 	}
 	for _, m := range anyTemplate.FindAllSubmatch(b, -1) {
 		if !slices.Contains(templateFunctions, string(m[1])) {
 			return out, fmt.Errorf("function %q not defined", m[1])
 		}
 	}
-	b = envTemplate.ReplaceAllFunc(b, func(m []byte) []byte {
-		quoted, err := json.Marshal(env[string(envTemplate.FindSubmatch(m)[1])])
+	b = substitute(b, envTemplate, func(name string) string { return g.options.Env[name] })
+	b = substitute(b, plainSecret, func(handle string) string { return value(g.store.secrets[handle]).spec.Value })
+	if err := json.Unmarshal(b, &out); err != nil {
+		return out, fmt.Errorf("failed to render configuration: %w", err)
+	}
+	return out, nil
+}
+
+// substitute replaces each call of a function in JSON with the value for its argument.
+func substitute(doc []byte, call *regexp.Regexp, valueOf func(argument string) string) []byte {
+	return call.ReplaceAllFunc(doc, func(m []byte) []byte {
+		quoted, err := json.Marshal(valueOf(string(call.FindSubmatch(m)[1])))
 		if err != nil {
 			return nil
 		}
 		return quoted[1 : len(quoted)-1]
 	})
-	if err := json.Unmarshal(b, &out); err != nil {
-		return out, fmt.Errorf("failed to render configuration: %w", err)
-	}
-	return out, nil
 }

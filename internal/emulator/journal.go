@@ -37,6 +37,9 @@ const (
 	Certificates         Kind = "certificates"
 	LLMProviderTemplates Kind = "llm-provider-templates"
 	LLMProviders         Kind = "llm-providers"
+	LLMProxies           Kind = "llm-proxies"
+	MCPProxies           Kind = "mcp-proxies"
+	Secrets              Kind = "secrets"
 )
 
 // Outcome of a request, as its client saw it.
@@ -237,7 +240,7 @@ func target(u *url.URL) (Kind, string) {
 	path := strings.TrimPrefix(strings.TrimPrefix(u.EscapedPath(), BasePath), basePath110)
 	parts := strings.Split(strings.TrimPrefix(path, "/"), "/")
 	kind := Kind(parts[0])
-	if !slices.Contains([]Kind{Certificates, RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, LLMProviders}, kind) {
+	if !slices.Contains([]Kind{Certificates, RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, LLMProviders, LLMProxies, MCPProxies, Secrets}, kind) {
 		return "", ""
 	}
 	if len(parts) < 2 {

@@ -225,35 +225,37 @@ func (g *Gateway) readTemplate(w http.ResponseWriter, r *http.Request) (llmTempl
 	} else {
 		s.GroupID, s.Version, s.ManagedBy = unlessBlank(s.GroupID, doc.Metadata.Name), unlessBlank(s.Version, "v1.0"), unlessBlank(s.ManagedBy, "organization")
 	}
-	spec, err := rendered(doc.Spec, g.options.Env)
+	spec, err := rendered(g, doc.Spec)
 	if err != nil {
 		fail(w, http.StatusBadRequest, invalidTemplate+err.Error())
 		return doc, false
 	}
-	problems := &report{}
-	problems.templateHeader(doc, g.store.version)
+	problems := &report{lenient: g.store.version.before120()}
+	problems.llmHeader(doc.APIVersion, doc.Kind, kindTemplate, doc.Metadata.Name)
 	problems.templateSpec(spec)
 	if len(problems.errs) == 0 {
 		return doc, true
 	}
-	// Unlike those of an API, the errors are flattened into the message.
-	texts := make([]string, len(problems.errs))
-	for i, e := range problems.errs {
-		texts[i] = fmt.Sprintf("%d. %s: %s", i+1, e.Field, e.Message)
-	}
-	fail(w, http.StatusBadRequest, fmt.Sprintf("%s%d error(s): %s", invalidTemplate, len(texts), strings.Join(texts, "; ")))
+	fail(w, http.StatusBadRequest, invalidTemplate+problems.flattened("error"))
 	return doc, false
 }
 
-func (r *report) templateHeader(doc llmTemplate, v Version) {
-	if v.before120() && doc.APIVersion != apiVersionAlpha {
+// llmHeader checks the fields outside of the spec of a template, an LLM provider or an LLM proxy.
+func (r *report) llmHeader(version, kind, wantKind, handle string) {
+	if r.lenient && version != apiVersionAlpha {
 		r.add("version", "Version must be '%s'", apiVersionAlpha)
 	}
-	if doc.Kind != kindTemplate {
-		r.add("kind", "Kind must be '%s'", kindTemplate)
+	if kind != wantKind {
+		r.add("kind", "Kind must be '%s'", wantKind)
 	}
-	if r.requiredName("metadata.name", doc.Metadata.Name) && !dnsNameRule.MatchString(doc.Metadata.Name) {
-		r.add("metadata.name", "metadata.name must consist of lowercase alphanumeric characters, hyphens, or dots, and must start and end with an alphanumeric character")
+	if r.requiredName("metadata.name", handle) {
+		r.dnsName("metadata.name", handle)
+	}
+}
+
+func (r *report) dnsName(field, name string) {
+	if !dnsNameRule.MatchString(name) {
+		r.add(field, "%s must consist of lowercase alphanumeric characters, hyphens, or dots, and must start and end with an alphanumeric character", field)
 	}
 }
 

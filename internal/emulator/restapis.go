@@ -293,7 +293,7 @@ func (g *Gateway) valid(w http.ResponseWriter, row *apiRow) bool {
 	g.store.version.dropUnknown(&row.doc.Spec)
 	doc := row.doc
 	var err error
-	if doc.Spec, err = rendered(doc.Spec, g.options.Env); err != nil {
+	if doc.Spec, err = rendered(g, doc.Spec); err != nil {
 		fail(w, http.StatusBadRequest, err.Error())
 		return false
 	}
@@ -303,7 +303,7 @@ func (g *Gateway) valid(w http.ResponseWriter, row *apiRow) bool {
 		})
 		return false
 	}
-	row.name, row.version = doc.Spec.DisplayName, doc.Spec.Version
+	row.name, row.version, row.built = doc.Spec.DisplayName, doc.Spec.Version, doc.Spec
 	return true
 }
 

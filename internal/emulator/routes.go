@@ -57,6 +57,7 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 		// These versions authenticate before they look for a route.
 		mux.Handle("/", g.guard(v, []Role{RoleAdmin, RoleDeveloper, RoleConsumer}, http.NotFoundHandler()))
 	}
+	mcps, providers, proxies := artifactHandlers{g, mcpKind}, artifactHandlers{g, providerKind}, artifactHandlers{g, proxyKind}
 	for _, route := range []struct {
 		method  string
 		path    string
@@ -87,9 +88,26 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 		{http.MethodGet, "/llm-provider-templates/{id}", alwaysAdmin, g.getTemplate},
 		{http.MethodPut, "/llm-provider-templates/{id}", alwaysAdmin, g.updateTemplate},
 		{http.MethodDelete, "/llm-provider-templates/{id}", alwaysAdmin, g.deleteTemplate},
-		{http.MethodGet, "/llm-providers", developer, g.listProviders},
-		{http.MethodPost, "/llm-providers", alwaysAdmin, g.createProvider},
-		{http.MethodDelete, "/llm-providers/{id}", alwaysAdmin, g.deleteProvider},
+		{http.MethodGet, "/llm-providers", developer, providers.list},
+		{http.MethodPost, "/llm-providers", alwaysAdmin, providers.create},
+		{http.MethodGet, "/llm-providers/{id}", developer, providers.get},
+		{http.MethodPut, "/llm-providers/{id}", alwaysAdmin, providers.update},
+		{http.MethodDelete, "/llm-providers/{id}", alwaysAdmin, providers.delete},
+		{http.MethodGet, "/llm-proxies", developer, proxies.list},
+		{http.MethodPost, "/llm-proxies", developer, proxies.create},
+		{http.MethodGet, "/llm-proxies/{id}", developer, proxies.get},
+		{http.MethodPut, "/llm-proxies/{id}", developer, proxies.update},
+		{http.MethodDelete, "/llm-proxies/{id}", developer, proxies.delete},
+		{http.MethodGet, "/mcp-proxies", developer, mcps.list},
+		{http.MethodPost, "/mcp-proxies", developer, mcps.create},
+		{http.MethodGet, "/mcp-proxies/{id}", developer, mcps.get},
+		{http.MethodPut, "/mcp-proxies/{id}", developer, mcps.update},
+		{http.MethodDelete, "/mcp-proxies/{id}", developer, mcps.delete},
+		{http.MethodGet, "/secrets", alwaysAdmin, g.listSecrets},
+		{http.MethodPost, "/secrets", alwaysAdmin, g.createSecret},
+		{http.MethodGet, "/secrets/{id}", alwaysAdmin, g.getSecret},
+		{http.MethodPut, "/secrets/{id}", alwaysAdmin, g.updateSecret},
+		{http.MethodDelete, "/secrets/{id}", alwaysAdmin, g.deleteSecret},
 	} {
 		guarded := g.guard(v, route.allowed, route.handler)
 		mux.Handle(route.method+" "+v.basePath()+route.path, guarded)

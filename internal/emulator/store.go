@@ -49,7 +49,8 @@ type apiRow struct {
 	seq        uint64
 	uuid       string
 	doc        restAPI
-	name       string // display name and version with templates rendered
+	built      apiSpec // the spec as it was rendered at the last write
+	name       string  // display name and version with templates rendered
 	version    string
 	deployed   bool
 	createdAt  time.Time
@@ -115,7 +116,11 @@ type store struct {
 	subs       map[string]*subscriptionRow
 	trust      trustStore
 	templates  map[string]*templateRow
-	providers  map[string]*providerRow
+	secrets    map[string]*secretRow
+	// artifacts are the MCP proxies, LLM providers and LLM proxies, by kind and handle.
+	artifacts map[Kind]map[string]*artifactRow
+	// unknownFields are fields of an artifact's spec that the gateway drops.
+	unknownFields []string
 
 	// Events carry a change to the data plane. Their key is the correlation ID
 	// of the request; a second event under one key is lost.
@@ -138,7 +143,8 @@ func (s *store) clear() {
 	s.subs = map[string]*subscriptionRow{}
 	s.trust = trustStore{}
 	s.templates = builtInTemplates(s.now())
-	s.providers = map[string]*providerRow{}
+	s.secrets = map[string]*secretRow{}
+	s.artifacts = map[Kind]map[string]*artifactRow{MCPProxies: {}, LLMProviders: {}, LLMProxies: {}}
 	s.events = map[string]struct{}{}
 	s.undeliv = map[string]struct{}{}
 }
@@ -192,6 +198,15 @@ func (s *store) apiByHandle(handle string) *apiRow {
 		}
 	}
 	return nil
+}
+
+// parentID returns the internal ID of a REST API, LLM provider or LLM proxy, or "" if there is none
+// with the handle. An artifact that is created again gets another ID.
+func (s *store) parentID(kind Kind, handle string) string {
+	if kind == RestAPIs {
+		return value(s.apiByHandle(handle)).uuid
+	}
+	return value(s.artifacts[kind][handle]).uuid
 }
 
 // resolveAPI finds an API by its internal ID or, failing that, by its handle.

@@ -54,6 +54,15 @@ func (r *report) add(field, format string, args ...any) {
 	r.errs = append(r.errs, fieldError{Field: field, Message: fmt.Sprintf(format, args...)})
 }
 
+// flattened lists the errors in one text, as all kinds but APIs report them.
+func (r *report) flattened(noun string) string {
+	texts := make([]string, len(r.errs))
+	for i, e := range r.errs {
+		texts[i] = fmt.Sprintf("%d. %s: %s", i+1, e.Field, e.Message)
+	}
+	return fmt.Sprintf("%d %s(s): %s", len(texts), noun, strings.Join(texts, "; "))
+}
+
 // templated says whether a value has templates that the emulator does not know.
 // It accepts such values.
 func templated(s string) bool { return strings.Contains(s, "{{") }

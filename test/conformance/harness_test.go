@@ -191,6 +191,10 @@ func run(t *testing.T, to target) {
 		{"Subscription", subscriptionChecks()},
 		{"Certificate", certificateChecks()},
 		{"LlmProviderTemplate", templateChecks()},
+		{"Secret", secretChecks()},
+		{"Mcp", mcpChecks()},
+		{"LlmProvider", providerChecks()},
+		{"LlmProxy", proxyChecks()},
 		{"InPlace", inPlaceChecks()},
 		{"Version", versionChecks()},
 		{"Client", clientChecks()},
@@ -520,7 +524,9 @@ func field(o obj, path string) any {
 func (g *gatewayUnderTest) inventory(t *testing.T) map[string]string {
 	t.Helper()
 	out := map[string]string{}
-	for path, list := range map[string]string{"/rest-apis": "apis", templatesPath: "templates", providersPath: "providers"} {
+	for path, list := range map[string]string{
+		"/rest-apis": "apis", templatesPath: "templates", providersPath: "providers", proxiesPath: "proxies", mcpsPath: "mcpProxies", secretsPath: "secrets",
+	} {
 		for _, o := range g.list(t, path, list) {
 			name, _ := field(o, "metadata.name").(string)
 			stamp, _ := field(o, "status.updatedAt").(string)

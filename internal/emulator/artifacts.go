@@ -1,0 +1,227 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package emulator
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+)
+
+// An artifactKind describes MCP proxies, LLM providers or LLM proxies.
+type artifactKind struct {
+	collection Kind
+	// list is the field of a list response, and noun begins messages.
+	list, noun string
+	// fields of the spec, beside commonFields.
+	fields []string
+
+	// validate returns why a rendered artifact is invalid, or "".
+	validate func(g *Gateway, doc artifactDoc) string
+	// respond turns the failure of a write into the kind's own status code and message.
+	respond func(f writeFailure, update bool, handle string) (int, string)
+}
+
+// A writeFailure is the true cause of a refused write.
+type writeFailure struct {
+	cause   failureCause
+	message string
+}
+
+type failureCause int
+
+const (
+	causeRendering failureCause = iota
+	causeInvalid
+	causeAbsent
+	causeDependency
+	causeConflict
+	causeDatabase
+)
+
+type artifactRow struct {
+	seq      uint64
+	uuid     string
+	doc      artifactDoc
+	deployed bool
+	built    build
+	// credentialWasLive is true once the artifact was deployed with a credential.
+	credentialWasLive bool
+
+	createdAt, updatedAt, deployedAt time.Time
+}
+
+func (a *artifactRow) state() string {
+	if a.deployed {
+		return stateDeployed
+	}
+	return stateUndeployed
+}
+
+// document is the artifact as it appears in responses. Since 1.2.0 those have no credentials.
+func (a *artifactRow) document(v Version) artifactDoc {
+	doc := recast[artifactDoc](a.doc)
+	for _, slot := range doc.Spec.authSlots() {
+		if *slot.auth != nil && !v.before120() {
+			(*slot.auth).Value = ""
+		}
+	}
+	doc.Status = &apiStatus{
+		ID: ptr(doc.Metadata.Name), State: ptr(a.state()),
+		CreatedAt: ptr(a.createdAt), UpdatedAt: ptr(a.updatedAt), DeployedAt: ptr(a.deployedAt),
+	}
+	return doc
+}
+
+// artifactHandlers serve one kind.
+type artifactHandlers struct {
+	g    *Gateway
+	kind *artifactKind
+}
+
+func (h artifactHandlers) rows() map[string]*artifactRow {
+	return h.g.store.artifacts[h.kind.collection]
+}
+
+func newestArtifacts(rows map[string]*artifactRow) []*artifactRow {
+	return newest(rows, func(a *artifactRow) uint64 { return a.seq })
+}
+
+// list answers from memory while the database is down, except for MCP proxies.
+func (h artifactHandlers) list(w http.ResponseWriter, _ *http.Request) {
+	if h.kind.collection == MCPProxies && h.g.failedOnDatabase(w, "Failed to list MCP proxies") {
+		return
+	}
+	docs := []artifactDoc{}
+	for _, a := range newestArtifacts(h.rows()) {
+		docs = append(docs, a.document(h.g.store.version))
+	}
+	writeJSON(w, http.StatusOK, map[string]any{"status": "success", "count": len(docs), h.kind.list: docs})
+}
+
+func (h artifactHandlers) get(w http.ResponseWriter, r *http.Request) {
+	if a := h.lookUp(w, r); a != nil {
+		writeJSON(w, http.StatusOK, a.document(h.g.store.version))
+	}
+}
+
+// lookUp returns the artifact of the path, or answers why there is none.
+func (h artifactHandlers) lookUp(w http.ResponseWriter, r *http.Request) *artifactRow {
+	if h.g.failedOnDatabase(w, "Failed to look up "+h.kind.noun) {
+		return nil
+	}
+	a := h.rows()[r.PathValue("id")]
+	if a == nil {
+		fail(w, http.StatusNotFound, fmt.Sprintf("%s configuration with handle '%s' not found", h.kind.noun, r.PathValue("id")))
+	}
+	return a
+}
+
+func (h artifactHandlers) create(w http.ResponseWriter, r *http.Request) { h.write(w, r, false) }
+
+func (h artifactHandlers) update(w http.ResponseWriter, r *http.Request) { h.write(w, r, true) }
+
+func (h artifactHandlers) write(w http.ResponseWriter, r *http.Request, update bool) {
+	s, handle := h.g.store, r.PathValue("id")
+	row, failure := h.prepare(r, update)
+	if failure != nil {
+		status, text := http.StatusBadRequest, failure.message
+		if failure.cause != causeRendering {
+			status, text = h.kind.respond(*failure, update, handle)
+		}
+		fail(w, status, text)
+		return
+	}
+	now, status := s.nextUpdatedAt(), http.StatusOK
+	if !update {
+		row.seq, row.uuid, row.createdAt, status = s.next(), s.newID(), now, http.StatusCreated
+	}
+	row.updatedAt, row.deployedAt = now, now.Truncate(time.Millisecond)
+	// A create always deploys, regardless of deploymentState.
+	row.deployed = !update || value(row.doc.Spec.DeploymentState) != stateUndeployed
+	row.credentialWasLive = row.credentialWasLive || row.deployed && len(row.credentials()) > 0
+	// Another handle in the body of an update renames the artifact.
+	delete(h.rows(), handle)
+	h.rows()[row.doc.Metadata.Name] = &row
+	committed(w)
+	out := row.document(s.version)
+	// Even the response to an update gives the time of the request as createdAt.
+	out.Status.CreatedAt, out.Status.UpdatedAt = ptr(earlier(now)), ptr(earlier(now))
+	writeJSON(w, status, out)
+}
+
+// prepare returns the row that a write would store.
+func (h artifactHandlers) prepare(r *http.Request, update bool) (row artifactRow, _ *writeFailure) {
+	g, old := h.g, h.rows()[r.PathValue("id")]
+	switch {
+	case g.databaseDown.Load():
+		return row, &writeFailure{causeDatabase, databaseError}
+	case update && old == nil:
+		return row, &writeFailure{causeAbsent, "configuration not found: handle=" + r.PathValue("id")}
+	}
+	doc, err := g.store.parseArtifact(r, h.kind)
+	if err != nil {
+		return row, &writeFailure{causeInvalid, "failed to parse configuration: " + err.Error()}
+	}
+	if row = value(old); !g.store.version.before120() {
+		doc.Spec.inherit(row.doc.Spec)
+	}
+	row.doc = doc
+	if doc.Spec, err = g.renderArtifact(h.kind.collection, doc.Spec); err != nil {
+		return row, &writeFailure{causeRendering, err.Error()}
+	}
+	if why := h.kind.validate(g, doc); why != "" {
+		return row, &writeFailure{causeInvalid, why}
+	}
+	if row.built, err = g.store.build(doc.Spec); err != nil {
+		return row, &writeFailure{causeDependency, err.Error()}
+	}
+	return row, h.conflict(row)
+}
+
+// conflict looks at display name and version before the handle, as gateways do.
+func (h artifactHandlers) conflict(row artifactRow) *writeFailure {
+	const taken = "configuration already exists: configuration with "
+	spec, handle := row.doc.Spec, row.doc.Metadata.Name
+	for _, a := range h.rows() {
+		if a.uuid != row.uuid && a.doc.Spec.DisplayName == spec.DisplayName && a.doc.Spec.Version == spec.Version {
+			return &writeFailure{causeConflict, fmt.Sprintf("%sname '%s' and version '%s' already exists", taken, spec.DisplayName, spec.Version)}
+		}
+	}
+	if a := h.rows()[handle]; a != nil && a.uuid != row.uuid {
+		return &writeFailure{causeConflict, fmt.Sprintf("%shandle '%s' already exists", taken, handle)}
+	}
+	return nil
+}
+
+// delete protects only the default provider of an LLM proxy, as gateways do.
+func (h artifactHandlers) delete(w http.ResponseWriter, r *http.Request) {
+	a := h.lookUp(w, r)
+	if a == nil {
+		return
+	}
+	handle := a.doc.Metadata.Name
+	usesIt := func(proxy *artifactRow) bool { return proxy.built.spec.Provider.ID == handle }
+	if h.kind.collection == LLMProviders && slices.ContainsFunc(newestArtifacts(h.g.store.artifacts[LLMProxies]), usesIt) {
+		fail(w, http.StatusInternalServerError, "failed to delete configuration from database: failed to delete configuration: FOREIGN KEY constraint failed")
+		return
+	}
+	delete(h.rows(), handle)
+	committed(w)
+	writeJSON(w, http.StatusOK, message{Status: "success", Message: h.kind.noun + " deleted successfully", ID: handle})
+}

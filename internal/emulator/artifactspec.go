@@ -1,0 +1,227 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package emulator
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+)
+
+// artifactDoc is an MCP proxy, LLM provider or LLM proxy as gateways keep it.
+type artifactDoc struct {
+	APIVersion string       `json:"apiVersion"`
+	Kind       string       `json:"kind"`
+	Metadata   metadata     `json:"metadata"`
+	Spec       artifactSpec `json:"spec"`
+	Status     *apiStatus   `json:"status,omitempty"`
+}
+
+// artifactSpec has the fields of all three kinds. artifactKind.fields says which belong to one.
+type artifactSpec struct {
+	AccessControl       *accessControl        `json:"accessControl,omitempty"`
+	AdditionalProviders *[]proxyProvider      `json:"additionalProviders,omitempty"`
+	Context             *string               `json:"context,omitempty"`
+	DeploymentState     *string               `json:"deploymentState,omitempty"`
+	DisplayName         string                `json:"displayName"`
+	GlobalPolicies      *[]policy             `json:"globalPolicies,omitempty"`
+	OperationPolicies   *[]pathPolicy         `json:"operationPolicies,omitempty"`
+	Policies            *[]pathPolicy         `json:"policies,omitempty"`
+	Prompts             *[]mcpPrompt          `json:"prompts,omitempty"`
+	Provider            *proxyProvider        `json:"provider,omitempty"`
+	Resilience          *resilience           `json:"resilience,omitempty"`
+	Resources           *[]mcpResource        `json:"resources,omitempty"`
+	SpecVersion         *string               `json:"specVersion,omitempty"`
+	Template            string                `json:"template,omitempty"`
+	Tools               *[]mcpTool            `json:"tools,omitempty"`
+	Upstream            *authUpstream         `json:"upstream,omitempty"`
+	UpstreamDefinitions *[]upstreamDefinition `json:"upstreamDefinitions,omitempty"`
+	Version             string                `json:"version"`
+	Vhost               *string               `json:"vhost,omitempty"`
+}
+
+type accessControl struct {
+	Exceptions *[]llmRoute `json:"exceptions,omitempty"`
+	Mode       string      `json:"mode"`
+}
+
+type llmRoute struct {
+	Methods []string `json:"methods"`
+	Path    string   `json:"path"`
+}
+
+// pathPolicy has paths in an LLM kind, and params in an MCP proxy.
+type pathPolicy struct {
+	policy
+
+	Paths []policyPath `json:"paths,omitempty"`
+}
+
+type policyPath struct {
+	llmRoute
+
+	Params map[string]any `json:"params"`
+}
+
+type authUpstream struct {
+	upstream
+
+	Auth *auth `json:"auth,omitempty"`
+}
+
+type auth struct {
+	Header string `json:"header,omitempty"`
+	Type   string `json:"type"`
+	Value  string `json:"value,omitempty"`
+}
+
+const (
+	authAPIKey = "api-key"
+	authNone   = "none"
+)
+
+type proxyProvider struct {
+	As          *string      `json:"as,omitempty"`
+	Auth        *auth        `json:"auth,omitempty"`
+	ID          string       `json:"id"`
+	Transformer *transformer `json:"transformer,omitempty"`
+}
+
+type transformer struct {
+	Params  *map[string]any `json:"params,omitempty"`
+	Type    string          `json:"type"`
+	Version string          `json:"version"`
+}
+
+type mcpTool struct {
+	Description  string  `json:"description"`
+	InputSchema  string  `json:"inputSchema"`
+	Name         string  `json:"name"`
+	OutputSchema *string `json:"outputSchema,omitempty"`
+	Title        *string `json:"title,omitempty"`
+}
+
+type mcpItem struct {
+	Description *string `json:"description,omitempty"`
+	Name        string  `json:"name"`
+	Title       *string `json:"title,omitempty"`
+}
+
+type mcpResource struct {
+	mcpItem
+
+	MimeType *string `json:"mimeType,omitempty"`
+	Size     *int    `json:"size,omitempty"`
+	URI      string  `json:"uri"`
+}
+
+type mcpPrompt struct {
+	mcpItem
+
+	Arguments *[]mcpArgument `json:"arguments,omitempty"`
+}
+
+type mcpArgument struct {
+	mcpItem
+
+	Required *bool `json:"required,omitempty"`
+}
+
+var (
+	commonFields   = []string{"displayName", "version", "context", "vhost", "deploymentState", "resilience", "policies"}
+	fieldsSince120 = []string{"resilience", "upstreamDefinitions", "globalPolicies", "operationPolicies", "additionalProviders"}
+)
+
+// SetUnknownFields makes the gateway drop these fields of the spec of MCP proxies, LLM providers and
+// LLM proxies, as a build that predates them does.
+func (g *Gateway) SetUnknownFields(fields ...string) {
+	g.store.mu.Lock()
+	defer g.store.mu.Unlock()
+	g.store.unknownFields = fields
+}
+
+// parseArtifact reads the body of a request, without the fields that the kind or the version lacks.
+func (s *store) parseArtifact(r *http.Request, k *artifactKind) (doc artifactDoc, _ error) {
+	if err := parse(r, &doc); err != nil {
+		return doc, err
+	}
+	spec := asObject(doc.Spec)
+	maps.DeleteFunc(spec, func(field string, _ any) bool {
+		return !slices.Contains(commonFields, field) && !slices.Contains(k.fields, field) ||
+			slices.Contains(s.unknownFields, field) || s.version.before120() && slices.Contains(fieldsSince120, field)
+	})
+	doc.Spec, doc.Status = recast[artifactSpec](spec), nil
+	return doc, nil
+}
+
+// An authSlot is a place for a credential in a spec.
+type authSlot struct {
+	// path is the slot's in the spec. An update inherits from the slot with the same key.
+	path, key string
+	auth      **auth
+}
+
+func (s *artifactSpec) authSlots() (slots []authSlot) {
+	if s.Upstream != nil {
+		slots = append(slots, authSlot{"upstream.auth", "upstream", &s.Upstream.Auth})
+	}
+	if s.Provider != nil {
+		slots = append(slots, authSlot{"provider.auth", "provider/" + s.Provider.ID, &s.Provider.Auth})
+	}
+	additional := value(s.AdditionalProviders)
+	for i, p := range additional {
+		slots = append(slots, authSlot{fmt.Sprintf("additionalProviders[%d].auth", i), "additional/" + p.ID, &additional[i].Auth})
+	}
+	return slots
+}
+
+// inherit gives an update the stored credentials that it leaves out, whatever else it changes.
+func (s *artifactSpec) inherit(stored artifactSpec) {
+	kept := map[string]auth{}
+	for _, slot := range stored.authSlots() {
+		kept[slot.key] = value(*slot.auth)
+	}
+	for _, slot := range s.authSlots() {
+		switch a, old := *slot.auth, kept[slot.key]; {
+		case old.Value == "":
+		case a == nil:
+			*slot.auth = &old
+		case a.Type != authNone && a.Type == old.Type && a.Value == "":
+			a.Value = old.Value
+		}
+	}
+}
+
+// providers returns the providers of an LLM proxy, the default one first.
+func (s *artifactSpec) providers() []proxyProvider {
+	if s.Provider == nil {
+		return nil
+	}
+	return append([]proxyProvider{*s.Provider}, value(s.AdditionalProviders)...)
+}
+
+// recast copies a value into another type by way of JSON. The emulator's own types always encode.
+func recast[To, From any](from From) (to To) {
+	if b, err := json.Marshal(from); err == nil {
+		_ = json.Unmarshal(b, &to)
+	}
+	return to
+}
+
+func asObject[T any](v T) map[string]any { return recast[map[string]any](v) }
