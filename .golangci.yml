@@ -278,6 +278,12 @@ linters:
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate
               desc: a kind never imports another kind; what two of them need moves down a floor
+        nothing-imports-managedsecret:
+          list-mode: lax
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/managedsecret/**"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/managedsecret
+              desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-providerconfig:
           list-mode: lax
           files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/providerconfig/**"]

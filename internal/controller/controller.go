@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/managedsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/providerconfig"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription"
@@ -39,6 +40,7 @@ import (
 var optionalKinds = []optionalKind{
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "certificates"}, certificate.Setup},
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "llmprovidertemplates"}, llmprovidertemplate.Setup},
+	{schema.GroupResource{Group: v1alpha1.Group, Resource: "managedsecrets"}, managedsecret.Setup},
 }
 
 // setup adds the controllers of all kinds to a manager. Each starts once its CRD is installed.

@@ -53,6 +53,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/providerconfig"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
@@ -347,7 +348,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 			UserAgent:     "provider-apiplatform/" + o.Version,
 			DriftInterval: o.Poll,
 			Called:        counts.Called,
-			Enqueue:       enqueuer.Enqueue,
+			Enqueue:       credentials.Route(enqueuer.Enqueue),
 			OnChange:      changes.Enqueue,
 		}),
 	}

@@ -111,6 +111,9 @@ func (c *Client) redactor(req *http.Request, body payload, content []byte) redac
 			tokens = append(tokens, s.Reveal())
 		}
 	}
+	for _, s := range secretsOf(req.Context()) {
+		tokens = append(tokens, s.Reveal())
+	}
 	if header := req.Header.Get("Authorization"); header != "" {
 		credentials = append(credentials, header)
 		if _, value, found := strings.Cut(header, " "); found {

@@ -17,6 +17,7 @@ limitations under the License.
 package gateway
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"log/slog"
@@ -50,3 +51,16 @@ func (s Secret) MarshalText() ([]byte, error) { return []byte(redacted), nil }
 
 // LogValue returns "[redacted]".
 func (s Secret) LogValue() slog.Value { return slog.StringValue(redacted) }
+
+type secretsKey struct{}
+
+// WithSecrets has values redacted from the errors of all calls with the returned context. A request
+// that only names a secret can fail with a message that quotes the secret's value.
+func WithSecrets(ctx context.Context, values []Secret) context.Context {
+	return context.WithValue(ctx, secretsKey{}, values)
+}
+
+func secretsOf(ctx context.Context) []Secret {
+	values, _ := ctx.Value(secretsKey{}).([]Secret)
+	return values
+}

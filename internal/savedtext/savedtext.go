@@ -41,6 +41,18 @@ const (
 	bomMisread = "ï»¿"
 )
 
+// Text returns a value that may have several lines, with LF between them.
+func Text(raw string) (string, error) {
+	text, err := decode(raw)
+	if err != nil {
+		return "", err
+	}
+	if !utf8.ValidString(text) {
+		return "", Suspect(text)
+	}
+	return strings.ReplaceAll(text, "\r\n", "\n"), nil
+}
+
 // decode converts UTF-16 to UTF-8. It leaves other bytes as they are, since a password need not
 // be UTF-8.
 func decode(raw string) (string, error) {

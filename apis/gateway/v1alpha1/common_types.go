@@ -33,6 +33,9 @@ const (
 	// AnnotationTokenMemory records the version of the Secret whose token the subscription
 	// was created with.
 	AnnotationTokenMemory = Group + "/token-memory"
+	// AnnotationSecrets lists the handles of the gateway secrets that the provider may have
+	// written for a managed resource, from before their creation until after their removal.
+	AnnotationSecrets = Group + "/secrets"
 	// AnnotationRotateToken asks for a new generated token. Any new value rotates
 	// once.
 	AnnotationRotateToken = Group + "/rotate-token"
@@ -43,6 +46,10 @@ const (
 // AnnotationOwner is an annotation on an API at the gateway. It names the owning managed
 // resource as cluster/namespace/name.
 const AnnotationOwner = "apiplatform.crossplane.io/owner"
+
+// AnnotationInputs is an annotation on an API, MCP proxy, LLM provider or LLM proxy at the
+// gateway. It names the secrets and other objects that it was built from, with their versions.
+const AnnotationInputs = "apiplatform.crossplane.io/inputs"
 
 // Condition types of managed resources, beside Ready and Synced.
 const (

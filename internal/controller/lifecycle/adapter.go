@@ -92,6 +92,13 @@ type Desired[D any] struct {
 	// Unresolved is set while a reference leads nowhere. No object is then created or adopted.
 	// An owned object is still updated, so State must keep its observed values for the reference.
 	Unresolved *Problem
+
+	// Companions are written before the object. Optional.
+	Companions Companions
+
+	// Inputs changes whenever State changes without an edit of the spec, such as with the version
+	// of a Secret. Companions report their own inputs. Optional.
+	Inputs string
 }
 
 // Identity is the part of an object that decides which resource owns it.

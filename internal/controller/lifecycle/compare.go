@@ -71,12 +71,13 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 	if len(differences) == 0 {
 		e.memory.contests.Settled(mg.GetUID())
 		e.reportApplied(ctx, mg, desired, o.object)
-		return s, nil
+		// The provider may have died between an update and the pruning that follows it.
+		return s, desired.pruneCompanions(ctx)
 	}
 	if err := e.validate(mg, desired, o.object); err != nil {
 		return step[M, O, D]{}, err
 	}
-	if e.memory.contests.FieldsPaused(mg.GetUID(), mg.GetGeneration(), differences, e.now()) {
+	if e.memory.contests.FieldsPaused(mg.GetUID(), mg.GetGeneration(), desired.contestKey(differences), e.now()) {
 		return step[M, O, D]{}, Contested(conditions.Contested(differences))
 	}
 	if drifted {

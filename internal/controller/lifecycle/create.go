@@ -107,6 +107,12 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 		e.closeUnlessKept(mg, s)
 		return err
 	}
+	ctx, done, err := e.writeCompanions(ctx, s.desired)
+	if err != nil {
+		e.closeUnlessKept(mg, s)
+		return err
+	}
+	defer done()
 	if s.action == adopt {
 		return e.adopt(ctx, mg, s)
 	}

@@ -64,6 +64,17 @@ type Definition[M resource.ModernManaged] struct {
 	// References to other managed resources. Optional.
 	References []Reference[M]
 
+	// Secrets returns the names of the Secrets, in its own namespace, that a resource reads. A change
+	// of such a Secret counts as an edit of the resource. Optional.
+	Secrets func(mg M) []string
+
+	// RemoveCompanions removes all Companions of a deleted resource, after its object. Optional.
+	RemoveCompanions func(ctx context.Context, env Env, mg resource.Managed) error
+
+	// Dependency is true if the gateway cannot start while an object that others use is missing.
+	// The adapter's CheckDelete then runs while no object with Companions is being written.
+	Dependency bool
+
 	// Users are the kinds that can block the deletion of an object. Optional.
 	Users []User
 
@@ -94,7 +105,12 @@ type Env struct {
 
 	// Target describes the gateway and the settings of its provider config.
 	Target target.Target
+
+	whenGone *sync.Map
 }
+
+// WhenGone calls a function once a resource is gone. It replaces the resource's earlier function.
+func (e Env) WhenGone(uid types.UID, call func()) { e.whenGone.Store(uid, call) }
 
 // memory is shared by all reconciles of a kind, and lost on a restart.
 type memory struct {
@@ -106,6 +122,7 @@ type memory struct {
 	lastOwners   ownership.LastOwners
 	contests     contest.Tracker
 	grace        kind.CreationGrace
+	whenGone     sync.Map
 }
 
 // A scope is what the life cycle and the identity schemes share during one reconcile.
@@ -161,7 +178,7 @@ func newKind[M resource.ModernManaged, O, D any](
 		if err != nil {
 			return nil, errors.Wrap(err, "cannot get the provider config")
 		}
-		e := &external[M, O, D]{scope: scope[M]{Env: Env{Environment: env, Target: at}, def: def, memory: m}, baselineOf: baselineOf}
+		e := &external[M, O, D]{scope: scope[M]{Env: Env{Environment: env, Target: at, whenGone: &m.whenGone}, def: def, memory: m}, baselineOf: baselineOf}
 		e.adapter, e.scheme = build(e.scope)
 		return e, nil
 	}
@@ -169,6 +186,7 @@ func newKind[M resource.ModernManaged, O, D any](
 		GroupVersionKind: def.GroupVersionKind,
 		New:              def.New,
 		NewList:          def.NewList,
+		Secrets:          def.Secrets,
 		Client: func(ctx context.Context, _ M, env kind.Environment) (managed.TypedExternalClient[M], error) {
 			return connect(ctx, env)
 		},
@@ -182,13 +200,17 @@ func newKind[M resource.ModernManaged, O, D any](
 		// A record from a later version of the provider counts as ownership.
 		MayOwn: func(mg M) bool {
 			b, err := baselineOf(mg, def.Status(mg))
-			return err != nil || b != nil || record.MayOwn(mg, *def.Status(mg).CreateAttempt)
+			return err != nil || b != nil || record.MayOwn(mg, *def.Status(mg).CreateAttempt) || mayHaveCompanions(mg)
 		},
 		Forget: func(uid types.UID) {
 			m.reservations.ReleaseAll(uid)
 			m.lastOwners.Forget(uid)
 			m.contests.Forget(uid)
 			m.grace.End(uid)
+			stored, _ := m.whenGone.LoadAndDelete(uid)
+			if call, ok := stored.(func()); ok {
+				call()
+			}
 			if def.Forget != nil {
 				def.Forget(uid)
 			}

@@ -35,6 +35,8 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 	if s.object == nil || s.action != manage {
 		return errors.Errorf("cannot delete the %s: this resource is not known to own it", e.def.Noun)
 	}
+	done := e.excludeNewUsers()
+	defer done()
 	if c, ok := e.adapter.(DeleteChecker[O]); ok {
 		warning, err := c.CheckDelete(ctx, s.object)
 		if err != nil {
@@ -48,7 +50,7 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 		return err
 	}
 	if s.foundBy != byAttempt {
-		return nil
+		return e.removeCompanions(ctx, mg)
 	}
 	// From now on, an object that matches the pending create belongs to someone else.
 	e.closeAttempt(mg)

@@ -36,4 +36,7 @@ limitations under the License.
 //
 // A kind declares its references and selectors as data (references.go). Their indexes, watches and
 // resolution follow from that declaration, for Subscription too.
+//
+// An object may need secrets at the gateway, which are written before it and removed after it
+// (companions.go).
 package lifecycle

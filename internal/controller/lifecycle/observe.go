@@ -98,7 +98,7 @@ func (e *external[M, O, D]) act(ctx context.Context, mg M, o observation[M, O]) 
 		return step[M, O, D]{}, e.refuse(ctx, mg, o)
 	case ignore:
 		if meta.WasDeleted(mg) {
-			return step[M, O, D]{}, e.confirmGone(mg, o)
+			return step[M, O, D]{}, e.confirmGone(ctx, mg, o)
 		}
 		return e.reportMissing(mg, e.words().notObservable(o.key)), nil
 	case create:
@@ -129,14 +129,14 @@ func (e *external[M, O, D]) refuse(ctx context.Context, mg M, o observation[M, O
 }
 
 // confirmGone returns nil once a deleted resource can leave nothing behind.
-func (e *external[M, O, D]) confirmGone(mg M, o observation[M, O]) error {
+func (e *external[M, O, D]) confirmGone(ctx context.Context, mg M, o observation[M, O]) error {
 	if a := o.attempt; pending(a) && (o.object == nil || cmp.Or(o.identity.Name, o.identity.ID) != a.RequestedID) {
 		if err := WaitFor(e.createWindow(mg), "waiting for an earlier create: its response was lost, and it may still take effect"); err != nil {
 			return err
 		}
 	}
 	e.warnLeftBehind(mg, o, kind.BecauseDeleted)
-	return nil
+	return e.removeCompanions(ctx, mg)
 }
 
 // reportMissing says that there is no object, and that none will be created.

@@ -35,14 +35,19 @@ func (e *external[M, O, D]) Update(ctx context.Context, mg M) (managed.ExternalU
 }
 
 func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) error {
-	updated, err := e.adapter.Update(ctx, mg, s.desired.State, s.object)
+	request, done, err := e.writeCompanions(ctx, s.desired)
+	if err != nil {
+		return err
+	}
+	updated, err := e.adapter.Update(request, mg, s.desired.State, s.object)
+	done()
 	if err != nil {
 		if len(s.differences) > 0 {
 			conditions.Set(mg, conditions.Differs(s.differences))
 		}
 		return e.writeFailed(ctx, mg, s, err, false)
 	}
-	e.memory.contests.Wrote(mg.GetUID(), mg.GetGeneration(), s.differences, e.now())
+	e.memory.contests.Wrote(mg.GetUID(), mg.GetGeneration(), s.desired.contestKey(s.differences), e.now())
 
 	origin := s.origin
 	if s.action == adopt {
@@ -53,7 +58,7 @@ func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) e
 	*e.def.Status(mg).Deployed = true
 	e.adapter.SetAtProvider(mg, updated, e.provenance(s.observation, origin))
 	e.reportApplied(ctx, mg, s.desired, updated)
-	return nil
+	return s.desired.pruneCompanions(ctx)
 }
 
 // writeFailed returns the error to report for a failed create or update.

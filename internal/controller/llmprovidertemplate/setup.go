@@ -46,6 +46,7 @@ func Kind(kube client.Client) *kind.Kind[*v1alpha1.LlmProviderTemplate] {
 		NewList:          func() resource.ManagedList { return &v1alpha1.LlmProviderTemplateList{} },
 		Noun:             "template",
 		MissingReason:    v1alpha1.ReasonTemplateMissing,
+		Dependency:       true,
 		Adopts:           func(mg managed) bool { return mg.Spec.AdoptionPolicy == v1alpha1.HandleAdoptionTakeover },
 		Status: func(mg managed) lifecycle.Status {
 			s, at := &mg.Status, &mg.Status.AtProvider

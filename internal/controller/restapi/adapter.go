@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -49,8 +50,22 @@ func (a adapter) Desired(ctx context.Context, mg *v1alpha1.RestApi, in lifecycle
 		// An API without plans allows every plan, so a missing plan must not shorten the list.
 		plans = in.Observed.Spec.SubscriptionPlans
 	}
-	body, err := convert.RestAPI(in.Handle, mg.Spec.ForProvider, plans, in.Owner)
-	return lifecycle.Desired[gateway.RestAPIWrite]{State: body, Unresolved: unresolved}, err
+	set, p := credentials.New(a.Env, mg), mg.Spec.ForProvider.DeepCopy()
+	set.Params(p)
+	body, err := convert.RestAPI(in.Handle, *p, plans, in.Owner)
+	if err != nil {
+		return lifecycle.Desired[gateway.RestAPIWrite]{}, err
+	}
+	desired, err := credentials.Attach(ctx, set, body, apiOf(in.Observed))
+	desired.Unresolved = unresolved
+	return desired, err
+}
+
+func apiOf(observed *connection.ObservedRestAPI) *gateway.RestAPI {
+	if observed == nil {
+		return nil
+	}
+	return &observed.RestAPI
 }
 
 func (adapter) Identify(observed *connection.ObservedRestAPI) lifecycle.Identity {

@@ -38,11 +38,12 @@ func (a adapter) Validate(mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, ob
 	if !a.Target.ExpressionsDenied {
 		return nil
 	}
-	var current *gateway.RestAPI
-	if observed != nil {
-		current = &observed.RestAPI
+	// The desired state also has the provider's own expressions, for Secrets.
+	written, err := convert.RestAPI(desired.Name, mg.Spec.ForProvider, desired.Spec.SubscriptionPlans, "")
+	if err != nil {
+		return err
 	}
-	path, err := convert.RestAPIExpression(desired.Spec, current)
+	path, err := convert.RestAPIExpression(written.Spec, apiOf(observed))
 	if err != nil || path == "" {
 		return err
 	}

@@ -26,6 +26,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -48,6 +49,9 @@ func Kind(kube client.Client) *kind.Kind[*v1alpha1.RestApi] {
 			return mg.Spec.ForProvider.DisplayName + "/" + mg.Spec.ForProvider.Version
 		},
 		References: []lifecycle.Reference[*v1alpha1.RestApi]{planReferences()},
+
+		Secrets:          func(mg *v1alpha1.RestApi) []string { return credentials.SecretNames(&mg.Spec.ForProvider) },
+		RemoveCompanions: credentials.Remove,
 	}, func(env lifecycle.Env) lifecycle.Adapter[*v1alpha1.RestApi, connection.ObservedRestAPI, gateway.RestAPIWrite] {
 		return adapter{env}
 	})

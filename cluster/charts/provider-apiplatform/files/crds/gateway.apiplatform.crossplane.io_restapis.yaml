@@ -288,9 +288,9 @@ spec:
                               params:
                                 description: |-
                                   Parameters of the policy. Each policy defines its own. The gateway validates
-                                  them, and its errors appear in the Applied condition. To keep secrets out of the
-                                  manifest, use template expressions such as {{ secret "name" }} in strings,
-                                  unless the provider config sets templateExpressions to Deny.
+                                  them, and its errors appear in the Applied condition. In place of any string, write
+                                  {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
+                                  same namespace. The gateway then stores the value encrypted.
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
@@ -363,9 +363,9 @@ spec:
                         params:
                           description: |-
                             Parameters of the policy. Each policy defines its own. The gateway validates
-                            them, and its errors appear in the Applied condition. To keep secrets out of the
-                            manifest, use template expressions such as {{ secret "name" }} in strings,
-                            unless the provider config sets templateExpressions to Deny.
+                            them, and its errors appear in the Applied condition. In place of any string, write
+                            {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
+                            same namespace. The gateway then stores the value encrypted.
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:

@@ -1,0 +1,103 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package lifecycle
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// Companions are gateway objects that exist only for a resource's own object: the secrets that
+// hold its credentials. Package credentials implements the interface.
+type Companions interface {
+	// Write runs before the object is created or updated. It returns the context for that request.
+	Write(ctx context.Context) (context.Context, error)
+
+	// Prune removes former companions, once the object matches the desired state.
+	Prune(ctx context.Context) error
+
+	// Inputs changes whenever the desired state changes without an edit of the spec.
+	Inputs() string
+}
+
+// writeCompanions prepares a create or an update. Call done after the request.
+func (e *external[M, O, D]) writeCompanions(ctx context.Context, desired Desired[D]) (_ context.Context, done func(), err error) {
+	if desired.Companions == nil {
+		return ctx, func() {}, nil
+	}
+	if ctx, err = desired.Companions.Write(ctx); err != nil {
+		return ctx, nil, err
+	}
+	lock := dependencyLock(e.Target.Endpoint)
+	lock.RLock()
+	return ctx, lock.RUnlock, nil
+}
+
+func (d Desired[D]) pruneCompanions(ctx context.Context) error {
+	if d.Companions == nil {
+		return nil
+	}
+	return d.Companions.Prune(ctx)
+}
+
+// removeCompanions runs once the object of a deleted resource is gone.
+func (e *external[M, O, D]) removeCompanions(ctx context.Context, mg M) error {
+	if e.def.RemoveCompanions == nil || !mayHaveCompanions(mg) {
+		return nil
+	}
+	return e.def.RemoveCompanions(ctx, e.Env, mg)
+}
+
+func mayHaveCompanions(mg resource.Managed) bool {
+	return mg.GetAnnotations()[v1alpha1.AnnotationSecrets] != ""
+}
+
+// contestKey tells a write that was undone from a write with new inputs, so that several rotations
+// in a row do not count as a contest.
+func (d Desired[D]) contestKey(differences []string) []string {
+	key := append(slices.Clone(differences), d.Inputs)
+	if d.Companions != nil {
+		key = append(key, d.Companions.Inputs())
+	}
+	return key
+}
+
+// dependencyLocks has a *sync.RWMutex for each endpoint, shared by all kinds.
+var dependencyLocks sync.Map //nolint:gochecknoglobals // The kinds share no other memory.
+
+// dependencyLock keeps the provider from giving a secret or template a new user between the search
+// for its users and its deletion. The gateway would allow both, and fail at its next start.
+func dependencyLock(endpoint string) *sync.RWMutex {
+	stored, _ := dependencyLocks.LoadOrStore(endpoint, &sync.RWMutex{})
+	lock, _ := stored.(*sync.RWMutex)
+	return lock
+}
+
+// excludeNewUsers takes that lock for the deletion of a dependency.
+func (e *external[M, O, D]) excludeNewUsers() (done func()) {
+	if !e.def.Dependency {
+		return func() {}
+	}
+	lock := dependencyLock(e.Target.Endpoint)
+	lock.Lock()
+	return lock.Unlock
+}

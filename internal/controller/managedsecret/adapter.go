@@ -1,0 +1,131 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package managedsecret
+
+import (
+	"context"
+	"regexp"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+const valueField = "spec.forProvider.valueSecretRef"
+
+// notInDisplayName matches the characters that a handle may have, and a display name may not.
+var notInDisplayName = regexp.MustCompile(`[^a-zA-Z0-9\-_. ]`)
+
+type adapter struct {
+	lifecycle.Env
+
+	// removal is the result of CheckDelete, for Delete.
+	removal credentials.Removal
+}
+
+var _ lifecycle.DeleteChecker[object] = (*adapter)(nil)
+
+func (a *adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
+	p := mg.Spec.ForProvider
+	if p.DisplayName == "" {
+		p.DisplayName = notInDisplayName.ReplaceAllString(in.Handle, "-")
+	}
+	var value credentials.Value
+	// A secret without an owner is not compared, which would let a user test guesses of its value.
+	if p.ValueSecretRef != nil && (in.Observed == nil || a.Policies.ShouldUpdate() || a.Identify(in.Observed).Owner != "") {
+		var err error
+		if value, err = credentials.Read(ctx, a.Kube, mg.GetNamespace(), valueField, *p.ValueSecretRef); err != nil {
+			return lifecycle.Desired[body]{}, err
+		}
+	}
+	return lifecycle.Desired[body]{State: convert.ManagedSecret(in.Handle, p, value.Secret, in.Owner), Inputs: value.Version}, nil
+}
+
+func (*adapter) Identify(observed *object) lifecycle.Identity {
+	_, owner := convert.SplitSecretDescription(observed.Description)
+	return lifecycle.Identity{ID: observed.Name, Owner: owner, CreatedAt: observed.Status.CreatedAt, UpdatedAt: observed.Status.UpdatedAt}
+}
+
+func (*adapter) Diff(desired body, observed *object) ([]string, error) {
+	return convert.DiffManagedSecret(desired, observed), nil
+}
+
+func (*adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenance) {
+	if observed == nil {
+		mg.Status.AtProvider = v1alpha1.ManagedSecretObservation{}
+		return
+	}
+	mg.Status.AtProvider = v1alpha1.ManagedSecretObservation{
+		ID: observed.Name, DisplayName: observed.DisplayName,
+		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin,
+		CreatedAt: conditions.Seconds(p.CreatedAt), CreationStamp: conditions.Microseconds(p.CreatedAt),
+		UpdatedAt: conditions.Seconds(observed.Status.UpdatedAt), UpdateStamp: conditions.Microseconds(observed.Status.UpdatedAt),
+	}
+}
+
+// Get keeps a resource away from the secrets that belong to artifacts, and reports a retired secret
+// as absent.
+func (a *adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
+	if strings.HasPrefix(strings.ToLower(handle), credentials.HandlePrefix) { // SQL Server ignores case.
+		return nil, &gateway.Error{
+			Kind: gateway.KindManagedSecret, Verb: gateway.VerbGet, ID: handle, Reason: gateway.ReasonUnsafeID,
+			Message: "handles that begin with " + credentials.HandlePrefix + " are reserved for the provider; choose another handle with the annotation crossplane.io/external-name",
+		}
+	}
+	observed, err := a.Gateway.ObserveManagedSecret(ctx, read, handle)
+	if err == nil && credentials.IsRetired(observed) {
+		return nil, &gateway.Error{Kind: gateway.KindManagedSecret, Verb: gateway.VerbGet, ID: handle, Reason: gateway.ReasonNotFound, Message: "the secret is retired"}
+	}
+	return observed, err
+}
+
+// Create replaces a retired secret.
+func (a *adapter) Create(ctx context.Context, desired body) (*object, error) {
+	created, err := a.Gateway.CreateManagedSecret(ctx, desired)
+	if !gateway.IsConflict(err) {
+		return created, err
+	}
+	if existing, getErr := a.Gateway.GetManagedSecret(ctx, desired.Name); getErr == nil && credentials.IsRetired(existing) {
+		return a.Gateway.UpdateManagedSecret(ctx, desired.Name, desired)
+	}
+	return nil, err
+}
+
+func (a *adapter) Update(ctx context.Context, _ managed, desired body, _ *object) (*object, error) {
+	return a.Gateway.UpdateManagedSecret(ctx, desired.Name, desired)
+}
+
+// CheckDelete keeps a secret that an artifact uses. A failed list blocks the deletion too.
+func (a *adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
+	documents, err := a.Gateway.ListDocuments(ctx)
+	if err != nil {
+		return nil, err
+	}
+	a.removal, err = credentials.DecideRemoval(observed.Name, documents, true)
+	return a.removal.Warning(), err
+}
+
+func (a *adapter) Delete(ctx context.Context, _ *object) error {
+	return a.removal.Do(ctx, a.Gateway.Client)
+}

@@ -1,0 +1,62 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package managedsecret adapts ManagedSecret to the shared life cycle. A secret is identified by its
+// handle. The gateway drops its annotations, so its description names the owner.
+package managedsecret
+
+import (
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+type (
+	managed = *v1alpha1.ManagedSecret
+	object  = gateway.ManagedSecret
+	body    = gateway.ManagedSecretWrite
+)
+
+// Setup adds a controller for ManagedSecrets.
+func Setup(mgr ctrl.Manager, o kind.Options) error { return Kind(mgr.GetClient()).Setup(mgr, o) }
+
+// Kind returns the wiring of ManagedSecrets.
+func Kind(kube client.Client) *kind.Kind[*v1alpha1.ManagedSecret] {
+	return lifecycle.ByHandle(kube, lifecycle.Definition[managed]{
+		GroupVersionKind: v1alpha1.ManagedSecretGroupVersionKind,
+		New:              func() managed { return &v1alpha1.ManagedSecret{} },
+		NewList:          func() resource.ManagedList { return &v1alpha1.ManagedSecretList{} },
+		Noun:             "secret",
+		MissingReason:    v1alpha1.ReasonSecretMissing,
+		Dependency:       true,
+		Secrets:          func(mg managed) []string { return credentials.SecretNames(&mg.Spec.ForProvider) },
+		Adopts:           func(mg managed) bool { return mg.Spec.AdoptionPolicy == v1alpha1.HandleAdoptionTakeover },
+		Status: func(mg managed) lifecycle.Status {
+			s, at := &mg.Status, &mg.Status.AtProvider
+			return lifecycle.Status{
+				Conditions: &s.ConditionedStatus, Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt,
+				ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID,
+				Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt,
+			}
+		},
+	}, func(env lifecycle.Env) lifecycle.Adapter[managed, object, body] { return &adapter{Env: env} })
+}

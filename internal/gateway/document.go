@@ -1,0 +1,55 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import "context"
+
+// A Document is an object whose spec the gateway renders, and which can therefore use secrets. Its
+// spec is complete, with the fields that this client does not know.
+type Document struct {
+	Kind     Kind     `json:"-"`
+	Metadata Metadata `json:"metadata"`
+	Spec     Params   `json:"spec"`
+}
+
+// kindWebSubAPI exists in gateway 1.1.0 only.
+const kindWebSubAPI Kind = "WebSubApi"
+
+// ListDocuments returns the objects of all kinds that can use secrets, or an error if any list fails.
+func (c *Client) ListDocuments(ctx context.Context) ([]Document, error) {
+	var all []Document
+	for _, r := range []artifactRoute{
+		RestAPISpec{}.route(), MCPSpec{}.route(), LLMProviderSpec{}.route(), LLMProxySpec{}.route(),
+		{KindLLMProviderTemplate, "llm-provider-templates", "templates"},
+		{kindWebSubAPI, "websub-apis", "websubApis"},
+	} {
+		if r.kind == kindWebSubAPI && !c.Location().is110() {
+			continue
+		}
+		listed, err := listAll(ctx, c, resource[Document]{
+			kind: r.kind, path: r.path, list: r.list, gatewayInfo: func(*Document) Outcome { return Outcome{} },
+		}, nil)
+		if err != nil && (r.kind != kindWebSubAPI || !isUnknownRoute(AsError(err))) {
+			return nil, err
+		}
+		for _, d := range listed {
+			d.Kind = r.kind
+			all = append(all, d)
+		}
+	}
+	return all, nil
+}
