@@ -17,7 +17,6 @@ limitations under the License.
 package subscription
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"maps"
@@ -27,15 +26,13 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	corev1 "k8s.io/api/core/v1"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -157,56 +154,28 @@ func apiURL(gatewayURL, path string) string {
 	return strings.TrimRight(strings.TrimRight(gatewayURL, "/")+"/"+escaped, "/")
 }
 
-// mergeDetails sets the keys of a connection Secret, and removes those whose value is empty.
-func mergeDetails(s *corev1.Secret, details map[string][]byte, issuedAt time.Time) {
-	if s.Data == nil {
-		s.Data = map[string][]byte{}
-	}
-	for key, v := range details {
-		if s.Data[key] = v; len(v) == 0 {
-			delete(s.Data, key)
-		}
-	}
-	if !issuedAt.IsZero() {
-		meta.AddAnnotations(s, map[string]string{v1alpha1.AnnotationTokenIssuedAt: issuedAt.UTC().Format(time.RFC3339Nano)})
-	}
-}
-
 // writeSecret merges details into the connection Secret, unless that is not this resource's. It
 // returns the Secret's version before (nil if there was no Secret) and after.
 func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
-	name, s := connectionSecretName(cr), &corev1.Secret{}
-	fresh := resource.LocalConnectionSecretFor(cr, v1alpha1.SubscriptionGroupVersionKind)
-	switch err := kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s); {
-	case kerrors.IsNotFound(err):
+	was, err := connectionsecret.Read(ctx, kube, cr)
+	switch name := connectionSecretName(cr); {
+	case err != nil:
+		return nil, nil, err
+	case was == nil:
 		if err := leaveToItsWriter(ctx, kube, cr, name); err != nil {
 			return nil, nil, err
 		}
-		mergeDetails(fresh, details, issuedAt)
-		err := kube.Create(ctx, fresh)
-		return nil, versionOf(fresh, keyToken), unwritable(err, name)
-	case err != nil:
-		return nil, nil, errors.Wrapf(err, "cannot read connection Secret %q", name)
-	case !isConnectionSecretOf(s, cr):
+	case !isConnectionSecretOf(was, cr):
 		return nil, nil, foreignSecret(cr, name)
+	default:
+		before = versionOf(was, keyToken)
 	}
-	was := s.DeepCopy()
-	if metav1.GetControllerOf(s) == nil {
-		s.OwnerReferences = append(s.OwnerReferences, fresh.OwnerReferences...)
+	change := connectionsecret.Change{Data: details}
+	if !issuedAt.IsZero() {
+		change.Annotations = map[string]string{v1alpha1.AnnotationTokenIssuedAt: issuedAt.UTC().Format(time.RFC3339Nano)}
 	}
-	mergeDetails(s, details, issuedAt)
-	if metav1.GetControllerOf(was) == nil || !maps.EqualFunc(was.Data, s.Data, bytes.Equal) {
-		err = kube.Patch(ctx, s, client.MergeFrom(was))
-	}
-	return versionOf(was, keyToken), versionOf(s, keyToken), unwritable(err, name)
-}
-
-// unwritable turns a lasting refusal to write a connection Secret into a problem.
-func unwritable(err error, name string) error {
-	if kerrors.IsInvalid(err) || kerrors.IsForbidden(err) {
-		return lifecycle.Problemf(v1alpha1.ReasonRefused, "connection Secret %q cannot be written: %v; allow the provider to write the Secret, or delete the Secret if it is immutable", name, err)
-	}
-	return errors.Wrapf(err, "cannot write connection Secret %q", name)
+	s, err := connectionsecret.Write(ctx, kube, cr, v1alpha1.SubscriptionGroupVersionKind, was, change)
+	return before, versionOf(s, keyToken), err
 }
 
 // leaveToItsWriter refuses the name of a deleted connection Secret that another Subscription is
@@ -233,20 +202,14 @@ func leaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Sub
 // isConnectionSecretOf reports whether a resource wrote a Secret. A Secret restored from a backup
 // has no owner reference, but names its subscription.
 func isConnectionSecretOf(s *corev1.Secret, cr *v1alpha1.Subscription) bool {
-	if s.Type != resource.SecretTypeConnection {
-		return false
-	}
-	if owner := metav1.GetControllerOf(s); owner != nil {
-		return owner.UID == cr.GetUID()
-	}
 	b, _ := loadBaseline(cr)
-	return b != nil && b.ID == string(s.Data[keySubscriptionID])
+	return connectionsecret.BelongsTo(s, cr, b != nil && b.ID == string(s.Data[keySubscriptionID]))
 }
 
 // foreignSecret records and reports that the connection Secret is not this resource's.
 func foreignSecret(cr *v1alpha1.Subscription, name string) *lifecycle.Problem {
 	cr.Status.ConnectionSecretName = ""
-	return lifecycle.Problemf(v1alpha1.ReasonRefused, "spec.writeConnectionSecretToRef names Secret %q, which was not written by this object; name another one, or delete it if nobody uses it", name)
+	return connectionsecret.Foreign(name)
 }
 
 // forgetUnnamedSecret gives up a connection Secret that the spec no longer names. It may be another
@@ -257,9 +220,4 @@ func forgetUnnamedSecret(cr *v1alpha1.Subscription) {
 	}
 }
 
-func connectionSecretName(cr *v1alpha1.Subscription) string {
-	if ref := cr.GetWriteConnectionSecretToReference(); ref != nil {
-		return ref.Name
-	}
-	return ""
-}
+func connectionSecretName(cr *v1alpha1.Subscription) string { return connectionsecret.Name(cr) }
