@@ -266,6 +266,12 @@ linters:
               desc: imports go down only
         # One for each kind: its package is imported by the list of kinds alone. Add
         # one for a new kind.
+        nothing-imports-apikey:
+          list-mode: lax
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/apikey/**"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey
+              desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-certificate:
           list-mode: lax
           files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/certificate/**"]

@@ -38,7 +38,7 @@ import (
 )
 
 // order of the kinds on the page. Others follow by file name.
-var order = []string{"RestApi", "SubscriptionPlan", "Subscription", "ManagedSecret", "Mcp", "LlmProviderTemplate", "LlmProvider", "LlmProxy", "Certificate", "ProviderConfig", "ClusterProviderConfig", "APIProduct", "APIAccess"}
+var order = []string{"RestApi", "SubscriptionPlan", "Subscription", "ManagedSecret", "Mcp", "LlmProviderTemplate", "LlmProvider", "LlmProxy", "ApiKey", "Certificate", "ProviderConfig", "ClusterProviderConfig", "APIProduct", "APIAccess"}
 
 const preface = "# Reference\n\n" +
 	"This page lists the fields of every kind. For examples, see [APIs, plans and subscriptions](resources.md) and [Self-service](self-service.md).\n\n" +

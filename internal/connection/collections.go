@@ -29,7 +29,7 @@ import (
 // collection in this file and adds it here.
 var collections = []cacheable{
 	trustStores, restAPIs, plans, plansByName, subscriptions, planNames,
-	managedSecrets, mcps, llmProviderTemplates, llmProviders, llmProxies,
+	managedSecrets, mcps, llmProviderTemplates, llmProviders, llmProxies, apiKeyCollections{},
 }
 
 var restAPIs = &collection[ObservedRestAPI]{

@@ -26,6 +26,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate"
@@ -38,6 +39,7 @@ import (
 
 // optionalKinds are the kinds that came after the first release. Add a new kind here.
 var optionalKinds = []optionalKind{
+	{schema.GroupResource{Group: v1alpha1.Group, Resource: "apikeys"}, apikey.Setup},
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "certificates"}, certificate.Setup},
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "llmprovidertemplates"}, llmprovidertemplate.Setup},
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "managedsecrets"}, managedsecret.Setup},
@@ -45,18 +47,13 @@ var optionalKinds = []optionalKind{
 
 // setup adds the controllers of all kinds to a manager. Each starts once its CRD is installed.
 func setup(ctx context.Context, mgr ctrl.Manager, o kind.Options, changes *providerconfig.Changes) error {
-	for _, add := range []func(ctrl.Manager, kind.Options) error{
-		restapi.Setup,
-		subscriptionplan.Setup,
-		subscription.Setup,
-	} {
+	optional, err := runnableKinds(ctx, mgr, o)
+	if err != nil {
+		return errors.Wrap(err, "cannot find out which kinds can be reconciled")
+	}
+	for _, add := range append([]func(ctrl.Manager, kind.Options) error{restapi.Setup, subscriptionplan.Setup, subscription.Setup}, optional...) {
 		if err := add(mgr, o); err != nil {
 			return errors.Wrap(err, "cannot set up a kind")
-		}
-	}
-	for _, k := range optionalKinds {
-		if err := k.add(ctx, mgr, o); err != nil {
-			return errors.Wrapf(err, "cannot set up %s", k.resource)
 		}
 	}
 	return providerconfig.Setup(mgr, o, changes)

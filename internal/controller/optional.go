@@ -18,10 +18,12 @@ package controller
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -36,20 +38,39 @@ type optionalKind struct {
 	setup    func(ctrl.Manager, kind.Options) error
 }
 
-// add sets the kind up now, or as soon as it can run.
-func (k optionalKind) add(ctx context.Context, mgr ctrl.Manager, o kind.Options) error {
-	lacks, err := k.lacks(ctx, mgr, o)
-	if err != nil {
-		return err
+// runnableKinds returns the setups of the optional kinds that can run now. Each other kind is set up
+// as soon as it can run, and until then has no objects for the kinds that refer to it.
+func runnableKinds(ctx context.Context, mgr ctrl.Manager, o kind.Options) (setups []func(ctrl.Manager, kind.Options) error, err error) {
+	for _, k := range optionalKinds {
+		lacks, err := k.lacks(ctx, mgr, o)
+		if err != nil {
+			return nil, err
+		}
+		if lacks == "" {
+			setups = append(setups, k.setup)
+			continue
+		}
+		o.Logger.Info("Not reconciling a kind until the provider has "+lacks, "resource", k.resource.String())
+		release := o.InactiveKinds.Withhold(o, k.groupVersionKind(mgr.GetScheme()))
+		if err := mgr.Add(everyReplicaRunnable(func(ctx context.Context) error { return k.await(ctx, mgr, o, release) })); err != nil {
+			return nil, err
+		}
 	}
-	if lacks == "" {
-		return k.setup(mgr, o)
-	}
-	o.Logger.Info("Not reconciling a kind until the provider has "+lacks, "resource", k.resource.String())
-	return mgr.Add(everyReplicaRunnable(func(ctx context.Context) error { return k.await(ctx, mgr, o) }))
+	return setups, nil
 }
 
-func (k optionalKind) await(ctx context.Context, mgr ctrl.Manager, o kind.Options) error {
+// groupVersionKind asks the scheme, because discovery knows no kind without a CRD.
+func (k optionalKind) groupVersionKind(s *runtime.Scheme) schema.GroupVersionKind {
+	for gvk := range s.AllKnownTypes() {
+		name := strings.ToLower(gvk.Kind)
+		if gvk.Group == k.resource.Group && (k.resource.Resource == name+"s" || k.resource.Resource == strings.TrimSuffix(name, "y")+"ies") {
+			return gvk
+		}
+	}
+	return schema.GroupVersionKind{}
+}
+
+func (k optionalKind) await(ctx context.Context, mgr ctrl.Manager, o kind.Options, release func(setup func() error) error) error {
 	ticker := time.NewTicker(optionalPermissionInterval)
 	defer ticker.Stop()
 	for {
@@ -62,7 +83,7 @@ func (k optionalKind) await(ctx context.Context, mgr ctrl.Manager, o kind.Option
 		case err != nil:
 			o.Logger.Debug("Cannot check whether a kind can be reconciled", "resource", k.resource.String(), "error", err)
 		case lacks == "":
-			return o.Startup.Do(func() error { return k.setup(mgr, o) })
+			return o.Startup.Do(func() error { return release(func() error { return k.setup(mgr, o) }) })
 		}
 	}
 }

@@ -72,7 +72,7 @@ const (
 	// providers.
 	RoleDeveloper Role = "developer"
 
-	// RoleConsumer may do nothing with the kinds emulated here.
+	// RoleConsumer may only manage API keys, and sees only the keys that it created.
 	RoleConsumer Role = "consumer"
 )
 
@@ -123,6 +123,9 @@ type Options struct {
 	// ThrottleLimit32Bit stores throttleLimitCount in 32 bits, as Postgres and SQL Server do:
 	// a larger count is answered with a bare 500.
 	ThrottleLimit32Bit bool
+
+	// APIKeyQuota is how many keys of one parent a user may have. It defaults to 10.
+	APIKeyQuota int
 
 	// Policies that the gateway image has, by name, with the major versions
 	// ("v1") of each. Nil accepts every policy name in every major version.

@@ -26,7 +26,7 @@ import (
 )
 
 // Kind is the kind of object that a request is about: the first segment of its
-// path below the base path.
+// path below the base path, or APIKeys for the keys of any parent.
 type Kind string
 
 // The kinds that the emulator knows. Requests about anything else have no kind.
@@ -34,6 +34,7 @@ const (
 	RestAPIs             Kind = "rest-apis"
 	SubscriptionPlans    Kind = "subscription-plans"
 	Subscriptions        Kind = "subscriptions"
+	APIKeys              Kind = "api-keys"
 	Certificates         Kind = "certificates"
 	LLMProviderTemplates Kind = "llm-provider-templates"
 	LLMProviders         Kind = "llm-providers"
@@ -242,6 +243,9 @@ func target(u *url.URL) (Kind, string) {
 	kind := Kind(parts[0])
 	if !slices.Contains([]Kind{Certificates, RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, LLMProviders, LLMProxies, MCPProxies, Secrets}, kind) {
 		return "", ""
+	}
+	if len(parts) > 2 && Kind(parts[2]) == APIKeys {
+		kind, parts = APIKeys, parts[2:]
 	}
 	if len(parts) < 2 {
 		return kind, ""

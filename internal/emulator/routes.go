@@ -115,6 +115,7 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 			mux.Handle(route.method+" "+route.path, deprecated(v.basePath(), guarded))
 		}
 	}
+	g.keyRoutes(mux, v)
 	return mux
 }
 

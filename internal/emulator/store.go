@@ -115,6 +115,7 @@ type store struct {
 	plans      map[string]*planRow
 	subs       map[string]*subscriptionRow
 	trust      trustStore
+	keys       []*keyRow
 	templates  map[string]*templateRow
 	secrets    map[string]*secretRow
 	// artifacts are the MCP proxies, LLM providers and LLM proxies, by kind and handle.
@@ -142,6 +143,7 @@ func (s *store) clear() {
 	s.plans = map[string]*planRow{}
 	s.subs = map[string]*subscriptionRow{}
 	s.trust = trustStore{}
+	s.keys = nil
 	s.templates = builtInTemplates(s.now())
 	s.secrets = map[string]*secretRow{}
 	s.artifacts = map[Kind]map[string]*artifactRow{MCPProxies: {}, LLMProviders: {}, LLMProxies: {}}

@@ -119,7 +119,7 @@ func classifyNotFound(kind Kind, verb Verb, fromGateway bool) (Reason, Subject) 
 		return ReasonBadAnswer, ""
 	case kind == KindSubscription && (verb == VerbCreate || verb == VerbList):
 		return ReasonMissingDependency, SubjectAPI
-	case verb == VerbCreate:
+	case verb == VerbCreate, kind == KindAPIKey && verb == VerbList:
 		return ReasonMissingDependency, ""
 	case verb == VerbList || verb == VerbProbe:
 		return ReasonBadAnswer, ""
@@ -187,6 +187,8 @@ func conflictSubject(kind Kind, message string) Subject {
 		return SubjectName
 	case KindLLMProviderTemplate, KindManagedSecret:
 		return SubjectID
+	case KindAPIKey:
+		return SubjectToken
 	case KindSubscription:
 		// The message does not help: a taken ID and a taken token give the same conflict.
 	}

@@ -28,6 +28,7 @@ const (
 	KindLLMProviderTemplate Kind = "LlmProviderTemplate"
 	KindLLMProvider         Kind = "LlmProvider"
 	KindLLMProxy            Kind = "LlmProxy"
+	KindAPIKey              Kind = "ApiKey"
 	KindMCP                 Kind = "Mcp"
 	// KindManagedSecret is the one kind that the gateway names otherwise: Secret.
 	KindManagedSecret Kind = "ManagedSecret"
@@ -40,6 +41,7 @@ func ManagedKinds() []Kind {
 		KindCertificate, KindManagedSecret,
 		KindSubscriptionPlan, KindRestAPI, KindSubscription,
 		KindMCP, KindLLMProviderTemplate, KindLLMProvider, KindLLMProxy,
+		KindAPIKey,
 	}
 }
 

@@ -195,6 +195,7 @@ func run(t *testing.T, to target) {
 		{"Mcp", mcpChecks()},
 		{"LlmProvider", providerChecks()},
 		{"LlmProxy", proxyChecks()},
+		{"ApiKey", apiKeyChecks()},
 		{"InPlace", inPlaceChecks()},
 		{"Version", versionChecks()},
 		{"Client", clientChecks()},

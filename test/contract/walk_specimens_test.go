@@ -132,6 +132,28 @@ forProvider:
   labels: {team: a}
   annotations: {note: b}
 `},
+	{"ApiKey", "Own", `
+managementPolicies: ["*"]
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider:
+  parent: {kind: RestApi, id: api}
+  apiKeySecretRef: {name: NAME-token, key: apiKey}
+  expiresAt: "2099-01-02T03:04:05Z"
+  issuer: portal
+`},
+	{"ApiKey", "ByReference", `
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+writeConnectionSecretToRef: {name: NAME-connection}
+forProvider:
+  parent: {kind: RestApi, idRef: {name: api}}
+  expiresIn: {duration: 30, unit: days}
+`},
+	{"ApiKey", "BySelector", `
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider:
+  parent: {kind: RestApi, idSelector: {matchLabels: {walked: reference}, matchControllerRef: false}}
+  apiKeySecretRef: {name: NAME-token}
+`},
 	{"Certificate", "Inline", `
 managementPolicies: ["*"]
 providerConfigRef: {kind: ProviderConfig, name: gateway}
@@ -249,6 +271,8 @@ var refusals = map[string][]string{
 	"Subscription forProvider.subscriptionPlanIdRef.name":                 {"nowhere", "iron"},
 	"Subscription forProvider.subscriptionTokenSecretRef.name":            {"taken", "nowhere"},
 	"Subscription forProvider.subscriptionTokenSecretRef.key":             {"nowhere", "blank"},
+	"ApiKey forProvider.apiKeySecretRef.key":                              {"nowhere", "blank"},
+	"ApiKey forProvider.parent.id":                                        {"nowhere"},
 	"Certificate forProvider.certificateSecretRef.key":                    {"tls.key", "nowhere"},
 	"ProviderConfig endpoint":                                             {"http://127.0.0.1:1", "OTHER-URL", "HTTP-URL/nowhere"},
 	"ProviderConfig credentials.basic.username":                           {"stranger"},

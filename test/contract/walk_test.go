@@ -77,6 +77,7 @@ func TestWalk(t *testing.T) {
 				Generation:   tc.generation,
 				Faults:       emulator.FaultFunc(r.count),
 				JournalLimit: 200,
+				APIKeyQuota:  1000,
 				BearerTokens: map[string][]emulator.Role{"walkers-token": {emulator.RoleAdmin}},
 				Policies:     map[string][]string{"rate": {"v1"}, "log": {"v1", "v2"}},
 			}))
@@ -141,7 +142,7 @@ func TestWalkFromTheStart(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := newSetting(newWorld(t, emulator.Options{
-				Generation: g, JournalLimit: 200, Policies: map[string][]string{"rate": {"v1"}, "log": {"v1", "v2"}},
+				Generation: g, JournalLimit: 200, APIKeyQuota: 1000, Policies: map[string][]string{"rate": {"v1"}, "log": {"v1", "v2"}},
 			}))
 			before := s.inventory()
 			t.Run("Walk", func(t *testing.T) {
@@ -257,6 +258,9 @@ func (s *setting) inventory() []string {
 	}
 	for _, t := range s.gw.Templates() {
 		out = append(out, "template "+t.Handle)
+	}
+	for _, k := range s.gw.APIKeys() {
+		out = append(out, "key "+k.Name)
 	}
 	for _, c := range s.gw.Certificates() {
 		out = append(out, "certificate "+c.Name)
@@ -480,7 +484,7 @@ func newWalker(s *setting, of specimen, name string) *walker {
 func prepared(s *setting, of specimen, name string) *walker {
 	s.t.Helper()
 	w := &walker{setting: s, good: s.spec(of, name), step: "its creation"}
-	s.create(s.secret(name+"-token", map[string]string{"token": "token-of-" + name, "blank": " "}))
+	s.create(s.secret(name+"-token", map[string]string{"token": "token-of-" + name, "blank": " ", "apiKey": "a-value-of-more-than-36-characters-for-" + name}))
 	own := s.named(name)
 	switch of.kind {
 	case gatewayv1alpha1.RestApiKind:
@@ -488,6 +492,9 @@ func prepared(s *setting, of specimen, name string) *walker {
 		w.object, w.managed = o, []resource.Managed{o}
 	case gatewayv1alpha1.LlmProviderTemplateKind:
 		o := &gatewayv1alpha1.LlmProviderTemplate{ObjectMeta: own}
+		w.object, w.managed = o, []resource.Managed{o}
+	case gatewayv1alpha1.ApiKeyKind:
+		o := &gatewayv1alpha1.ApiKey{ObjectMeta: own}
 		w.object, w.managed = o, []resource.Managed{o}
 	case gatewayv1alpha1.CertificateKind:
 		o := &gatewayv1alpha1.Certificate{ObjectMeta: own}
@@ -797,6 +804,8 @@ func (w *walker) states() map[string]any {
 		case *gatewayv1alpha1.LlmProviderTemplate:
 			t, ok := w.gw.Template(id)
 			out["template"] = []any{ok, t.Document["metadata"], t.Document["spec"], t.CreatedAt}
+		case *gatewayv1alpha1.ApiKey:
+			out["key"] = w.keyState(o)
 		case *gatewayv1alpha1.Certificate:
 			var bundles []string
 			for _, c := range w.gw.Certificates() {

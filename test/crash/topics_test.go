@@ -53,6 +53,8 @@ func topicOf(mg resource.ModernManaged) topic {
 		return topic{mg, apisWatch, emulator.RestAPIs, mg.Status.AtProvider.ID, mg.Status.Deployed}
 	case *gatewayv1alpha1.SubscriptionPlan:
 		return topic{mg, plansWatch, emulator.SubscriptionPlans, mg.Status.AtProvider.ID, mg.Status.Deployed}
+	case *gatewayv1alpha1.ApiKey:
+		return topic{mg, "apikeys", emulator.APIKeys, mg.Status.AtProvider.ID, mg.Status.Deployed}
 	}
 	return topic{mg: mg}
 }
@@ -147,6 +149,9 @@ func (c *scene) things() map[thing]any {
 	}
 	for _, p := range c.gw.Plans() {
 		all[thing{emulator.SubscriptionPlans, p.ID}] = p
+	}
+	for _, k := range c.gw.APIKeys() {
+		all[thing{emulator.APIKeys, k.Parent + "/" + k.Name}] = k
 	}
 	delete(all, c.ignored)
 	return all

@@ -22,6 +22,7 @@ const (
 	gateway      = "internal/gateway"
 	kind         = "internal/controller/kind"
 	lifecycle    = "internal/controller/lifecycle"
+	apiKey       = "internal/controller/apikey"
 	certificate  = "internal/controller/certificate"
 	ownership    = "internal/ownership"
 	plan         = "internal/controller/subscriptionplan"
@@ -230,6 +231,16 @@ var mutants = []mutant{
 		name: "deletion-takes-template-in-use", promise: "T1",
 		pkg: template, fn: "adapter.CheckDelete", edit: returns("nil", "nil"),
 		test: "TestTemplateInUse", testPkg: contract,
+	},
+	{
+		name: "takes-foreign-key", promise: "Y2",
+		pkg: apiKey, fn: "decide", edit: returns("create"),
+		test: "TestOtherTeam",
+	},
+	{
+		name: "deletion-leaves-key", promise: "Y1",
+		pkg: apiKey, fn: "external.awaitCreate", edit: returns("nil"),
+		test: "TestDeletionWaitsForLostCreate",
 	},
 	{
 		name: "deletes-foreign-certificate", promise: "X3",

@@ -155,6 +155,8 @@ var variable = []struct {
 	pattern *regexp.Regexp
 }{
 	{"token", regexp.MustCompile(`("subscriptionToken":")((?:[^"\\]|\\.)+)`)},
+	{"key", regexp.MustCompile(`("apiKey":")((?:[^"\\]|\\.)+)`)},
+	{"digest", regexp.MustCompile(`("externalRefId":"crossplane:\d+:)([0-9a-f]+)`)},
 	{"memory", regexp.MustCompile(`(token-memory=)(.+)`)},
 	{"gateway", regexp.MustCompile(`()(?:http://)?((?:127\.0\.0\.1|localhost):\d+)`)},
 	{"id", regexp.MustCompile(`()([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})`)},

@@ -1,0 +1,240 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package v1alpha1
+
+import (
+	"reflect"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// DefaultAPIKeyKey is the default key of an API key's Secret, and the key of the value in
+// an ApiKey's connection Secret.
+const DefaultAPIKeyKey = "apiKey"
+
+// Reasons of the condition Applied of an ApiKey.
+const (
+	ReasonKeyMissing    xpv2.ConditionReason = "KeyMissing"
+	ReasonParentMissing xpv2.ConditionReason = "ParentMissing"
+	ReasonQuotaExceeded xpv2.ConditionReason = "QuotaExceeded"
+)
+
+// An APIKeyParent names the API, LLM provider or LLM proxy that a key gives access to.
+// +kubebuilder:validation:XValidation:rule="[has(self.id), has(self.idRef), has(self.idSelector)].filter(x, x).size() == 1",message="exactly one of id, idRef and idSelector must be given"
+type APIKeyParent struct {
+	// Kind of the parent.
+	// +kubebuilder:validation:Enum=RestApi;LlmProvider;LlmProxy
+	Kind string `json:"kind"`
+
+	// Handle of the parent on the gateway. The parent need not be a managed resource.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=255
+	// +kubebuilder:validation:XValidation:rule="!self.matches('[\\\\s\\\\v\\\\p{Z}\\\\x{85}/]')",message="id must be a handle, without white space and slashes"
+	ID *string `json:"id,omitempty"`
+
+	// Managed resource of that kind whose handle to use.
+	// +optional
+	IDRef *Reference `json:"idRef,omitempty"`
+
+	// Selects a managed resource of that kind whose handle to use.
+	// +optional
+	IDSelector *Selector `json:"idSelector,omitempty"`
+}
+
+// An APIKeySecretReference names the key of a Secret that contains an API key. The Secret
+// is in the namespace of the ApiKey.
+type APIKeySecretReference struct {
+	// Name of the Secret, in the same namespace.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')",message="name must be the name of a Secret: lower-case letters, digits, hyphens and dots"
+	Name string `json:"name"`
+
+	// Key of the Secret that contains the value. Defaults to `apiKey`.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[-._a-zA-Z0-9]+$')",message="key must be a key of a Secret: letters, digits, hyphens, underscores and dots"
+	Key string `json:"key,omitempty"`
+}
+
+// An APIKeyLifetime says for how long a value of an API key is valid.
+type APIKeyLifetime struct {
+	// Number of units.
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=1000000000
+	Duration int64 `json:"duration"`
+
+	// Unit of the duration. A month has 30 days.
+	// +kubebuilder:validation:Enum=seconds;minutes;hours;days;weeks;months
+	Unit string `json:"unit"`
+}
+
+// ApiKeyParameters are the definition of an API key on the gateway.
+// +kubebuilder:validation:XValidation:rule="!has(self.expiresAt) || !has(self.expiresIn)",message="at most one of expiresAt and expiresIn may be given"
+type ApiKeyParameters struct {
+	// API, LLM provider or LLM proxy that the key gives access to. The parent needs the
+	// policy api-key-auth, or it admits calls without a key. It cannot be changed while
+	// the key exists.
+	Parent APIKeyParent `json:"parent"`
+
+	// Secret that contains the key's value: 36 to 128 printable ASCII characters. White
+	// space around the value is ignored. Editing the Secret rotates the key. If unset, the
+	// provider generates a value and writes it to the Secret named in
+	// spec.writeConnectionSecretToRef.
+	// +optional
+	APIKeySecretRef *APIKeySecretReference `json:"apiKeySecretRef,omitempty"`
+
+	// Time from which the gateway refuses the key. If you set a time in the past, the
+	// provider deletes the key on the gateway. A later time restores access with the same
+	// value. Without expiresAt and expiresIn, the key never expires.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:Pattern=`^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$`
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970",message="expiresAt must be a point in time as in RFC 3339, for example 2027-06-30T00:00:00Z"
+	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
+
+	// Lifetime of each value, counted from status.atProvider.issuedAt. A rotation starts
+	// the lifetime again.
+	// +optional
+	ExpiresIn *APIKeyLifetime `json:"expiresIn,omitempty"`
+
+	// Portal that issued the key, which the policy api-key-auth can require. It cannot be
+	// changed while the key exists, and an imported key keeps the issuer that it has.
+	// +optional
+	// +kubebuilder:validation:MaxLength=255
+	// +kubebuilder:validation:Pattern=`^\S(.*\S)?$`
+	Issuer string `json:"issuer,omitempty"`
+}
+
+// ApiKeyObservation is the state of an API key as observed on the gateway.
+type ApiKeyObservation struct {
+	// Name of the key, which is unique within its parent.
+	// +optional
+	ID string `json:"id,omitempty"`
+	// Kind of the parent.
+	// +optional
+	ParentKind string `json:"parentKind,omitempty"`
+	// Handle of the parent.
+	// +optional
+	ParentID string `json:"parentId,omitempty"`
+	// ID that the gateway reports for itself. Unset until the provider has read a plan
+	// or a subscription from the gateway.
+	// +optional
+	GatewayID string `json:"gatewayId,omitempty"`
+	// Management API endpoint of the gateway that has the key.
+	// +optional
+	Endpoint string `json:"endpoint,omitempty"`
+	// Gateway user who created the key, and whose quota the key counts against.
+	// +optional
+	CreatedBy string `json:"createdBy,omitempty"`
+	// Creation time with microsecond precision. The provider uses it to distinguish this
+	// key from an earlier or later key with the same name.
+	// +optional
+	CreationStamp *metav1.MicroTime `json:"creationStamp,omitempty"`
+	// Time when the key got its current value. For a value that the provider did not
+	// send, the time when the key was created.
+	// +optional
+	IssuedAt *metav1.Time `json:"issuedAt,omitempty"`
+	// Time from which the gateway refuses the key. Unset if the key never expires.
+	// +optional
+	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
+	// Last value of the annotation gateway.apiplatform.crossplane.io/rotate-token that the
+	// provider has finished handling.
+	// +optional
+	HandledRotation string `json:"handledRotation,omitempty"`
+}
+
+// An ApiKeySpec is the desired state of an ApiKey.
+// +kubebuilder:validation:XValidation:rule="!has(self.providerConfigRef) || self.providerConfigRef.kind in ['ProviderConfig', 'ClusterProviderConfig']",message="providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig"
+// +kubebuilder:validation:XValidation:rule="has(self.forProvider.apiKeySecretRef) || has(self.writeConnectionSecretToRef) || (has(self.managementPolicies) && !('*' in self.managementPolicies) && !('Create' in self.managementPolicies) && !('Update' in self.managementPolicies))",message="forProvider.apiKeySecretRef must name a Secret with the key's value, or writeConnectionSecretToRef the Secret that a generated value shall be written to"
+type ApiKeySpec struct {
+	xpv2.ManagedResourceSpec `json:",inline"`
+
+	// Definition of the key on the gateway. The provider records the key's owner in the
+	// gateway's field externalRefId, so that field cannot be set.
+	ForProvider ApiKeyParameters `json:"forProvider"`
+}
+
+// An ApiKeyStatus is the observed state of an ApiKey.
+type ApiKeyStatus struct {
+	xpv2.ManagedResourceStatus `json:",inline"`
+
+	// True once the key exists on the gateway and this resource owns it.
+	// +optional
+	Deployed bool `json:"deployed,omitempty"`
+
+	// State of the key as last observed on the gateway.
+	// +optional
+	AtProvider ApiKeyObservation `json:"atProvider,omitempty"`
+}
+
+// An ApiKey gives access to an API, an LLM provider or an LLM proxy. The key's name on
+// the gateway is the crossplane.io/external-name annotation or, if that is unset,
+// metadata.name: 3 to 63 lower-case letters and digits, with single hyphens or
+// underscores between them. The connection Secret has the keys apiKey, name and
+// parentId. A new value of the annotation gateway.apiplatform.crossplane.io/rotate-token
+// rotates a generated key.
+// +kubebuilder:object:root=true
+// +kubebuilder:storageversion
+// +kubebuilder:subresource:status
+// +kubebuilder:resource:scope=Namespaced,categories={crossplane,managed,apiplatform},shortName=gwkey
+// +kubebuilder:printcolumn:name="READY",type="string",JSONPath=".status.conditions[?(@.type=='Ready')].status"
+// +kubebuilder:printcolumn:name="SYNCED",type="string",JSONPath=".status.conditions[?(@.type=='Synced')].status"
+// +kubebuilder:printcolumn:name="EXTERNAL-NAME",type="string",JSONPath=".metadata.annotations.crossplane\\.io/external-name"
+// +kubebuilder:printcolumn:name="PARENT-KIND",type="string",JSONPath=".spec.forProvider.parent.kind"
+// +kubebuilder:printcolumn:name="PARENT",type="string",JSONPath=".status.atProvider.parentId"
+// +kubebuilder:printcolumn:name="EXPIRES",type="string",JSONPath=".status.atProvider.expiresAt"
+// +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+type ApiKey struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	// Desired state of the key.
+	Spec ApiKeySpec `json:"spec"`
+	// Observed state of the key.
+	Status ApiKeyStatus `json:"status,omitempty"`
+}
+
+// GetLastHandledReconcileAt of this ApiKey.
+func (mg *ApiKey) GetLastHandledReconcileAt() string { return mg.Status.GetLastHandledReconcileAt() }
+
+// SetLastHandledReconcileAt of this ApiKey.
+func (mg *ApiKey) SetLastHandledReconcileAt(token string) {
+	mg.Status.SetLastHandledReconcileAt(token)
+}
+
+// ApiKeyList is a list of ApiKeys.
+// +kubebuilder:object:root=true
+type ApiKeyList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+
+	Items []ApiKey `json:"items"`
+}
+
+// Kind, and group, version and kind, of an ApiKey.
+var (
+	ApiKeyKind             = reflect.TypeFor[ApiKey]().Name()
+	ApiKeyGroupVersionKind = SchemeGroupVersion.WithKind(ApiKeyKind)
+)
+
+func init() {
+	SchemeBuilder.Register(&ApiKey{}, &ApiKeyList{})
+}

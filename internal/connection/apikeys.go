@@ -1,0 +1,193 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package connection
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
+)
+
+// ObserveAPIKey returns a parent's key with a name, from the cache if that is recent enough. It
+// returns nil if the parent has no such key, and an error with gateway.ReasonMissingDependency if
+// the parent does not exist.
+func (g *Gateway) ObserveAPIKey(ctx context.Context, l ReadOptions, parent gateway.APIKeyParent, name string) (*gateway.APIKey, error) {
+	lists, ok := g.gate.caches.all()[apiKeyCollections{}].sharedList.(*apiKeyLists)
+	if !ok {
+		list := newAPIKeyList(parent)
+		return list.result(list.collection.getLive(ctx, g.Client, name))
+	}
+	endWait := beginWait(ctx)
+	defer endWait()
+	g.gate.pool.subscribers.subscribe(Subscriber{gateway.KindAPIKey, l.Subscriber}, g.gate.caches)
+	list, release := lists.acquire(l.Subscriber, parent)
+	defer release()
+	return list.result(list.cache.Get(ctx, l.Subscriber, name, l.Freshness))
+}
+
+// An apiKeyList is the collection of one parent's keys.
+type apiKeyList struct {
+	collection collection[gateway.APIKey]
+	cache      *observation.Cache[gateway.APIKey]
+
+	// parentMissing is the last list's 404, or nil. The cache takes a missing parent for an empty
+	// list, since a failed list would count as an outage.
+	parentMissing atomic.Pointer[gateway.Error]
+
+	// readers counts the reads in progress, under the lock of apiKeyLists.
+	readers int
+}
+
+func newAPIKeyList(parent gateway.APIKeyParent) *apiKeyList {
+	l := &apiKeyList{}
+	l.collection = collection[gateway.APIKey]{subscriber: gateway.KindAPIKey, source: func(c *gateway.Client) observation.Source[gateway.APIKey] {
+		return observation.Source[gateway.APIKey]{
+			List: func(ctx context.Context) ([]gateway.APIKey, error) {
+				keys, err := c.ListAPIKeys(ctx, parent)
+				if r := gateway.ReasonOf(err); err != nil && r != gateway.ReasonMissingDependency && r != gateway.ReasonUnsafeID {
+					return nil, err
+				}
+				l.parentMissing.Store(gateway.AsError(err))
+				return keys, nil
+			},
+			ID: func(k *gateway.APIKey) string { return k.Name },
+		}
+	}}
+	return l
+}
+
+// result explains the absence of a key by the absence of its parent.
+func (l *apiKeyList) result(key *gateway.APIKey, err error) (*gateway.APIKey, error) {
+	if missing := l.parentMissing.Load(); missing != nil && key == nil && err == nil {
+		failure := *missing
+		failure.Reason = gateway.ReasonMissingDependency
+		return nil, &failure
+	}
+	return key, err
+}
+
+// apiKeyCollections declares one collection for each parent, because a gateway lists keys only by
+// parent.
+type apiKeyCollections struct{}
+
+func (apiKeyCollections) newCache(c *gateway.Client, o observation.Options, enqueue EnqueueFunc) cache {
+	return cache{subscriber: gateway.KindAPIKey, sharedList: &apiKeyLists{
+		byParent: map[gateway.APIKeyParent]*apiKeyList{},
+		parents:  map[types.NamespacedName]gateway.APIKeyParent{},
+		newList: func(parent gateway.APIKeyParent) *apiKeyList {
+			l := newAPIKeyList(parent)
+			l.cache, _ = l.collection.newCache(c, o, enqueue).sharedList.(*observation.Cache[gateway.APIKey])
+			return l
+		},
+	}}
+}
+
+// apiKeyLists are the caches of the parents that have subscribers at one gateway.
+type apiKeyLists struct {
+	newList func(gateway.APIKeyParent) *apiKeyList
+
+	mu       sync.Mutex
+	byParent map[gateway.APIKeyParent]*apiKeyList
+	// parents has the parent that each managed resource subscribes to.
+	parents map[types.NamespacedName]gateway.APIKeyParent
+}
+
+// acquire returns a parent's cache for a read, and ends the resource's subscription to any other.
+func (a *apiKeyLists) acquire(who types.NamespacedName, parent gateway.APIKeyParent) (l *apiKeyList, release func()) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.parents[who] != parent {
+		a.forget(who)
+	}
+	if l = a.byParent[parent]; l == nil {
+		l = a.newList(parent)
+	}
+	a.byParent[parent], a.parents[who] = l, parent
+	l.readers++
+	return l, func() {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		l.readers--
+	}
+}
+
+// Forget unsubscribes a managed resource.
+func (a *apiKeyLists) Forget(who types.NamespacedName) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.forget(who)
+}
+
+func (a *apiKeyLists) forget(who types.NamespacedName) {
+	if l := a.byParent[a.parents[who]]; l != nil {
+		l.cache.Forget(who)
+	}
+	delete(a.parents, who)
+}
+
+// inUse returns the caches that have subscribers or readers, and drops the others.
+func (a *apiKeyLists) inUse() []*apiKeyList {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	maps.DeleteFunc(a.byParent, func(_ gateway.APIKeyParent, l *apiKeyList) bool { return l.readers == 0 && l.cache.Subscribers() == 0 })
+	return slices.Collect(maps.Values(a.byParent))
+}
+
+// Writing marks the keys with a name as stale under every parent, since a call does not name its
+// parent. The writer has read the key before, so its parent's cache exists.
+func (a *apiKeyLists) Writing(name string) (done func()) {
+	var ends []func()
+	for _, l := range a.inUse() {
+		ends = append(ends, l.cache.Writing(name))
+	}
+	return func() {
+		for _, end := range ends {
+			end()
+		}
+	}
+}
+
+// Refresh lists the parents that are due, one after another.
+func (a *apiKeyLists) Refresh(ctx context.Context) {
+	for _, l := range a.inUse() {
+		l.cache.Refresh(ctx)
+	}
+}
+
+// Age returns the age of the oldest list.
+func (a *apiKeyLists) Age() (oldest time.Duration, ok bool) {
+	for _, l := range a.inUse() {
+		age, read := l.cache.Age()
+		oldest, ok = max(oldest, age), ok || read
+	}
+	return oldest, ok
+}
+
+// Subscribers returns the number of subscribers.
+func (a *apiKeyLists) Subscribers() int {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return len(a.parents)
+}

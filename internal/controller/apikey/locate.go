@@ -1,0 +1,178 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package apikey
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// Keys of a baseline's fields. They are permanent.
+const fieldParent, fieldIssuer, fieldIssuedAt = "parent", "issuer", "issuedAt"
+
+func idInStatus(cr apiKey) gateway.APIKeyID {
+	at := cr.Status.AtProvider
+	return gateway.NewAPIKeyID(at.ParentKind+"/"+at.ParentID, at.ID)
+}
+
+// A location is what one reconcile found out about a resource's key.
+type location struct {
+	id gateway.APIKeyID
+	// baseline says where the key is, or may be after a create. It is zero if nothing says so.
+	baseline record.Baseline
+	// pending is true if the outcome of the last create is unknown.
+	pending bool
+
+	spec resolvedParent
+	// key is nil if the gateway has none. parentMissing is true if that is why.
+	key           *gateway.APIKey
+	parentMissing bool
+	action        action
+}
+
+// loadRecords falls back on status, and then on a pending create, if there is no baseline annotation.
+func loadRecords(cr apiKey) (location, error) {
+	b, baselineErr := record.ReadBaseline(cr)
+	a, attemptErr := record.ReadAttempt(cr)
+	if err := cmp.Or(baselineErr, attemptErr); err != nil {
+		return location{}, &lifecycle.Problem{Reason: v1alpha1.ReasonNewerBaseline, Message: err.Error()}
+	}
+	l := location{pending: a != nil && a.Outcome == record.Pending}
+	switch at := cr.Status.AtProvider; {
+	case cr.Status.Deployed && (b == nil || gateway.NewAPIKeyID(b.Fields[fieldParent], b.ID) != idInStatus(cr)):
+		l.id, l.baseline = idInStatus(cr), record.Baseline{ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID}
+	case b != nil:
+		l.id, l.baseline = gateway.NewAPIKeyID(b.Fields[fieldParent], b.ID), *b
+	case l.pending:
+		l.id, l.baseline = gateway.NewAPIKeyID(a.APIID, a.RequestedID), record.Baseline{ID: a.RequestedID, Endpoint: a.Endpoint}
+	}
+	return l, nil
+}
+
+// locate reads the key that the records name. It turns to the key that the spec names only if the
+// resource does not own the former, and cannot get it from a pending create.
+func (e *external) locate(ctx context.Context, cr apiKey) (location, error) {
+	l, err := loadRecords(cr)
+	if err == nil {
+		l.spec, err = e.resolveParent(ctx, cr, l.id.Parent)
+	}
+	if err != nil {
+		return l, err
+	}
+	desired := gateway.APIKeyID{Parent: l.spec.APIKeyParent, Name: cmp.Or(meta.GetExternalName(cr), l.id.Name, cr.GetName())}
+	if l.id.Name != "" {
+		if l, err = e.read(ctx, cr, l); err != nil || l.id == desired || l.action == elsewhere || meta.WasDeleted(cr) {
+			return l, err
+		}
+		if l.action == manage {
+			return l, lifecycle.Problemf(v1alpha1.ReasonImmutableField, "this object owns the %s, so spec.forProvider.parent and the annotation crossplane.io/external-name cannot change; restore them, or delete this object and create another one", l.id)
+		}
+		if err := e.awaitCreate(cr, l); err != nil {
+			return l, err
+		}
+		meta.RemoveAnnotations(cr, v1alpha1.AnnotationBaseline, v1alpha1.AnnotationCreateAttempt)
+		clearStatus(cr)
+	}
+	if l.spec.problem != nil {
+		return l, l.spec.problem
+	}
+	if !convert.IsAPIKeyName(desired.Name) {
+		return l, lifecycle.Problemf(v1alpha1.ReasonRefused, "%q cannot be the name of a key; set the annotation crossplane.io/external-name to 3 to 63 lower-case letters and digits, with single hyphens or underscores between them", desired.Name)
+	}
+	return e.read(ctx, cr, location{id: desired, spec: l.spec})
+}
+
+// read adds the key, and the action that follows, to a location.
+func (e *external) read(ctx context.Context, cr apiKey, l location) (location, error) {
+	read := e.Read
+	if conditions.HasConflict(cr) || cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonParentMissing {
+		read = read.Live() // The cached list may be older than the reason for this retry.
+	}
+	key, err := e.Gateway.ObserveAPIKey(ctx, read, l.id.Parent, l.id.Name)
+	if l.key, l.parentMissing = key, gateway.ReasonOf(err) == gateway.ReasonMissingDependency; err != nil && !l.parentMissing {
+		return l, lifecycle.Unavailable(err)
+	}
+	owner, stamp := convert.ReadAPIKeyRecord(key).Owner, cr.Status.AtProvider.CreationStamp
+	f := facts{
+		present: key != nil, foreign: owner != "" && owner != e.owner(cr), deleting: meta.WasDeleted(cr), observeOnly: e.observeOnly(),
+		// A PUT by another client erases the record, but not the creation time.
+		own: owner == e.owner(cr) || owner == "" && key != nil && cr.Status.Deployed && stamp != nil && stamp.Equal(conditions.Microseconds(key.CreatedAt)),
+	}
+	if f.own && l.baseline.Endpoint == e.Target.Endpoint {
+		e.Target.GatewayID = cmp.Or(e.Target.GatewayID, l.baseline.GatewayID) // A restart must not erase the ID.
+	} else if !f.own {
+		if err := e.Target.Identify(ctx, e.Gateway, l.baseline.GatewayID); err != nil {
+			return l, lifecycle.Unavailable(err)
+		}
+		f.elsewhere = l.baseline.ID != "" && !e.Target.Accepted && !e.Target.Matches(l.baseline.Endpoint, l.baseline.GatewayID)
+		owners := &v1alpha1.ApiKeyList{}
+		if err := e.Kube.List(ctx, owners, client.MatchingFields{indexOwns: e.Target.Endpoint + l.id.String()}); err != nil {
+			return l, errors.Wrap(err, "cannot list the other ApiKeys")
+		}
+		f.foreign = f.foreign || slices.ContainsFunc(owners.Items, func(o v1alpha1.ApiKey) bool { return o.UID != cr.UID })
+	}
+	l.action = decide(f)
+	return l, nil
+}
+
+type action string
+
+const (
+	create    action = "create"
+	manage    action = "manage"    // The key is the resource's own.
+	adopt     action = "adopt"     // The key has no owner, and is imported if the resource has its value.
+	watch     action = "watch"     // The key is only shown.
+	ignore    action = "ignore"    // For this resource there is no key.
+	conflict  action = "conflict"  // Another owner has the name.
+	elsewhere action = "elsewhere" // The key is at another gateway.
+)
+
+// facts decide the action. Foreign is true if the key's record names another owner, or if another
+// resource owned the key until it was deleted externally.
+type facts struct{ present, own, foreign, elsewhere, observeOnly, deleting bool }
+
+func decide(f facts) action {
+	switch {
+	case f.observeOnly && f.present && !f.foreign:
+		return watch
+	case f.observeOnly:
+		return ignore
+	case f.own:
+		return manage
+	case f.elsewhere:
+		return elsewhere
+	case f.deleting:
+		return ignore
+	case f.foreign:
+		return conflict
+	case f.present:
+		return adopt
+	}
+	return create
+}

@@ -1,0 +1,95 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package apikey
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+var parentReferences = map[string]lifecycle.Reference[apiKey]{
+	v1alpha1.RestApiKind:     referenceTo(v1alpha1.RestApiGroupVersionKind, func() client.Object { return &v1alpha1.RestApi{} }, func() resource.ManagedList { return &v1alpha1.RestApiList{} }),
+	v1alpha1.LlmProviderKind: referenceTo(v1alpha1.LlmProviderGroupVersionKind, func() client.Object { return &v1alpha1.LlmProvider{} }, func() resource.ManagedList { return &v1alpha1.LlmProviderList{} }),
+	v1alpha1.LlmProxyKind:    referenceTo(v1alpha1.LlmProxyGroupVersionKind, func() client.Object { return &v1alpha1.LlmProxy{} }, func() resource.ManagedList { return &v1alpha1.LlmProxyList{} }),
+}
+
+func referenceTo(gvk schema.GroupVersionKind, one func() client.Object, list func() resource.ManagedList) lifecycle.Reference[apiKey] {
+	return lifecycle.Reference[apiKey]{
+		GroupVersionKind: gvk, New: one, NewList: list,
+		NameOrSelector: func(cr apiKey) (*v1alpha1.Reference, *v1alpha1.Selector) {
+			if p := cr.Spec.ForProvider.Parent; p.Kind == gvk.Kind {
+				return p.IDRef, p.IDSelector
+			}
+			return nil, nil
+		},
+		Fingerprint: func(o client.Object) string {
+			at, _ := convert.APIKeyParent(o)
+			return fmt.Sprint(o.GetLabels(), at.ID, at.Endpoint, at.GatewayID, at.CreationStamp)
+		},
+	}
+}
+
+// A resolvedParent is the parent that a spec names.
+type resolvedParent struct {
+	gateway.APIKeyParent
+
+	// problem is set while a reference leads nowhere. The handle is then the recorded one, if any.
+	problem *lifecycle.Problem
+	// note is the message of the condition Applied.
+	note string
+}
+
+func (e *external) resolveParent(ctx context.Context, cr apiKey, recorded gateway.APIKeyParent) (resolvedParent, error) {
+	spec := cr.Spec.ForProvider.Parent
+	p := resolvedParent{APIKeyParent: gateway.APIKeyParent{Kind: gateway.Kind(spec.Kind)}}
+	if spec.ID != nil {
+		p.Handle = *spec.ID
+		return p, nil
+	}
+	if recorded.Kind == p.Kind {
+		p.Handle = recorded.Handle
+	}
+	mg, err := lifecycle.Resolve(ctx, e.Kube, parentReferences[spec.Kind], cr, func(o client.Object) bool {
+		at, _ := convert.APIKeyParent(o)
+		return at.ID != "" && at.ID == p.Handle
+	})
+	const reason = v1alpha1.ReasonParentMissing
+	switch at, asksForKey := convert.APIKeyParent(mg); {
+	case mg == nil && spec.IDRef != nil:
+		p.problem = lifecycle.Problemf(reason, "spec.forProvider.parent.idRef names %s %q, which the provider does not find in namespace %q; create it, or correct the name or parent.kind", spec.Kind, spec.IDRef.Name, cr.GetNamespace())
+	case mg == nil:
+		p.problem = lifecycle.Problemf(reason, "spec.forProvider.parent.idSelector matches no %s in namespace %q; create a matching %[1]s, or correct the selector or parent.kind", spec.Kind, cr.GetNamespace())
+	case at.ID == "":
+		p.problem = lifecycle.Problemf(reason, "waiting for %s %q to be deployed; see its condition Applied", spec.Kind, mg.GetName())
+	case !e.Target.Matches(at.Endpoint, at.GatewayID):
+		p.problem = lifecycle.Problemf(reason, "%s %q is not deployed on the gateway at %s, which this ApiKey uses; give both a provider config with the same endpoint", spec.Kind, mg.GetName(), e.Target.Endpoint)
+	default:
+		if p.Handle = at.ID; !asksForKey {
+			p.note = fmt.Sprintf("%s %q does not ask callers for a key; add the policy api-key-auth to its spec", spec.Kind, mg.GetName())
+		}
+	}
+	return p, err
+}

@@ -1,0 +1,96 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package apikey_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+)
+
+// contract: Y7
+func TestParentReference(t *testing.T) {
+	for name, p := range map[string]v1alpha1.APIKeyParent{
+		"Name":     {Kind: v1alpha1.RestApiKind, IDRef: &v1alpha1.Reference{Name: "api"}},
+		"Selector": {Kind: v1alpha1.RestApiKind, IDSelector: &v1alpha1.Selector{MatchLabels: map[string]string{"a": "b"}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := newKey(func(k key) { k.Spec.ForProvider.Parent = p })
+			w := start(t, k)
+			w.refused(k, 0, v1alpha1.ReasonParentMissing, "spec.forProvider.parent.id")
+			api := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "api", Labels: map[string]string{"a": "b"}}}
+			w.Add(api)
+			w.refused(k, 0, v1alpha1.ReasonParentMissing, "to be deployed")
+			deploy := func(endpoint string) {
+				api.Status.AtProvider = v1alpha1.RestApiObservation{ID: "books", Endpoint: endpoint}
+				w.must(w.Kube.Status().Update(t.Context(), api))
+			}
+			deploy("https://elsewhere.example.org")
+			w.refused(k, 0, v1alpha1.ReasonParentMissing, "the same endpoint")
+			deploy(w.Gateway.Endpoint())
+
+			note := func(writes int) string {
+				w.ready(k, writes)
+				return w.Get(k).GetCondition(v1alpha1.TypeApplied).Message
+			}
+			if got := note(1); !strings.Contains(got, "api-key-auth") {
+				t.Errorf("the note is %q", got)
+			}
+			api.Spec.ForProvider.Operations = []v1alpha1.Operation{{Policies: []v1alpha1.Policy{{Name: "api-key-auth"}}}}
+			w.must(w.Kube.Update(t.Context(), api))
+			if got := note(0); got != "" {
+				t.Errorf("the note is %q", got)
+			}
+
+			// Without its parent's resource, a key can still be rotated and deleted.
+			w.must(w.Kube.Delete(t.Context(), api))
+			w.Edit(k, rotate("1"))
+			w.refused(k, 1, v1alpha1.ReasonParentMissing, "spec.forProvider.parent.id")
+			w.holder(w.published())
+			w.DeleteAndWait(k)
+			w.wantKeys(0)
+		})
+	}
+}
+
+// contract: Y8
+func TestOneListForEachParent(t *testing.T) {
+	w := startWith(t, scenario.Options{DriftInterval: time.Minute, Unrecorded: true})
+	w.Gateway.AddAPI("films")
+	var keys []key
+	for i := range 6 {
+		k := newKey(called(fmt.Sprint("key", i)), parent(v1alpha1.RestApiKind, []string{"books", "films"}[i%2]))
+		w.Add(k)
+		w.ready(k, 1)
+		keys = append(keys, k)
+	}
+	w.Advance(2 * time.Minute)
+	w.Gateway.ResetJournal()
+	for _, k := range keys {
+		w.ReconcileTimes(2, k)
+	}
+	if all, lists := w.Gateway.Count(emulator.Match{}), w.Gateway.Count(emulator.Match{Kind: emulator.APIKeys, Lists: true}); all != 2 || lists != 2 {
+		t.Errorf("%d requests, of which %d list keys; want two lists", all, lists)
+	}
+}

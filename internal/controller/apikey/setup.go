@@ -1,0 +1,107 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package apikey reconciles ApiKeys. A key's name is unique only within its parent, and a POST
+// overwrites an existing key, so the kind has its own life cycle: locate.go finds the key and decides
+// who owns it, observe.go compares, value.go handles the Secrets, and write.go sends the requests.
+package apikey
+
+import (
+	"context"
+	"sync"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/contest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/target"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+type apiKey = *v1alpha1.ApiKey
+
+const (
+	noun = "API key"
+	// indexOwns finds ApiKeys by the endpoint and key in their status.
+	indexOwns = "apikey.owns"
+)
+
+// An external is the client for one reconcile.
+type external struct {
+	lifecycle.Env
+
+	contests *contest.Tracker
+	// creating has the IDs for which a create is in progress.
+	creating *sync.Map
+	// next is the result of Observe, which Crossplane has no way to pass on.
+	next step
+}
+
+// Setup adds a controller for ApiKeys.
+func Setup(mgr ctrl.Manager, o kind.Options) error { return Kind(mgr.GetClient()).Setup(mgr, o) }
+
+// Kind returns the wiring of ApiKeys.
+func Kind(kube client.Client) *kind.Kind[*v1alpha1.ApiKey] {
+	contests, creating := &contest.Tracker{}, &sync.Map{}
+	k := &kind.Kind[apiKey]{
+		GroupVersionKind: v1alpha1.ApiKeyGroupVersionKind,
+		New:              func() apiKey { return &v1alpha1.ApiKey{} },
+		NewList:          func() resource.ManagedList { return &v1alpha1.ApiKeyList{} },
+		Client: func(ctx context.Context, _ apiKey, env kind.Environment) (managed.TypedExternalClient[apiKey], error) {
+			at, err := target.Of(ctx, env.Kube, env.Gateway)
+			return &external{Env: lifecycle.Env{Environment: env, Target: at}, contests: contests, creating: creating}, errors.Wrap(err, "cannot get the provider config")
+		},
+		MayOwn: func(cr apiKey) bool { return cr.Status.Deployed || record.MayOwn(cr, nil) },
+		Forget: contests.Forget,
+		Secrets: func(cr apiKey) []string {
+			if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
+				return []string{connectionsecret.Name(cr), ref.Name}
+			}
+			return []string{connectionsecret.Name(cr)}
+		},
+		// Any key that goes may free a name, a value or a part of the quota, so waiters are found by reason.
+		Occupies: func(cr apiKey) kind.UniqueValues {
+			id := cr.Status.AtProvider.ID
+			if id == "" {
+				return nil
+			}
+			return kind.UniqueValues{string(v1alpha1.ReasonConflict): id, string(v1alpha1.ReasonQuotaExceeded): id}
+		},
+		Awaits: func(cr apiKey) []string { return []string{string(cr.GetCondition(v1alpha1.TypeApplied).Reason)} },
+		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
+			return indexer.IndexField(ctx, &v1alpha1.ApiKey{}, indexOwns, func(o client.Object) []string {
+				if cr, ok := o.(apiKey); ok && cr.Status.Deployed {
+					return []string{cr.Status.AtProvider.Endpoint + idInStatus(cr).String()}
+				}
+				return nil
+			})
+		},
+	}
+	for _, r := range parentReferences {
+		lifecycle.AddReferences(k, kube, r)
+	}
+	return k
+}
+
+// Disconnect does nothing: connections are shared.
+func (*external) Disconnect(context.Context) error { return nil }

@@ -1,0 +1,215 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package apikey_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+)
+
+type key = *v1alpha1.ApiKey
+
+const (
+	team, books = "team-a", "/rest-apis/books"
+
+	// The two values end alike, so the gateway's mask does not tell them apart.
+	first, second = "the-first-value-of-a-key-for-production", "the-second-value-of-a-key-for-production"
+	theirs        = "the-value-of-a-key-of-somebody-else-1234"
+)
+
+// A world has the API books, and a Secret "own" with the first value.
+type world struct {
+	*scenario.Harness[key]
+
+	t *testing.T
+}
+
+func start(t *testing.T, keys ...client.Object) world {
+	t.Helper()
+	return startWith(t, scenario.Options{}, keys...)
+}
+
+func startWith(t *testing.T, o scenario.Options, keys ...client.Object) world {
+	t.Helper()
+	w := world{scenario.New(t, apikey.Kind, o, keys...), t}
+	w.Gateway.AddAPI("books")
+	w.Add(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "own"}, Data: map[string][]byte{"apiKey": []byte(first + "\r\n")}})
+	t.Cleanup(func() { w.wantNoLeak(w.Events.All(), fmt.Sprint(w.Errors)) })
+	return w
+}
+
+// newKey returns an ApiKey "shop" of the API books, with a generated value.
+func newKey(changes ...func(key)) key {
+	k := &v1alpha1.ApiKey{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "shop"}}
+	k.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionAll}
+	k.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "shop"}
+	k.Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: v1alpha1.RestApiKind, ID: new("books")}
+	for _, change := range changes {
+		change(k)
+	}
+	return k
+}
+
+func own(k key) { k.Spec.ForProvider.APIKeySecretRef = &v1alpha1.APIKeySecretReference{Name: "own"} }
+
+func otherTeam(k key) { k.Namespace = "team-b" }
+
+func called(name string) func(key) {
+	return func(k key) { k.Name, k.Spec.WriteConnectionSecretToReference.Name = name, name }
+}
+
+func externalName(name string) func(key) { return func(k key) { meta.SetExternalName(k, name) } }
+
+func policies(p ...xpv2.ManagementAction) func(key) {
+	return func(k key) { k.Spec.ManagementPolicies = p }
+}
+
+func parent(kind, id string) func(key) {
+	return func(k key) { k.Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: kind, ID: &id} }
+}
+
+func rotate(request string) func(key) {
+	return func(k key) { meta.AddAnnotations(k, map[string]string{v1alpha1.AnnotationRotateToken: request}) }
+}
+
+func (w world) must(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+// secret returns a Secret of the team, which is empty if it does not exist.
+func (w world) secret(name string) *corev1.Secret {
+	w.t.Helper()
+	s := &corev1.Secret{}
+	w.must(client.IgnoreNotFound(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: team, Name: name}, s)))
+	return s
+}
+
+func (w world) editSecret(name string, change func(*corev1.Secret)) {
+	w.t.Helper()
+	s := w.secret(name)
+	change(s)
+	w.must(w.Kube.Update(w.t.Context(), s))
+}
+
+func (w world) setOwn(value string) {
+	w.t.Helper()
+	w.editSecret("own", func(s *corev1.Secret) { s.Data["apiKey"] = []byte(value) })
+}
+
+func (w world) published() string { return string(w.secret("shop").Data["apiKey"]) }
+
+// ready settles a key with a number of gateway writes, checks that it is ready and that its
+// published value works, and returns that value.
+func (w world) ready(k key, writes int) string {
+	w.t.Helper()
+	w.Gateway.ResetJournal()
+	got := w.Settle(k)
+	w.wantWrites(writes)
+	for _, typ := range []xpv2.ConditionType{xpv2.TypeReady, xpv2.TypeSynced, v1alpha1.TypeApplied} {
+		if c := got.GetCondition(typ); c.Status != corev1.ConditionTrue {
+			w.t.Fatalf("%s is %s: %s %s", typ, c.Status, c.Reason, c.Message)
+		}
+	}
+	s := w.secret(got.Spec.WriteConnectionSecretToReference.Name)
+	value := string(s.Data["apiKey"])
+	if at := w.holder(value); at.Name != meta.GetExternalName(got) || at.Name != got.Status.AtProvider.ID || !got.Status.Deployed || len(s.Data) != 3 {
+		w.t.Errorf("the gateway has %+v, status is %+v, and the Secret has %d keys", at, got.Status, len(s.Data))
+	}
+	w.wantNoLeak(got)
+	return value
+}
+
+// refused reconciles a key once, with a number of gateway writes, and checks its condition Applied.
+func (w world) refused(k key, writes int, reason xpv2.ConditionReason, text string) key {
+	w.t.Helper()
+	w.Gateway.ResetJournal()
+	got, _ := w.Reconcile(k)
+	w.wantWrites(writes)
+	if c := got.GetCondition(v1alpha1.TypeApplied); c.Status != corev1.ConditionFalse || c.Reason != reason || !strings.Contains(c.Message, text) {
+		w.t.Errorf("Applied is %s, %s: %s; want %s with %q", c.Status, c.Reason, c.Message, reason, text)
+	}
+	if got.GetCondition(xpv2.TypeReady).Status != corev1.ConditionFalse {
+		w.t.Errorf("Ready is %+v", got.GetCondition(xpv2.TypeReady))
+	}
+	w.wantNoLeak(got)
+	return got
+}
+
+// holder returns the key that has a value, which must exist.
+func (w world) holder(value string) emulator.APIKey {
+	w.t.Helper()
+	k, ok := w.Gateway.APIKeyWithValue(value)
+	if !ok {
+		w.t.Fatalf("no key has the value %q: %+v", value, w.Gateway.APIKeys())
+	}
+	return k
+}
+
+func (w world) wantWrites(want int) {
+	w.t.Helper()
+	if got := w.Gateway.Writes(); got != want {
+		w.t.Errorf("%d writes to the gateway, want %d", got, want)
+	}
+}
+
+func (w world) wantKeys(want int) {
+	w.t.Helper()
+	if got := w.Gateway.APIKeys(); len(got) != want {
+		w.t.Errorf("the gateway has %+v, want %d keys", got, want)
+	}
+}
+
+func (w world) wantEvents(reason event.Reason, want int) {
+	w.t.Helper()
+	if got := w.Events.Messages(reason); len(got) != want {
+		w.t.Errorf("events %s: %q, want %d", reason, got, want)
+	}
+}
+
+// wantNoLeak checks that no value shows, not even its end, nor the record with its digest.
+func (w world) wantNoLeak(shown ...any) {
+	w.t.Helper()
+	raw, err := json.Marshal(shown)
+	w.must(err)
+	for _, part := range []string{"-value-of-", "***", "crossplane:"} {
+		if strings.Contains(string(raw), part) {
+			w.t.Errorf("%q shows in %s", part, raw)
+		}
+	}
+}
+
+func (w world) failNextPost(f emulator.Fault) {
+	w.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, f))
+}

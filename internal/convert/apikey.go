@@ -1,0 +1,197 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package convert
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// The fields of an API key that can differ, by the gateway's names.
+const (
+	APIKeyFieldValue  = "apiKey"
+	APIKeyFieldExpiry = "expiresAt"
+	APIKeyFieldRecord = "externalRefId"
+)
+
+// An APIKeyRecord is what the provider stores in a key's externalRefId. It is written together with
+// the value, so it shows after any crash which value the gateway has. Its format is permanent.
+type APIKeyRecord struct {
+	// Owner is a result of APIKeyOwner.
+	Owner string
+	// IssuedAt is when the key got its value, in whole seconds.
+	IssuedAt time.Time
+
+	digest string
+}
+
+var apiKeyRecordFormat = regexp.MustCompile(`^crossplane:(\d{1,11}):([0-9a-f]{16}):(.+)$`)
+
+// APIKeyOwner names a managed resource as an owner annotation does. A long name is hashed, because
+// some databases store only 255 characters of externalRefId.
+func APIKeyOwner(cluster, namespace, name string) string {
+	owner := cluster + "/" + namespace + "/" + name
+	if len(owner) > 200 {
+		return fmt.Sprintf("%x", sha256.Sum256([]byte(owner)))
+	}
+	return owner
+}
+
+// ReadAPIKeyRecord returns a key's record. The record is zero if there is no key, or if the key's
+// externalRefId is not from a provider.
+func ReadAPIKeyRecord(key *gateway.APIKey) APIKeyRecord {
+	if key == nil {
+		return APIKeyRecord{}
+	}
+	parts := apiKeyRecordFormat.FindStringSubmatch(key.ExternalRefID)
+	if parts == nil {
+		return APIKeyRecord{}
+	}
+	seconds, _ := strconv.ParseInt(parts[1], 10, 64) // Eleven digits always fit.
+	return APIKeyRecord{IssuedAt: time.Unix(seconds, 0).UTC(), digest: parts[2], Owner: parts[3]}
+}
+
+// IsOf reports whether the record was written together with a value.
+func (r APIKeyRecord) IsOf(value gateway.Secret) bool { return r.digest == r.digestOf(value) }
+
+// digestOf is keyed by the owner, so that it is not a part of the hash that the gateway stores.
+func (r APIKeyRecord) digestOf(value gateway.Secret) string {
+	mac := hmac.New(sha256.New, []byte(r.Owner))
+	mac.Write([]byte(value.Reveal()))
+	return fmt.Sprintf("%x", mac.Sum(nil)[:8])
+}
+
+// APIKeyIssuedAt returns when a key's desired value was issued: now if the key's record shows another
+// value, and otherwise the earlier time, so that repairing a key does not renew its lifetime. The
+// key may be nil and the value empty. Recorded is the time in the baseline, or zero.
+func APIKeyIssuedAt(key *gateway.APIKey, value gateway.Secret, recorded, now time.Time) time.Time {
+	switch r := ReadAPIKeyRecord(key); {
+	case r.Owner != "" && (value == "" || r.IsOf(value)):
+		return r.IssuedAt
+	case r.Owner == "" && !recorded.IsZero():
+		return recorded
+	case r.Owner == "" && key != nil:
+		return key.CreatedAt.Truncate(time.Second)
+	}
+	return now.Truncate(time.Second)
+}
+
+// APIKey returns the request that gives a key a value, under the record's owner and time.
+func APIKey(name string, p v1alpha1.ApiKeyParameters, value gateway.Secret, r APIKeyRecord) gateway.APIKeyWrite {
+	return gateway.APIKeyWrite{
+		Name: name, Value: value, Issuer: p.Issuer, ExpiresAt: APIKeyExpiry(p, r.IssuedAt),
+		ExternalRefID: fmt.Sprintf("crossplane:%d:%s:%s", r.IssuedAt.Unix(), r.digestOf(value), r.Owner),
+	}
+}
+
+// APIKeyExpiry returns when a value that was issued at the given time expires, or nil for never.
+func APIKeyExpiry(p v1alpha1.ApiKeyParameters, issuedAt time.Time) *time.Time {
+	const day = 24 * 60 * 60
+	// JSON has no later times.
+	last := time.Date(9999, time.January, 1, 0, 0, 0, 0, time.UTC).Unix()
+	var seconds int64
+	switch {
+	case p.ExpiresAt != nil:
+		seconds = p.ExpiresAt.Unix()
+	case p.ExpiresIn != nil:
+		unit := map[string]int64{"seconds": 1, "minutes": 60, "hours": 60 * 60, "days": day, "weeks": 7 * day, "months": 30 * day}[p.ExpiresIn.Unit]
+		seconds = issuedAt.Unix() + p.ExpiresIn.Duration*unit
+	default:
+		return nil
+	}
+	return new(time.Unix(min(seconds, last), 0).UTC())
+}
+
+// DiffAPIKey returns the fields that a request would change. If the request has no value, only the
+// expiry is compared. A key without a record differs in externalRefId only if withRecord is true.
+func DiffAPIKey(desired gateway.APIKeyWrite, observed *gateway.APIKey, withRecord bool) (fields []string) {
+	r := ReadAPIKeyRecord(observed)
+	// Another client's POST replaces the value and keeps the record, so the mask counts too.
+	if v := desired.Value; v != "" && (!EndsLikeAPIKey(v, observed) || r.Owner != "" && !r.IsOf(v)) {
+		fields = append(fields, APIKeyFieldValue)
+	}
+	if want, has := desired.ExpiresAt, observed.ExpiresAt; (want == nil) != (has == nil) || want != nil && want.Unix() != has.Unix() {
+		fields = append(fields, APIKeyFieldExpiry)
+	}
+	if withRecord && r.Owner == "" {
+		fields = append(fields, APIKeyFieldRecord)
+	}
+	return fields
+}
+
+// EndsLikeAPIKey reports whether a value ends in the five characters that the gateway shows of a key.
+func EndsLikeAPIKey(value gateway.Secret, key *gateway.APIKey) bool {
+	v := value.Reveal()
+	return len(v) > 5 && key.Masked.Reveal() == "***"+v[len(v)-5:]
+}
+
+// APIKeyParent returns where a RestApi, LlmProvider or LlmProxy is deployed, and whether its spec
+// names the policy api-key-auth, for all operations or for some.
+func APIKeyParent(parent metav1.Object) (at v1alpha1.ArtifactObservation, asksForKey bool) {
+	const policy = "api-key-auth"
+	in := func(policies []v1alpha1.Policy) bool {
+		return slices.ContainsFunc(policies, func(p v1alpha1.Policy) bool { return p.Name == policy })
+	}
+	inLLM := func(p v1alpha1.LlmPolicies) bool {
+		return in(p.GlobalPolicies) || slices.ContainsFunc(p.Policies, func(p v1alpha1.PathPolicy) bool { return p.Name == policy }) ||
+			slices.ContainsFunc(p.OperationPolicies, func(p v1alpha1.OperationPolicy) bool { return p.Name == policy })
+	}
+	switch p := parent.(type) {
+	case *v1alpha1.RestApi:
+		s, spec := p.Status.AtProvider, p.Spec.ForProvider
+		return v1alpha1.ArtifactObservation{ID: s.ID, Endpoint: s.Endpoint, GatewayID: s.GatewayID, CreationStamp: s.CreationStamp},
+			in(spec.Policies) || slices.ContainsFunc(spec.Operations, func(o v1alpha1.Operation) bool { return in(o.Policies) })
+	case *v1alpha1.LlmProvider:
+		return p.Status.AtProvider.ArtifactObservation, inLLM(p.Spec.ForProvider.LlmPolicies)
+	case *v1alpha1.LlmProxy:
+		return p.Status.AtProvider.ArtifactObservation, inLLM(p.Spec.ForProvider.LlmPolicies)
+	}
+	return at, false
+}
+
+var apiKeyName = regexp.MustCompile(`^[a-z0-9]+([_-][a-z0-9]+)*$`)
+
+// IsAPIKeyName reports whether the gateway accepts a name. It answers any other name with a bare 500.
+func IsAPIKeyName(name string) bool {
+	return len(name) >= 3 && len(name) <= 63 && apiKeyName.MatchString(name)
+}
+
+// CheckAPIKeyValue returns an error, which quotes nothing of the value, unless the value has the
+// length that the gateway documents and can be sent in a header. Gateway 1.2.0 accepts any value.
+func CheckAPIKeyValue(value string) error {
+	switch {
+	case strings.ContainsFunc(value, func(r rune) bool { return r < ' ' || r > '~' }):
+		return errors.New("it has characters outside ASCII; use 36 to 128 printable ASCII characters")
+	case len(value) < 36:
+		return errors.New("it is too short; use 36 to 128 characters")
+	case len(value) > 128:
+		return errors.New("it is too long; use 36 to 128 characters")
+	}
+	return nil
+}

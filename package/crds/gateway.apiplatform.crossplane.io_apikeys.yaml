@@ -1,0 +1,414 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.23.0
+  name: apikeys.gateway.apiplatform.crossplane.io
+spec:
+  group: gateway.apiplatform.crossplane.io
+  names:
+    categories:
+    - crossplane
+    - managed
+    - apiplatform
+    kind: ApiKey
+    listKind: ApiKeyList
+    plural: apikeys
+    shortNames:
+    - gwkey
+    singular: apikey
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.conditions[?(@.type=='Ready')].status
+      name: READY
+      type: string
+    - jsonPath: .status.conditions[?(@.type=='Synced')].status
+      name: SYNCED
+      type: string
+    - jsonPath: .metadata.annotations.crossplane\.io/external-name
+      name: EXTERNAL-NAME
+      type: string
+    - jsonPath: .spec.forProvider.parent.kind
+      name: PARENT-KIND
+      type: string
+    - jsonPath: .status.atProvider.parentId
+      name: PARENT
+      type: string
+    - jsonPath: .status.atProvider.expiresAt
+      name: EXPIRES
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: AGE
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          An ApiKey gives access to an API, an LLM provider or an LLM proxy. The key's name on
+          the gateway is the crossplane.io/external-name annotation or, if that is unset,
+          metadata.name: 3 to 63 lower-case letters and digits, with single hyphens or
+          underscores between them. The connection Secret has the keys apiKey, name and
+          parentId. A new value of the annotation gateway.apiplatform.crossplane.io/rotate-token
+          rotates a generated key.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: Desired state of the key.
+            properties:
+              forProvider:
+                description: |-
+                  Definition of the key on the gateway. The provider records the key's owner in the
+                  gateway's field externalRefId, so that field cannot be set.
+                properties:
+                  apiKeySecretRef:
+                    description: |-
+                      Secret that contains the key's value: 36 to 128 printable ASCII characters. White
+                      space around the value is ignored. Editing the Secret rotates the key. If unset, the
+                      provider generates a value and writes it to the Secret named in
+                      spec.writeConnectionSecretToRef.
+                    properties:
+                      key:
+                        description: Key of the Secret that contains the value. Defaults
+                          to `apiKey`.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'key must be a key of a Secret: letters, digits,
+                            hyphens, underscores and dots'
+                          rule: self.matches('^[-._a-zA-Z0-9]+$')
+                      name:
+                        description: Name of the Secret, in the same namespace.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'name must be the name of a Secret: lower-case
+                            letters, digits, hyphens and dots'
+                          rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                    required:
+                    - name
+                    type: object
+                  expiresAt:
+                    description: |-
+                      Time from which the gateway refuses the key. If you set a time in the past, the
+                      provider deletes the key on the gateway. A later time restores access with the same
+                      value. Without expiresAt and expiresIn, the key never expires.
+                    format: date-time
+                    pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: expiresAt must be a point in time as in RFC 3339, for
+                        example 2027-06-30T00:00:00Z
+                      rule: self.getFullYear() >= 1970
+                  expiresIn:
+                    description: |-
+                      Lifetime of each value, counted from status.atProvider.issuedAt. A rotation starts
+                      the lifetime again.
+                    properties:
+                      duration:
+                        description: Number of units.
+                        format: int64
+                        maximum: 1000000000
+                        minimum: 1
+                        type: integer
+                      unit:
+                        description: Unit of the duration. A month has 30 days.
+                        enum:
+                        - seconds
+                        - minutes
+                        - hours
+                        - days
+                        - weeks
+                        - months
+                        type: string
+                    required:
+                    - duration
+                    - unit
+                    type: object
+                  issuer:
+                    description: |-
+                      Portal that issued the key, which the policy api-key-auth can require. It cannot be
+                      changed while the key exists, and an imported key keeps the issuer that it has.
+                    maxLength: 255
+                    pattern: ^\S(.*\S)?$
+                    type: string
+                  parent:
+                    description: |-
+                      API, LLM provider or LLM proxy that the key gives access to. The parent needs the
+                      policy api-key-auth, or it admits calls without a key. It cannot be changed while
+                      the key exists.
+                    properties:
+                      id:
+                        description: Handle of the parent on the gateway. The parent
+                          need not be a managed resource.
+                        maxLength: 255
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: id must be a handle, without white space and slashes
+                          rule: '!self.matches(''[\\s\\v\\p{Z}\\x{85}/]'')'
+                      idRef:
+                        description: Managed resource of that kind whose handle to
+                          use.
+                        properties:
+                          name:
+                            description: Name of the managed resource, in the same
+                              namespace.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        required:
+                        - name
+                        type: object
+                      idSelector:
+                        description: Selects a managed resource of that kind whose
+                          handle to use.
+                        properties:
+                          matchControllerRef:
+                            description: |-
+                              If true, the selected resource must have the same controller reference as this
+                              resource, which means that one composite resource composes both. Defaults to
+                              false.
+                            type: boolean
+                          matchLabels:
+                            additionalProperties:
+                              type: string
+                            description: Labels that the selected resource must have.
+                            maxProperties: 16
+                            type: object
+                        type: object
+                        x-kubernetes-validations:
+                        - message: a selector must give matchLabels or set matchControllerRef;
+                            an empty one would match everything
+                          rule: has(self.matchLabels) && size(self.matchLabels) >
+                            0 || has(self.matchControllerRef) && self.matchControllerRef
+                      kind:
+                        description: Kind of the parent.
+                        enum:
+                        - RestApi
+                        - LlmProvider
+                        - LlmProxy
+                        type: string
+                    required:
+                    - kind
+                    type: object
+                    x-kubernetes-validations:
+                    - message: exactly one of id, idRef and idSelector must be given
+                      rule: '[has(self.id), has(self.idRef), has(self.idSelector)].filter(x,
+                        x).size() == 1'
+                required:
+                - parent
+                type: object
+                x-kubernetes-validations:
+                - message: at most one of expiresAt and expiresIn may be given
+                  rule: '!has(self.expiresAt) || !has(self.expiresIn)'
+              managementPolicies:
+                default:
+                - '*'
+                description: |-
+                  THIS IS A BETA FIELD. It is on by default but can be opted out
+                  through a Crossplane feature flag.
+                  ManagementPolicies specify the array of actions Crossplane is allowed to
+                  take on the managed and external resources.
+                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                items:
+                  description: |-
+                    A ManagementAction represents an action that the Crossplane controllers
+                    can take on an external resource.
+                  enum:
+                  - Observe
+                  - Create
+                  - Update
+                  - Delete
+                  - LateInitialize
+                  - '*'
+                  type: string
+                type: array
+              providerConfigRef:
+                default:
+                  kind: ClusterProviderConfig
+                  name: default
+                description: |-
+                  ProviderConfigReference specifies how the provider that will be used to
+                  create, observe, update, and delete this managed resource should be
+                  configured.
+                properties:
+                  kind:
+                    description: Kind of the referenced object.
+                    type: string
+                  name:
+                    description: Name of the referenced object.
+                    type: string
+                required:
+                - kind
+                - name
+                type: object
+              writeConnectionSecretToRef:
+                description: |-
+                  WriteConnectionSecretToReference specifies the namespace and name of a
+                  Secret to which any connection details for this managed resource should
+                  be written. Connection details frequently include the endpoint, username,
+                  and password required to connect to the managed resource.
+                properties:
+                  name:
+                    description: Name of the secret.
+                    type: string
+                required:
+                - name
+                type: object
+            required:
+            - forProvider
+            type: object
+            x-kubernetes-validations:
+            - message: providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig
+              rule: '!has(self.providerConfigRef) || self.providerConfigRef.kind in
+                [''ProviderConfig'', ''ClusterProviderConfig'']'
+            - message: forProvider.apiKeySecretRef must name a Secret with the key's
+                value, or writeConnectionSecretToRef the Secret that a generated value
+                shall be written to
+              rule: has(self.forProvider.apiKeySecretRef) || has(self.writeConnectionSecretToRef)
+                || (has(self.managementPolicies) && !('*' in self.managementPolicies)
+                && !('Create' in self.managementPolicies) && !('Update' in self.managementPolicies))
+          status:
+            description: Observed state of the key.
+            properties:
+              atProvider:
+                description: State of the key as last observed on the gateway.
+                properties:
+                  createdBy:
+                    description: Gateway user who created the key, and whose quota
+                      the key counts against.
+                    type: string
+                  creationStamp:
+                    description: |-
+                      Creation time with microsecond precision. The provider uses it to distinguish this
+                      key from an earlier or later key with the same name.
+                    format: date-time
+                    type: string
+                  endpoint:
+                    description: Management API endpoint of the gateway that has the
+                      key.
+                    type: string
+                  expiresAt:
+                    description: Time from which the gateway refuses the key. Unset
+                      if the key never expires.
+                    format: date-time
+                    type: string
+                  gatewayId:
+                    description: |-
+                      ID that the gateway reports for itself. Unset until the provider has read a plan
+                      or a subscription from the gateway.
+                    type: string
+                  handledRotation:
+                    description: |-
+                      Last value of the annotation gateway.apiplatform.crossplane.io/rotate-token that the
+                      provider has finished handling.
+                    type: string
+                  id:
+                    description: Name of the key, which is unique within its parent.
+                    type: string
+                  issuedAt:
+                    description: |-
+                      Time when the key got its current value. For a value that the provider did not
+                      send, the time when the key was created.
+                    format: date-time
+                    type: string
+                  parentId:
+                    description: Handle of the parent.
+                    type: string
+                  parentKind:
+                    description: Kind of the parent.
+                    type: string
+                type: object
+              conditions:
+                description: Conditions of the resource.
+                items:
+                  description: A Condition that may apply to a resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        LastTransitionTime is the last time this condition transitioned from one
+                        status to another.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        A Message containing details about this condition's last transition from
+                        one status to another, if any.
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      type: integer
+                    reason:
+                      description: A Reason for this condition's last transition from
+                        one status to another.
+                      type: string
+                    status:
+                      description: Status of this condition; is it currently True,
+                        False, or Unknown?
+                      type: string
+                    type:
+                      description: |-
+                        Type of this condition. At most one of each condition type may apply to
+                        a resource at any point in time.
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              deployed:
+                description: True once the key exists on the gateway and this resource
+                  owns it.
+                type: boolean
+              lastHandledReconcileAt:
+                description: |-
+                  LastHandledReconcileAt holds the value of the most recent
+                  reconcile-requested-at annotation token that the controller has
+                  processed. Users can compare this to the annotation to determine
+                  whether a reconcile request has been handled.
+                type: string
+              observedGeneration:
+                description: |-
+                  ObservedGeneration is the latest metadata.generation
+                  which resulted in either a ready state, or stalled due to error
+                  it can not recover from without human intervention.
+                format: int64
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

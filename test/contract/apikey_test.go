@@ -1,0 +1,181 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package contract
+
+import (
+	"errors"
+	"net/http"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+)
+
+// apiKey returns an ApiKey with a generated value, which goes into a Secret of the same name.
+func (w *world) apiKey(name string, parent gatewayv1alpha1.APIKeyParent) *gatewayv1alpha1.ApiKey {
+	k := &gatewayv1alpha1.ApiKey{ObjectMeta: w.named(name)}
+	k.Spec.ManagedResourceSpec, k.Spec.ForProvider.Parent = w.spec(), parent
+	k.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: name}
+	return k
+}
+
+// workingValue waits until a connection Secret has a value, other than the old one, that the
+// gateway has too.
+func (w *world) workingValue(secret, old string) string {
+	w.t.Helper()
+	s := &corev1.Secret{ObjectMeta: w.named(secret)}
+	w.eventually("the gateway has the value in Secret "+secret, func() error {
+		err := w.get(s)
+		if _, ok := w.gw.APIKeyWithValue(string(s.Data["apiKey"])); !ok || string(s.Data["apiKey"]) == old {
+			return errors.Join(err, errNotYet)
+		}
+		return nil
+	})
+	return string(s.Data["apiKey"])
+}
+
+// contract: Y1, Y3, Y4, Y5, Y7, Y8
+func TestAPIKeyLifecycle(t *testing.T) {
+	in(t, emulator.Legacy, func(t *testing.T, w *world) {
+		const first, second = "the-first-value-of-a-key-for-production", "the-second-value-of-a-key-for-production"
+		parent := gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.RestApiKind, IDRef: &gatewayv1alpha1.Reference{Name: "books"}}
+		generated, own, source := w.apiKey("generated", parent), w.apiKey("own", parent), w.secret("source", map[string]string{"apiKey": first})
+		own.Spec.ForProvider.APIKeySecretRef = &gatewayv1alpha1.APIKeySecretReference{Name: "source"}
+		w.create(generated, own, source)
+		w.refused(generated, gatewayv1alpha1.ReasonParentMissing)
+		w.create(w.api("books"))
+		w.ready(generated, own)
+		value := w.workingValue("generated", "")
+
+		// Each time, the count includes three more polls.
+		wantPosts := func(want int) {
+			t.Helper()
+			lists := emulator.Match{Kind: emulator.APIKeys, Lists: true}
+			before := w.gw.Count(lists)
+			w.eventually("the keys are listed three more times", func() error {
+				if w.gw.Count(lists) < before+3 {
+					return errNotYet
+				}
+				return nil
+			})
+			if got := w.gw.Count(emulator.Match{Kind: emulator.APIKeys, Writes: true}); got != want {
+				t.Fatalf("%d writes of keys, want %d", got, want)
+			}
+		}
+		edit(w, source, func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })
+		w.restart()
+		wantPosts(2)
+		edit(w, source, func(s *corev1.Secret) { s.Data["apiKey"] = []byte(second) })
+		edit(w, generated, func(k *gatewayv1alpha1.ApiKey) {
+			meta.AddAnnotations(k, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "1"})
+		})
+		w.workingValue("own", first)
+		value = w.workingValue("generated", value)
+		wantPosts(4)
+
+		w.gw.Do(http.MethodDelete, "/rest-apis/books", nil)
+		if w.workingValue("generated", "") != value || w.workingValue("own", "") != second {
+			t.Error("a key came back with another value")
+		}
+
+		edit(w, own, func(k *gatewayv1alpha1.ApiKey) {
+			k.Spec.ForProvider.ExpiresAt = &metav1.Time{Time: time.Now().Add(2 * time.Second)}
+		})
+		w.refused(own, gatewayv1alpha1.ReasonExpired)
+		w.delete(generated, own)
+		w.gone(generated, own)
+		if left := w.gw.APIKeys(); len(left) > 0 {
+			t.Errorf("left at the gateway: %+v", left)
+		}
+	})
+}
+
+// The provider lacks the CRD of LlmProxies and the permission for LlmProviders, and may not watch CRDs.
+//
+// contract: Y7
+func TestAPIKeyWithoutParentKinds(t *testing.T) {
+	t.Parallel()
+	root, err := controlplane.FindRoot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	crds := t.TempDir()
+	if err := errors.Join(os.CopyFS(crds, os.DirFS(filepath.Join(root, "package", "crds"))), os.Remove(filepath.Join(crds, gatewayv1alpha1.Group+"_llmproxies.yaml"))); err != nil {
+		t.Fatal(err)
+	}
+	plane, err := controlplane.Start(t.Context(), controlplane.Options{CRDs: []string{crds}, NoControllers: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(plane.Stop)
+	kube, err := client.New(plane.RESTConfig(), client.Options{Scheme: newScheme()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w, all := newWorldOn(t, plane, kube, emulator.Options{}), []string{"*"}
+	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "limited"}, Rules: []rbacv1.PolicyRule{
+		{APIGroups: []string{gatewayv1alpha1.Group}, Resources: []string{"restapis", "subscriptionplans", "subscriptions", "apikeys", "llmproxies", "*/status"}, Verbs: all},
+		{APIGroups: []string{"", v1alpha1.Group}, Resources: all, Verbs: all},
+	}}
+	w.create(role, &rbacv1.ClusterRoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
+		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name},
+		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: role.Name}},
+	})
+	w.impersonate = role.Name
+	w.restart()
+
+	w.gw.AddLLMProvider("by-hand", "openai")
+	byID := w.apiKey("by-id", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.LlmProviderKind, ID: ptr("by-hand")})
+	byRef := w.apiKey("by-ref", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.LlmProviderKind, IDRef: &gatewayv1alpha1.Reference{Name: "chat"}})
+	chat := &gatewayv1alpha1.LlmProvider{ObjectMeta: w.named("chat"), Spec: gatewayv1alpha1.LlmProviderSpec{ManagedResourceSpec: w.spec()}}
+	f := &chat.Spec.ForProvider
+	f.DisplayName, f.Version, f.Template, f.AccessControl.Mode = "Chat", "v1.0", "openai", gatewayv1alpha1.AccessModeAllowAll
+	f.Upstream.URL = ptr("https://vendor.example.org")
+	w.create(byID, byRef, chat)
+	w.ready(byID)
+	w.says(byRef, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "does not find")
+
+	edit(w, role, func(r *rbacv1.ClusterRole) { r.Rules[0].Resources = all })
+	w.ready(byRef)
+}
+
+// keyState is the key that has an ApiKey's value, without the times that a recreation changes.
+func (w *walker) keyState(o *gatewayv1alpha1.ApiKey) []any {
+	w.t.Helper()
+	s := &corev1.Secret{ObjectMeta: w.named(o.Name + "-connection")}
+	if o.Spec.ForProvider.APIKeySecretRef != nil {
+		s.Name = o.Name + "-token"
+	}
+	if err := w.get(s); err != nil {
+		w.t.Fatal(err)
+	}
+	k, ok := w.gw.APIKeyWithValue(string(s.Data["apiKey"]))
+	return []any{ok, k.Parent, k.Name, k.Issuer, k.ExpiresAt != nil}
+}
