@@ -228,6 +228,15 @@ type ConnectionSettings struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1s') && duration(self) <= duration('1m')",message="timeout must be a duration between 1s and 1m, for example 30s"
 	Timeout *metav1.Duration `json:"timeout,omitempty"`
 
+	// Limit on the requests that the provider has in flight through this provider
+	// config, from 1 to 64. Defaults to 4. From 2 on, one of them is reserved for
+	// revocations. A gateway hashes the password of each request, which with argon2id
+	// takes 64 MiB of its memory. Raise the limit for a gateway with many cores.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=64
+	MaxConcurrentRequests *int32 `json:"maxConcurrentRequests,omitempty"`
+
 	// Whether RestApis may contain template expressions such as {{ env "NAME" }} and
 	// {{ secret "name" }}. Defaults to Allow. Expressions let the author of any
 	// RestApi read the gateway's environment variables and all of its secrets. With

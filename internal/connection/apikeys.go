@@ -44,6 +44,8 @@ func (g *Gateway) ObserveAPIKey(ctx context.Context, l ReadOptions, parent gatew
 	g.gate.pool.subscribers.subscribe(Subscriber{gateway.KindAPIKey, l.Subscriber}, g.gate.caches)
 	list, release := lists.acquire(l.Subscriber, parent)
 	defer release()
+	// A list from earlier in a burst may lack a key that a POST would overwrite.
+	l.Since = time.Time{}
 	return list.result(list.cache.Get(ctx, l.Subscriber, name, l.Freshness))
 }
 

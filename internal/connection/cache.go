@@ -18,6 +18,7 @@ package connection
 
 import (
 	"context"
+	"errors"
 	"reflect"
 	"strings"
 	"sync"
@@ -53,11 +54,21 @@ func (g *Gateway) ForgetSecond(subscriber Subscriber) {
 	g.gate.caches.forget(Subscriber{subscriber.Kind, secondOf(subscriber.Name)})
 }
 
-// Live turns a cached read into a live read.
+// Live turns any read into a live read, which makes its own request.
 func (l ReadOptions) Live() ReadOptions {
+	l.Since = time.Time{}
+	return l.Fresh()
+}
+
+// Fresh turns a cached read into a live read, except in a burst, where it shares a list that began
+// after the need for the read arose.
+func (l ReadOptions) Fresh() ReadOptions {
 	l.Urgent, l.MaxAge = true, time.Nanosecond
 	return l
 }
+
+// IsFresh reports whether a read is fresh or live.
+func (l ReadOptions) IsFresh() bool { return l == l.Fresh() }
 
 // EnqueueFunc enqueues managed resources whose gateway objects changed.
 type EnqueueFunc func(of gateway.Kind, cause observation.Cause, who []types.NamespacedName)
@@ -127,20 +138,34 @@ func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, 
 // get returns an object and subscribes the managed resource to its changes. A collection that
 // has no cache is read live.
 func (c *collection[T]) get(ctx context.Context, g *Gateway, l ReadOptions, key string) (*T, error) {
-	o := g.gate.caches
-	shared, ok := o.all()[c].sharedList.(*observation.Cache[T])
-	if !ok {
+	shared := c.cacheAt(g)
+	if shared == nil {
 		return c.getLive(ctx, g.Client, key)
 	}
 	endWait := beginWait(ctx)
 	defer endWait()
-	subscriber := Subscriber{c.subscriber, l.Subscriber}
+	value, err := shared.Get(ctx, c.subscribe(g, l), key, l.Freshness)
+	if errors.Is(err, observation.ErrNotListed) {
+		return nil, &gateway.Error{Kind: c.subscriber, Verb: gateway.VerbGet, ID: key, Endpoint: g.Endpoint().String(), Reason: gateway.ReasonNotFound, Message: err.Error()}
+	}
+	return value, err
+}
+
+// cacheAt returns the collection's cache at a gateway, or nil if caching is off.
+func (c *collection[T]) cacheAt(g *Gateway) *observation.Cache[T] {
+	shared, _ := g.gate.caches.all()[c].sharedList.(*observation.Cache[T])
+	return shared
+}
+
+// subscribe assigns a managed resource to a gateway's caches, and returns its name in the cache.
+func (c *collection[T]) subscribe(g *Gateway, l ReadOptions) types.NamespacedName {
+	o, subscriber := g.gate.caches, Subscriber{c.subscriber, l.Subscriber}
 	if l.Second {
 		l.Subscriber = secondOf(l.Subscriber)
 	}
 	if c.lookup == referenced || l.Second {
 		g.gate.pool.subscribers.move(subscriber, o)
-		return shared.Get(ctx, l.Subscriber, key, l.Freshness)
+		return l.Subscriber
 	}
 	g.gate.pool.subscribers.subscribe(subscriber, o)
 	// A resource has one object of its own, so a subscription under another key ends.
@@ -149,7 +174,18 @@ func (c *collection[T]) get(ctx context.Context, g *Gateway, l ReadOptions, key 
 			other.Forget(l.Subscriber)
 		}
 	}
-	return shared.Get(ctx, l.Subscriber, key, l.Freshness)
+	return l.Subscriber
+}
+
+// selectShared is observation.Cache.Select, and returns false if caching is off.
+func (c *collection[T]) selectShared(ctx context.Context, g *Gateway, l ReadOptions, match func(*T) bool) ([]T, bool) {
+	shared := c.cacheAt(g)
+	if shared == nil {
+		return nil, false
+	}
+	endWait := beginWait(ctx)
+	defer endWait()
+	return shared.Select(ctx, l.Since, match)
 }
 
 func (c *collection[T]) getLive(ctx context.Context, client *gateway.Client, key string) (*T, error) {

@@ -51,6 +51,8 @@ type clientConfig struct {
 	cert     gateway.Secret
 	key      gateway.Secret
 	insecure bool
+	// maxConcurrent limits the requests in flight.
+	maxConcurrent int
 	// secretHint is appended to authentication errors. It is empty unless the secret looks damaged.
 	secretHint string
 }
@@ -58,7 +60,7 @@ type clientConfig struct {
 // readClientConfig validates a provider config and reads its Secrets and ConfigMaps from the API
 // server.
 func readClientConfig(ctx context.Context, live client.Reader, s settings) (clientConfig, *tls.Config, error) {
-	m := clientConfig{source: s.source, timeout: s.timeout().String(), insecure: s.insecure}
+	m := clientConfig{source: s.source, timeout: s.timeout().String(), insecure: s.insecure, maxConcurrent: s.maxConcurrentRequests()}
 	endpoint, err := gateway.ParseEndpoint(s.connection.Endpoint)
 	if err != nil {
 		return m, nil, s.configError(ProblemInvalid, "spec.endpoint: "+err.Error())

@@ -87,7 +87,7 @@ var subscriptions = &collection[gateway.Subscription]{
 			},
 			Get:  c.GetSubscription,
 			ID:   func(s *gateway.Subscription) string { return s.ID },
-			Same: func(a, b *gateway.Subscription) bool { return *a == *b },
+			Same: sameSubscription,
 		}
 	},
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package connection
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"fmt"
@@ -158,16 +159,14 @@ func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config)
 		p.endpoints[m.endpoint] = state
 	}
 	e.health.setEndpoint(m.endpoint.String())
+	timeout := cmp.Or(max(s.timeout(), 0), gateway.DefaultTimeout)
 	l := &gate{
 		pool: p, ref: s.ref, endpoint: state, health: e.health,
 		breaker:   &breaker{now: p.o.Now, random: p.o.Random},
+		limit:     newRequestLimit(m.maxConcurrent, timeout),
 		transport: transportFor(config),
 	}
 	if m.source == v1alpha1.CredentialsOAuth2ClientCredentials {
-		timeout := s.timeout()
-		if timeout <= 0 {
-			timeout = gateway.DefaultTimeout
-		}
 		l.tokens = newTokenSource(m, tokenTransport(m, config), timeout, p.o.Now, p.o.Random)
 	} else {
 		l.secretHint = m.secretHint

@@ -118,19 +118,20 @@ func (g *Gateway) BackoffRemaining() time.Duration {
 
 type revocationKey struct{}
 
-// ForRevocation marks the read that starts a revocation. That read is sent even if the gateway
-// counts as down because a list got no response.
+// ForRevocation marks a request of a revocation. It may take the reserved slot of the limit on
+// concurrent requests, and is sent even if the gateway counts as down because a list got no response.
 func ForRevocation(ctx context.Context) context.Context {
 	return context.WithValue(ctx, revocationKey{}, true)
 }
 
-// gate is the gateway.Gate of one client. It skips calls during a back-off, and records the outcome
-// of the calls that are sent.
+// gate is the gateway.Gate of one client. It limits concurrent calls, skips calls during a back-off,
+// and records the outcome of the calls that are sent.
 type gate struct {
 	pool      *Pool
 	ref       Ref
 	endpoint  *endpointState
 	breaker   *breaker
+	limit     *requestLimit
 	health    *health
 	tokens    *tokenSource // Nil unless credentials are OAuth2.
 	transport *http.Transport
@@ -138,6 +139,7 @@ type gate struct {
 	secretHint string
 	// caches is nil if caching is off.
 	caches *cacheSet
+	apiIDs apiIDs
 	// succeeded is true once any call has succeeded.
 	succeeded atomic.Bool
 	// extraAttempt allows one revocation although the gateway counts as down. Each list that gets
@@ -148,19 +150,23 @@ type gate struct {
 
 // Enter implements gateway.Gate.
 func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome), error) {
-	if wait, message := l.endpoint.wait(); wait > 0 {
-		return nil, l.skip(c, wait, message)
+	endWait, revocation := beginWait(ctx), ctx.Value(revocationKey{}) != nil
+	// The slot comes first, because a back-off may begin during the wait for it.
+	release := l.limit.acquire(ctx, revocation)
+	if release == nil {
+		endWait()
+		return nil, l.skip(c, minBackoff, l.limit.message())
 	}
-	done, wait, message := l.breaker.enter()
-	if done == nil && ctx.Value(revocationKey{}) != nil && l.extraAttempt.Swap(false) {
-		done = l.breaker.recordExtra
-	}
+	done, wait, message := l.admit(revocation)
 	if done == nil {
+		release()
+		endWait()
 		return nil, l.skip(c, wait, message)
 	}
 	endWrite := l.caches.writing(c)
-	began, endWait := l.pool.o.Now(), beginWait(ctx)
+	began := l.pool.o.Now()
 	return func(o gateway.Outcome) {
+		defer release()
 		endWait()
 		l.pool.o.Called(c, o.Err, l.pool.o.Now().Sub(began))
 		endWrite()
@@ -172,6 +178,18 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		done(v, message)
 		l.record(c, o, e)
 	}, nil
+}
+
+// admit is breaker.enter, after a Retry-After has passed.
+func (l *gate) admit(revocation bool) (done func(liveness, string), wait time.Duration, message string) {
+	if wait, message := l.endpoint.wait(); wait > 0 {
+		return nil, wait, message
+	}
+	done, wait, message = l.breaker.enter()
+	if done == nil && revocation && l.extraAttempt.Swap(false) {
+		done = l.breaker.recordExtra
+	}
+	return done, wait, message
 }
 
 func (l *gate) skip(c gateway.Call, wait time.Duration, message string) error {

@@ -200,6 +200,13 @@ func (s settings) timeout() time.Duration {
 	return s.connection.Timeout.Duration
 }
 
+func (s settings) maxConcurrentRequests() int {
+	if limit := s.connection.MaxConcurrentRequests; limit != nil && *limit > 0 {
+		return int(*limit)
+	}
+	return defaultMaxConcurrentRequests
+}
+
 func (s settings) invocationURL() string {
 	if s.connection.Gateway == nil {
 		return ""

@@ -116,6 +116,9 @@ type Options struct {
 	// ManagementPolicies lets spec.managementPolicies take effect.
 	ManagementPolicies bool
 
+	// NoUsages turns off the creation of ProviderConfigUsages.
+	NoUsages bool
+
 	// ChangeLogger receives every change that the provider makes at a gateway. Optional.
 	ChangeLogger managed.ChangeLogger
 
@@ -321,6 +324,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *kind.
 		MinPollInterval: o.MinPoll,
 		ResyncInterval:  o.Resync,
 		Namespaces:      o.WatchNamespaces,
+		NoUsages:        o.NoUsages,
 		ClusterID:       o.ClusterID,
 		NamespaceLabels: namespaces,
 		Enqueuer:        enqueuer,

@@ -211,6 +211,10 @@ func (c *Client) do(ctx context.Context, call Call, collection string, query url
 	if e != nil {
 		return nil, e
 	}
+	// One deadline for the wait at the gate and all requests of the call: callers rely on when a write
+	// can last take effect.
+	bounded, cancel := context.WithTimeout(ctx, c.o.Timeout)
+	defer cancel()
 	done := func(Outcome) {}
 	if c.o.Gate != nil {
 		var err error
@@ -224,9 +228,6 @@ func (c *Client) do(ctx context.Context, call Call, collection string, query url
 			return nil, err
 		}
 	}
-	// One deadline for all requests of the call: callers rely on when a write can last take effect.
-	bounded, cancel := context.WithTimeout(ctx, c.o.Timeout)
-	defer cancel()
 	a, e := c.roundTrip(ctx, bounded, call, u, content, body)
 	if isUnknownRoute(e) && c.relocate(ctx, bounded, at, e) {
 		a, e = c.send(ctx, bounded, c.Location(), r)

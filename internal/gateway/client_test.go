@@ -165,6 +165,7 @@ func TestRequests(t *testing.T) {
 		"DeleteEscapes": {
 			reason: "An ID cannot leave its path segment.",
 			call:   func(c *Client) error { return c.DeleteSubscriptionPlan(ctx, "id#x?y") },
+			answer: `{"status":"success"}`,
 			want:   sent{Method: "DELETE", Path: "/api/management/v1/subscription-plans/id%23x%3Fy"},
 		},
 		"UpdateRestAPI": {
@@ -317,8 +318,9 @@ func TestAnswers(t *testing.T) {
 		"UpdatePlanGone":     {"400 on update about the plan.", args{updateSub, 400, js, envelope("plan not found")}, classification{ReasonMissingDependency, SubjectPlan, false}},
 		"Delete200":          {"200 is a success.", args{deleteAPI, 200, js, `{"status":"success","id":"h"}`}, ok},
 		"DeleteOther":        {"An answer about another object is an error.", args{deleteAPI, 200, js, `{"status":"success","id":"H"}`}, classification{ReasonBadAnswer, "", true}},
-		"Delete200Empty":     {"So it is without content.", args{deleteSub, 200, js, ""}, ok},
-		"Delete202":          {"202 is a success.", args{deleteSub, 202, js, ""}, ok},
+		"Delete200Empty":     {"Any web server answers 200 without content.", args{deleteSub, 200, js, ""}, classification{ReasonBadAnswer, "", true}},
+		"DeleteJSON":         {"A proxy's JSON deletes nothing.", args{deleteSub, 200, js, `{"message":"please log in"}`}, classification{ReasonBadAnswer, "", true}},
+		"Delete202":          {"202 does not say that the object is gone.", args{deleteSub, 202, js, ""}, classification{ReasonBadAnswer, "", true}},
 		"Delete204":          {"204 is a success.", args{deleteSub, 204, "", ""}, ok},
 		"DeleteHTML":         {"A login page deletes nothing.", args{deleteSub, 200, html, "<html>"}, classification{ReasonBadAnswer, "", true}},
 		"DeleteNotFound":     {"404 is for the caller to judge.", args{deleteSub, 404, js, envelope("Subscription not found")}, classification{ReasonNotFound, "", false}},

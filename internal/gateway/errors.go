@@ -79,8 +79,8 @@ const (
 	// ReasonUnsafeID means that no call was made because the ID could reach
 	// another object.
 	ReasonUnsafeID Reason = "UnsafeID"
-	// ReasonSkipped means that the call was skipped because the gateway is down or sent
-	// Retry-After; Error.RetryAfter says for how long.
+	// ReasonSkipped means that the call was skipped because the gateway is down, is busy with
+	// earlier calls, or sent Retry-After; Error.RetryAfter says for how long.
 	ReasonSkipped Reason = "HeldOff"
 )
 

@@ -98,7 +98,7 @@ func (w ManagedSecretWrite) secrets() []Secret { return []Secret{w.Value} }
 
 func managedSecrets() resource[secretBody] {
 	return resource[secretBody]{
-		kind: KindManagedSecret, path: "secrets", list: "secrets",
+		kind: KindManagedSecret, path: "secrets", list: "secrets", silentDelete: true,
 		id:          func(s *secretBody) string { return s.Metadata.Name },
 		gatewayInfo: func(*secretBody) Outcome { return Outcome{} },
 	}

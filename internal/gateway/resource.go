@@ -17,9 +17,9 @@ limitations under the License.
 package gateway
 
 import (
-	"bytes"
 	"context"
 	"errors"
+	"net/http"
 	"net/url"
 )
 
@@ -31,6 +31,8 @@ type resource[T any] struct {
 	// list is the JSON field that contains the objects in a list response.
 	list string
 	id   func(*T) string
+	// silentDelete is true if the gateway confirms a delete with 200 and no content.
+	silentDelete bool
 	// gatewayInfo extracts the gateway's ID and generation from an object.
 	gatewayInfo func(*T) Outcome
 }
@@ -90,14 +92,14 @@ func updateOne[T any](ctx context.Context, c *Client, r resource[T], id string, 
 	return decodeOne(resp, r, &id)
 }
 
-// deleteOne accepts an empty response, but not a response that is not JSON: a proxy's login page
-// does not mean that the object was deleted.
+// deleteOne accepts only the gateway's own ways to confirm a delete, because no read follows: a
+// proxy's login page does not mean that the object was deleted.
 func deleteOne[T any](ctx context.Context, c *Client, r resource[T], id string) error {
 	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbDelete, ID: id}, r.path, nil, nil)
 	if err != nil {
 		return err
 	}
-	if len(bytes.TrimSpace(resp.body)) == 0 {
+	if resp.status == http.StatusNoContent || r.silentDelete && len(resp.body) == 0 {
 		return resp.finish(nil, Outcome{})
 	}
 	m, err := decodeObject(resp.body)
@@ -106,6 +108,9 @@ func deleteOne[T any](ctx context.Context, c *Client, r resource[T], id string) 
 	}
 	if deletedID, ok := text(m["id"]); ok && deletedID != id {
 		return resp.finish(errors.New("the answer is about a different object than the one requested"), Outcome{})
+	}
+	if status, _ := text(m["status"]); status != "success" {
+		return resp.finish(errors.New("the answer does not confirm the deletion"), Outcome{})
 	}
 	return resp.finish(nil, Outcome{})
 }

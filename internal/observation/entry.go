@@ -35,6 +35,9 @@ type entry[T any] struct {
 	seq      uint64
 	began    time.Time
 
+	// shown is true if the last result of a read, as opposed to a write, was the object.
+	shown bool
+
 	// listedSeq is the last list that contained the object, and missingSeq the last that did not.
 	listedSeq, missingSeq uint64
 
@@ -131,7 +134,7 @@ func (r *Cache[T]) subscribe(name types.NamespacedName, id string) *subscriber[T
 // current failures.
 func (r *Cache[T]) addEntry(id string) *entry[T] {
 	e := &entry[T]{id: id, failures: r.failures, failure: r.failure}
-	r.entries[id], r.hasNewEntries = e, true
+	r.entries[id], r.keepsFullList = e, true
 	if s := r.fullList; s != nil {
 		if v, ok := s.byID[id]; ok {
 			r.store(e, s.seq, s.began, v, nil)

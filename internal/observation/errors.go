@@ -18,6 +18,9 @@ package observation
 
 import "errors"
 
+// ErrNotListed is the result of a read with TrustList for an object that the list lacks.
+var ErrNotListed = errors.New("the gateway does not list the object")
+
 // A sharedError is the failure of a read that serves all subscribers. Subscribers that received it
 // are notified when reads succeed again.
 type sharedError struct{ error }

@@ -98,6 +98,11 @@ type Freshness struct {
 
 	// Urgent reads the single object instead of waiting for a list or returning a list's error.
 	Urgent bool
+	// Since is when the need for the read arose. It is set only in a burst of changes, where one list
+	// that began after that time replaces the urgent reads of many subscribers.
+	Since time.Time
+	// TrustList accepts an object's absence from that list without a Get, and returns ErrNotListed.
+	TrustList bool
 }
 
 // Cache is the cache of the objects of one kind at one gateway.
@@ -122,10 +127,10 @@ type Cache[T any] struct {
 	pendingGets map[string]*request[T]
 
 	// fullList is the last list, including the objects without subscribers. It serves new
-	// subscribers, which arrive one after another when the provider starts, and is kept only while
-	// new entries are being added.
+	// subscribers, which arrive one after another when the provider starts, and the reads of a burst.
+	// It is kept only while either goes on.
 	fullList      *fullList[T]
-	hasNewEntries bool
+	keepsFullList bool
 
 	// due is when to list next. refreshAge is the age at which an object is read again.
 	due        time.Time
@@ -143,6 +148,9 @@ type Cache[T any] struct {
 	// the size of the list that began at lastListAt.
 	maxSingleReads int
 	lastListAt     time.Time
+
+	// unsharedUntil is when urgent reads may wait for a list again, after such a wait was in vain.
+	unsharedUntil time.Time
 }
 
 type fullList[T any] struct {
@@ -178,6 +186,7 @@ type query struct {
 	startSeq uint64
 	maxAge   time.Duration
 	urgent   bool
+	since    time.Time
 }
 
 // Get returns the object with an ID and subscribes a managed resource to its changes. The result is
@@ -193,9 +202,15 @@ func (r *Cache[T]) Get(ctx context.Context, name types.NamespacedName, id string
 		i.activeReads--
 		r.release(e)
 	}()
-	q := query{startSeq: r.seq, maxAge: r.o.Interval, urgent: need.Urgent}
+	q := query{startSeq: r.seq, maxAge: r.o.Interval, urgent: need.Urgent, since: need.Since}
 	if need.MaxAge > 0 {
 		q.maxAge = min(q.maxAge, need.MaxAge)
+	}
+	if q.urgent && r.source.Get != nil && !r.usable(e, q) && r.awaitList(ctx, q.since) {
+		if need.TrustList && e.value == nil && e.missingFromList() && r.unaffectedByWrites(id, e.missingSeq) {
+			i.recordServed(e.state(), e.latest())
+			return nil, ErrNotListed
+		}
 	}
 	for {
 		step := r.choose(e, q)
@@ -267,7 +282,7 @@ func (r *Cache[T]) usable(e *entry[T], q query) bool {
 }
 
 func (r *Cache[T]) fresh(seq uint64, began time.Time, q query) bool {
-	return seq > q.startSeq || r.o.Clock.Since(began) <= q.maxAge
+	return seq > q.startSeq || r.o.Clock.Since(began) <= q.maxAge || r.beganAfter(began, q.since)
 }
 
 func (r *Cache[T]) dropFullList() {

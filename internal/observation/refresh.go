@@ -103,13 +103,13 @@ func (r *Cache[T]) storeList(l *request[T], items []T) {
 	r.due = l.began.Add(r.refreshAge)
 	r.maxSingleReads, r.lastListAt = min(singleReadLimit, max(0, len(items)-1)/singleReadRatio), l.began
 	r.fullList = nil
-	if r.hasNewEntries {
+	if r.keepsFullList {
 		r.fullList = &fullList[T]{seq: l.seq, began: l.began, byID: make(map[string]*T, len(items))}
 		for k := range items {
 			r.fullList.byID[r.source.ID(&items[k])] = &items[k]
 		}
 	}
-	r.hasNewEntries = false
+	r.keepsFullList = false
 }
 
 // markMissing records that an object is missing from a list. Only a Get proves that the object does

@@ -172,6 +172,7 @@ func (r *Cache[T]) store(e *entry[T], seq uint64, began time.Time, value *T, not
 	if seq <= e.seq {
 		return
 	}
+	e.shown = value != nil
 	switch {
 	case value == nil:
 		e.value = nil

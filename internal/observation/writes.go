@@ -18,6 +18,8 @@ package observation
 
 import (
 	"sync"
+
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // write tracks the writes to one object: how many are in flight, and the sequence number at which
@@ -60,6 +62,28 @@ func (r *Cache[T]) Writing(id string) (done func()) {
 		w.ended = r.seq
 		r.pruneWrite(id)
 	})
+}
+
+// Put caches the response to a write that has just ended, which saves reading the object back. It
+// subscribes a managed resource as Get does.
+func (r *Cache[T]) Put(name types.NamespacedName, value *T) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	i := r.subscribe(name, r.source.ID(value))
+	e, shown := i.entry, i.entry.shown
+	r.seq++
+	r.store(e, r.seq, r.o.Clock.Now(), value, nil)
+	e.shown = shown
+	i.recordServed(e.state(), e.seq)
+	r.pruneWrite(e.id)
+}
+
+// Shown reports whether a read has shown an object, and not only the response to a write.
+func (r *Cache[T]) Shown(id string) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	e := r.entries[id]
+	return e != nil && e.shown
 }
 
 // pruneWrite drops the record of an object's writes once no older read is cached or in flight.

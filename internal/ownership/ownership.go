@@ -92,9 +92,14 @@ func (h Candidate) ConfirmedByStatus() bool { return h.InStatus || h.PendingInSt
 
 // HasObserved reports whether the resource has observed the object with this creation time. Only a
 // read of the object reveals that time to the microsecond, so a match holds whatever the
-// gateway's ID and endpoint.
+// gateway's ID and endpoint. The time may be from the response to the create, which the database
+// then rounded up.
 func (h Candidate) HasObserved(created time.Time) bool {
-	return h.ObjectCreatedAt != nil && h.ObjectCreatedAt.Time.Equal(created.Truncate(time.Microsecond))
+	if h.ObjectCreatedAt == nil {
+		return false
+	}
+	rounding := created.Truncate(time.Microsecond).Sub(h.ObjectCreatedAt.Time)
+	return rounding == 0 || rounding == time.Microsecond
 }
 
 // Loses reports whether one of the others outranks self as the owner of an object. Only rivals at

@@ -60,6 +60,7 @@ type options struct {
 	PprofBindAddress         string        `help:"Address that serves /debug/pprof, without authentication; 0 turns it off." default:"0" env:"PPROF_BIND_ADDRESS"`
 	Debug                    bool          `help:"Write debug logs." env:"DEBUG"`
 	EnableManagementPolicies bool          `help:"Honour spec.managementPolicies. On by default." default:"true" negatable:"" env:"ENABLE_MANAGEMENT_POLICIES"`
+	EnableUsages             bool          `help:"Create a ProviderConfigUsage for each managed resource. Usages are for information only; without them, each create and delete costs the API server one write less. On by default." default:"true" negatable:"" env:"ENABLE_USAGES"`
 	EnableChangelogs         bool          `help:"Send every change made on a gateway to Crossplane's change log service." env:"ENABLE_CHANGELOGS"`
 	ChangelogsSocketPath     string        `help:"Socket of the change log service." default:"/var/run/changelogs/changelogs.sock" env:"CHANGELOGS_SOCKET_PATH"`
 
@@ -164,6 +165,7 @@ func (o *options) run(ctx context.Context, version string) error {
 		HealthProbeBindAddress:  o.HealthProbeBindAddress,
 		PprofBindAddress:        o.PprofBindAddress,
 		ManagementPolicies:      o.EnableManagementPolicies,
+		NoUsages:                !o.EnableUsages,
 		ChangeLogger:            changes,
 		Version:                 version,
 		Logger:                  log,

@@ -354,6 +354,16 @@ spec:
                       reason: FieldValueForbidden
                       rule: self.matches('^[hH][tT][tT][pP][sS]?://[^@?#\\s]+$')
                 type: object
+              maxConcurrentRequests:
+                description: |-
+                  Limit on the requests that the provider has in flight through this provider
+                  config, from 1 to 64. Defaults to 4. From 2 on, one of them is reserved for
+                  revocations. A gateway hashes the password of each request, which with argon2id
+                  takes 64 MiB of its memory. Raise the limit for a gateway with many cores.
+                format: int32
+                maximum: 64
+                minimum: 1
+                type: integer
               templateExpressions:
                 description: |-
                   Whether RestApis may contain template expressions such as {{ env "NAME" }} and

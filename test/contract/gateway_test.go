@@ -252,7 +252,7 @@ func TestOutage(t *testing.T) {
 		var down atomic.Bool
 		down.Store(true)
 		lists := emulator.Match{Kind: emulator.Subscriptions, Lists: true, Where: func(r emulator.Request) bool { return len(r.Query) == 0 }}
-		writes, before, from, listed := w.writes(), map[string]int{}, time.Now(), w.gw.Count(lists)
+		before, from, listed := map[string]int{}, time.Now(), w.gw.Count(lists)
 		for _, s := range all {
 			before[externalName(s)] = w.gw.Count(emulator.Match{ID: externalName(s)})
 		}
@@ -279,8 +279,8 @@ func TestOutage(t *testing.T) {
 		down.Store(false)
 		w.ready(append(all, late)...)
 		w.usable(w.itsConfig())
-		if n := w.writes(); n != writes+1 {
-			t.Errorf("want the create and no other write at the gateway, got %d", n-writes)
+		if n := w.writes() - w.gw.Count(emulator.Match{Method: http.MethodPost}); n != 0 || len(w.gw.Subscriptions()) != len(all)+1 {
+			t.Errorf("want the create and no other write at the gateway, got %d other writes and %d subscriptions", n, len(w.gw.Subscriptions()))
 		}
 	})
 }

@@ -69,8 +69,15 @@ func TestReadLagsAfterCreate(t *testing.T) {
 				}))
 				missed := lag(w, kind, func(missed int32) bool { return posted.Load() && missed < 3 })
 				o := object(w)
-				w.createReady(o)
-				if n := w.gw.Count(post); n != 1 || missed.Load() < 3 {
+				w.create(o)
+				w.eventually("three reads have lagged", func() error {
+					if n := missed.Load(); n < 3 {
+						return fmt.Errorf("%d have", n)
+					}
+					return nil
+				})
+				w.ready(o)
+				if n := w.gw.Count(post); n != 1 {
 					t.Errorf("%d POSTs after %d reads that lagged", n, missed.Load())
 				}
 				w.tells(o, "CreatedExternalResource")

@@ -290,8 +290,6 @@ type setting struct {
 
 	// cached is what of the provider's kinds a cache shows.
 	cached client.Reader
-	// reads tells what of the gateway was read.
-	reads *reads
 	// other is another gateway.
 	other *emulator.Server
 	texts *strings.Replacer

@@ -20,7 +20,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"net/http"
 	"os"
 	"reflect"
 	"regexp"
@@ -30,6 +29,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
@@ -72,16 +72,13 @@ func TestWalk(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := &reads{of: map[string]int{}}
 			s := newSetting(newWorld(t, emulator.Options{
 				Generation:   tc.generation,
-				Faults:       emulator.FaultFunc(r.count),
 				JournalLimit: 200,
 				APIKeyQuota:  1000,
 				BearerTokens: map[string][]emulator.Role{"walkers-token": {emulator.RoleAdmin}},
 				Policies:     map[string][]string{"rate": {"v1"}, "log": {"v1", "v2"}},
 			}))
-			s.reads = r
 			before := s.inventory()
 			t.Run("Walk", func(t *testing.T) {
 				for kind, paths := range pathsOf(t, s, tc.walked) {
@@ -98,35 +95,6 @@ func TestWalk(t *testing.T) {
 				t.Errorf("the gateway that was named by mistake has %d objects", n)
 			}
 		})
-	}
-}
-
-// reads of single objects at a gateway, by ID.
-type reads struct {
-	mu sync.Mutex
-	of map[string]int
-}
-
-// count a request. It fails none.
-func (r *reads) count(req emulator.Request) *emulator.Fault {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if req.Method == http.MethodGet && req.ID != "" {
-		r.of[req.ID]++
-	}
-	return nil
-}
-
-// more returns what tells whether an object was read since. What has no ID needs
-// none.
-func (r *reads) more(id string) func() bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	before := r.of[id]
-	return func() bool {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		return id == "" || r.of[id] > before
 	}
 }
 
@@ -742,14 +710,14 @@ func (w *walker) settled() {
 		w.until(w.object, "is usable", func() bool {
 			return w.current(xpv2.TypeReady) && w.object.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 		})
-		// Those that use it must look once more before they are believed.
-		var looked []func() bool
-		for _, o := range w.managed {
-			looked = append(looked, w.reads.more(externalName(o)))
-		}
+		// The conditions of its users count only after another reconcile.
 		w.poked(w.managed...)
-		for i, o := range w.managed {
-			w.until(o, "looks", looked[i])
+		for _, o := range w.managed {
+			requested, _ := meta.GetReconcileRequest(o)
+			w.until(o, "is reconciled", func() bool {
+				tracker, ok := o.(interface{ GetLastHandledReconcileAt() string })
+				return ok && tracker.GetLastHandledReconcileAt() == requested
+			})
 		}
 	}
 	for _, o := range w.managed {

@@ -64,6 +64,11 @@ var mutants = []mutant{
 		test: "TestRevocationDespiteStaleStatus",
 	},
 	{
+		name: "chosen-id-is-not-read", promise: "S17",
+		pkg: subscription, fn: "decideAssume", edit: forces("GatewayChoseID", true),
+		test: "TestChosenIDIsReadFirst",
+	},
+	{
 		name: "revocation-is-undone", promise: "S23",
 		pkg: subscription, fn: "external.put", edit: forces("MayHaveBeenApplied", false),
 		test: "TestRevocationIsUndoneLate",

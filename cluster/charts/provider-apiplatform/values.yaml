@@ -56,6 +56,8 @@ provider:
   debug: false
   # Enable support for `spec.managementPolicies`.
   enableManagementPolicies: true
+  # Create a ProviderConfigUsage for each managed resource. Usages are for information only; without them, each create and delete costs the API server one write less.
+  enableUsages: true
   # Send every change made at a gateway to Crossplane's change log service. Add that service's container with `sidecars`.
   enableChangelogs: false
   # Socket of the change log service. With `enableChangelogs`, the chart mounts the volume `changelogs` at the socket's folder. Mount that volume in the sidecar too.

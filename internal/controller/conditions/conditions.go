@@ -107,17 +107,7 @@ func Seconds(t time.Time) *metav1.Time {
 	return &s
 }
 
-// Milliseconds truncates t to milliseconds, for a time in status that is later compared with the
-// gateway's.
-func Milliseconds(t time.Time) *metav1.MicroTime {
-	if t.IsZero() {
-		return nil
-	}
-	m := metav1.NewMicroTime(t.UTC().Truncate(time.Millisecond))
-	return &m
-}
-
-// Microseconds truncates t to microseconds, for a time in status that must be hard to guess.
+// Microseconds truncates t to microseconds, for a time in status that is compared with the gateway's.
 func Microseconds(t time.Time) *metav1.MicroTime {
 	if t.IsZero() {
 		return nil

@@ -21,6 +21,7 @@ import (
 	"reflect"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -51,11 +52,16 @@ type confirmingWriter[T resource.ModernManaged] struct {
 	confirm func(ctx context.Context, mg T)
 }
 
-// Update writes the status. It confirms a create only if the runtime stored the create's result,
-// which Synced shows.
+// Update writes the status, unless the resource is about to go. It confirms a create only if the
+// runtime stored the create's result, which Synced shows.
 func (w confirmingWriter[T]) Update(ctx context.Context, o client.Object, opts ...client.SubResourceUpdateOption) error {
-	if mg, ok := o.(T); ok && stateFrom(ctx).created && mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
-		w.confirm(ctx, mg)
+	if mg, ok := o.(T); ok && mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
+		switch state := stateFrom(ctx); {
+		case state.deleted && meta.WasDeleted(mg):
+			return nil
+		case state.created:
+			w.confirm(ctx, mg)
+		}
 	}
 	return w.SubResourceWriter.Update(ctx, o, opts...)
 }

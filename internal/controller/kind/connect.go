@@ -41,6 +41,12 @@ import (
 type reconcileState struct {
 	err error
 
+	// version is the resource version that the reconcile was started for.
+	version string
+
+	// since is when the reconcile became due, if it is part of a burst, and otherwise zero.
+	since time.Time
+
 	// read is the managed resource as the runtime read it.
 	read resource.Managed
 
@@ -57,6 +63,9 @@ type reconcileState struct {
 	creating bool
 	// created is true if Create succeeded.
 	created bool
+	// deleted is true if the external client has called Deleted.
+	deleted bool
+
 	// gatewayWait measures how long the reconcile has been waiting for the gateway.
 	gatewayWait waitTimer
 }
@@ -79,6 +88,10 @@ func stateFrom(ctx context.Context) *reconcileState {
 // Call it if a change at the gateway might not enqueue the resource.
 func KeepPolling(ctx context.Context) { stateFrom(ctx).keepPolling = true }
 
+// Deleted is for a Delete that leaves nothing at the gateway, for certain. The managed resource
+// then goes at once, without a status update and without another read.
+func Deleted(ctx context.Context) { stateFrom(ctx).deleted = true }
+
 func recordError(ctx context.Context, err error) {
 	if err != nil {
 		stateFrom(ctx).err = err
@@ -100,7 +113,7 @@ func (k *Kind[T]) Connector(kube client.Client, cache client.Reader, recorder ev
 
 // Connect returns the external client for a managed resource.
 func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
-	if meta.WasDeleted(mg) && !c.kind.MayOwn(mg) {
+	if meta.WasDeleted(mg) && (stateFrom(ctx).deleted || !c.kind.MayOwn(mg)) {
 		return noopClient[T]{}, nil
 	}
 	external, policies, err := c.connect(ctx, mg)
@@ -113,13 +126,13 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 		conditions.Set(mg, conditions.Unknown(err))
 		return nil, err
 	}
-	return &recordingClient[T]{TypedExternalClient: external, policies: policies, liveClient: c.liveClient, onConflict: func() {
+	return &recordingClient[T]{TypedExternalClient: external, policies: policies, freshClient: c.freshClient, onConflict: func() {
 		c.options.Metrics.Conflicted(gateway.Kind(c.kind.GroupVersionKind.Kind))
 	}}, nil
 }
 
 func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternalClient[T], managed.ManagementPoliciesChecker, error) {
-	if !meta.WasDeleted(mg) {
+	if !meta.WasDeleted(mg) && !c.options.NoUsages {
 		// The cache may not yet show the usage that an earlier reconcile created.
 		if err := c.usage.Track(ctx, mg); err != nil && !kerrors.IsAlreadyExists(err) {
 			return nil, nil, errors.Wrap(err, "cannot track the usage of the provider config")
@@ -137,14 +150,14 @@ func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternal
 	return external, env.Policies, err
 }
 
-// liveClient returns an external client that makes live reads, or nil if the usual client already
+// freshClient returns an external client that makes fresh reads, or nil if the usual client already
 // does.
-func (c *Connector[T]) liveClient(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
+func (c *Connector[T]) freshClient(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
 	env, err := c.Environment(ctx, mg)
-	if err != nil || !env.Gateway.CachesReads() || env.Read == env.Read.Live() {
+	if err != nil || !env.Gateway.CachesReads() || env.Read.IsFresh() {
 		return nil, err
 	}
-	env.Read = env.Read.Live()
+	env.Read = env.Read.Fresh()
 	return c.kind.Client(ctx, mg, env)
 }
 
@@ -164,7 +177,7 @@ func (e environmentBuilder) Environment(ctx context.Context, mg resource.ModernM
 	}
 	return Environment{
 		Gateway:  gw,
-		Read:     readOptionsFor(mg, e.options.MinPollInterval),
+		Read:     readOptionsFor(mg, e.options.MinPollInterval, stateFrom(ctx).since),
 		Kube:     e.kube,
 		Cache:    e.cache,
 		Recorder: e.recorder,
@@ -202,9 +215,9 @@ type recordingClient[T resource.ModernManaged] struct {
 
 	policies managed.ManagementPoliciesChecker
 
-	// liveClient returns a client that makes live reads, or nil if the wrapped client already
+	// freshClient returns a client that makes fresh reads, or nil if the wrapped client already
 	// does.
-	liveClient func(ctx context.Context, mg T) (managed.TypedExternalClient[T], error)
+	freshClient func(ctx context.Context, mg T) (managed.TypedExternalClient[T], error)
 
 	// onConflict is called when a managed resource starts to report a conflict.
 	onConflict func()
@@ -218,14 +231,14 @@ func (n *recordingClient[T]) countConflict(mg T, before bool) {
 	}
 }
 
-// Observe repeats a cached read as a live read before an update, because the cached list may be
-// stale. A late initialization is not repeated: it already comes from a live read, and a second
+// Observe repeats a cached read as a fresh read before an update, because the cached list may be
+// stale. A late initialization is not repeated: it already comes from a fresh read, and a second
 // Observe would no longer report it.
 func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.ExternalObservation, error) {
 	defer n.countConflict(mg, conditions.HasConflict(mg))
 	o, err := n.TypedExternalClient.Observe(ctx, mg)
 	if err == nil && o.ResourceExists && !o.ResourceUpToDate && !o.ResourceLateInitialized {
-		o, err = n.observeLive(ctx, mg, o)
+		o, err = n.observeFresh(ctx, mg, o)
 	}
 	recordError(ctx, err)
 	state := stateFrom(ctx)
@@ -235,8 +248,8 @@ func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.Externa
 	return o, err
 }
 
-func (n *recordingClient[T]) observeLive(ctx context.Context, mg T, o managed.ExternalObservation) (managed.ExternalObservation, error) {
-	c, err := n.liveClient(ctx, mg)
+func (n *recordingClient[T]) observeFresh(ctx context.Context, mg T, o managed.ExternalObservation) (managed.ExternalObservation, error) {
+	c, err := n.freshClient(ctx, mg)
 	if err != nil || c == nil {
 		return o, err
 	}

@@ -35,6 +35,10 @@ const (
 	// maxQueueWait is the requeue delay of a request whose partition is full, in case it is not
 	// admitted earlier.
 	maxQueueWait = 30 * time.Second
+
+	// burstSize is how many concurrent reconciles of a partition make a burst, whose reads share lists.
+	// Fewer are better served by their own requests, as a list can be large.
+	burstSize = 3
 )
 
 // A fairQueue keeps a slow gateway from occupying all workers of a kind. It partitions requests
@@ -61,8 +65,17 @@ type partition struct {
 	// queues, which may keep entries that no longer wait.
 	waiting            map[reconcile.Request]purpose
 	urgent, background roundRobin
+
+	// queued says since when each request that found the partition full has been due.
+	queued map[reconcile.Request]queuedRequest
 	// backgroundNext is true if the last admitted request overtook background requests.
 	backgroundNext bool
+}
+
+// A queuedRequest was first queued at a time, for a resource version of its resource.
+type queuedRequest struct {
+	at      time.Time
+	version string
 }
 
 // A purpose is the reason for a reconcile. If a request has two, the greater wins.
@@ -105,25 +118,34 @@ func partitionOf(mg resource.ModernManaged) string {
 }
 
 // enter takes a slot in a partition. If the partition is full, it queues the request and returns
-// false.
+// false. In a burst, it sets the reconcile's since.
 func (fq *fairQueue) enter(name string, p *reconcileState, req reconcile.Request, to purpose, now time.Time) bool {
 	fq.mu.Lock()
 	defer fq.mu.Unlock()
 	part, ok := fq.partitions[name]
 	if !ok {
-		part = &partition{running: sets.New[*reconcileState](), admitted: map[reconcile.Request]time.Time{}, waiting: map[reconcile.Request]purpose{}}
+		part = &partition{running: sets.New[*reconcileState](), admitted: map[reconcile.Request]time.Time{}, waiting: map[reconcile.Request]purpose{}, queued: map[reconcile.Request]queuedRequest{}}
 		if fq.partitions == nil {
 			fq.partitions = map[string]*partition{}
 		}
 		fq.partitions[name] = part
 	}
 	delete(part.admitted, req)
+	due, waited := part.queued[req]
+	if !waited || due.version != p.version {
+		due = queuedRequest{at: now, version: p.version}
+	}
 	if fq.freeSlots(part, now) > 0 {
 		part.running.Insert(p)
 		fq.running++
 		delete(part.waiting, req)
+		delete(part.queued, req)
+		if waited || len(part.running) >= burstSize {
+			p.since = due.at
+		}
 		return true
 	}
+	part.queued[req] = due
 	if was, waiting := part.waiting[req]; !waiting || to > was {
 		part.waiting[req] = to
 		q := &part.urgent
@@ -178,6 +200,7 @@ func (fq *fairQueue) forget(req reconcile.Request, now time.Time) (next []reconc
 	fq.mu.Lock()
 	defer fq.mu.Unlock()
 	for name, part := range fq.partitions {
+		delete(part.queued, req)
 		_, admitted := part.admitted[req]
 		if _, waiting := part.waiting[req]; !admitted && !waiting {
 			continue

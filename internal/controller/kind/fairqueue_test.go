@@ -17,6 +17,7 @@ limitations under the License.
 package kind
 
 import (
+	"fmt"
 	"strconv"
 	"testing"
 	"testing/synctest"
@@ -386,5 +387,36 @@ func TestPartitionOf(t *testing.T) {
 	}
 	if a, b := partitionOf(uses("team", v1alpha1.ProviderConfigKind, "a")), partitionOf(uses("a", v1alpha1.ClusterProviderConfigKind, "team")); a == b {
 		t.Errorf("one lane for two: %s", a)
+	}
+}
+
+// Only the reconciles of a burst share lists, and only lists that began after their resource's last change.
+//
+// contract: A10
+func TestBurstSince(t *testing.T) {
+	fq, began := newFairQueue(8*burstSize), time.Unix(1000, 0)
+	enter := func(name, version string, after time.Duration) (*reconcileState, bool) {
+		state := &reconcileState{version: version}
+		return state, fq.enter("a", state, request(name), toChange, began.Add(after))
+	}
+	var running []*reconcileState
+	for i := range burstSize {
+		state, _ := enter(fmt.Sprint(i), "1", 0)
+		if inBurst := i == burstSize-1; state.since.IsZero() == inBurst {
+			t.Errorf("reconcile %d has been due since %s", i+1, state.since)
+		}
+		running = append(running, state)
+	}
+	enter("queued", "1", time.Second)
+	enter("queued", "1", 2*time.Second)
+	enter("edited", "1", time.Second)
+	for _, state := range running {
+		fq.leave("a", state, began.Add(3*time.Second))
+	}
+	if state, ok := enter("queued", "1", 4*time.Second); !ok || !state.since.Equal(began.Add(time.Second)) {
+		t.Errorf("a queued request has been due since %s, want since it was first queued", state.since)
+	}
+	if state, ok := enter("edited", "2", 4*time.Second); !ok || !state.since.Equal(began.Add(4*time.Second)) {
+		t.Errorf("a request whose resource changed has been due since %s, want now", state.since)
 	}
 }

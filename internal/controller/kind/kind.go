@@ -66,6 +66,9 @@ type Options struct {
 	// Namespaces limits reconciling to these namespaces. Empty means all.
 	Namespaces []string
 
+	// NoUsages turns off the ProviderConfigUsages, which are for information only.
+	NoUsages bool
+
 	// ClusterID identifies this cluster in owner annotations at the gateway.
 	ClusterID string
 
@@ -136,7 +139,7 @@ type Environment struct {
 	// Recorder of events about the managed resource.
 	Recorder event.Recorder
 
-	// Read selects a cached or a live read of the gateway.
+	// Read selects a cached or a fresh read of the gateway.
 	Read connection.ReadOptions
 
 	// Confirming is true for the Observe that follows a create in the same reconcile. The cache

@@ -76,8 +76,20 @@ func (k *Kind[T]) NewManagedReconciler(mgr ctrl.Manager, cache client.Reader, re
 	runtimeClient := secretlessClient{confirmingClient[T]{Client: patchingClient{mgr.GetClient()}, confirm: connect.confirm}}
 	return &ManagedReconciler{
 		environmentBuilder: connect.environmentBuilder,
-		runtime:            managed.NewReconciler(runtimeManager{Manager: mgr, client: runtimeClient}, resource.ManagedKind(k.GroupVersionKind), ro...),
+		runtime:            finishDeletions(managed.NewReconciler(runtimeManager{Manager: mgr, client: runtimeClient}, resource.ManagedKind(k.GroupVersionKind), ro...)),
 	}
+}
+
+// finishDeletions calls the runtime again at once after Deleted. The runtime removes the finalizer,
+// and records the deletion in its metrics, only in a reconcile that observes no external resource.
+func finishDeletions(runtime reconcile.Reconciler) reconcile.Reconciler {
+	return reconcile.Func(func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+		res, err := runtime.Reconcile(ctx, req)
+		if err != nil || !stateFrom(ctx).deleted {
+			return res, err
+		}
+		return runtime.Reconcile(ctx, req)
+	})
 }
 
 // ReconcileNow reconciles a managed resource once, whatever its back-off. It returns the external

@@ -63,6 +63,8 @@ func (c patchingClient) Update(ctx context.Context, o client.Object, _ ...client
 		return err
 	}
 	statusOf(o).Set(status)
+	// The status update would send them back, for the API server to decode and ignore.
+	o.SetManagedFields(nil)
 	return nil
 }
 

@@ -31,13 +31,14 @@ import (
 
 // readOptionsFor selects how a managed resource reads its gateway. A cached read is enough,
 // unless a user is waiting or the poll-interval annotation asks for fresher data.
-func readOptionsFor(mg resource.ModernManaged, floor time.Duration) connection.ReadOptions {
+func readOptionsFor(mg resource.ModernManaged, floor time.Duration, since time.Time) connection.ReadOptions {
 	read := connection.ReadOptions{Subscriber: client.ObjectKeyFromObject(mg)}
+	read.Since = since
 	if own, ok := meta.GetPollInterval(mg); ok {
 		read.Urgent, read.MaxAge = true, max(own, floor)
 	}
 	if userIsWaiting(mg) {
-		return read.Live()
+		return read.Fresh()
 	}
 	return read
 }

@@ -72,7 +72,7 @@ func TestReadOptionsFor(t *testing.T) {
 				o.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(1))
 			}, tc.change)
 			want := connection.ReadOptions{Subscriber: types.NamespacedName{Namespace: "ns", Name: "s"}, Freshness: tc.want}
-			if diff := cmp.Diff(want, readOptionsFor(o, 10*time.Second)); diff != "" {
+			if diff := cmp.Diff(want, readOptionsFor(o, 10*time.Second, time.Time{})); diff != "" {
 				t.Errorf("%s\nlookOf(): -want, +got:\n%s", tc.reason, diff)
 			}
 		})
@@ -82,7 +82,7 @@ func TestReadOptionsFor(t *testing.T) {
 // What is about to be written is looked at itself before, and nothing else is.
 //
 // contract: S17, A5, A10
-func TestObserveLive(t *testing.T) {
+func TestObserveFresh(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		far    managed.ExternalObservation
@@ -109,7 +109,7 @@ func TestObserveLive(t *testing.T) {
 			n := &recordingClient[*gatewayv1alpha1.Subscription]{
 				policies:            managed.NewManagementPoliciesResolver(false, nil),
 				TypedExternalClient: observe(tc.far, tc.err),
-				liveClient: func(context.Context, *gatewayv1alpha1.Subscription) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
+				freshClient: func(context.Context, *gatewayv1alpha1.Subscription) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
 					asked++
 					return observe(near, nil), nil
 				},

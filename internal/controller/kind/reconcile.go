@@ -100,7 +100,7 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 		return reconcile.Result{RequeueAfter: lag}, nil
 	}
 
-	state, began := &reconcileState{}, r.clock.Now()
+	state, began := &reconcileState{version: mg.GetResourceVersion()}, r.clock.Now()
 	if overdue, _ := r.splitDue(mg, began); overdue > 0 {
 		r.limiter.grant(toRepair, req)
 	}

@@ -146,7 +146,7 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 // taken, or by whom: the object may come from this resource's own earlier create.
 func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M, O, D], conflict error) error {
 	earlierCreate := e.scheme.noteConflict(mg, s.observation, s.earlierCreate)
-	o, err := e.observe(ctx, mg, s.gateway, s.read)
+	o, err := e.observe(ctx, mg, s.gateway, s.read.Live())
 	if err != nil {
 		return err
 	}

@@ -46,13 +46,22 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 			e.Recorder.Event(mg, *warning)
 		}
 	}
-	if err := e.adapter.Delete(ctx, s.object); err != nil && !gateway.IsNotFound(err) {
+	err := e.adapter.Delete(ctx, s.object)
+	if err != nil && !gateway.IsNotFound(err) {
 		return err
 	}
-	if s.foundBy != byAttempt {
-		return e.removeCompanions(ctx, mg)
+	if s.foundBy == byAttempt {
+		// From now on, an object that matches the pending create belongs to someone else.
+		e.closeAttempt(mg)
+		return kind.RecordDeleted(ctx, e.Kube, mg)
 	}
-	// From now on, an object that matches the pending create belongs to someone else.
-	e.closeAttempt(mg)
-	return kind.RecordDeleted(ctx, e.Kube, mg)
+	if err != nil || pending(s.attempt) {
+		// A 404 may be a database failure, and a pending create may still take effect.
+		return nil //nolint:nilerr // The next reconcile reads the gateway.
+	}
+	if err := e.removeCompanions(ctx, mg); err != nil {
+		return err
+	}
+	kind.Deleted(ctx)
+	return nil
 }

@@ -172,7 +172,10 @@ func (s handleScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, 
 	if lagging != nil || newGatewayID {
 		o.read = o.read.Live()
 	}
-	object, err := s.adapter.Get(ctx, o.read, o.key)
+	// Before a first create, absence needs no proof: the gateway would refuse a taken handle.
+	read := o.read
+	read.TrustList = o.baseline == nil && o.attempt == nil && s.Policies.ShouldCreate()
+	object, err := s.adapter.Get(ctx, read, o.key)
 	switch {
 	case gateway.ReasonOf(err) == gateway.ReasonUnsafeID && !meta.WasDeleted(mg):
 		return o, &Problem{Reason: v1alpha1.ReasonRefused, Message: err.Error()}

@@ -421,7 +421,7 @@ func (w *world) addOwnerElsewhere(name, id string) {
 	w.add(subscription(name, application("app"), tokenIn("other"), forgedBaseline(b)))
 	w.setStatus(name, v1alpha1.SubscriptionStatus{Deployed: true, AtProvider: v1alpha1.SubscriptionObservation{
 		ID: id, ExternalRefID: id, Endpoint: b.Endpoint, GatewayID: b.GatewayID, APIInternalID: api, APIID: "books", ApplicationID: "app", Status: "ACTIVE",
-		CreationStamp: conditions.Milliseconds(time.Unix(1, 0)),
+		CreationStamp: conditions.Microseconds(time.Unix(1, 0)),
 	}})
 }
 

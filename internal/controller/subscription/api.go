@@ -41,6 +41,15 @@ func (e *external) listAPI(ctx context.Context, api string) ([]gateway.Subscript
 	return listed, resource.Ignore(gateway.IsAPIMissing, err)
 }
 
+// listApplication lists the application's subscriptions on the API, in a burst from the shared list.
+func (e *external) listApplication(ctx context.Context, read connection.ReadOptions, d desiredState) ([]gateway.Subscription, error) {
+	if found, ok := e.Gateway.SharedSubscriptions(ctx, read, d.APIID, func(s *gateway.Subscription) bool { return applicationOf(s) == d.ApplicationID }); ok {
+		return found, nil
+	}
+	listed, err := e.listAPI(ctx, d.APIID)
+	return ofApplication(listed, d.ApplicationID), err
+}
+
 // applicationOf returns a subscription's application in the form that the spec is compared in.
 func applicationOf(s *gateway.Subscription) string { return strings.TrimSpace(s.ApplicationID) }
 

@@ -418,7 +418,8 @@ func TestAliasBeforeFirstRead(t *testing.T) {
 					_, _ = w.reconcile("s")
 					_, _ = w.reconcile("thief")
 					w.awaitGone("s")
-					if _, there := w.Subscription(got.ID); there {
+					// Once the owner is gone, its ID is free for another subscription.
+					if w.HoldsToken(got.ID, secretToken) {
 						t.Error("it is left behind")
 					}
 					return

@@ -128,7 +128,7 @@ type memory struct {
 	// gateway ignored.
 	token, ignoredToken []byte
 
-	// updatedAt is the accepted updatedAt, or zero if the read after a write failed.
+	// updatedAt is the accepted updatedAt, or zero if it is unknown.
 	updatedAt time.Time
 
 	// staleUpdatedAt was in status before the last write, and is ignored if the new status is lost.
@@ -165,6 +165,12 @@ type memory struct {
 
 	// rotateAfter is when a scheduled rotation that is due may start.
 	rotateAfter time.Time
+
+	// sentStatus is the status of the last update, which the resource's status may not show.
+	sentStatus string
+
+	// created is the response to a create, until the Observe that confirms the create has used it.
+	created *gateway.Subscription
 
 	// deleted is true if the gateway acknowledged the delete.
 	deleted bool

@@ -122,8 +122,11 @@ func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, o observ
 	if s.ID != o.attempt.RequestedID {
 		e.reservations.Release(cr.GetUID(), e.identifyID(o.attempt.RequestedID))
 	}
+	// Before the lock is free, so that the next create's shared list includes this subscription.
+	e.Gateway.CacheSubscription(e.Read, s)
 	e.locks.release(cr.GetUID(), e.now())
 	e.grace.Start(cr.GetUID(), e.now())
+	e.memory.created = s
 	e.recordCreated(cr, o, s, d.fields(), v1alpha1.OriginCreated, &t)
 	return nil
 }

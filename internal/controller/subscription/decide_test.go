@@ -539,7 +539,8 @@ func TestSameMillisecond(t *testing.T) {
 		"Zone":     {reason: "In whatever zone.", a: base, b: base.In(time.FixedZone("x", 3600)), want: true},
 		"Micro":    {reason: "Less than a millisecond does not count.", a: base, b: base.Add(999 * time.Microsecond), want: true},
 		"Milli":    {reason: "A millisecond does.", a: base, b: base.Add(time.Millisecond), want: false},
-		"Earlier":  {reason: "Also if it is earlier.", a: base, b: base.Add(-time.Microsecond), want: false},
+		"Earlier":  {reason: "Also if it is earlier.", a: base, b: base.Add(-2 * time.Microsecond), want: false},
+		"Rounded":  {reason: "A database may round a response's time up into the next millisecond.", a: base, b: base.Add(-time.Microsecond), want: true},
 		"ZeroZero": {reason: "Two unknown ones are equal.", want: true},
 		"Zero":     {reason: "An unknown one is not a known one.", b: base, want: false},
 	}

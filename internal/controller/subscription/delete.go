@@ -26,6 +26,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -78,7 +79,7 @@ func (e *external) findOwnedToDelete(ctx context.Context, cr *v1alpha1.Subscript
 	if lost, err := e.losesRecorded(ctx, cr, b); err != nil || lost {
 		return nil, err
 	}
-	live, err := e.Gateway.GetSubscription(ctx, b.ID)
+	live, err := e.readToDelete(ctx, cr, in)
 	switch {
 	case gateway.IsAbsent(err):
 		if err := e.confirmGone(ctx, cr, b); err != nil {
@@ -89,7 +90,6 @@ func (e *external) findOwnedToDelete(ctx context.Context, cr *v1alpha1.Subscript
 	case err != nil:
 		return nil, err
 	}
-	e.grace.End(cr.GetUID())
 	if e.isCopy(cr, b, live) {
 		return nil, e.refuseGateway(cr, in, live.GatewayID)
 	}
@@ -113,18 +113,41 @@ func (e *external) findOwnedToDelete(ctx context.Context, cr *v1alpha1.Subscript
 	return live, nil
 }
 
+// readToDelete reads the owned subscription, unless the delete needs no read.
+func (e *external) readToDelete(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (*gateway.Subscription, error) {
+	if in.assumed != nil {
+		return in.assumed, nil
+	}
+	live, err := e.Gateway.ObserveSubscription(ctx, e.Read, in.baseline.ID)
+	if err == nil && !e.Gateway.CachesReads() {
+		e.grace.End(cr.GetUID())
+	}
+	return live, err
+}
+
 // confirmGone checks that a 404 is no read lag, and comes from the recorded gateway.
 func (e *external) confirmGone(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
-	if err := e.grace.Pending(cr.GetUID(), e.now()); err != nil {
+	if err := e.readLag(cr, b); err != nil {
 		return err
 	}
 	at := e.target
 	if !e.memory.deleted {
-		if err := at.Identify(ctx, e.Gateway, b.GatewayID); err != nil {
+		if err := at.Identify(ctx, sharedPlans{e.Gateway, e.Read}, b.GatewayID); err != nil {
 			return err
 		}
 	}
 	return checkGateway(b, at)
+}
+
+// sharedPlans lets the deletions of a burst share the list that identifies the gateway, as after the
+// deletion of their API.
+type sharedPlans struct {
+	gateway *connection.Gateway
+	read    connection.ReadOptions
+}
+
+func (p sharedPlans) ListSubscriptionPlans(ctx context.Context) ([]gateway.SubscriptionPlan, error) {
+	return p.gateway.SharedPlans(ctx, p.read)
 }
 
 // findPendingToDelete returns the result of a pending create, or nil. Until that create has settled,
@@ -170,10 +193,20 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	if err != nil && !gateway.IsNotFound(err) {
 		return managed.ExternalDelete{}, err
 	}
-	if o.baseline != nil {
-		e.memory.deleted = err == nil && o.live.ID != secondID(cr)
+	if o.baseline == nil {
+		e.closeAttempt(cr, o)
+		return managed.ExternalDelete{}, kind.RecordDeleted(ctx, e.Kube, cr)
+	}
+	e.memory.deleted = err == nil && o.live.ID != secondID(cr)
+	if o.busy(cr) {
+		// The next reconcile looks for a second subscription, or the result of a pending create.
 		return managed.ExternalDelete{}, nil
 	}
-	e.closeAttempt(cr, o)
-	return managed.ExternalDelete{}, kind.RecordDeleted(ctx, e.Kube, cr)
+	if err != nil {
+		if err := e.confirmGone(ctx, cr, o.baseline); err != nil {
+			return managed.ExternalDelete{}, reportError(cr, err, false)
+		}
+	}
+	kind.Deleted(ctx)
+	return managed.ExternalDelete{}, nil
 }

@@ -33,6 +33,10 @@ limitations under the License.
 // an error, and revocation.go limits the wait for lists. revokeOnly (revocation.go) also revokes a
 // subscription that could not be verified, and so must not be updated otherwise.
 //
+// A change costs the gateway one request. The response to a write stands in for a read after it,
+// assume.go says when a revocation or a deletion needs no read before it, and the reads of a burst
+// share lists (connection.ReadOptions).
+//
 // A new token or plan that needs a new subscription is a state machine of its own, which replace.go
 // maps. schedule.go has the work that the clock triggers: scheduled rotation and expiry.
 //

@@ -28,6 +28,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -91,6 +92,14 @@ func (e *external) exists(ctx context.Context, id string) (bool, error) {
 	return err == nil, err
 }
 
+// existsShared is exists, in a burst from the shared list.
+func (e *external) existsShared(ctx context.Context, read connection.ReadOptions, id string) (bool, error) {
+	if exists, ok := e.Gateway.SharedSubscriptionExists(ctx, read, id); ok {
+		return exists, nil
+	}
+	return e.exists(ctx, id)
+}
+
 // importSubscription records the baseline of a subscription that matches the spec, and compares
 // the two.
 func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscription, in inputs, id string) (*observation, error) {
@@ -125,8 +134,8 @@ func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscrip
 	}
 	cr.Status.AtProvider.Origin = v1alpha1.OriginImported
 
-	// Differences are written in this reconcile, so a plan's name needs a live read.
-	if in.desired, err = e.resolve(ctx, cr, in, e.Read.Live()); err != nil {
+	// Differences are written in this reconcile, so a plan's name needs a fresh read.
+	if in.desired, err = e.resolve(ctx, cr, in, e.Read.Fresh()); err != nil {
 		return nil, err
 	}
 	compared, err := e.observeExisting(ctx, cr, in, live)

@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -49,6 +50,10 @@ const (
 type createLocks struct {
 	mu sync.Mutex
 	m  map[lockName]lock
+	// taken has the names of the locks that each resource has taken and not released.
+	taken map[types.UID][]lockName
+	// swept is when old locks were last dropped.
+	swept time.Time
 }
 
 type lockName struct{ endpoint, api, application string }
@@ -61,6 +66,18 @@ func (n lockName) key() string { return "create/" + n.api + "/" + n.application 
 type lock struct {
 	uid   types.UID
 	until time.Time
+
+	released bool
+	// earlierExpiry is when an earlier lock of this name last ran out without a release.
+	earlierExpiry time.Time
+}
+
+// lastExpiry returns when a lock of this name last ran out, or will unless it is released.
+func (l lock) lastExpiry() time.Time {
+	if l.released {
+		return l.earlierExpiry
+	}
+	return l.until
 }
 
 // take takes or extends a lock. It fails if another resource held the lock after freeAt, as the
@@ -68,14 +85,28 @@ type lock struct {
 func (l *createLocks) take(uid types.UID, name lockName, freeAt, until time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if held := l.m[name]; held.uid != uid && freeAt.Before(held.until) {
+	held := l.m[name]
+	if held.uid != uid && freeAt.Before(held.until) {
 		return false
 	}
 	if l.m == nil {
-		l.m = map[lockName]lock{}
+		l.m, l.taken = map[lockName]lock{}, map[types.UID][]lockName{}
 	}
-	l.m[name] = lock{uid: uid, until: until}
+	if held.uid != uid {
+		held.earlierExpiry = held.lastExpiry()
+	}
+	l.m[name] = lock{uid: uid, until: until, earlierExpiry: held.earlierExpiry}
+	if !slices.Contains(l.taken[uid], name) {
+		l.taken[uid] = append(l.taken[uid], name)
+	}
 	return true
+}
+
+// lastExpiry returns until when a create with an unknown outcome could take effect, or zero.
+func (l *createLocks) lastExpiry(name lockName) time.Time {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.m[name].lastExpiry()
 }
 
 func (l *createLocks) heldByOther(uid types.UID, name lockName, now time.Time) bool {
@@ -89,13 +120,16 @@ func (l *createLocks) heldByOther(uid types.UID, name lockName, now time.Time) b
 func (l *createLocks) release(uid types.UID, now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for name, held := range l.m {
-		switch {
-		case now.Sub(held.until) > lockMemory:
-			delete(l.m, name)
-		case held.uid == uid && now.Before(held.until):
-			l.m[name] = lock{uid: uid, until: now}
+	for _, name := range l.taken[uid] {
+		if held := l.m[name]; held.uid == uid && now.Before(held.until) {
+			held.until, held.released = now, true
+			l.m[name] = held
 		}
+	}
+	delete(l.taken, uid)
+	if now.Sub(l.swept) > lockMemory {
+		l.swept = now
+		maps.DeleteFunc(l.m, func(_ lockName, held lock) bool { return now.Sub(held.until) > lockMemory })
 	}
 }
 

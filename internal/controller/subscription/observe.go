@@ -35,6 +35,9 @@ type inputs struct {
 	baseline *record.Baseline
 	attempt  *record.Attempt
 
+	// assumed is the owned subscription according to status, if a revocation or a deletion needs no read.
+	assumed *gateway.Subscription
+
 	// desired is empty during a deletion.
 	desired desiredState
 
@@ -92,6 +95,8 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 		e.release(cr.GetUID())
 	}
 
+	in.assumed = e.assume(cr, in)
+
 	// 2. A deletion needs the records, and nothing of the spec (delete.go).
 	if meta.WasDeleted(cr) {
 		return e.observeDeleted(ctx, cr, in)
@@ -114,7 +119,8 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 			return o, err
 		}
 	} else {
-		// 5. Read the owned subscription, and verify that it is the recorded one (owned.go).
+		// 5. Read the owned subscription, unless a revocation needs no read (assume.go), and verify
+		// that it is the recorded one (owned.go).
 		live, err := e.readOwned(ctx, cr, in)
 		if err != nil {
 			return nil, err

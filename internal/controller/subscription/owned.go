@@ -23,6 +23,8 @@ import (
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
@@ -59,13 +61,23 @@ func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in 
 		}
 	}
 
-	opts, lagging := e.Read, e.grace.Pending(cr.GetUID(), e.now())
-	if lagging != nil {
+	if in.assumed != nil && e.needsRevoking(in.desired, in.assumed) {
+		return in.assumed, nil
+	}
+	if created := e.memory.created; created != nil {
+		if e.memory.created = nil; e.Confirming {
+			return created, nil
+		}
+	}
+
+	opts, lagging := e.Read, e.readLag(cr, b)
+	if lagging != nil && cr.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionTrue {
+		// The cache may have an earlier 404.
 		opts = opts.Live()
 	}
 	live, err := e.read(ctx, cr, b, opts)
 	switch {
-	case err == nil:
+	case err == nil && !e.Gateway.CachesReads():
 		e.grace.End(cr.GetUID())
 	case gateway.IsNotFound(err) && lagging == nil:
 		return nil, nil
@@ -76,6 +88,14 @@ func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in 
 		return nil, renamed
 	}
 	return live, err
+}
+
+// readLag returns the error to report in place of a 404, until a read has shown a new subscription.
+func (e *external) readLag(cr *v1alpha1.Subscription, b *record.Baseline) error {
+	if e.Gateway.HasShownSubscription(b.ID) {
+		e.grace.End(cr.GetUID())
+	}
+	return e.grace.Pending(cr.GetUID(), e.now())
 }
 
 // checkExternalName refuses an external-name that is not the ID of the owned subscription, nor of a

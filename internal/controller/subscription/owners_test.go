@@ -681,7 +681,7 @@ func TestOwnerSwitchesToAlias(t *testing.T) {
 					case "unseen": // As one that is paused.
 					case "earned": // At a gateway that says what it is told to, but does not know when this one was created.
 						was := held.Status
-						was.AtProvider.Endpoint, was.AtProvider.CreationStamp = elsewhere.Endpoint, conditions.Milliseconds(time.Unix(1, 0))
+						was.AtProvider.Endpoint, was.AtProvider.CreationStamp = elsewhere.Endpoint, conditions.Microseconds(time.Unix(1, 0))
 						w.setStatus(thief, was)
 					default:
 						got, err := w.reconcile(thief)

@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -78,9 +79,9 @@ func (e *external) prepareCreate(ctx context.Context, cr *v1alpha1.Subscription,
 	if p != nil {
 		return nil, p
 	}
-	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil && e.Read != e.Read.Live() {
-		// A legacy gateway cannot change the plan later, so the name needs a live read.
-		if in.desired.Plan = e.planNamed(ctx, e.Read.Live(), *name); in.desired.Plan.Problem != nil {
+	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil && !e.Read.IsFresh() {
+		// A legacy gateway cannot change the plan later, so the name needs a fresh read.
+		if in.desired.Plan = e.planNamed(ctx, e.Read.Fresh(), *name); in.desired.Plan.Problem != nil {
 			return nil, in.desired.Plan.Problem
 		}
 	}
@@ -171,10 +172,22 @@ func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in
 			return nil, kind.RetryAfter(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the next create waits until that create has expired", earlier.RequestedID), wait)
 		}
 	}
-	exists, err := e.exists(ctx, a.RequestedID)
-	a.AbsentBefore = !exists
-	if err == nil && !e.inPlace() {
-		a.Known, err = e.existingIDs(ctx, d)
+	read := e.Read
+	if c.earlierPending || e.locks.lastExpiry(lockOf(&a)).After(read.Since) {
+		// A shared list may lack the late result of an unanswered create.
+		read = read.Live()
+	}
+	// No subscription has the resource's UID as its ID before the resource's first create.
+	if a.AbsentBefore = a.RequestedID == string(cr.GetUID()) && earlier == nil && in.baseline == nil; !a.AbsentBefore {
+		exists, err := e.existsShared(ctx, read, a.RequestedID)
+		if err != nil {
+			return nil, err
+		}
+		a.AbsentBefore = !exists
+	}
+	var err error
+	if !e.inPlace() {
+		a.Known, err = e.existingIDs(ctx, read, d)
 	}
 	return &a, err
 }
@@ -191,11 +204,11 @@ const maxKnown = 1000
 
 // existingIDs returns the IDs of the application's subscriptions on the API, owned or not, as an
 // owner may orphan its subscription. The newest creation time stands in for too many IDs.
-func (e *external) existingIDs(ctx context.Context, d desiredState) ([]string, error) {
-	listed, err := e.listAPI(ctx, d.APIID)
+func (e *external) existingIDs(ctx context.Context, read connection.ReadOptions, d desiredState) ([]string, error) {
+	listed, err := e.listApplication(ctx, read, d)
 	ids := []string{}
 	var newest time.Time
-	for _, s := range ofApplication(listed, d.ApplicationID) {
+	for _, s := range listed {
 		ids = append(ids, s.ID)
 		if s.CreatedAt.After(newest) {
 			newest = s.CreatedAt

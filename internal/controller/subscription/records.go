@@ -216,6 +216,12 @@ func (e *external) pendingHere(in inputs) bool {
 	return in.attempt != nil && in.attempt.Outcome == record.Pending && in.attempt.Endpoint == e.target.Endpoint
 }
 
+// busy reports whether a resource may have more than its owned subscription: the second subscription
+// of a replacement, or the result of a pending create.
+func (in inputs) busy(cr *v1alpha1.Subscription) bool {
+	return cr.Status.Replacement != nil || in.attempt != nil && in.attempt.Outcome == record.Pending
+}
+
 // pendingElsewhere reports whether a confirmed create at another endpoint may have succeeded.
 func (e *external) pendingElsewhere(cr *v1alpha1.Subscription) bool {
 	a := confirmedCreate(cr)

@@ -92,7 +92,7 @@ func (e *external) prepareSecond(ctx context.Context, cr *v1alpha1.Subscription,
 		Replaces: &record.Replaces{ID: o.baseline.ID, Token: o.token.version, Rotation: cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]},
 	}
 	if !e.inPlace() {
-		if a.Known, err = e.existingIDs(ctx, d); err != nil {
+		if a.Known, err = e.existingIDs(ctx, e.Read.Live(), d); err != nil {
 			return o, err
 		}
 	}

@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -89,6 +90,10 @@ func (e *external) read(ctx context.Context, cr *v1alpha1.Subscription, b *recor
 // put sends an update. An unanswered update that grants access may take effect after a later
 // revocation, so that time is remembered.
 func (e *external) put(ctx context.Context, id string, u gateway.SubscriptionUpdate) (*gateway.Subscription, error) {
+	if (desiredState{Status: u.Status}).revokes() {
+		ctx = connection.ForRevocation(ctx)
+	}
+	e.memory.sentStatus = cmp.Or(u.Status, e.memory.sentStatus)
 	after, err := e.Gateway.UpdateSubscription(ctx, id, u)
 	if err != nil && gateway.MayHaveBeenApplied(err) && u.Status == gateway.SubscriptionActive {
 		e.memory.mayBeUndoneUntil = e.target.WriteDeadline(e.now())

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
 )
 
 // Reasons of the conditions TokenInForce and Contested.
@@ -62,7 +63,9 @@ func (e *external) reportLive(ctx context.Context, cr *v1alpha1.Subscription, in
 	}
 	at.BillingCustomerID, at.BillingSubscriptionID = s.BillingCustomerID, s.BillingSubscriptionID
 	at.GatewayID, at.Endpoint = s.GatewayID, e.target.Endpoint
-	at.CreatedAt, at.CreationStamp = conditions.Seconds(s.CreatedAt), conditions.Microseconds(s.CreatedAt)
+	if !(ownership.Candidate{ObjectCreatedAt: at.CreationStamp}).HasObserved(s.CreatedAt) {
+		at.CreatedAt, at.CreationStamp = conditions.Seconds(s.CreatedAt), conditions.Microseconds(s.CreatedAt)
+	}
 	e.reportMutable(ctx, cr, in.desired, s)
 	cr.Status.RefusedID, cr.Status.CreateAttempt = "", nil
 }
@@ -106,7 +109,7 @@ func (e *external) reportDrift(cr *v1alpha1.Subscription, o observation) *observ
 		// The old updatedAt stays, so that a full update follows once Update is allowed.
 		o.update.ExternalWrite = true
 	} else {
-		cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(o.live.UpdatedAt)
+		reportUpdatedAt(cr, o.live.UpdatedAt)
 	}
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce, v1alpha1.TypeContested)
 	fields := o.differences()
@@ -201,8 +204,15 @@ func (e *external) acceptedUpdatedAt(cr *v1alpha1.Subscription) time.Time {
 }
 
 func (e *external) acceptUpdatedAt(cr *v1alpha1.Subscription, s *gateway.Subscription) {
-	cr.Status.AtProvider.UpdatedAt = conditions.Milliseconds(s.UpdatedAt)
+	reportUpdatedAt(cr, s.UpdatedAt)
 	e.memory.updatedAt = updatedAtInStatus(cr)
+}
+
+// reportUpdatedAt keeps a time that differs only by rounding, which would cost a status update.
+func reportUpdatedAt(cr *v1alpha1.Subscription, t time.Time) {
+	if !sameMillisecond(updatedAtInStatus(cr), t) {
+		cr.Status.AtProvider.UpdatedAt = conditions.Microseconds(t)
+	}
 }
 
 func updatedAtInStatus(cr *v1alpha1.Subscription) time.Time {
@@ -220,5 +230,5 @@ func writtenSince(accepted time.Time, s gateway.Subscription) bool {
 
 // sameMillisecond compares a gateway's times. Gateways differ in the finer digits that they keep.
 func sameMillisecond(a, b time.Time) bool {
-	return a.Truncate(time.Millisecond).Equal(b.Truncate(time.Millisecond))
+	return a.Truncate(time.Millisecond).Equal(b.Truncate(time.Millisecond)) || gateway.SameTime(a, b)
 }

@@ -44,7 +44,11 @@ func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	if o.replacement.step != stepNone {
 		carryOut = e.replace
 	}
-	err := reportError(cr, carryOut(ctx, cr, o), false)
+	err := carryOut(ctx, cr, o)
+	if gateway.IsNotFound(err) {
+		err = kind.RetryAfter(errors.Errorf("the gateway did not find subscription %q to update; reading it again", o.baseline.ID), 0)
+	}
+	err = reportError(cr, err, false)
 	e.noteTokenRivals(ctx, cr, o.baseline)
 	return managed.ExternalUpdate{}, err
 }
@@ -99,7 +103,7 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription, o obse
 		return o.live, err
 	}
 	// Deferred, so that an applied token is published first.
-	defer e.readUpdatedAt(ctx, cr, o.baseline.ID, after)
+	defer e.recordUpdatedAt(ctx, cr, o, after)
 	return *after, e.recordUpdated(ctx, cr, o, t, after)
 }
 
@@ -281,18 +285,30 @@ func (e *external) expectUpdatedAt(cr *v1alpha1.Subscription, before *gateway.Su
 	e.memory.mayHaveWritten = true
 }
 
-// readUpdatedAt reads the updatedAt of a write, as the value in a write's response is not comparable
-// with reads. Until it is known an external write goes unnoticed. If it fails, the next read counts.
-func (e *external) readUpdatedAt(ctx context.Context, cr *v1alpha1.Subscription, id string, written *gateway.Subscription) {
-	ctx, cancel := context.WithTimeout(ctx, kind.ConfirmTimeout)
-	defer cancel()
-	live, err := e.Gateway.ObserveSubscription(ctx, e.Read.Live(), id)
-	if err != nil {
-		live = &gateway.Subscription{}
-	} else if live.Status != written.Status || live.SubscriptionPlanID != written.SubscriptionPlanID {
-		// There was an external write already, which the old updatedAt reveals.
+// recordUpdatedAt accepts the updatedAt of a full update, from its response. After a suspected
+// external write it reads the subscription instead: a database that keeps times otherwise than the
+// response has them would turn every update into the next suspicion.
+func (e *external) recordUpdatedAt(ctx context.Context, cr *v1alpha1.Subscription, o observation, written *gateway.Subscription) {
+	live := written
+	if !o.update.ExternalWrite {
+		e.Gateway.CacheSubscription(e.Read, written)
+	} else if live = e.readBack(ctx, written); live == nil {
 		return
 	}
 	e.memory.staleUpdatedAt = updatedAtInStatus(cr)
 	e.acceptUpdatedAt(cr, live)
+}
+
+// readBack reads a subscription after a write. It returns nil if there was an external write already,
+// which the old updatedAt reveals. If the read fails, the result is empty, and the next read counts.
+func (e *external) readBack(ctx context.Context, written *gateway.Subscription) *gateway.Subscription {
+	ctx, cancel := context.WithTimeout(ctx, kind.ConfirmTimeout)
+	defer cancel()
+	switch live, err := e.Gateway.ObserveSubscription(ctx, e.Read.Live(), written.ID); {
+	case err != nil:
+		return &gateway.Subscription{}
+	case live.Status == written.Status && live.SubscriptionPlanID == written.SubscriptionPlanID:
+		return live
+	}
+	return nil
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -25,7 +26,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -35,6 +35,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
@@ -355,19 +356,16 @@ func (w *world) reconcile(name string) (*v1alpha1.Subscription, error) {
 	return r.Stored, r.ExternalErr
 }
 
-// reconcileUnread is a reconcile that creates or adopts, and whose first read of the result fails. Status
-// then has the acknowledged create, and not yet the subscription.
+// reconcileUnread is a reconcile that creates or adopts, and cannot observe the result. Status then
+// has the acknowledged create, and not yet the subscription.
 func (w *world) reconcileUnread(name string) (*v1alpha1.Subscription, error) {
 	w.t.Helper()
-	var failed atomic.Bool
-	w.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {
-		if failed.Load() || r.IsWrite() || baselineOf(w.t, w.stored(name)) == nil {
-			return nil
+	defer w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+		if _, isConfig := o.(*configv1alpha1.ClusterProviderConfig); isConfig && baselineOf(w.t, w.stored(name)) != nil {
+			return kerrors.NewServiceUnavailable("oops")
 		}
-		failed.Store(true)
-		return new(emulator.Status(http.StatusInternalServerError, "oops"))
-	}))
-	defer failed.Store(true)
+		return c.Get(ctx, key, o, opts...)
+	}})()
 	return w.reconcile(name)
 }
 

@@ -1,0 +1,108 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package connection
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// sameSubscription reports whether two copies of a subscription are equal, from a read or from the
+// response to a write.
+func sameSubscription(a, b *gateway.Subscription) bool {
+	x, y := *a, *b
+	y.CreatedAt, y.UpdatedAt = x.CreatedAt, x.UpdatedAt
+	return x == y && gateway.SameTime(a.CreatedAt, b.CreatedAt) && gateway.SameTime(a.UpdatedAt, b.UpdatedAt)
+}
+
+// CreateSubscription creates a subscription, and learns its API's internal ID from the response.
+func (g *Gateway) CreateSubscription(ctx context.Context, s gateway.SubscriptionCreate) (*gateway.Subscription, error) {
+	created, err := g.Client.CreateSubscription(ctx, s)
+	if err == nil {
+		g.gate.apiIDs.set(s.APIID, created.APIID)
+	}
+	return created, err
+}
+
+// CacheSubscription caches the response to a write as a read would, and subscribes the managed
+// resource to its changes.
+func (g *Gateway) CacheSubscription(l ReadOptions, written *gateway.Subscription) {
+	if shared := subscriptions.cacheAt(g); shared != nil {
+		shared.Put(subscriptions.subscribe(g, l), written)
+	}
+}
+
+// HasShownSubscription reports whether a cached read or a list has shown a subscription.
+func (g *Gateway) HasShownSubscription(id string) bool {
+	shared := subscriptions.cacheAt(g)
+	return shared != nil && shared.Shown(id)
+}
+
+// SharedSubscriptionExists reports whether a burst's shared list has a subscription. ok is false if
+// there is no such list.
+func (g *Gateway) SharedSubscriptionExists(ctx context.Context, l ReadOptions, id string) (exists, ok bool) {
+	found, ok := subscriptions.selectShared(ctx, g, l, func(s *gateway.Subscription) bool { return s.ID == id })
+	return len(found) > 0, ok
+}
+
+// SharedSubscriptions returns the subscriptions on an API that match, from a burst's shared list.
+// ok is false if there is no such list, or it does not tell which subscriptions are on the API.
+func (g *Gateway) SharedSubscriptions(ctx context.Context, l ReadOptions, api string, match func(*gateway.Subscription) bool) (found []gateway.Subscription, ok bool) {
+	// Subscriptions name their API by an internal ID, which changes if the API is recreated. They are
+	// deleted with their API, so any subscription with the last known ID shows that it is current.
+	internalID, current := g.gate.apiIDs.get(api), false
+	found, ok = subscriptions.selectShared(ctx, g, l, func(s *gateway.Subscription) bool {
+		current = current || s.APIID == internalID
+		return match(s)
+	})
+	if !current {
+		return nil, ok && len(found) == 0
+	}
+	return slices.DeleteFunc(found, func(s gateway.Subscription) bool { return s.APIID != internalID }), ok
+}
+
+// SharedPlans lists the plans, or takes them from a burst's shared list.
+func (g *Gateway) SharedPlans(ctx context.Context, l ReadOptions) ([]gateway.SubscriptionPlan, error) {
+	if found, ok := plans.selectShared(ctx, g, l, func(*gateway.SubscriptionPlan) bool { return true }); ok {
+		return found, nil
+	}
+	return g.ListSubscriptionPlans(ctx)
+}
+
+// apiIDs are the last known internal IDs of APIs, by the name that a create used.
+type apiIDs struct {
+	mu sync.Mutex
+	m  map[string]string
+}
+
+func (a *apiIDs) set(api, internalID string) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.m == nil {
+		a.m = map[string]string{}
+	}
+	a.m[api] = internalID
+}
+
+func (a *apiIDs) get(api string) string {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.m[api]
+}
