@@ -178,14 +178,14 @@ func (c *collection[T]) subscribe(g *Gateway, l ReadOptions) types.NamespacedNam
 }
 
 // selectShared is observation.Cache.Select, and returns false if caching is off.
-func (c *collection[T]) selectShared(ctx context.Context, g *Gateway, l ReadOptions, match func(*T) bool) ([]T, bool) {
+func (c *collection[T]) selectShared(ctx context.Context, g *Gateway, l ReadOptions, key string) ([]*T, bool) {
 	shared := c.cacheAt(g)
 	if shared == nil {
 		return nil, false
 	}
 	endWait := beginWait(ctx)
 	defer endWait()
-	return shared.Select(ctx, l.Since, match)
+	return shared.Select(ctx, l.Since, key)
 }
 
 func (c *collection[T]) getLive(ctx context.Context, client *gateway.Client, key string) (*T, error) {

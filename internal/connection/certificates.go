@@ -18,6 +18,7 @@ package connection
 
 import (
 	"context"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
@@ -53,6 +54,8 @@ var trustStores = &collection[trustStore]{
 // ObserveCertificates returns all certificates, from the cache if that is recent enough. The caller
 // must not modify them.
 func (g *Gateway) ObserveCertificates(ctx context.Context, l ReadOptions) ([]gateway.Certificate, error) {
+	// A list from earlier in a burst may lack the late result of an unanswered upload.
+	l.Since = time.Time{}
 	store, err := trustStores.get(ctx, g, l, trustStoreID)
 	if err != nil {
 		return nil, err

@@ -62,6 +62,7 @@ var plans = &collection[gateway.SubscriptionPlan]{
 			List: c.ListSubscriptionPlans,
 			Get:  c.GetSubscriptionPlan,
 			ID:   func(p *gateway.SubscriptionPlan) string { return p.ID },
+			Keys: func(*gateway.SubscriptionPlan) []string { return []string{allPlans} },
 		}
 	},
 }
@@ -87,6 +88,7 @@ var subscriptions = &collection[gateway.Subscription]{
 			},
 			Get:  c.GetSubscription,
 			ID:   func(s *gateway.Subscription) string { return s.ID },
+			Keys: subscriptionKeys,
 			Same: sameSubscription,
 		}
 	},

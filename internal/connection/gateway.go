@@ -150,7 +150,8 @@ type gate struct {
 
 // Enter implements gateway.Gate.
 func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome), error) {
-	endWait, revocation := beginWait(ctx), ctx.Value(revocationKey{}) != nil
+	// A shared list inherits the context of its first caller, which may be a revocation.
+	endWait, revocation := beginWait(ctx), ctx.Value(revocationKey{}) != nil && !isListOrProbe(c)
 	// The slot comes first, because a back-off may begin during the wait for it.
 	release := l.limit.acquire(ctx, revocation)
 	if release == nil {

@@ -18,7 +18,7 @@ package connection
 
 import (
 	"context"
-	"slices"
+	"strings"
 	"sync"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -58,33 +58,55 @@ func (g *Gateway) HasShownSubscription(id string) bool {
 // SharedSubscriptionExists reports whether a burst's shared list has a subscription. ok is false if
 // there is no such list.
 func (g *Gateway) SharedSubscriptionExists(ctx context.Context, l ReadOptions, id string) (exists, ok bool) {
-	found, ok := subscriptions.selectShared(ctx, g, l, func(s *gateway.Subscription) bool { return s.ID == id })
-	return len(found) > 0, ok
+	shared := subscriptions.cacheAt(g)
+	if shared == nil {
+		return false, false
+	}
+	endWait := beginWait(ctx)
+	defer endWait()
+	return shared.Listed(ctx, l.Since, id)
 }
 
-// SharedSubscriptions returns the subscriptions on an API that match, from a burst's shared list.
+func subscriptionKeys(s *gateway.Subscription) []string {
+	return []string{"application/" + strings.TrimSpace(s.ApplicationID), "api/" + s.APIID}
+}
+
+// SharedSubscriptions returns an application's subscriptions on an API, from a burst's shared list.
 // ok is false if there is no such list, or it does not tell which subscriptions are on the API.
-func (g *Gateway) SharedSubscriptions(ctx context.Context, l ReadOptions, api string, match func(*gateway.Subscription) bool) (found []gateway.Subscription, ok bool) {
+func (g *Gateway) SharedSubscriptions(ctx context.Context, l ReadOptions, api, application string) (found []gateway.Subscription, ok bool) {
+	onAnyAPI, ok := subscriptions.selectShared(ctx, g, l, "application/"+application)
+	if len(onAnyAPI) == 0 {
+		return nil, ok
+	}
 	// Subscriptions name their API by an internal ID, which changes if the API is recreated. They are
 	// deleted with their API, so any subscription with the last known ID shows that it is current.
-	internalID, current := g.gate.apiIDs.get(api), false
-	found, ok = subscriptions.selectShared(ctx, g, l, func(s *gateway.Subscription) bool {
-		current = current || s.APIID == internalID
-		return match(s)
-	})
-	if !current {
-		return nil, ok && len(found) == 0
+	internalID := g.gate.apiIDs.get(api)
+	if onAPI, _ := subscriptions.selectShared(ctx, g, l, "api/"+internalID); len(onAPI) == 0 {
+		return nil, false
 	}
-	return slices.DeleteFunc(found, func(s gateway.Subscription) bool { return s.APIID != internalID }), ok
+	for _, s := range onAnyAPI {
+		if s.APIID == internalID {
+			found = append(found, *s)
+		}
+	}
+	return found, true
 }
 
 // SharedPlans lists the plans, or takes them from a burst's shared list.
 func (g *Gateway) SharedPlans(ctx context.Context, l ReadOptions) ([]gateway.SubscriptionPlan, error) {
-	if found, ok := plans.selectShared(ctx, g, l, func(*gateway.SubscriptionPlan) bool { return true }); ok {
-		return found, nil
+	shared, ok := plans.selectShared(ctx, g, l, allPlans)
+	if !ok {
+		return g.ListSubscriptionPlans(ctx)
 	}
-	return g.ListSubscriptionPlans(ctx)
+	found := make([]gateway.SubscriptionPlan, len(shared))
+	for i, p := range shared {
+		found[i] = *p
+	}
+	return found, nil
 }
+
+// allPlans is the key of every plan.
+const allPlans = "all"
 
 // apiIDs are the last known internal IDs of APIs, by the name that a create used.
 type apiIDs struct {

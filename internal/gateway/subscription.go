@@ -48,7 +48,7 @@ type Subscription struct {
 	UpdatedAt             time.Time `json:"updatedAt,omitzero"`
 }
 
-// SameTime reports whether two times from a gateway are one. The response to a write has more digits
+// SameTime reports whether two times from a gateway are equal. The response to a write has more digits
 // than a database keeps, so a later read may differ from it by a microsecond.
 func SameTime(a, b time.Time) bool { return a.Sub(b).Abs() <= time.Microsecond }
 

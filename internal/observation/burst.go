@@ -18,32 +18,51 @@ package observation
 
 import (
 	"context"
+	"slices"
 	"time"
 )
 
 // listPatience is how long an urgent read waits for a list before it makes its own request.
 const listPatience = 2 * time.Second
 
-// Select returns copies of the objects that match, from a list that began after a time and from
-// the writes since. It returns false if there is no such list to share, and the caller has to make
-// its own request. match is called with the cache's lock held.
-func (r *Cache[T]) Select(ctx context.Context, since time.Time, match func(*T) bool) (found []T, ok bool) {
+// Listed reports whether a list that began after a time has an object. ok is false if there is no
+// such list to share, or a write has outdated it, and the caller has to make its own request.
+func (r *Cache[T]) Listed(ctx context.Context, since time.Time, id string) (listed, ok bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if !r.awaitList(ctx, since) {
+		return false, false
+	}
+	return r.fullList.byID[id] != nil, r.unaffectedByWrites(id, r.fullList.seq)
+}
+
+// Select returns the objects with one of Source.Keys, from a list that began after a time and from
+// the calls of Put since. The caller must not modify them. ok is false if there is no such list to share.
+func (r *Cache[T]) Select(ctx context.Context, since time.Time, key string) (found []*T, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if !r.awaitList(ctx, since) {
 		return nil, false
 	}
-	for _, v := range r.fullList.byID {
-		if match(v) {
-			found = append(found, *v)
+	l := r.fullList
+	if l.byKey == nil {
+		l.byKey = map[string][]*T{}
+		for _, v := range l.byID {
+			r.index(v)
+		}
+		for id, e := range r.entries {
+			if e.value != nil && e.seq > l.seq && l.byID[id] == nil {
+				r.index(e.value)
+			}
 		}
 	}
-	for id, e := range r.entries {
-		if e.value != nil && e.seq > r.fullList.seq && r.fullList.byID[id] == nil && match(e.value) {
-			found = append(found, *e.value)
-		}
+	return slices.Clip(l.byKey[key]), true
+}
+
+func (r *Cache[T]) index(v *T) {
+	for _, key := range r.source.Keys(v) {
+		r.fullList.byKey[key] = append(r.fullList.byKey[key], v)
 	}
-	return found, true
 }
 
 // awaitList waits until fullList began after a time, and reports whether it did. A list that fails

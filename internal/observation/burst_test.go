@@ -33,13 +33,13 @@ func (w *fixture) inBurst() Freshness {
 }
 
 func (w *fixture) selected(since time.Time) string {
-	found, ok := w.r.Select(w.t.Context(), since, func(x *thing) bool { return x.Value > 0 })
+	found, ok := w.r.Select(w.t.Context(), since, "all")
 	if !ok {
 		return "no list"
 	}
 	var shown []string
-	for i := range found {
-		shown = append(shown, show(&found[i], nil))
+	for _, x := range found {
+		shown = append(shown, show(x, nil))
 	}
 	slices.Sort(shown)
 	return strings.Join(shown, " ")
@@ -85,6 +85,18 @@ func TestBurst(t *testing.T) {
 		w.write(thing{ID: "a", Value: 6})
 		want(t, "A write outdates the list.", "a=6", w.get("x", "a", need))
 		w.wantCalls("Only that object is read again.", "list", "get a")
+	}))
+	t.Run("ListedAfterOwnWrite", story(func(t *testing.T) {
+		w := newFixture(t, a, b)
+		since := w.inBurst().Since
+		listed := func(id string) [2]bool {
+			is, ok := w.r.Listed(t.Context(), since, id)
+			return [2]bool{is, ok}
+		}
+		want(t, "The list has this object.", [2]bool{true, true}, listed("a"))
+		want(t, "It lacks that object.", [2]bool{false, true}, listed("c"))
+		w.r.Writing("a")()
+		want(t, "A write may have deleted the object.", false, listed("a")[1])
 	}))
 	t.Run("Absence", story(func(t *testing.T) {
 		w := newFixture(t, a)

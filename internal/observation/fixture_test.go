@@ -105,6 +105,7 @@ func newFixture(t testing.TB, objects ...thing) *fixture {
 			return &a.items[0], nil
 		},
 		ID:          func(x *thing) string { return x.ID },
+		Keys:        func(*thing) []string { return []string{"all"} },
 		Absent:      func(err error) bool { return errors.Is(err, errAbsent) },
 		Same:        func(a, b *thing) bool { return a.ID == b.ID && a.Value == b.Value },
 		SameFailure: func(a, b error) bool { return a.Error() == b.Error() },

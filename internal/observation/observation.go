@@ -45,6 +45,9 @@ type Source[T any] struct {
 	// ID returns an object's key. ID and Same are called with the cache's lock held.
 	ID func(*T) string
 
+	// Keys returns the keys under which Select finds an object. Only Select needs it.
+	Keys func(*T) []string
+
 	// Absent reports whether an error proves that the object does not exist.
 	Absent func(error) bool
 
@@ -128,7 +131,7 @@ type Cache[T any] struct {
 
 	// fullList is the last list, including the objects without subscribers. It serves new
 	// subscribers, which arrive one after another when the provider starts, and the reads of a burst.
-	// It is kept only while either goes on.
+	// It is kept only during startup or a burst.
 	fullList      *fullList[T]
 	keepsFullList bool
 
@@ -157,6 +160,8 @@ type fullList[T any] struct {
 	seq   uint64
 	began time.Time
 	byID  map[string]*T
+	// byKey is built by the first Select, and includes the objects that were created since the list.
+	byKey map[string][]*T
 }
 
 // New returns an empty cache.

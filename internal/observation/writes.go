@@ -71,6 +71,9 @@ func (r *Cache[T]) Put(name types.NamespacedName, value *T) {
 	defer r.mu.Unlock()
 	i := r.subscribe(name, r.source.ID(value))
 	e, shown := i.entry, i.entry.shown
+	if l := r.fullList; l != nil && l.byKey != nil && l.byID[e.id] == nil && e.value == nil {
+		r.index(clone(value))
+	}
 	r.seq++
 	r.store(e, r.seq, r.o.Clock.Now(), value, nil)
 	e.shown = shown

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -87,6 +88,10 @@ func (e *external[M, O, D]) observe(ctx context.Context, mg M, at target.Target,
 	attempt, attemptErr := record.ReadAttempt(mg)
 	if err := cmp.Or(baselineErr, attemptErr); err != nil {
 		return observation[M, O]{}, &Problem{Reason: v1alpha1.ReasonNewerBaseline, Message: err.Error()}
+	}
+	if pending(attempt) {
+		// A list from earlier in a burst may lack the create's late result.
+		read.Since = time.Time{}
 	}
 	return e.scheme.locate(ctx, mg, observation[M, O]{gateway: at, read: read, baseline: baseline, attempt: attempt})
 }

@@ -89,7 +89,7 @@ type createRules[M resource.ModernManaged, O any] interface {
 type observation[M resource.ModernManaged, O any] struct {
 	// gateway includes the ID that the gateway reported in this reconcile.
 	gateway target.Target
-	// read says whether the shared list will do, or a live read is needed.
+	// read says whether the shared list will do, or a fresh read is needed.
 	read connection.ReadOptions
 
 	// baseline records the object that the resource owns, and attempt its last create.

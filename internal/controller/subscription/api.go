@@ -43,7 +43,7 @@ func (e *external) listAPI(ctx context.Context, api string) ([]gateway.Subscript
 
 // listApplication lists the application's subscriptions on the API, in a burst from the shared list.
 func (e *external) listApplication(ctx context.Context, read connection.ReadOptions, d desiredState) ([]gateway.Subscription, error) {
-	if found, ok := e.Gateway.SharedSubscriptions(ctx, read, d.APIID, func(s *gateway.Subscription) bool { return applicationOf(s) == d.ApplicationID }); ok {
+	if found, ok := e.Gateway.SharedSubscriptions(ctx, read, d.APIID, d.ApplicationID); ok {
 		return found, nil
 	}
 	listed, err := e.listAPI(ctx, d.APIID)

@@ -134,6 +134,9 @@ type memory struct {
 	// staleUpdatedAt was in status before the last write, and is ignored if the new status is lost.
 	staleUpdatedAt time.Time
 
+	// timesDiffer is true if a read showed another updatedAt than the response to the write before.
+	timesDiffer bool
+
 	// mayHaveWritten is true if a status-only or unanswered update may explain a new updatedAt.
 	mayHaveWritten bool
 

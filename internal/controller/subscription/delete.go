@@ -119,8 +119,8 @@ func (e *external) readToDelete(ctx context.Context, cr *v1alpha1.Subscription, 
 		return in.assumed, nil
 	}
 	live, err := e.Gateway.ObserveSubscription(ctx, e.Read, in.baseline.ID)
-	if err == nil && !e.Gateway.CachesReads() {
-		e.grace.End(cr.GetUID())
+	if err == nil {
+		e.noteRead(cr)
 	}
 	return live, err
 }

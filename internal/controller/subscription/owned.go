@@ -64,21 +64,22 @@ func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in 
 	if in.assumed != nil && e.needsRevoking(in.desired, in.assumed) {
 		return in.assumed, nil
 	}
-	if created := e.memory.created; created != nil {
-		if e.memory.created = nil; e.Confirming {
-			return created, nil
-		}
+	created := e.memory.created
+	e.memory.created = nil
+	if created != nil && e.Confirming {
+		return created, nil
 	}
 
 	opts, lagging := e.Read, e.readLag(cr, b)
-	if lagging != nil && cr.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionTrue {
-		// The cache may have an earlier 404.
+	lastReadFailed := cr.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionTrue
+	if lagging != nil && lastReadFailed {
+		// The cache may have that read's 404.
 		opts = opts.Live()
 	}
 	live, err := e.read(ctx, cr, b, opts)
 	switch {
-	case err == nil && !e.Gateway.CachesReads():
-		e.grace.End(cr.GetUID())
+	case err == nil:
+		e.noteRead(cr)
 	case gateway.IsNotFound(err) && lagging == nil:
 		return nil, nil
 	case gateway.IsNotFound(err):
@@ -96,6 +97,14 @@ func (e *external) readLag(cr *v1alpha1.Subscription, b *record.Baseline) error 
 		e.grace.End(cr.GetUID())
 	}
 	return e.grace.Pending(cr.GetUID(), e.now())
+}
+
+// noteRead ends the read lag after a successful read. With a cache, the result may be the create's own
+// response, so readLag asks the cache instead.
+func (e *external) noteRead(cr *v1alpha1.Subscription) {
+	if !e.Gateway.CachesReads() {
+		e.grace.End(cr.GetUID())
+	}
 }
 
 // checkExternalName refuses an external-name that is not the ID of the owned subscription, nor of a

@@ -178,7 +178,8 @@ func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in
 		read = read.Live()
 	}
 	// No subscription has the resource's UID as its ID before the resource's first create.
-	if a.AbsentBefore = a.RequestedID == string(cr.GetUID()) && earlier == nil && in.baseline == nil; !a.AbsentBefore {
+	a.AbsentBefore = a.RequestedID == string(cr.GetUID()) && earlier == nil && in.baseline == nil
+	if !a.AbsentBefore {
 		exists, err := e.existsShared(ctx, read, a.RequestedID)
 		if err != nil {
 			return nil, err

@@ -163,9 +163,11 @@ func TestResponseTimeDiffersFromStoredTime(t *testing.T) {
 	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"))
 	w.Inject(emulator.Always(emulator.Match{Writes: true}, emulator.SetField("updatedAt", "2026-01-01T00:00:00+05:30")))
 	w.h.ReconcileTimes(6, subscription("s"))
+	w.edit("s", status(v1alpha1.SubscriptionInactive))
+	w.h.ReconcileTimes(3, subscription("s"))
 	cr := w.stored("s")
-	if wantApplied(t, cr); w.count(http.MethodPut) != 1 || cr.GetCondition(v1alpha1.TypeContested).Status == corev1.ConditionTrue {
-		t.Errorf("%d PUTs, want one; Contested is %s", w.count(http.MethodPut), cr.GetCondition(v1alpha1.TypeContested).Status)
+	if wantApplied(t, cr); w.count(http.MethodPut) != 2 || cr.GetCondition(v1alpha1.TypeContested).Status == corev1.ConditionTrue {
+		t.Errorf("%d PUTs, want that one and the edit; Contested is %s", w.count(http.MethodPut), cr.GetCondition(v1alpha1.TypeContested).Status)
 	}
 }
 

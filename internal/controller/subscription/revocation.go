@@ -67,8 +67,8 @@ func (e *external) revoking(cr *v1alpha1.Subscription, b *record.Baseline) bool 
 	})
 }
 
-// read reads the owned subscription. For a revocation it neither waits for the shared list nor
-// fails with it.
+// read reads the owned subscription. For a revocation it does not fail with the shared list, and
+// waits for it only briefly, in a burst.
 func (e *external) read(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, opts connection.ReadOptions) (*gateway.Subscription, error) {
 	if !e.revoking(cr, b) {
 		return e.Gateway.ObserveSubscription(ctx, opts, b.ID)

@@ -286,11 +286,11 @@ func (e *external) expectUpdatedAt(cr *v1alpha1.Subscription, before *gateway.Su
 }
 
 // recordUpdatedAt accepts the updatedAt of a full update, from its response. After a suspected
-// external write it reads the subscription instead: a database that keeps times otherwise than the
-// response has them would turn every update into the next suspicion.
+// external write it reads the subscription instead, and keeps doing so if the two times differ: a
+// database without time zones would turn every update into the next suspicion.
 func (e *external) recordUpdatedAt(ctx context.Context, cr *v1alpha1.Subscription, o observation, written *gateway.Subscription) {
 	live := written
-	if !o.update.ExternalWrite {
+	if !o.update.ExternalWrite && !e.memory.timesDiffer {
 		e.Gateway.CacheSubscription(e.Read, written)
 	} else if live = e.readBack(ctx, written); live == nil {
 		return
@@ -308,6 +308,7 @@ func (e *external) readBack(ctx context.Context, written *gateway.Subscription) 
 	case err != nil:
 		return &gateway.Subscription{}
 	case live.Status == written.Status && live.SubscriptionPlanID == written.SubscriptionPlanID:
+		e.memory.timesDiffer = !sameMillisecond(live.UpdatedAt, written.UpdatedAt)
 		return live
 	}
 	return nil
