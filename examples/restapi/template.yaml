@@ -1,6 +1,6 @@
 # Template expressions keep values out of the manifest. The gateway fills them in from its
 # own secrets and environment variables. A changed gateway secret takes effect only when
-# the API is next updated.
+# the API is next updated; credential.yaml takes the value from a Secret, and follows it.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:

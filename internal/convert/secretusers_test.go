@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
+// contract: K5
 func TestSecretUsers(t *testing.T) {
 	text := func(s string) string { return `{"unknownField":[{"deep":` + strconv.Quote(s) + `}]}` }
 	ours := func(auth ...AuthInput) map[string]string {

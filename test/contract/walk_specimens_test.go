@@ -167,6 +167,15 @@ forProvider: {certificateSecretRef: {name: walk, key: ca.crt}}
 providerConfigRef: {kind: ProviderConfig, name: gateway}
 forProvider: {certificateConfigMapRef: {name: walk, key: ca.crt}}
 `},
+	{"ManagedSecret", "Full", `
+adoptionPolicy: Never
+managementPolicies: ["*"]
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider:
+  displayName: NAME
+  description: A key
+  valueSecretRef: {name: NAME-token, key: token}
+`},
 	{"Subscription", "ByValue", `
 adoptionPolicy: IfUnique
 managementPolicies: ["*"]
@@ -274,6 +283,7 @@ var refusals = map[string][]string{
 	"ApiKey forProvider.apiKeySecretRef.key":                              {"nowhere", "blank"},
 	"ApiKey forProvider.parent.id":                                        {"nowhere"},
 	"Certificate forProvider.certificateSecretRef.key":                    {"tls.key", "nowhere"},
+	"ManagedSecret forProvider.valueSecretRef.key":                        {"nowhere", "blank"},
 	"ProviderConfig endpoint":                                             {"http://127.0.0.1:1", "OTHER-URL", "HTTP-URL/nowhere"},
 	"ProviderConfig credentials.basic.username":                           {"stranger"},
 	"ProviderConfig credentials.oauth2.tokenURL":                          {"http://127.0.0.1:1/token"},

@@ -233,6 +233,9 @@ func (s *setting) inventory() []string {
 	for _, c := range s.gw.Certificates() {
 		out = append(out, "certificate "+c.Name)
 	}
+	for _, secret := range s.gw.Secrets() {
+		out = append(out, "secret "+secret.Handle)
+	}
 	for _, p := range s.gw.Plans() {
 		out = append(out, "plan "+p.PlanName)
 	}
@@ -466,6 +469,9 @@ func prepared(s *setting, of specimen, name string) *walker {
 		w.object, w.managed = o, []resource.Managed{o}
 	case gatewayv1alpha1.CertificateKind:
 		o := &gatewayv1alpha1.Certificate{ObjectMeta: own}
+		w.object, w.managed = o, []resource.Managed{o}
+	case gatewayv1alpha1.ManagedSecretKind:
+		o := &gatewayv1alpha1.ManagedSecret{ObjectMeta: own}
 		w.object, w.managed = o, []resource.Managed{o}
 	case gatewayv1alpha1.SubscriptionPlanKind:
 		o := &gatewayv1alpha1.SubscriptionPlan{ObjectMeta: own}
@@ -782,6 +788,9 @@ func (w *walker) states() map[string]any {
 				}
 			}
 			out["certificate"] = bundles
+		case *gatewayv1alpha1.ManagedSecret:
+			s, ok := w.gw.Secret(id)
+			out["secret"] = []any{ok, s.Document["spec"], s.CreatedAt}
 		case *gatewayv1alpha1.SubscriptionPlan:
 			p, ok := w.gw.Plan(id)
 			p.UpdatedAt = p.CreatedAt

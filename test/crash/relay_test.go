@@ -376,6 +376,8 @@ func looksFor(w write, req *http.Request) bool {
 		return false
 	case strings.Contains(w.Line, "/"+string(emulator.Certificates)):
 		return strings.Contains(path, "/"+string(emulator.Certificates))
+	case strings.Contains(w.Line, "/"+string(emulator.Secrets)):
+		return strings.Contains(path, "/"+string(emulator.Secrets))
 	case strings.Contains(w.Line, "/"+string(emulator.SubscriptionPlans)):
 		return strings.Contains(path, "/"+string(emulator.SubscriptionPlans))
 	case strings.Contains(w.Line, "/"+string(emulator.RestAPIs)):

@@ -139,6 +139,8 @@ type firstKill struct {
 	// tokenUnknown is true if, after any kill, the provider may no longer know that the token is
 	// applied. On an in-place gateway it sends the token again instead.
 	tokenUnknown bool
+	// late is true if, at any kill, the gateway had yet to carry out a write.
+	late bool
 	// survived is true if the provider met a fault instead of being killed, so that it may have
 	// continued with the spec from before the edit.
 	survived bool
@@ -307,6 +309,7 @@ func (c *scene) waitForKill(p point, settled func() error) {
 	inFlight := p.moment == late && at != nil && at.To == gatewayName && strings.HasPrefix(at.Line, http.MethodPost)
 	first := !c.firstKill.happened
 	c.firstKill.happened = true
+	c.firstKill.late = c.firstKill.late || p.moment == late
 	if inFlight || !first || c.tokenVersionLost() {
 		c.firstKill.tokenUnknown = !c.inPlace
 	}

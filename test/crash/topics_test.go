@@ -55,6 +55,8 @@ func topicOf(mg resource.ModernManaged) topic {
 		return topic{mg, plansWatch, emulator.SubscriptionPlans, mg.Status.AtProvider.ID, mg.Status.Deployed}
 	case *gatewayv1alpha1.ApiKey:
 		return topic{mg, "apikeys", emulator.APIKeys, mg.Status.AtProvider.ID, mg.Status.Deployed}
+	case *gatewayv1alpha1.ManagedSecret:
+		return topic{mg: mg, at: emulator.Secrets, id: mg.Status.AtProvider.ID, deployed: mg.Status.Deployed}
 	}
 	return topic{mg: mg}
 }

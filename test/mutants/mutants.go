@@ -19,6 +19,7 @@ package main
 const (
 	connection   = "internal/connection"
 	contract     = "test/contract"
+	credentials  = "internal/controller/credentials"
 	gateway      = "internal/gateway"
 	kind         = "internal/controller/kind"
 	lifecycle    = "internal/controller/lifecycle"
@@ -28,6 +29,7 @@ const (
 	plan         = "internal/controller/subscriptionplan"
 	record       = "internal/record"
 	restAPI      = "internal/controller/restapi"
+	secret       = "internal/controller/managedsecret"
 	subscription = "internal/controller/subscription"
 	template     = "internal/controller/llmprovidertemplate"
 	target       = "internal/controller/target"
@@ -261,6 +263,18 @@ var mutants = []mutant{
 		name: "deletion-leaves-plan", promise: "S33",
 		pkg: lifecycle, fn: "external.confirmGone", edit: returns("nil"),
 		test: "TestLifecycle/DeletedDuringPendingCreate", testPkg: plan,
+	},
+
+	// A credential reaches only its own artifact, and the gateway can start again.
+	{
+		name: "deletion-takes-secret-in-use", promise: "K5",
+		pkg: credentials, fn: "DecideRemoval", edit: returns("Removal{handle: $1}", "nil"),
+		test: "TestDeleteInUse", testPkg: secret,
+	},
+	{
+		name: "rotation-stays-behind", promise: "K3",
+		pkg: credentials, fn: "decideRevision", edit: forces("HasValue", true),
+		test: "TestSecretRotation", testPkg: restAPI,
 	},
 
 	// A replacement refuses no call, and leaves no token working that should not.

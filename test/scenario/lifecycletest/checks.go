@@ -174,7 +174,7 @@ func (s *Scenario[T]) wantValue() {
 
 func (s *Scenario[T]) wantOwner(handle, want string) {
 	s.t.Helper()
-	if got := s.object(handle).owner(); got != want {
+	if got := s.object(handle).owner; got != want {
 		s.t.Errorf("the owner of %s is %q, want %q", handle, got, want)
 	}
 }

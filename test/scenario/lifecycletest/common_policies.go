@@ -135,8 +135,8 @@ func (f *Fixture[T]) policySets(t *testing.T) {
 			if updated := after.field(f.Field...) != before.field(f.Field...); updated != set.Update {
 				t.Errorf("updated: %t", updated)
 			}
-			if f.byHandle() && (after.owner() == f.owner()) != set.Update {
-				t.Errorf("the owner is %q", after.owner())
+			if f.byHandle() && (after.owner == f.owner()) != set.Update {
+				t.Errorf("the owner is %q", after.owner)
 			}
 			if name == scenario.Paused {
 				return

@@ -55,6 +55,13 @@ type Fixture[T resource.ModernManaged] struct {
 	// only spec.forProvider, and spec.adoptionPolicy to Never.
 	New func(name string) T
 
+	// Needs returns the objects that a resource from New needs in its namespace. Optional.
+	Needs func(namespace string) []client.Object
+
+	// Owner and SetOwner access the owner in the gateway's JSON, if no annotation holds it. Optional.
+	Owner    func(doc map[string]any) string
+	SetOwner func(doc map[string]any, owner string)
+
 	// Adopt sets the adoption policy that takes over an existing object.
 	Adopt func(T)
 

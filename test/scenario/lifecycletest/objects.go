@@ -29,8 +29,8 @@ import (
 
 // An object is the gateway's JSON of one object.
 type object struct {
-	id, name string
-	doc      fields
+	id, name, owner string
+	doc             fields
 }
 
 func (o object) field(path ...string) any {
@@ -43,14 +43,15 @@ func (o object) text(path ...string) string {
 	return v
 }
 
-func (o object) owner() string { return o.text("metadata", "annotations", v1alpha1.AnnotationOwner) }
-
 func (s *Scenario[T]) path(id string) string {
 	return strings.TrimSuffix("/"+string(s.f.Collection)+"/"+id, "/")
 }
 
 func (s *Scenario[T]) objectOf(doc fields) object {
 	o := object{doc: doc}
+	if o.owner = o.text("metadata", "annotations", v1alpha1.AnnotationOwner); s.f.Owner != nil {
+		o.owner = s.f.Owner(doc)
+	}
 	if s.f.byHandle() {
 		o.id, o.name = o.text("metadata", "name"), o.text("metadata", "name")
 	} else {
@@ -152,6 +153,10 @@ func (f *Fixture[T]) setOtherValue(doc fields) {
 func (s *Scenario[T]) SetOwner(handle, owner string) {
 	s.t.Helper()
 	s.editByHand(handle, func(doc fields) {
+		if s.f.SetOwner != nil {
+			s.f.SetOwner(doc, owner)
+			return
+		}
 		unstructured.RemoveNestedField(doc, "metadata", "annotations")
 		if owner != "" {
 			s.must(unstructured.SetNestedField(doc, owner, "metadata", "annotations", v1alpha1.AnnotationOwner))

@@ -21,6 +21,7 @@ import (
 	"net/http"
 	"os"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 
@@ -57,6 +58,9 @@ func (f *Fixture[T]) Start(t scenario.TB, resources ...client.Object) *Scenario[
 // StartWith is Start with options.
 func (f *Fixture[T]) StartWith(t scenario.TB, o scenario.Options, resources ...client.Object) *Scenario[T] {
 	t.Helper()
+	if f.Needs != nil {
+		resources = slices.Concat(f.Needs(team), f.Needs(otherTeam), resources)
+	}
 	return &Scenario[T]{Harness: scenario.New(t, f.Kind, o, resources...), t: t, f: f}
 }
 
