@@ -290,6 +290,24 @@ linters:
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/managedsecret
               desc: a kind never imports another kind; what two of them need moves down a floor
+        nothing-imports-llmprovider:
+          list-mode: lax
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/llmprovider/**"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovider$
+              desc: a kind never imports another kind; what two of them need moves down a floor
+        nothing-imports-llmproxy:
+          list-mode: lax
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/llmproxy/**"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmproxy$
+              desc: a kind never imports another kind; what two of them need moves down a floor
+        nothing-imports-mcp:
+          list-mode: lax
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/mcp/**"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/mcp$
+              desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-providerconfig:
           list-mode: lax
           files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/providerconfig/**"]

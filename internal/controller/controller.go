@@ -29,8 +29,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovider"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmproxy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/managedsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/mcp"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/providerconfig"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription"
@@ -42,6 +45,9 @@ var optionalKinds = []optionalKind{
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "apikeys"}, apikey.Setup},
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "certificates"}, certificate.Setup},
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "llmprovidertemplates"}, llmprovidertemplate.Setup},
+	{schema.GroupResource{Group: v1alpha1.Group, Resource: "llmproviders"}, llmprovider.Setup},
+	{schema.GroupResource{Group: v1alpha1.Group, Resource: "llmproxies"}, llmproxy.Setup},
+	{schema.GroupResource{Group: v1alpha1.Group, Resource: "mcps"}, mcp.Setup},
 	{schema.GroupResource{Group: v1alpha1.Group, Resource: "managedsecrets"}, managedsecret.Setup},
 }
 

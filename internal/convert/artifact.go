@@ -19,7 +19,10 @@ package convert
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"maps"
+	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
@@ -77,6 +80,20 @@ func KeepArtifactID[S gateway.ArtifactSpec[S]](w gateway.ArtifactWrite[S], obser
 	}
 	w.Annotations[annotationArtifactID] = id
 	return w
+}
+
+// MixedSchemes returns the message for an upstream definition that has both http and https URLs,
+// or "". Gateway 1.2.0 stores such an artifact, and then fails to route it.
+func MixedSchemes(definitions []gateway.UpstreamDefinition) string {
+	for _, d := range definitions {
+		has := func(scheme string) bool {
+			return slices.ContainsFunc(d.Upstreams, func(u gateway.UpstreamTarget) bool { return strings.HasPrefix(strings.ToLower(u.URL), scheme+"://") })
+		}
+		if has("http") && has("https") {
+			return fmt.Sprintf("the upstream definition %q in spec.forProvider.upstreamDefinitions mixes http and https, which the gateway accepts and does not serve; use one scheme for all of its upstreams", d.Name)
+		}
+	}
+	return ""
 }
 
 // DiffArtifact returns the first few paths in which an artifact differs from the desired one. It

@@ -17,7 +17,11 @@ limitations under the License.
 package convert
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -51,6 +55,30 @@ func LLMProxy(handle string, p v1alpha1.LlmProxyParameters, providers []string, 
 		out.Spec.AdditionalProviders[i].ID = id
 	}
 	return out, nil
+}
+
+// TemplateRevision returns a digest of the settings that LLM providers and proxies copy from a template.
+func TemplateRevision(t *gateway.LLMProviderTemplate) string {
+	return revision(gateway.LLMProviderTemplateSpec{Extractions: t.Spec.Extractions, ResourceMappings: t.Spec.ResourceMappings})
+}
+
+// LLMProviderRevision returns a digest of the settings that LLM proxies copy from an LLM provider and
+// its template. The vendor's key is not among them.
+func LLMProviderRevision(p *gateway.LLMProvider) string {
+	var keyPolicy struct {
+		ValuePrefix string `json:"valuePrefix"`
+	}
+	if i := slices.IndexFunc(p.Spec.GlobalPolicies, func(p gateway.Policy) bool { return p.Name == "api-key-auth" }); i >= 0 {
+		_ = json.Unmarshal(p.Spec.GlobalPolicies[i].Params, &keyPolicy) // The gateway, too, ignores a prefix that is no string.
+	}
+	copied := []string{p.Spec.Summary().ResolvedContext(), p.Spec.Vhost, p.Spec.Template, keyPolicy.ValuePrefix}
+	return revision(append(copied, slices.Sorted(maps.Values(ReadInputs(p.Metadata.Annotations).Objects))...))
+}
+
+func revision[T any](settings T) string {
+	raw, _ := json.Marshal(settings) //nolint:errchkjson // Strings always encode.
+	sum := sha256.Sum256(raw)
+	return hex.EncodeToString(sum[:8])
 }
 
 // ProviderUsers describes the first few LLM proxies that name an LLM provider, sorted by handle. A

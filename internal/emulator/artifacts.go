@@ -218,6 +218,8 @@ func (h artifactHandlers) delete(w http.ResponseWriter, r *http.Request) {
 	handle := a.doc.Metadata.Name
 	usesIt := func(proxy *artifactRow) bool { return proxy.built.spec.Provider.ID == handle }
 	if h.kind.collection == LLMProviders && slices.ContainsFunc(newestArtifacts(h.g.store.artifacts[LLMProxies]), usesIt) {
+		// The keys are gone before the gateway finds that out.
+		h.g.store.keys = slices.DeleteFunc(h.g.store.keys, func(k *keyRow) bool { return k.Parent == "/llm-providers/"+handle })
 		fail(w, http.StatusInternalServerError, "failed to delete configuration from database: failed to delete configuration: FOREIGN KEY constraint failed")
 		return
 	}

@@ -41,6 +41,9 @@ type ArtifactSpec[S any] interface {
 	// path is the auth's in the spec, such as upstream.auth.
 	WithAuth(replace func(path string, a *Auth) *Auth) S
 
+	// WithVhost returns a copy that is served under one host name.
+	WithVhost(host string) S
+
 	versionedPayload
 	route() artifactRoute
 }
@@ -54,6 +57,8 @@ type artifactRoute struct {
 // Summary holds the fields that all kinds of artifact have.
 type Summary struct {
 	DisplayName, Version, Context, DeploymentState string
+	// UpstreamDefinitions is nil for an LLM proxy.
+	UpstreamDefinitions []UpstreamDefinition
 }
 
 // ResolvedContext is the context with $version resolved.
@@ -71,9 +76,8 @@ type Common struct {
 	DeploymentState string      `json:"deploymentState,omitempty"`
 }
 
-// Summary returns the fields that all kinds have.
-func (c Common) Summary() Summary {
-	return Summary{DisplayName: c.DisplayName, Version: c.Version, Context: c.Context, DeploymentState: c.DeploymentState}
+func (c Common) summary(definitions []UpstreamDefinition) Summary {
+	return Summary{DisplayName: c.DisplayName, Version: c.Version, Context: c.Context, DeploymentState: c.DeploymentState, UpstreamDefinitions: definitions}
 }
 
 // Types of Auth. An MCP proxy sends its header whatever the type.
@@ -178,6 +182,14 @@ func (a Artifacts[S]) List(ctx context.Context) ([]Artifact[S], error) {
 // Get returns the artifact with a handle. Its 404 proves absence, except for an API.
 func (a Artifacts[S]) Get(ctx context.Context, handle string) (*Artifact[S], error) {
 	return withoutValues(getOne(ctx, a.client, artifacts[S](), handle))
+}
+
+// Unsupported returns the fields for which Create and Update would refuse a body without sending it.
+func (a Artifacts[S]) Unsupported(w ArtifactWrite[S]) []FieldError {
+	if !a.client.Location().is110() {
+		return nil
+	}
+	return w.droppedBy110()
 }
 
 // Create creates an artifact under the handle w.Name. The gateway deploys it whatever its

@@ -79,6 +79,15 @@ type PolicyPath struct {
 	Params Params `json:"params,omitempty"`
 }
 
+// Summary implements ArtifactSpec.
+func (s LLMProviderSpec) Summary() Summary { return s.summary(s.UpstreamDefinitions) }
+
+// WithVhost implements ArtifactSpec.
+func (s LLMProviderSpec) WithVhost(host string) LLMProviderSpec {
+	s.Vhost = host
+	return s
+}
+
 // WithAuth implements ArtifactSpec.
 func (s LLMProviderSpec) WithAuth(replace func(path string, a *Auth) *Auth) LLMProviderSpec {
 	s.Upstream.Auth = replace("upstream.auth", s.Upstream.Auth)

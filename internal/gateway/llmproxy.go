@@ -61,13 +61,30 @@ type Transformer struct {
 	Params  Params `json:"params,omitempty"`
 }
 
-// ProviderIDs returns the handles of the proxy's LLM providers, the default one first.
-func (s LLMProxySpec) ProviderIDs() []string {
-	ids := []string{s.Provider.ID}
+// Providers returns the proxy's LLM providers, the default one first.
+func (s LLMProxySpec) Providers() []ProxyProvider {
+	all := []ProxyProvider{s.Provider}
 	for _, p := range s.AdditionalProviders {
+		all = append(all, p.ProxyProvider)
+	}
+	return all
+}
+
+// ProviderIDs returns their handles.
+func (s LLMProxySpec) ProviderIDs() (ids []string) {
+	for _, p := range s.Providers() {
 		ids = append(ids, p.ID)
 	}
 	return ids
+}
+
+// Summary implements ArtifactSpec.
+func (s LLMProxySpec) Summary() Summary { return s.summary(nil) }
+
+// WithVhost implements ArtifactSpec.
+func (s LLMProxySpec) WithVhost(host string) LLMProxySpec {
+	s.Vhost = host
+	return s
 }
 
 // WithAuth implements ArtifactSpec.

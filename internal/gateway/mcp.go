@@ -78,6 +78,15 @@ type MCPPromptArgument struct {
 	Required *bool `json:"required,omitempty"`
 }
 
+// Summary implements ArtifactSpec.
+func (s MCPSpec) Summary() Summary { return s.summary(s.UpstreamDefinitions) }
+
+// WithVhost implements ArtifactSpec.
+func (s MCPSpec) WithVhost(host string) MCPSpec {
+	s.Vhost = host
+	return s
+}
+
 // WithAuth implements ArtifactSpec.
 func (s MCPSpec) WithAuth(replace func(path string, a *Auth) *Auth) MCPSpec {
 	s.Upstream.Auth = replace("upstream.auth", s.Upstream.Auth)

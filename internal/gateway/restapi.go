@@ -73,7 +73,13 @@ func (s RestAPISpec) ResolvedContext() string { return s.Summary().ResolvedConte
 
 // Summary implements ArtifactSpec.
 func (s RestAPISpec) Summary() Summary {
-	return Summary{DisplayName: s.DisplayName, Version: s.Version, Context: s.Context, DeploymentState: s.DeploymentState}
+	return Summary{DisplayName: s.DisplayName, Version: s.Version, Context: s.Context, DeploymentState: s.DeploymentState, UpstreamDefinitions: s.UpstreamDefinitions}
+}
+
+// WithVhost implements ArtifactSpec.
+func (s RestAPISpec) WithVhost(host string) RestAPISpec {
+	s.Vhosts = &Vhosts{Main: host, Sandbox: "sandbox." + host}
+	return s
 }
 
 // WithAuth implements ArtifactSpec. An API has no auth.

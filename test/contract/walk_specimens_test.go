@@ -250,7 +250,7 @@ tls: {caBundle: CA-BUNDLE, clientCertSecretRef: {name: walkIN}}
 
 // allSpecimens are those of all kinds a user writes.
 func allSpecimens() []specimen {
-	out := slices.Clone(specimens)
+	out := slices.Concat(specimens, aiSpecimens)
 	for _, c := range configs {
 		out = append(out,
 			specimen{v1alpha1.ProviderConfigKind, c.name, strings.ReplaceAll(c.spec, "IN}", "}")},
@@ -264,6 +264,11 @@ func allSpecimens() []specimen {
 // leads to it, does not know or accept; by kind and field.
 var refusals = map[string][]string{
 	"SubscriptionPlan forProvider.planName":                               {"Iron"},
+	"Mcp forProvider.displayName":                                         {"taken"},
+	"Mcp forProvider.specVersion":                                         {"2020-01-01"},
+	"LlmProvider forProvider.template":                                    {"nowhere"},
+	"LlmProvider forProvider.operationPolicies[].name":                    {"nowhere"},
+	"LlmProxy forProvider.provider.id":                                    {"nowhere"},
 	"RestApi forProvider.displayName":                                     {"taken"},
 	"RestApi forProvider.context":                                         {"/_gateway-health"},
 	"RestApi forProvider.policies[].name":                                 {"nowhere"},
@@ -327,6 +332,8 @@ func newSetting(w *world) *setting {
 	}
 	w.gw.SetPlanStatus(ids["Rust"], "INACTIVE")
 	w.gw.AddAPI("taken")
+	w.gw.AddMCP("taken")
+	w.gw.AddLLMProvider("vendor", "openai")
 	cert, key, err := secure.ClientCertificate()
 	if err != nil {
 		w.t.Fatal(err)

@@ -224,6 +224,11 @@ func (s *setting) inventory() []string {
 	for _, a := range s.gw.APIs() {
 		out = append(out, "API "+a.Handle)
 	}
+	for _, kind := range aiCollections {
+		for _, a := range s.gw.Artifacts(kind) {
+			out = append(out, string(kind)+" "+a.Handle)
+		}
+	}
 	for _, t := range s.gw.Templates() {
 		out = append(out, "template "+t.Handle)
 	}
@@ -308,7 +313,7 @@ func pathsOf(t *testing.T, s *setting, walked func(kind string) bool) map[string
 	}
 	for kind, ps := range out {
 		for _, f := range fieldsOf(t, kind) {
-			if kind == v1alpha1.ClusterProviderConfigKind && shared[f.String()] || repeatedExtraction.MatchString(f.String()) {
+			if kind == v1alpha1.ClusterProviderConfigKind && shared[f.String()] || repeatedExtraction.MatchString(f.String()) || walkedElsewhere.MatchString(kind+" "+f.String()) {
 				continue
 			}
 			// It is walked where it is, or most of the way to it.
@@ -460,6 +465,15 @@ func prepared(s *setting, of specimen, name string) *walker {
 	switch of.kind {
 	case gatewayv1alpha1.RestApiKind:
 		o := &gatewayv1alpha1.RestApi{ObjectMeta: own}
+		w.object, w.managed = o, []resource.Managed{o}
+	case gatewayv1alpha1.McpKind:
+		o := &gatewayv1alpha1.Mcp{ObjectMeta: own}
+		w.object, w.managed = o, []resource.Managed{o}
+	case gatewayv1alpha1.LlmProviderKind:
+		o := &gatewayv1alpha1.LlmProvider{ObjectMeta: own}
+		w.object, w.managed = o, []resource.Managed{o}
+	case gatewayv1alpha1.LlmProxyKind:
+		o := &gatewayv1alpha1.LlmProxy{ObjectMeta: own}
 		w.object, w.managed = o, []resource.Managed{o}
 	case gatewayv1alpha1.LlmProviderTemplateKind:
 		o := &gatewayv1alpha1.LlmProviderTemplate{ObjectMeta: own}
@@ -623,6 +637,8 @@ func (w *walker) asParameters() map[string]any {
 		// It also has the names of those in subscriptionPlanRefs.
 		delete(out, "subscriptionPlans")
 		return out
+	case *gatewayv1alpha1.Mcp, *gatewayv1alpha1.LlmProvider, *gatewayv1alpha1.LlmProxy:
+		return w.aiParameters()
 	case *gatewayv1alpha1.LlmProviderTemplate:
 		t, _ := w.gw.Template(id)
 		out, _ := t.Document["spec"].(map[string]any)
@@ -775,6 +791,8 @@ func (w *walker) states() map[string]any {
 				delete(status, "deployedAt")
 			}
 			out["API"] = []any{ok, a.Handle, a.InternalID, a.Document, a.CreatedAt}
+		case *gatewayv1alpha1.Mcp, *gatewayv1alpha1.LlmProvider, *gatewayv1alpha1.LlmProxy:
+			out["artifact"] = w.aiState(o)
 		case *gatewayv1alpha1.LlmProviderTemplate:
 			t, ok := w.gw.Template(id)
 			out["template"] = []any{ok, t.Document["metadata"], t.Document["spec"], t.CreatedAt}

@@ -57,6 +57,14 @@ func topicOf(mg resource.ModernManaged) topic {
 		return topic{mg, "apikeys", emulator.APIKeys, mg.Status.AtProvider.ID, mg.Status.Deployed}
 	case *gatewayv1alpha1.ManagedSecret:
 		return topic{mg: mg, at: emulator.Secrets, id: mg.Status.AtProvider.ID, deployed: mg.Status.Deployed}
+	case *gatewayv1alpha1.Mcp:
+		return topic{mg: mg, at: emulator.MCPProxies, id: mg.Status.AtProvider.ID, deployed: mg.Status.Deployed}
+	case *gatewayv1alpha1.LlmProviderTemplate:
+		return topic{mg: mg, at: emulator.LLMProviderTemplates, id: mg.Status.AtProvider.ID, deployed: mg.Status.Deployed}
+	case *gatewayv1alpha1.LlmProvider:
+		return topic{mg: mg, at: emulator.LLMProviders, id: mg.Status.AtProvider.ID, deployed: mg.Status.Deployed}
+	case *gatewayv1alpha1.LlmProxy:
+		return topic{mg: mg, at: emulator.LLMProxies, id: mg.Status.AtProvider.ID, deployed: mg.Status.Deployed}
 	}
 	return topic{mg: mg}
 }

@@ -59,7 +59,7 @@ const (
 // held are the kinds of what is at a gateway, in an order in which they can be deleted;
 // configs those of how one is reached.
 var (
-	held    = []string{"ApiKey", "Certificate", "Subscription", "RestApi", "SubscriptionPlan", "LlmProviderTemplate", "ManagedSecret"}
+	held    = []string{"ApiKey", "Certificate", "Subscription", "RestApi", "SubscriptionPlan", "Mcp", "LlmProxy", "LlmProvider", "LlmProviderTemplate", "ManagedSecret"}
 	configs = []string{"ClusterProviderConfig", "ProviderConfig"}
 )
 

@@ -25,6 +25,7 @@ const (
 	lifecycle    = "internal/controller/lifecycle"
 	apiKey       = "internal/controller/apikey"
 	certificate  = "internal/controller/certificate"
+	llmProvider  = "internal/controller/llmprovider"
 	ownership    = "internal/ownership"
 	plan         = "internal/controller/subscriptionplan"
 	record       = "internal/record"
@@ -248,6 +249,16 @@ var mutants = []mutant{
 		name: "deletion-leaves-key", promise: "Y1",
 		pkg: apiKey, fn: "external.awaitCreate", edit: returns("nil"),
 		test: "TestDeletionWaitsForLostCreate",
+	},
+	{
+		name: "deletes-llm-provider-in-use", promise: "L5",
+		pkg: llmProvider, fn: "adapter.CheckDelete", edit: returns("nil", "nil"),
+		test: "TestKeptWhileProxyNamesIt",
+	},
+	{
+		name: "creates-with-live-credential", promise: "L3",
+		pkg: "internal/controller/artifact", fn: "trialOf", edit: returns("w"),
+		test: "TestUndeployedFromTheStart", testPkg: llmProvider,
 	},
 	{
 		name: "deletes-foreign-certificate", promise: "X3",

@@ -35,7 +35,7 @@ const Label = "test-namespace"
 // namespaced and clustered are the paths at which a provider lists and watches all there
 // is of a kind.
 var (
-	namespaced = regexp.MustCompile(`^/(?:api|apis/[^/]+)/[^/]+/(secrets|apikeys|certificates|llmprovidertemplates|managedsecrets|restapis|subscriptionplans|subscriptions|providerconfigs|providerconfigusages)$`)
+	namespaced = regexp.MustCompile(`^/(?:api|apis/[^/]+)/[^/]+/(secrets|apikeys|certificates|llmproviders|llmprovidertemplates|llmproxies|managedsecrets|mcps|restapis|subscriptionplans|subscriptions|providerconfigs|providerconfigusages)$`)
 	clustered  = regexp.MustCompile(`^/apis/[^/]+/[^/]+/clusterproviderconfigs$`)
 )
 

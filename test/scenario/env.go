@@ -66,6 +66,9 @@ type Options struct {
 	// Clock is for a kind whose constructor needs the clock.
 	Clock *Clock
 
+	// Populate adds objects to every gateway of the scenario, when it starts.
+	Populate func(g *emulator.Gateway)
+
 	// Unrecorded turns the recording off.
 	Unrecorded bool
 }
@@ -90,6 +93,7 @@ type Env struct {
 	t         TB
 	provider  *providerClient
 	recording *recording
+	populate  func(g *emulator.Gateway)
 
 	ids, uids, writes atomic.Int64
 }
@@ -106,7 +110,7 @@ func newEnv(t TB, o Options) *Env {
 	if o.Clock == nil {
 		o.Clock = NewClock()
 	}
-	return &Env{Clock: o.Clock, DriftInterval: o.DriftInterval, t: t, provider: &providerClient{}, recording: newRecording(o.Clock)}
+	return &Env{Clock: o.Clock, DriftInterval: o.DriftInterval, t: t, provider: &providerClient{}, recording: newRecording(o.Clock), populate: o.Populate}
 }
 
 func (e *Env) start(o Options, index func(client.FieldIndexer) error) {
@@ -147,7 +151,11 @@ func (e *Env) NewGateway(o emulator.Options) *emulator.Server {
 	if o.NewID == nil {
 		o.NewID = func() string { return fmt.Sprintf("aaaaaaaa-0000-4000-8000-%012d", e.ids.Add(1)) }
 	}
-	return e.Serve(emulator.New(o), emulator.Listen{})
+	g := emulator.New(o)
+	if e.populate != nil {
+		e.populate(g)
+	}
+	return e.Serve(g, emulator.Listen{})
 }
 
 // Serve a gateway at another endpoint, or again after it was stopped, and record the writes to it.

@@ -63,6 +63,7 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 	s := observed.Spec
 	mg.Status.AtProvider = v1alpha1.LlmProviderTemplateObservation{
 		ID: observed.Metadata.Name, DisplayName: s.DisplayName, GroupID: s.GroupID, Version: s.Version, ManagedBy: s.ManagedBy,
+		Revision:  convert.TemplateRevision(observed),
 		BuiltIn:   convert.IsBuiltInTemplate(observed.Metadata.Name, observed),
 		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin,
 		CreatedAt: conditions.Seconds(p.CreatedAt), CreationStamp: conditions.Microseconds(p.CreatedAt),
@@ -121,6 +122,6 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 	}
 	err = fmt.Errorf("the template is in use by LLM providers at the gateway: %s; delete them or give them another template, "+
 		"or remove Delete from spec.managementPolicies to leave the template at the gateway", strings.Join(users, ", "))
-	// The provider does not watch LLM providers.
+	// Nothing announces the end of an LLM provider that has no managed resource.
 	return nil, kind.RetryAfter(err, a.Options.PollInterval)
 }

@@ -47,7 +47,17 @@ func Kind(kube client.Client) *kind.Kind[*v1alpha1.LlmProviderTemplate] {
 		Noun:             "template",
 		MissingReason:    v1alpha1.ReasonTemplateMissing,
 		Dependency:       true,
-		Adopts:           func(mg managed) bool { return mg.Spec.AdoptionPolicy == v1alpha1.HandleAdoptionTakeover },
+		Users: []lifecycle.User{{
+			GroupVersionKind: v1alpha1.LlmProviderGroupVersionKind,
+			New:              func() client.Object { return &v1alpha1.LlmProvider{} },
+			Uses: func(o client.Object) string {
+				if provider, ok := o.(*v1alpha1.LlmProvider); ok {
+					return provider.Status.AtProvider.Template
+				}
+				return ""
+			},
+		}},
+		Adopts: func(mg managed) bool { return mg.Spec.AdoptionPolicy == v1alpha1.HandleAdoptionTakeover },
 		Status: func(mg managed) lifecycle.Status {
 			s, at := &mg.Status, &mg.Status.AtProvider
 			return lifecycle.Status{

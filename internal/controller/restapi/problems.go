@@ -92,10 +92,8 @@ func (a adapter) notServed(s gateway.RestAPISpec) *lifecycle.Problem {
 	if s.DeploymentState == gateway.StateUndeployed {
 		return nil
 	}
-	for _, d := range s.UpstreamDefinitions {
-		if !a.Gateway.ServesMixedSchemes() && hasScheme(d, "http") && hasScheme(d, "https") {
-			return lifecycle.Problemf(v1alpha1.ReasonRefused, "the upstream definition %q in spec.forProvider.upstreamDefinitions mixes http and https, which the gateway accepts and does not serve; use one scheme for all of its upstreams", d.Name)
-		}
+	if why := convert.MixedSchemes(s.UpstreamDefinitions); why != "" && !a.Gateway.ServesMixedSchemes() {
+		return &lifecycle.Problem{Reason: v1alpha1.ReasonRefused, Message: why}
 	}
 	if v := s.Vhosts; v != nil && v.Sandbox != "" && s.Upstream.Sandbox != nil {
 		// Unless it is configured otherwise, the gateway's default main host is *.
@@ -106,12 +104,6 @@ func (a adapter) notServed(s gateway.RestAPISpec) *lifecycle.Problem {
 		}
 	}
 	return nil
-}
-
-func hasScheme(d gateway.UpstreamDefinition, scheme string) bool {
-	return slices.ContainsFunc(d.Upstreams, func(u gateway.UpstreamTarget) bool {
-		return strings.HasPrefix(strings.ToLower(u.URL), scheme+"://")
-	})
 }
 
 // openToAll returns a note for an API that offers plans but lacks the only policy that makes the

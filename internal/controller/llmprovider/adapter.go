@@ -1,0 +1,128 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package llmprovider
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/artifact"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+type adapter struct{ shared }
+
+var (
+	_ lifecycle.Validator[managed, object, body] = adapter{}
+	_ lifecycle.Assessor[managed, object, body]  = adapter{}
+	_ lifecycle.Diagnoser[managed, object]       = adapter{}
+	_ lifecycle.NameChecker[managed]             = adapter{}
+	_ lifecycle.DeleteChecker[object]            = adapter{}
+)
+
+func templates() artifact.Links[managed] {
+	return artifact.Links[managed]{
+		GroupVersionKind: v1alpha1.LlmProviderTemplateGroupVersionKind,
+		New:              func() client.Object { return &v1alpha1.LlmProviderTemplate{} },
+		NewList:          func() resource.ManagedList { return &v1alpha1.LlmProviderTemplateList{} },
+		Noun:             "template",
+		MissingReason:    v1alpha1.ReasonTemplateMissing,
+		Status: func(o client.Object) artifact.Linked {
+			t, ok := o.(*v1alpha1.LlmProviderTemplate)
+			if !ok {
+				return artifact.Linked{}
+			}
+			at := t.Status.AtProvider
+			return artifact.Linked{Handle: at.ID, Endpoint: at.Endpoint, Revision: at.Revision, Owner: t.Status.Deployed}
+		},
+		Get: func(ctx context.Context, c *gateway.Client, handle string) error {
+			_, err := c.GetLLMProviderTemplate(ctx, handle)
+			return err
+		},
+		Of: func(mg managed) []artifact.Link {
+			p := &mg.Spec.ForProvider
+			return []artifact.Link{{Field: "spec.forProvider.template", Handle: p.Template, Ref: p.TemplateRef, Selector: p.TemplateSelector}}
+		},
+	}
+}
+
+func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
+	var built artifact.Built
+	if o := in.Observed; o != nil {
+		built = artifact.Built{Handles: []string{o.Spec.Template}, Annotations: o.Metadata.Annotations}
+	}
+	set, p := credentials.New(a.Env, mg), mg.Spec.ForProvider.DeepCopy()
+	handles, err := templates().Resolve(ctx, a.Env, mg, built, set)
+	if err != nil {
+		return lifecycle.Desired[body]{}, err
+	}
+	set.Params(p)
+	state, err := convert.LLMProvider(in.Handle, *p, handles[0], in.Owner)
+	if err != nil {
+		return lifecycle.Desired[body]{}, err
+	}
+	if auth := state.Spec.Upstream.Auth; auth != nil {
+		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
+	}
+	return credentials.Attach(ctx, set, state, in.Observed)
+}
+
+func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenance) {
+	at := &mg.Status.AtProvider
+	if at.Template, at.Revision = "", ""; observed != nil {
+		at.Template, at.Revision = observed.Spec.Template, convert.LLMProviderRevision(observed)
+	}
+	a.shared.SetAtProvider(mg, observed, p)
+}
+
+func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
+	return a.Gateway.ObserveLLMProvider(ctx, read, handle)
+}
+
+// Assess notes an LLM provider that everybody can call.
+func (adapter) Assess(_ context.Context, _ managed, desired body, _ *object) (string, *lifecycle.Problem) {
+	if convert.LLMProviderIsOpen(desired.Spec) {
+		return "anybody who reaches the gateway can call the LLM provider, and spend its vendor's key; add a policy such as api-key-auth for all of its paths", nil
+	}
+	return "", nil
+}
+
+// CheckDelete keeps an LLM provider that a proxy names. The gateway would delete its keys before it
+// refuses, or, for an additional provider, delete it and then fail at its next start. The list is
+// read live, and its failure blocks the deletion too.
+func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
+	proxies, err := a.Gateway.LLMProxies().List(ctx)
+	users := convert.ProviderUsers(observed.Metadata.Name, proxies)
+	if err != nil || len(users) == 0 {
+		return nil, err
+	}
+	err = fmt.Errorf("the LLM provider is in use by LLM proxies at the gateway: %s; delete them or give them another provider, "+
+		"or remove Delete from spec.managementPolicies to leave the LLM provider at the gateway", strings.Join(users, ", "))
+	// Nothing announces the end of a proxy that has no managed resource.
+	return nil, kind.RetryAfter(err, a.Options.PollInterval)
+}

@@ -1,0 +1,120 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package llmproxy
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/artifact"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+)
+
+func keyNames(mg managed) (names []string) {
+	for _, a := range auths(&mg.Spec.ForProvider) {
+		if a.APIKeyRef != nil {
+			names = append(names, a.APIKeyRef.Name)
+		}
+	}
+	return names
+}
+
+func apiKeys() lifecycle.Reference[managed] {
+	return lifecycle.Reference[managed]{
+		GroupVersionKind: v1alpha1.ApiKeyGroupVersionKind,
+		New:              func() client.Object { return &v1alpha1.ApiKey{} },
+		Names:            keyNames,
+		Fingerprint: func(o client.Object) string {
+			key, ok := o.(*v1alpha1.ApiKey)
+			if !ok {
+				return ""
+			}
+			at := key.Status.AtProvider
+			return fmt.Sprint(at.ID, at.ParentID, at.Endpoint, at.IssuedAt, secretOf(key), key.GetCondition(v1alpha1.TypeApplied).Reason)
+		},
+	}
+}
+
+// secretOf returns where an ApiKey has its value. The name is empty if it has none.
+func secretOf(key *v1alpha1.ApiKey) v1alpha1.SecretKeyReference {
+	if ref := key.GetWriteConnectionSecretToReference(); ref != nil {
+		return v1alpha1.SecretKeyReference{Name: ref.Name, Key: v1alpha1.DefaultAPIKeyKey}
+	}
+	if ref := key.Spec.ForProvider.APIKeySecretRef; ref != nil {
+		return v1alpha1.SecretKeyReference{Name: ref.Name, Key: cmp.Or(ref.Key, v1alpha1.DefaultAPIKeyKey)}
+	}
+	return v1alpha1.SecretKeyReference{}
+}
+
+// authValue returns the value of the auth for the LLM provider with a handle.
+func (a adapter) authValue(ctx context.Context, mg managed, set *credentials.Set, field string, auth *v1alpha1.ProviderAuth, provider string) (string, error) {
+	if auth.APIKeyRef == nil || !a.Policies.ShouldCreate() && !a.Policies.ShouldUpdate() {
+		return set.Auth(ctx, field, &auth.Auth), nil
+	}
+	field += ".apiKeyRef"
+	key, name := &v1alpha1.ApiKey{}, auth.APIKeyRef.Name
+	err := a.Kube.Get(ctx, client.ObjectKey{Namespace: mg.GetNamespace(), Name: name}, key)
+	switch at := key.Status.AtProvider; {
+	case kerrors.IsNotFound(err):
+		return "", lifecycle.Problemf(v1alpha1.ReasonKeyMissing, "%s: there is no ApiKey %q in this namespace; create it, or name another", field, name)
+	case err != nil:
+		return "", errors.Wrapf(err, "cannot get ApiKey %q", name)
+	case at.ID == "":
+		return "", lifecycle.Problemf(v1alpha1.ReasonKeyMissing, "%s: ApiKey %q is not at the gateway; check its conditions", field, name)
+	case at.Endpoint != a.Target.Endpoint || at.ParentKind != v1alpha1.LlmProviderKind || at.ParentID != provider:
+		return "", lifecycle.Problemf(v1alpha1.ReasonRefused, "%s: ApiKey %q is not a key of the LLM provider %q on this gateway; name an ApiKey with that parent", field, name, provider)
+	case secretOf(key).Name == "":
+		return "", lifecycle.Problemf(v1alpha1.ReasonRefused, "%s: ApiKey %q has no Secret with its value; set its spec.forProvider.apiKeySecretRef", field, name)
+	}
+	return set.AuthFromSecret(field, auth.ValuePrefix, secretOf(key)), nil
+}
+
+// watchKeySecrets enqueues the proxies that use an ApiKey when its Secret is edited. The ApiKey's
+// status does not show a second rotation within one second.
+func watchKeySecrets(k *kind.Kind[managed], kube client.Reader) {
+	users := func(ctx context.Context, secret client.Object) []reconcile.Request {
+		return artifact.Requests(ctx, kube, k, func(mg managed) bool {
+			return slices.ContainsFunc(keyNames(mg), func(name string) bool {
+				key := &v1alpha1.ApiKey{}
+				return kube.Get(ctx, client.ObjectKey{Namespace: mg.GetNamespace(), Name: name}, key) == nil && secretOf(key).Name == secret.GetName()
+			})
+		}, client.InNamespace(secret.GetNamespace()))
+	}
+	others := k.Watch
+	k.Watch = func(w kind.Watches) {
+		others(w)
+		secret := &metav1.PartialObjectMetadata{}
+		secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+		w.Add(secret, handler.EnqueueRequestsFromMapFunc(users), predicate.ResourceVersionChangedPredicate{},
+			predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList }})
+	}
+}

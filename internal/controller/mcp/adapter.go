@@ -1,0 +1,64 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package mcp
+
+import (
+	"context"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+)
+
+type adapter struct{ shared }
+
+var (
+	_ lifecycle.Validator[managed, object, body] = adapter{}
+	_ lifecycle.Assessor[managed, object, body]  = adapter{}
+	_ lifecycle.Diagnoser[managed, object]       = adapter{}
+	_ lifecycle.NameChecker[managed]             = adapter{}
+)
+
+func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
+	set, p := credentials.New(a.Env, mg), mg.Spec.ForProvider.DeepCopy()
+	set.Params(p)
+	state, err := convert.MCP(in.Handle, *p, in.Owner)
+	if err != nil {
+		return lifecycle.Desired[body]{}, err
+	}
+	if auth := state.Spec.Upstream.Auth; auth != nil {
+		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
+	}
+	return credentials.Attach(ctx, set, state, in.Observed)
+}
+
+func (adapter) Diff(desired body, observed *object) ([]string, error) {
+	return convert.DiffMCP(desired, observed)
+}
+
+func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
+	return a.Gateway.ObserveMCP(ctx, read, handle)
+}
+
+// Assess notes an MCP proxy that lends its credential to everybody.
+func (adapter) Assess(_ context.Context, _ managed, desired body, _ *object) (string, *lifecycle.Problem) {
+	if convert.MCPIsOpen(desired.Spec) {
+		return "anybody who reaches the gateway can call the MCP server with this credential; add a policy such as mcp-auth to spec.forProvider.policies", nil
+	}
+	return "", nil
+}

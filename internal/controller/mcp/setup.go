@@ -1,0 +1,68 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package mcp adapts Mcp to the shared life cycle. An MCP proxy is identified by its handle.
+package mcp
+
+import (
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/artifact"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+type (
+	managed = *v1alpha1.Mcp
+	object  = gateway.MCP
+	body    = gateway.MCPWrite
+	shared  = artifact.Adapter[managed, v1alpha1.McpParameters, gateway.MCPSpec]
+)
+
+const noun = "MCP proxy"
+
+// Setup adds a controller for Mcps.
+func Setup(mgr ctrl.Manager, o kind.Options) error { return Kind(mgr.GetClient()).Setup(mgr, o) }
+
+// Kind returns the wiring of Mcps.
+func Kind(kube client.Client) *kind.Kind[*v1alpha1.Mcp] {
+	return lifecycle.ByHandle(kube, artifact.Define(lifecycle.Definition[managed]{
+		GroupVersionKind: v1alpha1.McpGroupVersionKind,
+		New:              func() managed { return &v1alpha1.Mcp{} },
+		NewList:          func() resource.ManagedList { return &v1alpha1.McpList{} },
+		Noun:             noun,
+		MissingReason:    v1alpha1.ReasonMcpMissing,
+		References: []lifecycle.Reference[managed]{
+			credentials.ManagedSecrets(func(mg managed) []*v1alpha1.Auth { return []*v1alpha1.Auth{mg.Spec.ForProvider.Upstream.Auth} }),
+		},
+	}, fields), func(env lifecycle.Env) lifecycle.Adapter[managed, object, body] {
+		return adapter{shared{Env: env, Noun: noun, Fields: fields, BeforeUpdate: convert.ReplaceMCPAuth}}
+	})
+}
+
+func fields(mg managed) artifact.Fields[v1alpha1.McpParameters] {
+	p, s := &mg.Spec.ForProvider, &mg.Status
+	return artifact.Fields[v1alpha1.McpParameters]{
+		AdoptionPolicy: mg.Spec.AdoptionPolicy, ForProvider: p, Common: &p.ArtifactParameters,
+		Conditions: &s.ConditionedStatus, Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt, AtProvider: &s.AtProvider,
+	}
+}

@@ -1,0 +1,112 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package convert
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// MayHoldCredential reports whether a spec has a template expression, as every credential is one.
+func MayHoldCredential[S gateway.ArtifactSpec[S]](spec S) bool {
+	path, err := Expression(spec)
+	return path != "" || err != nil
+}
+
+// alwaysKnown are the optional fields of a spec that every supported gateway stores.
+var alwaysKnown = []string{"context", "vhost", "deploymentState", "specVersion", "tools", "resources", "prompts"}
+
+// MissingFields returns the sorted top-level fields that a desired spec sets and an observed spec
+// lacks, and that a gateway may not know.
+func MissingFields[S gateway.ArtifactSpec[S]](desired, observed S) []string {
+	fieldsOf := func(spec S) []string {
+		decoded, _ := tree(spec) // The request for such a spec fails with the same error.
+		fields, _ := decoded.(map[string]any)
+		return slices.Sorted(maps.Keys(fields))
+	}
+	known := append(fieldsOf(observed), alwaysKnown...)
+	return slices.DeleteFunc(fieldsOf(desired), func(field string) bool { return slices.Contains(known, field) })
+}
+
+// authenticates reports whether a policy turns away unknown callers, whatever the request. The
+// gateway's own policies of that kind are api-key-auth, jwt-auth, basic-auth and the like.
+func authenticates(name, executionCondition string) bool {
+	return strings.HasSuffix(name, "-auth") && executionCondition == ""
+}
+
+func anyAuthenticates(policies []gateway.Policy) bool {
+	return slices.ContainsFunc(policies, func(p gateway.Policy) bool { return authenticates(p.Name, p.ExecutionCondition) })
+}
+
+// allRoutes stands for every request.
+var allRoutes = []gateway.LLMRoute{{Path: "/*", Methods: []string{"*"}}}
+
+// MCPIsOpen reports whether anybody can call an MCP proxy that sends a credential.
+func MCPIsOpen(s gateway.MCPSpec) bool {
+	return s.DeploymentState != gateway.StateUndeployed && MCPAuth(s) != nil && !anyAuthenticates(s.Policies)
+}
+
+// LLMProviderIsOpen reports whether anybody can call some path of an LLM provider.
+func LLMProviderIsOpen(s gateway.LLMProviderSpec) bool {
+	served := allRoutes
+	if s.AccessControl.Mode == gateway.DenyAll {
+		served = s.AccessControl.Exceptions
+	}
+	return s.DeploymentState != gateway.StateUndeployed && someRouteIsOpen(served, s.LLMPolicies)
+}
+
+// LLMProxyIsOpen reports whether anybody can call some path of an LLM proxy.
+func LLMProxyIsOpen(s gateway.LLMProxySpec) bool {
+	return s.DeploymentState != gateway.StateUndeployed && someRouteIsOpen(allRoutes, s.LLMPolicies)
+}
+
+func someRouteIsOpen(served []gateway.LLMRoute, policies gateway.LLMPolicies) bool {
+	if anyAuthenticates(policies.GlobalPolicies) {
+		return false
+	}
+	var guarded []gateway.PolicyPath
+	for _, p := range slices.Concat(policies.OperationPolicies, policies.Policies) {
+		if authenticates(p.Name, p.ExecutionCondition) {
+			guarded = append(guarded, p.Paths...)
+		}
+	}
+	for _, route := range served {
+		for _, method := range methodsOf(route) {
+			if !slices.ContainsFunc(guarded, func(g gateway.PolicyPath) bool { return covers(g.LLMRoute, route.Path, method) }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func methodsOf(r gateway.LLMRoute) []string {
+	if slices.Equal(r.Methods, []string{"*"}) {
+		return []string{"GET", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}
+	}
+	return r.Methods
+}
+
+// covers matches as the gateway does: the text before a path's last * is a prefix.
+func covers(policy gateway.LLMRoute, path, method string) bool {
+	star := strings.LastIndex(policy.Path, "*")
+	return slices.Contains(methodsOf(policy), method) &&
+		(policy.Path == "/*" || policy.Path == path || star >= 0 && strings.HasPrefix(path, policy.Path[:star]))
+}
