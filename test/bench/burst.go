@@ -22,6 +22,9 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 )
 
 // A burst is the outcome of one phase.
@@ -104,12 +107,19 @@ func (e *environment) settle(ctx context.Context) error {
 func (e *environment) measureBurst(ctx context.Context, p phase, f *floor, all []*subscription) (burst, error) {
 	var last time.Time
 	deletedUsages := 0
+	if p.state == stateGone {
+		// The provider may run without usages.
+		usages := &v1alpha1.ProviderConfigUsageList{}
+		if err := e.kube.List(ctx, usages, client.InNamespace(e.tenant.namespace)); err != nil {
+			return burst{}, errors.Wrap(err, "cannot list ProviderConfigUsages")
+		}
+		deletedUsages = len(usages.Items)
+	}
 	c, err := e.measure(func() (err error) {
 		if last, err = e.runPhase(ctx, p, f, all); err != nil {
 			return err
 		}
 		if p.state == stateGone {
-			deletedUsages = len(all)
 			if err := e.waitUsagesGone(ctx); err != nil {
 				return err
 			}
