@@ -80,11 +80,23 @@ func TestForeignKeyIsLeftAlone(t *testing.T) {
 			k := newKey(change)
 			w := start(t, k, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "theirs"}, Data: map[string][]byte{"apiKey": []byte(theirs)}})
 			w.Gateway.AddAPIKey(books, "shop", theirs)
-			w.refused(k, 0, v1alpha1.ReasonConflict, "is not this object's")
+			w.refused(k, 0, v1alpha1.ReasonConflict, "does not own it")
 			w.DeleteAndWait(k)
 			w.holder(theirs)
 		})
 	}
+}
+
+// A gateway user without the role admin sees only its own keys.
+//
+// contract: Y2
+func TestCreateNeedsAdmin(t *testing.T) {
+	k := newKey()
+	w := start(t, k)
+	w.Gateway.Inject(emulator.Always(emulator.Match{Kind: emulator.SubscriptionPlans}, emulator.Denied(http.StatusForbidden)))
+	w.refused(k, 0, v1alpha1.ReasonRefused, "the role admin")
+	w.DeleteAndWait(k)
+	w.wantKeys(0)
 }
 
 // The first list shows the name as free, and only the create's own list shows the key.
@@ -100,7 +112,7 @@ func TestKeyAppearsBeforeCreate(t *testing.T) {
 		}
 		return nil
 	}))
-	w.refused(k, 0, v1alpha1.ReasonConflict, "is not this object's")
+	w.refused(k, 0, v1alpha1.ReasonConflict, "does not own it")
 	w.DeleteAndWait(k)
 	w.holder(theirs)
 }
@@ -114,11 +126,11 @@ func TestOtherTeam(t *testing.T) {
 	copied := newKey(otherTeam, func(c key) { c.Annotations = w.Get(k).Annotations })
 	observer := newKey(otherTeam, called("observer"), externalName("shop"), policies(xpv2.ManagementActionObserve))
 	w.Add(copied, observer)
-	w.refused(copied, 0, v1alpha1.ReasonConflict, "is not this object's")
+	w.refused(copied, 0, v1alpha1.ReasonConflict, "does not own it")
 	w.refused(observer, 0, v1alpha1.ReasonKeyMissing, "another resource owns it")
 
 	w.Gateway.Do(http.MethodDelete, books+"/api-keys/shop", nil)
-	w.refused(copied, 0, v1alpha1.ReasonConflict, "is not this object's")
+	w.refused(copied, 0, v1alpha1.ReasonConflict, "does not own it")
 	w.ready(k, 1)
 	w.DeleteAndWait(copied)
 	w.holder(value)

@@ -231,7 +231,7 @@ func (e *external) parentMissing(p gateway.APIKeyParent) *lifecycle.Problem {
 // nameTaken does not name the owner, which may be another tenant.
 func (e *external) nameTaken(cr apiKey, id gateway.APIKeyID) *lifecycle.Problem {
 	clearStatus(cr)
-	return e.recheck(v1alpha1.ReasonConflict, "the %s is not this object's; choose another name with the annotation crossplane.io/external-name, or delete that key. "+
+	return e.recheck(v1alpha1.ReasonConflict, "the %s already exists, and this ApiKey does not own it; choose another name with the annotation crossplane.io/external-name, or delete that key. "+
 		"To import a key that no ApiKey owns, set the annotation to its name, and spec.forProvider.apiKeySecretRef to a Secret with its value", id)
 }
 

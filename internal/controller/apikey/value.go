@@ -74,7 +74,7 @@ func (e *external) readValue(ctx context.Context, cr apiKey, l location) (v valu
 		if v.staged = len(s.Data[keyNext]) > 0; v.staged {
 			key = keyNext
 		}
-		// The Secret says which request its value answers, so that no crash repeats or loses a rotation.
+		// The Secret records the rotate-token of its value, so that no crash repeats or loses a rotation.
 		lost, requested := len(s.Data[key]) == 0, cr.Annotations[v1alpha1.AnnotationRotateToken]
 		if v.generate = (lost || requested != "" && requested != s.Annotations[v1alpha1.AnnotationRotateToken]) && (l.key == nil || e.Policies.ShouldUpdate()); v.generate {
 			return v, nil

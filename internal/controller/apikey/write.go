@@ -55,13 +55,19 @@ func (e *external) Create(ctx context.Context, cr apiKey) (managed.ExternalCreat
 	return managed.ExternalCreation{}, lifecycle.Report(cr, err)
 }
 
-// create posts only to a name that a list of its own has just shown to be free. No other ApiKey can
+// create posts only to a name that a live list has just shown to be free. No other ApiKey can
 // take the name between the two requests, under any endpoint.
 func (e *external) create(ctx context.Context, cr apiKey, s step) (unknown bool, err error) {
 	if _, busy := e.creating.LoadOrStore(s.id, nil); busy {
 		return false, errors.Errorf("waiting for another create of a %s", s.id)
 	}
 	defer e.creating.Delete(s.id)
+	// Only an admin may list plans, and only an admin sees the keys of other gateway users.
+	if _, err := e.Gateway.ListSubscriptionPlans(ctx); gateway.ReasonOf(err) == gateway.ReasonForbidden {
+		return false, lifecycle.Problemf(v1alpha1.ReasonRefused, "the %s is not created, because the provider config's gateway user cannot see other users' keys, and could overwrite one; give that user the role admin", s.id)
+	} else if err != nil {
+		return false, e.explain(ctx, s, err)
+	}
 	keys, err := e.Gateway.ListAPIKeys(ctx, s.id.Parent)
 	if err != nil {
 		return false, e.explain(ctx, s, err)

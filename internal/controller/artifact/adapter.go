@@ -66,7 +66,7 @@ func Define[M resource.ModernManaged, P any](d lifecycle.Definition[M], fields f
 	return d
 }
 
-// An Adapter implements lifecycle.Adapter but for Desired and Get, and also lifecycle.Validator,
+// An Adapter implements lifecycle.Adapter except for Desired and Get, and also lifecycle.Validator,
 // Diagnoser and NameChecker. S is the gateway's spec.
 type Adapter[M resource.ModernManaged, P any, S gateway.ArtifactSpec[S]] struct {
 	lifecycle.Env
