@@ -17,8 +17,10 @@ limitations under the License.
 package contract
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -27,6 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
@@ -110,6 +113,57 @@ func TestSecretsLifeCycle(t *testing.T) {
 		w.says(shared, xpv2.TypeSynced, corev1.ConditionFalse, `RestApi "by-handle"`)
 		w.delete(byHandle)
 		w.gone(shared, one, two, byHandle)
+		w.secretsAre(0, "")
+	})
+}
+
+func (w *world) providerWithManagedSecret(name, secret string) *gatewayv1alpha1.LlmProvider {
+	p := &gatewayv1alpha1.LlmProvider{ObjectMeta: w.named(name)}
+	p.Spec.ManagedResourceSpec = w.spec()
+	raw := fmt.Sprintf(`{"displayName":%q,"version":"v1.0","template":"openai","accessControl":{"mode":"allow_all"},
+		"upstream":{"url":"https://example.org","auth":{"header":"Authorization","valuePrefix":"Bearer ","valueManagedSecretRef":{"name":%q}}}}`, name, secret)
+	if err := json.Unmarshal([]byte(raw), &p.Spec.ForProvider); err != nil {
+		w.t.Fatal(err)
+	}
+	return p
+}
+
+// contract: K3, K5, K6
+func TestManagedSecretInAuth(t *testing.T) {
+	in(t, emulator.Legacy, func(t *testing.T, w *world) {
+		edit(w, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) { c.Spec.TemplateExpressions = v1alpha1.TemplateExpressionsDeny })
+		w.reconfigure(func(o *controller.Options) { o.Poll = time.Hour })
+
+		// A tenant cannot use a secret that its ManagedSecret only observes.
+		w.gw.AddSecret("theirs", "value-of-another-team")
+		observer, curious := w.managedSecret("theirs"), w.providerWithManagedSecret("curious", "theirs")
+		observer.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
+		w.create(observer, curious)
+		if message := w.refused(curious, gatewayv1alpha1.ReasonRefused); !strings.Contains(message, "did not write the value") || w.writes() > 0 {
+			t.Errorf("%d writes, message: %s", w.writes(), message)
+		}
+		w.delete(observer, curious)
+		w.gone(observer, curious)
+		w.gw.Do(http.MethodDelete, "/secrets/theirs", nil)
+
+		source, shared, chat := w.secret(vendorSecret, map[string]string{"key": "first"}), w.managedSecret("shared"), w.providerWithManagedSecret("chat", "shared")
+		w.create(source, chat)
+		w.refused(chat, gatewayv1alpha1.ReasonSecretMissing)
+		w.create(shared)
+		w.ready(shared, chat)
+		w.gw.ResetJournal()
+		began := time.Now()
+		edit(w, source, func(s *corev1.Secret) { s.Data["key"] = []byte("second") })
+		w.secretsAre(1, "second")
+		t.Logf("the rotation took %s", time.Since(began))
+
+		w.delete(shared)
+		w.says(shared, xpv2.TypeSynced, corev1.ConditionFalse, `could not start without it: LlmProvider "chat"`)
+		if a, _ := w.gw.Artifact(emulator.LLMProviders, "chat"); a.Credentials["upstream.auth"] != "Bearer second" || w.writes() != 2 {
+			t.Errorf("%d writes, credentials %q", w.writes(), a.Credentials)
+		}
+		w.delete(chat)
+		w.gone(chat, shared)
 		w.secretsAre(0, "")
 	})
 }

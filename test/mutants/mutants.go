@@ -287,6 +287,11 @@ var mutants = []mutant{
 		pkg: credentials, fn: "decideRevision", edit: forces("HasValue", true),
 		test: "TestSecretRotation", testPkg: restAPI,
 	},
+	{
+		name: "tenant-uses-observed-secret", promise: "K6",
+		pkg: credentials, fn: "Set.checkOwned", edit: returns("nil"),
+		test: "TestManagedSecretInAuth", testPkg: contract,
+	},
 
 	// A replacement refuses no call, and leaves no token working that should not.
 	{
