@@ -45,7 +45,8 @@ build_packages() {
     compile "linux/$arch" ./cmd/provider ./cmd/function-apiplatform
     "${build[@]}" --meta package/crossplane.yaml --binary "$tmp/linux/$arch/provider" --objects package/crds \
       --examples examples/quickstart --examples examples/providerconfig --examples examples/restapi \
-      --examples examples/subscription --examples examples/subscriptionplan --examples examples/llmprovidertemplate
+      --examples examples/subscription --examples examples/subscriptionplan --examples examples/llmprovidertemplate \
+      --examples examples/apikey --examples examples/certificate --examples examples/managedsecret --examples examples/ai-gateway
     "${build[@]}" --meta package/function/crossplane.yaml --binary "$tmp/linux/$arch/function-apiplatform" --objects package/function
   done
   "${build[@]}" --meta "$2/crossplane.yaml" --objects "$2" --examples examples/access

@@ -11,14 +11,20 @@ metadata:
     friendly-kind-name.meta.crossplane.io/subscriptionplan.gateway.apiplatform.crossplane.io: Subscription plan
     friendly-kind-name.meta.crossplane.io/subscription.gateway.apiplatform.crossplane.io: Subscription
     friendly-kind-name.meta.crossplane.io/llmprovidertemplate.gateway.apiplatform.crossplane.io: LLM provider template
+    friendly-kind-name.meta.crossplane.io/llmprovider.gateway.apiplatform.crossplane.io: LLM provider
+    friendly-kind-name.meta.crossplane.io/llmproxy.gateway.apiplatform.crossplane.io: LLM proxy
+    friendly-kind-name.meta.crossplane.io/mcp.gateway.apiplatform.crossplane.io: MCP proxy
+    friendly-kind-name.meta.crossplane.io/apikey.gateway.apiplatform.crossplane.io: API key
+    friendly-kind-name.meta.crossplane.io/managedsecret.gateway.apiplatform.crossplane.io: Gateway secret
+    friendly-kind-name.meta.crossplane.io/certificate.gateway.apiplatform.crossplane.io: Trusted certificate
     meta.crossplane.io/maintainer: The maintainers of provider-apiplatform, https://github.com/crossplane-contrib/provider-apiplatform/issues
     meta.crossplane.io/source: https://github.com/crossplane-contrib/provider-apiplatform
     meta.crossplane.io/license: Apache-2.0
-    meta.crossplane.io/description: APIs, subscription plans and subscriptions on WSO2 API Platform gateways, declared as Kubernetes objects.
+    meta.crossplane.io/description: APIs, subscriptions, API keys, secrets, certificates, and MCP and LLM proxies on WSO2 API Platform gateways, declared as Kubernetes objects.
     # An SVG image: a gate with a road through it.
     meta.crossplane.io/iconURI: data:image/svg+xml;base64,PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA0OCA0OCI+PHRpdGxlPnByb3ZpZGVyLWFwaXBsYXRmb3JtPC90aXRsZT48cmVjdCB3aWR0aD0iNDgiIGhlaWdodD0iNDgiIHJ4PSIxMCIgZmlsbD0iIzM1MzA0ZSIvPjxwYXRoIGQ9Ik0xMSAzN1YyM2ExMyAxMyAwIDAgMSAyNiAwdjE0IiBmaWxsPSJub25lIiBzdHJva2U9IiNmZmYiIHN0cm9rZS13aWR0aD0iNCIgc3Ryb2tlLWxpbmVjYXA9InJvdW5kIi8+PHBhdGggZD0iTTE4IDM3VjI1bTEyIDEyVjI1IiBzdHJva2U9IiNmMmIyMzQiIHN0cm9rZS13aWR0aD0iNCIgc3Ryb2tlLWxpbmVjYXA9InJvdW5kIi8+PHBhdGggZD0iTTggMzdoMzIiIHN0cm9rZT0iI2ZmZiIgc3Ryb2tlLXdpZHRoPSI0IiBzdHJva2UtbGluZWNhcD0icm91bmQiLz48Y2lyY2xlIGN4PSIyNCIgY3k9IjIyIiByPSIzIiBmaWxsPSIjNTFjOWMyIi8+PC9zdmc+
     meta.crossplane.io/readme: |
-      Manages APIs, subscription plans and subscriptions on one or more
+      Manages APIs, subscriptions, API keys, secrets, certificates, and MCP and LLM proxies on one or more
       [WSO2 API Platform](https://github.com/wso2/api-platform) gateways. Use the managed resources directly or in
       compositions. All of them are namespaced.
 
@@ -27,7 +33,13 @@ metadata:
       | `RestApi` | An API with its base path, operations, backends, policies and offered plans. |
       | `SubscriptionPlan` | A rate limit for the subscriptions that use the plan. |
       | `Subscription` | An application's access to an API, with a plan, a token and a status. |
+      | `ApiKey` | A key for an API, an LLM provider or an LLM proxy. |
+      | `ManagedSecret` | An encrypted secret on the gateway, from a Kubernetes Secret. |
+      | `Certificate` | CAs with which the gateway verifies upstreams. |
+      | `Mcp` | A proxy for an MCP server. |
       | `LlmProviderTemplate` | Where an LLM vendor's API reports token counts and model names. |
+      | `LlmProvider` | An LLM vendor's API, with the vendor's key. |
+      | `LlmProxy` | An application's entry to an LLM provider, with its own policies. |
       | `ClusterProviderConfig`, `ProviderConfig` | The endpoint and credentials of a gateway. |
 
       The provider corrects drift, and changes or deletes only the gateway objects that its resources own. Conditions

@@ -98,7 +98,7 @@ spec:
         summary: "{{ $value }} managed resources are not synced: {{ $labels.gvk }}."
         description: >-
           {{ $value }} managed resources ({{ $labels.gvk }}) have not been Synced for 30 minutes, so the gateway may not match
-          their specs. Find them with kubectl get gwapi,gwplan,gwsub,gwllmtemplate -A, and read their Synced and Applied conditions.
+          their specs. Find them with kubectl get managed -A, and read their Synced and Applied conditions.
 
     - alert: ApiPlatformWorkQueueGrowing
       expr: >-

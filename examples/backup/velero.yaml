@@ -21,6 +21,12 @@ spec:
     - subscriptionplans.gateway.apiplatform.crossplane.io
     - subscriptions.gateway.apiplatform.crossplane.io
     - llmprovidertemplates.gateway.apiplatform.crossplane.io
+    - managedsecrets.gateway.apiplatform.crossplane.io
+    - apikeys.gateway.apiplatform.crossplane.io
+    - certificates.gateway.apiplatform.crossplane.io
+    - mcps.gateway.apiplatform.crossplane.io
+    - llmproviders.gateway.apiplatform.crossplane.io
+    - llmproxies.gateway.apiplatform.crossplane.io
 ---
 # Install the CRDs before the restore, and start the provider after it. In a new cluster,
 # start the provider with the old cluster's --cluster-id.
@@ -37,3 +43,9 @@ spec:
     - subscriptionplans.gateway.apiplatform.crossplane.io
     - subscriptions.gateway.apiplatform.crossplane.io
     - llmprovidertemplates.gateway.apiplatform.crossplane.io
+    - managedsecrets.gateway.apiplatform.crossplane.io
+    - apikeys.gateway.apiplatform.crossplane.io
+    - certificates.gateway.apiplatform.crossplane.io
+    - mcps.gateway.apiplatform.crossplane.io
+    - llmproviders.gateway.apiplatform.crossplane.io
+    - llmproxies.gateway.apiplatform.crossplane.io

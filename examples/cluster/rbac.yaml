@@ -22,16 +22,46 @@ rules:
   resources: [providerconfigusages]
   verbs: [get, list, watch, create, update]
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
+  resources:
+  - apikeys
+  - certificates
+  - llmproviders
+  - llmprovidertemplates
+  - llmproxies
+  - managedsecrets
+  - mcps
+  - restapis
+  - subscriptionplans
+  - subscriptions
   verbs: [get, list, watch, update, patch]
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [llmprovidertemplates/status, restapis/status, subscriptionplans/status, subscriptions/status]
+  resources:
+  - apikeys/status
+  - certificates/status
+  - llmproviders/status
+  - llmprovidertemplates/status
+  - llmproxies/status
+  - managedsecrets/status
+  - mcps/status
+  - restapis/status
+  - subscriptionplans/status
+  - subscriptions/status
   verbs: [update, patch]
 # Needed to create owned objects if the API server enables
 # OwnerReferencesPermissionEnforcement, as OpenShift does. The provider never writes to
 # these subresources.
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [llmprovidertemplates/finalizers, restapis/finalizers, subscriptionplans/finalizers, subscriptions/finalizers]
+  resources:
+  - apikeys/finalizers
+  - certificates/finalizers
+  - llmproviders/finalizers
+  - llmprovidertemplates/finalizers
+  - llmproxies/finalizers
+  - managedsecrets/finalizers
+  - mcps/finalizers
+  - restapis/finalizers
+  - subscriptionplans/finalizers
+  - subscriptions/finalizers
   verbs: [update]
 # The provider reads tokens and credentials, and writes connection Secrets. It watches
 # only the metadata of Secrets.

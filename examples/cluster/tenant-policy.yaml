@@ -13,7 +13,7 @@ spec:
     - apiGroups: [gateway.apiplatform.crossplane.io]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
-      resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
+      resources: ["*"]
   matchConditions:
   # Exempts the provider, Crossplane and the Kubernetes controllers. Adjust the namespaces
   # to your cluster. Tenants must have no ServiceAccount in them.
@@ -27,7 +27,8 @@ spec:
   - name: records
     expression: >-
       ['crossplane.io/external-name', 'crossplane.io/external-create-pending',
-      'gateway.apiplatform.crossplane.io/baseline', 'gateway.apiplatform.crossplane.io/create-attempt']
+      'gateway.apiplatform.crossplane.io/baseline', 'gateway.apiplatform.crossplane.io/create-attempt',
+      'gateway.apiplatform.crossplane.io/secrets']
   - name: annotations
     expression: "object.metadata.?annotations.orValue({})"
   - name: oldAnnotations
@@ -35,6 +36,11 @@ spec:
   - name: written
     expression: "variables.records.filter(r, r in variables.annotations && !(r in variables.oldAnnotations && variables.oldAnnotations[r] == variables.annotations[r]))"
   validations:
+  - expression: "request.kind.kind != 'Certificate'"
+    message: "Certificates are not for tenants: every API at the gateway trusts them"
+  # A reference or selector finds only a parent in the tenant's own namespace.
+  - expression: "request.kind.kind != 'ApiKey' || !has(object.spec.forProvider.parent.id)"
+    message: "spec.forProvider.parent.id is not for tenants, since it can issue a key for another team's API or LLM provider: set idRef or idSelector"
   # Adoption could take over an unmanaged gateway object or another cluster's. A
   # Subscription defaults to IfUnique, which on gateways 1.1.0 and 1.2.0 adopts without
   # verifying the token.

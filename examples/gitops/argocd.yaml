@@ -40,7 +40,11 @@ data:
         if current(applied) and applied.status == "False" then
           health.message = applied.message
           -- These reasons pass without an edit of this resource.
-          local passes = {ApiMissing = true, PlanPending = true, PlanMissing = true, TokenSecretMissing = true, Replacing = true}
+          local passes = {
+            ApiMissing = true, PlanPending = true, PlanMissing = true, TokenSecretMissing = true, Replacing = true,
+            TemplateMissing = true, ProviderMissing = true, ParentMissing = true, SecretMissing = true,
+            ValueSecretMissing = true, CertificateSourceMissing = true,
+          }
           if not passes[applied.reason] then
             health.status = "Degraded"
           end

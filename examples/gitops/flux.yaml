@@ -36,34 +36,47 @@ spec:
       !(spec.forProvider.?status.orValue('ACTIVE') != 'ACTIVE' && status.?atProvider.?status.orValue('') == 'ACTIVE')
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: SubscriptionPlan
-    failed: >-
+    failed: &failed >-
       status.conditions.exists(c, c.type == 'Applied' && c.status == 'False' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
-      c.reason in ['Conflict', 'AdoptionRefused', 'ImmutableField', 'Refused', 'LegacyGateway', 'AmbiguousAttempt', 'GatewayChanged', 'NewerBaseline'])
-    current: >-
+      c.reason in ['Conflict', 'AdoptionRefused', 'ImmutableField', 'Refused', 'LegacyGateway', 'AmbiguousAttempt', 'GatewayChanged', 'NewerBaseline',
+      'QuotaExceeded', 'CertificateExpired'])
+    current: &current >-
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
       !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False')
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: RestApi
-    failed: >-
-      status.conditions.exists(c, c.type == 'Applied' && c.status == 'False' &&
-      c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
-      c.reason in ['Conflict', 'AdoptionRefused', 'ImmutableField', 'Refused', 'LegacyGateway', 'AmbiguousAttempt', 'GatewayChanged', 'NewerBaseline'])
-    current: >-
-      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
-      c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
-      !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False')
+    failed: *failed
+    current: *current
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: ApiKey
+    failed: *failed
+    current: *current
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: ManagedSecret
+    failed: *failed
+    current: *current
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: Certificate
+    failed: *failed
+    current: *current
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: Mcp
+    failed: *failed
+    current: *current
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: LlmProviderTemplate
-    failed: >-
-      status.conditions.exists(c, c.type == 'Applied' && c.status == 'False' &&
-      c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
-      c.reason in ['Conflict', 'AdoptionRefused', 'ImmutableField', 'Refused', 'LegacyGateway', 'AmbiguousAttempt', 'GatewayChanged', 'NewerBaseline'])
-    current: >-
-      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
-      c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
-      !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False')
+    failed: *failed
+    current: *current
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: LlmProvider
+    failed: *failed
+    current: *current
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: LlmProxy
+    failed: *failed
+    current: *current
   # For claims, repeat this with the group legacy.apiplatform.crossplane.io.
   - apiVersion: access.apiplatform.crossplane.io/v1alpha1
     kind: APIAccess

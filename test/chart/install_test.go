@@ -47,6 +47,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
 const (
@@ -494,14 +495,19 @@ func edit(t *testing.T, o client.Object, change func()) {
 // been asked for, and why they are granted all the same.
 func unasked() map[string]string {
 	why := map[string]string{}
-	for _, kind := range []string{"providerconfigs", "clusterproviderconfigs", "providerconfigusages", "llmprovidertemplates", "restapis", "subscriptionplans", "subscriptions"} {
+	for _, kind := range slices.Concat(kinds.Configs(), kinds.Managed()) {
 		group := gatewayv1alpha1.Group
 		if strings.HasPrefix(kind, "provider") || strings.HasPrefix(kind, "cluster") {
 			group = v1alpha1.Group
 		}
 		why["get "+kind+"."+group] = "it is read from a cache; but who may list all may read each, and so reading past the cache needs no other role"
 	}
-	for _, kind := range []string{"llmprovidertemplates", "restapis", "subscriptionplans", "subscriptions"} {
+	for _, kind := range kinds.Managed() {
+		if !slices.Contains([]string{"llmprovidertemplates", "restapis", "subscriptionplans", "subscriptions"}, kind) {
+			for _, write := range []string{"patch " + kind, "update " + kind + "/status", "patch " + kind + "/status"} {
+				why[write+"."+gatewayv1alpha1.Group] = "this test has no such resource; one rule covers all kinds, whose controllers share the code that writes"
+			}
+		}
 		why["update "+kind+"/finalizers.gateway.apiplatform.crossplane.io"] = "asked about by OwnerReferencesPermissionEnforcement and by nobody else: TestOwnerReferences"
 		why["update "+kind+".gateway.apiplatform.crossplane.io"] = "a v0.1.0 image, pinned in the values or running during an upgrade, updates where later ones patch; it allows nothing that patch does not"
 	}

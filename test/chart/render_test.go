@@ -41,6 +41,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	kyaml "sigs.k8s.io/yaml"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
 // everything is all that can be turned on, and other values wherever that shows.
@@ -131,14 +133,12 @@ func the[T any](t *testing.T, of objects, key string) *T {
 // crds that the chart has, as keys of objects.
 func crds() []string {
 	var keys []string
-	for _, group := range []struct{ name, plurals string }{
-		{"apiplatform.crossplane.io", "clusterproviderconfigs providerconfigs providerconfigusages"},
-		{"gateway.apiplatform.crossplane.io", "llmprovidertemplates restapis subscriptionplans subscriptions"},
-	} {
-		for plural := range strings.FieldsSeq(group.plurals) {
-			keys = append(keys, "CustomResourceDefinition "+plural+"."+group.name)
+	for group, plurals := range map[string][]string{configKinds.Group: kinds.Configs(), gatewayKinds.Group: kinds.Managed()} {
+		for _, plural := range plurals {
+			keys = append(keys, "CustomResourceDefinition "+plural+"."+group)
 		}
 	}
+	slices.Sort(keys)
 	return keys
 }
 

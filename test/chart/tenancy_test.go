@@ -41,6 +41,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
 // bind a user to a ClusterRole in a namespace.
@@ -69,7 +70,7 @@ func try(t *testing.T, user, verb string, gvr schema.GroupVersionResource, in, n
 		kind = all.Resource(gvr).Namespace(in)
 	}
 	ctx, dry := t.Context(), []string{metav1.DryRunAll}
-	o := &unstructured.Unstructured{Object: map[string]any{"apiVersion": gvr.GroupVersion().String(), "kind": kindOf(gvr.Resource), "metadata": map[string]any{"name": name}}}
+	o := &unstructured.Unstructured{Object: map[string]any{"apiVersion": gvr.GroupVersion().String(), "kind": kindOf(t, gvr), "metadata": map[string]any{"name": name}}}
 	switch verb {
 	case "get":
 		_, err = kind.Get(ctx, name, metav1.GetOptions{}, subresources...)
@@ -97,13 +98,22 @@ func try(t *testing.T, user, verb string, gvr schema.GroupVersionResource, in, n
 	return err
 }
 
-// kindOf a plural.
-func kindOf(plural string) string {
-	return map[string]string{
-		"llmprovidertemplates": gatewayv1alpha1.LlmProviderTemplateKind, "restapis": gatewayv1alpha1.RestApiKind, "subscriptionplans": gatewayv1alpha1.SubscriptionPlanKind, "subscriptions": gatewayv1alpha1.SubscriptionKind,
-		"providerconfigs": v1alpha1.ProviderConfigKind, "clusterproviderconfigs": v1alpha1.ClusterProviderConfigKind, "providerconfigusages": v1alpha1.ProviderConfigUsageKind,
-		"secrets": "Secret", "configmaps": "ConfigMap", "events": "Event",
-	}[plural]
+// kindOf a resource.
+func kindOf(t *testing.T, gvr schema.GroupVersionResource) string {
+	t.Helper()
+	gvk, err := shared.kube.RESTMapper().KindFor(gvr)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return gvk.Kind
+}
+
+// managedResources returns the resources of all managed kinds.
+func managedResources() (all []schema.GroupVersionResource) {
+	for _, plural := range kinds.Managed() {
+		all = append(all, gatewayKinds.WithResource(plural))
+	}
+	return all
 }
 
 var (
@@ -129,14 +139,21 @@ func TestTenantRoles(t *testing.T) {
 	write := []string{"create", "update", "patch", "delete", "deletecollection"}
 	// may is what each role allows in the namespace; beside, nothing is.
 	may := map[string]map[string][]string{
-		"view":  {"llmprovidertemplates": read, "restapis": read, "subscriptionplans": read, "subscriptions": read, "providerconfigs": read, "providerconfigusages": read},
-		"edit":  {"llmprovidertemplates": append(write, read...), "restapis": append(write, read...), "subscriptionplans": append(write, read...), "subscriptions": append(write, read...), "providerconfigs": read, "providerconfigusages": read},
-		"admin": {"llmprovidertemplates": append(write, read...), "restapis": append(write, read...), "subscriptionplans": append(write, read...), "subscriptions": append(write, read...), "providerconfigs": append(write, read...), "providerconfigusages": read},
+		"view":  {"providerconfigs": read, "providerconfigusages": read},
+		"edit":  {"providerconfigs": read, "providerconfigusages": read},
+		"admin": {"providerconfigs": append(write, read...), "providerconfigusages": read},
 	}
-	resources := []schema.GroupVersionResource{
-		gatewayKinds.WithResource("restapis"), gatewayKinds.WithResource("subscriptionplans"), gatewayKinds.WithResource("subscriptions"), gatewayKinds.WithResource("llmprovidertemplates"),
+	for role, allowed := range may {
+		for _, plural := range kinds.Managed() {
+			allowed[plural] = read
+			if role != "view" && plural != "certificates" {
+				allowed[plural] = append(write, read...)
+			}
+		}
+	}
+	resources := append(managedResources(),
 		configKinds.WithResource("providerconfigs"), configKinds.WithResource("providerconfigusages"), configKinds.WithResource("clusterproviderconfigs"),
-	}
+	)
 	for role, allowed := range may {
 		for _, of := range []string{"chart-", "kubernetes-"} {
 			t.Run(of+role, func(t *testing.T) {
@@ -250,11 +267,10 @@ func TestTenants(t *testing.T) {
 	before := gatewayIs()
 
 	// The thief can neither read nor write any of it.
-	for _, gvr := range []schema.GroupVersionResource{
-		gatewayKinds.WithResource("restapis"), gatewayKinds.WithResource("subscriptionplans"), gatewayKinds.WithResource("subscriptions"), gatewayKinds.WithResource("llmprovidertemplates"),
+	for _, gvr := range append(managedResources(),
 		configKinds.WithResource("providerconfigs"), configKinds.WithResource("providerconfigusages"),
 		corev1.SchemeGroupVersion.WithResource("secrets"), corev1.SchemeGroupVersion.WithResource("configmaps"), corev1.SchemeGroupVersion.WithResource("events"),
-	} {
+	) {
 		for _, verb := range []string{"get", "list", "watch", "create", "update", "patch", "delete", "deletecollection"} {
 			if err := try(t, "thief", verb, gvr, theirs, "web-shop"); !kerrors.IsForbidden(err) {
 				t.Errorf("the thief may %s %s: %v", verb, gvr.Resource, err)

@@ -18,22 +18,16 @@ package contract
 
 import (
 	"net/http"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
-	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 )
 
 type llmTemplate = gatewayv1alpha1.LlmProviderTemplate
@@ -161,84 +155,4 @@ func TestTemplateOnGateway110(t *testing.T) {
 	versioned.Spec.ForProvider.Version = ptr("v2.0")
 	w.refusedWithoutWrites(versioned, "spec.forProvider.version")
 	w.refusedWithoutWrites(w.template("openai"), "can only be observed")
-}
-
-// An upgrade of the binary alone leaves an installation without the kind's CRD and permissions.
-//
-// contract: T4
-func TestUpgradeWithoutTemplates(t *testing.T) {
-	t.Parallel()
-	root, err := controlplane.FindRoot()
-	if err != nil {
-		t.Fatal(err)
-	}
-	current, released := filepath.Join(root, "package", "crds"), t.TempDir()
-	if err := os.CopyFS(released, os.DirFS(current)); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.Remove(filepath.Join(released, gatewayv1alpha1.Group+"_llmprovidertemplates.yaml")); err != nil {
-		t.Fatal(err)
-	}
-	plane, err := controlplane.Start(t.Context(), controlplane.Options{CRDs: []string{released}, NoControllers: true})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(plane.Stop)
-	kube, err := client.New(plane.RESTConfig(), client.Options{Scheme: newScheme()})
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	all := []string{"*"}
-	templates := rbacv1.PolicyRule{APIGroups: []string{gatewayv1alpha1.Group}, Resources: all, Verbs: all}
-	crds := rbacv1.PolicyRule{APIGroups: []string{"apiextensions.k8s.io"}, Resources: all, Verbs: all}
-	worlds := map[string]*world{}
-	for user, more := range map[string][]rbacv1.PolicyRule{"all": {templates, crds}, "no-crd-watch": {templates}, "no-templates": {crds}} {
-		w := newWorldOn(t, plane, kube, emulator.Options{})
-		w.create(&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: user}, Rules: append(more,
-			rbacv1.PolicyRule{APIGroups: []string{"", v1alpha1.Group}, Resources: all, Verbs: all},
-			rbacv1.PolicyRule{APIGroups: []string{gatewayv1alpha1.Group}, Resources: []string{"restapis", "subscriptionplans", "subscriptions", "*/status"}, Verbs: all},
-		)}, &rbacv1.ClusterRoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Name: user},
-			RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: user},
-			Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: user}},
-		})
-		w.impersonate, worlds[user] = user, w
-		w.restart()
-		w.reconcilesReleasedKinds("without-crd")
-	}
-
-	if err := plane.InstallCRDs(t.Context(), current); err != nil {
-		t.Fatal(err)
-	}
-	forbidden := worlds["no-templates"]
-	forbidden.restart()
-	forbidden.reconcilesReleasedKinds("without-permission")
-	edit(forbidden, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "no-templates"}}, func(r *rbacv1.ClusterRole) { r.Rules = append(r.Rules, templates) })
-	for _, w := range worlds {
-		acme := w.template("acme")
-		w.create(acme)
-		w.ready(acme)
-	}
-}
-
-// reconcilesReleasedKinds also deletes a provider config, which counts its users of every kind.
-func (w *world) reconcilesReleasedKinds(name string) {
-	w.t.Helper()
-	api, plan := w.api(name), w.plan(name, name)
-	unused := &v1alpha1.ProviderConfig{ObjectMeta: w.named(name), Spec: v1alpha1.ProviderConfigSpec{
-		ConnectionSettings: v1alpha1.ConnectionSettings{Endpoint: w.gw.URL()},
-		Credentials:        v1alpha1.Credentials{Source: v1alpha1.CredentialsNone},
-	}}
-	w.create(api, plan, unused)
-	w.ready(api, plan)
-	w.subscribed(name)
-	w.eventually("the provider config has its finalizer", func() error {
-		if err := w.get(unused); err != nil || len(unused.GetFinalizers()) > 0 {
-			return err
-		}
-		return errNotYet
-	})
-	w.delete(unused)
-	w.gone(unused)
 }

@@ -114,7 +114,7 @@ func TestTenantPolicy(t *testing.T) {
 		})
 		refusedFor("crossplane.io/external-name", created(func(o resource.Managed) { meta.SetExternalName(o, "of-another") }))
 		refusedFor("crossplane.io/external-name", edited(func(o *gatewayv1alpha1.Subscription) { meta.SetExternalName(o, "of-another") }))
-		for _, record := range []string{gatewayv1alpha1.AnnotationBaseline, gatewayv1alpha1.AnnotationCreateAttempt, meta.AnnotationKeyExternalCreatePending} {
+		for _, record := range []string{gatewayv1alpha1.AnnotationBaseline, gatewayv1alpha1.AnnotationCreateAttempt, gatewayv1alpha1.AnnotationSecrets, meta.AnnotationKeyExternalCreatePending} {
 			forge := map[string]string{record: "forged"}
 			refusedFor(record, created(func(o resource.Managed) { meta.AddAnnotations(o, forge) }))
 			refusedFor(record, edited(func(o *gatewayv1alpha1.Subscription) { meta.AddAnnotations(o, forge) }))
@@ -123,6 +123,19 @@ func TestTenantPolicy(t *testing.T) {
 			o.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
 		}))
 		refusedFor("finalizers", edited(func(o *gatewayv1alpha1.Subscription) { o.SetFinalizers(nil) }))
+		refusedFor("Certificates", func() error {
+			return tenant.Create(t.Context(), w.certificate("ca", gatewayv1alpha1.CertificateParameters{Certificate: ptr("any")}), client.DryRunAll)
+		})
+		keyFor := func(parent gatewayv1alpha1.APIKeyParent) error {
+			key := &gatewayv1alpha1.ApiKey{ObjectMeta: w.named("key")}
+			parent.Kind = gatewayv1alpha1.RestApiKind
+			key.Spec.ForProvider = gatewayv1alpha1.ApiKeyParameters{Parent: parent, APIKeySecretRef: &gatewayv1alpha1.APIKeySecretReference{Name: "key"}}
+			return tenant.Create(t.Context(), key, client.DryRunAll)
+		}
+		refusedFor("spec.forProvider.parent.id", func() error { return keyFor(gatewayv1alpha1.APIKeyParent{ID: ptr("api")}) })
+		if err := keyFor(gatewayv1alpha1.APIKeyParent{IDRef: &gatewayv1alpha1.Reference{Name: "api"}}); err != nil {
+			t.Errorf("a key for the tenant's own API is refused: %v", err)
+		}
 
 		if err := created(func(resource.Managed) {})(); err != nil {
 			t.Errorf("an ordinary subscription is refused: %v", err)

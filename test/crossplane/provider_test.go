@@ -35,6 +35,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
 const (
@@ -89,12 +90,11 @@ func TestProvider(t *testing.T) {
 		return found
 	}
 	managed := []string{"SubscriptionPlan", "RestApi", "Subscription"}
-	const (
-		apis          = "restapis.gateway.apiplatform.crossplane.io"
-		templates     = "llmprovidertemplates.gateway.apiplatform.crossplane.io"
-		plans         = "subscriptionplans.gateway.apiplatform.crossplane.io"
-		subscriptions = "subscriptions.gateway.apiplatform.crossplane.io"
-	)
+	const apis = "restapis.gateway.apiplatform.crossplane.io"
+	var definitions []string
+	for _, plural := range kinds.Managed() {
+		definitions = append(definitions, plural+".gateway.apiplatform.crossplane.io")
+	}
 	pid := 0
 
 	// An API refers to a plan, of a kind that is not there yet.
@@ -119,7 +119,7 @@ spec:
 		w.play("docs/install.md#set-the-cluster-id")
 		w.play("docs/install.md#install-with-crossplane")
 		w.play("docs/install.md#check-the-installation")
-		if diff := cmp.Diff([]string{templates, apis, plans, subscriptions}, w.names(mrdKind)); diff != "" {
+		if diff := cmp.Diff(definitions, w.names(mrdKind)); diff != "" {
 			w.t.Errorf("definitions of managed resources: -want, +got:\n%s", diff)
 		}
 		w.eventually("there are CRDs of what is on, and of no more", func() error {
@@ -280,7 +280,7 @@ spec:
 		w.play("docs/install.md#install-with-crossplane")
 		w.eventually("all kinds are there anew", func() error {
 			crds := w.crds()
-			if len(crds) != 7 {
+			if len(crds) != len(kinds.Configs())+len(definitions) {
 				return fmt.Errorf("there are %v", crds)
 			}
 			for _, crd := range crds {

@@ -208,6 +208,23 @@ func TestHealth(t *testing.T) {
 		return ready(c) && c["Drifted"] == nil && says("Applied", "True", "Applied")(c)
 	}), "Healthy", "Current", ""})
 
+	// Flux needs a check for each kind; without one it would not fail.
+	withReason := func(kind, reason string) map[string]any {
+		o := named(kind, "any")
+		o.Object["spec"] = map[string]any{"forProvider": map[string]any{}}
+		o.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "Applied", "status": "False", "reason": reason, "message": ""}}}
+		o.SetGeneration(1)
+		return o.Object
+	}
+	for _, kind := range managedKinds() {
+		all = append(all, want{kind + " refused", withReason(kind, "Refused"), "Degraded", "Failed", ""})
+	}
+	all = append(all,
+		want{"A missing Secret", withReason("LlmProvider", "ValueSecretMissing"), "Progressing", "InProgress", ""},
+		want{"A missing parent", withReason("ApiKey", "ParentMissing"), "Progressing", "InProgress", ""},
+		want{"An expired certificate", withReason("Certificate", "CertificateExpired"), "Degraded", "Failed", ""},
+	)
+
 	// There is no Crossplane here. An access stays Ready while its gateway cannot be reached.
 	access := func(suspended bool, state, applied, reason string) map[string]any {
 		return map[string]any{

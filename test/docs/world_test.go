@@ -25,6 +25,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -42,6 +43,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
@@ -56,12 +58,16 @@ const (
 	settles = 30 * time.Second
 )
 
-// held are the kinds of what is at a gateway, in an order in which they can be deleted;
-// configs those of how one is reached.
-var (
-	held    = []string{"ApiKey", "Certificate", "Subscription", "RestApi", "SubscriptionPlan", "Mcp", "LlmProxy", "LlmProvider", "LlmProviderTemplate", "ManagedSecret"}
-	configs = []string{"ClusterProviderConfig", "ProviderConfig"}
-)
+// managedKinds are the kinds of the managed resources, in an order in which they can be deleted.
+func managedKinds() (all []string) {
+	for _, kind := range slices.Backward(gateway.ManagedKinds()) {
+		all = append(all, string(kind))
+	}
+	return all
+}
+
+// configs are the kinds of provider configs.
+var configs = []string{"ClusterProviderConfig", "ProviderConfig"}
 
 // A world is a sandbox as a reader has it, and what some pages need beside it.
 type world struct {
@@ -228,7 +234,7 @@ func (w *world) clean(ctx context.Context) error {
 	if err := w.gone(ctx, []schema.GroupVersionKind{admission.WithKind("ValidatingAdmissionPolicyBinding"), admission.WithKind("ValidatingAdmissionPolicy")}); err != nil {
 		return err
 	}
-	if err := w.gone(ctx, ours(held, group)); err != nil {
+	if err := w.gone(ctx, ours(managedKinds(), group)); err != nil {
 		return err
 	}
 	if err := w.gone(ctx, ours(configs, configGroup)); err != nil {

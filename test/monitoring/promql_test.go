@@ -29,9 +29,9 @@ import (
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 )
 
@@ -118,7 +118,8 @@ func mistaken(t *testing.T, expr string) []string {
 		}
 	}
 	var of [][]string
-	for _, gvk := range []schema.GroupVersionKind{v1alpha1.RestApiGroupVersionKind, v1alpha1.SubscriptionPlanGroupVersionKind, v1alpha1.SubscriptionGroupVersionKind, v1alpha1.LlmProviderTemplateGroupVersionKind} {
+	for _, kind := range gateway.ManagedKinds() {
+		gvk := v1alpha1.SchemeGroupVersion.WithKind(string(kind))
 		of = append(of, []string{gvk.String(), managed.ControllerName(gvk.GroupKind().String())})
 	}
 	var out []string
@@ -195,8 +196,8 @@ func TestMistaken(t *testing.T) {
 	}{
 		"Fine":       {reason: "All of it is there.", expr: `a{outcome=~"throttled|held_off",gvk=~"gateway[.]apiplatform.*",controller=~"managed/.*crossplane.io"}`},
 		"Outcome":    {reason: "There is no such outcome.", expr: `a{outcome=~"throttled|slow"}`, want: 1},
-		"GVK":        {reason: "There is another slash.", expr: `a{gvk=~"gateway/.*"}`, want: 4},
-		"Controller": {reason: "That is one of them.", expr: `a{controller="managed/subscription.gateway.apiplatform.crossplane.io"}`, want: 3},
+		"GVK":        {reason: "There is another slash.", expr: `a{gvk=~"gateway/.*"}`, want: len(gateway.ManagedKinds())},
+		"Controller": {reason: "That is one of them.", expr: `a{controller="managed/subscription.gateway.apiplatform.crossplane.io"}`, want: len(gateway.ManagedKinds()) - 1},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

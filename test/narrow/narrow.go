@@ -25,8 +25,11 @@ package narrow
 import (
 	"net/http"
 	"regexp"
+	"strings"
 
 	"k8s.io/client-go/rest"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
 // Label names the namespace that an object of the cluster belongs to.
@@ -35,7 +38,7 @@ const Label = "test-namespace"
 // namespaced and clustered are the paths at which a provider lists and watches all there
 // is of a kind.
 var (
-	namespaced = regexp.MustCompile(`^/(?:api|apis/[^/]+)/[^/]+/(secrets|apikeys|certificates|llmproviders|llmprovidertemplates|llmproxies|managedsecrets|mcps|restapis|subscriptionplans|subscriptions|providerconfigs|providerconfigusages)$`)
+	namespaced = regexp.MustCompile(`^/(?:api|apis/[^/]+)/[^/]+/(secrets|providerconfigs|providerconfigusages|` + strings.Join(kinds.Managed(), "|") + `)$`)
 	clustered  = regexp.MustCompile(`^/apis/[^/]+/[^/]+/clusterproviderconfigs$`)
 )
 

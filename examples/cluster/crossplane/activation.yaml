@@ -6,3 +6,12 @@ spec:
   activate:
   - restapis.gateway.apiplatform.crossplane.io
   - subscriptionplans.gateway.apiplatform.crossplane.io
+  # The other kinds:
+  # - apikeys.gateway.apiplatform.crossplane.io
+  # - certificates.gateway.apiplatform.crossplane.io
+  # - llmproviders.gateway.apiplatform.crossplane.io
+  # - llmprovidertemplates.gateway.apiplatform.crossplane.io
+  # - llmproxies.gateway.apiplatform.crossplane.io
+  # - managedsecrets.gateway.apiplatform.crossplane.io
+  # - mcps.gateway.apiplatform.crossplane.io
+  # - subscriptions.gateway.apiplatform.crossplane.io

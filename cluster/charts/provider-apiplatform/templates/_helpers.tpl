@@ -105,3 +105,16 @@ change here. */ -}}
 {{- end }}
 {{- end }}
 {{- end }}
+
+{{/* The plurals of the managed resources as a JSON list, from the names of their CRDs' files.
+Takes a dict with root, and optionally a subresource and a plural to leave out (except). */}}
+{{- define "provider-apiplatform.managedResources" -}}
+{{- $resources := list }}
+{{- range $path, $_ := .root.Files.Glob "files/crds/gateway.*.yaml" }}
+{{- $plural := $path | trimSuffix ".yaml" | splitList "_" | last }}
+{{- if ne $plural (default "" $.except) }}
+{{- $resources = append $resources (list $plural $.subresource | compact | join "/") }}
+{{- end }}
+{{- end }}
+{{- toJson $resources }}
+{{- end }}

@@ -17,7 +17,7 @@ rules:
   resources: [providerconfigs, clusterproviderconfigs, providerconfigusages]
   verbs: [get, list, watch]
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
+  resources: {{ include "provider-apiplatform.managedResources" (dict "root" $) }}
   verbs: [get, list, watch]
 # For the finalizer that protects a ClusterProviderConfig in use.
 - apiGroups: [apiplatform.crossplane.io]
@@ -59,15 +59,15 @@ rules:
   verbs: [create, update]
 # Only v0.1.0 needs update here; later versions patch.
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
+  resources: {{ include "provider-apiplatform.managedResources" (dict "root" $) }}
   verbs: [update, patch]
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [llmprovidertemplates/status, restapis/status, subscriptionplans/status, subscriptions/status]
+  resources: {{ include "provider-apiplatform.managedResources" (dict "root" $ "subresource" "status") }}
   verbs: [update, patch]
 # Never written. With OwnerReferencesPermissionEnforcement, as on OpenShift, the provider
 # needs this permission to create objects that managed resources own.
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [llmprovidertemplates/finalizers, restapis/finalizers, subscriptionplans/finalizers, subscriptions/finalizers]
+  resources: {{ include "provider-apiplatform.managedResources" (dict "root" $ "subresource" "finalizers") }}
   verbs: [update]
 # Connection Secrets.
 - apiGroups: [""]

@@ -16,14 +16,15 @@ metadata:
     {{- end }}
 rules:
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
+  resources: {{ include "provider-apiplatform.managedResources" (dict "root" $) }}
   verbs: [get, list, watch]
 - apiGroups: [apiplatform.crossplane.io]
   resources: [providerconfigs, providerconfigusages]
   verbs: [get, list, watch]
 {{- if ne $role "view" }}
+# Every API on a gateway trusts its Certificates, so no tenant may write them.
 - apiGroups: [gateway.apiplatform.crossplane.io]
-  resources: [llmprovidertemplates, restapis, subscriptionplans, subscriptions]
+  resources: {{ include "provider-apiplatform.managedResources" (dict "root" $ "except" "certificates") }}
   verbs: [create, update, patch, delete, deletecollection]
 {{- end }}
 {{- if eq $role "admin" }}
