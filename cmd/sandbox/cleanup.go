@@ -37,9 +37,9 @@ func (t *scenario) cleanUp(ctx context.Context, n *runner) error {
 	defer cancel()
 	err := n.run(ctx, []step{{name: "Clean up the gateway", report: func(ctx context.Context) ([]string, error) {
 		kept, err := t.box.CleanUp(ctx)
-		lines := []string{"gateway: the APIs, plans and subscriptions that the sandbox's objects created are deleted"}
+		lines := []string{"gateway: the objects that the sandbox's resources created are deleted"}
 		for _, name := range kept {
-			lines = append(lines, "gateway: left what "+name+" had imported or adopted")
+			lines = append(lines, "gateway: left what "+name+" may have imported or adopted")
 		}
 		return lines, err
 	}}})

@@ -98,6 +98,10 @@ func origin(mg *unstructured.Unstructured) v1alpha1.Origin {
 }
 
 func wasThereBefore(mg *unstructured.Unstructured) bool {
+	// An ApiKey reports no origin, and any key with a value of the user's own may be an import.
+	if _, mayBeImport, _ := unstructured.NestedMap(mg.Object, "spec", "forProvider", "apiKeySecretRef"); mayBeImport {
+		return true
+	}
 	return origin(mg) == v1alpha1.OriginImported || origin(mg) == v1alpha1.OriginAdopted
 }
 
