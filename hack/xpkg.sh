@@ -46,7 +46,7 @@ build_packages() {
     "${build[@]}" --meta package/crossplane.yaml --binary "$tmp/linux/$arch/provider" --objects package/crds \
       --examples examples/quickstart --examples examples/providerconfig --examples examples/restapi \
       --examples examples/subscription --examples examples/subscriptionplan --examples examples/llmprovidertemplate \
-      --examples examples/apikey --examples examples/certificate --examples examples/managedsecret --examples examples/ai-gateway
+      --examples examples/apikey --examples examples/certificate --examples examples/managedsecret --examples examples/ai-gateway --examples examples/mcp
     "${build[@]}" --meta package/function/crossplane.yaml --binary "$tmp/linux/$arch/function-apiplatform" --objects package/function
   done
   "${build[@]}" --meta "$2/crossplane.yaml" --objects "$2" --examples examples/access
