@@ -65,13 +65,15 @@ func (g *Gateway) ObserveCertificates(ctx context.Context, l ReadOptions) ([]gat
 
 // CreateCertificate uploads a bundle.
 func (g *Gateway) CreateCertificate(ctx context.Context, w gateway.CertificateWrite) (*gateway.Certificate, error) {
-	defer g.writingTrustStore()()
+	done := g.writingTrustStore()
+	defer done()
 	return g.Client.CreateCertificate(ctx, w)
 }
 
 // DeleteCertificate deletes a bundle.
 func (g *Gateway) DeleteCertificate(ctx context.Context, id string) error {
-	defer g.writingTrustStore()()
+	done := g.writingTrustStore()
+	defer done()
 	return g.Client.DeleteCertificate(ctx, id)
 }
 

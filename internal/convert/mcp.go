@@ -22,7 +22,7 @@ import (
 )
 
 // noCredentialHeader takes the place of the credential of an MCP proxy that no longer has one.
-const noCredentialHeader = "X-No-Credential"
+const noCredentialHeader = "X-No-Credential" //nolint:gosec // The name of a header.
 
 // MCP returns the body for a spec. Owner is the value of the owner annotation, if any. The auth has
 // no value yet.

@@ -116,7 +116,8 @@ func (g *Gateway) withKeyParent(kind Kind, next func(keyCall)) http.HandlerFunc 
 func (c keyCall) fail(reason string) {
 	if c.kind == RestAPIs {
 		reason = "internal server error"
-	} else if c.kind == LLMProxies {
+	}
+	if c.kind == LLMProxies {
 		reason = "Failed to " + map[string]string{http.MethodGet: "list API keys", http.MethodPost: "create API key", http.MethodPut: "update API key", http.MethodDelete: "revoke API key"}[c.r.Method]
 	}
 	fail(c.w, http.StatusInternalServerError, reason)

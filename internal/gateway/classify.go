@@ -189,6 +189,8 @@ func conflictSubject(kind Kind, message string) Subject {
 		return SubjectID
 	case KindAPIKey:
 		return SubjectToken
+	case kindWebSubAPI:
+		// It is only listed.
 	case KindSubscription:
 		// The message does not help: a taken ID and a taken token give the same conflict.
 	}

@@ -40,7 +40,7 @@ func (e *environment) startProfiles(ctx context.Context, name string) (stop func
 		return func() error { return nil }, nil
 	}
 	dir := filepath.Join(e.profileDir, name)
-	if err := os.MkdirAll(dir, 0o750); err != nil {
+	if err := os.MkdirAll(dir, 0o750); err != nil { //nolint:gosec // The user names the folder.
 		return nil, errors.Wrap(err, "cannot create the folder of the profiles")
 	}
 	cfg := e.plane.RESTConfig()
@@ -98,7 +98,7 @@ func (t profileTarget) fetch(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer resp.Body.Close() //nolint:errcheck // Only read.
+	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
 		return nil, errors.New(resp.Status)
 	}

@@ -88,7 +88,7 @@ type APIKeyLifetime struct {
 
 // ApiKeyParameters are the definition of an API key on the gateway.
 // +kubebuilder:validation:XValidation:rule="!has(self.expiresAt) || !has(self.expiresIn)",message="at most one of expiresAt and expiresIn may be given"
-type ApiKeyParameters struct {
+type ApiKeyParameters struct { //nolint:revive // Named as the gateway names it.
 	// API, LLM provider or LLM proxy that the key gives access to. The parent needs the
 	// policy api-key-auth, or it admits calls without a key. It cannot be changed while
 	// the key exists.
@@ -124,7 +124,7 @@ type ApiKeyParameters struct {
 }
 
 // ApiKeyObservation is the state of an API key as observed on the gateway.
-type ApiKeyObservation struct {
+type ApiKeyObservation struct { //nolint:revive // Named as the gateway names it.
 	// Name of the key, which is unique within its parent.
 	// +optional
 	ID string `json:"id,omitempty"`
@@ -164,7 +164,7 @@ type ApiKeyObservation struct {
 // An ApiKeySpec is the desired state of an ApiKey.
 // +kubebuilder:validation:XValidation:rule="!has(self.providerConfigRef) || self.providerConfigRef.kind in ['ProviderConfig', 'ClusterProviderConfig']",message="providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig"
 // +kubebuilder:validation:XValidation:rule="has(self.forProvider.apiKeySecretRef) || has(self.writeConnectionSecretToRef) || (has(self.managementPolicies) && !('*' in self.managementPolicies) && !('Create' in self.managementPolicies) && !('Update' in self.managementPolicies))",message="forProvider.apiKeySecretRef must name a Secret with the key's value, or writeConnectionSecretToRef the Secret that a generated value shall be written to"
-type ApiKeySpec struct {
+type ApiKeySpec struct { //nolint:revive // Named as the gateway names it.
 	xpv2.ManagedResourceSpec `json:",inline"`
 
 	// Definition of the key on the gateway. The provider records the key's owner in the
@@ -173,7 +173,7 @@ type ApiKeySpec struct {
 }
 
 // An ApiKeyStatus is the observed state of an ApiKey.
-type ApiKeyStatus struct {
+type ApiKeyStatus struct { //nolint:revive // Named as the gateway names it.
 	xpv2.ManagedResourceStatus `json:",inline"`
 
 	// True once the key exists on the gateway and this resource owns it.
@@ -202,7 +202,7 @@ type ApiKeyStatus struct {
 // +kubebuilder:printcolumn:name="PARENT",type="string",JSONPath=".status.atProvider.parentId"
 // +kubebuilder:printcolumn:name="EXPIRES",type="string",JSONPath=".status.atProvider.expiresAt"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
-type ApiKey struct {
+type ApiKey struct { //nolint:revive // Named as the gateway names it.
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
@@ -222,7 +222,7 @@ func (mg *ApiKey) SetLastHandledReconcileAt(token string) {
 
 // ApiKeyList is a list of ApiKeys.
 // +kubebuilder:object:root=true
-type ApiKeyList struct {
+type ApiKeyList struct { //nolint:revive // Named as the gateway names it.
 	metav1.TypeMeta `json:",inline"`
 	metav1.ListMeta `json:"metadata,omitempty"`
 
@@ -231,8 +231,8 @@ type ApiKeyList struct {
 
 // Kind, and group, version and kind, of an ApiKey.
 var (
-	ApiKeyKind             = reflect.TypeFor[ApiKey]().Name()
-	ApiKeyGroupVersionKind = SchemeGroupVersion.WithKind(ApiKeyKind)
+	ApiKeyKind             = reflect.TypeFor[ApiKey]().Name()        //nolint:revive // Named as the gateway names it.
+	ApiKeyGroupVersionKind = SchemeGroupVersion.WithKind(ApiKeyKind) //nolint:revive // Named as the gateway names it.
 )
 
 func init() {

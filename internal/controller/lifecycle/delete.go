@@ -56,8 +56,9 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 		return kind.RecordDeleted(ctx, e.Kube, mg)
 	}
 	if err != nil || pending(s.attempt) {
-		// A 404 may be a database failure, and a pending create may still take effect.
-		return nil //nolint:nilerr // The next reconcile reads the gateway.
+		// A 404 may be a database failure, and a pending create may still take effect. The next
+		// reconcile reads the gateway.
+		return nil
 	}
 	if err := e.removeCompanions(ctx, mg); err != nil {
 		return err

@@ -89,10 +89,10 @@ func TestOneRequestPerChange(t *testing.T) {
 			w.wantRequests("reactivation", "GET", "PUT")
 
 			w.remove("s")
-			defer w.h.Intercept(interceptor.Funcs{SubResourceUpdate: func(context.Context, client.Client, string, client.Object, ...client.SubResourceUpdateOption) error {
+			w.h.Intercept(interceptor.Funcs{SubResourceUpdate: func(context.Context, client.Client, string, client.Object, ...client.SubResourceUpdateOption) error {
 				t.Error("status is written for a resource that is about to go")
 				return nil
-			}})()
+			}})
 			w.wantRequests("deletion", "DELETE")
 			if w.stored("s") != nil || len(w.Subscriptions()) > 0 {
 				t.Error("one reconcile did not finish the deletion")

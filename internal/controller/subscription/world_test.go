@@ -360,12 +360,13 @@ func (w *world) reconcile(name string) (*v1alpha1.Subscription, error) {
 // has the acknowledged create, and not yet the subscription.
 func (w *world) reconcileUnread(name string) (*v1alpha1.Subscription, error) {
 	w.t.Helper()
-	defer w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+	stop := w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 		if _, isConfig := o.(*configv1alpha1.ClusterProviderConfig); isConfig && baselineOf(w.t, w.stored(name)) != nil {
 			return kerrors.NewServiceUnavailable("oops")
 		}
 		return c.Get(ctx, key, o, opts...)
-	}})()
+	}})
+	defer stop()
 	return w.reconcile(name)
 }
 
