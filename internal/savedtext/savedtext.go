@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package savedtext reads the values of Secrets and ConfigMaps as editors and shells save them. It
-// removes accidental additions, such as a trailing newline or a byte order mark, and reports damage
-// that it cannot repair.
+// Package savedtext reads files and the values of Secrets and ConfigMaps as editors and shells save
+// them. It removes accidental additions, such as a trailing newline or a byte order mark, and
+// reports damage that it cannot repair.
 //
 // Every error starts with "it" for the value, says what to do, and quotes nothing of the value.
 package savedtext
@@ -53,9 +53,48 @@ func Text(raw string) (string, error) {
 	return strings.ReplaceAll(text, "\r\n", "\n"), nil
 }
 
-// decode converts UTF-16 to UTF-8. It leaves other bytes as they are, since a password need not
-// be UTF-8.
+// File returns the text of a file with LF line ends. Unlike Text it keeps the white space at both
+// ends, on which line numbers and YAML depend. If the file is not UTF-8, File returns the text
+// before the first bad byte with the error.
+func File(raw string) (string, error) {
+	text, err := fromUTF16(raw)
+	if err != nil {
+		return "", err
+	}
+	text = strings.TrimLeftFunc(strings.TrimPrefix(text, bomMisread), isInvisible)
+	// The last pair is for files that were joined with cat, each with its byte order mark.
+	for _, pair := range [][2]string{{"\r\r\n", "\n"}, {"\r\n", "\n"}, {"\r", "\n"}, {"\n\ufeff", "\n"}} {
+		text = strings.ReplaceAll(text, pair[0], pair[1])
+	}
+	if utf8.ValidString(text) {
+		return text, nil
+	}
+	end := 0
+	for {
+		r, size := utf8.DecodeRuneInString(text[end:])
+		if r == utf8.RuneError && size == 1 {
+			return text[:end], Suspect(text)
+		}
+		end += size
+	}
+}
+
+// decode returns a value without the padding at its ends.
 func decode(raw string) (string, error) {
+	text, err := fromUTF16(raw)
+	if err != nil {
+		return "", err
+	}
+	text = strings.TrimFunc(strings.TrimPrefix(text, bomMisread), isPadding)
+	if text == "" {
+		return "", ErrBlank
+	}
+	return text, nil
+}
+
+// fromUTF16 converts UTF-16 to UTF-8. It leaves other bytes as they are, since a password need not
+// be UTF-8.
+func fromUTF16(raw string) (string, error) {
 	text := raw
 	if order := byteOrder(raw); order != nil {
 		units := make([]uint16, 0, len(raw)/2)
@@ -70,10 +109,6 @@ func decode(raw string) (string, error) {
 	}
 	if strings.ContainsRune(text, 0) {
 		return "", errors.New("it contains a NUL byte, so it is binary, UTF-32 or partly UTF-16; save it as UTF-8 text")
-	}
-	text = strings.TrimFunc(strings.TrimPrefix(text, bomMisread), isPadding)
-	if text == "" {
-		return "", ErrBlank
 	}
 	return text, nil
 }

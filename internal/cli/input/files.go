@@ -1,0 +1,167 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package input reads the YAML and JSON files that users hand to the plugin, as editors and shells
+// save them. Every error is an *Error with file and line, and quotes no value, which could be a
+// secret. A bad document does not hide the others.
+package input
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"iter"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+)
+
+// The limits on input, which docs/plugin.md states.
+const (
+	// MaxBytes limits the size of a file.
+	MaxBytes = 64 << 20
+	// MaxValues limits the values in a document, and the values that aliases add to a file.
+	MaxValues = 1_000_000
+	// MaxDepth limits the nesting of a document.
+	MaxDepth = 100
+)
+
+// Stdin is the path that stands for standard input.
+const Stdin = "-"
+
+// Read yields the objects in files, in folders and on standard input, in order. A list yields its
+// items. Of a folder it reads the .yaml, .yml and .json files at any depth, except hidden ones.
+func Read(paths []string, stdin io.Reader) iter.Seq2[*Document, error] {
+	return func(yield func(*Document, error) bool) {
+		seen := map[string]bool{}
+		for _, path := range paths {
+			files, errs := list(path)
+			for _, err := range errs {
+				if !yield(nil, err) {
+					return
+				}
+			}
+			for _, file := range files {
+				if seen[filepath.Clean(file)] {
+					continue
+				}
+				seen[filepath.Clean(file)] = true
+				for doc, err := range ReadFile(file, stdin) {
+					if !yield(doc, err) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+// ReadFile yields the objects in one file, or on standard input.
+func ReadFile(path string, stdin io.Reader) iter.Seq2[*Document, error] {
+	return func(yield func(*Document, error) bool) {
+		text, err := Text(path, stdin)
+		if err != nil {
+			yield(nil, err)
+			return
+		}
+		Parse(name(path), text)(yield)
+	}
+}
+
+// Text returns the text of a file, or of standard input, as UTF-8 with LF line ends.
+func Text(path string, stdin io.Reader) (string, error) {
+	var raw strings.Builder
+	from := stdin
+	if path != Stdin {
+		file, err := os.Open(path) //nolint:gosec // The user names the file.
+		if err != nil {
+			return "", fileError(path, err)
+		}
+		defer file.Close() //nolint:errcheck // The file is only read.
+		if info, err := file.Stat(); err == nil {
+			if info.Size() > MaxBytes {
+				return "", tooLarge(path)
+			}
+			raw.Grow(int(info.Size()))
+		}
+		from = file
+	}
+	if _, err := io.Copy(&raw, io.LimitReader(from, MaxBytes+1)); err != nil {
+		return "", fileError(path, err)
+	}
+	if raw.Len() > MaxBytes {
+		return "", tooLarge(path)
+	}
+	text, err := savedtext.File(raw.String())
+	if err != nil {
+		return "", &Error{File: name(path), Line: 1 + strings.Count(text, "\n"), Cause: err.Error()}
+	}
+	return text, nil
+}
+
+// list returns the files that a path stands for, sorted.
+func list(path string) (files []string, errs []error) {
+	if info, err := os.Stat(path); path == Stdin || err != nil || !info.IsDir() {
+		return []string{path}, nil
+	}
+	// The separator makes WalkDir follow a path that is a link to a folder.
+	root := path + string(filepath.Separator)
+	_ = filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			errs = append(errs, fileError(file, err))
+		case file != root && strings.HasPrefix(entry.Name(), "."):
+			if entry.IsDir() {
+				return filepath.SkipDir
+			}
+		case slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(file))):
+			// Opening a pipe would wait for ever. A broken link is reported when it is read.
+			if info, err := os.Stat(file); err != nil || info.Mode().IsRegular() {
+				files = append(files, file)
+			}
+		}
+		return nil
+	})
+	if len(files)+len(errs) == 0 {
+		errs = append(errs, &Error{File: path, Cause: "the folder has no .yaml, .yml or .json file"})
+	}
+	return files, errs
+}
+
+func name(path string) string {
+	if path == Stdin {
+		return "standard input"
+	}
+	return path
+}
+
+func tooLarge(path string) error {
+	return &Error{File: name(path), Cause: fmt.Sprintf("it is larger than the limit of %d MiB; split it into several files", MaxBytes>>20)}
+}
+
+func fileError(path string, err error) error {
+	if strings.Contains(path, "://") {
+		return &Error{File: "the URL", Cause: "only files are read; download the document, or pipe it to standard input"}
+	}
+	if cause, ok := errors.AsType[*fs.PathError](err); ok {
+		err = cause.Err
+	}
+	return &Error{File: name(path), Cause: err.Error()}
+}
