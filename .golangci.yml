@@ -214,6 +214,22 @@ linters:
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/function
               desc: the function is a program of its own
+        nothing-imports-the-plugin:
+          list-mode: lax
+          files: [$all, "!**/internal/cli/**", "!**/cmd/kubectl-apiplatform/**", "!$test"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/cli
+              desc: the plugin is a program of its own
+            - pkg: github.com/getkin/kin-openapi
+              desc: only the plugin reads OpenAPI documents
+        the-plugin-has-no-controllers:
+          list-mode: lax
+          files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!$test"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
+              desc: code that the plugin shares with controllers belongs in internal/convert
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/emulator
+              desc: only the sandbox and tests use the emulator
         protocol-buffers-stay-at-the-door:
           list-mode: lax
           files: ["**/internal/function/**", "!**/internal/function/function.go", "!**/internal/function/lookup.go", "!$test"]

@@ -17,7 +17,6 @@ limitations under the License.
 package connection
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"fmt"
@@ -159,7 +158,7 @@ func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config)
 		p.endpoints[m.endpoint] = state
 	}
 	e.health.setEndpoint(m.endpoint.String())
-	timeout := cmp.Or(max(s.timeout(), 0), gateway.DefaultTimeout)
+	timeout := s.timeoutOrDefault()
 	l := &gate{
 		pool: p, ref: s.ref, endpoint: state, health: e.health,
 		breaker:   &breaker{now: p.o.Now, random: p.o.Random},
@@ -175,10 +174,14 @@ func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config)
 }
 
 func (p *Pool) clientOptions(l *gate, s settings, m clientConfig) gateway.Options {
-	o := gateway.Options{
-		Endpoint: m.endpoint, Transport: l.transport, Gate: l, Timeout: s.timeout(),
-		UserAgent: p.o.UserAgent, Now: p.o.Now,
-	}
+	o := authorizedOptions(s, m, l.tokens)
+	o.Transport, o.Gate, o.UserAgent, o.Now = l.transport, l, p.o.UserAgent, p.o.Now
+	return o
+}
+
+// authorizedOptions returns a client's endpoint, timeout and credentials. Tokens is only for OAuth2.
+func authorizedOptions(s settings, m clientConfig, tokens *tokenSource) gateway.Options {
+	o := gateway.Options{Endpoint: m.endpoint, Timeout: s.timeout()}
 	if m.secret != "" {
 		o.Secrets = []gateway.Secret{m.secret}
 	}
@@ -194,7 +197,7 @@ func (p *Pool) clientOptions(l *gate, s settings, m clientConfig) gateway.Option
 			return nil
 		})
 	case v1alpha1.CredentialsOAuth2ClientCredentials:
-		o.Authorizer = l.tokens
+		o.Authorizer = tokens
 	case v1alpha1.CredentialsNone:
 	}
 	return o

@@ -17,6 +17,7 @@ limitations under the License.
 package connection
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -28,6 +29,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // Default keys.
@@ -198,6 +200,10 @@ func (s settings) timeout() time.Duration {
 		return 0
 	}
 	return s.connection.Timeout.Duration
+}
+
+func (s settings) timeoutOrDefault() time.Duration {
+	return cmp.Or(max(s.timeout(), 0), gateway.DefaultTimeout)
 }
 
 func (s settings) maxConcurrentRequests() int {

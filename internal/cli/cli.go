@@ -1,0 +1,32 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package cli
+
+import (
+	"context"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+)
+
+// commands are listed by --help in this order.
+type commands struct {
+}
+
+// Run runs the plugin, and returns its exit code.
+func Run(ctx context.Context, p command.Process) int {
+	return command.Run(ctx, &commands{}, p)
+}
