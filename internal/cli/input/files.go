@@ -81,13 +81,12 @@ func ReadFile(path string, stdin io.Reader) iter.Seq2[*Document, error] {
 			yield(nil, err)
 			return
 		}
-		Parse(name(path), text)(yield)
+		Parse(Name(path), text)(yield)
 	}
 }
 
 // Text returns the text of a file, or of standard input, as UTF-8 with LF line ends.
 func Text(path string, stdin io.Reader) (string, error) {
-	var raw strings.Builder
 	from := stdin
 	if path != Stdin {
 		file, err := os.Open(path) //nolint:gosec // The user names the file.
@@ -95,23 +94,21 @@ func Text(path string, stdin io.Reader) (string, error) {
 			return "", fileError(path, err)
 		}
 		defer file.Close() //nolint:errcheck // The file is only read.
-		if info, err := file.Stat(); err == nil {
-			if info.Size() > MaxBytes {
-				return "", tooLarge(path)
-			}
-			raw.Grow(int(info.Size()))
+		if info, err := file.Stat(); err == nil && info.Size() > MaxBytes {
+			return "", tooLarge(path)
 		}
 		from = file
 	}
-	if _, err := io.Copy(&raw, io.LimitReader(from, MaxBytes+1)); err != nil {
+	raw, err := io.ReadAll(io.LimitReader(from, MaxBytes+1))
+	if err != nil {
 		return "", fileError(path, err)
 	}
-	if raw.Len() > MaxBytes {
+	if len(raw) > MaxBytes {
 		return "", tooLarge(path)
 	}
-	text, err := savedtext.File(raw.String())
+	text, err := savedtext.File(string(raw))
 	if err != nil {
-		return "", &Error{File: name(path), Line: 1 + strings.Count(text, "\n"), Cause: err.Error()}
+		return "", &Error{File: Name(path), Line: 1 + strings.Count(text, "\n"), Cause: err.Error()}
 	}
 	return text, nil
 }
@@ -145,7 +142,8 @@ func list(path string) (files []string, errs []error) {
 	return files, errs
 }
 
-func name(path string) string {
+// Name returns how messages name a path.
+func Name(path string) string {
 	if path == Stdin {
 		return "standard input"
 	}
@@ -153,7 +151,7 @@ func name(path string) string {
 }
 
 func tooLarge(path string) error {
-	return &Error{File: name(path), Cause: fmt.Sprintf("it is larger than the limit of %d MiB; split it into several files", MaxBytes>>20)}
+	return &Error{File: Name(path), Cause: fmt.Sprintf("it is larger than the limit of %d MiB; split it into several files", MaxBytes>>20)}
 }
 
 func fileError(path string, err error) error {
@@ -163,5 +161,5 @@ func fileError(path string, err error) error {
 	if cause, ok := errors.AsType[*fs.PathError](err); ok {
 		err = cause.Err
 	}
-	return &Error{File: name(path), Cause: err.Error()}
+	return &Error{File: Name(path), Cause: err.Error()}
 }
