@@ -20,10 +20,14 @@ import (
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/migrate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/openapi"
 )
 
 // commands are listed by --help in this order.
 type commands struct {
+	Convert migrate.Command `cmd:"" help:"Convert the operator's objects, the gateway's files and ap files to manifests."`
+	OpenAPI openapi.Command `cmd:"" help:"Make a RestApi from an OpenAPI document." name:"openapi"`
 }
 
 // Run runs the plugin, and returns its exit code.

@@ -1,0 +1,174 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package openapi is the command openapi, which makes a RestApi from an OpenAPI document.
+//
+//	command.go     flags, input and output
+//	references.go  checks the document's $refs
+//	document.go    reads the operations, servers and security schemes
+//	restapi.go     builds a new RestApi
+//	into.go        edits the operations of an existing manifest
+package openapi
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/atomicfile"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
+)
+
+// Command is kubectl apiplatform openapi.
+type Command struct {
+	Filename    string `help:"OpenAPI document in YAML or JSON, or - for standard input." placeholder:"FILE" required:"" short:"f" type:"path"`
+	Name        string `help:"Name of the RestApi. Default: from the title, or with --into the file's only RestApi." placeholder:"NAME"`
+	Upstream    string `help:"URL of the backend, with its base path. Default: the document's server." placeholder:"URL" xor:"upstream"`
+	ContextPath string `help:"Path under which the gateway serves the API. Default: a slash and the name." placeholder:"PATH" xor:"context"`
+	Auth        string `default:"none" enum:"none,subscription,api-key" help:"What callers must present: none, subscription or api-key."`
+	Into        string `help:"Replace the operations of the RestApi in this YAML file, and keep everything else." placeholder:"FILE" type:"path" xor:"upstream,context"`
+	DryRun      bool   `help:"With --into, print the result and leave the file as it is."`
+}
+
+// Help is shown by --help.
+func (*Command) Help() string {
+	return `Reads OpenAPI 2.0, 3.0 or 3.1, and never follows a reference to a URL or another file. The gateway does not enforce the document's security schemes, so without --auth the API is open to everybody.
+
+Examples:
+
+	kubectl apiplatform openapi -f petstore.json --auth subscription > petstore.yaml
+	kubectl apiplatform openapi -f petstore.json --upstream http://pets.shop:8080/v2 --context-path /pets
+	kubectl apiplatform openapi -f petstore.json --into petstore.yaml`
+}
+
+// Run converts the document.
+func (c *Command) Run(ctx context.Context, env *command.Env) error {
+	if c.Into != "" && c.Auth != authNone {
+		return errors.New("--into keeps the manifest's policies; leave out --auth, and edit the policies in the file")
+	}
+	if c.Into == input.Stdin {
+		return errors.New("--into needs the path of a file; add --dry-run to print the result")
+	}
+	progress := env.Log.Progress("Reading", 0)
+	d, err := readDocument(c.Filename, env.Stdin)
+	progress.End()
+	if err != nil {
+		return err
+	}
+	for _, w := range d.warnings {
+		env.Log.Warnf("%s", w)
+	}
+	for _, err := range d.errors {
+		env.Log.Errorf("%s", err)
+	}
+	switch {
+	case len(d.operations) == 0:
+		return d.source.Errorf("paths", "the document has no operation that the gateway can serve")
+	case c.Into == "":
+		err = c.print(ctx, env, d)
+	case len(d.errors) > 0:
+		return fmt.Errorf("%s is unchanged, because it would lose the operations that could not be read", c.Into)
+	default:
+		err = c.edit(ctx, env, d)
+	}
+	if err == nil && len(d.errors) > 0 {
+		return command.ErrFindings
+	}
+	return err
+}
+
+// flagFor names the flag that sets a field, for a value that the CRD refuses.
+var flagFor = map[string]string{
+	"metadata.name": "check --name", "metadata.namespace": "check -n", "spec.forProvider.context": "check --context-path",
+	"spec.forProvider.upstream.main.url": "check --upstream", "spec.forProvider.operations": "split the document into several APIs",
+}
+
+func (c *Command) print(ctx context.Context, env *command.Env, d *document) error {
+	api, warnings, err := c.restAPI(d, env.Namespace)
+	if err != nil {
+		return err
+	}
+	if problems := schema.Check(ctx, api); len(problems) > 0 {
+		for _, p := range problems {
+			env.Log.Errorf("%s", d.source.Errorf("", "the RestApi would be refused: %s", strings.TrimSuffix(p.String()+"; "+flagFor[p.Field], "; ")))
+		}
+		return command.ErrReported
+	}
+	for _, w := range warnings {
+		env.Log.Warnf("%s", w)
+	}
+	var comments []string
+	if open := openness(api, d); open != "" {
+		env.Log.Warnf("%s Pass --auth subscription or --auth api-key, or add an authentication policy.", open)
+		comments = append(comments, open)
+	}
+	return manifest.Write(env.Stdout, api, comments...)
+}
+
+const byteOrderMark = "\ufeff"
+
+func (c *Command) edit(ctx context.Context, env *command.Env, d *document) error {
+	text, err := input.Text(c.Into, nil)
+	if err != nil {
+		return err
+	}
+	e, err := replaceOperations(ctx, c.Into, text, c.Name, d.operations)
+	if err != nil {
+		return err
+	}
+	if c.DryRun {
+		_, err = fmt.Fprint(env.Stdout, e.text)
+	} else if e.text != text {
+		err = save(c.Into, e.text)
+	}
+	if err != nil {
+		return fmt.Errorf("cannot write %s: %w", c.Into, err)
+	}
+	for _, dropped := range e.dropped {
+		env.Log.Warnf("%s", dropped)
+	}
+	env.Log.Infof("Operations of %s %q: %d kept, %d added, %d dropped.", v1alpha1.RestApiKind, e.api.Name, e.kept, e.added, len(e.dropped))
+	if open := openness(e.api, d); open != "" {
+		env.Log.Warnf("%s Add an authentication policy, such as subscription-validation, to %s.", open, c.Into)
+	}
+	return nil
+}
+
+// save keeps the file's mode, line ends and UTF-8 byte order mark, so that a diff shows only the edit.
+func save(path, text string) error {
+	info, err := os.Stat(path)
+	if err != nil {
+		return err
+	}
+	old, err := os.ReadFile(path) //nolint:gosec // The user names the file.
+	if err != nil {
+		return err
+	}
+	if bytes.Contains(old, []byte("\r\n")) {
+		text = strings.ReplaceAll(text, "\n", "\r\n")
+	}
+	if bytes.HasPrefix(old, []byte(byteOrderMark)) {
+		text = byteOrderMark + text
+	}
+	return atomicfile.Replace(path, []byte(text), info.Mode().Perm())
+}
