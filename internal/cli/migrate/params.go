@@ -19,18 +19,14 @@ package migrate
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
-
-// secretWords matches the names of parameters and headers that usually hold a secret. Policies have
-// no schema that could tell.
-var secretWords = regexp.MustCompile(`(?i)(password|passphrase|secret|token|credentials?|authorization|(api|access|private|secret)[-_]?key)$`)
 
 // params converts a policy's free-form parameters. The value is that of the parameter name, and
 // secret says whether text in it belongs in a Secret.
@@ -40,10 +36,10 @@ func (o *object) params(n *yaml.Node, path, name string, secret bool) any {
 		return o.valueFrom(input.Field(n, "valueFrom"), join(path, "valueFrom"), name, secret)
 	case n.Kind == yaml.MappingNode:
 		// As in {name: Authorization, value: …} and in clientSecret: {value: …}.
-		secretValue := secret || secretWords.MatchString(textOf(n, "name")) || secretWords.MatchString(textOf(n, "header"))
+		secretValue := secret || manifest.NamesSecret(textOf(n, "name")) || manifest.NamesSecret(textOf(n, "header"))
 		out := fields{}
 		for field, value := range input.Fields(n) {
-			out[field.Value] = o.params(value, join(path, field.Value), field.Value, secretWords.MatchString(field.Value) || secretValue && field.Value == "value")
+			out[field.Value] = o.params(value, join(path, field.Value), field.Value, manifest.NamesSecret(field.Value) || secretValue && field.Value == "value")
 		}
 		return out
 	case n.Kind == yaml.SequenceNode:
@@ -61,6 +57,9 @@ func (o *object) params(n *yaml.Node, path, name string, secret bool) any {
 	}
 	if text, ok := value.(string); ok {
 		return o.textParam(text, path, name, secret)
+	}
+	if secret && n.Tag == "!!int" {
+		o.warn(path, "stays in the manifest, because it is a number; put it in quotes if it is a secret")
 	}
 	return value
 }
