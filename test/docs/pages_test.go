@@ -61,8 +61,12 @@ func TestPages(t *testing.T) {
 			if err := w.quickstart(t.Context()); err != nil {
 				t.Fatal(err)
 			}
-			home := t.TempDir()
-			env := []string{"HOME=" + home, "PATH=" + filepath.Dir(w.kubectl) + string(os.PathListSeparator) + os.Getenv("PATH")}
+			plugin, err := plugin()
+			if err != nil {
+				t.Fatal(err)
+			}
+			path := []string{filepath.Dir(w.kubectl), filepath.Dir(plugin), os.Getenv("PATH")}
+			env := []string{"HOME=" + t.TempDir(), "PATH=" + strings.Join(path, string(os.PathListSeparator))}
 			for k, v := range w.environment(t, p.With) {
 				env = append(env, k+"="+v)
 			}

@@ -99,20 +99,25 @@ func run(m *testing.M) int {
 	return code
 }
 
-// provider is the path of the provider's binary, which is built once.
-var provider = sync.OnceValues(func() (string, error) {
+// The paths of the binaries, which are built once.
+var (
+	provider = sync.OnceValues(func() (string, error) { return build("provider") })
+	plugin   = sync.OnceValues(func() (string, error) { return build("kubectl-apiplatform") })
+)
+
+func build(command string) (string, error) {
 	dir, err := controlplane.FindRoot()
 	if err != nil {
 		return "", err
 	}
-	binary := filepath.Join(shared.folder, "provider")
-	build := exec.CommandContext(context.Background(), "go", "build", "-o", binary, "./cmd/provider")
+	binary := filepath.Join(shared.folder, command)
+	build := exec.CommandContext(context.Background(), "go", "build", "-o", binary, "./cmd/"+command)
 	build.Dir = dir
 	if out, err := build.CombinedOutput(); err != nil {
-		return "", errors.Wrapf(err, "cannot build the provider: %s", out)
+		return "", errors.Wrapf(err, "cannot build %s: %s", command, out)
 	}
 	return binary, nil
-})
+}
 
 // theWorld of all tests.
 func theWorld(t *testing.T) *world {

@@ -52,6 +52,7 @@ func inUTF16(order binary.AppendByteOrder, text string) string {
 	return string(raw)
 }
 
+// contract: F1
 func TestSavedFormsGiveTheSameObjects(t *testing.T) {
 	const (
 		clean = "kind: A\nspec: {count: 2, open: true}\n---\nkind: B\ntext: |\n  é/😀\n"
@@ -79,6 +80,7 @@ func TestSavedFormsGiveTheSameObjects(t *testing.T) {
 	}
 }
 
+// contract: F1
 func TestBadDocumentIsReportedAndOthersAreRead(t *testing.T) {
 	bomb := "a0: &a0 [x, x, x, x, x, x, x, x, x]\n"
 	for i := 1; i < 30; i++ {

@@ -81,6 +81,7 @@ func source(kind, name, spec string) string {
 	return fmt.Sprintf("---\napiVersion: %s/v1\nkind: %s\nmetadata: {name: %s}\nspec: %s\n", sourceGroup, kind, name, spec)
 }
 
+// contract: F2
 func TestDialects(t *testing.T) {
 	for name, args := range map[string][]string{"operator": nil, "gateway": {"--new", "-n", "shop"}} {
 		dir := t.TempDir()
@@ -117,6 +118,7 @@ func TestManage(t *testing.T) {
 	}
 }
 
+// contract: F3
 func TestRefusalsDoNotStopOtherObjects(t *testing.T) {
 	const mcp = "{displayName: M, version: v1, context: /m, upstream: {url: 'http://m', auth: {type: api-key, header: K%s}}, policies: [{name: p, params: {a: %s}}]}"
 	for name, tc := range map[string]struct{ text, want string }{
@@ -146,6 +148,7 @@ func TestRefusalsDoNotStopOtherObjects(t *testing.T) {
 	}
 }
 
+// contract: F3
 func TestLookup(t *testing.T) {
 	gw, err := emulator.Start(t.Context(), emulator.Options{Generation: emulator.Legacy})
 	if err != nil {
@@ -184,6 +187,7 @@ func TestLookup(t *testing.T) {
 	}
 }
 
+// contract: F2
 func TestSecretsFile(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "secrets.yaml")

@@ -86,6 +86,7 @@ spec:
 	}
 }
 
+// contract: F4
 func TestOpenAPIIsLoud(t *testing.T) {
 	const open = "OPEN TO EVERYBODY: no policy authenticates callers of 3 of 3 operations, such as GET /pets. The gateway does not enforce"
 	document := pets + "security: [{oauth: []}]\n"
@@ -97,6 +98,7 @@ func TestOpenAPIIsLoud(t *testing.T) {
 	}
 }
 
+// contract: F4
 func TestBadDocuments(t *testing.T) {
 	remote := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Error("a reference was followed") }))
 	t.Cleanup(remote.Close)
@@ -142,6 +144,7 @@ func TestBadDocuments(t *testing.T) {
 	}
 }
 
+// contract: F5
 func TestInto(t *testing.T) {
 	const before = `# The shop's API.
 kind: Other
