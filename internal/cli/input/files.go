@@ -87,30 +87,49 @@ func ReadFile(path string, stdin io.Reader) iter.Seq2[*Document, error] {
 
 // Text returns the text of a file, or of standard input, as UTF-8 with LF line ends.
 func Text(path string, stdin io.Reader) (string, error) {
-	from := stdin
-	if path != Stdin {
-		file, err := os.Open(path) //nolint:gosec // The user names the file.
-		if err != nil {
-			return "", fileError(path, err)
-		}
-		defer file.Close() //nolint:errcheck // The file is only read.
-		if info, err := file.Stat(); err == nil && info.Size() > MaxBytes {
-			return "", tooLarge(path)
-		}
-		from = file
-	}
-	raw, err := io.ReadAll(io.LimitReader(from, MaxBytes+1))
+	raw, err := readAll(path, stdin)
 	if err != nil {
 		return "", fileError(path, err)
 	}
-	if len(raw) > MaxBytes {
-		return "", tooLarge(path)
-	}
-	text, err := savedtext.File(string(raw))
+	text, err := savedtext.File(raw)
 	if err != nil {
 		return "", &Error{File: Name(path), Line: 1 + strings.Count(text, "\n"), Cause: err.Error()}
 	}
 	return text, nil
+}
+
+var errTooLarge = fmt.Errorf("it is larger than the limit of %d MiB; split it into several files", MaxBytes>>20)
+
+func readAll(path string, from io.Reader) (string, error) {
+	var raw strings.Builder
+	if path != Stdin {
+		file, err := os.Open(path) //nolint:gosec // The user names the file.
+		if err != nil {
+			return "", err
+		}
+		defer file.Close() //nolint:errcheck // The file is only read.
+		if info, err := file.Stat(); err == nil {
+			if info.Size() > MaxBytes {
+				return "", errTooLarge
+			}
+			raw.Grow(int(info.Size()))
+		}
+		from = file
+	}
+	for chunk := make([]byte, 32<<10); ; {
+		n, err := from.Read(chunk)
+		if raw.Len()+n > MaxBytes {
+			return "", errTooLarge
+		}
+		raw.Grow(n) // Grow doubles the buffer, so a long pipe is copied less often than by Write alone.
+		raw.Write(chunk[:n])
+		if errors.Is(err, io.EOF) {
+			return raw.String(), nil
+		}
+		if err != nil {
+			return "", err
+		}
+	}
 }
 
 // list returns the files that a path stands for, sorted.
@@ -148,10 +167,6 @@ func Name(path string) string {
 		return "standard input"
 	}
 	return path
-}
-
-func tooLarge(path string) error {
-	return &Error{File: Name(path), Cause: fmt.Sprintf("it is larger than the limit of %d MiB; split it into several files", MaxBytes>>20)}
 }
 
 func fileError(path string, err error) error {
