@@ -63,7 +63,7 @@ tools: ## Fetch or build the tools that the tests need
 	@for tool in etcd kube-apiserver kube-controller-manager kubectl promql gitops crane xpkg helm crossplane-core crossplane-cli function-patch-and-transform; do $(TOOL) $$tool >/dev/null; done
 
 .PHONY: build
-build: ## Build the provider, the function and the sandbox into bin/
+build: ## Build the provider, the function, the kubectl plugin and the sandbox into bin/
 	@mkdir -p bin
 	$(GOBUILD) -o bin/ ./cmd/...
 

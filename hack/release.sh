@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds a release and publishes it.
 #
-# usage: hack/release.sh archives FOLDER           binary archives, their SBOMs and checksums.txt
+# usage: hack/release.sh archives FOLDER           binary archives, their SBOMs, a krew manifest and checksums.txt
 #        hack/release.sh build FOLDER REGISTRY     also the roles, and the chart and the packages for REGISTRY
 #        hack/release.sh publish FOLDER REGISTRY   build, then push the packages and the chart
 #
@@ -11,6 +11,7 @@
 # VERSION        vX.Y.Z or vX.Y.Z-pre (archives accepts any version, and defaults to git describe)
 # PLATFORMS      of the archives (default: linux/amd64 linux/arm64 darwin/amd64 darwin/arm64)
 # ARCHITECTURES  of the packages (default: the architectures in PLATFORMS)
+# GITHUB_REPOSITORY  whose release the krew manifest points at (default: crossplane-contrib/provider-apiplatform)
 #
 # REVISION and SOURCE_DATE_EPOCH work as in hack/xpkg.sh.
 set -euo pipefail
@@ -47,7 +48,7 @@ check_arguments() {
 # assets lists the files that this script writes to the current folder, except checksums.txt.
 assets() {
   local file
-  for file in *-apiplatform_*.tar.gz *-apiplatform_*.spdx.json provider-apiplatform-*.tgz apiplatform-roles.yaml; do
+  for file in *-apiplatform_*.tar.gz *-apiplatform_*.spdx.json provider-apiplatform-*.tgz apiplatform-roles.yaml apiplatform.yaml; do
     [[ ! -e $file ]] || echo "$file"
   done
 }
@@ -55,9 +56,46 @@ assets() {
 build_archives() {
   local platform
   for platform in $PLATFORMS; do
-    compile "$platform" ./cmd/provider ./cmd/sandbox
+    compile "$platform" ./cmd/provider ./cmd/sandbox ./cmd/kubectl-apiplatform
     "$xpkg" archive --meta package/crossplane.yaml --version "$VERSION" --revision "$REVISION" --out "$out" \
-      "$tmp/$platform/provider" "$tmp/$platform/sandbox"
+      "$tmp/$platform/provider" "$tmp/$platform/sandbox" "$tmp/$platform/kubectl-apiplatform"
+  done
+}
+
+sha256=(sha256sum)
+command -v sha256sum >/dev/null || sha256=(shasum -a 256)
+
+# krew_manifest prints the manifest with which krew installs the plugin from the archives.
+krew_manifest() {
+  local home=https://github.com/${GITHUB_REPOSITORY:-crossplane-contrib/provider-apiplatform} platform archive sum
+  cat <<END
+apiVersion: krew.googlecontainertools.github.com/v1alpha2
+kind: Plugin
+metadata:
+  name: apiplatform
+spec:
+  version: "$VERSION"
+  homepage: $home
+  shortDescription: Export and preview WSO2 API Platform gateways
+  description: |
+    Exports a WSO2 API Platform gateway as manifests for its Crossplane provider,
+    converts files and OpenAPI documents, previews changes and checks a gateway.
+    It never writes to a gateway or a cluster.
+  platforms:
+END
+  for platform in $PLATFORMS; do
+    archive=provider-apiplatform_${VERSION}_${platform/\//_}.tar.gz
+    sum=$("${sha256[@]}" <"$out/$archive")
+    cat <<END
+  - selector:
+      matchLabels: {os: ${platform%/*}, arch: ${platform#*/}}
+    uri: $home/releases/download/$VERSION/$archive
+    sha256: "${sum%% *}"
+    bin: kubectl-apiplatform
+    files:
+    - {from: kubectl-apiplatform, to: .}
+    - {from: LICENSE, to: .}
+END
   done
 }
 
@@ -97,9 +135,7 @@ build_for_registry() {
 }
 
 write_checksums() {
-  local sum=(sha256sum)
-  command -v sha256sum >/dev/null || sum=(shasum -a 256)
-  (cd "$out" && assets | LC_ALL=C sort | xargs "${sum[@]}" >checksums.txt)
+  (cd "$out" && assets | LC_ALL=C sort | xargs "${sha256[@]}" >checksums.txt)
 }
 
 publish() {
@@ -118,6 +154,7 @@ prepare
 mkdir -p "$out"
 (cd "$out" && assets | xargs rm -f checksums.txt)
 build_archives
+krew_manifest >"$out/apiplatform.yaml"
 [[ $command == archives ]] || build_for_registry
 write_checksums
 [[ $command != publish ]] || publish

@@ -20,14 +20,18 @@ import (
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/export"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/migrate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/openapi"
 )
 
 // commands are listed by --help in this order.
 type commands struct {
+	Export  export.Command  `cmd:"" help:"Write the objects of a gateway as manifests."`
 	Convert migrate.Command `cmd:"" help:"Convert the operator's objects, the gateway's files and ap files to manifests."`
 	OpenAPI openapi.Command `cmd:"" help:"Make a RestApi from an OpenAPI document." name:"openapi"`
+
+	Completion command.Completion `cmd:"" help:"Print a script for shell completion."`
 }
 
 // Run runs the plugin, and returns its exit code.

@@ -31,8 +31,8 @@ limitations under the License.
 //	}
 //
 // Run writes its result to env.Stdout and all else to env.Log. It returns nil, or
-// command.ErrFindings for exit code 1, or an error, which is printed and gives exit code 2. The tag
-// type:"path" makes the shell complete file names for a flag.
+// command.ErrFindings for exit code 1, or an error, which is printed and gives exit code 2. The shell
+// completes file names for a flag with type:"path", or with the placeholder FILE or PATH.
 //
 // The commands share these packages:
 //

@@ -17,6 +17,7 @@ limitations under the License.
 package convert
 
 import (
+	"crypto/sha256"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
@@ -98,3 +99,27 @@ func (b Bundle) Resembles(observed gateway.Certificate) bool {
 	return observed.Count == int64(len(b)) && observed.Subject == first.Subject.String() && observed.Issuer == first.Issuer.String() &&
 		offset <= 14*time.Hour && offset%(15*time.Minute) == 0
 }
+
+// maxBundleBase keeps a name within the 255 characters that SQL Server stores.
+const maxBundleBase = 200
+
+// bundleHashes matches the end of a name that BundleName returned.
+var bundleHashes = regexp.MustCompile(`-([0-9a-f]{16})-[0-9a-f]{16}$`)
+
+// BundleName returns the name of a bundle at the gateway. The owner is cluster/namespace/name.
+func BundleName(base, owner string, b Bundle) string {
+	return fmt.Sprintf("%.*s-%s-%s", maxBundleBase, base, BundleOwnerHash(owner), shortHash(b.PEM()))
+}
+
+// BundleOwner returns the hash of the owner in a name, or "" if no Certificate uploaded the bundle.
+func BundleOwner(name string) string {
+	if m := bundleHashes.FindStringSubmatch(name); m != nil {
+		return m[1]
+	}
+	return ""
+}
+
+// BundleOwnerHash returns the hash that the names of an owner's bundles have.
+func BundleOwnerHash(owner string) string { return shortHash(owner) }
+
+func shortHash(s string) string { return fmt.Sprintf("%.8x", sha256.Sum256([]byte(s))) }

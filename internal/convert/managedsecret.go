@@ -30,6 +30,16 @@ const (
 	ownerEnd   = "]"
 )
 
+// OwnSecretPrefix begins the handles of the secrets that belong to one artifact.
+const OwnSecretPrefix = "xp-secret-"
+
+// RetiredDescription marks a secret that was overwritten in place of its deletion.
+const RetiredDescription = "Retired by provider-apiplatform. The value is random. Delete this secret only if no artifact uses it."
+
+// IsRetiredSecret reports whether a detailed secret was overwritten in place of its deletion. Such a secret
+// counts as absent, and a create replaces it.
+func IsRetiredSecret(s *gateway.ManagedSecret) bool { return s.Description == RetiredDescription }
+
 // ManagedSecret returns the body for a spec and the value from its Secret. Owner is the value that
 // an owner annotation would have, if any.
 func ManagedSecret(handle string, p v1alpha1.ManagedSecretParameters, value gateway.Secret, owner string) gateway.ManagedSecretWrite {

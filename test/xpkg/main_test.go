@@ -125,7 +125,7 @@ func command(ctx context.Context, checkout, program string, args ...string) *exe
 	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Dir = checkout
 	cmd.Env = append(os.Environ(), "VERSION="+version, "REVISION="+revision, fmt.Sprintf("SOURCE_DATE_EPOCH=%d", sourceDate.Unix()),
-		"ARCHITECTURES=", "PLATFORMS=", "REGISTRY=", "MAKEFLAGS=")
+		"ARCHITECTURES=", "PLATFORMS=", "REGISTRY=", "MAKEFLAGS=", "GITHUB_REPOSITORY=")
 	return cmd
 }
 
@@ -146,7 +146,7 @@ func writeStubs(dir string) error {
 		return err
 	}
 	errs := []error{writeFile(filepath.Join(dir, "go.mod"), []byte("module example.org/stubs\n\ngo 1.26.0\n"), 0o600)}
-	for _, name := range []string{"provider", "function-apiplatform", "sandbox"} {
+	for _, name := range []string{"provider", "function-apiplatform", "sandbox", "kubectl-apiplatform"} {
 		source := fmt.Appendf(nil, "package main\n\nvar version string\n\nfunc main() { println(%q, version) }\n", name)
 		errs = append(errs, writeFile(filepath.Join(dir, "cmd", name, "main.go"), source, 0o600))
 	}

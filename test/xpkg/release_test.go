@@ -19,6 +19,7 @@ package xpkg
 import (
 	"bytes"
 	"debug/buildinfo"
+	"fmt"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -99,16 +100,29 @@ func TestArchives(t *testing.T) {
 	release(t, stubs, []string{"PLATFORMS=" + linuxHost, "VERSION=v0.0.0"}, "archives", dir)
 	release(t, stubs, []string{"PLATFORMS=" + strings.Join(platforms, " ")}, "archives", dir)
 
-	var assets []string
-	for _, platform := range platforms {
+	assets := []string{"apiplatform.yaml"}
+	var krew map[string]any
+	if err := yaml.UnmarshalStrict(readFile(t, dir, "apiplatform.yaml"), &krew); err != nil {
+		t.Fatal(err)
+	}
+	for i, platform := range platforms {
 		goos, goarch, _ := strings.Cut(platform, "/")
 		base := "provider-apiplatform_" + version + "_" + goos + "_" + goarch
-		assets = append(assets, base+".tar.gz", base+".provider.spdx.json", base+".sandbox.spdx.json")
+		assets = append(assets, base+".tar.gz", base+".provider.spdx.json", base+".sandbox.spdx.json", base+".kubectl-apiplatform.spdx.json")
+		for field, want := range map[string]string{
+			"selector.matchLabels.os": goos, "selector.matchLabels.arch": goarch, "bin": "kubectl-apiplatform",
+			"uri":    "https://github.com/crossplane-contrib/provider-apiplatform/releases/download/" + version + "/" + base + ".tar.gz",
+			"sha256": strings.TrimPrefix(digest(readFile(t, dir, base+".tar.gz")), "sha256:"),
+		} {
+			if got, err := fieldpath.Pave(krew).GetString(fmt.Sprintf("spec.platforms[%d].%s", i, field)); got != want {
+				t.Errorf("the krew manifest has %s %q (%v) for %s, want %q", field, got, err, platform, want)
+			}
+		}
 		files := unpack(t, dir, base+".tar.gz")
-		if diff := cmp.Diff([]string{"LICENSE", "provider", "sandbox"}, slices.Sorted(maps.Keys(files))); diff != "" {
+		if diff := cmp.Diff([]string{"LICENSE", "kubectl-apiplatform", "provider", "sandbox"}, slices.Sorted(maps.Keys(files))); diff != "" {
 			t.Fatalf("%s (-want, +got):\n%s", base, diff)
 		}
-		for _, program := range []string{"provider", "sandbox"} {
+		for _, program := range []string{"provider", "sandbox", "kubectl-apiplatform"} {
 			binary := files[program]
 			checkSBOM(t, filepath.Join(dir, base+"."+program+".spdx.json"), "provider-apiplatform", program, binary.content)
 			info, err := buildinfo.Read(bytes.NewReader(binary.content))
@@ -248,11 +262,11 @@ func TestPublish(t *testing.T) {
 		t.Errorf("the provider has %d images, want one for each architecture", len(m.Manifests))
 	}
 
-	assets := []string{"provider-apiplatform-0.2.0.tgz", "apiplatform-roles.yaml"}
+	assets := []string{"provider-apiplatform-0.2.0.tgz", "apiplatform-roles.yaml", "apiplatform.yaml"}
 	for _, arch := range []string{"amd64", "arm64"} {
 		base := "-apiplatform_v0.2.0_linux_" + arch
 		assets = append(assets, "provider"+base+".tar.gz", "provider"+base+".provider.spdx.json", "provider"+base+".sandbox.spdx.json",
-			"provider"+base+".xpkg.spdx.json", "function"+base+".xpkg.spdx.json")
+			"provider"+base+".kubectl-apiplatform.spdx.json", "provider"+base+".xpkg.spdx.json", "function"+base+".xpkg.spdx.json")
 	}
 	checkAssets(t, filepath.Join(checkout, "_output", "release"), assets)
 

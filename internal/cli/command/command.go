@@ -93,6 +93,9 @@ func Run[Commands any](ctx context.Context, commands *Commands, p Process) int {
 	if len(p.Args) == 0 {
 		p.Args = []string{"--help"}
 	}
+	if asksForCompletion(p.Args) {
+		return complete(parser.Model, p)
+	}
 	selected, err := parser.Parse(p.Args)
 	switch {
 	case answered:

@@ -45,8 +45,8 @@ type facts struct {
 
 // uploadedBy returns the bundles that an owner uploaded, newest first.
 func (f facts) uploadedBy(owner string) []gateway.Certificate {
-	want := hash(owner)
-	return slices.DeleteFunc(slices.Clone(f.listed), func(c gateway.Certificate) bool { return ownerHash(c.Name) != want })
+	want := convert.BundleOwnerHash(owner)
+	return slices.DeleteFunc(slices.Clone(f.listed), func(c gateway.Certificate) bool { return convert.BundleOwner(c.Name) != want })
 }
 
 // owned returns the bundles that the resource may delete. No annotation can add a bundle that
@@ -54,7 +54,7 @@ func (f facts) uploadedBy(owner string) []gateway.Certificate {
 func (f facts) owned() []gateway.Certificate {
 	owned := f.uploadedBy(f.owner)
 	for _, c := range f.listed {
-		if c.ID == f.recorded.importedID && f.recorded.owner == f.owner && ownerHash(c.Name) == "" {
+		if c.ID == f.recorded.importedID && f.recorded.owner == f.owner && convert.BundleOwner(c.Name) == "" {
 			owned = append(owned, c)
 		}
 	}
@@ -63,18 +63,18 @@ func (f facts) owned() []gateway.Certificate {
 
 // unowned returns the bundle whose whole name is the base name, unless a Certificate uploaded it.
 func (f facts) unowned() []gateway.Certificate {
-	return slices.DeleteFunc(slices.Clone(f.listed), func(c gateway.Certificate) bool { return c.Name != f.base || ownerHash(c.Name) != "" })
+	return slices.DeleteFunc(slices.Clone(f.listed), func(c gateway.Certificate) bool { return c.Name != f.base || convert.BundleOwner(c.Name) != "" })
 }
 
 // isDesired reports whether a bundle's name proves that it has the desired certificates.
 func (f facts) isDesired(c gateway.Certificate) bool {
-	return f.desired != nil && c.Name == uploadName(f.base, f.owner, f.desired)
+	return f.desired != nil && c.Name == convert.BundleName(f.base, f.owner, f.desired)
 }
 
 // differences returns the fields in which the bundles at the gateway differ from the spec.
 func (f facts) differences(bundles []gateway.Certificate) []string {
 	for _, c := range bundles {
-		if f.desired != nil && !f.isDesired(c) && (ownerHash(c.Name) != "" || !f.desired.Resembles(c)) {
+		if f.desired != nil && !f.isDesired(c) && (convert.BundleOwner(c.Name) != "" || !f.desired.Resembles(c)) {
 			return []string{"certificate"}
 		}
 	}
@@ -88,7 +88,7 @@ func (f facts) decide(mayUpdate bool) plan {
 	var p plan
 	if f.desired != nil && (len(owned) == 0 || mayUpdate) {
 		if !slices.ContainsFunc(owned, f.isDesired) {
-			p.upload = &gateway.CertificateWrite{Name: uploadName(f.base, f.owner, f.desired), PEM: f.desired.PEM()}
+			p.upload = &gateway.CertificateWrite{Name: convert.BundleName(f.base, f.owner, f.desired), PEM: f.desired.PEM()}
 		}
 		p.remove = slices.DeleteFunc(owned, f.isDesired)
 	}

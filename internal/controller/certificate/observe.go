@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/target"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -212,7 +213,7 @@ func (e *external) show(ctx context.Context, mg certificate, f facts, bundles []
 		notAfter = was.NotAfter.Time
 	}
 	origin := v1alpha1.OriginCreated
-	if f.recorded.importedID != "" || ownerHash(c.Name) == "" {
+	if f.recorded.importedID != "" || convert.BundleOwner(c.Name) == "" {
 		origin = v1alpha1.OriginImported
 	}
 	mg.Status.Deployed = mg.Status.Deployed || e.mayOwn()

@@ -28,13 +28,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// retiredDescription marks a secret that was overwritten in place of its deletion.
-const retiredDescription = "Retired by provider-apiplatform. The value is random. Delete this secret only if no artifact uses it."
-
-// IsRetired reports whether a detailed secret was overwritten in place of its deletion. Such a secret
-// counts as absent, and a create replaces it.
-func IsRetired(s *gateway.ManagedSecret) bool { return s.Description == retiredDescription }
-
 // A Removal ends a secret in a way that lets the gateway start again. The gateway deletes any secret
 // on request, and then fails to start if an artifact uses the secret.
 type Removal struct {
@@ -71,7 +64,7 @@ func (r Removal) Do(ctx context.Context, c *gateway.Client) (err error) {
 	if len(r.possibleUsers) == 0 {
 		err = c.DeleteManagedSecret(ctx, r.handle)
 	} else {
-		_, err = c.UpdateManagedSecret(ctx, r.handle, gateway.ManagedSecretWrite{DisplayName: "Retired", Description: retiredDescription, Value: gateway.Secret(rand.Text())})
+		_, err = c.UpdateManagedSecret(ctx, r.handle, gateway.ManagedSecretWrite{DisplayName: "Retired", Description: convert.RetiredDescription, Value: gateway.Secret(rand.Text())})
 	}
 	if gateway.IsNotFound(err) {
 		return nil

@@ -41,9 +41,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// HandlePrefix begins the handles of the secrets that belong to one artifact.
-const HandlePrefix = "xp-secret-"
-
 // A Set collects the inputs of one artifact during one reconcile. It keeps the first error for Attach.
 type Set struct {
 	env lifecycle.Env
@@ -300,7 +297,7 @@ func (s *Set) explain(field string, err error) error {
 }
 
 // prefix begins the handles of this resource's secrets, and of no other resource's.
-func (s *Set) prefix() string { return HandlePrefix + shortHash(s.owner) + "-" }
+func (s *Set) prefix() string { return convert.OwnSecretPrefix + shortHash(s.owner) + "-" }
 
 func (s *Set) handle(ref v1alpha1.SecretKeyReference) string {
 	return s.prefix() + shortHash(ref.Name+"/"+ref.Key)

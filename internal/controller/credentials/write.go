@@ -131,7 +131,7 @@ func (s *Set) removeUnused(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if s.mayWrite(secret) && !IsRetired(secret) {
+		if s.mayWrite(secret) && !convert.IsRetiredSecret(secret) {
 			unused = append(unused, secret.Name)
 		}
 	}

@@ -87,14 +87,14 @@ func (*adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenan
 // Get keeps a resource away from the secrets that belong to artifacts, and reports a retired secret
 // as absent.
 func (a *adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
-	if strings.HasPrefix(strings.ToLower(handle), credentials.HandlePrefix) { // SQL Server ignores case.
+	if strings.HasPrefix(strings.ToLower(handle), convert.OwnSecretPrefix) { // SQL Server ignores case.
 		return nil, &gateway.Error{
 			Kind: gateway.KindManagedSecret, Verb: gateway.VerbGet, ID: handle, Reason: gateway.ReasonUnsafeID,
-			Message: "handles that begin with " + credentials.HandlePrefix + " are reserved for the provider; choose another handle with the annotation crossplane.io/external-name",
+			Message: "handles that begin with " + convert.OwnSecretPrefix + " are reserved for the provider; choose another handle with the annotation crossplane.io/external-name",
 		}
 	}
 	observed, err := a.Gateway.ObserveManagedSecret(ctx, read, handle)
-	if err == nil && credentials.IsRetired(observed) {
+	if err == nil && convert.IsRetiredSecret(observed) {
 		return nil, &gateway.Error{Kind: gateway.KindManagedSecret, Verb: gateway.VerbGet, ID: handle, Reason: gateway.ReasonNotFound, Message: "the secret is retired"}
 	}
 	return observed, err
@@ -106,7 +106,7 @@ func (a *adapter) Create(ctx context.Context, desired body) (*object, error) {
 	if !gateway.IsConflict(err) {
 		return created, err
 	}
-	if existing, getErr := a.Gateway.GetManagedSecret(ctx, desired.Name); getErr == nil && credentials.IsRetired(existing) {
+	if existing, getErr := a.Gateway.GetManagedSecret(ctx, desired.Name); getErr == nil && convert.IsRetiredSecret(existing) {
 		return a.Gateway.UpdateManagedSecret(ctx, desired.Name, desired)
 	}
 	return nil, err

@@ -1,0 +1,175 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package export
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+func byHandle(handle, owner string, status *gateway.ResourceStatus) candidate {
+	c := candidate{id: handle, externalName: handle, title: strconv.Quote(handle), name: handle, owner: owner}
+	if status != nil {
+		c.created = status.CreatedAt
+	}
+	return c
+}
+
+func artifactCandidate[S gateway.ArtifactSpec[S]](a *gateway.Artifact[S]) candidate {
+	return byHandle(a.Metadata.Name, a.Metadata.Annotations[v1alpha1.AnnotationOwner], a.Status)
+}
+
+// artifacts returns a candidate for each artifact of a kind.
+func artifacts[S gateway.ArtifactSpec[S]](e *exporter, listed []gateway.Artifact[S], build func(*draft, *gateway.Artifact[S]) error) (all []candidate) {
+	for _, a := range listed {
+		c := artifactCandidate(&a)
+		c.unwanted = e.options.api != "" && (gateway.Artifacts[S]{}.Kind() != gateway.KindRestAPI || c.id != e.options.api)
+		c.build = func(d *draft) error {
+			// The provider does not compare this annotation while it only observes.
+			a.Metadata.Annotations = maps.Clone(a.Metadata.Annotations)
+			delete(a.Metadata.Annotations, v1alpha1.AnnotationInputs)
+			return cmp.Or(build(d, &a), checkExpressions(e, d, a.Spec))
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+func checkExpressions[S any](e *exporter, d *draft, spec S) error {
+	if !e.options.expressionsDenied {
+		return nil
+	}
+	path, err := convert.Expression(spec)
+	if path != "" {
+		d.needf("%s has a template expression, which the provider config denies; remove it, or set spec.templateExpressions of the provider config to Allow", path)
+	}
+	return err
+}
+
+func (e *exporter) apis() []candidate {
+	planIDs := map[v1alpha1.PlanName]string{}
+	for _, p := range e.objects.Plans {
+		planIDs[v1alpha1.PlanName(p.PlanName)] = p.ID
+	}
+	return artifacts(e, e.objects.APIs, func(d *draft, api *gateway.RestAPI) (err error) {
+		mg := &v1alpha1.RestApi{}
+		p := &mg.Spec.ForProvider
+		d.resource = mg
+		if *p, err = convert.RestAPIParameters(api); err != nil {
+			return err
+		}
+		offered := slices.Compact(slices.Sorted(slices.Values(p.SubscriptionPlans)))
+		p.SubscriptionPlans = nil
+		for _, name := range offered {
+			if ref := e.reference(gateway.KindSubscriptionPlan, planIDs[name]); ref != nil {
+				p.SubscriptionPlanRefs = append(p.SubscriptionPlanRefs, *ref)
+			} else {
+				p.SubscriptionPlans = append(p.SubscriptionPlans, name)
+			}
+		}
+		body, err := convert.RestAPI(api.Metadata.Name, *p, api.Spec.SubscriptionPlans, "")
+		return cmp.Or(err, d.compared(convert.DiffRestAPI(body, api, false)), removeSecrets(d, p))
+	})
+}
+
+func (e *exporter) mcps() []candidate {
+	return artifacts(e, e.objects.MCPs, func(d *draft, proxy *gateway.MCP) (err error) {
+		mg := &v1alpha1.Mcp{}
+		p := &mg.Spec.ForProvider
+		d.resource = mg
+		if *p, err = convert.MCPParameters(proxy); err != nil {
+			return err
+		}
+		d.nameCredential(p.Upstream.Auth, "upstream")
+		body, err := convert.MCP(proxy.Metadata.Name, *p, "")
+		return cmp.Or(err, d.compared(convert.DiffMCP(body, proxy)), removeSecrets(d, p))
+	})
+}
+
+func (e *exporter) templates() (all []candidate) {
+	for _, t := range e.objects.Templates {
+		if convert.IsBuiltInTemplate(t.Metadata.Name, &t) {
+			continue // Every gateway has it.
+		}
+		c := byHandle(t.Metadata.Name, t.Metadata.Annotations[v1alpha1.AnnotationOwner], t.Status)
+		c.build = func(d *draft) error {
+			p, err := convert.LLMProviderTemplateParameters(&t)
+			d.resource = &v1alpha1.LlmProviderTemplate{Spec: v1alpha1.LlmProviderTemplateSpec{ForProvider: p}}
+			if err != nil {
+				return err
+			}
+			body, err := convert.LLMProviderTemplate(t.Metadata.Name, p, "")
+			return cmp.Or(err, d.compared(convert.DiffLLMProviderTemplate(body, &t)), checkExpressions(e, d, t.Spec))
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+func (e *exporter) providers() []candidate {
+	return artifacts(e, e.objects.Providers, func(d *draft, provider *gateway.LLMProvider) (err error) {
+		mg := &v1alpha1.LlmProvider{}
+		p := &mg.Spec.ForProvider
+		d.resource = mg
+		if *p, err = convert.LLMProviderParameters(provider); err != nil {
+			return err
+		}
+		p.Template, p.TemplateRef = e.link(gateway.KindLLMProviderTemplate, p.Template)
+		d.nameCredential(p.Upstream.Auth, "upstream")
+		body, err := convert.LLMProvider(provider.Metadata.Name, *p, provider.Spec.Template, "")
+		return cmp.Or(err, d.compared(convert.DiffArtifact(body, provider)), removeSecrets(d, p))
+	})
+}
+
+func (e *exporter) proxies() []candidate {
+	return artifacts(e, e.objects.Proxies, func(d *draft, proxy *gateway.LLMProxy) (err error) {
+		mg := &v1alpha1.LlmProxy{}
+		p := &mg.Spec.ForProvider
+		d.resource = mg
+		if *p, err = convert.LLMProxyParameters(proxy); err != nil {
+			return err
+		}
+		p.Provider.ID, p.Provider.IDRef = e.link(gateway.KindLLMProvider, p.Provider.ID)
+		if auth := p.Provider.Auth; auth != nil {
+			d.nameCredential(&auth.Auth, "provider")
+		}
+		for i := range p.AdditionalProviders {
+			more := &p.AdditionalProviders[i]
+			more.ID, more.IDRef = e.link(gateway.KindLLMProvider, more.ID)
+			if more.Auth != nil {
+				d.nameCredential(&more.Auth.Auth, fmt.Sprintf("additional-provider-%d", i+1))
+			}
+		}
+		body, err := convert.LLMProxy(proxy.Metadata.Name, *p, proxy.Spec.ProviderIDs(), "")
+		return cmp.Or(err, d.compared(convert.DiffArtifact(body, proxy)), removeSecrets(d, p))
+	})
+}
+
+// link returns either a reference to the manifest of an object, or the object's handle.
+func (e *exporter) link(kind gateway.Kind, handle v1alpha1.LlmHandle) (v1alpha1.LlmHandle, *v1alpha1.Reference) {
+	if ref := e.reference(kind, string(handle)); ref != nil {
+		return "", ref
+	}
+	return handle, nil
+}

@@ -1,0 +1,207 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package export
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	stream "github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+)
+
+var update = flag.Bool("update", false, "Rewrite the expected output in testdata.")
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+// filled returns a gateway with the objects of testdata/gateway.yaml.
+func filled(t *testing.T, users ...emulator.User) *emulator.Server {
+	t.Helper()
+	ids := 0
+	gw := must(emulator.Start(t.Context(), emulator.Options{Users: users, NewID: func() string { ids++; return fmt.Sprintf("id-%d", ids) }}))
+	t.Cleanup(gw.Close)
+	clitest.Fill(t, gw.Do, string(must(os.ReadFile("testdata/gateway.yaml"))))
+	return gw
+}
+
+func run(t *testing.T, gw *emulator.Server, o clitest.Options, code int, args ...string) clitest.Result {
+	t.Helper()
+	r := clitest.Run[Command](t, o, append(args, "--endpoint", gw.URL())...)
+	if r.Code != code || gw.Writes() > 0 || strings.Contains(r.Stdout+r.Stderr, "hidden-") {
+		t.Fatalf("want exit code %d, no write and no secret; got %d, %d writes and\n%s%s", code, r.Code, gw.Writes(), r.Stdout, r.Stderr)
+	}
+	return r
+}
+
+// names returns kind/name of each manifest, without the hash at the end of a name.
+func names(r clitest.Result) (all []string) {
+	for _, o := range must(stream.Parse([]byte(r.Stdout))) {
+		name := o.GetName()
+		if i := strings.LastIndex(name, "-"); len(name)-i == 11 && i > 0 {
+			name = name[:i] + "-#"
+		}
+		all = append(all, o.GetKind()+"/"+name)
+	}
+	return all
+}
+
+func contains(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Errorf("%q is not in\n%s", part, text)
+		}
+	}
+}
+
+// api returns the request for an API. The metadata and the spec are YAML flow fields.
+func api(handle, metadata, spec string) string {
+	return fmt.Sprintf("- {path: /rest-apis, body: {kind: RestApi, metadata: {name: %q, %s}, spec: {displayName: x%x, version: v1, context: /x, operations: [{method: GET, path: /}], %s}}}\n", handle, metadata, handle, spec)
+}
+
+const backend = `upstream: {main: {url: "http://backend"}}, `
+
+// contract: E3
+func TestOutput(t *testing.T) {
+	gw := filled(t)
+	r := run(t, gw, clitest.Options{}, 0, "--manage", "-n", "shop")
+	const file = "testdata/managed.yaml"
+	if *update {
+		must(0, os.WriteFile(file, []byte(r.Stdout), 0o600))
+	}
+	if diff := cmp.Diff(string(must(os.ReadFile(file))), r.Stdout); diff != "" {
+		t.Errorf("-want, +got:\n%s", diff)
+	}
+	contains(t, r.Stderr, "without a cluster", `LlmProvider "vendor" is only observed`)
+
+	r = run(t, gw, clitest.Options{}, 0)
+	if n := len(names(r)); strings.Count(r.Stdout, "managementPolicies:\n    - Observe\n") != n || strings.Contains(r.Stdout, "namespace:") {
+		t.Errorf("want %d resources that only observe, without a namespace:\n%s", n, r.Stdout)
+	}
+}
+
+func TestOneAPI(t *testing.T) {
+	gw := filled(t)
+	want := []string{"ManagedSecret/backend-key", "SubscriptionPlan/gold-plan", "RestApi/orders-v1", "Subscription/orders-v1-web-shop-#", "ApiKey/orders-v1-partner-a-#"}
+	if diff := cmp.Diff(want, names(run(t, gw, clitest.Options{}, 0, "--api", "Orders_V1"))); diff != "" {
+		t.Errorf("-want, +got:\n%s", diff)
+	}
+	contains(t, run(t, gw, clitest.Options{}, 2, "--api", "typo").Stderr, `no RestApi with the handle "typo"`)
+}
+
+// contract: E2, E3
+func TestUnfaithfulManifestsAreComments(t *testing.T) {
+	gw := filled(t)
+	before := names(run(t, gw, clitest.Options{}, 0))
+	clitest.Fill(t, gw.Do, api("literals", `annotations: {kubectl.kubernetes.io/last-applied-configuration: hidden-7}`,
+		backend+`policies: [{name: p, version: v1, params: {password: hidden-7, key: X-Key, headers: [{name: X-Api-Key, value: hidden-8}]}}]`)+
+		api("userinfo", "", `upstream: {main: {url: "http://me:hidden-9@backend"}}`)+
+		api("refused", `labels: {note: "a\n---\nkind: Secret\e[2J"}`, backend+"subscriptionPlans: ["+strings.Repeat("x", 256)+"]")+
+		"- {path: /subscriptions, body: {apiId: literals, subscriptionToken: t}}\n")
+	r := run(t, gw, clitest.Options{}, 1)
+	if diff := cmp.Diff(before, slices.DeleteFunc(names(r), func(n string) bool { return n == "Subscription/literals-#" })); diff != "" || strings.Contains(r.Stdout, "\x1b") {
+		t.Errorf("-want, +got:\n%s\n%s", diff, r.Stdout)
+	}
+	contains(t, r.Stdout, "\n    apiId: literals\n", "#   name: literals\n", "secretKeyRef:", "key: X-Key", "url: http://backend")
+	contains(t, r.Stderr, "params.password looks like a secret", "headers[0].value looks like a secret", "password in a URL",
+		"would refuse spec.forProvider.subscriptionPlans[0]", "Written as comments: 3")
+}
+
+// contract: E4
+func TestOwnersAndNames(t *testing.T) {
+	gw := filled(t)
+	clitest.Fill(t, gw.Do, api("theirs", "annotations: {apiplatform.crossplane.io/owner: other/ns/theirs}", backend)+api("Stock", "", backend)+
+		"- {path: /subscriptions, body: {apiId: theirs, subscriptionToken: t}}\n")
+	gold := gw.Plans()[slices.IndexFunc(gw.Plans(), func(p emulator.Plan) bool { return p.PlanName == "Gold Plan" })]
+	plan := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "platform", Name: "gold"}}
+	// The provider reaches the gateway at another address.
+	plan.Status.Deployed, plan.Status.AtProvider = true, v1alpha1.SubscriptionPlanObservation{ID: gold.ID, Endpoint: "http://gateway.invalid", CreationStamp: new(metav1.NewMicroTime(gold.CreatedAt))}
+	elsewhere := &v1alpha1.Mcp{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "tools"}}
+	elsewhere.Status.Deployed, elsewhere.Status.AtProvider = true, v1alpha1.ArtifactObservation{ID: "tools", Endpoint: "http://other.invalid"}
+	cluster := fake.NewClientBuilder().WithScheme(manifest.Scheme()).WithObjects(plan, elsewhere).Build()
+
+	r := run(t, gw, clitest.Options{Cluster: cluster}, 0, "--manage")
+	contains(t, r.Stderr, `Skipped SubscriptionPlan "Gold Plan": it belongs to SubscriptionPlan platform/gold`, `Skipped RestApi "theirs": it belongs to other/ns/theirs`, `of API "theirs" is only observed`)
+	contains(t, r.Stdout, "subscriptionPlanName: Gold Plan", "apiId: theirs", "name: stock\n  annotations:\n    crossplane.io/external-name: stock\n")
+	got := strings.Join(names(r), " ")
+	contains(t, got, "ManagedSecret/unused SubscriptionPlan/gold-plan-# RestApi/orders-v1 RestApi/stock RestApi/stock-# Subscription/", "Mcp/tools-#")
+}
+
+// contract: E5
+func TestRequests(t *testing.T) {
+	gw := filled(t)
+	requests := func() int {
+		gw.ResetJournal()
+		run(t, gw, clitest.Options{}, 0)
+		return gw.Count(emulator.Match{})
+	}
+	few := requests()
+	for i := range 50 {
+		gw.AddSubscription(emulator.Subscription{APIHandle: "stock"}, fmt.Sprint(i))
+	}
+	if many := requests(); many != few {
+		t.Errorf("50 more subscriptions raised the requests from %d to %d", few, many)
+	}
+}
+
+// contract: E5
+func TestRoles(t *testing.T) {
+	gw := filled(t, emulator.User{Name: "dev", Password: "pw", Roles: []emulator.Role{emulator.RoleDeveloper}})
+	r := run(t, gw, clitest.Options{Env: map[string]string{"APIPLATFORM_USERNAME": "dev", "APIPLATFORM_PASSWORD": "pw"}}, 1)
+	if diff := cmp.Diff([]string{"RestApi/orders-v1", "RestApi/stock", "Mcp/tools", "LlmProvider/vendor", "LlmProxy/chat"}, names(r)); diff != "" {
+		t.Errorf("-want, +got:\n%s", diff)
+	}
+	contains(t, r.Stderr, "objects of kind Subscription may be missing", "lack the role")
+	contains(t, run(t, gw, clitest.Options{}, 2).Stderr, "credentials were not accepted")
+}
+
+// contract: E3
+func TestFolder(t *testing.T) {
+	gw, dir := filled(t), filepath.Join(t.TempDir(), "new")
+	clitest.Fill(t, gw.Do, `[{path: /subscription-plans, body: {planName: "../../Up"}}]`)
+	want := len(names(run(t, gw, clitest.Options{}, 0)))
+	run(t, gw, clitest.Options{}, 0, "-d", dir)
+	if r := run(t, gw, clitest.Options{}, 0, "-d", dir); r.Stdout != "" || len(must(os.ReadDir(dir))) != want {
+		t.Errorf("want %d files and no output, got %v and %q", want, must(os.ReadDir(dir)), r.Stdout)
+	}
+	observes := func() bool {
+		return strings.Contains(string(must(os.ReadFile(filepath.Join(dir, "subscriptionplan-up.yaml")))), "Observe")
+	}
+	if r := run(t, gw, clitest.Options{}, 2, "-d", dir, "--manage"); !observes() || !strings.Contains(r.Stderr, "add --overwrite") {
+		t.Errorf("a file was replaced without --overwrite: %s", r.Stderr)
+	}
+	if run(t, gw, clitest.Options{}, 0, "-d", dir, "--manage", "--overwrite"); observes() {
+		t.Error("--overwrite kept a file")
+	}
+}

@@ -1,0 +1,144 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package export
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+)
+
+// secretName is the Secret in which the user is to put the credentials of a resource.
+func (d *draft) secretName() string { return d.name + "-" + strings.ToLower(string(d.kind)) }
+
+// nameCredential points an auth, whose value the gateway hides, at a Secret that does not exist
+// yet. The provider does not read the Secret while the resource only observes.
+func (d *draft) nameCredential(auth *v1alpha1.Auth, key string) {
+	if auth == nil || auth.Type != v1alpha1.AuthTypeAPIKey {
+		return
+	}
+	auth.Type, auth.ValueSecretRef = "", &v1alpha1.SecretKeyReference{Name: d.secretName(), Key: key}
+	d.needf("the gateway does not return credentials; put the whole value of the header %s into key %q of Secret %q", auth.Header, key, d.secretName())
+}
+
+var (
+	// secretWords matches the names of params and headers that hold a secret. The gateway does not mark them.
+	secretWords = regexp.MustCompile(`(?i)(password|passwd|passphrase|secret|token|credentials?|authorization|cookie|(api|access|private|secret|signing|subscription|functions)[-_]?key)$`)
+	// userinfo matches the user and password of a URL.
+	userinfo = regexp.MustCompile(`(://)[^/?#\s]*@`)
+)
+
+// removeSecrets takes the secrets that the gateway has in clear text out of a spec.forProvider.
+// The manifest then differs from the gateway, so each removal is a flaw.
+func removeSecrets[P any](d *draft, p *P) error {
+	raw, err := json.Marshal(p)
+	if err != nil {
+		return err
+	}
+	decoder := json.NewDecoder(bytes.NewReader(raw))
+	decoder.UseNumber()
+	var tree map[string]any
+	if err := decoder.Decode(&tree); err != nil {
+		return err
+	}
+	r := &remover{draft: d}
+	r.clean(tree, "spec.forProvider", false)
+
+	// The gateway's operator may have copied this annotation, which repeats the whole spec.
+	annotations, _ := tree["annotations"].(map[string]any)
+	if _, ok := annotations[corev1.LastAppliedConfigAnnotation]; ok && r.removed+len(d.needs) > 0 {
+		delete(annotations, corev1.LastAppliedConfigAnnotation)
+		r.flawf("the annotation %s may repeat a credential, and is left out", corev1.LastAppliedConfigAnnotation)
+	}
+	if r.removed == 0 {
+		return nil
+	}
+	*p = *new(P)
+	if raw, err = json.Marshal(tree); err != nil {
+		return err
+	}
+	return json.Unmarshal(raw, p)
+}
+
+type remover struct {
+	draft   *draft
+	removed int
+}
+
+func (r *remover) flawf(format string, args ...any) {
+	r.removed++
+	r.draft.flaws = append(r.draft.flaws, fmt.Sprintf(format, args...))
+}
+
+// clean returns a JSON value without secrets. It changes objects and lists in place.
+func (r *remover) clean(value any, path string, inParams bool) any {
+	switch v := value.(type) {
+	case string:
+		if found := userinfo.FindString(v); strings.Count(found, ":") > 1 && !strings.Contains(found, convert.ExpressionStart) {
+			r.flawf("%s has a password in a URL, which is left out; send the credential with a policy, from a Secret", path)
+			return userinfo.ReplaceAllString(v, "$1")
+		}
+	case []any:
+		for i := range v {
+			v[i] = r.clean(v[i], fmt.Sprintf("%s[%d]", path, i), inParams)
+		}
+	case map[string]any:
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			if name := nameOf(v, key); inParams && secretWords.MatchString(name) && isLiteral(v[key]) {
+				v[key] = r.fromSecret(path+"."+key, name)
+			} else {
+				v[key] = r.clean(v[key], path+"."+key, inParams || key == "params")
+			}
+		}
+	}
+	return value
+}
+
+// nameOf returns the name of a param, which for {name: Authorization, value: …} is the header's name.
+func nameOf(object map[string]any, key string) string {
+	if name, ok := object["name"].(string); ok && key == "value" {
+		return name
+	}
+	return key
+}
+
+func isLiteral(value any) bool {
+	switch v := value.(type) {
+	case string:
+		return v != "" && !strings.Contains(v, convert.ExpressionStart)
+	case json.Number:
+		return true
+	default:
+		return false
+	}
+}
+
+func (r *remover) fromSecret(path, name string) any {
+	ref := v1alpha1.SecretKeyReference{Name: r.draft.secretName(), Key: manifest.Name(fmt.Sprintf("%s %d", name, r.removed+1))}
+	r.flawf("%s looks like a secret, and is left out; put its value into key %q of Secret %q", path, ref.Key, ref.Name)
+	return map[string]any{"valueFrom": map[string]any{"secretKeyRef": ref}}
+}
