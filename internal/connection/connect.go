@@ -176,6 +176,9 @@ func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config)
 func (p *Pool) clientOptions(l *gate, s settings, m clientConfig) gateway.Options {
 	o := authorizedOptions(s, m, l.tokens)
 	o.Transport, o.Gate, o.UserAgent, o.Now = l.transport, l, p.o.UserAgent, p.o.Now
+	if p.o.Adjust != nil {
+		p.o.Adjust(&o)
+	}
 	return o
 }
 

@@ -65,6 +65,8 @@ type Options struct {
 	// Enqueue is called when objects that managed resources subscribe to have changed. It runs in the
 	// goroutine that read them and must not block.
 	Enqueue EnqueueFunc
+	// Adjust changes the options of each new client. Optional.
+	Adjust func(o *gateway.Options)
 	// OnChange is called when a check of a provider config's gateway changes. It runs in the
 	// goroutine of the call that caused the change and must not block.
 	OnChange func(Ref)

@@ -103,6 +103,11 @@ func MixedSchemes(definitions []gateway.UpstreamDefinition) string {
 // The gateway's own changes are no difference: it rewrites numbers in params and sorts keys. Nor
 // is a default that is written out. The order of lists matters.
 func DiffArtifact[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]string, error) {
+	return firstDifferences(ArtifactChanges(desired, observed))
+}
+
+// ArtifactChanges returns all differences of DiffArtifact, with their values.
+func ArtifactChanges[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]Change, error) {
 	desired = KeepArtifactID(desired, observed)
 	w, err := tree(desired.Spec)
 	if err != nil {
@@ -112,15 +117,17 @@ func DiffArtifact[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S], o
 	if err != nil {
 		return nil, err
 	}
-	var paths []string
-	diff(&paths, "spec", w, g)
-	diff(&paths, "metadata.labels", texts(desired.Labels), texts(observed.Metadata.Labels))
-	diff(&paths, "metadata.annotations", texts(desired.Annotations), texts(observed.Metadata.Annotations))
+	var changes []Change
+	diff(&changes, "spec", w, g)
+	diff(&changes, "metadata.labels", texts(desired.Labels), texts(observed.Metadata.Labels))
+	diff(&changes, "metadata.annotations", texts(desired.Annotations), texts(observed.Metadata.Annotations))
 	// A create ignores spec.deploymentState, so the state in status is compared too.
-	if s := observed.Status; s != nil && knownState(s.State) && s.State != cmp.Or(desired.Spec.Summary().DeploymentState, gateway.StateDeployed) {
-		paths = append(paths, "spec.deploymentState")
+	state := Change{Path: "spec.deploymentState", Desired: cmp.Or(desired.Spec.Summary().DeploymentState, gateway.StateDeployed)}
+	if s := observed.Status; s != nil && knownState(s.State) && s.State != state.Desired {
+		state.Observed = s.State
+		changes = append(slices.DeleteFunc(changes, func(c Change) bool { return c.Path == state.Path }), state)
 	}
-	return firstDifferences(paths), nil
+	return changes, nil
 }
 
 func knownState(s string) bool { return s == gateway.StateDeployed || s == gateway.StateUndeployed }

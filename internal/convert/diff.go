@@ -43,11 +43,21 @@ func decode(value any) (any, error) {
 	return tree, errors.Wrap(err, "cannot decode a spec")
 }
 
-// firstDifferences sorts paths and keeps at most maxDifferences of them.
-func firstDifferences(paths []string) []string {
+// A Change is a field in which an object at the gateway differs from the desired one. Its values are
+// JSON trees, and nil if the field is absent. They can be secret.
+type Change struct {
+	Path              string
+	Desired, Observed any
+}
+
+// firstDifferences returns the sorted paths of at most maxDifferences changes.
+func firstDifferences(changes []Change, err error) ([]string, error) {
+	var paths []string
+	for _, c := range changes[:min(len(changes), maxDifferences)] {
+		paths = append(paths, c.Path)
+	}
 	slices.Sort(paths)
-	paths = slices.Compact(paths)
-	return paths[:min(len(paths), maxDifferences)]
+	return paths, err
 }
 
 func empty(v any) bool {
@@ -82,17 +92,14 @@ func texts(m map[string]string) any {
 	return out
 }
 
-// diff appends the paths in which the desired tree w and the observed tree g differ, up to
-// maxDifferences.
-func diff(out *[]string, path string, w, g any) {
-	if len(*out) >= maxDifferences {
-		return
-	}
+// diff appends the changes between the desired tree w and the observed tree g.
+func diff(out *[]Change, path string, w, g any) {
+	change := Change{Path: path, Desired: w, Observed: g}
 	switch w := w.(type) {
 	case map[string]any:
 		g, ok := g.(map[string]any)
 		if !ok {
-			*out = append(*out, path)
+			*out = append(*out, change)
 			return
 		}
 		keys := slices.Sorted(maps.Keys(w))
@@ -106,9 +113,7 @@ func diff(out *[]string, path string, w, g any) {
 			we, wok := w[k]
 			ge, gok := g[k]
 			if wok != gok {
-				if len(*out) < maxDifferences {
-					*out = append(*out, join(path, k))
-				}
+				*out = append(*out, Change{Path: join(path, k), Desired: we, Observed: ge})
 				continue
 			}
 			diff(out, join(path, k), we, ge)
@@ -116,7 +121,7 @@ func diff(out *[]string, path string, w, g any) {
 	case []any:
 		g, ok := g.([]any)
 		if !ok || len(w) != len(g) {
-			*out = append(*out, path)
+			*out = append(*out, change)
 			return
 		}
 		for i := range w {
@@ -124,7 +129,7 @@ func diff(out *[]string, path string, w, g any) {
 		}
 	default:
 		if !equal(w, g) {
-			*out = append(*out, path)
+			*out = append(*out, change)
 		}
 	}
 }

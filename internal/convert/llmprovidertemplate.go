@@ -44,6 +44,11 @@ func KeepGroupAndVersion(w gateway.LLMProviderTemplateWrite, observed *gateway.L
 // DiffLLMProviderTemplate returns the first few paths in which a template differs from the desired
 // one. Values that the gateway fills in are no difference.
 func DiffLLMProviderTemplate(desired gateway.LLMProviderTemplateWrite, observed *gateway.LLMProviderTemplate) ([]string, error) {
+	return firstDifferences(LLMProviderTemplateChanges(desired, observed))
+}
+
+// LLMProviderTemplateChanges returns all differences of DiffLLMProviderTemplate, with their values.
+func LLMProviderTemplateChanges(desired gateway.LLMProviderTemplateWrite, observed *gateway.LLMProviderTemplate) ([]Change, error) {
 	desired = KeepGroupAndVersion(desired, observed)
 	spec := observed.Spec
 	if desired.Spec.ManagedBy == "" && spec.ManagedBy == gateway.DefaultTemplateManagedBy {
@@ -60,11 +65,11 @@ func DiffLLMProviderTemplate(desired gateway.LLMProviderTemplateWrite, observed 
 	if err != nil {
 		return nil, err
 	}
-	var paths []string
-	diff(&paths, "spec", w, g)
-	diff(&paths, "metadata.labels", texts(desired.Labels), texts(observed.Metadata.Labels))
-	diff(&paths, "metadata.annotations", texts(desired.Annotations), texts(observed.Metadata.Annotations))
-	return firstDifferences(paths), nil
+	var changes []Change
+	diff(&changes, "spec", w, g)
+	diff(&changes, "metadata.labels", texts(desired.Labels), texts(observed.Metadata.Labels))
+	diff(&changes, "metadata.annotations", texts(desired.Annotations), texts(observed.Metadata.Annotations))
+	return changes, nil
 }
 
 // ImmutableTemplateField returns the first field that an update would have to change and cannot,

@@ -56,7 +56,12 @@ func MCPAuth(s gateway.MCPSpec) *gateway.Auth {
 
 // DiffMCP is DiffArtifact for an MCP proxy.
 func DiffMCP(desired gateway.MCPWrite, observed *gateway.MCP) ([]string, error) {
+	return firstDifferences(MCPChanges(desired, observed))
+}
+
+// MCPChanges returns all differences of DiffMCP, with their values.
+func MCPChanges(desired gateway.MCPWrite, observed *gateway.MCP) ([]Change, error) {
 	proxy := *observed
 	proxy.Spec.Upstream.Auth = MCPAuth(proxy.Spec)
-	return DiffArtifact(desired, &proxy)
+	return ArtifactChanges(desired, &proxy)
 }

@@ -32,6 +32,15 @@ func RestAPI(handle string, p v1alpha1.RestApiParameters, plans []string, owner 
 	return out, err
 }
 
+// ChecksSubscriptions reports whether every operation of an API has the policy
+// subscription-validation, without which the gateway checks neither tokens nor limits.
+func ChecksSubscriptions(s gateway.RestAPISpec) bool {
+	checks := func(all []gateway.Policy) bool {
+		return slices.ContainsFunc(all, func(p gateway.Policy) bool { return p.Name == "subscription-validation" })
+	}
+	return checks(s.Policies) || !slices.ContainsFunc(s.Operations, func(o gateway.Operation) bool { return !checks(o.Policies) })
+}
+
 // gatewayDefault stands for the gateway's default host.
 const gatewayDefault = "_gateway_default_"
 

@@ -26,6 +26,11 @@ import (
 // resolves $version in the context. The virtual hosts that a create fills in are no difference, nor
 // is the order of plans.
 func DiffRestAPI(desired gateway.RestAPIWrite, observed *gateway.RestAPI, listed bool) ([]string, error) {
+	return firstDifferences(RestAPIChanges(desired, observed, listed))
+}
+
+// RestAPIChanges returns all differences of DiffRestAPI, with their values.
+func RestAPIChanges(desired gateway.RestAPIWrite, observed *gateway.RestAPI, listed bool) ([]Change, error) {
 	api := *observed
 	if desired.Spec.Vhosts == nil && neverUpdated(observed) && defaultVhosts(api.Spec.Vhosts) {
 		api.Spec.Vhosts = nil
@@ -36,7 +41,7 @@ func DiffRestAPI(desired gateway.RestAPIWrite, observed *gateway.RestAPI, listed
 	for _, s := range []*gateway.RestAPISpec{&desired.Spec, &api.Spec} {
 		s.SubscriptionPlans = slices.Compact(slices.Sorted(slices.Values(s.SubscriptionPlans)))
 	}
-	return DiffArtifact(desired, &api)
+	return ArtifactChanges(desired, &api)
 }
 
 // neverUpdated relies on every update moving updatedAt, even one that changes nothing.

@@ -82,6 +82,13 @@ func SecretUsers(handle string, documents []gateway.Document) (known, possible [
 	return firstUsers(known), firstUsers(possible)
 }
 
+// SecretsOf returns the secrets that an object is known to use. It may use others if it computes the
+// name of a secret, or if the gateway hides the value of one of its auths.
+func SecretsOf(d gateway.Document) (handles []string, computed, hidden bool) {
+	u := usesOf(d)
+	return slices.Compact(slices.Sorted(slices.Values(u.handles))), u.computed, u.hiddenAuths > 0
+}
+
 // secretUses are the secrets that one object uses.
 type secretUses struct {
 	handles []string

@@ -109,10 +109,7 @@ func (a adapter) notServed(s gateway.RestAPISpec) *lifecycle.Problem {
 // openToAll returns a note for an API that offers plans but lacks the only policy that makes the
 // gateway check tokens and limits.
 func openToAll(s gateway.RestAPISpec) string {
-	checks := func(all []gateway.Policy) bool {
-		return slices.ContainsFunc(all, func(p gateway.Policy) bool { return p.Name == "subscription-validation" })
-	}
-	if len(s.SubscriptionPlans) == 0 || checks(s.Policies) || !slices.ContainsFunc(s.Operations, func(o gateway.Operation) bool { return !checks(o.Policies) }) {
+	if len(s.SubscriptionPlans) == 0 || convert.ChecksSubscriptions(s) {
 		return ""
 	}
 	return "the gateway lets everybody call it, or some of its operations, with or without a subscription: the policy subscription-validation is missing"

@@ -42,5 +42,5 @@ limitations under the License.
 //
 // The files that are no phase serve several: owners.go ranks the resources that want the same
 // subscription, token.go reads the token, publish.go writes the connection Secret, status.go
-// writes status, and retry.go ends a blocked back-off early.
+// writes status, retry.go ends a blocked back-off early, and preview.go serves the plugin's diff.
 package subscription
