@@ -51,6 +51,8 @@ type Gateway struct {
 
 	// Config is nil if the gateway was named by --endpoint alone.
 	Config *Config
+	// Options are the client's. Their transport only reads.
+	Options gateway.Options
 }
 
 // A Config is a ProviderConfig or a ClusterProviderConfig.
@@ -99,7 +101,7 @@ func (f Flags) Gateway(ctx context.Context, env *command.Env) (*Gateway, error) 
 
 func newGateway(env *command.Env, o gateway.Options, config *Config) *Gateway {
 	o.Transport, o.UserAgent = readOnly{o.Transport}, userAgent(env)
-	return &Gateway{Client: gateway.New(o), Config: config}
+	return &Gateway{Client: gateway.New(o), Config: config, Options: o}
 }
 
 func findConfig(ctx context.Context, cluster client.Reader, namespace, name string) (*Config, error) {

@@ -1,0 +1,267 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctor
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+type check struct {
+	name string
+	run  func(findings, *facts)
+}
+
+// checks are in the order of their findings, the gravest first.
+func checks() []check {
+	return []check{
+		{"startup", checkStartup}, {"policies", checkPolicies}, {"contexts", checkContexts},
+		{"access", checkAccess}, {"expiry", checkExpiry}, {"owners", checkOwners},
+	}
+}
+
+const roleAdmin = "admin"
+
+// versionAt relies on each version having the management API under its own path.
+func versionAt(location gateway.Endpoint) string {
+	if strings.HasSuffix(location.String(), "/api/management/v0.9") {
+		return "1.1.0"
+	}
+	return "1.2.0 or later"
+}
+
+// roleOf derives the role from the lists that were refused. It is empty if other errors hide it.
+func roleOf(f *facts) string {
+	switch plans := f.Failed[gateway.KindSubscriptionPlan]; {
+	case plans == nil:
+		return roleAdmin
+	case gateway.ReasonOf(plans) != gateway.ReasonForbidden:
+		return ""
+	case gateway.ReasonOf(f.Failed[gateway.KindRestAPI]) == gateway.ReasonForbidden:
+		return "neither admin nor developer"
+	}
+	return "developer"
+}
+
+func (r *Report) unreachable(err error, hasConfig bool) {
+	remedy := "Check the address. If only the cluster can reach the gateway, run kubectl port-forward, and give its address with --endpoint beside --provider-config."
+	switch reason := gateway.ReasonOf(err); {
+	case reason == gateway.ReasonUnauthorized && hasConfig:
+		remedy = "Correct spec.credentials of the provider config, or the Secret that it names."
+	case reason == gateway.ReasonUnauthorized:
+		remedy = "Set APIPLATFORM_USERNAME and APIPLATFORM_PASSWORD, or APIPLATFORM_TOKEN, to credentials that the gateway accepts."
+	case reason == gateway.ReasonUnsupportedVersion:
+		remedy = "Upgrade the gateway."
+	case reason == gateway.ReasonUnavailable, reason == gateway.ReasonRateLimited:
+		remedy = "Check the gateway's log and its database, and try again."
+	}
+	r.failed = true
+	findings{r, "access"}.add(Error, err.Error(), remedy, nil)
+}
+
+func checkAccess(out findings, f *facts) {
+	if role := roleOf(f); role != roleAdmin && role != "" {
+		out.add(Warning, "the credentials lack the role admin, which the provider needs for every kind but RestApi, Mcp and LlmProxy", "Give the gateway user the role admin.", nil)
+	}
+	if f.config == nil {
+		return
+	}
+	for _, c := range f.config.Status.Conditions {
+		if c.Status == corev1.ConditionFalse && c.Type != "Ready" {
+			out.add(Error, fmt.Sprintf("the provider reports %s=False on %s: %s", c.Type, f.config.Ref, cmp.Or(c.Message, string(c.Reason))),
+				fmt.Sprintf("Look up the reason %s in the provider's troubleshooting page.", c.Reason), nil)
+		}
+	}
+	if g := f.config.Settings.Gateway; g != nil && g.Generation != "" && g.Generation != v1alpha1.GatewayGenerationAuto &&
+		f.generation != gateway.GenerationUnknown && string(g.Generation) != string(f.generation) {
+		out.add(Warning, fmt.Sprintf("%s declares the generation %s, but the gateway responds like the generation %s", f.config.Ref, g.Generation, f.generation),
+			"Set spec.gateway.generation of the provider config to Auto.", nil)
+	}
+}
+
+func checkOwners(out findings, f *facts) {
+	out.needs(f, "the owners of some or all subscriptions", gateway.KindSubscription)
+	out.needs(f, "the owners of some or all keys", gateway.KindAPIKey)
+	if f.cluster == nil {
+		if len(f.Subscriptions)+len(f.Keys) > 0 {
+			out.skip("the owners of subscriptions and keys", f.clusterErr.Error(), nil)
+		}
+		return
+	}
+	var subscriptions, keys []Object
+	for _, s := range f.Subscriptions {
+		if f.cluster.Owner(gateway.KindSubscription, s.ID, s.CreatedAt) == nil {
+			o := Object{Kind: gateway.KindSubscription, Name: s.ID, Parent: gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: s.API}.Path()}
+			if s.ApplicationID != "" {
+				o.Detail = "application " + s.ApplicationID
+			}
+			subscriptions = append(subscriptions, o)
+		}
+	}
+	for _, k := range f.Keys {
+		if f.cluster.Owner(gateway.KindAPIKey, inventory.KeyID(k.Parent, k.Name), k.CreatedAt) == nil {
+			o := Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}
+			if owner := convert.ReadAPIKeyRecord(&k.APIKey).Owner; owner != "" {
+				o.Detail = "written by " + owner
+			}
+			keys = append(keys, o)
+		}
+	}
+	const remedy = "Unless another cluster or tool manages them, take them over with kubectl apiplatform export --manage, or delete them at the gateway."
+	out.group(Warning, "subscriptions that no Subscription in this cluster owns, so that none can revoke them", remedy, subscriptions)
+	out.group(Warning, "keys that no ApiKey in this cluster owns, so that none can revoke them", remedy, keys)
+}
+
+func checkPolicies(out findings, f *facts) {
+	if out.needs(f, "the policies of APIs", gateway.KindRestAPI) {
+		out.needs(f, "the policies of APIs that have subscriptions and offer no plans", gateway.KindSubscription)
+	}
+	subscriptions := map[string]int{}
+	for _, s := range f.Subscriptions {
+		subscriptions[s.API]++
+	}
+	var open []Object
+	for _, api := range f.APIs {
+		n := subscriptions[api.Metadata.Name]
+		if (n > 0 || len(api.Spec.SubscriptionPlans) > 0) && isDeployed(api) && !convert.ChecksSubscriptions(api.Spec) {
+			detail := "offers plans"
+			if n > 0 {
+				detail = fmt.Sprintf("subscriptions: %d", n)
+			}
+			open = append(open, Object{Kind: gateway.KindRestAPI, Name: api.Metadata.Name, Detail: detail})
+		}
+	}
+	out.group(Error, "APIs that have subscriptions or plans, and check no token or limit on some or all operations",
+		"Add {name: subscription-validation, version: v1} to the policies of each API. Calls without a valid token then fail.", open)
+}
+
+// isDeployed prefers status, because a create ignores spec.deploymentState.
+func isDeployed[S gateway.ArtifactSpec[S]](a gateway.Artifact[S]) bool {
+	state := a.Spec.Summary().DeploymentState
+	if a.Status != nil {
+		state = cmp.Or(a.Status.State, state)
+	}
+	return state != gateway.StateUndeployed
+}
+
+// routes has the artifacts under each host and context.
+type routes map[string][]Object
+
+func addRoutes[S gateway.ArtifactSpec[S]](r routes, kind gateway.Kind, all []gateway.Artifact[S], hosts func(S) string) {
+	for _, a := range all {
+		if !isDeployed(a) {
+			continue
+		}
+		for _, host := range slices.Compact(slices.Sorted(strings.SplitSeq(strings.ToLower(strings.ReplaceAll(hosts(a.Spec), " ", "")), ";"))) {
+			route := "/" + strings.Trim(a.Spec.Summary().ResolvedContext(), "/")
+			if host != "" && host != "*" { // The default host is *.
+				route += " on " + host
+			}
+			r[route] = append(r[route], Object{Kind: kind, Name: a.Metadata.Name, Parent: route})
+		}
+	}
+}
+
+func checkContexts(out findings, f *facts) {
+	out.needs(f, "some or all contexts", gateway.KindRestAPI, gateway.KindMCP, gateway.KindLLMProvider, gateway.KindLLMProxy)
+	r := routes{}
+	addRoutes(r, gateway.KindRestAPI, f.APIs, func(s gateway.RestAPISpec) string { return cmp.Or(s.Vhosts, &gateway.Vhosts{}).Main })
+	addRoutes(r, gateway.KindMCP, f.MCPs, func(s gateway.MCPSpec) string { return s.Vhost })
+	addRoutes(r, gateway.KindLLMProvider, f.Providers, func(s gateway.LLMProviderSpec) string { return s.Vhost })
+	addRoutes(r, gateway.KindLLMProxy, f.Proxies, func(s gateway.LLMProxySpec) string { return s.Vhost })
+	var shared []Object
+	for _, route := range slices.Sorted(maps.Keys(r)) {
+		if len(r[route]) > 1 {
+			shared = append(shared, r[route]...)
+		}
+	}
+	out.group(Error, "objects that share a context, so that a call can reach the wrong backend under the wrong policies",
+		"Give each its own context or virtual host, or undeploy all but one. A context with $version tells versions apart.", shared)
+}
+
+func checkExpiry(out findings, f *facts) {
+	out.needs(f, "the expiry of some or all certificates, keys and plans", gateway.KindCertificate, gateway.KindAPIKey, gateway.KindSubscriptionPlan)
+	var certificates, keys, plans, subscriptions []Object
+	add := func(to *[]Object, o Object, at *time.Time) {
+		if at == nil || at.IsZero() || at.After(f.soon) {
+			return
+		}
+		if o.Detail = "expires " + at.UTC().Format(time.RFC3339); !at.After(f.now) {
+			o.Detail = "expired " + at.UTC().Format(time.RFC3339)
+		}
+		*to = append(*to, o)
+	}
+	var bundles []Object
+	for _, c := range f.Certificates {
+		o := Object{Kind: gateway.KindCertificate, Name: c.Name}
+		if next := nextExpiry(f.cluster.Owner(gateway.KindCertificate, c.ID, time.Time{})); next != nil {
+			c.NotAfter = *next
+		} else if c.Count > 1 {
+			bundles = append(bundles, o)
+		}
+		add(&certificates, o, &c.NotAfter)
+	}
+	if len(bundles) > 0 {
+		out.skip("the expiry of the further certificates in these bundles", "the gateway shows only the first", bundles)
+	}
+	for _, k := range f.Keys {
+		add(&keys, Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}, k.ExpiresAt)
+	}
+	for _, p := range f.Plans {
+		if p.Status != string(gatewayv1alpha1.SubscriptionPlanInactive) {
+			add(&plans, Object{Kind: gateway.KindSubscriptionPlan, Name: p.PlanName}, p.ExpiryTime)
+		}
+	}
+	for _, s := range f.Subscriptions {
+		if owner := f.cluster.Owner(gateway.KindSubscription, s.ID, s.CreatedAt); owner != nil && s.Status == gateway.SubscriptionActive {
+			if mg, ok := owner.ModernManaged.(*gatewayv1alpha1.Subscription); ok && mg.Spec.ExpiresAt != nil {
+				add(&subscriptions, Object{Kind: gateway.KindSubscription, Name: mg.Namespace + "/" + mg.Name}, &mg.Spec.ExpiresAt.Time)
+			}
+		}
+	}
+	if f.cluster == nil && len(f.Subscriptions) > 0 {
+		out.skip("the expiry of subscriptions, which only their resources have", f.clusterErr.Error(), nil)
+	}
+	const when = " that have expired or expire soon"
+	out.group(Warning, "trusted certificates"+when, "Put the renewed certificate into the Certificate or its Secret, or upload it to the gateway.", certificates)
+	out.group(Warning, "keys"+when, "Set a later expiry, rotate a key that has expiresIn, or delete the key; an expired key still counts against the quota.", keys)
+	out.group(Warning, "active plans"+when, "The gateway does not enforce a plan's expiryTime: set a later time, or set the plan to INACTIVE and move its subscriptions.", plans)
+	out.group(Warning, "Subscriptions"+when, "If access is to go on, set a later spec.expiresAt.", subscriptions)
+}
+
+// nextExpiry returns the expiry in the status of a Certificate, which knows the whole bundle, or nil.
+func nextExpiry(owner *inventory.Resource) *time.Time {
+	if owner == nil {
+		return nil
+	}
+	if mg, ok := owner.ModernManaged.(*gatewayv1alpha1.Certificate); ok && mg.Status.AtProvider.NotAfter != nil {
+		return &mg.Status.AtProvider.NotAfter.Time
+	}
+	return nil
+}

@@ -1,0 +1,143 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package doctor is the command that checks a gateway. command.go gathers the facts, checks.go and
+// startup.go turn them into findings without any I/O, and report.go prints.
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// Command is kubectl apiplatform doctor.
+type Command struct {
+	connect.Flags `embed:""`
+
+	Output string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
+	Days   uint16   `default:"30" help:"Report what expires within this many days."`
+	Skip   []string `enum:"access,owners,policies,contexts,startup,expiry" help:"Checks to leave out: access, owners, policies, contexts, startup or expiry." placeholder:"CHECK"`
+}
+
+// Help has the details for --help.
+func (*Command) Help() string {
+	return `The exit code is 0 without findings, 1 with findings, and 2 if the gateway cannot be read. Checks that need a cluster or a role that you lack are listed, and do not change the exit code.
+
+Examples:
+
+	kubectl apiplatform doctor
+	kubectl apiplatform doctor --provider-config default --endpoint http://localhost:9090
+	kubectl apiplatform doctor --skip owners --days 7 -o json`
+}
+
+// facts are all that the checks know.
+type facts struct {
+	*inventory.Gateway
+	// config is nil if the gateway was named by --endpoint alone.
+	config *connect.Config
+	// generation is the one that the gateway's responses show.
+	generation gateway.Generation
+
+	secrets   []gateway.ManagedSecret
+	documents []gateway.Document
+	// secretsErr is set if secrets or documents is incomplete.
+	secretsErr error
+
+	// cluster is nil if clusterErr is set.
+	cluster    *inventory.Cluster
+	clusterErr error
+
+	now, soon time.Time
+}
+
+// Run checks the gateway.
+func (c *Command) Run(ctx context.Context, env *command.Env) error {
+	gw, err := c.Gateway(ctx, env)
+	if err != nil {
+		return err
+	}
+	r := &Report{Gateway: Gateway{Endpoint: gw.Endpoint().String()}, Findings: []Finding{}, NotChecked: []Gap{}}
+	if f, err := c.gather(ctx, env, gw, &r.Gateway); err != nil {
+		r.unreachable(err, gw.Config != nil)
+	} else {
+		r.Gateway.Reachable, r.Gateway.Role = true, roleOf(f)
+		for _, check := range checks() {
+			if !slices.Contains(c.Skip, check.name) {
+				check.run(findings{r, check.name}, f)
+			}
+		}
+	}
+	switch err := r.write(env, c.Output); {
+	case err != nil:
+		return err
+	case r.failed:
+		return command.ErrReported
+	case len(r.Findings) > 0:
+		return command.ErrFindings
+	}
+	return nil
+}
+
+func (c *Command) gather(ctx context.Context, env *command.Env, gw *connect.Gateway, about *Gateway) (*facts, error) {
+	seen, options := &responses{}, gw.Options
+	options.Gate = seen
+	client := gateway.New(options)
+	// The values of secrets are of no use here, so they are not read.
+	kinds := slices.DeleteFunc(gateway.ManagedKinds(), func(k gateway.Kind) bool { return k == gateway.KindManagedSecret })
+	objects, err := inventory.Read(ctx, client, env.Log, inventory.Options{Kinds: kinds})
+	if err != nil {
+		return nil, err
+	}
+	now := time.Now()
+	f := &facts{Gateway: objects, config: gw.Config, generation: seen.generation, now: now, soon: now.AddDate(0, 0, int(c.Days))}
+	about.ID, about.Generation, about.Version = seen.gatewayID, string(seen.generation), versionAt(client.Location())
+
+	// Users are listed before secrets, so that a secret that was created for a new user is not missed.
+	var documentsErr error
+	f.documents, documentsErr = client.ListDocuments(ctx)
+	f.secrets, f.secretsErr = client.ListManagedSecrets(ctx)
+	f.secretsErr = cmp.Or(f.secretsErr, documentsErr)
+
+	if f.cluster, f.clusterErr = inventory.ReadCluster(ctx, env, gw); f.clusterErr == nil && f.cluster.OnlyNamespace != "" {
+		f.cluster, f.clusterErr = nil, errors.New("you may not list managed resources in all namespaces")
+	}
+	return f, ctx.Err()
+}
+
+// responses is a gate that lets every call pass, and notes what the responses show of the gateway.
+type responses struct {
+	mu         sync.Mutex
+	gatewayID  string
+	generation gateway.Generation
+}
+
+// Enter implements gateway.Gate.
+func (r *responses) Enter(context.Context, gateway.Call) (func(gateway.Outcome), error) {
+	return func(o gateway.Outcome) {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.gatewayID, r.generation = cmp.Or(r.gatewayID, o.GatewayID), cmp.Or(r.generation, o.Generation)
+	}, nil
+}

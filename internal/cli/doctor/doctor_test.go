@@ -1,0 +1,226 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctor
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+)
+
+type fields = map[string]any
+
+type fixture struct {
+	*testing.T
+	gw *emulator.Server
+	clitest.Options
+}
+
+func newFixture(t *testing.T, o emulator.Options) *fixture {
+	t.Helper()
+	gw, err := emulator.Start(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(gw.Close)
+	return &fixture{T: t, gw: gw}
+}
+
+func (f *fixture) do(method, path string, body any) {
+	f.Helper()
+	if status, answer := f.gw.Do(method, path, body); status >= 300 {
+		f.Fatalf("%s %s: %d %v", method, path, status, answer)
+	}
+}
+
+// addAPI creates an API with one operation, and with the fields of more.
+func (f *fixture) addAPI(handle, context string, more fields) {
+	f.Helper()
+	spec := fields{"displayName": handle, "version": "v1.0", "context": context,
+		"upstream": fields{"main": fields{"url": "http://backend.example.com"}}, "operations": []any{fields{"method": "GET", "path": "/"}}}
+	for key, value := range more {
+		spec[key] = value
+	}
+	f.do(http.MethodPost, "/rest-apis", fields{"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "RestApi", "metadata": fields{"name": handle}, "spec": spec})
+}
+
+// check runs doctor, and returns one line for each finding and gap.
+func (f *fixture) check(code int, args ...string) (about Gateway, lines []string) {
+	f.Helper()
+	f.gw.ResetJournal()
+	run := clitest.Run[Command](f, f.Options, append(args, "-o", "json", "--endpoint", f.gw.URL())...)
+	var r Report
+	if err := json.Unmarshal([]byte(run.Stdout), &r); err != nil || run.Code != code || f.gw.Writes() > 0 || strings.Contains(run.Stdout, "SECRET") {
+		f.Fatalf("got %+v after %d writes, want exit %d", run, f.gw.Writes(), code)
+	}
+	names := func(objects []Object) (text string) {
+		for _, o := range objects {
+			text += " " + o.Name
+		}
+		return text
+	}
+	for _, finding := range r.Findings {
+		if lines = append(lines, finding.Check+" "+string(finding.Severity)+names(finding.Objects)); finding.Remedy == "" {
+			f.Errorf("%+v has no remedy", finding)
+		}
+	}
+	for _, gap := range r.NotChecked {
+		lines = append(lines, gap.Check+" not checked"+names(gap.Objects))
+	}
+	return r.Gateway, lines
+}
+
+func (f *fixture) want(got []string, want ...string) {
+	f.Helper()
+	if d := cmp.Diff(want, got); d != "" {
+		f.Errorf("-want +got:\n%s", d)
+	}
+}
+
+var validated = fields{"policies": []any{fields{"name": "subscription-validation", "version": "v1"}}}
+
+func TestHealthyGateway(t *testing.T) {
+	for version, o := range map[string]emulator.Options{"1.1.0": {Version: emulator.Version110}, "1.2.0 or later": {}} {
+		f := newFixture(t, o)
+		f.gw.AddAPI("books")
+		about, lines := f.check(0)
+		if f.want(lines); !about.Reachable || about.Version != version || about.Role != "admin" || about.Generation != "" {
+			t.Errorf("got %+v", about)
+		}
+	}
+}
+
+// contract: G3
+func TestStartup(t *testing.T) {
+	f := newFixture(t, emulator.Options{})
+	f.gw.AddSecret("gone", "SECRET")
+	f.gw.AddSecret("kept", "SECRET")
+	for _, secret := range []string{"gone", "kept"} {
+		f.addAPI("uses-"+secret, "/"+secret, fields{"policies": []any{fields{"name": "set-headers", "version": "v1", "params": fields{"key": `{{ secret "` + secret + `" }}`}}}})
+	}
+	f.gw.AddTemplate("acme")
+	f.gw.AddLLMProvider("vendor", "acme")
+	f.gw.AddLLMProvider("spare", "openai")
+	f.gw.AddLLMProvider("built-in", "openai")
+	f.gw.AddLLMProxy("chat", "vendor", "spare")
+	f.do(http.MethodPost, "/mcp-proxies", fields{"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "Mcp", "metadata": fields{"name": "tools"}, "spec": fields{
+		"displayName": "tools", "version": "v1.0", "context": "/tools",
+		"upstream": fields{"url": "http://tools.example.com", "auth": fields{"type": "api-key", "header": "Authorization", "value": "SECRET"}},
+	}})
+	_, lines := f.check(0, "--skip", "contexts")
+	f.want(lines, "startup not checked tools")
+
+	for _, path := range []string{"/secrets/gone", "/llm-provider-templates/acme", "/llm-provider-templates/openai", "/llm-providers/spare"} {
+		f.do(http.MethodDelete, path, nil)
+	}
+	_, lines = f.check(1, "--skip", "contexts")
+	if f.want(lines, "startup error uses-gone", "startup error vendor built-in", "startup error chat", "startup not checked tools"); f.gw.CanRestart() == nil {
+		t.Error("the gateway can restart")
+	}
+}
+
+func TestPoliciesAndContexts(t *testing.T) {
+	f := newFixture(t, emulator.Options{})
+	f.addAPI("checked", "/checked", validated)
+	f.addAPI("subscribed", "/a/$version", nil)
+	f.addAPI("offers-plans", "/a/v1.0", fields{"subscriptionPlans": []any{"Gold"}})
+	f.addAPI("other-host", "/a/v1.0", fields{"vhosts": fields{"main": "a.example.org"}})
+	f.addAPI("public", "/public", nil)
+	for _, api := range []string{"checked", "subscribed"} {
+		f.gw.AddSubscription(emulator.Subscription{APIID: api}, "SECRET")
+	}
+	about, lines := f.check(1)
+	f.want(lines, "policies error offers-plans subscribed", "contexts error offers-plans subscribed", "expiry not checked", "owners not checked")
+	if about.Generation != "Legacy" || about.ID != f.gw.GatewayID() {
+		t.Errorf("got %+v", about)
+	}
+}
+
+func TestOwnersAndExpiry(t *testing.T) {
+	f := newFixture(t, emulator.Options{Generation: emulator.InPlace})
+	f.addAPI("books", "/books", validated)
+	soon := time.Now().Add(72 * time.Hour).Truncate(time.Second)
+	f.gw.AddCertificate("soon", certtest.Until("soon", soon))
+	f.gw.AddCertificate("late", certtest.Until("late", soon.AddDate(1, 0, 0)))
+	f.do(http.MethodPost, "/rest-apis/books/api-keys", fields{"name": "old-key", "apiKey": strings.Repeat("SECRET", 7), "expiresAt": soon})
+	f.do(http.MethodPost, "/subscription-plans", fields{"planName": "Trial", "expiryTime": soon})
+	config := &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
+	config.Spec.Endpoint, config.Spec.Credentials.Source = f.gw.URL(), v1alpha1.CredentialsNone
+	config.Spec.Gateway = &v1alpha1.GatewaySettings{Generation: v1alpha1.GatewayGenerationLegacy}
+	cluster := fake.NewClientBuilder().WithScheme(manifest.Scheme()).WithObjects(config)
+	for _, id := range []string{"owned", "observed", "stray"} {
+		f.do(http.MethodPost, "/subscriptions", fields{"externalRefId": id, "apiId": "books", "subscriptionToken": "SECRET-" + id})
+		mg := &gatewayv1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: id}}
+		mg.Spec.ExpiresAt, mg.Status.Deployed = new(metav1.NewTime(soon)), id == "owned"
+		if mg.Status.AtProvider.ID, mg.Status.AtProvider.Endpoint = id, f.gw.Endpoint(); id != "stray" {
+			cluster.WithObjects(mg)
+		}
+	}
+	f.Cluster = cluster.Build()
+
+	_, lines := f.check(1, "--provider-config", "default")
+	f.want(lines, "access warning", "expiry warning soon", "expiry warning old-key", "expiry warning Trial", "expiry warning team/owned", "owners warning observed stray", "owners warning old-key")
+	_, lines = f.check(0, "--days", "1", "--skip", "owners")
+	f.want(lines)
+}
+
+func TestAccess(t *testing.T) {
+	f := newFixture(t, emulator.Options{Users: []emulator.User{{Name: "dev", Password: "SECRET", Roles: []emulator.Role{emulator.RoleDeveloper}}}})
+	about, lines := f.check(2)
+	if f.want(lines, "access error"); about.Reachable {
+		t.Errorf("without credentials: %+v", about)
+	}
+
+	f.Env = map[string]string{connect.EnvUsername: "dev", connect.EnvPassword: "SECRET"}
+	about, lines = f.check(1)
+	if f.want(lines, "access warning", "startup not checked", "startup not checked", "expiry not checked"); about.Role != "developer" {
+		t.Errorf("as a developer: %+v", about)
+	}
+
+	f.gw.Inject(emulator.Always(emulator.Match{Kind: emulator.MCPProxies}, emulator.Status(http.StatusInternalServerError, "down")))
+	_, lines = f.check(2, "--skip", "access,startup,expiry")
+	f.want(lines, "contexts not checked")
+}
+
+func TestManyObjectsStayReadable(t *testing.T) {
+	var objects []Object
+	for i := range 10000 {
+		objects = append(objects, Object{Kind: "Subscription", Name: fmt.Sprint(i), Parent: fmt.Sprintf("RestApi/api-%02d", i%100), Detail: "\x1b[2J\n"})
+	}
+	r, text := &Report{}, &strings.Builder{}
+	findings{r, "owners"}.group(Warning, "strays", "Delete them.", objects)
+	r.writeText(text, false)
+	if got := text.String(); strings.Count(got, "\n") > 15 || strings.Contains(got, "\x1b") ||
+		!strings.Contains(got, "strays (10000)") || !strings.Contains(got, " and 98 more\n") || !strings.Contains(got, "and 9000 more; -o json") {
+		t.Errorf("the text is\n%s", got)
+	}
+}

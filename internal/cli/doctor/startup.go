@@ -1,0 +1,106 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctor
+
+import (
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// checkStartup finds the deletions that a gateway allows, and after which it cannot start again.
+func checkStartup(out findings, f *facts) {
+	checkSecrets(out, f)
+	if out.needs(f, "the templates of LLM providers", gateway.KindLLMProviderTemplate, gateway.KindLLMProvider) {
+		templates := dependencies{kind: gateway.KindLLMProviderTemplate, exist: sets.New[string]()}
+		for _, t := range f.Templates {
+			templates.exist.Insert(strings.ToLower(t.Metadata.Name))
+		}
+		for _, p := range f.Providers {
+			// A built-in template counts too: gateway 1.2.0 fails before it restores one.
+			templates.use(gateway.KindLLMProvider, p.Metadata.Name, p.Spec.Template)
+		}
+		templates.report(out, "template")
+	}
+	if out.needs(f, "the providers of LLM proxies", gateway.KindLLMProvider, gateway.KindLLMProxy) {
+		providers := dependencies{kind: gateway.KindLLMProvider, exist: sets.New[string]()}
+		for _, p := range f.Providers {
+			providers.exist.Insert(strings.ToLower(p.Metadata.Name))
+		}
+		for _, p := range f.Proxies {
+			providers.use(gateway.KindLLMProxy, p.Metadata.Name, p.Spec.ProviderIDs()...)
+		}
+		providers.report(out, "LLM provider")
+	}
+}
+
+func checkSecrets(out findings, f *facts) {
+	if f.secretsErr != nil {
+		out.refused("missing secrets", f.secretsErr)
+		return
+	}
+	secrets := dependencies{kind: gateway.KindManagedSecret, exist: sets.New[string]()}
+	for _, s := range f.secrets {
+		secrets.exist.Insert(strings.ToLower(s.Name))
+	}
+	var hiding []Object
+	for _, d := range f.documents {
+		handles, computed, hidden := convert.SecretsOf(d)
+		secrets.use(d.Kind, d.Metadata.Name, handles...)
+		if computed {
+			secrets.computed = append(secrets.computed, Object{Kind: d.Kind, Name: d.Metadata.Name})
+		}
+		if hidden {
+			hiding = append(hiding, Object{Kind: d.Kind, Name: d.Metadata.Name})
+		}
+	}
+	secrets.report(out, "secret")
+	if len(hiding) > 0 {
+		out.skip("a secret that auth.value of these objects may name", "the gateway hides that field", hiding)
+	}
+}
+
+// dependencies collects the users of objects of one kind.
+type dependencies struct {
+	kind gateway.Kind
+	// exist has the handles in lower case, since SQL Server ignores case.
+	exist sets.Set[string]
+	// broken are the users of missing objects, and computed those that name an object by an expression.
+	broken, computed []Object
+}
+
+func (d *dependencies) use(kind gateway.Kind, user string, handles ...string) {
+	for _, handle := range handles {
+		switch {
+		case strings.Contains(handle, convert.ExpressionStart):
+			d.computed = append(d.computed, Object{Kind: kind, Name: user})
+		case !d.exist.Has(strings.ToLower(handle)):
+			d.broken = append(d.broken, Object{Kind: kind, Name: user, Parent: string(d.kind) + "/" + handle})
+		}
+	}
+}
+
+func (d *dependencies) report(out findings, noun string) {
+	out.group(Error, "objects that use a missing "+noun+", so that the gateway's next start fails",
+		"Before the gateway restarts, create the "+noun+" again under its handle, or change or delete its users.", d.broken)
+	if len(d.computed) > 0 {
+		out.skip("the "+noun+" that these objects name by an expression", "only the gateway can evaluate it", d.computed)
+	}
+}
