@@ -224,10 +224,14 @@ linters:
               desc: only the plugin reads OpenAPI documents
         the-plugin-has-no-controllers:
           list-mode: lax
-          files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!$test"]
+          files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!**/internal/cli/diff/*.go", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
-              desc: code that the plugin shares with controllers belongs in internal/convert
+              desc: only diff runs controllers; other shared code belongs in internal/convert
+        the-plugin-needs-no-emulator:
+          list-mode: lax
+          files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!$test"]
+          deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/emulator
               desc: only the sandbox and tests use the emulator
         protocol-buffers-stay-at-the-door:
@@ -280,47 +284,47 @@ linters:
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/cmd
               desc: imports go down only
-        # One for each kind: its package is imported by the list of kinds alone. Add
-        # one for a new kind.
+        # One for each kind: its package is imported only by the list of kinds and by diff.
+        # Add one for a new kind.
         nothing-imports-apikey:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/apikey/**"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/apikey/**", "!**/internal/cli/diff/*.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey
               desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-certificate:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/certificate/**"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/certificate/**", "!**/internal/cli/diff/*.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate
               desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-llmprovidertemplate:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/llmprovidertemplate/**"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/llmprovidertemplate/**", "!**/internal/cli/diff/*.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate
               desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-managedsecret:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/managedsecret/**"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/managedsecret/**", "!**/internal/cli/diff/*.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/managedsecret
               desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-llmprovider:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/llmprovider/**"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/llmprovider/**", "!**/internal/cli/diff/*.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovider$
               desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-llmproxy:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/llmproxy/**"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/llmproxy/**", "!**/internal/cli/diff/*.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmproxy$
               desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-mcp:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/mcp/**"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/mcp/**", "!**/internal/cli/diff/*.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/mcp$
               desc: a kind never imports another kind; what two of them need moves down a floor
@@ -332,13 +336,13 @@ linters:
               desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-restapi:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/restapi/**"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/restapi/**", "!**/internal/cli/diff/*.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi
               desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-subscription:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/subscription/**"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/subscription/**", "!**/internal/cli/diff/*.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription$
               desc: a kind never imports another kind; what two of them need moves down a floor
@@ -346,7 +350,7 @@ linters:
               desc: a kind never imports another kind; what two of them need moves down a floor
         nothing-imports-subscriptionplan:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/subscriptionplan/**"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/subscriptionplan/**", "!**/internal/cli/diff/*.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscriptionplan
               desc: a kind never imports another kind; what two of them need moves down a floor

@@ -45,5 +45,6 @@ limitations under the License.
 //	schema     the API server's validation of a manifest, without a cluster
 //	clitest    runs a command in process, for tests
 //
-// Conversion and comparison are in internal/convert, which the controllers use too.
+// Conversion and comparison are in internal/convert, which the controllers use too. Package diff runs
+// the controllers' own Observe.
 package cli

@@ -129,7 +129,14 @@ func (c *Cluster) list(ctx context.Context, reader client.Reader, kind gateway.K
 }
 
 func (c *Cluster) add(kind gateway.Kind, mg resource.ModernManaged) {
-	mg.SetManagedFields(nil) // They are half of an object's memory.
+	// Managed fields are half of an object's memory, and diff needs only those of a server-side apply.
+	var applied []metav1.ManagedFieldsEntry
+	for _, entry := range mg.GetManagedFields() {
+		if entry.Operation == metav1.ManagedFieldsOperationApply {
+			applied = append(applied, entry)
+		}
+	}
+	mg.SetManagedFields(applied)
 	r := describe(mg)
 	r.ModernManaged, r.Kind = mg, kind
 	c.Resources = append(c.Resources, &r)

@@ -1,0 +1,121 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"encoding/json"
+	"maps"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// fields are an object as JSON.
+type fields = map[string]any
+
+// applied returns a stored object after an apply of a manifest: fields that the previous manifest
+// had and this one lacks are gone, and fields that the provider or a patch added stay.
+func applied(stored metav1.Object, manifest fields) (fields, error) {
+	out, err := runtime.DefaultUnstructuredConverter.ToUnstructured(stored)
+	if err != nil {
+		return nil, err
+	}
+	previous := previousManifest(stored, out)
+	return merge(out, writable(previous), writable(manifest)), nil
+}
+
+// writable returns the part of a manifest that an apply can change.
+func writable(manifest fields) fields {
+	out := maps.Clone(manifest)
+	delete(out, "status")
+	metadata, _ := manifest["metadata"].(fields)
+	kept := fields{}
+	for _, key := range []string{"labels", "annotations"} {
+		// Never absent, so that a manifest without annotations does not remove the provider's.
+		kept[key], _ = metadata[key].(fields)
+	}
+	out["metadata"] = kept
+	return out
+}
+
+// previousManifest returns the fields that the last apply set. Their values do not matter.
+func previousManifest(stored metav1.Object, current fields) fields {
+	previous := fields{}
+	if json.Unmarshal([]byte(stored.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &previous) == nil && previous != nil {
+		return previous
+	}
+	previous = fields{}
+	for _, entry := range stored.GetManagedFields() {
+		var owned fields
+		if entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil && json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned) == nil {
+			previous = merge(previous, nil, withoutPrefixes(owned))
+		}
+	}
+	spec, _ := current["spec"].(fields)
+	if len(previous) > 0 || spec == nil {
+		return previous
+	}
+	// Helm keeps its manifests elsewhere, so assume that they had all that the provider did not fill in.
+	spec = runtime.DeepCopyJSON(spec)
+	if b, _ := record.ReadBaseline(stored); b != nil {
+		parameters, _ := spec["forProvider"].(fields)
+		for _, name := range b.LateInitialized {
+			delete(parameters, name)
+		}
+	}
+	return fields{"spec": spec}
+}
+
+// withoutPrefixes turns a set of managed fields into the shape of a manifest.
+func withoutPrefixes(owned fields) fields {
+	out := fields{}
+	for key, value := range owned {
+		if name, ok := strings.CutPrefix(key, "f:"); ok {
+			below, _ := value.(fields)
+			out[name] = withoutPrefixes(below)
+		}
+	}
+	return out
+}
+
+// merge is a three-way JSON merge: lists are replaced as a whole, and null removes a field.
+func merge(stored, previous, manifest fields) fields {
+	out := fields{}
+	maps.Copy(out, stored)
+	for key := range previous {
+		if _, kept := manifest[key]; !kept {
+			delete(out, key)
+		}
+	}
+	for key, value := range manifest {
+		switch v := value.(type) {
+		case nil:
+			delete(out, key)
+		case fields:
+			was, _ := stored[key].(fields)
+			before, _ := previous[key].(fields)
+			out[key] = merge(was, before, v)
+		default:
+			out[key] = value
+		}
+	}
+	return out
+}

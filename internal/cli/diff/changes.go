@@ -1,0 +1,179 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"encoding/json"
+	"maps"
+	"net/url"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+)
+
+const (
+	forProvider = "spec.forProvider."
+	masked      = "***"
+)
+
+// A Change is a field that the provider would write. Its values are JSON, with secrets masked.
+type Change struct {
+	// Path is that of the manifest.
+	Path string `json:"path"`
+	From any    `json:"from,omitempty"`
+	To   any    `json:"to,omitempty"`
+	// Removed and Added take the place of From and To for a list that changes its length.
+	Removed []any `json:"removed,omitempty"`
+	Added   []any `json:"added,omitempty"`
+}
+
+// secretChange is the change of a value that must not be shown.
+func secretChange(path string) Change { return Change{Path: path, From: masked, To: masked} }
+
+func annotationPath(name string) string { return "metadata.annotations[" + strconv.Quote(name) + "]" }
+
+// addArtifactChanges adds the changes of an object with a spec and metadata.
+func (r *Result) addArtifactChanges(changes []convert.Change) {
+	for _, c := range changes {
+		switch c.Path {
+		case annotationPath(v1alpha1.AnnotationOwner):
+			r.note(ownerNote)
+		case annotationPath(v1alpha1.AnnotationInputs):
+			r.addInputChanges(inputsIn(c.Desired), inputsIn(c.Observed))
+		default:
+			_, field, _ := strings.Cut(c.Path, ".")
+			r.Changes = append(r.Changes, present(forProvider+field, c.Observed, c.Desired))
+		}
+	}
+}
+
+const ownerNote = "the resource becomes the owner of the existing object"
+
+func inputsIn(annotation any) convert.Inputs {
+	text, _ := annotation.(string)
+	return convert.ReadInputs(map[string]string{v1alpha1.AnnotationInputs: text})
+}
+
+func (r *Result) addInputChanges(desired, observed convert.Inputs) {
+	if !maps.Equal(desired.Secrets, observed.Secrets) || !slices.Equal(desired.Auth, observed.Auth) {
+		r.Changes = append(r.Changes, secretChange("credentials"))
+	}
+	for _, name := range slices.Sorted(maps.Keys(desired.Objects)) {
+		if desired.Objects[name] != observed.Objects[name] {
+			r.note("it is rebuilt with the settings of " + name)
+		}
+	}
+}
+
+// present returns a change as it may be shown.
+func present(path string, from, to any) Change {
+	inParams := strings.Contains(path, ".params")
+	before, isList := from.([]any)
+	if after, ok := to.([]any); ok && isList {
+		c := Change{Path: path}
+		c.Removed, _ = mask(without(before, after), inParams).([]any)
+		c.Added, _ = mask(without(after, before), inParams).([]any)
+		return c
+	}
+	return Change{Path: path, From: mask(from, inParams), To: mask(to, inParams)}
+}
+
+// without returns the items of a list that another list lacks. Repeated items count.
+func without(list, other []any) (rest []any) {
+	count := map[string]int{}
+	for _, item := range other {
+		count[compact(item)]++
+	}
+	for _, item := range list {
+		text := compact(item)
+		if count[text]--; count[text] < 0 {
+			rest = append(rest, item)
+		}
+	}
+	return rest
+}
+
+// mask hides each string in a policy's params, since only the policy knows which are secret, and the
+// parts of a URL that can hold a credential.
+func mask(value any, inParams bool) any {
+	switch v := value.(type) {
+	case map[string]any:
+		out := make(map[string]any, len(v))
+		for key, item := range v {
+			out[key] = mask(item, inParams || key == "params")
+		}
+		return out
+	case []any:
+		out := make([]any, len(v))
+		for i, item := range v {
+			out[i] = mask(item, inParams)
+		}
+		return out
+	case string:
+		if inParams {
+			return masked
+		}
+		return maskURL(v)
+	}
+	return value
+}
+
+func maskURL(text string) string {
+	scheme, rest, isURL := strings.Cut(text, "://")
+	if !isURL {
+		return text
+	}
+	if u, err := url.Parse(text); err != nil || u.User != nil {
+		if at := strings.LastIndex(rest, "@"); at >= 0 {
+			rest = masked + rest[at:]
+		}
+	}
+	if address, _, ok := strings.Cut(rest, "?"); ok {
+		rest = address + "?" + masked
+	}
+	return scheme + "://" + rest
+}
+
+// compact returns a JSON value on one line.
+func compact(value any) string {
+	var b strings.Builder
+	e := json.NewEncoder(&b)
+	e.SetEscapeHTML(false)
+	_ = e.Encode(value) //nolint:errchkjson // The value came from JSON.
+	return strings.TrimSuffix(b.String(), "\n")
+}
+
+// fieldOf returns the value of a field of a struct, by its name in JSON, or nil.
+func fieldOf[T any](object T, name string) any {
+	var fields map[string]any
+	d := json.NewDecoder(strings.NewReader(compact(object)))
+	d.UseNumber()
+	_ = d.Decode(&fields) // A struct is an object.
+	return fields[name]
+}
+
+// orNil returns nil for a zero value, which stands for an absent field.
+func orNil[T any](value T) any {
+	if v := reflect.ValueOf(value); !v.IsValid() || v.IsZero() {
+		return nil
+	}
+	return value
+}

@@ -1,0 +1,189 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// newPool returns connections that have the endpoint of the provider configs, because the resources'
+// records name it, and that reach the gateway at the address and with the credentials of the user.
+func (p *preview) newPool() *connection.Pool {
+	user := p.gateway.Options
+	p.snapshot = &snapshot{next: forwarder{next: user.Transport, from: p.endpoint, to: user.Endpoint.String()}, answers: map[string]answer{}}
+	return connection.NewPool(connection.Options{
+		Live: p.overlay, Cache: p.overlay, Metadata: p.overlay, UserAgent: user.UserAgent,
+		Enqueue: func(gateway.Kind, observation.Cause, []client.ObjectKey) {},
+		Adjust: func(o *gateway.Options) {
+			o.Transport, o.Authorizer, o.Secrets = p.snapshot, user.Authorizer, user.Secrets
+		},
+	})
+}
+
+// A forwarder sends the requests for one endpoint to another.
+type forwarder struct {
+	next     http.RoundTripper
+	from, to string
+}
+
+// RoundTrip implements http.RoundTripper.
+func (f forwarder) RoundTrip(r *http.Request) (*http.Response, error) {
+	from, to := f.from, f.to
+	if !strings.HasPrefix(r.URL.String(), from) || strings.HasSuffix(from, gateway.DefaultBasePath) && strings.HasSuffix(to, gateway.DefaultBasePath) {
+		// The client looks for another version's path beside the endpoint's.
+		from, to = rootOf(from), rootOf(to)
+	}
+	forwarded := r.Clone(r.Context())
+	var err error
+	if forwarded.URL, err = url.Parse(to + strings.TrimPrefix(r.URL.String(), from)); err != nil {
+		return nil, err
+	}
+	forwarded.Host = ""
+	return f.next.RoundTrip(forwarded)
+}
+
+func rootOf(endpoint string) string {
+	root, _, _ := strings.Cut(endpoint, "/api/management/")
+	return root
+}
+
+// chooseEndpoint returns the endpoint under which the cluster knows the gateway. An address that the
+// cluster does not know is taken for a port-forward to the gateway of the first manifest.
+func (p *preview) chooseEndpoint(ctx context.Context) string {
+	address, first := p.gateway.Endpoint().String(), ""
+	if c := p.gateway.Config; c != nil {
+		return normalised(c.Settings.Endpoint)
+	}
+	for _, it := range p.items {
+		_, settings, err := p.readConfig(ctx, kind.ConfigOf(it.mg))
+		endpoint := normalised(settings.Endpoint)
+		if b, _ := record.ReadBaseline(it.mg); err != nil && b != nil {
+			endpoint = b.Endpoint
+		}
+		if endpoint == address {
+			return address
+		}
+		first = cmp.Or(first, endpoint)
+	}
+	if first != "" {
+		p.env.Log.Infof("Taking %s for the gateway that the cluster reaches at %s", address, first)
+	}
+	return cmp.Or(first, address)
+}
+
+func normalised(endpoint string) string {
+	e, _ := gateway.ParseEndpoint(endpoint) // An invalid endpoint equals no gateway's.
+	return e.String()
+}
+
+// readConfig returns a provider config without its credentials and TLS settings, also after an error.
+func (p *preview) readConfig(ctx context.Context, ref connection.Ref) (client.Object, *v1alpha1.ConnectionSettings, error) {
+	key := client.ObjectKey{Namespace: ref.Namespace, Name: ref.Name}
+	if ref.Kind == v1alpha1.ClusterProviderConfigKind {
+		c := &v1alpha1.ClusterProviderConfig{}
+		err := p.cluster.Get(ctx, key, c)
+		c.Name, c.Spec.Credentials, c.Spec.TLS = ref.Name, v1alpha1.ClusterCredentials{Source: v1alpha1.CredentialsNone}, nil
+		return c, &c.Spec.ConnectionSettings, err
+	}
+	c := &v1alpha1.ProviderConfig{}
+	err := p.cluster.Get(ctx, key, c)
+	c.Namespace, c.Name, c.Spec.Credentials, c.Spec.TLS = ref.Namespace, ref.Name, v1alpha1.Credentials{Source: v1alpha1.CredentialsNone}, nil
+	return c, &c.Spec.ConnectionSettings, err
+}
+
+// connect returns the connection of a resource, or an error if the resource is for another gateway.
+func (p *preview) connect(ctx context.Context, mg managedResource) (*connection.Gateway, error) {
+	ref := kind.ConfigOf(mg)
+	config, settings, err := p.readConfig(ctx, ref)
+	switch {
+	case err != nil && p.gateway.Config != nil:
+		return nil, fmt.Errorf("cannot read its %s: %w; create it, or name its gateway with --endpoint alone", ref, err)
+	case err != nil:
+		*settings = v1alpha1.ConnectionSettings{Endpoint: p.endpoint, Certificates: v1alpha1.CertificatesAllow}
+	case normalised(settings.Endpoint) != p.endpoint:
+		return nil, fmt.Errorf("its %s leads to another gateway; compare it in a run with --provider-config %s", ref, ref.Name)
+	}
+	p.overlay.put(config)
+	if p.cluster.Get(ctx, client.ObjectKey{Name: mg.GetNamespace()}, namespaceMetadata()) != nil {
+		// The namespace may be new, or hidden from the user, so allowedNamespaces cannot be checked.
+		return p.options.Gateways.ForConfig(ctx, ref)
+	}
+	return p.options.Gateways.For(ctx, ref, mg.GetNamespace())
+}
+
+func namespaceMetadata() *metav1.PartialObjectMetadata {
+	m := &metav1.PartialObjectMetadata{}
+	m.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
+	return m
+}
+
+// findClusterID returns the ID that the provider puts into owner annotations. Without a record of it,
+// it guesses the default of the Helm chart.
+func (p *preview) findClusterID(ctx context.Context) (id string, known bool) {
+	if p.stored == nil {
+		return "", false
+	}
+	askedGateway := false
+	for _, r := range p.stored.Resources {
+		if !r.Owns || r.Endpoint != p.endpoint {
+			continue
+		}
+		owner := ""
+		if b, _ := record.ReadBaseline(r); b != nil {
+			owner = b.Owner
+		}
+		if key, ok := r.ModernManaged.(*gatewayv1alpha1.ApiKey); ok && !askedGateway {
+			// The keys come last, and only the gateway has their owners.
+			owner = p.ownerOfKey(ctx, key.Status.AtProvider)
+			askedGateway = owner != ""
+		}
+		if id, ok := strings.CutSuffix(owner, "/"+r.GetNamespace()+"/"+r.GetName()); ok {
+			return id, true
+		}
+	}
+	system := namespaceMetadata()
+	_ = p.cluster.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, system) // The ID then stays empty.
+	return string(system.UID), false
+}
+
+func (p *preview) ownerOfKey(ctx context.Context, at gatewayv1alpha1.ApiKeyObservation) string {
+	keys, _ := p.gateway.ListAPIKeys(ctx, gateway.APIKeyParent{Kind: gateway.Kind(at.ParentKind), Handle: at.ParentID}) // The key's own comparison reports a failure.
+	for i := range keys {
+		if keys[i].Name == at.ID {
+			return convert.ReadAPIKeyRecord(&keys[i]).Owner
+		}
+	}
+	return ""
+}

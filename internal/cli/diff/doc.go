@@ -1,0 +1,28 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package diff is the command that shows what applying manifests would do at a gateway.
+//
+// It decides nothing itself: it runs each controller's Observe, which never writes to a gateway, on
+// the cluster as it would be after the apply.
+//
+//   - manifests.go reads the files, and apply.go merges each manifest with its stored resource.
+//   - overlay.go is the cluster in memory, and snapshot.go the gateway with each response read once.
+//   - configs.go connects the controllers to the gateway that the user named.
+//   - preview.go calls the controllers of kinds.go, and outcome.go reads their decisions.
+//   - effects.go shows the predicted writes to the resources that depend on them.
+//   - changes.go masks values, and report.go prints.
+package diff

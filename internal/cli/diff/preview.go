@@ -1,0 +1,234 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
+)
+
+// A preview is one run of the controllers over the manifests.
+type preview struct {
+	env     *command.Env
+	gateway *connect.Gateway
+	// endpoint is the gateway's address in the cluster.
+	endpoint string
+	snapshot *snapshot
+
+	// cluster and stored are from before the apply. Stored is nil if there is no cluster.
+	cluster *readCache
+	stored  *inventory.Cluster
+	overlay *overlay
+	// edited has the Secrets and ConfigMaps that the manifests change.
+	edited sets.Set[objectName]
+
+	controllers    []controller
+	options        kind.Options
+	knowsClusterID bool
+
+	items []*item
+	effects
+}
+
+// An item is a managed resource to compare.
+type item struct {
+	Result
+	// mg is the resource after the apply. Stored is the resource before it, or nil.
+	mg, stored managedResource
+	controller controller
+	stage      int
+	// indirect is true for a resource that is not in the files.
+	indirect bool
+	// connection is set once the controller has connected.
+	connection *connection.Gateway
+	// unique are the values that the predicted write takes, and that only one object may have.
+	unique []uniqueValue
+	// effect shows the predicted write to later stages. Optional.
+	effect func(ctx context.Context) error
+}
+
+func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, cluster client.Reader, stored *inventory.Cluster) (*preview, error) {
+	p := &preview{env: env, gateway: gw, cluster: newReadCache(cluster), stored: stored, edited: sets.New[objectName](), effects: newEffects()}
+	p.overlay = &overlay{below: p.cluster, tables: map[reflect.Type]*table{}}
+	p.controllers = controllers(p.overlay)
+	p.options = kind.Options{Clock: clock.RealClock{}, Metrics: metrics.New(env.Version)}
+	p.options.PollInterval = time.Minute
+	for _, c := range p.controllers {
+		if err := c.index(ctx, p.overlay); err != nil {
+			return nil, err
+		}
+	}
+	if stored != nil {
+		for _, r := range stored.Resources {
+			p.overlay.put(r.ModernManaged)
+		}
+	}
+	return p, nil
+}
+
+func (p *preview) indexOf(kind string) int {
+	return slices.IndexFunc(p.controllers, func(c controller) bool { return c.kind == kind })
+}
+
+func (p *preview) add(name objectName, mg, stored managedResource) *item {
+	i := p.indexOf(name.kind)
+	it := &item{
+		Result: Result{Kind: name.kind, Namespace: name.key.Namespace, Name: name.key.Name},
+		mg:     mg, stored: stored, controller: p.controllers[i], stage: stage(p.controllers, i, mg),
+	}
+	p.items = append(p.items, it)
+	return it
+}
+
+// run compares the items, each after those that it can refer to.
+func (p *preview) run(ctx context.Context) ([]Result, error) {
+	p.options.Gateways = p.newPool()
+	slices.SortFunc(p.items, func(a, b *item) int {
+		return cmp.Or(cmp.Compare(a.stage, b.stage), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	})
+	progress := p.env.Log.Progress("Comparing", len(p.items))
+	defer progress.End()
+	results, settled := make([]Result, 0, len(p.items)), 0
+	for i, it := range p.items {
+		if err := p.observe(ctx, it); err != nil {
+			p.explain(it, err)
+		}
+		progress.Step()
+		if i+1 < len(p.items) && p.items[i+1].stage == it.stage {
+			continue
+		}
+		for ; settled <= i; settled++ {
+			done := p.items[settled]
+			if err := p.settle(ctx, done); err != nil {
+				return nil, err
+			}
+			if done.indirect {
+				done.note("it is not in the files, but reads a Secret or ConfigMap that they change")
+			}
+			if !done.indirect || done.Action != Unchanged {
+				results = append(results, done.Result)
+			}
+		}
+		p.showPlans()
+	}
+	return results, ctx.Err()
+}
+
+// observe runs the controller's Observe, and records its decision in the item.
+func (p *preview) observe(ctx context.Context, it *item) (err error) {
+	mg := deepCopy(it.mg)
+	policies := managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies())
+	switch {
+	case p.stored != nil && p.stored.OnlyNamespace != "" && p.stored.OnlyNamespace != it.Namespace:
+		return fmt.Errorf("you may not list managed resources in all namespaces, so only those of %q were read; compare each namespace in a run of its own", p.stored.OnlyNamespace)
+	case meta.WasDeleted(mg):
+		return errors.New("the resource is being deleted; compare again when it is gone")
+	case meta.IsPaused(mg) || policies.IsPaused():
+		it.Action = Unchanged
+		it.note("it is paused, so the provider would do nothing")
+		return nil
+	}
+	if it.connection, err = p.connect(ctx, mg); err != nil {
+		return err
+	}
+	// Only the conditions that this Observe sets may count, and no read may be skipped because of the others.
+	reflect.ValueOf(mg).Elem().FieldByName("Status").FieldByName("Conditions").SetZero()
+	p.leaveOutHiddenToken(ctx, it, mg)
+	e, observe, err := it.controller.connect(ctx, mg, kind.Environment{
+		Gateway: it.connection, Kube: p.overlay, Cache: p.overlay, Recorder: event.NewNopRecorder(), Policies: policies, Options: p.options,
+		Read: connection.ReadOptions{Subscriber: client.ObjectKeyFromObject(mg)},
+	})
+	if err != nil {
+		return err
+	}
+	if s, ok := e.(subscriptionClient); ok && it.stored != nil {
+		stored, _ := it.stored.(*v1alpha1.Subscription)
+		s.RecallToken(ctx, p.cluster, stored)
+	}
+	o, err := observe(ctx)
+	if err != nil {
+		return err
+	}
+	if o.ResourceExists {
+		p.overlay.put(mg) // Its status now resolves the references to it.
+	}
+	return p.readOutcome(ctx, it, observed{o, e, mg, policies})
+}
+
+// leaveOutHiddenToken lets a user who may not read Secrets compare the rest of a Subscription, if the
+// manifests change nothing about its token.
+func (p *preview) leaveOutHiddenToken(ctx context.Context, it *item, mg managedResource) {
+	s, _ := mg.(*v1alpha1.Subscription)
+	was, ok := it.stored.(*v1alpha1.Subscription)
+	if !ok || !was.Status.Deployed || p.readsEdited(it.Kind, s) ||
+		!reflect.DeepEqual(s.Spec.ForProvider.SubscriptionTokenSecretRef, was.Spec.ForProvider.SubscriptionTokenSecretRef) ||
+		!reflect.DeepEqual(s.Spec.WriteConnectionSecretToReference, was.Spec.WriteConnectionSecretToReference) ||
+		s.Annotations[v1alpha1.AnnotationRotateToken] != was.Annotations[v1alpha1.AnnotationRotateToken] {
+		return
+	}
+	for _, name := range it.controller.secrets(s) {
+		if client.IgnoreNotFound(p.cluster.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &corev1.Secret{})) != nil {
+			s.Spec.ForProvider.SubscriptionTokenSecretRef, s.Spec.WriteConnectionSecretToReference = nil, nil
+		}
+	}
+}
+
+// explain records why a resource would not be applied, or could not be compared.
+func (p *preview) explain(it *item, err error) {
+	it.unique, it.effect = nil, nil
+	problem, isProblem := errors.AsType[*lifecycle.Problem](err)
+	valueMissing := []xpv2.ConditionReason{v1alpha1.ReasonValueSecretMissing, v1alpha1.ReasonTokenSecretMissing, v1alpha1.ReasonCertificateSourceMissing}
+	switch {
+	case connection.ProblemOf(err) != "":
+		it.Action = Refused
+	case !isProblem || problem.Reason == v1alpha1.ReasonGatewayUnavailable:
+		it.Action, it.failed = Unknown, true
+	case p.stored == nil && slices.Contains(valueMissing, problem.Reason):
+		it.Action = Unknown
+		it.note("there is no cluster to read its Secret or ConfigMap from; add that object to the files")
+		return
+	case problem.Reason == v1alpha1.ReasonConflict || problem.Reason == v1alpha1.ReasonAdoptionRefused:
+		it.Action, it.Reason = Conflict, string(problem.Reason)
+	default:
+		it.Action, it.Reason = Refused, string(problem.Reason)
+	}
+	it.note(err.Error())
+}

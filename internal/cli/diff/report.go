@@ -1,0 +1,176 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
+)
+
+// An Action is the provider's response to a manifest.
+type Action string
+
+// The actions, as -o json names them.
+const (
+	Create    Action = "create"
+	Update    Action = "update"
+	Replace   Action = "replace"
+	Delete    Action = "delete"
+	Conflict  Action = "conflict"
+	Refused   Action = "refused"
+	Unknown   Action = "unknown"
+	Unchanged Action = "unchanged"
+)
+
+func (a Action) words() string {
+	if a == Unknown {
+		return "cannot be compared"
+	}
+	return string(a)
+}
+
+// A Result is the prediction for one managed resource.
+type Result struct {
+	Kind      string `json:"kind"`
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	Action    Action `json:"action"`
+	// Reason is that of the condition Applied, after a conflict or a refusal.
+	Reason  string   `json:"reason,omitempty"`
+	Changes []Change `json:"changes,omitempty"`
+	Notes   []string `json:"notes,omitempty"`
+
+	// failed is true if an error kept the resource from being compared.
+	failed bool
+}
+
+func (r *Result) String() string { return r.Kind + " " + r.Namespace + "/" + r.Name }
+
+func (r *Result) note(text string) { r.Notes = append(r.Notes, text) }
+
+// A Report is the output of -o json.
+type Report struct {
+	Resources []Result       `json:"resources"`
+	Summary   map[Action]int `json:"summary"`
+}
+
+func newReport(results []Result) Report {
+	r := Report{Resources: results, Summary: map[Action]int{}}
+	for _, result := range results {
+		r.Summary[result.Action]++
+	}
+	return r
+}
+
+func (r Report) failed() bool {
+	return slices.ContainsFunc(r.Resources, func(result Result) bool { return result.failed })
+}
+
+func (r Report) write(env *command.Env, format string) error {
+	out := bufio.NewWriter(env.Stdout)
+	if format == "json" {
+		e := json.NewEncoder(out)
+		e.SetIndent("", "  ")
+		if err := e.Encode(r); err != nil {
+			return err
+		}
+		return out.Flush()
+	}
+	for _, result := range r.Resources {
+		if result.Action != Unchanged || len(result.Notes) > 0 {
+			result.writeText(out, env.Colors)
+		}
+	}
+	if err := out.Flush(); err != nil {
+		return err
+	}
+	var counts []string
+	for _, a := range []Action{Create, Update, Replace, Delete, Conflict, Refused, Unknown, Unchanged} {
+		if n := r.Summary[a]; n > 0 {
+			counts = append(counts, fmt.Sprintf("%d %s", n, a.words()))
+		}
+	}
+	if r.Summary[Unchanged] < len(r.Resources) {
+		env.Log.Infof("%s", strings.Join(counts, ", "))
+	}
+	return nil
+}
+
+// The text shows only the beginning of long values and lists. JSON has them in full.
+const (
+	maxValueLength = 160
+	maxLines       = 20
+)
+
+func (r *Result) writeText(w io.Writer, colors terminal.Colors) {
+	paint := colors.Red
+	switch r.Action {
+	case Create:
+		paint = colors.Green
+	case Update, Replace, Unknown:
+		paint = colors.Yellow
+	case Unchanged:
+		paint = colors.Bold
+	default:
+	}
+	fmt.Fprintf(w, "%s: %s\n", terminal.Safe(r.String()), paint(r.Action.words()))
+	var lines []string
+	for _, c := range r.Changes {
+		path := terminal.Safe(c.Path)
+		switch {
+		case c.From == masked && c.To == masked:
+			lines = append(lines, path+": changed, not shown")
+		case c.From != nil || c.To != nil:
+			lines = append(lines, path+": "+colors.Red(short(c.From))+" -> "+colors.Green(short(c.To)))
+		case len(c.Removed)+len(c.Added) == 0:
+			lines = append(lines, path+": changed")
+		}
+		for _, item := range c.Removed {
+			lines = append(lines, path+": "+colors.Red("- "+short(item)))
+		}
+		for _, item := range c.Added {
+			lines = append(lines, path+": "+colors.Green("+ "+short(item)))
+		}
+	}
+	if more := len(lines) - maxLines; more > 1 {
+		lines = append(lines[:maxLines], fmt.Sprintf("and %d more; -o json has all", more))
+	}
+	for _, note := range r.Notes {
+		lines = append(lines, terminal.Safe(note))
+	}
+	for _, line := range lines {
+		fmt.Fprintln(w, "  "+line)
+	}
+}
+
+func short(value any) string {
+	if value == nil {
+		return "(not set)"
+	}
+	text := []rune(compact(value))
+	if len(text) > maxValueLength {
+		text = append(text[:maxValueLength], '…')
+	}
+	return terminal.Safe(string(text))
+}
