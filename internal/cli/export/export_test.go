@@ -125,7 +125,7 @@ func TestUnfaithfulManifestsAreComments(t *testing.T) {
 	gw := filled(t)
 	before := names(run(t, gw, clitest.Options{}, 0))
 	clitest.Fill(t, gw.Do, api("literals", `annotations: {kubectl.kubernetes.io/last-applied-configuration: hidden-7}`,
-		backend+`policies: [{name: p, version: v1, params: {password: hidden-7, key: X-Key, headers: [{name: X-Api-Key, value: hidden-8}]}}]`)+
+		backend+`policies: [{name: p, version: v1, params: {password: hidden-7, key: X-Key, token: [hidden-10], clientSecret: {value: hidden-11}, headers: [{name: X-Api-Key, value: hidden-8}]}}]`)+
 		api("userinfo", "", `upstream: {main: {url: "http://me:hidden-9@backend"}}`)+
 		api("refused", `labels: {note: "a\n---\nkind: Secret\e[2J"}`, backend+"subscriptionPlans: ["+strings.Repeat("x", 256)+"]")+
 		"- {path: /subscriptions, body: {apiId: literals, subscriptionToken: t}}\n")

@@ -45,12 +45,8 @@ func (d *draft) nameCredential(auth *v1alpha1.Auth, key string) {
 	d.needf("the gateway does not return credentials; put the whole value of the header %s into key %q of Secret %q", auth.Header, key, d.secretName())
 }
 
-var (
-	// secretWords matches the names of params and headers that hold a secret. The gateway does not mark them.
-	secretWords = regexp.MustCompile(`(?i)(password|passwd|passphrase|secret|token|credentials?|authorization|cookie|(api|access|private|secret|signing|subscription|functions)[-_]?key)$`)
-	// userinfo matches the user and password of a URL.
-	userinfo = regexp.MustCompile(`(://)[^/?#\s]*@`)
-)
+// userinfo matches the user and password of a URL.
+var userinfo = regexp.MustCompile(`(://)[^/?#\s]*@`)
 
 // removeSecrets takes the secrets that the gateway has in clear text out of a spec.forProvider.
 // The manifest then differs from the gateway, so each removal is a flaw.
@@ -108,7 +104,7 @@ func (r *remover) clean(value any, path string, inParams bool) any {
 		}
 	case map[string]any:
 		for _, key := range slices.Sorted(maps.Keys(v)) {
-			if name := nameOf(v, key); inParams && secretWords.MatchString(name) && isLiteral(v[key]) {
+			if name := nameOf(v, key); inParams && manifest.NamesSecret(name) && isLiteral(v[key]) {
 				v[key] = r.fromSecret(path+"."+key, name)
 			} else {
 				v[key] = r.clean(v[key], path+"."+key, inParams || key == "params")
@@ -120,8 +116,10 @@ func (r *remover) clean(value any, path string, inParams bool) any {
 
 // nameOf returns the name of a param, which for {name: Authorization, value: …} is the header's name.
 func nameOf(object map[string]any, key string) string {
-	if name, ok := object["name"].(string); ok && key == "value" {
-		return name
+	for _, field := range []string{"name", "header"} {
+		if name, _ := object[field].(string); key == "value" && manifest.NamesSecret(name) {
+			return name
+		}
 	}
 	return key
 }
@@ -132,6 +130,10 @@ func isLiteral(value any) bool {
 		return v != "" && !strings.Contains(v, convert.ExpressionStart)
 	case json.Number:
 		return true
+	case []any:
+		return slices.ContainsFunc(v, isLiteral)
+	case map[string]any:
+		return isLiteral(v["value"])
 	default:
 		return false
 	}

@@ -29,7 +29,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/managedsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -196,7 +195,7 @@ func TestDeleteAtGateway110(t *testing.T) {
 
 // contract: K6
 func TestReservedHandle(t *testing.T) {
-	taken := strings.ToUpper(credentials.HandlePrefix) + "theirs"
+	taken := strings.ToUpper(convert.OwnSecretPrefix) + "theirs"
 	s, mg := start(t, fixture.ExternalName(taken), fixture.Adopt)
 	s.Gateway.AddSecret(taken, "theirs")
 	s.WantRefused(mg, v1alpha1.ReasonRefused, "reserved", "external-name")
