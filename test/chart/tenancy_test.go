@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -54,17 +55,32 @@ func bind(t *testing.T, user, role, in string) {
 	})
 }
 
-// try to do something with objects of a kind, as a user, and return what came of it.
-func try(t *testing.T, user, verb string, gvr schema.GroupVersionResource, in, name string, subresources ...string) error {
+// userClients saves a certificate and a TLS handshake for each of thousands of requests.
+var userClients sync.Map
+
+func clientOf(t *testing.T, user string) dynamic.Interface {
 	t.Helper()
+	if c, ok := userClients.Load(user); ok {
+		return c.(dynamic.Interface) //nolint:forcetypeassert // Nothing else is stored.
+	}
 	cfg, err := shared.plane.ConfigFor(user)
 	if err != nil {
 		t.Fatal(err)
 	}
+	cfg.QPS = -1
 	all, err := dynamic.NewForConfig(cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
+	userClients.Store(user, all)
+	return all
+}
+
+// try to do something with objects of a kind, as a user, and return what came of it.
+func try(t *testing.T, user, verb string, gvr schema.GroupVersionResource, in, name string, subresources ...string) error {
+	t.Helper()
+	all := clientOf(t, user)
+	var err error
 	var kind dynamic.ResourceInterface = all.Resource(gvr)
 	if in != "" {
 		kind = all.Resource(gvr).Namespace(in)
