@@ -84,8 +84,8 @@ func TestAPIKeyLifecycle(t *testing.T) {
 				}
 				return nil
 			})
-			if got := w.gw.Count(emulator.Match{Kind: emulator.APIKeys, Writes: true}); got != want {
-				t.Fatalf("%d writes of keys, want %d", got, want)
+			if got := w.gw.Count(emulator.Match{Kind: emulator.APIKeys, Method: http.MethodPost}); got != want {
+				t.Fatalf("%d POSTs of keys, want %d", got, want)
 			}
 		}
 		edit(w, source, func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })

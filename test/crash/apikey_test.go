@@ -30,7 +30,7 @@ import (
 func apiKeyJourneys() []journey {
 	return []journey{
 		{name: "KeyCreate", about: aKey, anyGeneration: true, creates: true, settled: keyThere, invariant: keyIsStored},
-		{name: "KeyRotate", about: aKey, anyGeneration: true, act: rotateKey, settled: keyRotated, invariant: keyIsStored},
+		{name: "KeyRotate", about: aKey, anyGeneration: true, act: rotateKey, writeCount: 2, settled: keyRotated, invariant: keyIsStored},
 	}
 }
 

@@ -262,8 +262,8 @@ var mutants = []mutant{
 	},
 	{
 		name: "deletes-foreign-certificate", promise: "X3",
-		pkg: certificate, fn: "hash", edit: returns(`"0123456789abcdef"`),
-		test: "TestOwners",
+		pkg: "internal/convert", fn: "BundleOwnerHash", edit: returns(`"0123456789abcdef"`),
+		test: "TestOwners", testPkg: certificate,
 	},
 	{
 		name: "deletion-leaves-certificate", promise: "X2",

@@ -160,13 +160,12 @@ func TestImport(t *testing.T) {
 	w := start(t, k)
 	w.refused(k, 0, v1alpha1.ReasonKeyMissing, `key "legacy" of RestApi "books"`)
 	w.Gateway.AddAPIKey(books, "legacy", first)
-	created := w.holder(first).CreatedAt
 	if got := w.Settle(k); got.Status.Deployed || got.Status.AtProvider.ID != "legacy" || got.GetCondition(v1alpha1.TypeDrifted).Status != corev1.ConditionFalse || w.published() != "" {
 		t.Errorf("status while only observing: %+v", got.Status)
 	}
 	w.Edit(k, policies(xpv2.ManagementActionAll))
-	if w.ready(k, 1) != first || !w.holder(first).CreatedAt.Equal(created) {
-		t.Error("the import replaced the key")
+	if w.ready(k, 1) != first {
+		t.Error("the import changed the value")
 	}
 	w.wantEvents("Adopted", 1)
 	w.DeleteAndWait(k)
@@ -337,7 +336,7 @@ func TestPolicies(t *testing.T) {
 				t.Helper()
 				w.Gateway.ResetJournal()
 				w.ReconcileTimes(2, k)
-				if got := w.Gateway.Writes(); got > 1 || (got == 1) != allowed {
+				if got := w.writes(); got > 1 || (got == 1) != allowed {
 					t.Errorf("%s: %d writes, allowed: %t", action, got, allowed)
 				}
 			}
@@ -411,6 +410,25 @@ func TestExpiresIn(t *testing.T) {
 	wantLeft(20 * day)
 }
 
+// A POST over an existing name would not reach the gateway's router. If the POST after the DELETE
+// fails, the next reconcile creates the key with the new value.
+//
+// contract: Y3
+func TestUpdateDeletesFirst(t *testing.T) {
+	k := newKey()
+	w := start(t, k)
+	old := w.ready(k, 1)
+	w.Edit(k, rotate("1"))
+	w.failNextPost(emulator.Status(http.StatusServiceUnavailable, "no").Before())
+	if _, err := w.Reconcile(k); err == nil {
+		t.Fatal("the failed POST is not reported")
+	}
+	w.wantKeys(0)
+	if next := string(w.secret("shop").Data["nextApiKey"]); w.ready(k, 1) != next || next == old {
+		t.Error("the key does not have the value of the rotation")
+	}
+}
+
 // contract: Y6
 func TestQuota(t *testing.T) {
 	for name, tc := range map[string]struct {
@@ -432,13 +450,11 @@ func TestQuota(t *testing.T) {
 			}
 			w.refused(surplus, 1, tc.want, "api_keys_per_user_per_api")
 			w.Edit(k, rotate("1"))
-			w.refused(k, 1, tc.want, "api_keys_per_user_per_api")
-			w.holder(w.published())
+			if w.ready(k, 1) == old {
+				t.Error("a full quota prevents a rotation")
+			}
 
 			w.Gateway.Do(http.MethodDelete, tc.path+"/api-keys/key1", nil)
-			if w.ready(k, 1) == old {
-				t.Error("the rotation was lost")
-			}
 			w.ready(surplus, 1)
 		})
 	}

@@ -177,9 +177,20 @@ func (w world) holder(value string) emulator.APIKey {
 	return k
 }
 
+// writes counts the writes to the gateway. An update is a DELETE and a POST, and counts once.
+func (w world) writes() int {
+	n, all := 0, w.Gateway.Requests(emulator.Match{Writes: true})
+	for i, r := range all {
+		if i == 0 || r.Method != http.MethodPost || all[i-1].Method != http.MethodDelete {
+			n++
+		}
+	}
+	return n
+}
+
 func (w world) wantWrites(want int) {
 	w.t.Helper()
-	if got := w.Gateway.Writes(); got != want {
+	if got := w.writes(); got != want {
 		w.t.Errorf("%d writes to the gateway, want %d", got, want)
 	}
 }

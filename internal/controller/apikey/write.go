@@ -72,17 +72,26 @@ func (e *external) create(ctx context.Context, cr apiKey, s step) (unknown bool,
 	if err != nil {
 		return false, e.explain(ctx, s, err)
 	}
-	if i := slices.IndexFunc(keys, func(k gateway.APIKey) bool { return k.Name == s.id.Name }); i >= 0 && convert.ReadAPIKeyRecord(&keys[i]).Owner != s.record.Owner {
+	i := slices.IndexFunc(keys, func(k gateway.APIKey) bool { return k.Name == s.id.Name })
+	if i >= 0 && convert.ReadAPIKeyRecord(&keys[i]).Owner != s.record.Owner {
 		return false, e.nameTaken(cr, s.id)
 	}
-	return e.post(ctx, cr, s)
+	return e.post(ctx, cr, s, i >= 0)
 }
 
 // post sends the desired state. Unknown is true if a failed request may still have had an effect.
-func (e *external) post(ctx context.Context, cr apiKey, s step) (unknown bool, err error) {
+//
+// A key that exists is deleted first. Gateway 1.2.0 stores a POST over an existing name, but its router
+// keeps the old value and then misses the key's deletion too. A PUT would erase the owner's record.
+func (e *external) post(ctx context.Context, cr apiKey, s step, exists bool) (unknown bool, err error) {
 	secret, err := e.valueToSend(ctx, cr, s)
 	if err != nil {
 		return false, err
+	}
+	if exists {
+		if err := e.Gateway.DeleteAPIKey(ctx, s.id.Parent, s.id.Name); err != nil {
+			return false, e.explain(ctx, s, err)
+		}
 	}
 	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.id.Name, cr.Spec.ForProvider, secret, s.record)); err == nil {
 		return false, nil
@@ -108,7 +117,7 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 			break
 		}
 		if gateway.IsAPIKeyQuotaFull(failure, keys) {
-			return e.recheck(v1alpha1.ReasonQuotaExceeded, "the gateway user's quota of keys for %s is full, so the gateway creates and changes none, and an existing key keeps its value and expiry; "+
+			return e.recheck(v1alpha1.ReasonQuotaExceeded, "the gateway user's quota of keys for %s is full, so the gateway creates none; "+
 				"delete a key, such as an expired one, or raise the gateway's api_key.api_keys_per_user_per_api", s.id.Parent)
 		}
 		return e.recheck(v1alpha1.ReasonRefused, "%s; the gateway also answers so if its api_key.api_keys_per_user_per_api is reached, or if the expiry has passed on its clock; see the gateway's log", failure.Refusal(noun))
@@ -121,7 +130,7 @@ func (e *external) Update(ctx context.Context, cr apiKey) (_ managed.ExternalUpd
 	s := e.next
 	if s.revoke {
 		_, err = e.Delete(ctx, cr)
-	} else if _, err = e.post(ctx, cr, s); err != nil {
+	} else if _, err = e.post(ctx, cr, s, true); err != nil {
 		conditions.Set(cr, conditions.Differs(s.differences))
 	}
 	if err != nil {
