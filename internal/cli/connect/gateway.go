@@ -40,6 +40,14 @@ const DefaultConfig = "default"
 type Flags struct {
 	ProviderConfig string `help:"ProviderConfig in the namespace, or else ClusterProviderConfig, with the gateway's address and credentials. Default: default." placeholder:"NAME"`
 	Endpoint       string `help:"Address of the gateway. With --provider-config it replaces only the address, as for a port-forward. Alone it takes credentials from APIPLATFORM_USERNAME and APIPLATFORM_PASSWORD, or APIPLATFORM_TOKEN, and CAs from APIPLATFORM_CA_FILE." placeholder:"URL"`
+
+	// configKind is empty if either kind of provider config will do.
+	configKind string
+}
+
+// FlagsFor names the gateway of a providerConfigRef. Without kind and name, it is that of the default.
+func FlagsFor(kind, name string) Flags {
+	return Flags{ProviderConfig: cmp.Or(name, DefaultConfig), configKind: cmp.Or(kind, v1alpha1.ClusterProviderConfigKind)}
 }
 
 // Named reports whether the user named a gateway, for commands that also work without one.
@@ -88,7 +96,7 @@ func (f Flags) Gateway(ctx context.Context, env *command.Env) (*Gateway, error) 
 	if err != nil {
 		return nil, err
 	}
-	config, err := findConfig(ctx, cluster, Namespace(env), cmp.Or(f.ProviderConfig, DefaultConfig))
+	config, err := findConfig(ctx, cluster, Namespace(env), f.configKind, cmp.Or(f.ProviderConfig, DefaultConfig))
 	if err != nil {
 		return nil, err
 	}
@@ -104,14 +112,16 @@ func newGateway(env *command.Env, o gateway.Options, config *Config) *Gateway {
 	return &Gateway{Client: gateway.New(o), Config: config, Options: o}
 }
 
-func findConfig(ctx context.Context, cluster client.Reader, namespace, name string) (*Config, error) {
+func findConfig(ctx context.Context, cluster client.Reader, namespace, kind, name string) (*Config, error) {
 	local, shared := &v1alpha1.ProviderConfig{}, &v1alpha1.ClusterProviderConfig{}
 	ref := connection.Ref{Kind: v1alpha1.ProviderConfigKind, Namespace: namespace, Name: name}
-	err := cluster.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, local)
-	if err == nil {
-		return &Config{Ref: ref, Settings: local.Spec.ConnectionSettings, Status: local.Status, object: local}, nil
+	var err error
+	if kind != v1alpha1.ClusterProviderConfigKind {
+		if err = cluster.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, local); err == nil {
+			return &Config{Ref: ref, Settings: local.Spec.ConnectionSettings, Status: local.Status, object: local}, nil
+		}
 	}
-	if kerrors.IsNotFound(err) {
+	if kind == v1alpha1.ClusterProviderConfigKind || kind == "" && kerrors.IsNotFound(err) {
 		ref = connection.Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: name}
 		err = cluster.Get(ctx, client.ObjectKey{Name: name}, shared)
 	}
@@ -119,6 +129,8 @@ func findConfig(ctx context.Context, cluster client.Reader, namespace, name stri
 	switch {
 	case err == nil:
 		return &Config{Ref: ref, Settings: shared.Spec.ConnectionSettings, Status: shared.Status, object: shared}, nil
+	case kerrors.IsNotFound(err) && kind != "":
+		return nil, fmt.Errorf("there is no %s; create it, check spec.providerConfigRef, or %s", ref, remedy)
 	case kerrors.IsNotFound(err):
 		return nil, fmt.Errorf("there is no ProviderConfig %q in namespace %q, and no ClusterProviderConfig of that name; check --provider-config and -n, or %s", name, namespace, remedy)
 	case meta.IsNoMatchError(err):

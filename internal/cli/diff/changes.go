@@ -25,6 +25,8 @@ import (
 	"strconv"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
@@ -58,6 +60,9 @@ func (r *Result) addArtifactChanges(changes []convert.Change) {
 			r.note(ownerNote)
 		case annotationPath(v1alpha1.AnnotationInputs):
 			r.addInputChanges(inputsIn(c.Desired), inputsIn(c.Observed))
+		case annotationPath(corev1.LastAppliedConfigAnnotation):
+			// The gateway's operator copies this annotation, which repeats a manifest with its literal secrets.
+			r.Changes = append(r.Changes, Change{Path: forProvider + strings.TrimPrefix(c.Path, "metadata."), From: mask(c.Observed, true), To: mask(c.Desired, true)})
 		default:
 			_, field, _ := strings.Cut(c.Path, ".")
 			r.Changes = append(r.Changes, present(forProvider+field, c.Observed, c.Desired))

@@ -91,14 +91,14 @@ func (c *Command) newPreview(ctx context.Context, env *command.Env, given []mani
 	flags, scoped := c.Flags, *env
 	if m := firstResource(given); m != nil {
 		if scoped.Namespace = m.key.Namespace; !flags.Named() {
-			flags.ProviderConfig = m.doc.Text("spec", "providerConfigRef", "name")
+			flags = connect.FlagsFor(m.doc.Text("spec", "providerConfigRef", "kind"), m.doc.Text("spec", "providerConfigRef", "name"))
 		}
 	}
 	gw, err := flags.Gateway(ctx, &scoped)
 	if err != nil {
 		return nil, err
 	}
-	if err := gw.Probe(ctx); err != nil && gateway.ReasonOf(err) != gateway.ReasonForbidden {
+	if err := inventory.Probe(ctx, gw.Client); err != nil {
 		return nil, err
 	}
 	cluster, err := connect.Cluster(&scoped)

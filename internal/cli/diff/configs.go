@@ -133,7 +133,7 @@ func (p *preview) connect(ctx context.Context, mg managedResource) (*connection.
 	case err != nil:
 		*settings = v1alpha1.ConnectionSettings{Endpoint: p.endpoint, Certificates: v1alpha1.CertificatesAllow}
 	case normalised(settings.Endpoint) != p.endpoint:
-		return nil, fmt.Errorf("its %s leads to another gateway; compare it in a run with --provider-config %s", ref, ref.Name)
+		return nil, fmt.Errorf("its %s leads to another gateway; compare it in a separate run, which uses that config by default", ref)
 	}
 	p.overlay.put(config)
 	if p.cluster.Get(ctx, client.ObjectKey{Name: mg.GetNamespace()}, namespaceMetadata()) != nil {

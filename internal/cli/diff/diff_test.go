@@ -166,6 +166,41 @@ func TestGatewayTextStaysText(t *testing.T) {
 	}
 }
 
+// contract: G2
+func TestLastAppliedConfigurationIsMasked(t *testing.T) {
+	gw := startGateway(t, emulator.Options{})
+	gw.AddAPI("books")
+	gw.Inject(emulator.Always(emulator.Match{ID: "books"}, emulator.Rewrite(func(api map[string]any) {
+		api["metadata"].(fields)["annotations"] = fields{corev1.LastAppliedConfigAnnotation: `{"value":"SECRET"}`}
+	})))
+	for _, format := range []string{"text", "json"} {
+		got := clitest.Run[Command](t, clitest.Options{Stdin: resourceYAML("RestApi", "a", "books", apiSpec("books", ""))}, "-f", "-", "--endpoint", gw.URL(), "-o", format)
+		if strings.Contains(got.Stdout+got.Stderr, "SECRET") || !strings.Contains(got.Stdout, corev1.LastAppliedConfigAnnotation) {
+			t.Errorf("%s: got %+v", format, got)
+		}
+	}
+}
+
+func TestConfigsWithOneName(t *testing.T) {
+	withAPI, empty := startGateway(t, emulator.Options{}), startGateway(t, emulator.Options{})
+	withAPI.AddAPI("books")
+	shared := &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
+	shared.Spec.Endpoint, shared.Spec.Credentials.Source = empty.URL(), v1alpha1.CredentialsNone
+	local := &v1alpha1.ProviderConfig{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "default"}}
+	local.Spec.Endpoint, local.Spec.Credentials.Source = withAPI.URL(), v1alpha1.CredentialsNone
+	cluster := fake.NewClientBuilder().WithScheme(plugin.Scheme()).WithObjects(shared, local).Build()
+	for ref, want := range map[string]string{
+		"": "books: create",
+		"providerConfigRef: {kind: ClusterProviderConfig, name: default}, ": "books: create",
+		"providerConfigRef: {kind: ProviderConfig, name: default}, ":        "books: conflict",
+	} {
+		got := clitest.Run[Command](t, clitest.Options{Cluster: cluster, Stdin: resourceYAML("RestApi", "books", "", ref+apiSpec("books", ""))}, "-f", "-")
+		if got.Code != 1 || !strings.Contains(got.Stdout, want) {
+			t.Errorf("%q: want %q, got %+v", ref, want, got)
+		}
+	}
+}
+
 func TestAFailedReadIsAnError(t *testing.T) {
 	gw := startGateway(t, emulator.Options{})
 	gw.Inject(emulator.Always(emulator.Match{Kind: "subscription-plans"}, emulator.Denied(http.StatusForbidden)))

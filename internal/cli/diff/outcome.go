@@ -225,7 +225,7 @@ func (p *preview) subscriptionOutcome(ctx context.Context, it *item, o observed,
 	switch {
 	case decision.Problem != nil:
 		if decision.SendsStatus {
-			it.note("the status is applied all the same")
+			it.note("the status is applied anyway")
 		}
 		return decision.Problem
 	case len(it.Changes) == 0 && decision.SendsToken:

@@ -125,7 +125,7 @@ func TestUnfaithfulManifestsAreComments(t *testing.T) {
 	gw := filled(t)
 	before := names(run(t, gw, clitest.Options{}, 0))
 	clitest.Fill(t, gw.Do, api("literals", `annotations: {kubectl.kubernetes.io/last-applied-configuration: hidden-7}`,
-		backend+`policies: [{name: p, version: v1, params: {password: hidden-7, key: X-Key, token: [hidden-10], clientSecret: {value: hidden-11}, headers: [{name: X-Api-Key, value: hidden-8}]}}]`)+
+		backend+`policies: [{name: p, version: v1, params: {password: hidden-7, key: X-Key, token: [hidden-10], store: "redis://u:hidden-12@h", add: {header: Authorization, value: Bearer hidden-13}, clientSecret: {value: hidden-11}, headers: [{name: X-Api-Key, value: hidden-8}]}}]`)+
 		api("userinfo", "", `upstream: {main: {url: "http://me:hidden-9@backend"}}`)+
 		api("refused", `labels: {note: "a\n---\nkind: Secret\e[2J"}`, backend+"subscriptionPlans: ["+strings.Repeat("x", 256)+"]")+
 		"- {path: /subscriptions, body: {apiId: literals, subscriptionToken: t}}\n")
@@ -135,6 +135,7 @@ func TestUnfaithfulManifestsAreComments(t *testing.T) {
 	}
 	contains(t, r.Stdout, "\n    apiId: literals\n", "#   name: literals\n", "secretKeyRef:", "key: X-Key", "url: http://backend")
 	contains(t, r.Stderr, "params.password looks like a secret", "headers[0].value looks like a secret", "password in a URL",
+		"token[0] looks like a secret", "clientSecret.value looks like a secret", "store looks like a secret", "add.value looks like a secret",
 		"would refuse spec.forProvider.subscriptionPlans[0]", "Written as comments: 3")
 }
 
@@ -183,7 +184,7 @@ func TestRoles(t *testing.T) {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 	contains(t, r.Stderr, "objects of kind Subscription may be missing", "lack the role")
-	contains(t, run(t, gw, clitest.Options{}, 2).Stderr, "credentials were not accepted")
+	contains(t, run(t, gw, clitest.Options{}, 2).Stderr, "cannot log in to the gateway", "credentials were not accepted")
 }
 
 // contract: E3
@@ -201,7 +202,14 @@ func TestFolder(t *testing.T) {
 	if r := run(t, gw, clitest.Options{}, 2, "-d", dir, "--manage"); !observes() || !strings.Contains(r.Stderr, "add --overwrite") {
 		t.Errorf("a file was replaced without --overwrite: %s", r.Stderr)
 	}
+	// A second link to the old file shows whether that file was written in place.
+	file, link := filepath.Join(dir, "subscriptionplan-up.yaml"), filepath.Join(t.TempDir(), "old")
+	must(0, os.Chmod(file, 0o600))
+	must(0, os.Link(file, link))
 	if run(t, gw, clitest.Options{}, 0, "-d", dir, "--manage", "--overwrite"); observes() {
 		t.Error("--overwrite kept a file")
+	}
+	if mode := must(os.Stat(file)).Mode().Perm(); mode != 0o600 || !strings.Contains(string(must(os.ReadFile(link))), "Observe") {
+		t.Errorf("--overwrite wrote in place, or changed the mode to %v", mode)
 	}
 }

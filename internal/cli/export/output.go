@@ -27,6 +27,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/atomicfile"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 )
 
@@ -96,9 +97,17 @@ func writeFolder(dir string, drafts []*draft, overwrite bool) error {
 		return fmt.Errorf("cannot create --output-dir: %w", err)
 	}
 	for file, text := range changed {
-		if err := os.WriteFile(file, text, 0o644); err != nil { //nolint:gosec // The manifests hold no secrets.
+		if err := writeFile(file, text); err != nil {
 			return fmt.Errorf("cannot write to --output-dir: %w", err)
 		}
 	}
 	return nil
+}
+
+// writeFile keeps the mode of an existing file, and its content if the write fails.
+func writeFile(file string, text []byte) error {
+	if info, err := os.Stat(file); err == nil {
+		return atomicfile.Replace(file, text, info.Mode().Perm())
+	}
+	return os.WriteFile(file, text, 0o644) //nolint:gosec // The manifests hold no secrets.
 }

@@ -21,7 +21,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -29,7 +28,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
 // secretName is the Secret in which the user is to put the credentials of a resource.
@@ -45,9 +43,6 @@ func (d *draft) nameCredential(auth *v1alpha1.Auth, key string) {
 	d.needf("the gateway does not return credentials; put the whole value of the header %s into key %q of Secret %q", auth.Header, key, d.secretName())
 }
 
-// userinfo matches the user and password of a URL.
-var userinfo = regexp.MustCompile(`(://)[^/?#\s]*@`)
-
 // removeSecrets takes the secrets that the gateway has in clear text out of a spec.forProvider.
 // The manifest then differs from the gateway, so each removal is a flaw.
 func removeSecrets[P any](d *draft, p *P) error {
@@ -62,7 +57,7 @@ func removeSecrets[P any](d *draft, p *P) error {
 		return err
 	}
 	r := &remover{draft: d}
-	r.clean(tree, "spec.forProvider", false)
+	r.clean(tree, "spec.forProvider", nil)
 
 	// The gateway's operator may have copied this annotation, which repeats the whole spec.
 	annotations, _ := tree["annotations"].(map[string]any)
@@ -90,53 +85,42 @@ func (r *remover) flawf(format string, args ...any) {
 	r.draft.flaws = append(r.draft.flaws, fmt.Sprintf(format, args...))
 }
 
-// clean returns a JSON value without secrets. It changes objects and lists in place.
-func (r *remover) clean(value any, path string, inParams bool) any {
+// clean returns a JSON value without secrets. It changes objects and lists in place. Outside a
+// policy's params, at is nil.
+func (r *remover) clean(value any, path string, at *manifest.Param) any {
 	switch v := value.(type) {
 	case string:
-		if found := userinfo.FindString(v); strings.Count(found, ":") > 1 && !strings.Contains(found, convert.ExpressionStart) {
+		if at != nil && at.BelongsInSecret(v) {
+			return r.fromSecret(path, at.Name)
+		}
+		if manifest.HasURLPassword(v) {
 			r.flawf("%s has a password in a URL, which is left out; send the credential with a policy, from a Secret", path)
-			return userinfo.ReplaceAllString(v, "$1")
+			return manifest.WithoutUserinfo(v)
+		}
+	case json.Number:
+		if at != nil && at.Secret {
+			return r.fromSecret(path, at.Name)
 		}
 	case []any:
 		for i := range v {
-			v[i] = r.clean(v[i], fmt.Sprintf("%s[%d]", path, i), inParams)
+			v[i] = r.clean(v[i], fmt.Sprintf("%s[%d]", path, i), at)
 		}
 	case map[string]any:
+		textOf := func(field string) string {
+			text, _ := v[field].(string)
+			return text
+		}
 		for _, key := range slices.Sorted(maps.Keys(v)) {
-			if name := nameOf(v, key); inParams && manifest.NamesSecret(name) && isLiteral(v[key]) {
-				v[key] = r.fromSecret(path+"."+key, name)
-			} else {
-				v[key] = r.clean(v[key], path+"."+key, inParams || key == "params")
+			var next *manifest.Param
+			if at != nil {
+				next = new(at.Field(key, textOf))
+			} else if key == "params" {
+				next = &manifest.Param{}
 			}
+			v[key] = r.clean(v[key], path+"."+key, next)
 		}
 	}
 	return value
-}
-
-// nameOf returns the name of a param, which for {name: Authorization, value: …} is the header's name.
-func nameOf(object map[string]any, key string) string {
-	for _, field := range []string{"name", "header"} {
-		if name, _ := object[field].(string); key == "value" && manifest.NamesSecret(name) {
-			return name
-		}
-	}
-	return key
-}
-
-func isLiteral(value any) bool {
-	switch v := value.(type) {
-	case string:
-		return v != "" && !strings.Contains(v, convert.ExpressionStart)
-	case json.Number:
-		return true
-	case []any:
-		return slices.ContainsFunc(v, isLiteral)
-	case map[string]any:
-		return isLiteral(v["value"])
-	default:
-		return false
-	}
 }
 
 func (r *remover) fromSecret(path, name string) any {

@@ -85,9 +85,9 @@ func (o Options) reads(kinds ...gateway.Kind) bool {
 // gateway cannot be reached or refuses the credentials.
 func Read(ctx context.Context, c *gateway.Client, log *terminal.Log, o Options) (*Gateway, error) {
 	progress := log.Progress("Waiting for the gateway", 0)
-	err := c.Probe(ctx)
+	err := Probe(ctx, c)
 	progress.End()
-	if err != nil && gateway.ReasonOf(err) != gateway.ReasonForbidden {
+	if err != nil {
 		return nil, err
 	}
 	r := &reader{Gateway: Gateway{Failed: map[gateway.Kind]error{}}, client: c, options: o}
@@ -96,6 +96,29 @@ func Read(ctx context.Context, c *gateway.Client, log *terminal.Log, o Options) 
 	r.sort()
 	return &r.Gateway, ctx.Err()
 }
+
+// Probe fails if the gateway cannot be reached or refuses the credentials. A missing role is no failure,
+// because the credentials may be allowed to read other kinds.
+func Probe(ctx context.Context, c *gateway.Client) error {
+	switch err := c.Probe(ctx); gateway.ReasonOf(err) {
+	case gateway.ReasonForbidden:
+		return nil
+	case gateway.ReasonUnauthorized:
+		return loginError{gateway.AsError(err)}
+	default:
+		return err
+	}
+}
+
+// A loginError replaces the client's "cannot reach", which points at the network.
+type loginError struct{ cause *gateway.Error }
+
+func (e loginError) Error() string {
+	return "cannot log in to the gateway at " + e.cause.Endpoint + ": " + e.cause.Why() +
+		"; check the provider config's credentials, or with --endpoint alone the APIPLATFORM_ variables"
+}
+
+func (e loginError) Unwrap() error { return e.cause }
 
 type reader struct {
 	Gateway

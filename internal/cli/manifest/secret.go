@@ -16,10 +16,48 @@ limitations under the License.
 
 package manifest
 
-import "regexp"
+import (
+	"regexp"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+)
 
 var secretWords = regexp.MustCompile(`(?i)(password|passwd|passphrase|secret|token|credentials?|authorization|cookie|(api|access|private|secret|signing|subscription|functions)[-_]?key)$`)
 
-// NamesSecret reports whether a policy parameter or a header with this name usually holds a secret,
-// whose value must stay out of a manifest. The gateway does not mark such parameters.
-func NamesSecret(name string) bool { return secretWords.MatchString(name) }
+// A Param is a place in a policy's params, and the zero value is their root. The gateway does not mark
+// secret params, so every command that keeps them out of a manifest descends with Field. The items of
+// a list are at the list's place.
+type Param struct {
+	Name string
+	// Secret is true if the names that lead here usually stand for a secret.
+	Secret bool
+}
+
+// Field returns the place of a field of the object at p. textOf returns the text in the object's fields.
+func (p Param) Field(name string, textOf func(field string) string) Param {
+	// As in clientSecret: {value: …} and in {name: Authorization, value: …}.
+	secretValue := name == "value" && (p.Secret || secretWords.MatchString(textOf("name")) || secretWords.MatchString(textOf("header")))
+	return Param{Name: name, Secret: secretValue || secretWords.MatchString(name)}
+}
+
+// BelongsInSecret reports whether a Secret can and should replace the text at p.
+func (p Param) BelongsInSecret(text string) bool {
+	return text != "" && !strings.Contains(text, convert.ExpressionStart) && (p.Secret || HasURLPassword(text))
+}
+
+// userinfo matches the user and password of a URL.
+var userinfo = regexp.MustCompile(`://[^/?#\s]*@`)
+
+// HasURLPassword reports whether text contains a URL with a literal password.
+func HasURLPassword(text string) bool {
+	for _, found := range userinfo.FindAllString(text, -1) {
+		if strings.Count(found, ":") > 1 && !strings.Contains(found, convert.ExpressionStart) {
+			return true
+		}
+	}
+	return false
+}
+
+// WithoutUserinfo removes the user and password of each URL in text.
+func WithoutUserinfo(text string) string { return userinfo.ReplaceAllString(text, "://") }

@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"go.yaml.in/yaml/v3"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
@@ -59,7 +60,7 @@ type batch struct {
 	// byHandle finds an object by the name that its source has, and byID by its ID at the gateway.
 	byHandle, byID map[key]*object
 	configMaps     map[key]*input.Document
-	// taken has the names in the output, and those of the input's Secrets.
+	// taken has the names in the output, and those of the Secrets that the input has or refers to.
 	taken map[key]bool
 }
 
@@ -70,6 +71,7 @@ func newBatch(o options) *batch {
 func (b *batch) add(doc *input.Document) error {
 	s := detect(doc)
 	at := key{gateway.Kind(doc.Text("kind")), cmp.Or(doc.Text("metadata", "namespace"), b.namespace), doc.Text("metadata", "name")}
+	b.reserveSecrets(doc.Root, at.namespace)
 	switch {
 	case s.foreign:
 		b.skipped = append(b.skipped, doc.Errorf("kind", "%s is not converted; keep it as it is", cmp.Or(strings.TrimSpace(doc.Text("apiVersion")+" "+doc.Text("kind")), "the document")))
@@ -97,6 +99,21 @@ func (b *batch) add(doc *input.Document) error {
 	b.byHandle[at] = o
 	b.objects = append(b.objects, o)
 	return nil
+}
+
+// reserveSecrets keeps a generated Secret from replacing a Secret that a valueFrom names.
+func (b *batch) reserveSecrets(n *yaml.Node, namespace string) {
+	if n == nil {
+		return
+	}
+	for _, ref := range []*yaml.Node{input.Field(n, "valueFrom"), input.Field(n, "valueFrom", "secretKeyRef")} {
+		if name := textOf(ref, "name"); name != "" {
+			b.taken[key{kindSecret, cmp.Or(textOf(ref, "namespace"), namespace), name}] = true
+		}
+	}
+	for _, child := range n.Content {
+		b.reserveSecrets(child, namespace)
+	}
 }
 
 // convert calls step after each object. It fails only if the context ends.

@@ -53,7 +53,7 @@ import (
 type Command struct {
 	Filename    []string `help:"File or folder to convert, or - for standard input. Can be repeated." placeholder:"PATH" required:"" sep:"none" short:"f" type:"path"`
 	Manage      bool     `help:"Manage the existing objects fully. Default: only observe them." xor:"mode"`
-	New         bool     `help:"The gateway does not have the objects yet, so the resources shall create them." xor:"mode"`
+	New         bool     `help:"The gateway does not have the objects yet, so the resources create them." xor:"mode"`
 	SecretsFile string   `default:"converted-secrets.yaml" help:"File for Secrets with the literal secrets of the input. Default: ${default}." placeholder:"FILE" type:"path"`
 	Overwrite   bool     `help:"Replace the secrets file if it exists."`
 
@@ -182,7 +182,7 @@ func (c *Command) write(env *command.Env, objects []*object) error {
 	for _, d := range slices.Sorted(maps.Keys(dialects)) {
 		parts = append(parts, fmt.Sprintf("%d %s", dialects[d], d))
 	}
-	env.Log.Infof("Converted objects: %s.", strings.Join(parts, ", "))
+	env.Log.Infof("Converted objects: %d (%s).", len(objects), strings.Join(parts, ", "))
 	return out.Flush()
 }
 

@@ -130,6 +130,8 @@ func TestRefusalsDoNotStopOtherObjects(t *testing.T) {
 		"NoCredential":   {source("Mcp", "m", fmt.Sprintf(mcp, "", "1")), "auth.value is missing"},
 		"ConfigMap":      {source("Mcp", "m", fmt.Sprintf(mcp, ", value: hunter2", "{valueFrom: {configMapKeyRef: {name: c, key: k}}}")), `add the ConfigMap "c"`},
 		"OtherNamespace": {source("Mcp", "m", fmt.Sprintf(mcp, ", value: hunter2", "{valueFrom: {secretKeyRef: {name: c, key: k, namespace: x}}}")), "copy the Secret there"},
+		"URLPassword":    {source("RestApi", "a", "{upstream: {main: {url: 'http://me:hunter2@b'}}}"), "spec.upstream.main.url has a password in a URL; remove"},
+		"URLExpression":  {source("Mcp", "m", fmt.Sprintf(mcp, ", value: hunter2", `'redis://u:hunter2@h/{{ env "DB" }}'`)), "params.a has a password in a URL"},
 		"ShortKey":       {source("ApiKey", "key", "{parentRef: {name: a}, apiKey: hunter2}"), "spec.apiKey cannot be used"},
 		"NoPEM":          {source("Certificate", "c", "{certificate: {value: hunter2}}"), "spec.certificate cannot be used"},
 		"Deleting":       {source("LlmProviderTemplate", "t, deletionTimestamp: x", "{displayName: T}"), "is about to delete"},
@@ -184,6 +186,52 @@ func TestLookup(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, got); diff != "" || r.Code != 1 || strings.Count(r.Stderr, "Error:") != 5 || gw.Writes() != 0 {
 		t.Errorf("exit code %d, %d writes, -want, +got:\n%s\n%s", r.Code, gw.Writes(), diff, r.Stderr)
+	}
+}
+
+// contract: F3
+func TestNewRefusesExistingSubscriptions(t *testing.T) {
+	gw, err := emulator.Start(t.Context(), emulator.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(gw.Close)
+	gw.AddAPI("orders")
+	plan, _ := gw.AddPlan("Silver")
+	_, s := gw.Do("POST", "/subscriptions", map[string]string{"apiId": "orders", "applicationId": "web", "subscriptionPlanId": plan.ID, "subscriptionToken": "t"})
+	id := s["id"].(string)
+	for name, tc := range map[string]struct {
+		application, plan, more string
+		refused                 bool
+	}{
+		"PlanByName":       {"web", "silver", "", true},
+		"PlanByID":         {"web", plan.ID, "", true},
+		"PlanNotInInput":   {"web", "unknown", "", true},
+		"SameID":           {"app", "silver", "status: {id: " + id + "}\n", true},
+		"OtherApplication": {"app", "silver", "", false},
+		"OtherPlan":        {"web", "gold", "", false},
+	} {
+		r := run(t, source("SubscriptionPlan", "silver", "{planName: Silver}")+source("SubscriptionPlan", "gold", "{planName: Gold}")+
+			source("Subscription", "s", fmt.Sprintf("{apiId: orders, applicationId: %s, subscriptionPlanId: %s, subscriptionToken: {value: hunter2}}", tc.application, tc.plan))+tc.more,
+			"--new", "--endpoint", gw.Endpoint())
+		if (resources(t, r.Stdout)["Subscription/s"] == nil) != tc.refused || strings.Contains(r.Stderr, id) != tc.refused || (r.Code == 1) != tc.refused {
+			t.Errorf("%s: want refused to be %t, got %+v", name, tc.refused, r)
+		}
+	}
+}
+
+// contract: F2
+func TestGeneratedSecrets(t *testing.T) {
+	const mcp = "{displayName: M, version: v1, context: /m, upstream: {url: 'http://m'}, policies: [{name: p, params: {url: %s}}]}"
+	for name, other := range map[string]string{
+		"Param":      source("Mcp", "z", fmt.Sprintf(mcp, "{valueFrom: {secretKeyRef: {name: m-mcp, key: k}}}")),
+		"Credential": source("ApiKey", "key", "{parentRef: {name: a}, apiKey: {valueFrom: {name: m-mcp, key: k}}}"),
+	} {
+		path := filepath.Join(t.TempDir(), "secrets.yaml")
+		r := run(t, source("Mcp", "m", fmt.Sprintf(mcp, "'redis://u:hunter2@host'"))+other, "--secrets-file", path)
+		if got := read(t, path); r.Code != 0 || !strings.Contains(got, "url: redis://u:hunter2@host") || !strings.Contains(got, "name: m-mcp-") {
+			t.Errorf("%s: want the URL in a Secret whose name is not m-mcp, got\n%s%+v", name, got, r)
+		}
 	}
 }
 

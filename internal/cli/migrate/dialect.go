@@ -34,11 +34,11 @@ const sourceGroup = "gateway.api-platform.wso2.com"
 type dialect string
 
 const (
-	dialectOperator dialect = "of the operator"
-	dialectGateway  dialect = "of the gateway"
-	dialectAP       dialect = "of the ap CLI"
+	dialectOperator dialect = "in the operator's format"
+	dialectGateway  dialect = "in the gateway's format"
+	dialectAP       dialect = "in the ap CLI's format"
 	// dialectAny is for the many objects that all dialects write alike.
-	dialectAny dialect = "of any dialect"
+	dialectAny dialect = "valid in every format"
 )
 
 // kinds are ordered so that a kind refers only to earlier kinds.

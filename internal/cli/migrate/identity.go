@@ -39,12 +39,14 @@ type index struct {
 	// handles maps the handles and internal IDs of APIs to handles.
 	handles       map[string]string
 	subscriptions map[traits][]string
+	// onAnyPlan has a subscription's ID for traits without the plan.
+	onAnyPlan map[traits]string
 	// apiOf maps the IDs of subscriptions to handles.
 	apiOf map[string]string
 }
 
 func newIndex(g *inventory.Gateway) *index {
-	x := &index{planIDs: map[string]string{}, handles: map[string]string{}, subscriptions: map[traits][]string{}, apiOf: map[string]string{}}
+	x := &index{planIDs: map[string]string{}, handles: map[string]string{}, subscriptions: map[traits][]string{}, onAnyPlan: map[traits]string{}, apiOf: map[string]string{}}
 	for _, p := range g.Plans {
 		x.planIDs[p.PlanName] = p.ID
 	}
@@ -55,6 +57,8 @@ func newIndex(g *inventory.Gateway) *index {
 		t := traits{s.API, s.ApplicationID, s.SubscriptionPlanID, s.BillingCustomerID, s.BillingSubscriptionID}
 		x.subscriptions[t] = append(x.subscriptions[t], s.ID)
 		x.handles[s.APIID], x.apiOf[s.ID] = s.API, s.API
+		t.plan = ""
+		x.onAnyPlan[t] = s.ID
 	}
 	return x
 }
@@ -68,7 +72,10 @@ func (o *object) statedID() string { return o.doc.Text(strings.Split(o.idPath(),
 
 func (b *batch) needsLookup() bool {
 	return slices.ContainsFunc(b.objects, func(o *object) bool {
-		return o.hasID() && (!b.create && o.statedID() == "" || uuid.MatchString(o.text("apiId")))
+		if b.create {
+			return o.kind == gateway.KindSubscription
+		}
+		return o.hasID() && (o.statedID() == "" || uuid.MatchString(o.text("apiId")))
 	})
 }
 
@@ -87,6 +94,9 @@ func (b *batch) identify() {
 			o.identifyAs(id)
 		} else if !b.create && len(o.errors) == 0 {
 			unknown = append(unknown, o)
+		}
+		if b.create && b.atGateway != nil && o.kind == gateway.KindSubscription {
+			o.refuseExisting()
 		}
 	}
 	alike := map[traits]int{}
@@ -208,4 +218,27 @@ func (o *object) findSubscription(candidates []string, rivals int) {
 	default:
 		o.identifyAs(candidates[0])
 	}
+}
+
+// refuseExisting refuses a new subscription that the gateway seems to have. The gateway itself would
+// accept a second subscription with another token.
+func (o *object) refuseExisting() {
+	x, t := o.batch.atGateway, o.traits()
+	if plan := o.plan(); plan != nil {
+		t.plan = cmp.Or(x.planIDs[strings.TrimSpace(plan.text("planName"))], t.plan)
+	}
+	id := cmp.Or(o.statedID(), o.text("externalRefId"))
+	switch {
+	case o.api != "" && x.apiOf[id] == o.api:
+	case len(x.subscriptions[t]) > 0:
+		id = x.subscriptions[t][0]
+	case o.plan() == nil && o.namesPlanResource():
+		if t.plan = ""; x.onAnyPlan[t] != "" {
+			o.refuse(o.path("subscriptionPlanId"), "names a SubscriptionPlan that is not in the input, so this may be the gateway's subscription %s; add that plan", x.onAnyPlan[t])
+		}
+		return
+	default:
+		return
+	}
+	o.refuse("", "matches the gateway's subscription %s; convert this object without --new to import it, or without naming the gateway to create a second subscription", id)
 }

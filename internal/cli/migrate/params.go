@@ -19,33 +19,28 @@ package migrate
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
-// params converts a policy's free-form parameters. The value is that of the parameter name, and
-// secret says whether text in it belongs in a Secret.
-func (o *object) params(n *yaml.Node, path, name string, secret bool) any {
+// params converts a policy's free-form parameters.
+func (o *object) params(n *yaml.Node, path string, param manifest.Param) any {
 	switch {
 	case isValueFrom(n):
-		return o.valueFrom(input.Field(n, "valueFrom"), join(path, "valueFrom"), name, secret)
+		return o.valueFrom(input.Field(n, "valueFrom"), join(path, "valueFrom"), param)
 	case n.Kind == yaml.MappingNode:
-		// As in {name: Authorization, value: …} and in clientSecret: {value: …}.
-		secretValue := secret || manifest.NamesSecret(textOf(n, "name")) || manifest.NamesSecret(textOf(n, "header"))
 		out := fields{}
 		for field, value := range input.Fields(n) {
-			out[field.Value] = o.params(value, join(path, field.Value), field.Value, manifest.NamesSecret(field.Value) || secretValue && field.Value == "value")
+			out[field.Value] = o.params(value, join(path, field.Value), param.Field(field.Value, func(name string) string { return textOf(n, name) }))
 		}
 		return out
 	case n.Kind == yaml.SequenceNode:
 		out := make([]any, len(n.Content))
 		for i, item := range n.Content {
-			out[i] = o.params(item, fmt.Sprintf("%s[%d]", path, i), name, secret)
+			out[i] = o.params(item, fmt.Sprintf("%s[%d]", path, i), param)
 		}
 		return out
 	}
@@ -56,24 +51,27 @@ func (o *object) params(n *yaml.Node, path, name string, secret bool) any {
 		}
 	}
 	if text, ok := value.(string); ok {
-		return o.textParam(text, path, name, secret)
+		return o.textParam(text, path, param)
 	}
-	if secret && n.Tag == "!!int" {
+	if param.Secret && n.Tag == "!!int" {
 		o.warn(path, "stays in the manifest, because it is a number; put it in quotes if it is a secret")
 	}
 	return value
 }
 
-func (o *object) textParam(text, path, name string, secret bool) any {
-	if !secret || text == "" || strings.Contains(text, convert.ExpressionStart) {
+func (o *object) textParam(text, path string, param manifest.Param) any {
+	if !param.BelongsInSecret(text) {
+		if manifest.HasURLPassword(text) {
+			o.refuse(path, `has a password in a URL, and an expression that a Secret cannot replace; remove the expression, or write the password as {{ secret "handle" }}`)
+		}
 		return text
 	}
 	o.warn(path, "looks like a secret, and is moved to a Secret")
-	return fields{"valueFrom": fields{"secretKeyRef": o.store(name, text)}}
+	return fields{"valueFrom": fields{"secretKeyRef": o.store(param.Name, text)}}
 }
 
 // valueFrom keeps a reference to a Secret. The provider reads no ConfigMaps, so their values are copied.
-func (o *object) valueFrom(n *yaml.Node, path, name string, secret bool) any {
+func (o *object) valueFrom(n *yaml.Node, path string, param manifest.Param) any {
 	if ref := input.Field(n, "secretKeyRef"); ref != nil {
 		o.dropOthers(n, path, "secretKeyRef")
 		return fields{"valueFrom": fields{"secretKeyRef": o.keyRef(ref, join(path, "secretKeyRef"))}}
@@ -84,7 +82,7 @@ func (o *object) valueFrom(n *yaml.Node, path, name string, secret bool) any {
 	if configMap := o.batch.configMaps[at]; configMap != nil {
 		if value := input.Field(configMap.Root, "data", textOf(ref, "key")); value != nil {
 			o.warn(path, "is replaced by the ConfigMap's value, because the provider reads only Secrets")
-			return o.textParam(textOf(value), path, name, secret)
+			return o.textParam(textOf(value), path, param)
 		}
 	}
 	o.refuse(path, "is not supported by the provider; add the ConfigMap %q with the key %q to the input to have its value copied, or use secretKeyRef", at.name, textOf(ref, "key"))

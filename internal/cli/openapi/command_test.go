@@ -136,6 +136,7 @@ func TestBadDocuments(t *testing.T) {
 		"NotOpenAPI":   {"kind: RestApi\n", "not an OpenAPI document", 2},
 		"Two":          {pets + "---\n" + pets, ":8: a second document", 2},
 		"Empty":        {"", "it is empty", 2},
+		"Credentials":  {strings.Replace(pets, "//pets", "//me:pw@pets", 1), ":3: the credentials or the query in the server's URL are dropped", 0},
 	} {
 		r := run(t, tc.document)
 		if r.Code != tc.code || !strings.Contains(r.Stderr, tc.want) || strings.Contains(r.Stdout, "/more") || strings.Contains(r.Stdout, "/pets/{id}") != (tc.code < 2) {

@@ -71,13 +71,15 @@ func (c *Command) restAPI(d *document, namespace string) (*v1alpha1.RestApi, []*
 	name := cmp.Or(c.Name, manifest.Name(p.DisplayName))
 	p.Context = cmp.Or(c.ContextPath, "/"+name)
 
-	server := d.server()
+	server, shortened := d.server()
 	upstream := c.Upstream
 	switch given, err := url.Parse(upstream); {
 	case upstream == "" && server.Host == "":
 		return nil, nil, d.source.Errorf("servers", "the document names no server with an http or https URL; pass the backend's URL, such as --upstream http://backend:8080%s", server.EscapedPath())
 	case upstream == "":
-		upstream = server.String()
+		if upstream = server.String(); shortened {
+			warnings = append(warnings, d.source.Errorf("servers", "the credentials or the query in the server's URL are dropped; if the backend needs them, send them with a policy, from a Secret"))
+		}
 	case err == nil && given.Path == "" && server.Path != "":
 		warnings = append(warnings, d.source.Errorf("servers", "the document's base path %s is not in --upstream; add it if the backend expects it", server.EscapedPath()))
 	}
@@ -115,9 +117,9 @@ func displayName(title string) string {
 }
 
 // server returns the first server with a usable URL, by https if the document offers both schemes.
-// Without such a server, the result has at most a base path.
-func (d *document) server() url.URL {
-	var found url.URL
+// Without such a server, the result has at most a base path. shortened is true if the URL had
+// credentials or a query.
+func (d *document) server() (found url.URL, shortened bool) {
 	for _, s := range d.model.Servers {
 		if s == nil {
 			continue
@@ -136,12 +138,12 @@ func (d *document) server() url.URL {
 		next := url.URL{Scheme: u.Scheme, Host: u.Host, Path: strings.TrimRight(u.Path, "/")}
 		switch usable := u.Host != "" && (u.Scheme == "http" || u.Scheme == "https"); {
 		case usable && (found.Host == "" || u.Scheme == "https" && next.Host == found.Host && next.Path == found.Path):
-			found = next
+			found, shortened = next, u.User != nil || u.RawQuery != ""
 		case found == url.URL{} && strings.HasPrefix(next.Path, "/"):
 			found.Path = next.Path
 		}
 	}
-	return found
+	return found, shortened
 }
 
 // keyHeader returns the header in which the document's callers send an API key.
