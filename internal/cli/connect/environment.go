@@ -33,8 +33,8 @@ import (
 // credentials in the list of processes and in the shell's history.
 const (
 	EnvUsername = "APIPLATFORM_USERNAME"
-	EnvPassword = "APIPLATFORM_PASSWORD" //nolint:gosec // The name of a variable.
-	EnvToken    = "APIPLATFORM_TOKEN"    //nolint:gosec // The name of a variable.
+	EnvPassword = "APIPLATFORM_PASSWORD"
+	EnvToken    = "APIPLATFORM_TOKEN"
 	EnvCAFile   = "APIPLATFORM_CA_FILE"
 )
 

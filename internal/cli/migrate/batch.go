@@ -75,9 +75,10 @@ func (b *batch) add(doc *input.Document) error {
 	switch {
 	case s.foreign:
 		b.skipped = append(b.skipped, doc.Errorf("kind", "%s is not converted; keep it as it is", cmp.Or(strings.TrimSpace(doc.Text("apiVersion")+" "+doc.Text("kind")), "the document")))
-		if at.kind == kindConfigMap {
+		switch at.kind {
+		case kindConfigMap:
 			b.configMaps[at] = doc
-		} else if at.kind == kindSecret {
+		case kindSecret:
 			b.taken[at] = true
 		}
 		return nil

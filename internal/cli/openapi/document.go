@@ -155,8 +155,7 @@ func (d *document) decode(n *yaml.Node, into json.Unmarshaler, names ...string) 
 // plain returns a node as JSON with only text, which is all that the decoded fields hold. People
 // leave out the quotes, as in a port's default: 443.
 func plain(n *yaml.Node) any {
-	switch {
-	case n.Kind == yaml.MappingNode:
+	if n.Kind == yaml.MappingNode {
 		object := map[string]any{}
 		for key, value := range input.Fields(n) {
 			if !input.IsNull(value) && key.Value != "deprecated" {
@@ -164,15 +163,15 @@ func plain(n *yaml.Node) any {
 			}
 		}
 		return object
-	case n.Kind == yaml.SequenceNode:
+	}
+	if n.Kind == yaml.SequenceNode {
 		list := make([]any, len(n.Content))
 		for i, item := range n.Content {
 			list[i] = plain(item)
 		}
 		return list
-	default:
-		return n.Value
 	}
+	return n.Value
 }
 
 var (

@@ -54,7 +54,7 @@ func ColorsFor(w io.Writer, getenv func(string) string) Colors {
 
 func isTerminal(w io.Writer, getenv func(string) string) bool {
 	f, ok := w.(*os.File)
-	return ok && term.IsTerminal(int(f.Fd())) && getenv("TERM") != "dumb" //nolint:gosec // A file descriptor fits.
+	return ok && term.IsTerminal(int(f.Fd())) && getenv("TERM") != "dumb"
 }
 
 // Red is for errors and removals.
