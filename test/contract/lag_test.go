@@ -120,6 +120,8 @@ func TestReadLagsAfterCreate(t *testing.T) {
 func TestReadMissesASubscription(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		s := w.subscribed("one")
+		// Until a list has shown the subscription, a 404 counts as read lag.
+		w.polled(externalName(s), 2)
 		post := emulator.Match{Method: http.MethodPost}
 		var refused atomic.Bool
 		w.gw.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {
