@@ -541,6 +541,7 @@ func TestSameMillisecond(t *testing.T) {
 		"Milli":    {reason: "A millisecond does.", a: base, b: base.Add(time.Millisecond), want: false},
 		"Earlier":  {reason: "Also if it is earlier.", a: base, b: base.Add(-2 * time.Microsecond), want: false},
 		"Rounded":  {reason: "A database may round a response's time up into the next millisecond.", a: base, b: base.Add(-time.Microsecond), want: true},
+		"Stored":   {reason: "Status has dropped the response's nanoseconds.", a: base.Add(300 * time.Nanosecond), b: base.Add(-time.Microsecond), want: true},
 		"ZeroZero": {reason: "Two unknown ones are equal.", want: true},
 		"Zero":     {reason: "An unknown one is not a known one.", b: base, want: false},
 	}

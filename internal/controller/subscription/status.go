@@ -230,5 +230,5 @@ func writtenSince(accepted time.Time, s gateway.Subscription) bool {
 
 // sameMillisecond compares a gateway's times. Gateways differ in the finer digits that they keep.
 func sameMillisecond(a, b time.Time) bool {
-	return a.Truncate(time.Millisecond).Equal(b.Truncate(time.Millisecond)) || gateway.SameTime(a, b)
+	return a.Truncate(time.Millisecond).Equal(b.Truncate(time.Millisecond)) || gateway.SameTime(a.Truncate(time.Microsecond), b.Truncate(time.Microsecond))
 }
