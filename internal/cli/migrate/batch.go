@@ -75,7 +75,7 @@ func (b *batch) add(doc *input.Document) error {
 	switch {
 	case s.foreign:
 		b.skipped = append(b.skipped, doc.Errorf("kind", "%s is not converted; keep it as it is", cmp.Or(strings.TrimSpace(doc.Text("apiVersion")+" "+doc.Text("kind")), "the document")))
-		switch at.kind {
+		switch at.kind { //nolint:exhaustive // The gateway's kinds are not foreign.
 		case kindConfigMap:
 			b.configMaps[at] = doc
 		case kindSecret:
