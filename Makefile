@@ -140,7 +140,7 @@ test-long: tools ## Run every crash point and every field value, where make test
 	$(TESTENV) WALK_ALL=1 go $(GOTEST) -count=1 -timeout 1h -run '^TestWalk' $(TESTFLAGS) ./test/contract
 
 .PHONY: bench
-bench: tools ## Benchmark the provider with N=1000 subscriptions (ARGS=-quick takes 5 minutes; BENCH_STRICT=1 fails on a missed goal; see docs/performance.md)
+bench: tools ## Benchmark the provider with N=1000 subscriptions (ARGS=-quick uses small numbers; BENCH_STRICT=1 fails on a missed goal; see docs/performance.md)
 	go run ./test/bench -n $(N) $(ARGS)
 
 .PHONY: mutants

@@ -120,6 +120,7 @@ func (c *Client) ListAPIKeys(ctx context.Context, p APIKeyParent) ([]APIKey, err
 // silently overwrites that key. A conflict means that another key has the value. The gateway answers
 // a full quota, an invalid name and a past expiry with 500, mostly without a reason.
 //
+// The router never learns of an overwritten key, so delete a key before posting it again.
 // The client has no PUT for keys, because a PUT erases externalRefId.
 func (c *Client) PostAPIKey(ctx context.Context, p APIKeyParent, w APIKeyWrite) error {
 	type answer struct {

@@ -18,7 +18,7 @@ limitations under the License.
 // figure with its goal (see goals.go):
 //
 //	make bench                                       # every scenario
-//	make bench ARGS=-quick                           # small numbers, within 5 minutes
+//	make bench ARGS=-quick                           # small numbers
 //	make bench ARGS='-only burst/*/bcrypt -runs 3'   # medians of three runs
 //	make bench ARGS='-burst -- --debug'              # the bursts, with a flag for the provider
 //	make bench N=300 ARGS='-gateway-url http://localhost:9090'   # a real gateway
