@@ -98,13 +98,16 @@ func TestReadLagsAfterCreate(t *testing.T) {
 				w.create(o)
 				w.says(o, xpv2.TypeSynced, corev1.ConditionFalse, "does not show")
 				w.delete(o)
-				w.eventually("the deletion waits", func() error {
-					if err := w.get(o); err != nil || o.GetCondition(xpv2.TypeReady).Reason != xpv2.ReasonDeleting {
-						return fmt.Errorf("conditions: %s: %w", conditionsOf(o), err)
-					}
-					return nil
-				})
-				over.Store(true)
+				// A Subscription sends its DELETE although the read misses.
+				if kind != emulator.Subscriptions {
+					w.eventually("the deletion waits", func() error {
+						if err := w.get(o); err != nil || o.GetCondition(xpv2.TypeReady).Reason != xpv2.ReasonDeleting {
+							return fmt.Errorf("conditions: %s: %w", conditionsOf(o), err)
+						}
+						return nil
+					})
+					over.Store(true)
+				}
 				w.gone(o)
 				if n := w.gw.Count(emulator.Match{Method: http.MethodDelete, Kind: kind}); n != 1 {
 					t.Errorf("%d DELETEs", n)

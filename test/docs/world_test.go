@@ -211,7 +211,8 @@ func (w *world) gone(ctx context.Context, kinds []schema.GroupVersionKind) error
 				return err
 			}
 			for i := range items {
-				left += fmt.Sprintf(" %s %s", gvk.Kind, items[i].GetName())
+				conditions, _, _ := unstructured.NestedSlice(items[i].Object, "status", "conditions")
+				left += fmt.Sprintf(" %s %s %v", gvk.Kind, items[i].GetName(), conditions)
 				if items[i].GetDeletionTimestamp() != nil {
 					continue
 				}

@@ -544,6 +544,24 @@ func TestAliasWhileCreatePending(t *testing.T) {
 	}
 }
 
+// Only the gateway that acknowledged a create can lag behind it.
+//
+// contract: S36
+func TestEndpointChangesBeforeTheFirstRead(t *testing.T) {
+	for name, g := range generations() {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
+			if _, err := w.reconcile("s"); err != nil || w.count(http.MethodPost) != 1 {
+				t.Fatalf("create: %d POSTs, error %v", w.count(http.MethodPost), err)
+			}
+			other := w.newGateway(g, "another")
+			w.config(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Endpoint = other.Endpoint() })
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonGatewayChanged)
+		})
+	}
+}
+
 // An unanswered delete is repeated through an alias. An absence there counts only once the config
 // accepts that gateway.
 //

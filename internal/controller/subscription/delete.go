@@ -82,8 +82,12 @@ func (e *external) findOwnedToDelete(ctx context.Context, cr *v1alpha1.Subscript
 	live, err := e.readToDelete(ctx, cr, in)
 	switch {
 	case gateway.IsAbsent(err):
-		if err := e.confirmGone(ctx, cr, b); err != nil {
+		if err := e.confirmGone(ctx, b); err != nil {
 			return nil, err
+		}
+		if e.readLag(cr, b) != nil {
+			// Reads may lag behind the create, but a DELETE does not.
+			return &gateway.Subscription{ID: b.ID}, nil
 		}
 		// A recreate may be pending.
 		return e.findPendingToDelete(ctx, cr, in)
@@ -125,11 +129,8 @@ func (e *external) readToDelete(ctx context.Context, cr *v1alpha1.Subscription, 
 	return live, err
 }
 
-// confirmGone checks that a 404 is no read lag, and comes from the recorded gateway.
-func (e *external) confirmGone(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
-	if err := e.readLag(cr, b); err != nil {
-		return err
-	}
+// confirmGone checks that a 404 comes from the recorded gateway.
+func (e *external) confirmGone(ctx context.Context, b *record.Baseline) error {
 	at := e.target
 	if !e.memory.deleted {
 		if err := at.Identify(ctx, sharedPlans{e.Gateway, e.Read}, b.GatewayID); err != nil {
@@ -198,12 +199,15 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		return managed.ExternalDelete{}, kind.RecordDeleted(ctx, e.Kube, cr)
 	}
 	e.memory.deleted = err == nil && o.live.ID != secondID(cr)
+	if o.live.ID == o.baseline.ID {
+		e.grace.End(cr.GetUID())
+	}
 	if o.busy(cr) {
 		// The next reconcile looks for a second subscription, or the result of a pending create.
 		return managed.ExternalDelete{}, nil
 	}
 	if err != nil {
-		if err := e.confirmGone(ctx, cr, o.baseline); err != nil {
+		if err := e.confirmGone(ctx, o.baseline); err != nil {
 			return managed.ExternalDelete{}, reportError(cr, err, false)
 		}
 	}

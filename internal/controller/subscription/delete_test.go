@@ -104,6 +104,51 @@ func TestDelete(t *testing.T) {
 	}
 }
 
+// A deletion does not wait for reads to catch up with the create, because the DELETE is a write.
+//
+// contract: S6
+func TestDeleteBeforeTheFirstRead(t *testing.T) {
+	cases := map[string]func(w *world){
+		"DeletedWithItsAPI": func(w *world) { w.DeleteAPI("books") },
+		"DeletedWithItsAPIAndMissed": func(w *world) {
+			w.DeleteAPI("books")
+			if _, err := w.reconcile("s"); err == nil {
+				w.t.Fatal("the read did not miss the subscription")
+			}
+		},
+		"ReadsLag": func(w *world) {
+			w.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {
+				if r.Method != http.MethodGet || r.Kind != emulator.Subscriptions || r.IsList() {
+					return nil
+				}
+				return new(emulator.Status(http.StatusNotFound, "Subscription not found"))
+			}))
+			if _, err := w.reconcile("s"); err == nil {
+				w.t.Fatal("the read did not miss the subscription")
+			}
+		},
+	}
+	for gname, g := range generations() {
+		for name, before := range cases {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w := newWorld(t, g, tokenSecret("tok", secretToken))
+				w.add(subscription("s", application("app")))
+				if _, err := w.reconcile("s"); err != nil || w.count(http.MethodPost) != 1 {
+					t.Fatalf("create: %d POSTs, error %v", w.count(http.MethodPost), err)
+				}
+				before(w)
+				w.remove("s")
+				if cr, err := w.reconcile("s"); cr != nil {
+					t.Errorf("the resource is still there: %v", err)
+				}
+				if n := w.count(http.MethodDelete); n != 1 || w.LetThrough("books", secretToken) {
+					t.Errorf("%d DELETEs; the token works: %t", n, w.LetThrough("books", secretToken))
+				}
+			})
+		}
+	}
+}
+
 // ownedID is the ID that Subscription s owns.
 func (w *world) ownedID() string { return baselineOf(w.t, w.stored("s")).ID }
 

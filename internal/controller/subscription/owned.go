@@ -92,7 +92,11 @@ func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in 
 }
 
 // readLag returns the error to report in place of a 404, until a read has shown a new subscription.
+// A 404 from another endpoint is no lag.
 func (e *external) readLag(cr *v1alpha1.Subscription, b *record.Baseline) error {
+	if b.Endpoint != e.target.Endpoint {
+		return nil
+	}
 	if e.Gateway.HasShownSubscription(b.ID) {
 		e.grace.End(cr.GetUID())
 	}

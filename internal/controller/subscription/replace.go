@@ -118,7 +118,7 @@ func (e *external) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 		PlanRestoredRecently: e.memory.restoredGeneration == cr.GetGeneration() && e.now().Sub(e.memory.restored) < contest.Pause,
 	}
 	if live == nil {
-		if err := e.confirmGone(ctx, cr, b); err != nil {
+		if err := e.confirmGone(ctx, b); err != nil {
 			return o, f, err
 		}
 	} else {
