@@ -22,7 +22,6 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
@@ -59,7 +58,7 @@ type fairQueue struct {
 type partition struct {
 	// running has the reconciles in progress. admitted has the admission time of each request
 	// that has a slot reserved but has not started.
-	running  sets.Set[*reconcileState]
+	running  map[*reconcileState]purpose
 	admitted map[reconcile.Request]time.Time
 	// waiting has the requests that found the partition full. Each is also in one of the two
 	// queues, which may keep entries that no longer wait.
@@ -124,7 +123,7 @@ func (fq *fairQueue) enter(name string, p *reconcileState, req reconcile.Request
 	defer fq.mu.Unlock()
 	part, ok := fq.partitions[name]
 	if !ok {
-		part = &partition{running: sets.New[*reconcileState](), admitted: map[reconcile.Request]time.Time{}, waiting: map[reconcile.Request]purpose{}, queued: map[reconcile.Request]queuedRequest{}}
+		part = &partition{running: map[*reconcileState]purpose{}, admitted: map[reconcile.Request]time.Time{}, waiting: map[reconcile.Request]purpose{}, queued: map[reconcile.Request]queuedRequest{}}
 		if fq.partitions == nil {
 			fq.partitions = map[string]*partition{}
 		}
@@ -135,8 +134,8 @@ func (fq *fairQueue) enter(name string, p *reconcileState, req reconcile.Request
 	if !waited || due.version != p.version {
 		due = queuedRequest{at: now, version: p.version}
 	}
-	if fq.freeSlots(part, now) > 0 {
-		part.running.Insert(p)
+	if fq.freeSlots(part, now) > 0 || to == toChange && fq.mayPassCreates(part, now) {
+		part.running[p] = to
 		fq.running++
 		delete(part.waiting, req)
 		delete(part.queued, req)
@@ -161,13 +160,7 @@ func (fq *fairQueue) enter(name string, p *reconcileState, req reconcile.Request
 // of the workers that the others leave, so that many slow gateways cannot take them all. Its
 // share is at least one worker.
 func (fq *fairQueue) freeSlots(part *partition, now time.Time) int {
-	slow := 0
-	for p := range part.running {
-		if p.gatewayWait.longerThan(slowAfter, now) {
-			slow++
-		}
-	}
-	if slow >= fq.maxSlow {
+	if fq.isSlow(part, now) {
 		return 0
 	}
 	for req, at := range part.admitted {
@@ -179,6 +172,26 @@ func (fq *fairQueue) freeSlots(part *partition, now time.Time) int {
 	return max(1, min(fq.perPartition, (fq.workers-others)/2)) - len(part.running) - len(part.admitted)
 }
 
+// mayPassCreates reports whether a partition that is full of creates starts a change all the same.
+// The writes of a create take long enough to delay a revocation.
+func (fq *fairQueue) mayPassCreates(part *partition, now time.Time) bool {
+	running := map[purpose]int{}
+	for _, to := range part.running {
+		running[to]++
+	}
+	return running[toCreate] > 0 && running[toChange] < max(1, fq.perPartition/4) && fq.running < fq.workers/2 && !fq.isSlow(part, now)
+}
+
+func (fq *fairQueue) isSlow(part *partition, now time.Time) bool {
+	slow := 0
+	for p := range part.running {
+		if p.gatewayWait.longerThan(slowAfter, now) {
+			slow++
+		}
+	}
+	return slow >= fq.maxSlow
+}
+
 // leave frees a slot, and returns the requests that are admitted as a result.
 func (fq *fairQueue) leave(name string, p *reconcileState, now time.Time) []reconcile.Request {
 	fq.mu.Lock()
@@ -187,8 +200,8 @@ func (fq *fairQueue) leave(name string, p *reconcileState, now time.Time) []reco
 	if !ok {
 		return nil
 	}
-	if part.running.Has(p) {
-		part.running.Delete(p)
+	if _, ok := part.running[p]; ok {
+		delete(part.running, p)
 		fq.running--
 	}
 	return fq.admit(name, part, now)

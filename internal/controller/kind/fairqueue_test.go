@@ -94,6 +94,41 @@ func TestFairQueue(t *testing.T) {
 	}
 }
 
+// A revocation does not wait for one of a burst's creates to end.
+//
+// contract: A4
+func TestFairQueueLetsAChangePassCreates(t *testing.T) {
+	now := time.Unix(1000, 0)
+	cases := map[string]struct {
+		running, next purpose
+		slow, want    bool
+	}{
+		"ChangeAmongCreates": {running: toCreate, next: toChange, want: true},
+		"ChangeAmongChanges": {running: toChange, next: toChange},
+		"ChangeAmongResyncs": {running: toResync, next: toChange},
+		"CreateAmongCreates": {running: toCreate, next: toCreate},
+		"SlowGateway":        {running: toCreate, next: toChange, slow: true},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			fq := newFairQueue(24)
+			for range fq.perPartition {
+				state := &reconcileState{}
+				if tc.slow {
+					state.gatewayWait.begin(func() time.Time { return now.Add(-2 * slowAfter) })
+				}
+				fq.enter("a", state, request("running"), tc.running, now.Add(-2*slowAfter))
+			}
+			if got := fq.enter("a", &reconcileState{}, request("next"), tc.next, now); got != tc.want {
+				t.Errorf("enter: %t, want %t", got, tc.want)
+			}
+			if fq.enter("a", &reconcileState{}, request("another"), toChange, now) && tc.want {
+				t.Error("a second change passed as well")
+			}
+		})
+	}
+}
+
 // However many gateways hang, there is a worker for who leads to another one.
 //
 // contract: A4
