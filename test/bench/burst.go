@@ -169,6 +169,7 @@ func reportBurst(r *result, sc scenario, p phase, provider, floor *burst) {
 	r.add(p.name+": CPU per object, provider", "ms", ms(provider.provider.CPU)/n, goal{})
 	both("CPU per object, users, emulator, relays and floor", "ms", goal{}, func(b *burst) float64 { return ms(b.cpu.of(benchName)) / n })
 
+	r.add(p.name+": memory, peak so far", "MiB", mebibytes(provider.provider.Peak), goalMemory(sc.n))
 	r.note("%s, gateway requests: %s", p.name, countBy(provider.requests, request.label).per(n))
 	r.note("%s, API-server writes: %s", p.name, provider.writes.per(n))
 	r.note("%s, API-server reads: %s", p.name, countBy(filter(provider.calls, call.reads), call.label).per(n))

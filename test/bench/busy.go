@@ -47,9 +47,9 @@ func runBusy(ctx context.Context, b *bench, sc scenario, r *result) error {
 		mark := e.tenant.relay.requests.mark()
 		edited := e.sample(all, max(len(e.allEdits()), sc.n/20))
 		waitEdits, err := e.applyAndEdit(ctx, all, edited)
-		var took []time.Duration
+		var took, watchTook []time.Duration
 		if err == nil {
-			took, err = e.editLatencies(ctx, older, suspensions, e.toggleStatus)
+			took, watchTook, err = e.suspend(ctx, older)
 		}
 		waiting := count(all, func(s *subscription) bool { return e.tracker.reached(s.key(), stateReady).IsZero() })
 		if err := errors.Join(err, waitEdits()); err != nil {
@@ -57,6 +57,12 @@ func runBusy(ctx context.Context, b *bench, sc scenario, r *result) error {
 		}
 		r.add("suspension to PUT, median", "ms", ms(percentile(took, 0.5)), goal{})
 		r.add("suspension to PUT, slowest", "ms", ms(percentile(took, 1)), atMost(goalSuspension))
+		r.add("suspension to the benchmark's own watch event, slowest", "ms", ms(percentile(watchTook, 1)), goal{})
+		beyond := make([]time.Duration, len(took))
+		for i := range took {
+			beyond[i] = took[i] - watchTook[i]
+		}
+		r.add("from that watch event to PUT, median", "ms", ms(percentile(beyond, 0.5)), goal{})
 		r.add("not yet Ready after the last suspension", "", float64(waiting), goal{})
 
 		if err := e.learnIDs(ctx, all); err != nil {
@@ -68,6 +74,27 @@ func runBusy(ctx context.Context, b *bench, sc scenario, r *result) error {
 		r.add("duplicate POSTs", "", float64(posts-sc.n), atMost(0))
 		return err
 	})
+}
+
+// suspend returns how long each suspension took to reach the gateway, and to reach another watch
+// than the provider's. No provider can be faster than the API server's watch.
+func (e *environment) suspend(ctx context.Context, all []*subscription) (toPUT, toWatch []time.Duration, err error) {
+	var edited []time.Time
+	toPUT, err = e.editLatencies(ctx, all, len(all), func(ctx context.Context, s *subscription) error {
+		err := e.toggleStatus(ctx, s)
+		edited = append(edited, time.Now())
+		return err
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	if _, err := e.waitFor(ctx, stateSuspended, keysOf(all)); err != nil {
+		return nil, nil, err
+	}
+	for i, s := range all {
+		toWatch = append(toWatch, max(e.tracker.reached(s.key(), stateSuspended).Sub(edited[i]), 0))
+	}
+	return toPUT, toWatch, nil
 }
 
 // applyAndEdit applies all subscriptions, and edits some of them a random time later, so that

@@ -103,7 +103,7 @@ func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	f.StringVar(&c.gatewayPassword, "gateway-password", "", "password of that user (default $GATEWAY_PASSWORD)")
 	f.StringVar(&c.provider, "provider", "", "measure this binary instead of building cmd/provider")
 	f.StringVar(&c.configPatch, "config", "", "JSON object to merge into the spec of each ProviderConfig")
-	f.StringVar(&c.profileDir, "profile", "", "write CPU profiles of each burst phase into this folder")
+	f.StringVar(&c.profileDir, "profile", "", "write CPU profiles of the bursts and of hang into this folder")
 	f.StringVar(&c.outDir, "out", filepath.Join("docs", "benchmarks"), "folder of "+csvName+"; empty saves no figures")
 	f.Usage = func() {
 		fmt.Fprintln(f.Output(), "usage: bench [flags] [-- flags of the provider]")

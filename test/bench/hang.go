@@ -19,7 +19,10 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
 // editsAtHungGateway is the number of subscriptions that are edited while their gateway hangs.
@@ -33,7 +36,7 @@ func runHang(ctx context.Context, b *bench, sc scenario, r *result) error {
 		}
 		// Half of the baseline comes before the hang and half after, so that a trend cancels out.
 		e.logf("%d edits while all gateways answer", e.hangEdits)
-		baseline, err := e.editLatencies(ctx, others, e.hangEdits, e.allEdits()...)
+		before, err := e.measureEditsElsewhere(ctx, "hang-before", others, e.hangEdits)
 		if err != nil {
 			return err
 		}
@@ -42,18 +45,42 @@ func runHang(ctx context.Context, b *bench, sc scenario, r *result) error {
 			return err
 		}
 		e.logf("%d edits while all gateways answer again", e.hangEdits)
-		after, err := e.editLatencies(ctx, others, e.hangEdits, e.allEdits()...)
+		after, err := e.measureEditsElsewhere(ctx, "hang-after", others, e.hangEdits)
 		if err != nil {
 			return err
 		}
-		baseline = append(baseline, after...)
-		r.add("p50 of edits elsewhere, all answer", "ms", ms(percentile(baseline, 0.5)), goal{})
-		r.add("p50 of edits elsewhere, one hangs", "ms", ms(percentile(during, 0.5)), goal{})
-		r.add("p99 of edits elsewhere, all answer", "ms", ms(percentile(baseline, 0.99)), goal{})
-		r.add("p99 of edits elsewhere, one hangs", "ms", ms(percentile(during, 0.99)), goal{})
-		r.add("p99, one hangs / all answer", "", ratio(ms(percentile(during, 0.99)), ms(percentile(baseline, 0.99))), atMost(goalHang))
+		baseline := slices.Concat(before.latencies, after.latencies)
+		for _, p := range []float64{50, 90, 99} {
+			r.add(fmt.Sprintf("p%.0f of edits elsewhere, all answer", p), "ms", ms(percentile(baseline, p/100)), goal{})
+			r.add(fmt.Sprintf("p%.0f of edits elsewhere, one hangs", p), "ms", ms(percentile(during.latencies, p/100)), goal{})
+		}
+		r.add("p99, one hangs / all answer", "", ratio(ms(percentile(during.latencies, 0.99)), ms(percentile(baseline, 0.99))), atMost(goalHang))
+		r.add("API-server writes per edit, all answer", "", before.writesPerEdit(), goal{})
+		r.add("API-server writes per edit, one hangs", "", during.writesPerEdit(), goal{})
 		return nil
 	})
+}
+
+// An editSeries is the outcome of edits at the gateways that answer.
+type editSeries struct {
+	cost
+	latencies []time.Duration
+}
+
+func (s editSeries) writesPerEdit() float64 {
+	return float64(count(s.calls, call.writes)) / float64(len(s.latencies))
+}
+
+func (e *environment) measureEditsElsewhere(ctx context.Context, profile string, others []*subscription, n int) (s editSeries, err error) {
+	stop, err := e.startProfiles(ctx, profile)
+	if err != nil {
+		return s, err
+	}
+	s.cost, err = e.measure(func() (err error) {
+		s.latencies, err = e.editLatencies(ctx, others, n, e.allEdits()...)
+		return err
+	})
+	return s, errors.Join(err, stop())
 }
 
 // provisionForHang creates N subscriptions at the first gateway, and a few at each other gateway.
@@ -84,24 +111,24 @@ func (e *environment) provisionForHang(ctx context.Context, sc scenario) (hung, 
 
 // editDuringHang makes the first gateway hang with edits pending, and measures edits at the other
 // gateways while requests wait, time out and are retried. It returns once the gateway has caught up.
-func (e *environment) editDuringHang(ctx context.Context, pending, others []*subscription) ([]time.Duration, error) {
+func (e *environment) editDuringHang(ctx context.Context, pending, others []*subscription) (editSeries, error) {
 	e.logf("%d edits while one of %d gateways hangs", 2*e.hangEdits, e.gateways)
 	release := e.tenant.relay.hang()
-	var took []time.Duration
+	var took editSeries
 	err := each(ctx, users, pending, e.toggleStatus)
 	if err == nil {
 		// The burst of pending edits is the users' load, not an effect of the hang.
 		err = sleep(ctx, e.hangTimeout/3)
 	}
 	if err == nil {
-		took, err = e.editLatencies(ctx, others, 2*e.hangEdits, e.allEdits()...)
+		took, err = e.measureEditsElsewhere(ctx, "hang-during", others, 2*e.hangEdits)
 	}
 	release()
 	if err != nil {
-		return nil, err
+		return took, err
 	}
 	if err := e.waitInSync(ctx, pending); err != nil {
-		return nil, err
+		return took, err
 	}
 	return took, e.settle(ctx)
 }

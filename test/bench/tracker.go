@@ -39,9 +39,10 @@ import (
 type state string
 
 const (
-	stateReady   state = "Ready"
-	stateRevoked state = "revoked"
-	stateGone    state = "gone"
+	stateReady     state = "Ready"
+	stateRevoked   state = "revoked"
+	stateSuspended state = "spec says INACTIVE"
+	stateGone      state = "gone"
 )
 
 type objectState struct {
@@ -95,8 +96,13 @@ func (t *tracker) changed(o any) {
 	if ready.Status == corev1.ConditionTrue {
 		t.record(key, stateReady)
 	}
-	if s, ok := o.(*v1alpha1.Subscription); ok && s.Status.AtProvider.Status == gateway.SubscriptionRevoked {
-		t.record(key, stateRevoked)
+	if s, ok := o.(*v1alpha1.Subscription); ok {
+		if s.Status.AtProvider.Status == gateway.SubscriptionRevoked {
+			t.record(key, stateRevoked)
+		}
+		if desired := s.Spec.ForProvider.Status; desired != nil && *desired == gateway.SubscriptionInactive {
+			t.record(key, stateSuspended)
+		}
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
