@@ -349,7 +349,7 @@ func TestOAuth2(t *testing.T) {
 	w.clock.advance(time.Hour)
 	calls.Store(0)
 	first := g.Probe(ctx)
-	want := "cannot reach the gateway at " + gw.URL + gateway.DefaultBasePath + ": no token from " + idp.URL + ": the authorization server answered 401 (invalid_client)"
+	want := "cannot log in to the gateway at " + gw.URL + gateway.DefaultBasePath + ": no token from " + idp.URL + ": the authorization server answered 401 (invalid_client)"
 	if diff := cmp.Diff(want, fmt.Sprint(first)); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}

@@ -156,6 +156,8 @@ func (e *Error) Error() string {
 
 func (e *Error) operation() string {
 	switch {
+	case e.Verb == VerbProbe && e.Reason == ReasonUnauthorized:
+		return "log in to the gateway"
 	case e.Verb == VerbProbe || e.Kind == "":
 		return "reach the gateway"
 	case e.Verb == VerbList && e.Kind == KindLLMProxy:

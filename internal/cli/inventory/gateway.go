@@ -104,21 +104,11 @@ func Probe(ctx context.Context, c *gateway.Client) error {
 	case gateway.ReasonForbidden:
 		return nil
 	case gateway.ReasonUnauthorized:
-		return loginError{gateway.AsError(err)}
+		return fmt.Errorf("%w; check the provider config's credentials, or with --endpoint alone the APIPLATFORM_ variables", err)
 	default:
 		return err
 	}
 }
-
-// A loginError replaces the client's "cannot reach", which points at the network.
-type loginError struct{ cause *gateway.Error }
-
-func (e loginError) Error() string {
-	return "cannot log in to the gateway at " + e.cause.Endpoint + ": " + e.cause.Why() +
-		"; check the provider config's credentials, or with --endpoint alone the APIPLATFORM_ variables"
-}
-
-func (e loginError) Unwrap() error { return e.cause }
 
 type reader struct {
 	Gateway
