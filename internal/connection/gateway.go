@@ -21,6 +21,7 @@ import (
 	"context"
 	"net/http"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -140,6 +141,8 @@ type gate struct {
 	// caches is nil if caching is off.
 	caches *cacheSet
 	apiIDs apiIDs
+	// listed has the lists of subscriptions by filter, if Options.Snapshot is true.
+	listed sync.Map
 	// succeeded is true once any call has succeeded.
 	succeeded atomic.Bool
 	// extraAttempt allows one revocation although the gateway counts as down. Each list that gets

@@ -292,3 +292,23 @@ func TestForbiddenNamesKinds(t *testing.T) {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 }
+
+func TestSnapshotListsSubscriptionsOnce(t *testing.T) {
+	for snapshot, want := range map[bool]int{false: 2, true: 1} {
+		s := emulate(t, emulator.Options{})
+		s.AddAPI("api")
+		s.AddSubscription(emulator.Subscription{APIID: "api", ApplicationID: "shop"}, "token")
+		w := newFixture(t, creds("x"), config(s.URL()))
+		w.o.Snapshot = snapshot
+		for range 2 {
+			listed, err := w.must(t).ListSubscriptions(t.Context(), gateway.SubscriptionFilter{APIID: "api"})
+			if err != nil || len(listed) != 1 || listed[0].ApplicationID != "shop" {
+				t.Fatalf("listed %v, error %v", listed, err)
+			}
+			listed[0].ApplicationID = "edited by the caller"
+		}
+		if got := s.Count(emulator.Match{Kind: emulator.Subscriptions}); got != want {
+			t.Errorf("Snapshot %t: %d requests, want %d", snapshot, got, want)
+		}
+	}
+}

@@ -65,6 +65,9 @@ type Options struct {
 	// Enqueue is called when objects that managed resources subscribe to have changed. It runs in the
 	// goroutine that read them and must not block.
 	Enqueue EnqueueFunc
+	// Snapshot is true if the gateways are treated as unchanging, as in a preview. Each list of
+	// subscriptions is then read and decoded once.
+	Snapshot bool
 	// Adjust changes the options of each new client. Optional.
 	Adjust func(o *gateway.Options)
 	// OnChange is called when a check of a provider config's gateway changes. It runs in the

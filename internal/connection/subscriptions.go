@@ -18,6 +18,7 @@ package connection
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"sync"
 
@@ -39,6 +40,20 @@ func (g *Gateway) CreateSubscription(ctx context.Context, s gateway.Subscription
 		g.gate.apiIDs.set(s.APIID, created.APIID)
 	}
 	return created, err
+}
+
+// ListSubscriptions lists subscriptions. Every import reads the list of its API, so a snapshot
+// keeps the decoded lists.
+func (g *Gateway) ListSubscriptions(ctx context.Context, f gateway.SubscriptionFilter) ([]gateway.Subscription, error) {
+	kept, _ := g.gate.listed.Load(f)
+	if listed, ok := kept.([]gateway.Subscription); ok {
+		return slices.Clone(listed), nil
+	}
+	listed, err := g.Client.ListSubscriptions(ctx, f)
+	if err == nil && g.gate.pool.o.Snapshot {
+		g.gate.listed.Store(f, slices.Clone(listed))
+	}
+	return listed, err
 }
 
 // CacheSubscription caches the response to a write as a read would, and subscribes the managed

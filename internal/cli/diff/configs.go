@@ -44,7 +44,7 @@ func (p *preview) newPool() *connection.Pool {
 	user := p.gateway.Options
 	p.snapshot = &snapshot{next: forwarder{next: user.Transport, from: p.endpoint, to: user.Endpoint.String()}, answers: map[string]answer{}}
 	return connection.NewPool(connection.Options{
-		Live: p.overlay, Cache: p.overlay, Metadata: p.overlay, UserAgent: user.UserAgent,
+		Live: p.overlay, Cache: p.overlay, Metadata: p.overlay, UserAgent: user.UserAgent, Snapshot: true,
 		Enqueue: func(gateway.Kind, observation.Cause, []client.ObjectKey) {},
 		Adjust: func(o *gateway.Options) {
 			o.Transport, o.Authorizer, o.Secrets = p.snapshot, user.Authorizer, user.Secrets

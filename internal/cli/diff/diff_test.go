@@ -40,7 +40,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-func startGateway(t *testing.T, o emulator.Options) *emulator.Server {
+func startGateway(t testing.TB, o emulator.Options) *emulator.Server {
 	t.Helper()
 	gw, err := emulator.Start(t.Context(), o)
 	if err != nil {
