@@ -58,11 +58,6 @@ func runBusy(ctx context.Context, b *bench, sc scenario, r *result) error {
 		r.add("suspension to PUT, median", "ms", ms(percentile(took, 0.5)), goal{})
 		r.add("suspension to PUT, slowest", "ms", ms(percentile(took, 1)), atMost(goalSuspension))
 		r.add("suspension to the benchmark's own watch event, slowest", "ms", ms(percentile(watchTook, 1)), goal{})
-		beyond := make([]time.Duration, len(took))
-		for i := range took {
-			beyond[i] = took[i] - watchTook[i]
-		}
-		r.add("from that watch event to PUT, median", "ms", ms(percentile(beyond, 0.5)), goal{})
 		r.add("not yet Ready after the last suspension", "", float64(waiting), goal{})
 
 		if err := e.learnIDs(ctx, all); err != nil {
