@@ -86,8 +86,7 @@ func (e *external) findOwnedToDelete(ctx context.Context, cr *v1alpha1.Subscript
 			return nil, err
 		}
 		if e.readLag(cr, b) != nil {
-			// Reads may lag behind the create, but a DELETE does not.
-			return &gateway.Subscription{ID: b.ID}, nil
+			return &gateway.Subscription{ID: b.ID}, nil //nolint:nilerr // Reads may lag behind the create, but a DELETE does not.
 		}
 		// A recreate may be pending.
 		return e.findPendingToDelete(ctx, cr, in)
