@@ -71,10 +71,14 @@ type trap struct {
 	// meddle does something else with a write that passes than to relay it. Optional.
 	meddle meddler
 
-	writes  []write
-	sprung  *write
-	killed  chan struct{}
-	pending sync.WaitGroup
+	writes []write
+	sprung *write
+	killed chan struct{}
+
+	// pending counts the writes that passed and are not done, and idle is closed when they are. A
+	// WaitGroup would panic if a write arrived while disarm returns.
+	pending int
+	idle    chan struct{}
 
 	straggler *straggler
 }
@@ -111,8 +115,11 @@ func (t *trap) armWith(m meddler) {
 func (t *trap) disarm() {
 	t.mu.Lock()
 	t.armed = false
+	idle := t.idle
 	t.mu.Unlock()
-	t.pending.Wait()
+	if idle != nil {
+		<-idle
+	}
 }
 
 // seen are the writes that were counted since the trap was armed.
@@ -177,8 +184,19 @@ func (t *trap) judge(w write) judgement {
 			j.meddle = t.meddle
 		}
 	}
-	t.pending.Add(1)
+	if t.pending++; t.pending == 1 {
+		t.idle = make(chan struct{})
+	}
 	return j
+}
+
+// done ends a write that passed.
+func (t *trap) done() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.pending--; t.pending == 0 {
+		close(t.idle)
+	}
 }
 
 // spring the trap.
@@ -274,7 +292,7 @@ func (r *relay) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	j := r.trap.judge(r.writeOf(req))
 	switch j.verdict {
 	case pass:
-		defer r.trap.pending.Done()
+		defer r.trap.done()
 		// What was sent is carried out, whoever made it may die meanwhile. The proxy
 		// looks after a client by itself if the context cannot end at all.
 		ctx, cancel := context.WithCancel(context.WithoutCancel(req.Context()))
