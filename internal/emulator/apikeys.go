@@ -42,6 +42,9 @@ type APIKey struct {
 type keyRow struct {
 	APIKey
 
+	// id is new after every POST, also one over an existing key.
+	id       uint64
+	parentID string
 	// parentExists is false once the parent is deleted, even if another parent gets its handle.
 	parentExists func() bool
 	hash         tokenHash
@@ -66,6 +69,7 @@ type keyCall struct {
 	kind Kind
 
 	parent       string
+	parentID     string
 	parentExists func() bool
 	user         string
 	admin        bool
@@ -95,7 +99,7 @@ func (g *Gateway) withKeyParent(kind Kind, next func(keyCall)) http.HandlerFunc 
 		id := g.store.parentID(kind, handle)
 		user, _, _ := r.BasicAuth()
 		c := keyCall{
-			w: w, r: r, kind: kind, parent: "/" + string(kind) + "/" + handle,
+			w: w, r: r, kind: kind, parent: "/" + string(kind) + "/" + handle, parentID: id,
 			parentExists: func() bool { return g.store.parentID(kind, handle) == id },
 			user:         cmp.Or(user, "sys_noauth_user"), admin: g.access.refuse(r, []Role{RoleAdmin}) == nil,
 		}
@@ -215,7 +219,7 @@ func (g *Gateway) postKey(c keyCall) {
 		source, req.APIKey = "local", "apip_"+strings.ReplaceAll(randomID()+randomID(), "-", "")
 	}
 	existing := s.key(c.parent, req.Name)
-	k := cmp.Or(existing, &keyRow{APIKey: APIKey{Parent: c.parent, Name: req.Name, CreatedBy: c.user, CreatedAt: s.nextUpdatedAt()}, parentExists: c.parentExists, source: source})
+	k := cmp.Or(existing, &keyRow{APIKey: APIKey{Parent: c.parent, Name: req.Name, CreatedBy: c.user, CreatedAt: s.nextUpdatedAt()}, parentID: c.parentID, parentExists: c.parentExists, source: source})
 	if !g.setValue(c, k, req) {
 		return
 	}
@@ -223,6 +227,8 @@ func (g *Gateway) postKey(c keyCall) {
 	if existing == nil {
 		s.keys = slices.Insert(s.keys, 0, k)
 	}
+	k.id = s.next()
+	s.publish(originOf(c.r), event{topic: topicKey, key: k.id})
 	doc := k.document()
 	if source == "local" {
 		doc["apiKey"] = req.APIKey
@@ -244,6 +250,7 @@ func (g *Gateway) putKey(c keyCall) {
 		c.fail("not authorized to update API key")
 	case g.setValue(c, k, req):
 		k.ExternalRefID = ""
+		g.store.publish(originOf(c.r), event{topic: topicKey, key: k.id})
 		writeJSON(c.w, http.StatusOK, map[string]any{"status": "success", "apiKey": k.document()})
 	}
 }
@@ -256,6 +263,7 @@ func (g *Gateway) deleteKey(c keyCall) {
 			return
 		}
 		g.store.keys = slices.DeleteFunc(g.store.keys, func(o *keyRow) bool { return o == k })
+		g.store.publish(originOf(c.r), event{topic: topicKey, deleted: true, artifact: k.parentID, key: k.id})
 		committed(c.w)
 	}
 	writeJSON(c.w, http.StatusOK, message{Status: "success", Message: "API key revoked successfully"})
@@ -263,7 +271,7 @@ func (g *Gateway) deleteKey(c keyCall) {
 
 // APIKeys returns the keys of all parents, newest first.
 func (g *Gateway) APIKeys() []APIKey {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	out := []APIKey{}
 	for _, k := range g.store.liveKeys() {
@@ -274,7 +282,7 @@ func (g *Gateway) APIKeys() []APIKey {
 
 // APIKeyWithValue returns the key that has a value, expired or not.
 func (g *Gateway) APIKeyWithValue(value string) (APIKey, bool) {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	for _, k := range g.store.liveKeys() {
 		if k.hash == hashOf(value) {

@@ -158,6 +158,7 @@ func (h artifactHandlers) write(w http.ResponseWriter, r *http.Request, update b
 	// Another handle in the body of an update renames the artifact.
 	delete(h.rows(), handle)
 	h.rows()[row.doc.Metadata.Name] = &row
+	s.publish(originOf(r), event{topic: topicArtifact, kind: h.kind.collection, artifact: row.uuid})
 	committed(w)
 	out := row.document(s.version)
 	// Even the response to an update gives the time of the request as createdAt.
@@ -182,7 +183,7 @@ func (h artifactHandlers) prepare(r *http.Request, update bool) (row artifactRow
 		doc.Spec.inherit(row.doc.Spec)
 	}
 	row.doc = doc
-	if doc.Spec, err = g.renderArtifact(h.kind.collection, doc.Spec); err != nil {
+	if doc.Spec, err = g.store.renderArtifact(h.kind.collection, doc.Spec); err != nil {
 		return row, &writeFailure{causeRendering, err.Error()}
 	}
 	if why := h.kind.validate(g, doc); why != "" {
@@ -224,6 +225,7 @@ func (h artifactHandlers) delete(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	delete(h.rows(), handle)
+	h.g.store.publish(originOf(r), event{topic: topicArtifact, deleted: true, kind: h.kind.collection, artifact: a.uuid})
 	committed(w)
 	writeJSON(w, http.StatusOK, message{Status: "success", Message: h.kind.noun + " deleted successfully", ID: handle})
 }

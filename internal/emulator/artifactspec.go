@@ -151,7 +151,7 @@ var (
 // SetUnknownFields makes the gateway drop these fields of the spec of MCP proxies, LLM providers and
 // LLM proxies, as a build that predates them does.
 func (g *Gateway) SetUnknownFields(fields ...string) {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	g.store.unknownFields = fields
 }

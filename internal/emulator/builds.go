@@ -45,12 +45,12 @@ type templateSettings struct {
 type providerSettings struct{ context, vhost, valuePrefix string }
 
 // renderArtifact renders the LLM kinds twice, so that an expression in a secret's value is evaluated.
-func (g *Gateway) renderArtifact(kind Kind, spec artifactSpec) (artifactSpec, error) {
-	spec, err := rendered(g, spec)
+func (s *store) renderArtifact(kind Kind, spec artifactSpec) (artifactSpec, error) {
+	spec, err := rendered(s, spec)
 	if err != nil || kind == MCPProxies {
 		return spec, err
 	}
-	return rendered(g, spec)
+	return rendered(s, spec)
 }
 
 // build adds to a spec the settings that it copies from its template and providers.
@@ -79,7 +79,7 @@ func (s *store) build(spec artifactSpec) (build, error) {
 func settingsOf(provider artifactSpec) providerSettings {
 	settings := providerSettings{context: resolvedContext(provider), vhost: value(provider.Vhost)}
 	for _, p := range value(provider.GlobalPolicies) {
-		if prefix, ok := value(p.Params)["valuePrefix"].(string); ok && p.Name == "api-key-auth" {
+		if prefix, ok := value(p.Params)["valuePrefix"].(string); ok && p.Name == policyAPIKey {
 			settings.valuePrefix = prefix
 			break
 		}
@@ -105,7 +105,7 @@ func (a *artifactRow) credentials() map[string]string {
 // not, names a secret, a template or an LLM provider that does not exist. A start does not render
 // the names of templates and LLM providers.
 func (g *Gateway) CanRestart() error {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	var errs []error
 	note := func(kind Kind, handle string, err error) {
@@ -114,12 +114,12 @@ func (g *Gateway) CanRestart() error {
 		}
 	}
 	for _, a := range g.store.apis {
-		_, err := rendered(g, a.doc.Spec)
+		_, err := rendered(g.store, a.doc.Spec)
 		note(RestAPIs, a.handle(), err)
 	}
 	for kind, rows := range g.store.artifacts {
 		for handle, a := range rows {
-			_, err := rendered(g, a.doc.Spec)
+			_, err := rendered(g.store, a.doc.Spec)
 			note(kind, handle, err)
 			_, err = g.store.build(a.doc.Spec)
 			note(kind, handle, err)
@@ -136,7 +136,7 @@ type Artifact struct {
 	Document map[string]any
 	// Stored is the spec as the database has it, with the credentials that GET hides.
 	Stored map[string]any
-	// Rendered is the spec as it was rendered at the artifact's last write.
+	// Rendered is the spec as it was last rendered: for a write, or at a restart.
 	Rendered map[string]any
 	// Credentials are the rendered values of its auths, by path, such as upstream.auth.
 	Credentials map[string]string
@@ -155,12 +155,12 @@ type Artifact struct {
 
 // Artifacts returns the artifacts of a kind, newest first.
 func (g *Gateway) Artifacts(kind Kind) []Artifact {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	out := []Artifact{}
 	if kind == RestAPIs {
 		for _, a := range newest(g.store.apis, func(a *apiRow) uint64 { return a.seq }) {
-			now, err := rendered(g, a.doc.Spec)
+			now, err := rendered(g.store, a.doc.Spec)
 			out = append(out, Artifact{
 				Handle: a.handle(), Document: asObject(a.document()), Stored: asObject(a.doc.Spec), Rendered: asObject(a.built),
 				Outdated:    err != nil || !reflect.DeepEqual(now, a.built),
@@ -169,7 +169,7 @@ func (g *Gateway) Artifacts(kind Kind) []Artifact {
 		}
 	}
 	for _, a := range newestArtifacts(g.store.artifacts[kind]) {
-		spec, renderErr := g.renderArtifact(kind, a.doc.Spec)
+		spec, renderErr := g.store.renderArtifact(kind, a.doc.Spec)
 		now, err := g.store.build(spec)
 		out = append(out, Artifact{
 			Handle: a.doc.Metadata.Name, Document: asObject(a.document(g.store.version)), Stored: asObject(a.doc.Spec), Rendered: asObject(a.built.spec),

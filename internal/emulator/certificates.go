@@ -146,14 +146,14 @@ func (g *Gateway) reloadCertificates(w http.ResponseWriter, _ *http.Request) {
 
 // Certificates returns the stored bundles, newest first.
 func (g *Gateway) Certificates() []Certificate {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	return slices.Clone(g.store.trust.stored)
 }
 
 // Trusts reports whether the router's trust store contains the PEM text.
 func (g *Gateway) Trusts(text string) bool {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	return slices.ContainsFunc(g.store.trust.loaded, func(c Certificate) bool { return strings.Contains(c.PEM, text) })
 }
@@ -167,7 +167,7 @@ func (g *Gateway) AddCertificate(name, text string) bool {
 // SetReloadFails makes every reload of the trust store fail, or work again. Meanwhile an upload or
 // a delete changes the database, answers 500, and does not change what the router trusts.
 func (g *Gateway) SetReloadFails(fails bool) {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	g.store.trust.reloadFails = fails
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package emulator is an in-memory management API of a WSO2 API Platform gateway, for
+// Package emulator is an in-memory WSO2 API Platform gateway, management API and router, for
 // development and tests. It reproduces the constraints, cascades, misleading responses and
 // normalisations of both gateway generations.
 //
@@ -128,7 +128,8 @@ type Options struct {
 	APIKeyQuota int
 
 	// Policies that the gateway image has, by name, with the major versions
-	// ("v1") of each. Nil accepts every policy name in every major version.
+	// ("v1") of each. Nil accepts the policies of gateway 1.2.0 in their own
+	// major version, and every other name in any.
 	Policies map[string][]string
 
 	// Env holds the values of the template function env; other names are empty. Apart from
@@ -136,9 +137,14 @@ type Options struct {
 	Env map[string]string
 
 	// RouterPoll is the gateway's setting event_hub.poll_interval, which is 3s on a real
-	// gateway. The router polls at that fixed interval of Now, counted from New, and
-	// LetThrough answers from the state at the last poll. Zero applies each write at once.
+	// gateway. The router polls at that fixed interval of Now, counted from New, and takes
+	// 100 events each time. Zero applies each write at once.
 	RouterPoll time.Duration
+
+	// LoseOvertakenEvents loses a write's event if a write that arrived later has committed its
+	// event first, which on Postgres happens now and then. A request that a fault holds, in
+	// either phase, commits its event when it is released.
+	LoseOvertakenEvents bool
 
 	// Faults are consulted for every request, after those added by Inject.
 	Faults Faults
@@ -223,8 +229,12 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !given {
 		correlationID = g.options.NewID()
 	}
+	from := &origin{correlationID: r.Header.Get(CorrelationIDHeader), stamp: g.store.events.stamps.Add(1)}
 	req := g.journal.begin(r, body, given)
 	fault := g.faults.ask(req)
+	if fault != nil {
+		from.lose, from.held = fault.LoseEvent, g.options.LoseOvertakenEvents && fault.Phase == AfterCommit
+	}
 
 	if fault != nil && fault.Phase == BeforeCommit {
 		if !g.awaitRelease(fault) {
@@ -242,7 +252,7 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 	a := newAnswer()
 	a.header.Set(CorrelationIDHeader, correlationID)
-	g.mux.Load().ServeHTTP(a, r)
+	g.mux.Load().ServeHTTP(a, withOrigin(r, from))
 	committed := a.committed
 
 	if fault != nil && fault.Phase == AfterCommit {
@@ -251,6 +261,7 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			cut(w)
 			return
 		}
+		g.store.publishHeld(from)
 		a = fault.apply(a, req)
 	}
 	g.finish(w, req, a, fault, committed)

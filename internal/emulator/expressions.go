@@ -35,14 +35,14 @@ var templateFunctions = []string{"env", "secret", "default", "lower", "upper", "
 
 // rendered returns a spec with its template expressions rendered, as far as the emulator
 // knows them: env and secret, without a pipeline. Every secret that is named must exist.
-func rendered[Spec any](g *Gateway, spec Spec) (Spec, error) {
+func rendered[Spec any](s *store, spec Spec) (Spec, error) {
 	var out Spec
 	b, err := json.Marshal(spec)
 	if err != nil {
 		return out, err
 	}
 	for _, m := range secretTemplate.FindAllSubmatch(b, -1) {
-		if g.store.secrets[string(m[1])] == nil {
+		if s.secrets[string(m[1])] == nil {
 			return out, fmt.Errorf("failed to resolve secret %q: configuration not found: id=%s", m[1], m[1])
 		}
 	}
@@ -51,8 +51,8 @@ func rendered[Spec any](g *Gateway, spec Spec) (Spec, error) {
 			return out, fmt.Errorf("function %q not defined", m[1])
 		}
 	}
-	b = substitute(b, envTemplate, func(name string) string { return g.options.Env[name] })
-	b = substitute(b, plainSecret, func(handle string) string { return value(g.store.secrets[handle]).spec.Value })
+	b = substitute(b, envTemplate, func(name string) string { return s.env[name] })
+	b = substitute(b, plainSecret, func(handle string) string { return value(s.secrets[handle]).spec.Value })
 	if err := json.Unmarshal(b, &out); err != nil {
 		return out, fmt.Errorf("failed to render configuration: %w", err)
 	}

@@ -61,6 +61,9 @@ type Fault struct {
 	// Echo replaces the message of the answer by the body of the request.
 	Echo bool
 
+	// LoseEvent keeps the write from the router.
+	LoseEvent bool
+
 	// Rewrite changes the JSON object in the answer. It is applied at
 	// AfterCommit only, to the object itself and to every object in a list.
 	Rewrite func(object map[string]any)
@@ -189,6 +192,11 @@ func Redirect(location string) Fault {
 // Cut ends the connection without an answer.
 func Cut() Fault {
 	return Fault{Cut: true}
+}
+
+// LoseEvent carries a write out and answers as usual, but the router does not learn of it.
+func LoseEvent() Fault {
+	return Fault{LoseEvent: true}
 }
 
 // EchoRequest answers with the status code and a message that repeats the body

@@ -99,7 +99,7 @@ func given(s string) *string {
 
 // APIs returns all REST APIs, newest first.
 func (g *Gateway) APIs() []API {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	out := []API{}
 	for _, a := range newest(g.store.apis, func(a *apiRow) uint64 { return a.seq }) {
@@ -110,7 +110,7 @@ func (g *Gateway) APIs() []API {
 
 // API returns the REST API with the handle or internal ID.
 func (g *Gateway) API(id string) (API, bool) {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	a := g.store.resolveAPI(id)
 	if a == nil {
@@ -140,7 +140,7 @@ func (a *apiRow) snapshot() API {
 
 // Plans returns all subscription plans, newest first.
 func (g *Gateway) Plans() []Plan {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	out := []Plan{}
 	for _, p := range newest(g.store.plans, func(p *planRow) uint64 { return p.seq }) {
@@ -169,7 +169,7 @@ func (p *planRow) snapshot() Plan {
 
 // Subscriptions returns all subscriptions, newest first.
 func (g *Gateway) Subscriptions() []Subscription {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	out := []Subscription{}
 	for _, s := range newest(g.store.subs, func(s *subscriptionRow) uint64 { return s.seq }) {
@@ -180,7 +180,7 @@ func (g *Gateway) Subscriptions() []Subscription {
 
 // Subscription returns the subscription with the ID.
 func (g *Gateway) Subscription(id string) (Subscription, bool) {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	s, ok := g.store.subs[id]
 	if !ok {
@@ -205,7 +205,7 @@ func (s *store) snapshotOf(row *subscriptionRow) Subscription {
 // HoldsToken reports whether the subscription has that token, whatever its
 // status.
 func (g *Gateway) HoldsToken(subscriptionID, token string) bool {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	s, ok := g.store.subs[subscriptionID]
 	return ok && s.hash == hashOf(token)
@@ -214,38 +214,38 @@ func (g *Gateway) HoldsToken(subscriptionID, token string) bool {
 // NotDeployed returns how many writes were stored but never reached the data
 // plane, because their correlation ID had been used before.
 func (g *Gateway) NotDeployed() int {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
-	return g.store.dropped
+	return g.store.events.lost
 }
 
 // GatewayID returns the gateway's own ID.
 func (g *Gateway) GatewayID() string {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	return g.store.gatewayID
 }
 
 // SetGatewayID emulates another gateway at the same address.
 func (g *Gateway) SetGatewayID(id string) {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	g.store.gatewayID = id
 }
 
 // SetGeneration up- or downgrades the gateway.
 func (g *Gateway) SetGeneration(generation Generation) {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	g.store.generation = generation
 }
 
 // Clear empties the gateway, as if its database had been lost.
 func (g *Gateway) Clear() {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	g.store.clear()
-	*g.store.router.edit() = newPlane()
+	g.store.publish(nil, event{topic: topicEverything})
 }
 
 // Do carries out a request as another client, bypassing roles, immutable mode, faults and the
@@ -296,13 +296,13 @@ func (g *Gateway) AddAPI(handle string, plans ...string) (API, bool) {
 
 // DeleteAPI deletes a REST API by hand, with its subscriptions.
 func (g *Gateway) DeleteAPI(handle string) bool {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	a := g.store.apiByHandle(handle)
 	if a == nil {
 		return false
 	}
-	g.store.deleteAPI(a, "")
+	g.store.deleteAPI(a, nil)
 	return true
 }
 
@@ -326,9 +326,9 @@ func (g *Gateway) SetPlanStatus(id, status string) bool {
 // DeletePlan deletes a plan by hand. It reports false if the plan is in use or
 // does not exist.
 func (g *Gateway) DeletePlan(id string) bool {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
-	return g.store.deletePlan(id, "") == nil
+	return g.store.deletePlan(id, nil) == nil
 }
 
 // AddSubscription creates a subscription by hand, for the API that its
@@ -336,7 +336,7 @@ func (g *Gateway) DeletePlan(id string) bool {
 // ID, in either generation; the token is not trimmed. It reports false if a
 // constraint of the gateway forbids the subscription.
 func (g *Gateway) AddSubscription(s Subscription, token string) (Subscription, bool) {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	id := s.APIID
 	if id == "" {
@@ -360,7 +360,7 @@ func (g *Gateway) AddSubscription(s Subscription, token string) (Subscription, b
 	if row.status == "" {
 		row.status = statusActive
 	}
-	if g.store.insertSubscription(row, "") != nil {
+	if g.store.insertSubscription(row, nil) != nil {
 		return Subscription{}, false
 	}
 	return g.store.snapshotOf(row), true
@@ -369,7 +369,7 @@ func (g *Gateway) AddSubscription(s Subscription, token string) (Subscription, b
 // EditSubscription changes a subscription's status, plan, application and billing IDs
 // directly, even to values that the gateway does not know.
 func (g *Gateway) EditSubscription(id string, edit func(*Subscription)) bool {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	row, ok := g.store.subs[id]
 	if !ok {
@@ -380,7 +380,7 @@ func (g *Gateway) EditSubscription(id string, edit func(*Subscription)) bool {
 	row.status, row.planID, row.applicationID = s.Status, given(s.SubscriptionPlanID), given(s.ApplicationID)
 	row.billingCustomerID, row.billingSubscriptionID = given(s.BillingCustomerID), given(s.BillingSubscriptionID)
 	row.updatedAt = g.store.nextUpdatedAt()
-	g.store.publish("", id)
+	g.store.publishSubscription(nil, id)
 	return true
 }
 
@@ -392,7 +392,7 @@ func (g *Gateway) SetSubscriptionStatus(id, status string) bool {
 // SetSubscriptionToken changes a subscription's token directly; only updatedAt shows the
 // change. It reports false if another subscription to the API has the token.
 func (g *Gateway) SetSubscriptionToken(id, token string) bool {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	row, ok := g.store.subs[id]
 	if !ok {
@@ -405,18 +405,18 @@ func (g *Gateway) SetSubscriptionToken(id, token string) bool {
 	}
 	changed.updatedAt = g.store.nextUpdatedAt()
 	*row = changed
-	g.store.publish("", id)
+	g.store.publishSubscription(nil, id)
 	return true
 }
 
 // DeleteSubscription deletes a subscription by hand.
 func (g *Gateway) DeleteSubscription(id string) bool {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	if _, ok := g.store.subs[id]; !ok {
 		return false
 	}
 	delete(g.store.subs, id)
-	g.store.publish("", id)
+	g.store.publishSubscription(nil, id)
 	return true
 }

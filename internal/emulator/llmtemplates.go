@@ -150,6 +150,7 @@ func (g *Gateway) createTemplate(w http.ResponseWriter, r *http.Request) {
 	}
 	now := s.nextUpdatedAt()
 	s.templates[handle] = &templateRow{seq: s.next(), doc: doc, createdAt: now, updatedAt: now}
+	g.store.publish(originOf(r), event{topic: topicTemplate})
 	committed(w)
 	out := s.templates[handle].document(s.version)
 	out.Status.CreatedAt, out.Status.UpdatedAt = ptr(earlier(now)), ptr(earlier(now))
@@ -184,6 +185,7 @@ func (g *Gateway) updateTemplate(w http.ResponseWriter, r *http.Request) {
 		refuse("version", oldVersion, version, "version is immutable")
 	default:
 		t.doc, t.updatedAt = doc, g.store.nextUpdatedAt()
+		g.store.publish(originOf(r), event{topic: topicTemplate})
 		committed(w)
 		out := t.document(g.store.version)
 		out.Status.UpdatedAt = ptr(earlier(t.updatedAt))
@@ -195,6 +197,7 @@ func (g *Gateway) updateTemplate(w http.ResponseWriter, r *http.Request) {
 func (g *Gateway) deleteTemplate(w http.ResponseWriter, r *http.Request) {
 	if t := g.lookUpTemplate(w, r, "delete"); t != nil {
 		delete(g.store.templates, t.doc.Metadata.Name)
+		g.store.publish(originOf(r), event{topic: topicTemplate})
 		committed(w)
 		writeJSON(w, http.StatusOK, message{Status: "success", Message: "LLM provider template deleted successfully", ID: t.doc.Metadata.Name})
 	}
@@ -225,7 +228,7 @@ func (g *Gateway) readTemplate(w http.ResponseWriter, r *http.Request) (llmTempl
 	} else {
 		s.GroupID, s.Version, s.ManagedBy = unlessBlank(s.GroupID, doc.Metadata.Name), unlessBlank(s.Version, "v1.0"), unlessBlank(s.ManagedBy, "organization")
 	}
-	spec, err := rendered(g, doc.Spec)
+	spec, err := rendered(g.store, doc.Spec)
 	if err != nil {
 		fail(w, http.StatusBadRequest, invalidTemplate+err.Error())
 		return doc, false
@@ -321,7 +324,7 @@ type Template struct {
 
 // Templates returns the templates that clients created, newest first: all but the built-in ones.
 func (g *Gateway) Templates() []Template {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	out := []Template{}
 	for _, t := range newest(g.store.templates, func(t *templateRow) uint64 { return t.seq }) {
@@ -334,7 +337,7 @@ func (g *Gateway) Templates() []Template {
 
 // Template returns the template with a handle, built in or not.
 func (g *Gateway) Template(handle string) (Template, bool) {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	t, ok := g.store.templates[handle]
 	if !ok {

@@ -180,7 +180,7 @@ func (g *Gateway) createPlan(w http.ResponseWriter, r *http.Request) {
 	row.seq, row.createdAt = s.next(), s.nextUpdatedAt()
 	row.updatedAt = row.createdAt
 	s.plans[row.id] = row
-	s.publish(eventKey(r), row.id)
+	s.publish(originOf(r), event{topic: topicSubscriptions})
 	committed(w)
 	out := g.planResponse(row)
 	out.CreatedAt, out.UpdatedAt = unrounded(row.createdAt), unrounded(row.updatedAt)
@@ -248,7 +248,7 @@ func (g *Gateway) updatePlan(w http.ResponseWriter, r *http.Request) {
 		p.clearNulls(req)
 	}
 	p.updatedAt = s.nextUpdatedAt()
-	s.publish(eventKey(r), p.id)
+	s.publish(originOf(r), event{topic: topicSubscriptions})
 	committed(w)
 	out := g.planResponse(p)
 	out.UpdatedAt = unrounded(p.updatedAt)
@@ -259,7 +259,7 @@ func (g *Gateway) deletePlan(w http.ResponseWriter, r *http.Request) {
 	if g.failedOnDatabase(w, "Failed to delete subscription plan") {
 		return
 	}
-	err := g.store.deletePlan(r.PathValue("id"), eventKey(r))
+	err := g.store.deletePlan(r.PathValue("id"), originOf(r))
 	switch {
 	case err == nil:
 		committed(w)

@@ -205,7 +205,7 @@ func (g *Gateway) createAPI(w http.ResponseWriter, r *http.Request) {
 		row.seq, row.createdAt = old.seq, old.createdAt
 	}
 	s.apis[uuid] = row
-	s.publish(eventKey(r), uuid)
+	s.publish(originOf(r), event{topic: topicArtifact, kind: RestAPIs, artifact: uuid})
 	committed(w)
 	out := row.document()
 	out.Status.CreatedAt, out.Status.UpdatedAt = ptr(earlier(now)), ptr(earlier(now))
@@ -220,10 +220,10 @@ func withDefaultHosts(v *vhosts) *vhosts {
 		v = &vhosts{Main: placeholder, Sandbox: ptr(placeholder)}
 	}
 	if v.Main == placeholder {
-		v.Main = "*"
+		v.Main = defaultHost
 	}
 	if value(v.Sandbox) == placeholder {
-		v.Sandbox = ptr("sandbox-*")
+		v.Sandbox = ptr(defaultSandboxHost)
 	}
 	return v
 }
@@ -269,7 +269,7 @@ func (g *Gateway) updateAPI(w http.ResponseWriter, r *http.Request) {
 	*a = changed
 	a.updatedAt = s.nextUpdatedAt()
 	a.deployedAt = a.updatedAt.Truncate(time.Millisecond)
-	s.publish(eventKey(r), a.uuid)
+	s.publish(originOf(r), event{topic: topicArtifact, kind: RestAPIs, artifact: a.uuid})
 	committed(w)
 	out := a.document()
 	out.Status.UpdatedAt = ptr(earlier(a.updatedAt))
@@ -283,7 +283,7 @@ func (g *Gateway) deleteAPI(w http.ResponseWriter, r *http.Request) {
 		failNoAPI(w, handle)
 		return
 	}
-	g.store.deleteAPI(a, eventKey(r))
+	g.store.deleteAPI(a, originOf(r))
 	committed(w)
 	writeJSON(w, http.StatusOK, message{Status: "success", Message: "RestAPI deleted successfully", ID: handle})
 }
@@ -293,7 +293,7 @@ func (g *Gateway) valid(w http.ResponseWriter, row *apiRow) bool {
 	g.store.version.dropUnknown(&row.doc.Spec)
 	doc := row.doc
 	var err error
-	if doc.Spec, err = rendered(g, doc.Spec); err != nil {
+	if doc.Spec, err = rendered(g.store, doc.Spec); err != nil {
 		fail(w, http.StatusBadRequest, err.Error())
 		return false
 	}

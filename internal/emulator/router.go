@@ -17,96 +17,204 @@ limitations under the License.
 package emulator
 
 import (
-	"maps"
+	"slices"
 	"time"
 )
 
-// A plane has the rows that decide whether a call is accepted, by their IDs.
-type plane struct {
-	apis map[string]apiRow
-	subs map[string]subscriptionRow
+// A router has what the gateway's controller has sent to Envoy and the policy engine.
+type router struct {
+	// artifacts, deployed or not, by internal ID.
+	artifacts map[string]*servedArtifact
+	// snapshot counts the changes of artifacts. It decides between twins.
+	snapshot int
+
+	// tokens are those of ACTIVE subscriptions, and tokenOf has them by subscription ID.
+	tokens  map[apiToken]bool
+	tokenOf map[string]apiToken
+
+	// keys are the API keys, by the parent's internal ID and by name.
+	keys map[string]map[string]servedKey
+	// keyIDs is the controller's memory, which refuses a second ID under one name.
+	keyIDs map[string]map[string]uint64
 }
 
-func newPlane() plane {
-	return plane{apis: map[string]apiRow{}, subs: map[string]subscriptionRow{}}
+type servedArtifact struct {
+	seq      uint64
+	kind     Kind
+	id       string
+	handle   string
+	deployed bool
+	routes   []route
 }
 
-func (p plane) accepts(apiHandle string, token tokenHash) bool {
-	for _, a := range p.apis {
-		if a.handle() != apiHandle || !a.deployed {
-			continue
+type apiToken struct {
+	api  string
+	hash tokenHash
+}
+
+type servedKey struct {
+	hash      tokenHash
+	issuer    string
+	expiresAt *time.Time
+}
+
+func newRouter() *router {
+	return &router{
+		artifacts: map[string]*servedArtifact{},
+		tokens:    map[apiToken]bool{}, tokenOf: map[string]apiToken{},
+		keys: map[string]map[string]servedKey{}, keyIDs: map[string]map[string]uint64{},
+	}
+}
+
+// apply does what the gateway's controller does for an event.
+func (s *store) apply(e event) {
+	switch {
+	case e.topic == topicEverything:
+		s.loadEverything()
+	case e.topic == topicSubscriptions:
+		s.loadSubscriptions()
+	case e.topic == topicKey && e.deleted:
+		s.router.revokeKey(e.artifact, e.key)
+	case e.topic == topicKey:
+		if i := slices.IndexFunc(s.keys, func(k *keyRow) bool { return k.id == e.key }); i >= 0 {
+			s.router.rememberKey(s.keys[i])
 		}
-		for _, s := range p.subs {
-			if s.apiUUID == a.uuid && s.status == statusActive && s.hash == token {
-				return true
+	case e.topic == topicArtifact && e.deleted:
+		s.router.remove(e.artifact)
+		if e.kind == RestAPIs {
+			s.loadSubscriptions()
+		}
+	case e.topic == topicArtifact && e.kind == RestAPIs:
+		s.loadAPI(s.apis[e.artifact])
+	case e.topic == topicArtifact:
+		for _, a := range s.artifacts[e.kind] {
+			if a.uuid == e.artifact {
+				s.loadArtifact(e.kind, a)
 			}
 		}
 	}
-	return false
 }
 
-// A router serves the published rows as they were at the last tick of a fixed ticker. It needs
-// no goroutine: it makes up for a tick before the rows next change or are read.
-type router struct {
-	poll     time.Duration
-	now      func() time.Time
-	lastTick time.Time
-
-	// published has the writes whose events were stored, and serving those that were polled.
-	published, serving plane
-	// behind is true while an event waits for the next tick.
-	behind bool
-}
-
-func newRouter(poll time.Duration, now func() time.Time) *router {
-	r := &router{poll: poll, now: now, published: newPlane()}
-	if poll > 0 {
-		r.lastTick = now()
+// loadSubscriptions has the effect of reading all subscriptions, at the cost of the changed ones.
+func (s *store) loadSubscriptions() {
+	r := s.router
+	for id := range s.changedSubs {
+		delete(r.tokens, r.tokenOf[id])
+		delete(r.tokenOf, id)
 	}
-	return r
-}
-
-// edit returns the published rows, for the caller to change.
-func (r *router) edit() *plane {
-	r.catchUp()
-	r.behind = r.poll > 0
-	return &r.published
-}
-
-// served returns the rows by which calls are decided now.
-func (r *router) served() plane {
-	if r.catchUp(); r.behind {
-		return r.serving
+	for id := range s.changedSubs {
+		if sub := s.subs[id]; sub != nil && sub.status == statusActive {
+			token := apiToken{sub.apiUUID, sub.hash}
+			r.tokens[token], r.tokenOf[id] = true, token
+		}
 	}
-	return r.published
+	s.changedSubs = map[string]bool{}
 }
 
-func (r *router) catchUp() {
-	if r.poll <= 0 {
+// loadAPI renders a REST API for the router, which keeps what it has if that fails. Unlike the
+// other kinds, a REST API brings its keys along, past the controller's memory.
+func (s *store) loadAPI(a *apiRow) {
+	if a == nil {
 		return
 	}
-	elapsed := r.now().Sub(r.lastTick)
-	if elapsed < r.poll {
+	spec, err := rendered(s, a.doc.Spec)
+	if err != nil {
 		return
 	}
-	r.lastTick = r.lastTick.Add(elapsed.Truncate(r.poll))
-	if r.behind {
-		r.serving, r.behind = plane{apis: maps.Clone(r.published.apis), subs: maps.Clone(r.published.subs)}, false
+	a.built = spec
+	s.router.serve(&servedArtifact{seq: a.seq, kind: RestAPIs, id: a.uuid, handle: a.handle(), deployed: a.deployed, routes: apiRoutes(spec)})
+	for _, k := range s.keys {
+		if k.parentID == a.uuid {
+			s.router.serveKey(k)
+		}
 	}
 }
 
-// LetThrough reports whether the router accepts a call with the token: the API is deployed, and
-// an ACTIVE subscription has the token. See Options.RouterPoll for the router's delay.
-func (g *Gateway) LetThrough(apiHandle, token string) bool {
-	g.store.mu.Lock()
-	defer g.store.mu.Unlock()
-	return g.store.router.served().accepts(apiHandle, hashOf(token))
+// loadArtifact renders an artifact for the router, which keeps what it has if that fails.
+func (s *store) loadArtifact(kind Kind, a *artifactRow) {
+	spec, err := s.renderArtifact(kind, a.doc.Spec)
+	if err != nil {
+		return
+	}
+	built, err := s.build(spec)
+	if err != nil {
+		return
+	}
+	a.built = built
+	s.router.serve(&servedArtifact{seq: a.seq, kind: kind, id: a.uuid, handle: a.doc.Metadata.Name, deployed: a.deployed, routes: artifactRoutes(kind, built)})
 }
 
-// RouterBehind reports whether a write still waits for the router's next poll.
-func (g *Gateway) RouterBehind() bool {
-	g.store.mu.Lock()
+func (s *store) loadEverything() {
+	snapshot := s.router.snapshot
+	s.router = newRouter()
+	for _, a := range s.apis {
+		s.loadAPI(a)
+	}
+	for kind, rows := range s.artifacts {
+		for _, a := range rows {
+			s.loadArtifact(kind, a)
+		}
+	}
+	for _, k := range s.liveKeys() {
+		s.router.rememberKey(k)
+	}
+	for id := range s.subs {
+		s.changedSubs[id] = true
+	}
+	s.loadSubscriptions()
+	s.router.snapshot = snapshot + 1
+}
+
+func (r *router) serve(a *servedArtifact) {
+	r.artifacts[a.id] = a
+	r.snapshot++
+}
+
+func (r *router) remove(artifact string) {
+	delete(r.artifacts, artifact)
+	delete(r.keys, artifact)
+	delete(r.keyIDs, artifact)
+	r.snapshot++
+}
+
+// rememberKey serves a key, unless the controller remembers another key under its name. That is
+// so after a POST over an existing key, and after a lost DELETE.
+func (r *router) rememberKey(k *keyRow) {
+	if id, ok := r.keyIDs[k.parentID][k.Name]; ok && id != k.id {
+		return
+	}
+	inner(r.keyIDs, k.parentID)[k.Name] = k.id
+	r.serveKey(k)
+}
+
+func (r *router) serveKey(k *keyRow) {
+	inner(r.keys, k.parentID)[k.Name] = servedKey{hash: k.hash, issuer: k.Issuer, expiresAt: k.ExpiresAt}
+}
+
+// revokeKey does nothing for an ID that the controller does not remember.
+func (r *router) revokeKey(parent string, id uint64) {
+	for name, remembered := range r.keyIDs[parent] {
+		if remembered == id {
+			delete(r.keyIDs[parent], name)
+			delete(r.keys[parent], name)
+		}
+	}
+}
+
+// inner returns the map under a key, and makes it if there is none.
+func inner[V any](m map[string]map[string]V, key string) map[string]V {
+	if m[key] == nil {
+		m[key] = map[string]V{}
+	}
+	return m[key]
+}
+
+// Restart gives the router the database's content at once, as a start of the gateway's controller
+// does: every artifact is rendered with the current secrets, templates and LLM providers, and no
+// lost event matters any more. An artifact that CanRestart reports is left out.
+func (g *Gateway) Restart() {
+	g.store.lock()
 	defer g.store.mu.Unlock()
-	g.store.router.catchUp()
-	return g.store.router.behind
+	g.store.events.waiting = nil
+	g.store.loadEverything()
 }

@@ -134,7 +134,7 @@ func (g *Gateway) guard(v Version, allowed []Role, next http.Handler) http.Handl
 			}
 			return
 		}
-		g.store.mu.Lock()
+		g.store.lock()
 		defer g.store.mu.Unlock()
 		next.ServeHTTP(w, r)
 	})
@@ -170,9 +170,6 @@ func committed(w http.ResponseWriter) {
 		a.committed = true
 	}
 }
-
-// eventKey is the correlation ID that the client sent, if it sent one.
-func eventKey(r *http.Request) string { return r.Header.Get(CorrelationIDHeader) }
 
 // maxInPlaceBody bounds the body of a plan or subscription at an in-place gateway.
 const maxInPlaceBody = 64 << 10

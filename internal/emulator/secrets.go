@@ -183,7 +183,7 @@ type Secret struct {
 
 // Secrets returns all secrets, newest first.
 func (g *Gateway) Secrets() []Secret {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	out := []Secret{}
 	for _, s := range newest(g.store.secrets, func(s *secretRow) uint64 { return s.seq }) {

@@ -49,7 +49,7 @@ type apiRow struct {
 	seq        uint64
 	uuid       string
 	doc        restAPI
-	built      apiSpec // the spec as it was rendered at the last write
+	built      apiSpec // the spec as it was last rendered
 	name       string  // display name and version with templates rendered
 	version    string
 	deployed   bool
@@ -123,16 +123,21 @@ type store struct {
 	// unknownFields are fields of an artifact's spec that the gateway drops.
 	unknownFields []string
 
-	// Events carry a change to the data plane. Their key is the correlation ID
-	// of the request; a second event under one key is lost.
-	events  map[string]struct{}
-	dropped int
-	undeliv map[string]struct{}
-	router  *router
+	// env has the values of the template function env.
+	env map[string]string
+
+	events eventQueue
+	// changedSubs are the IDs of the subscriptions that the router has not read since they changed.
+	changedSubs map[string]bool
+	router      *router
 }
 
 func newStore(o Options) *store {
-	s := &store{generation: o.Generation, gatewayID: o.GatewayID, now: o.Now, newID: o.NewID, router: newRouter(o.RouterPoll, o.Now)}
+	s := &store{generation: o.Generation, gatewayID: o.GatewayID, now: o.Now, newID: o.NewID, env: o.Env, router: newRouter()}
+	s.events.poll, s.events.loseOvertaken = o.RouterPoll, o.LoseOvertakenEvents
+	if o.RouterPoll > 0 {
+		s.events.lastTick = o.Now()
+	}
 	s.clear()
 	return s
 }
@@ -147,8 +152,8 @@ func (s *store) clear() {
 	s.templates = builtInTemplates(s.now())
 	s.secrets = map[string]*secretRow{}
 	s.artifacts = map[Kind]map[string]*artifactRow{MCPProxies: {}, LLMProviders: {}, LLMProxies: {}}
-	s.events = map[string]struct{}{}
-	s.undeliv = map[string]struct{}{}
+	s.events.waiting, s.events.correlationIDs = nil, map[string]bool{}
+	s.changedSubs = map[string]bool{}
 }
 
 // nextUpdatedAt returns the time of a change. It never returns a time twice.
@@ -164,33 +169,6 @@ func (s *store) nextUpdatedAt() time.Time {
 func (s *store) next() uint64 {
 	s.seq++
 	return s.seq
-}
-
-// publish sends changes of the given rows to the data plane. The next event that arrives also
-// delivers any lost changes.
-func (s *store) publish(correlationID string, ids ...string) {
-	for _, id := range ids {
-		s.undeliv[id] = struct{}{}
-	}
-	if correlationID != "" {
-		if _, used := s.events[correlationID]; used {
-			s.dropped++
-			return
-		}
-		s.events[correlationID] = struct{}{}
-	}
-	published := s.router.edit()
-	for id := range s.undeliv {
-		delete(published.apis, id)
-		delete(published.subs, id)
-		if a, ok := s.apis[id]; ok {
-			published.apis[id] = *a
-		}
-		if sub, ok := s.subs[id]; ok {
-			published.subs[id] = *sub
-		}
-	}
-	clear(s.undeliv)
 }
 
 func (s *store) apiByHandle(handle string) *apiRow {
@@ -234,16 +212,15 @@ func (s *store) checkAPI(row *apiRow) error {
 	return nil
 }
 
-func (s *store) deleteAPI(a *apiRow, correlationID string) {
-	ids := []string{a.uuid}
+func (s *store) deleteAPI(a *apiRow, o *origin) {
 	for _, sub := range s.subs {
 		if sub.apiUUID == a.uuid {
-			ids = append(ids, sub.id)
+			s.changedSubs[sub.id] = true
 			delete(s.subs, sub.id)
 		}
 	}
 	delete(s.apis, a.uuid)
-	s.publish(correlationID, ids...)
+	s.publish(o, event{topic: topicArtifact, deleted: true, kind: RestAPIs, artifact: a.uuid})
 }
 
 // checkPlanName reports whether another plan has the name.
@@ -256,7 +233,7 @@ func (s *store) checkPlanName(id, name string) error {
 	return nil
 }
 
-func (s *store) deletePlan(id, correlationID string) error {
+func (s *store) deletePlan(id string, o *origin) error {
 	if _, ok := s.plans[id]; !ok {
 		return errNotFound
 	}
@@ -266,7 +243,7 @@ func (s *store) deletePlan(id, correlationID string) error {
 		}
 	}
 	delete(s.plans, id)
-	s.publish(correlationID, id)
+	s.publish(o, event{topic: topicSubscriptions})
 	return nil
 }
 

@@ -138,7 +138,7 @@ func (g *Gateway) createSubscription(w http.ResponseWriter, r *http.Request) {
 		fail(w, no.status, no.message)
 		return
 	}
-	if err := g.store.insertSubscription(row, eventKey(r)); err != nil {
+	if err := g.store.insertSubscription(row, originOf(r)); err != nil {
 		if errors.Is(err, errConflict) {
 			fail(w, http.StatusConflict, g.store.conflictMessage())
 			return
@@ -201,14 +201,14 @@ func (g *Gateway) newSubscription(req subscriptionRequest) (*subscriptionRow, *r
 	return row, nil
 }
 
-func (s *store) insertSubscription(row *subscriptionRow, correlationID string) error {
+func (s *store) insertSubscription(row *subscriptionRow, o *origin) error {
 	if err := s.checkSubscription(row, true); err != nil {
 		return err
 	}
 	row.seq, row.createdAt = s.next(), s.nextUpdatedAt()
 	row.updatedAt = row.createdAt
 	s.subs[row.id] = row
-	s.publish(correlationID, row.id)
+	s.publishSubscription(o, row.id)
 	return nil
 }
 
@@ -267,7 +267,7 @@ func (g *Gateway) updateSubscription(w http.ResponseWriter, r *http.Request) {
 	}
 	changed.updatedAt = s.nextUpdatedAt()
 	*row = changed
-	s.publish(eventKey(r), row.id)
+	s.publishSubscription(originOf(r), row.id)
 	committed(w)
 	out := g.subscriptionResponse(row)
 	out.UpdatedAt = unrounded(row.updatedAt)
@@ -321,7 +321,7 @@ func (g *Gateway) deleteSubscription(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	delete(s.subs, id)
-	s.publish(eventKey(r), id)
+	s.publishSubscription(originOf(r), id)
 	committed(w)
 	w.WriteHeader(http.StatusNoContent)
 }

@@ -340,7 +340,7 @@ func (g *Gateway) validatePolicies(r *report, field string, policies *[]policy) 
 	for i, p := range *policies {
 		at := fmt.Sprintf("%s[%d].version", field, i)
 		version := strings.TrimSpace(p.Version)
-		versions, known := g.options.Policies[p.Name]
+		_, known := g.options.Policies[p.Name]
 		switch {
 		case version == "" && (g.options.Policies == nil || known):
 		case version == "":
@@ -349,7 +349,7 @@ func (g *Gateway) validatePolicies(r *report, field string, policies *[]policy) 
 			r.add(at, "policy '%s' version must be major-only (e.g., v1); full semantic version (e.g., v1.0.0) is not allowed", p.Name)
 		case !majorRule.MatchString(version):
 			r.add(at, "invalid version format '%s' for policy '%s'; expected major-only version (e.g., v1)", version, p.Name)
-		case g.options.Policies != nil && !slices.Contains(versions, version):
+		case !g.options.hasPolicy(p.Name, version):
 			r.add(at, "policy '%s' major version '%s' not found in loaded policy definitions", p.Name, version)
 		}
 	}

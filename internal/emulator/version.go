@@ -59,14 +59,14 @@ func (v Version) apiVersion() string {
 
 // SetVersion up- or downgrades the gateway under the same address. Its content stays.
 func (g *Gateway) SetVersion(v Version) {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	g.store.version = v
 	g.mux.Store(g.routes(v))
 }
 
 func (g *Gateway) version() Version {
-	g.store.mu.Lock()
+	g.store.lock()
 	defer g.store.mu.Unlock()
 	return g.store.version
 }

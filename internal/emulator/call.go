@@ -1,0 +1,183 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package emulator
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+)
+
+// maxHops ends a call that an LLM proxy sends to itself.
+const maxHops = 8
+
+// A Call is a consumer's request to the router.
+type Call struct {
+	// Method defaults to GET, and Host to localhost. Path may have a query.
+	Method, Host, Path string
+	Header             http.Header
+
+	// Provider is the name of the additional provider that a policy of an LLM proxy selects for
+	// the call. Empty selects the default provider.
+	Provider string
+}
+
+// An Answer is what the router does with a Call.
+type Answer struct {
+	// Status is 200 if the call passes, 401 without a valid API key, 403 without a valid
+	// subscription token, and 404 without a route or if an LLM provider's access control denies it.
+	Status int
+
+	// Kind and Handle name the artifact whose route took the call.
+	Kind   Kind
+	Handle string
+	// ChainHandle names the artifact whose policies ran. It differs from Handle if a twin won.
+	ChainHandle string
+	// ProviderHandle names the artifact whose route took the call from an LLM proxy.
+	ProviderHandle string
+
+	// UpstreamURL and UpstreamHeader are the request that the upstream would get. They are empty
+	// if the router answers itself.
+	UpstreamURL    string
+	UpstreamHeader http.Header
+}
+
+// Call routes a call and runs its policies. It dials no upstream. See Options.RouterPoll for the
+// router's delay.
+func (g *Gateway) Call(c Call) Answer {
+	g.store.lock()
+	defer g.store.mu.Unlock()
+	return g.store.call(c, maxHops)
+}
+
+func (s *store) call(c Call, hops int) Answer {
+	path, _, _ := strings.Cut(c.Path, "?")
+	rawQuery := c.Path[len(path):]
+	header := http.Header{}
+	for name, values := range c.Header {
+		header[http.CanonicalHeaderKey(name)] = slices.Clone(values)
+	}
+	matched, ok := s.router.match(cmp.Or(c.Method, http.MethodGet), cmp.Or(c.Host, "localhost"), path, header)
+	if !ok {
+		return Answer{Status: http.StatusNotFound}
+	}
+	twin := s.router.chainOf(matched)
+	a := Answer{Kind: matched.owner.kind, Handle: matched.owner.handle, ChainHandle: twin.owner.handle}
+
+	// A malformed query only lacks the key that a policy looks for.
+	query, _ := url.ParseQuery(strings.TrimPrefix(rawQuery, "?"))
+	p := passage{router: s.router, now: s.now(), artifact: twin.owner.id, header: header, query: query}
+	for _, step := range twin.chain {
+		if differs(step.provider, twin.provider(c.Provider).name) {
+			continue
+		}
+		if a.Status = p.run(step); a.Status != 0 {
+			return a
+		}
+	}
+
+	rest := cmp.Or(strings.TrimPrefix(path, matched.context), "/")
+	switch {
+	case matched.fixed:
+		a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, matched.upstream+rawQuery, header
+	case matched.providers == nil:
+		a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, strings.TrimSuffix(matched.upstream, "/")+rest+rawQuery, header
+	case hops == 0:
+		a.Status = http.StatusLoopDetected
+	default:
+		to := matched.provider(c.Provider)
+		next := s.call(Call{Method: c.Method, Host: to.host, Path: strings.TrimSuffix(to.context, "/") + rest + rawQuery, Header: header}, hops-1)
+		a.Status, a.ProviderHandle, a.UpstreamURL, a.UpstreamHeader = next.Status, next.Handle, next.UpstreamURL, next.UpstreamHeader
+	}
+	return a
+}
+
+// provider returns the provider with a name, or else the default one.
+func (r *route) provider(name string) providerRoute {
+	if len(r.providers) == 0 {
+		return providerRoute{}
+	}
+	return r.providers[max(slices.IndexFunc(r.providers, func(p providerRoute) bool { return p.name == name }), 0)]
+}
+
+// CallWith calls the first route of an artifact, with a token or key wherever the route's own
+// policies look for one. It is for tests that care who gets in, and not by which path.
+func (g *Gateway) CallWith(kind Kind, handle, credential string) Answer {
+	g.store.lock()
+	defer g.store.mu.Unlock()
+	routes := g.store.router.routesWhere(func(o ownedRoute) bool {
+		return o.owner.kind == kind && o.owner.handle == handle && !slices.ContainsFunc(o.chain, func(s step) bool { return s.name == policyRespond })
+	})
+	if len(routes) == 0 {
+		return Answer{Status: http.StatusNotFound}
+	}
+	return g.store.call(routes[0].callWith(credential), maxHops)
+}
+
+func (r *route) callWith(credential string) Call {
+	c := Call{
+		Method: r.method, Host: strings.ReplaceAll(r.vhost, "*", "any"), Header: http.Header{},
+		Path: r.context + pathParameter.ReplaceAllString(strings.ReplaceAll(r.path, "*", "any"), "any"),
+	}
+	for _, h := range r.headers {
+		c.Header.Set(h.Name, h.Value)
+	}
+	for _, s := range r.chain {
+		key := strings.TrimSpace(s.text("valuePrefix") + " " + credential)
+		switch {
+		case s.name == policySubscription:
+			c.Header.Set(s.tokenHeader(), credential)
+		case s.name == policyAPIKey && s.text("in") == "query":
+			c.Path += "?" + url.Values{s.keyName(): {key}}.Encode()
+		case s.name == policyAPIKey:
+			c.Header.Set(s.keyName(), key)
+		}
+	}
+	return c
+}
+
+// LetThrough reports whether a call with the token reaches the upstream of a REST API, and the
+// router has an ACTIVE subscription with the token.
+func (g *Gateway) LetThrough(apiHandle, token string) bool {
+	if a := g.CallWith(RestAPIs, apiHandle, token); a.UpstreamURL == "" {
+		return false
+	}
+	g.store.lock()
+	defer g.store.mu.Unlock()
+	for _, a := range g.store.router.artifacts {
+		if a.kind == RestAPIs && a.handle == apiHandle && a.deployed && g.store.router.tokens[apiToken{a.id, hashOf(token)}] {
+			return true
+		}
+	}
+	return false
+}
+
+// Router returns the router as an HTTP handler. In place of the upstream's response it answers
+// with the artifact and the request's method and path. The upstream's URL and headers may hold
+// secrets, so it leaves them out.
+func (g *Gateway) Router() http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		a := g.Call(Call{Method: r.Method, Host: r.Host, Path: r.URL.RequestURI(), Header: r.Header})
+		if a.Status >= http.StatusBadRequest {
+			writeJSON(w, a.Status, map[string]string{"error": http.StatusText(a.Status)})
+			return
+		}
+		writeJSON(w, a.Status, map[string]string{"api": a.Handle, "method": r.Method, "path": r.URL.Path})
+	})
+}
