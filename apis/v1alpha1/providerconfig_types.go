@@ -86,9 +86,9 @@ type GatewaySettings struct {
 	InvocationURL string `json:"invocationURL,omitempty"`
 
 	// The gateway's setting event_hub.poll_interval: how often its router learns of
-	// changed subscriptions. The provider waits for two intervals before it publishes
-	// the token of a new subscription that replaces another. A duration from 100ms to
-	// 1m. Defaults to 3s, like the gateway's setting.
+	// changes. The provider waits for two intervals, and longer after a burst of its own
+	// writes, before it publishes the token of a new subscription that replaces another.
+	// A duration from 100ms to 1m. Defaults to 3s, like the gateway's setting.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32

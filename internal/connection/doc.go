@@ -20,4 +20,7 @@ limitations under the License.
 // server, but only when their cached metadata shows a new version. It skips calls while a gateway
 // is down or has sent Retry-After. From the responses it records whether a gateway is reachable,
 // what the credentials are allowed to do, and the gateway's ID and generation.
+//
+// Each endpoint has one order of writes, so that the gateway loses none of the events that update its
+// router (order.go, dispatch.go), and one estimate of how far that router is behind (backlog.go).
 package connection

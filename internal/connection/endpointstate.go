@@ -46,10 +46,13 @@ func generationOf(g v1alpha1.GatewayGeneration) Generation {
 	return GenerationUnknown
 }
 
-// endpointState is shared by all provider configs with the same endpoint: a pending Retry-After,
-// and the gateway's ID and generation.
+// endpointState is shared by all provider configs with the same endpoint: the order of writes,
+// their events, a pending Retry-After, and the gateway's ID and generation.
 type endpointState struct {
 	now func() time.Time
+
+	requests dispatcher
+	events   eventLog
 
 	mu         sync.Mutex
 	until      time.Time

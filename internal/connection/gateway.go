@@ -117,15 +117,7 @@ func (g *Gateway) BackoffRemaining() time.Duration {
 	return max(retryAfter, g.gate.breaker.wait())
 }
 
-type revocationKey struct{}
-
-// ForRevocation marks a request of a revocation. It may take the reserved slot of the limit on
-// concurrent requests, and is sent even if the gateway counts as down because a list got no response.
-func ForRevocation(ctx context.Context) context.Context {
-	return context.WithValue(ctx, revocationKey{}, true)
-}
-
-// gate is the gateway.Gate of one client. It limits concurrent calls, skips calls during a back-off,
+// gate is the gateway.Gate of one client. It limits and orders calls, skips calls during a back-off,
 // and records the outcome of the calls that are sent.
 type gate struct {
 	pool      *Pool
@@ -153,19 +145,24 @@ type gate struct {
 
 // Enter implements gateway.Gate.
 func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome), error) {
-	// A shared list inherits the context of its first caller, which may be a revocation.
-	endWait, revocation := beginWait(ctx), ctx.Value(revocationKey{}) != nil && !isListOrProbe(c)
+	endWait, r := beginWait(ctx), &request{limit: l.limit, event: eventOf(c), priority: priorityOf(ctx, c)}
+
 	// The slot comes first, because a back-off may begin during the wait for it.
-	release := l.limit.acquire(ctx, revocation)
-	if release == nil {
+	release, err := l.endpoint.requests.acquire(ctx, r)
+	if err != nil {
 		endWait()
-		return nil, l.skip(c, minBackoff, l.limit.message())
+		return nil, l.skip(c, minBackoff, err.Error())
 	}
-	done, wait, message := l.admit(revocation)
+	done, wait, message := l.admit(r.priority == revoking && markOf(ctx) == revoking)
 	if done == nil {
 		release()
 		endWait()
 		return nil, l.skip(c, wait, message)
+	}
+	if r.unordered {
+		// No request repairs every loss: a second DELETE of a key, for one, queues no event.
+		l.pool.o.Logger.Info("Sending a write while an earlier write is unanswered; if the gateway's router misses either, restart the gateway's controller",
+			"config", l.ref.String(), "kind", string(c.Kind), "verb", string(c.Verb), "id", c.ID)
 	}
 	endWrite := l.caches.writing(c)
 	began := l.pool.o.Now()
@@ -174,6 +171,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		endWait()
 		l.pool.o.Called(c, o.Err, l.pool.o.Now().Sub(began))
 		endWrite()
+		l.endpoint.events.record(c, o.Err, l.pool.o.Now())
 		e := gateway.AsError(o.Err)
 		v, message := livenessOf(e)
 		if isListOrProbe(c) {

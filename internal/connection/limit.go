@@ -17,7 +17,6 @@ limitations under the License.
 package connection
 
 import (
-	"context"
 	"fmt"
 	"time"
 )
@@ -29,56 +28,33 @@ const defaultMaxConcurrentRequests = 4
 // A requestLimit bounds the requests in flight through one provider config. If it allows several,
 // one of them is reserved for revocations, which must not queue behind creates or hanging lists.
 type requestLimit struct {
-	// Every request takes a slot of all, and every request but a revocation first a slot of ordinary.
-	all, ordinary chan struct{}
-	// patience is how long a request waits for its slots.
+	slots int
+
+	// patience is how long a request waits to be sent.
 	patience time.Duration
+
+	// taken counts the requests in flight, and ordinary those without priority. The lock of the
+	// endpoint's dispatcher guards both.
+	taken, ordinary int
 }
 
 // newRequestLimit lets a request wait for half of its timeout, and leaves the gateway the rest.
-func newRequestLimit(limit int, timeout time.Duration) *requestLimit {
-	return &requestLimit{all: make(chan struct{}, limit), ordinary: make(chan struct{}, max(1, limit-1)), patience: timeout / 2}
+func newRequestLimit(slots int, timeout time.Duration) *requestLimit {
+	return &requestLimit{slots: slots, patience: timeout / 2}
 }
 
-// acquire waits for a slot, in order of arrival. It returns nil if none becomes free in time.
-func (l *requestLimit) acquire(ctx context.Context, revocation bool) (release func()) {
-	ctx, cancel := context.WithTimeout(ctx, l.patience)
-	defer cancel()
-	if revocation {
-		return takeSlot(ctx, l.all)
-	}
-	first := takeSlot(ctx, l.ordinary)
-	if first == nil {
-		return nil
-	}
-	second := takeSlot(ctx, l.all)
-	if second == nil {
-		first()
-		return nil
-	}
-	return func() {
-		second()
-		first()
-	}
+func (l *requestLimit) hasSlot(p priority) bool {
+	return l.taken < l.slots && (p != ordinary || l.ordinary < max(1, l.slots-1))
 }
 
-func takeSlot(ctx context.Context, slots chan struct{}) (release func()) {
-	release = func() { <-slots }
-	// A free slot wins over an ended context, whose error the request then reports.
-	select {
-	case slots <- struct{}{}:
-		return release
-	default:
-	}
-	select {
-	case slots <- struct{}{}:
-		return release
-	case <-ctx.Done():
-		return nil
+// count adds n requests to those in flight.
+func (l *requestLimit) count(p priority, n int) {
+	if l.taken += n; p == ordinary {
+		l.ordinary += n
 	}
 }
 
 // message explains a request that was skipped for lack of a slot.
 func (l *requestLimit) message() string {
-	return fmt.Sprintf("the gateway has not answered earlier requests, and the provider config allows %d at a time; check the gateway's load, or raise spec.maxConcurrentRequests", cap(l.all))
+	return fmt.Sprintf("the gateway has not answered earlier requests, and the provider config allows %d at a time; check the gateway's load, or raise spec.maxConcurrentRequests", l.slots)
 }

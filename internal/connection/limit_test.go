@@ -25,28 +25,33 @@ import (
 // contract: A4, S23
 func TestRequestLimit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
+		d := &dispatcher{}
+		acquire := func(l *requestLimit, p priority) func() {
+			release, _ := d.acquire(t.Context(), &request{limit: l, priority: p})
+			return release
+		}
 		l := newRequestLimit(3, 30*time.Second)
-		first := l.acquire(t.Context(), false)
-		if first == nil || l.acquire(t.Context(), false) == nil {
+		first := acquire(l, ordinary)
+		if first == nil || acquire(l, ordinary) == nil {
 			t.Fatal("two of three slots are not free for any request")
 		}
 		began := time.Now()
-		if l.acquire(t.Context(), false) != nil || time.Since(began) != 15*time.Second {
+		if acquire(l, ordinary) != nil || time.Since(began) != 15*time.Second {
 			t.Errorf("a third request got the reserved slot, or did not wait for half of the timeout but %s", time.Since(began))
 		}
-		if l.acquire(t.Context(), true) == nil {
+		if acquire(l, revoking) == nil {
 			t.Error("a revocation does not get the reserved slot")
 		}
-		if l.acquire(t.Context(), true) != nil {
+		if acquire(l, revoking) != nil {
 			t.Error("a revocation exceeds the limit")
 		}
 		time.AfterFunc(time.Second, first)
-		if l.acquire(t.Context(), false) == nil {
+		if acquire(l, ordinary) == nil {
 			t.Error("a waiting request does not get a freed slot")
 		}
 
 		one := newRequestLimit(1, time.Second)
-		if one.acquire(t.Context(), false) == nil || one.acquire(t.Context(), true) != nil {
+		if acquire(one, ordinary) == nil || acquire(one, revoking) != nil {
 			t.Error("a limit of one does not allow exactly one request of any sort")
 		}
 	})

@@ -317,9 +317,9 @@ spec:
                   eventPollInterval:
                     description: |-
                       The gateway's setting event_hub.poll_interval: how often its router learns of
-                      changed subscriptions. The provider waits for two intervals before it publishes
-                      the token of a new subscription that replaces another. A duration from 100ms to
-                      1m. Defaults to 3s, like the gateway's setting.
+                      changes. The provider waits for two intervals, and longer after a burst of its own
+                      writes, before it publishes the token of a new subscription that replaces another.
+                      A duration from 100ms to 1m. Defaults to 3s, like the gateway's setting.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:

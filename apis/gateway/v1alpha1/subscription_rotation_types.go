@@ -107,6 +107,11 @@ type Replacement struct {
 	// Time when the phase began.
 	Since metav1.MicroTime `json:"since"`
 
+	// How much longer than usual the unpublished token waits, because the gateway's router
+	// had yet to learn of the provider's earlier writes. Unset if there was no backlog.
+	// +optional
+	RouterBacklog *metav1.Duration `json:"routerBacklog,omitempty"`
+
 	// Version of the Secret that contained the unpublished token. Unset for a generated
 	// token.
 	// +optional

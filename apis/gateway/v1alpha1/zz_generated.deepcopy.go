@@ -1919,6 +1919,11 @@ func (in *Replacement) DeepCopyInto(out *Replacement) {
 		*out = (*in).DeepCopy()
 	}
 	in.Since.DeepCopyInto(&out.Since)
+	if in.RouterBacklog != nil {
+		in, out := &in.RouterBacklog, &out.RouterBacklog
+		*out = new(v1.Duration)
+		**out = **in
+	}
 	if in.Token != nil {
 		in, out := &in.Token, &out.Token
 		*out = new(TokenVersion)

@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
@@ -92,6 +93,7 @@ func (e *external) post(ctx context.Context, cr apiKey, s step, exists bool) (un
 		if err := e.Gateway.DeleteAPIKey(ctx, s.id.Parent, s.id.Name); err != nil {
 			return false, e.explain(ctx, s, err)
 		}
+		ctx = connection.AfterDelete(ctx)
 	}
 	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.id.Name, cr.Spec.ForProvider, secret, s.record)); err == nil {
 		return false, nil

@@ -27,6 +27,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
@@ -225,10 +226,10 @@ func (e *external) createAgain(ctx context.Context, cr *v1alpha1.Subscription, o
 // Gateways also answer 500 to invalid input, so a 500 counts as a refusal if the create is repeated.
 func (e *external) createOrRestore(ctx context.Context, cr *v1alpha1.Subscription, o observation, repeated bool) error {
 	refused := func(err error) bool { return rejected(err) && !gateway.IsConflict(err) }
-	s, refusal := e.postReplacement(ctx, o, o.attempt.PlanID)
+	s, refusal := e.postReplacement(connection.AfterDelete(ctx), o, o.attempt.PlanID)
 	err := refusal
 	if refused(refusal) || repeated && isInternalError(refusal) {
-		s, err = e.postReplacement(ctx, o, o.attempt.Replaces.PlanID)
+		s, err = e.postReplacement(connection.AfterDelete(ctx), o, o.attempt.Replaces.PlanID)
 	}
 	switch {
 	case err == nil:
@@ -260,7 +261,7 @@ func (e *external) recordCreate(ctx context.Context, cr *v1alpha1.Subscription, 
 		e.endCreate(cr)
 		return e.saveReplacement(ctx, cr, o.baseline, &v1alpha1.Replacement{
 			SecondID: s.ID, Phase: v1alpha1.ReplacementPropagating, Since: *conditions.Microseconds(e.now()),
-			Token: replaces.Token, Rotation: replaces.Rotation,
+			RouterBacklog: e.routerBacklog(), Token: replaces.Token, Rotation: replaces.Rotation,
 		})
 	}
 

@@ -57,12 +57,22 @@ func (e *external) phaseEnd(cr *v1alpha1.Subscription) time.Time {
 	switch {
 	case unpublished(state.Phase):
 		// A poll that began just before the write may have missed it.
-		return state.Since.Add(2 * e.target.EventPoll())
+		return state.Since.Add(2*e.target.EventPoll() + ptr.Deref(state.RouterBacklog, metav1.Duration{}).Duration)
 	case r != nil && r.Overlap != nil:
 		return state.Since.Add(r.Overlap.Duration)
 	}
 	// Calls that began with the old token may still be on their way.
 	return state.Since.Add(e.target.EventPoll())
+}
+
+// routerBacklog returns the backlog ahead of a token that was just sent, or nil if there is none. It is
+// stored, so that neither a restart shortens the wait nor later writes lengthen it.
+func (e *external) routerBacklog() *metav1.Duration {
+	backlog := e.Gateway.RouterBacklog(e.target.EventPoll()).Round(time.Millisecond)
+	if backlog == 0 {
+		return nil
+	}
+	return &metav1.Duration{Duration: backlog}
 }
 
 // reportOverlap derives status.atProvider.retiring from the state of the replacement.

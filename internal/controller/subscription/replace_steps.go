@@ -27,6 +27,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
@@ -177,7 +178,7 @@ func (e *external) rotateOwned(ctx context.Context, cr *v1alpha1.Subscription, o
 	}
 	e.memory.sent = t.value
 	next := *cr.Status.Replacement
-	next.Phase, next.Since = v1alpha1.ReplacementRotating, *conditions.Microseconds(e.now())
+	next.Phase, next.Since, next.RouterBacklog = v1alpha1.ReplacementRotating, *conditions.Microseconds(e.now()), e.routerBacklog()
 	next.Token, next.Rotation = t.version, cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	return e.saveReplacement(ctx, cr, o.baseline, &next)
 }
@@ -232,7 +233,7 @@ func (e *external) moveTokenToOwned(ctx context.Context, cr *v1alpha1.Subscripti
 	}
 	// A plan that the gateway refuses must not take the token with it.
 	o.desired.Plan, o.desired.Status = desiredPlan{ID: o.live.SubscriptionPlanID}, o.replacement.status
-	if _, err := e.putAll(ctx, cr, o); err != nil {
+	if _, err := e.putAll(connection.AfterDelete(ctx), cr, o); err != nil {
 		conditions.Set(cr, xpv2.Unavailable().WithMessage(fmt.Sprintf("the overlap has ended, and subscription %q does not have the new token yet", o.baseline.ID)))
 		return err
 	}

@@ -758,6 +758,11 @@ spec:
                       Value of the annotation gateway.apiplatform.crossplane.io/rotate-token when the
                       unpublished token was sent.
                     type: string
+                  routerBacklog:
+                    description: |-
+                      How much longer than usual the unpublished token waits, because the gateway's router
+                      had yet to learn of the provider's earlier writes. Unset if there was no backlog.
+                    type: string
                   secondCreationStamp:
                     description: Creation time of the second subscription, with microsecond
                       precision.
