@@ -40,6 +40,18 @@ const (
 // the fault that it causes. Prefer a test without an API server: a failing contract test waits a
 // minute.
 var mutants = []mutant{
+	// The router gets every change, before a token is published.
+	{
+		name: "writes-overtake", promise: "A4",
+		pkg: connection, fn: "canLoseEvent", edit: returns("false"),
+		test: "TestOrderOfWrites",
+	},
+	{
+		name: "backlog-is-ignored", promise: "S37",
+		pkg: subscription, fn: "external.routerBacklog", edit: returns("nil"),
+		test: "TestReplacementWaitsForBacklog",
+	},
+
 	// Revocation comes first.
 	{
 		name: "revocation-waits-for-list", promise: "S23",
