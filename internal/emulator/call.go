@@ -121,13 +121,36 @@ func (r *route) provider(name string) providerRoute {
 func (g *Gateway) CallWith(kind Kind, handle, credential string) Answer {
 	g.store.lock()
 	defer g.store.mu.Unlock()
-	routes := g.store.router.routesWhere(func(o ownedRoute) bool {
-		return o.owner.kind == kind && o.owner.handle == handle && !slices.ContainsFunc(o.chain, func(s step) bool { return s.name == policyRespond })
-	})
-	if len(routes) == 0 {
+	first, ok := g.store.router.firstRoute(kind, handle)
+	if !ok {
 		return Answer{Status: http.StatusNotFound}
 	}
-	return g.store.call(routes[0].callWith(credential), maxHops)
+	return g.store.call(first.callWith(credential), maxHops)
+}
+
+// LetThrough reports whether a call with the token reaches the upstream of a deployed REST API.
+// If the API has no subscription-validation, the token is checked as if it had.
+func (g *Gateway) LetThrough(apiHandle, token string) bool {
+	g.store.lock()
+	defer g.store.mu.Unlock()
+	first, ok := g.store.router.firstRoute(RestAPIs, apiHandle)
+	return ok && first.owner.deployed && g.store.call(first.callWith(token), maxHops).UpstreamURL != "" &&
+		(first.runs(policySubscription) || g.store.router.tokens[apiToken{first.owner.id, hashOf(token)}])
+}
+
+// firstRoute returns the first of an artifact's routes that leads to its upstream.
+func (r *router) firstRoute(kind Kind, handle string) (ownedRoute, bool) {
+	routes := r.routesWhere(func(o ownedRoute) bool {
+		return o.owner.kind == kind && o.owner.handle == handle && !o.runs(policyRespond)
+	})
+	if len(routes) == 0 {
+		return ownedRoute{}, false
+	}
+	return routes[0], true
+}
+
+func (r *route) runs(policy string) bool {
+	return slices.ContainsFunc(r.chain, func(s step) bool { return s.name == policy })
 }
 
 func (r *route) callWith(credential string) Call {
@@ -150,22 +173,6 @@ func (r *route) callWith(credential string) Call {
 		}
 	}
 	return c
-}
-
-// LetThrough reports whether a call with the token reaches the upstream of a REST API, and the
-// router has an ACTIVE subscription with the token.
-func (g *Gateway) LetThrough(apiHandle, token string) bool {
-	if a := g.CallWith(RestAPIs, apiHandle, token); a.UpstreamURL == "" {
-		return false
-	}
-	g.store.lock()
-	defer g.store.mu.Unlock()
-	for _, a := range g.store.router.artifacts {
-		if a.kind == RestAPIs && a.handle == apiHandle && a.deployed && g.store.router.tokens[apiToken{a.id, hashOf(token)}] {
-			return true
-		}
-	}
-	return false
 }
 
 // Router returns the router as an HTTP handler. In place of the upstream's response it answers
