@@ -19,6 +19,8 @@ package main
 import (
 	"context"
 	"fmt"
+	"io"
+	"net/http"
 	"sync"
 	"time"
 
@@ -28,6 +30,32 @@ import (
 // callInterval is how often the consumer calls the API.
 const callInterval = 50 * time.Millisecond
 
+// The quickstart's first operation, and the header in which subscription-validation looks for a token.
+const (
+	callPath    = "/books/books"
+	tokenHeader = "Subscription-Key"
+)
+
+// accepts calls the API at the emulated router, and reports whether the token is accepted.
+func (t *scenario) accepts(ctx context.Context, token string) (bool, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, t.box.Router+callPath, http.NoBody)
+	if err != nil {
+		return false, errors.Wrap(err, "cannot call the API")
+	}
+	req.Header.Set(tokenHeader, token)
+	rsp, err := http.DefaultClient.Do(req)
+	if err != nil {
+		return false, errors.Wrap(err, "cannot call the API")
+	}
+	defer rsp.Body.Close()
+	// Reading the body frees the connection for the next call.
+	_, _ = io.Copy(io.Discard, rsp.Body)
+	if rsp.StatusCode != http.StatusOK && rsp.StatusCode != http.StatusForbidden {
+		return false, errors.Errorf("the router answers GET %s with %s", callPath, rsp.Status)
+	}
+	return rsp.StatusCode == http.StatusOK, nil
+}
+
 // A tally counts calls to the API.
 type tally struct{ made, refused int }
 
@@ -36,7 +64,7 @@ func (t tally) String() string { return fmt.Sprintf("%d of %d calls refused", t.
 // A consumer is an application that calls the API with the token in its connection Secret.
 type consumer struct {
 	readToken func(context.Context) (string, error)
-	accepts   func(token string) bool
+	accepts   func(ctx context.Context, token string) (bool, error)
 
 	mu    sync.Mutex
 	token string
@@ -76,7 +104,7 @@ func (c *consumer) call(ctx context.Context) {
 		c.token = token
 	}
 	c.calls.made++
-	if !c.accepts(c.token) {
+	if accepted, err := c.accepts(ctx, c.token); !accepted || err != nil {
 		c.calls.refused++
 	}
 }

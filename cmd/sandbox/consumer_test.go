@@ -74,7 +74,7 @@ func TestCounted(t *testing.T) {
 					}
 					return inSecret, nil
 				},
-				accepts: func(token string) bool { return token == "valid" },
+				accepts: func(_ context.Context, token string) (bool, error) { return token == "valid", nil },
 			}
 			c.call(t.Context())
 			s := c.counted(step{

@@ -264,8 +264,14 @@ func (t *scenario) revokedWithoutPlan(ctx context.Context) error {
 	if err := t.statusIs(gateway.SubscriptionRevoked)(ctx); err != nil {
 		return err
 	}
-	if t.box.Emulator != nil && t.box.Emulator.LetThrough(apiName, t.token) {
-		return errors.New("the gateway still accepts the token")
+	if t.box.Router != "" {
+		accepted, err := t.accepts(ctx, t.token)
+		if err != nil {
+			return err
+		}
+		if accepted {
+			return errors.New("the gateway still accepts the token")
+		}
 	}
 	applied, err := t.applied(ctx)
 	if err != nil {

@@ -28,6 +28,10 @@ import (
 
 // instructions suggests commands to try on the quickstart.
 func (t *scenario) instructions(ctx context.Context) string {
+	call := ""
+	if t.box.Router != "" {
+		call = fmt.Sprintf("  curl -i -H '%s: %s' \"$ROUTER%s\"\n", tokenHeader, t.token, callPath)
+	}
 	return fmt.Sprintf(`
 The quickstart is applied. In another terminal, run:
 
@@ -35,17 +39,20 @@ The quickstart is applied. In another terminal, run:
 Then try:
 
   kubectl get gwapi,gwplan,gwsub
-  kubectl patch gwsub %s --type merge -p '{"spec":{"forProvider":{"status":"REVOKED"}}}'
+%s  kubectl patch gwsub %s --type merge -p '{"spec":{"forProvider":{"status":"REVOKED"}}}'
   curl -s -u %s "$GATEWAY/subscriptions?apiId=%s"
 
 Ctrl-C stops the sandbox.
-`, t.shellSetup(ctx), subscriptionRef, t.curlUser(), apiName)
+`, t.shellSetup(ctx), call, subscriptionRef, t.curlUser(), apiName)
 }
 
 // shellSetup returns the commands that point kubectl and curl at the sandbox.
 func (t *scenario) shellSetup(ctx context.Context) string {
 	lines := "  export KUBECONFIG=" + shellWord(t.box.ControlPlane.Kubeconfig()) + "\n" +
 		"  export GATEWAY=" + shellWord(t.gateway.Location().String()) + "\n"
+	if t.box.Router != "" {
+		lines += "  export ROUTER=" + shellWord(t.box.Router) + "\n"
+	}
 	if _, err := exec.LookPath("kubectl"); err == nil {
 		return lines
 	}

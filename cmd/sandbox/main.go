@@ -111,7 +111,7 @@ func (d *demoCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	t.eventPoll = d.GatewayEventPoll
 	if box.Emulator != nil {
-		t.consumer = &consumer{readToken: t.publishedToken, accepts: func(token string) bool { return box.Emulator.LetThrough(apiName, token) }}
+		t.consumer = &consumer{readToken: t.publishedToken, accepts: t.accepts}
 		stop := t.consumer.start(ctx)
 		defer stop()
 		_, _ = fmt.Fprintf(out, "a consumer calls the API every %s with the token in Secret %s; the router learns of changes every %s\n", callInterval, connectionSecret, t.eventPoll)

@@ -63,7 +63,7 @@ func (t *scenario) reportGateway(ctx context.Context) ([]string, error) {
 	for _, h := range found {
 		lines = append(lines, "gateway: "+h)
 	}
-	about, err := t.reportTokens("the token is accepted", false)
+	about, err := t.reportTokens(ctx, "the token is accepted", false)
 	return append(lines, about), err
 }
 
@@ -115,13 +115,19 @@ func (t *scenario) gatewayObjects(ctx context.Context) ([]string, error) {
 }
 
 // reportTokens checks that the token is accepted, and the old token only during an overlap, and
-// returns the remark. Only the emulator has a data plane to check.
-func (t *scenario) reportTokens(remark string, overlap bool) (string, error) {
+// returns the remark. Only the emulator has a router to call.
+func (t *scenario) reportTokens(ctx context.Context, remark string, overlap bool) (string, error) {
 	if t.box.Emulator == nil {
 		return "(not checked on a real gateway: " + remark + ")", nil
 	}
-	switch oldAccepted := t.box.Emulator.LetThrough(apiName, t.oldToken); {
-	case !t.box.Emulator.LetThrough(apiName, t.token):
+	accepted, err := t.accepts(ctx, t.token)
+	if err != nil {
+		return "", err
+	}
+	switch oldAccepted, err := t.accepts(ctx, t.oldToken); {
+	case err != nil:
+		return "", err
+	case !accepted:
 		return "", errors.New("the gateway refuses the token")
 	case overlap && !oldAccepted:
 		return "", errors.New("the gateway refuses the old token during the overlap")

@@ -112,7 +112,7 @@ func (t *scenario) reportOverlap(running bool) func(context.Context) ([]string, 
 		if running {
 			remark = "the new token is in Secret " + connectionSecret + ", and both tokens are accepted"
 		}
-		about, err := t.reportTokens(remark, running)
+		about, err := t.reportTokens(ctx, remark, running)
 		return append(lines, about), err
 	}
 }

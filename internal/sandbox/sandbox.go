@@ -111,6 +111,9 @@ type Sandbox struct {
 	Gateway Gateway
 	// Emulator is that gateway, if it is emulated. Nil if it is a real one.
 	Emulator *emulator.Server
+
+	// Router is the URL at which consumers call the emulated gateway. Empty if it is a real one.
+	Router string
 	// Crossplane that installed the provider. Nil if the provider runs by itself.
 	Crossplane *crossplane.Crossplane
 	// Root of the clone that the working directory is in. Empty outside a clone.
@@ -118,6 +121,7 @@ type Sandbox struct {
 
 	dir      string
 	provider *process.Process
+	router   *http.Server
 	once     sync.Once
 }
 
@@ -239,6 +243,15 @@ func (s *Sandbox) startEmulator(ctx context.Context, o Options) (err error) {
 		return errors.Wrap(err, "cannot start the gateway emulator")
 	}
 	s.Gateway.URL = s.Emulator.URL()
+
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
+	if err != nil {
+		return errors.Wrap(err, "cannot start the emulated router")
+	}
+	s.Router = "http://" + listener.Addr().String()
+	s.router = &http.Server{Handler: s.Emulator.Router(), ReadHeaderTimeout: 30 * time.Second}
+	// Serve always returns an error when the server is closed.
+	go func() { _ = s.router.Serve(listener) }()
 	return nil
 }
 
@@ -380,6 +393,9 @@ func (s *Sandbox) Stop() {
 		s.provider.Stop(stopGrace)
 		if s.Crossplane != nil {
 			s.Crossplane.Stop()
+		}
+		if s.router != nil {
+			_ = s.router.Close()
 		}
 		if s.Emulator != nil {
 			s.Emulator.Close()

@@ -18,6 +18,7 @@ package crossplane
 
 import (
 	"context"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -99,9 +100,11 @@ func (w *world) play(link string) {
 	if len(blocks) == 0 {
 		w.t.Fatalf("%s has no commands for %s", link, page.Crossplane)
 	}
+	router := httptest.NewServer(w.gw.Router())
+	defer router.Close()
 	reader := shared.pages.reader
 	reader.Env = slices.Concat(reader.Env, []string{
-		"KUBECONFIG=" + w.kubeconfig, "GATEWAY=" + w.gw.Endpoint(),
+		"KUBECONFIG=" + w.kubeconfig, "GATEWAY=" + w.gw.Endpoint(), "ROUTER=" + router.URL,
 		// Core finds nothing in this organisation unless a page tells it of it.
 		"REGISTRY=" + w.core.Registry() + "/platform", "REGISTRY_USER=somebody", "REGISTRY_PASSWORD=secret",
 	})

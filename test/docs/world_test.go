@@ -329,7 +329,7 @@ func (w *world) ready(ctx context.Context, o *unstructured.Unstructured) error {
 // says that it needs.
 func (w *world) environment(t *testing.T, with []string) map[string]string {
 	t.Helper()
-	env := map[string]string{"KUBECONFIG": w.box.ControlPlane.Kubeconfig(), "GATEWAY": w.box.Emulator.Endpoint()}
+	env := map[string]string{"KUBECONFIG": w.box.ControlPlane.Kubeconfig(), "GATEWAY": w.box.Emulator.Endpoint(), "ROUTER": w.box.Router}
 	for _, what := range with {
 		switch what {
 		case "legacy gateway":
