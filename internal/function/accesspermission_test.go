@@ -53,8 +53,13 @@ const (
 	onlyBronze = `spec: {plans: [{name: bronze}]}`
 )
 
-// run answers the function's requirements as Crossplane does, until they are stable.
 func (tc teamCase) run(t *testing.T, xr string) *fnv1.RunFunctionResponse {
+	t.Helper()
+	return runArgs(t, tc.args(t, xr))
+}
+
+// args answers the function's requirements as Crossplane does, until they are stable.
+func (tc teamCase) args(t *testing.T, xr string) testArgs {
 	t.Helper()
 	object := func(is string, patches ...string) testObject {
 		var change any = map[string]any{}
@@ -85,12 +90,12 @@ func (tc teamCase) run(t *testing.T, xr string) *fnv1.RunFunctionResponse {
 			required[name] = cluster[s.GetKind()+"/"+s.GetNamespace()+"/"+s.GetMatchName()]
 		}
 		if len(required) == len(args.Required) {
-			return rsp
+			return args
 		}
 		args.Required = required
 	}
 	t.Fatal("the requirements are not stable")
-	return nil
+	return args
 }
 
 func TestAcrossNamespaces(t *testing.T) {

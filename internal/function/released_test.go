@@ -19,8 +19,10 @@ package function
 import (
 	"bytes"
 	"encoding/json"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
@@ -42,7 +44,11 @@ type releasedRun struct {
 // release did, with the same specs. Any difference would be a write at the gateway.
 func TestReleasedComposites(t *testing.T) {
 	current := func() []byte {
-		var out bytes.Buffer
+		cases := map[string]testArgs{}
+		for _, xr := range []string{"access", "legacyAccess"} {
+			cases[xr+"/approved"] = teamCase{access: []string{wantsGold}, product: []string{approved}, subscription: []string{specGold, hasGold}}.args(t, xr)
+			cases[xr+"/approval-pending"] = teamCase{access: []string{wantsGold}}.args(t, xr)
+		}
 		for _, name := range []string{"access/in-force", "access/own-token", "access/suspended", "access/legacy", "product/ready", "product/protected", "product/plan-shared"} {
 			content, err := os.ReadFile(filepath.Join("testdata", name+".yaml"))
 			if err != nil {
@@ -52,7 +58,11 @@ func TestReleasedComposites(t *testing.T) {
 			if err := yaml.Unmarshal(content, &tc); err != nil {
 				t.Fatal(err)
 			}
-			req, err := protojson.Marshal(request(t, tc.Args))
+			cases[name] = tc.Args
+		}
+		var out bytes.Buffer
+		for _, name := range slices.Sorted(maps.Keys(cases)) {
+			req, err := protojson.Marshal(request(t, cases[name]))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -51,6 +52,13 @@ var storedKinds = []schema.GroupVersionKind{
 	gatewayv1alpha1.RestApiGroupVersionKind,
 	gatewayv1alpha1.SubscriptionGroupVersionKind,
 	gatewayv1alpha1.LlmProviderTemplateGroupVersionKind,
+	gatewayv1alpha1.ManagedSecretGroupVersionKind,
+	gatewayv1alpha1.McpGroupVersionKind,
+	gatewayv1alpha1.LlmProviderGroupVersionKind,
+	gatewayv1alpha1.LlmProxyGroupVersionKind,
+	gatewayv1alpha1.ApiKeyGroupVersionKind,
+	gatewayv1alpha1.CertificateGroupVersionKind,
+	corev1.SchemeGroupVersion.WithKind("ConfigMap"),
 	corev1.SchemeGroupVersion.WithKind("Secret"),
 	v1alpha1.ProviderConfigUsageGroupVersionKind,
 }
@@ -58,20 +66,30 @@ var storedKinds = []schema.GroupVersionKind{
 // recordRelease brings objects into the states that users have, and writes what this build
 // stored and what the gateway has into dir.
 func recordRelease(t *testing.T, g emulator.Generation, dir string) {
-	w := newWorld(t, emulator.Options{Generation: g, GatewayID: recordedGateway})
+	namespace := strings.ReplaceAll("release-"+filepath.Base(filepath.Dir(dir))+"-"+filepath.Base(dir), ".", "-")
+	w := newWorldIn(t, shared.plane, shared.kube, namespace, emulator.Options{Generation: g, GatewayID: recordedGateway})
+	defer w.empty()
 	w.reconfigure(inCluster)
 	w.setEventPoll(shortestEventPoll)
-	w.create(w.clusterConfig(w.ns, nil))
+	w.allowCertificates()
+	slow := w.clusterConfig(w.ns, nil)
+	// A replacement through this config waits long enough to be recorded.
+	slow.Spec.Gateway = &v1alpha1.GatewaySettings{EventPollInterval: &metav1.Duration{Duration: time.Minute}}
+	w.create(slow)
 	all := w.plansToRecord()
 	all = append(all, w.apisToRecord()...)
 	template := w.template("template")
 	w.createReady(template)
 	all = append(all, template)
+	all = append(all, w.artifactsToRecord()...)
+	all = append(all, w.keysToRecord()...)
+	all = append(all, w.certificatesToRecord()...)
 	subscriptions := w.subscriptionsToRecord()
 	for _, s := range subscriptions {
 		w.polled(externalName(s), 3)
 		all = append(all, s)
 	}
+	subscriptions = append(subscriptions, w.replacementToRecord())
 	w.well(all...)
 	w.stop()
 
@@ -90,13 +108,14 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 			}
 		}
 	}
+	tokens[w.subscriptionWith(replacedToken)] = replacedToken
 	for _, s := range w.gw.Subscriptions() {
 		if tokens[s.ID] == "" {
 			t.Fatalf("no Secret has the token of the subscription of %s", s.ApplicationID)
 		}
 	}
 	r := recordingOf(w.gw, tokens)
-	r.At = time.Now()
+	r.At, r.Namespace, r.KeyValues = time.Now(), w.ns, w.keyValues()
 	w.write(dir, r)
 }
 
@@ -289,10 +308,30 @@ func (w *world) subscriptionsToRecord() []*gatewayv1alpha1.Subscription {
 	return all
 }
 
+// replacedToken is the token that the recorded replacement is about to end.
+const replacedToken = "token-of-replacing"
+
+// replacementToRecord returns a Subscription whose new token is at the gateway, and not published yet.
+func (w *world) replacementToRecord() *gatewayv1alpha1.Subscription {
+	w.t.Helper()
+	s := w.subscribed("replacing", withConnectionSecret, withPolicy(gatewayv1alpha1.ReplaceZeroDowntime), withOverlap(time.Second), throughCluster(w.ns))
+	edit(w, w.secret("replacing", nil), func(s *corev1.Secret) { s.Data["token"] = []byte("next-token-of-replacing") })
+	w.eventually("the new token waits for the router", func() error {
+		if err := w.get(s); err != nil {
+			return err
+		}
+		if r := s.Status.Replacement; r == nil || r.Phase != gatewayv1alpha1.ReplacementPropagating || r.SecondCreationStamp == nil || !beingReplaced(s) {
+			return fmt.Errorf("the replacement is %+v", r)
+		}
+		return nil
+	})
+	return s
+}
+
 // write what is stored, and what the gateway has, into files.
 func (w *world) write(dir string, r recording) {
 	w.t.Helper()
-	texts := []string{w.ns, recordedNamespace, w.gw.URL(), recordedURL}
+	texts := []string{w.gw.URL(), recordedURL}
 	versions := map[string]string{}
 	var objects []unstructured.Unstructured
 	for _, gvk := range storedKinds {
@@ -303,7 +342,7 @@ func (w *world) write(dir string, r recording) {
 		}
 		n := len(objects)
 		for _, o := range l.Items {
-			if o.GetNamespace() != w.ns && o.GetName() != w.ns {
+			if !w.has(&o) {
 				continue
 			}
 			texts = append(texts, string(o.GetUID()), placeholder("uid", o))
@@ -352,12 +391,8 @@ func timeless(v any, versions map[string]string) {
 			v["resourceVersion"] = version
 		}
 		for k, below := range v {
-			var inner map[string]any
-			if text, ok := below.(string); ok && json.Unmarshal([]byte(text), &inner) == nil {
-				timeless(inner, versions)
-				if raw, err := json.Marshal(inner); err == nil && k == recordedTokenMemory {
-					v[k] = string(raw)
-				}
+			if text, ok := below.(string); ok {
+				v[k] = timelessText(text, versions)
 			}
 			timeless(below, versions)
 		}
@@ -366,4 +401,14 @@ func timeless(v any, versions map[string]string) {
 			timeless(below, versions)
 		}
 	}
+}
+
+// timelessText is timeless for the JSON in an annotation.
+func timelessText(text string, versions map[string]string) string {
+	for key, version := range versions {
+		if uid, at, _ := strings.Cut(key, " "); strings.Contains(text, uid) {
+			text = strings.ReplaceAll(text, `"resourceVersion":"`+at+`"`, `"resourceVersion":"`+version+`"`)
+		}
+	}
+	return text
 }

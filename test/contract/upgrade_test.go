@@ -17,7 +17,6 @@ limitations under the License.
 package contract
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -27,17 +26,17 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
-	"github.com/google/go-cmp/cmp/cmpopts"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	kjson "k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -62,9 +61,22 @@ const (
 	recordedAttempt     = "gateway.apiplatform.crossplane.io/create-attempt"
 )
 
+// A correction is an object that today's build updates once when it takes it over from a release.
+type correction struct {
+	kind   emulator.Kind
+	handle string
+}
+
+// corrections lists them by release. The changelog must name each.
+func corrections() map[string][]correction {
+	return map[string][]correction{
+		"64af1e2": {},
+	}
+}
+
 // Today's build takes over what every release stored: all objects become ready, no spec
-// changes, and nothing is written at the gateway. Deleting the objects then leaves nothing
-// that they owned.
+// changes, and nothing but the corrections is written at the gateway. A replacement in
+// progress finishes. Deleting the objects then leaves nothing that they owned.
 //
 // One write is allowed, which changes nothing at the gateway: a Subscription is sent once if
 // nothing that was kept says which token the gateway has (see mayPut). In a recording that
@@ -91,12 +103,12 @@ func TestUpgrade(t *testing.T) {
 			t.Errorf("the name of %s begins with no gateway generation", dir)
 			continue
 		}
-		for variant, keep := range map[string]bool{"WithStatus": true, "WithoutStatus": false} {
-			t.Run(version+"/"+name+"/"+variant, func(t *testing.T) {
-				t.Parallel()
-				upgrade(t, g, dir, keep)
-			})
-		}
+		t.Run(version+"/"+name, func(t *testing.T) {
+			t.Parallel()
+			for variant, keep := range map[string]bool{"WithStatus": true, "WithoutStatus": false} {
+				t.Run(variant, func(t *testing.T) { upgrade(t, g, dir, keep) })
+			}
+		})
 	}
 }
 
@@ -136,155 +148,46 @@ func (w *world) well(objects ...resource.Managed) {
 
 func inCluster(o *controller.Options) { o.ClusterID = recordedCluster }
 
-// A recording is what a gateway has, beside what is stored in a cluster.
-type recording struct {
-	APIs          []emulator.API
-	Plans         []emulator.Plan
-	Subscriptions []emulator.Subscription
-	Templates     []emulator.Template
-	// Tokens of subscriptions, by their IDs. They are made up.
-	Tokens map[string]string
-	// At is the time of the recording, if it has an overlap, a schedule or an expiry.
-	At time.Time `json:",omitzero"`
-}
-
-func recordingOf(gw *emulator.Server, tokens map[string]string) recording {
-	return recording{APIs: gw.APIs(), Plans: gw.Plans(), Subscriptions: gw.Subscriptions(), Templates: gw.Templates(), Tokens: tokens}
-}
-
 // placeholder in a recording for what an API server gives an object.
 func placeholder(what string, o unstructured.Unstructured) string {
 	return what + "(" + strings.ToLower(o.GetKind()) + "/" + o.GetName() + ")"
 }
 
-// A replay lets a gateway give the IDs and times that were recorded.
-type replay struct {
-	mu sync.Mutex
-	id string
-	at time.Time
-}
-
-func (r *replay) set(id string, at time.Time) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.id, r.at = id, at
-}
-
-func (r *replay) newID() string {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.id != "" {
-		return r.id
-	}
-	return string(uuid.NewUUID())
-}
-
-func (r *replay) now() time.Time {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if !r.at.IsZero() {
-		return r.at
-	}
-	return time.Now()
-}
-
 // upgrade to this build from what an earlier one stored.
 func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
-	r := &replay{}
+	r, namespace := &replay{}, readRecording(t, dir, strings.NewReplacer()).Namespace
+	if namespace == "" {
+		t.Parallel() // Otherwise the variants take turns in the recording's namespace.
+	}
 	// Nobody else's objects are about the same gateway.
-	w := newWorld(t, emulator.Options{Generation: g, GatewayID: "gateway-" + string(uuid.NewUUID()), Now: r.now, NewID: r.newID})
+	w := newWorldIn(t, shared.plane, shared.kube, namespace,
+		emulator.Options{Generation: g, GatewayID: "gateway-" + string(uuid.NewUUID()), Now: r.now, NewID: r.newID})
+	defer w.empty()
 	w.stop()
 	objects, texts := w.unpacked(dir, keepStatus)
-	recorded := w.filled(dir, texts, r)
-	tokens, clock := recorded.Tokens, &steppedClock{}
+	recorded, clock := readRecording(t, dir, texts), &steppedClock{}
+	w.fill(recorded, r)
 	if !recorded.At.IsZero() {
 		// The provider continues from then, so that nothing is due however old the release is.
 		clock.step(time.Until(recorded.At))
 	}
 	w.configure = func(o *controller.Options) { o.ClusterID, o.Clock = recordedCluster, clock }
-	before := recordingOf(w.gw, nil)
-
-	mayPut := w.mayPut(objects, keepStatus)
-	writable := maps.Clone(mayPut)
-
+	mayPut, corrected := w.mayPut(objects, keepStatus), corrections()[filepath.Base(filepath.Dir(dir))]
+	before := recordingOf(w.gw, nil).without(corrected, mayPut)
 	w.start(w.ns)
-	var all []resource.Managed
-	observed := map[string]bool{}
-	for _, o := range objects {
-		var mg resource.Managed
-		switch o.GetKind() {
-		case gatewayv1alpha1.RestApiKind:
-			mg = &gatewayv1alpha1.RestApi{}
-		case gatewayv1alpha1.SubscriptionPlanKind:
-			mg = &gatewayv1alpha1.SubscriptionPlan{}
-		case gatewayv1alpha1.SubscriptionKind:
-			mg = &gatewayv1alpha1.Subscription{}
-		case gatewayv1alpha1.LlmProviderTemplateKind:
-			mg = &gatewayv1alpha1.LlmProviderTemplate{}
-		default:
-			continue
-		}
-		all = append(all, mg)
-		mg.SetNamespace(o.GetNamespace())
-		mg.SetName(o.GetName())
-		id := askedID(&o)
-		// A plan that is observed by its name has an ID in status alone.
-		recordedID, _, _ := unstructured.NestedString(o.Object, "status", "atProvider", "id")
-		if recordedID == "" {
-			recordedID = id
-		}
-		if onlyObserved(&o) {
-			observed[recordedID] = true
-		}
-		w.well(mg)
-		w.polled(recordedID, 3)
-		w.well(mg)
-		if externalName(mg) != id {
-			t.Errorf("%s %s: external-name %q, was %q", o.GetKind(), o.GetName(), externalName(mg), id)
-		}
-		now := o.DeepCopy()
-		if err := w.get(now); err != nil {
-			t.Fatal(err)
-		}
-		if spec, _ := o.Object["spec"].(map[string]any); o.GetKind() == gatewayv1alpha1.SubscriptionKind && spec["replacementPolicy"] == nil {
-			// The API server adds the default of a field that the release did not have.
-			spec["replacementPolicy"] = string(gatewayv1alpha1.ReplaceNever)
-		}
-		if diff := cmp.Diff(o.Object["spec"], now.Object["spec"]); diff != "" {
-			t.Errorf("%s %s: the spec changes: -stored, +now:\n%s", o.GetKind(), o.GetName(), diff)
-		}
-	}
-	if len(all) == 0 {
-		t.Error("no managed resource was stored")
-	}
-	asked, probes := false, mayProbe(objects, keepStatus)
-	for _, req := range w.gw.Requests(emulator.Match{Writes: true}) {
-		if probes > 0 && req.Method == http.MethodPost && req.Kind == emulator.Subscriptions && req.Status == http.StatusConflict {
-			probes--
-			continue
-		}
-		if !mayPut[req.ID] || req.Method != http.MethodPut {
-			t.Errorf("%s of %s %q at the gateway", req.Method, req.Kind, req.ID)
-		}
-		// One that is refused asks what the gateway can do, once, and changes nothing.
-		if req.Committed || w.inPlace && asked {
-			delete(mayPut, req.ID)
-		}
-		asked = asked || !req.Committed
-	}
-	for id, token := range tokens {
+
+	all, replacing, observed := w.takenOver(objects)
+	w.onlyWrote(corrected, maps.Clone(mayPut), mayProbe(objects, keepStatus))
+	for id, token := range recorded.Tokens {
 		if !w.gw.HoldsToken(id, token) {
 			t.Errorf("subscription %q has another token", id)
 		}
 	}
-	after := recordingOf(w.gw, nil)
-	for i := range after.Subscriptions {
-		if writable[after.Subscriptions[i].ID] {
-			after.Subscriptions[i].UpdatedAt = before.Subscriptions[i].UpdatedAt
-		}
-	}
-	if diff := cmp.Diff(before, after); diff != "" {
+	if diff := cmp.Diff(before, recordingOf(w.gw, nil).without(corrected, mayPut)); diff != "" {
 		t.Errorf("the gateway has something else: -before, +after:\n%s", diff)
+	}
+	for _, s := range replacing {
+		w.finishReplacement(s)
 	}
 
 	for _, mg := range all {
@@ -293,21 +196,178 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	for _, mg := range all {
 		w.gone(mg)
 	}
-	left := map[string]bool{}
-	for _, a := range w.gw.APIs() {
-		left[a.Handle] = true
-	}
-	for _, p := range w.gw.Plans() {
-		left[p.ID] = true
-	}
-	for _, s := range w.gw.Subscriptions() {
-		left[s.ID] = true
-	}
-	for _, template := range w.gw.Templates() {
-		left[template.Handle] = true
-	}
-	if diff := cmp.Diff(observed, left); diff != "" {
+	if diff := cmp.Diff(observed, recordingOf(w.gw, nil).ids()); diff != "" {
 		t.Errorf("deletion must leave exactly what was only observed: -want, +got:\n%s", diff)
+	}
+}
+
+// takenOver waits until the stored managed resources are well, also after some polls, and checks that
+// they kept their specs and IDs. It returns them, those among them that are being replaced, and the
+// IDs of the objects that are only observed.
+func (w *world) takenOver(objects []unstructured.Unstructured) (all []resource.Managed, replacing []*gatewayv1alpha1.Subscription, observed map[string]bool) {
+	w.t.Helper()
+	objects = slices.DeleteFunc(slices.Clone(objects), func(o unstructured.Unstructured) bool { return o.GroupVersionKind().Group != gatewayv1alpha1.Group })
+	if len(objects) == 0 {
+		w.t.Fatal("no managed resource was stored")
+	}
+	observed = map[string]bool{}
+	var settled []resource.Managed
+	var reads []emulator.Match
+	for _, o := range objects {
+		typed, err := w.kube.Scheme().New(o.GroupVersionKind())
+		if err == nil {
+			err = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed)
+		}
+		mg, ok := typed.(resource.Managed)
+		if err != nil || !ok {
+			w.t.Fatalf("%s %s is no managed resource: %v", o.GetKind(), o.GetName(), err)
+		}
+		all = append(all, mg)
+		if s, ok := mg.(*gatewayv1alpha1.Subscription); ok && beingReplaced(s) {
+			replacing = append(replacing, s)
+		} else {
+			settled = append(settled, mg)
+		}
+		// A plan that is observed by its name has an ID in status alone.
+		id, _, _ := unstructured.NestedString(o.Object, "status", "atProvider", "id")
+		if id == "" {
+			id = askedID(&o)
+		}
+		if onlyObserved(&o) {
+			observed[id] = true
+		}
+		reads = append(reads, w.readsOf(o.GetKind(), id))
+	}
+
+	w.well(settled...)
+	for _, s := range replacing {
+		w.says(s, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "is being applied")
+	}
+	before := make([]int, len(reads))
+	for i, m := range reads {
+		before[i] = w.gw.Count(m)
+	}
+	for i, m := range reads {
+		w.eventually(objects[i].GetName()+" is read three more times", func() error {
+			if w.gw.Count(m) < before[i]+3 {
+				return errNotYet
+			}
+			return nil
+		})
+	}
+	w.well(settled...)
+
+	for _, o := range objects {
+		now := o.DeepCopy()
+		if err := w.get(now); err != nil {
+			w.t.Fatal(err)
+		}
+		if id := askedID(&o); externalName(now) != id {
+			w.t.Errorf("%s %s: external-name %q, was %q", o.GetKind(), o.GetName(), externalName(now), id)
+		}
+		if spec, _ := o.Object["spec"].(map[string]any); o.GetKind() == gatewayv1alpha1.SubscriptionKind && spec["replacementPolicy"] == nil {
+			// The API server adds the default of a field that the release did not have.
+			spec["replacementPolicy"] = string(gatewayv1alpha1.ReplaceNever)
+		}
+		if diff := cmp.Diff(o.Object["spec"], now.Object["spec"]); diff != "" {
+			w.t.Errorf("%s %s: the spec changes: -stored, +now:\n%s", o.GetKind(), o.GetName(), diff)
+		}
+	}
+	return all, replacing, observed
+}
+
+// readsOf matches the requests that read the object of a managed resource.
+func (w *world) readsOf(kind, id string) emulator.Match {
+	if of, ok := map[string]emulator.Kind{
+		gatewayv1alpha1.LlmProviderTemplateKind: emulator.LLMProviderTemplates,
+		gatewayv1alpha1.ManagedSecretKind:       emulator.Secrets,
+		gatewayv1alpha1.McpKind:                 emulator.MCPProxies,
+		gatewayv1alpha1.LlmProviderKind:         emulator.LLMProviders,
+		gatewayv1alpha1.LlmProxyKind:            emulator.LLMProxies,
+		gatewayv1alpha1.ApiKeyKind:              emulator.APIKeys,
+		gatewayv1alpha1.CertificateKind:         emulator.Certificates,
+	}[kind]; ok {
+		return emulator.Match{Method: http.MethodGet, Kind: of, Where: func(r emulator.Request) bool { return r.ID == id || r.IsList() }}
+	}
+	return looks(w.gw, id)
+}
+
+// onlyWrote checks that the gateway got each correction once, and no other write but those that
+// mayPut and mayProbe allow.
+func (w *world) onlyWrote(corrected []correction, mayPut map[string]bool, probes int) {
+	w.t.Helper()
+	asked, missing := false, slices.Clone(corrected)
+	for _, req := range w.gw.Requests(emulator.Match{Writes: true}) {
+		if i := slices.Index(missing, correction{req.Kind, req.ID}); i >= 0 && req.Method == http.MethodPut && req.Committed {
+			missing = slices.Delete(missing, i, i+1)
+			continue
+		}
+		if probes > 0 && req.Method == http.MethodPost && req.Kind == emulator.Subscriptions && req.Status == http.StatusConflict {
+			probes--
+			continue
+		}
+		if !mayPut[req.ID] || req.Method != http.MethodPut {
+			w.t.Errorf("%s of %s %q at the gateway", req.Method, req.Kind, req.ID)
+		}
+		// One that is refused asks what the gateway can do, once, and changes nothing.
+		if req.Committed || w.inPlace && asked {
+			delete(mayPut, req.ID)
+		}
+		asked = asked || !req.Committed
+	}
+	if len(missing) > 0 {
+		w.t.Errorf("these objects were not corrected: %v", missing)
+	}
+}
+
+func beingReplaced(s *gatewayv1alpha1.Subscription) bool {
+	return s.GetCondition(gatewayv1alpha1.TypeApplied).Reason == gatewayv1alpha1.ReasonReplacing
+}
+
+// finishReplacement shortens the wait of a recorded replacement, which must then publish the token
+// that the release has sent, and end the old token.
+func (w *world) finishReplacement(s *gatewayv1alpha1.Subscription) {
+	w.t.Helper()
+	old, next := w.connection(s)["token"], w.token(s.Spec.ForProvider.SubscriptionTokenSecretRef.Name)
+	if old == next {
+		w.t.Errorf("Subscription %s has published its token before the router can know it", s.Name)
+	}
+	w.gw.ResetJournal()
+	edit(w, w.clusterConfig(w.ns, nil), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.Gateway.EventPollInterval.Duration = shortestEventPoll })
+	w.prodded(s)
+	w.overlapEnded(s, old)
+	if creates := w.gw.Count(emulator.Match{Method: http.MethodPost}); creates > 0 || w.connection(s)["token"] != next {
+		w.t.Errorf("Subscription %s: %d creates; want none, and the new token published", s.Name, creates)
+	}
+}
+
+// has reports whether an object is the world's own, and not one that every namespace gets.
+func (w *world) has(o client.Object) bool {
+	return (o.GetNamespace() == w.ns || o.GetName() == w.ns) && o.GetName() != "kube-root-ca.crt"
+}
+
+// empty stops the provider and removes the world's objects, so that its namespace can be used again.
+func (w *world) empty() {
+	w.t.Helper()
+	w.stop()
+	for _, gvk := range storedKinds {
+		l := &unstructured.UnstructuredList{}
+		l.SetGroupVersionKind(gvk)
+		if err := w.kube.List(w.t.Context(), l, client.InNamespace(w.ns)); err != nil {
+			w.t.Fatal(err)
+		}
+		for _, o := range l.Items {
+			if !w.has(&o) {
+				continue
+			}
+			err := w.kube.Patch(w.t.Context(), &o, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))
+			if err == nil {
+				err = w.kube.Delete(w.t.Context(), &o)
+			}
+			if client.IgnoreNotFound(err) != nil {
+				w.t.Fatal(err)
+			}
+		}
 	}
 }
 
@@ -390,7 +450,9 @@ func (w *world) unpacked(dir string, keepStatus bool) ([]unstructured.Unstructur
 	for _, parsed := range objects {
 		o := *parsed
 		created := render(w.t, o, texts)
-		created.SetAnnotations(nil)
+		if o.GetKind() != "Secret" {
+			created.SetAnnotations(nil)
+		}
 		if o.GetKind() == v1alpha1.ClusterProviderConfigKind {
 			created.SetLabels(map[string]string{narrow.Label: w.ns})
 		}
@@ -407,9 +469,6 @@ func (w *world) unpacked(dir string, keepStatus bool) ([]unstructured.Unstructur
 			w.t.Fatalf("cannot store %s %s: %v", o.GetKind(), o.GetName(), err)
 		}
 		texts = append(texts, placeholder("uid", o), string(created.GetUID()), placeholder("version", o), created.GetResourceVersion())
-		if o.GetKind() == v1alpha1.ClusterProviderConfigKind {
-			w.t.Cleanup(func() { _ = w.kube.Delete(context.Background(), &created) })
-		}
 		out = append(out, o)
 	}
 	for i := range out {
@@ -418,7 +477,12 @@ func (w *world) unpacked(dir string, keepStatus bool) ([]unstructured.Unstructur
 			continue // Its version is referred to.
 		}
 		now := out[i].DeepCopy()
-		edit(w, now, func(now *unstructured.Unstructured) { now.SetAnnotations(out[i].GetAnnotations()) })
+		edit(w, now, func(now *unstructured.Unstructured) {
+			now.SetAnnotations(out[i].GetAnnotations())
+			if now.GetKind() == v1alpha1.ProviderConfigKind {
+				now.Object["spec"] = out[i].Object["spec"] // The world made its own.
+			}
+		})
 		if status, has := out[i].Object["status"]; has && keepStatus {
 			w.setStatus(now, status)
 		}
@@ -456,69 +520,4 @@ func render(t *testing.T, o unstructured.Unstructured, texts []string) unstructu
 		t.Fatal(err)
 	}
 	return out
-}
-
-// filled with what the recorded gateway had is the world's. It returns the recording.
-func (w *world) filled(dir string, texts *strings.Replacer, r *replay) recording {
-	w.t.Helper()
-	content, err := os.ReadFile(filepath.Join(dir, "gateway.json"))
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	var want recording
-	if err := json.Unmarshal([]byte(texts.Replace(string(content))), &want); err != nil {
-		w.t.Fatal(err)
-	}
-	type event struct {
-		at  time.Time
-		id  string
-		add func() bool
-	}
-	var events []event
-	// do as the gateway's own interface does it.
-	do := func(method, path string, body map[string]any) func() bool {
-		return func() bool {
-			status, _ := w.gw.Do(method, path, body)
-			return status < http.StatusBadRequest
-		}
-	}
-	for _, a := range want.APIs {
-		document := map[string]any{"apiVersion": a.Document["apiVersion"], "kind": a.Document["kind"], "metadata": a.Document["metadata"], "spec": a.Document["spec"]}
-		events = append(events, event{a.CreatedAt, a.InternalID, do(http.MethodPost, "/rest-apis", document)})
-		if !a.UpdatedAt.Equal(a.CreatedAt) {
-			events = append(events, event{a.UpdatedAt, "", do(http.MethodPut, "/rest-apis/"+a.Handle, document)})
-		}
-	}
-	for _, p := range want.Plans {
-		body := map[string]any{"planName": p.PlanName, "billingPlan": p.BillingPlan, "stopOnQuotaReach": p.StopOnQuotaReach, "expiryTime": p.ExpiryTime, "status": p.Status}
-		if p.ThrottleLimitUnit != "" {
-			body["throttleLimitCount"], body["throttleLimitUnit"] = p.ThrottleLimitCount, p.ThrottleLimitUnit
-		}
-		events = append(events, event{p.CreatedAt, p.ID, do(http.MethodPost, "/subscription-plans", body)})
-		if !p.UpdatedAt.Equal(p.CreatedAt) {
-			events = append(events, event{p.UpdatedAt, "", do(http.MethodPut, "/subscription-plans/"+p.ID, map[string]any{})})
-		}
-	}
-	for _, t := range want.Templates {
-		document := map[string]any{"apiVersion": t.Document["apiVersion"], "kind": t.Document["kind"], "metadata": t.Document["metadata"], "spec": t.Document["spec"]}
-		events = append(events, event{t.CreatedAt, "", do(http.MethodPost, "/llm-provider-templates", document)})
-	}
-	for _, s := range want.Subscriptions {
-		events = append(events, event{s.CreatedAt, "", func() bool { _, ok := w.gw.AddSubscription(s, want.Tokens[s.ID]); return ok }})
-		if !s.UpdatedAt.Equal(s.CreatedAt) {
-			events = append(events, event{s.UpdatedAt, "", func() bool { return w.gw.EditSubscription(s.ID, func(*emulator.Subscription) {}) }})
-		}
-	}
-	slices.SortFunc(events, func(a, b event) int { return a.at.Compare(b.at) })
-	for _, e := range events {
-		r.set(e.id, e.at)
-		if !e.add() {
-			w.t.Fatalf("the gateway cannot be given what it had at %s", e.at)
-		}
-	}
-	r.set("", time.Time{})
-	if diff := cmp.Diff(want, recordingOf(w.gw, want.Tokens), cmpopts.EquateEmpty(), cmpopts.IgnoreFields(recording{}, "At")); diff != "" {
-		w.t.Fatalf("the gateway has not what it had: -recorded, +filled:\n%s", diff)
-	}
-	return want
 }

@@ -119,6 +119,12 @@ func newWorld(t *testing.T, o emulator.Options) *world {
 // newWorldOn returns a world on a given control plane, for which kube is a client.
 func newWorldOn(t *testing.T, plane *controlplane.ControlPlane, kube client.Client, o emulator.Options) *world {
 	t.Helper()
+	return newWorldIn(t, plane, kube, "", o)
+}
+
+// newWorldIn is newWorldOn in a given namespace, which must be empty. "" stands for a new namespace.
+func newWorldIn(t *testing.T, plane *controlplane.ControlPlane, kube client.Client, namespace string, o emulator.Options) *world {
+	t.Helper()
 	o.Users = []emulator.User{{Name: user, Password: password, Roles: []emulator.Role{emulator.RoleAdmin}}}
 	gw, err := emulator.Start(shared.life, o)
 	if err != nil {
@@ -126,8 +132,10 @@ func newWorldOn(t *testing.T, plane *controlplane.ControlPlane, kube client.Clie
 	}
 
 	w := &world{t: t, gw: gw, plane: plane, kube: kube, inPlace: o.Generation == emulator.InPlace}
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "contract-"}}
-	w.create(ns)
+	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace, GenerateName: "contract-"}}
+	if err := kube.Create(t.Context(), ns); client.IgnoreAlreadyExists(err) != nil {
+		t.Fatal(err)
+	}
 	w.ns = ns.GetName()
 	w.create(w.secret("gateway", map[string]string{"password": password}), &v1alpha1.ProviderConfig{
 		ObjectMeta: w.named("gateway"),

@@ -1,0 +1,134 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package contract
+
+import (
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+)
+
+// artifactsToRecord returns resources with each form of credential, after one rotation. No two of
+// them share a route.
+func (w *world) artifactsToRecord() []resource.Managed {
+	w.t.Helper()
+	const fromSecret = `{"valueFrom":{"secretKeyRef":{"name":"vendor","key":"key"}}}`
+	needsKey := gatewayv1alpha1.Policy{Name: "api-key-auth", Params: &runtime.RawExtension{Raw: []byte(`{"key":"X-API-Key","in":"header"}`)}}
+	undeployed := new(gatewayv1alpha1.DeploymentState("undeployed"))
+
+	withKeys := w.apiWithParameter("with-keys", fromSecret)
+	sendsSecret := withKeys.Spec.ForProvider.Policies[0]
+	withKeys.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{needsKey, sendsSecret}
+	undeployedAPI := w.api("undeployed-api")
+	undeployedAPI.Spec.ForProvider.DeploymentState = undeployed
+
+	mcp := &gatewayv1alpha1.Mcp{ObjectMeta: w.named("tools"), Spec: gatewayv1alpha1.McpSpec{ManagedResourceSpec: w.spec(), ForProvider: gatewayv1alpha1.McpParameters{
+		ArtifactParameters: artifactNamed("tools"), Upstream: backendWith(vendorSecret),
+	}}}
+	provider := func(name string) *gatewayv1alpha1.LlmProvider {
+		p := w.providerWithManagedSecret(name, "shared")
+		p.Spec.ForProvider.Context, p.Spec.ForProvider.GlobalPolicies = new("/"+name), []gatewayv1alpha1.Policy{needsKey}
+		return p
+	}
+	vendor, sharing, undeployedProvider := provider("vendor"), provider("sharing"), provider("undeployed-provider")
+	f := &vendor.Spec.ForProvider
+	f.Upstream, f.Template, f.TemplateRef = backendWith(vendorSecret), "", &gatewayv1alpha1.Reference{Name: "template"}
+	f.Upstream.Auth.ValuePrefix, f.GlobalPolicies = "Bearer ", []gatewayv1alpha1.Policy{needsKey, sendsSecret}
+	undeployedProvider.Spec.ForProvider.Upstream, undeployedProvider.Spec.ForProvider.DeploymentState = backendWith(vendorSecret), undeployed
+
+	key := w.apiKey("key-of-chat", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.LlmProviderKind, IDRef: &gatewayv1alpha1.Reference{Name: "vendor"}})
+	proxy := &gatewayv1alpha1.LlmProxy{ObjectMeta: w.named("chat"), Spec: gatewayv1alpha1.LlmProxySpec{ManagedResourceSpec: w.spec(), ForProvider: gatewayv1alpha1.LlmProxyParameters{
+		ArtifactParameters: artifactNamed("chat"),
+		Provider: gatewayv1alpha1.LlmProxyProvider{IDRef: &gatewayv1alpha1.Reference{Name: "vendor"}, Auth: &gatewayv1alpha1.ProviderAuth{
+			Auth: gatewayv1alpha1.Auth{Header: "X-API-Key"}, APIKeyRef: &gatewayv1alpha1.Reference{Name: "key-of-chat"},
+		}},
+		AdditionalProviders: []gatewayv1alpha1.AdditionalProvider{{ID: "sharing"}},
+		LlmPolicies:         gatewayv1alpha1.LlmPolicies{GlobalPolicies: []gatewayv1alpha1.Policy{needsKey}},
+	}}}
+
+	source := w.secret(vendorSecret, map[string]string{"key": "first-vendor-key"})
+	w.create(source)
+	all := []resource.Managed{w.managedSecret("shared"), withKeys, undeployedAPI, mcp, vendor, sharing, undeployedProvider, key, proxy}
+	for _, o := range all {
+		w.createReady(o)
+	}
+	w.updatesAfter(func() {
+		edit(w, source, func(s *corev1.Secret) { s.Data["key"] = []byte("second-vendor-key") })
+	}, map[emulator.Kind]int{emulator.LLMProviders: 3, emulator.MCPProxies: 1})
+	return all
+}
+
+func (w *world) keysToRecord() []resource.Managed {
+	w.t.Helper()
+	api := gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.RestApiKind, IDRef: &gatewayv1alpha1.Reference{Name: "with-keys"}}
+	rotated := w.apiKey("rotated-key", api)
+	rotated.Spec.ForProvider.ExpiresIn = &gatewayv1alpha1.APIKeyLifetime{Duration: 90, Unit: "days"}
+	own := w.apiKey("own-key", api)
+	own.Spec.ForProvider.APIKeySecretRef = &gatewayv1alpha1.APIKeySecretReference{Name: "own-key-value"}
+	own.Spec.ForProvider.ExpiresAt = &metav1.Time{Time: time.Date(2099, time.January, 1, 0, 0, 0, 0, time.UTC)}
+	team := w.apiKey("key-of-team", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.LlmProxyKind, ID: new("chat")})
+	w.create(w.secret("own-key-value", map[string]string{"apiKey": "the-value-of-a-key-that-its-owner-has-chosen"}))
+	w.createReady(rotated, own, team)
+
+	first := w.workingValue(rotated.Name, "")
+	edit(w, rotated, func(k *gatewayv1alpha1.ApiKey) {
+		meta.AddAnnotations(k, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "once"})
+	})
+	w.workingValue(rotated.Name, first)
+	return []resource.Managed{rotated, own, team}
+}
+
+// keyValues returns the values that Secrets have of the gateway's keys, by the keys' names.
+func (w *world) keyValues() map[string]string {
+	w.t.Helper()
+	secrets, values := &corev1.SecretList{}, map[string]string{}
+	if err := w.kube.List(w.t.Context(), secrets, client.InNamespace(w.ns)); err != nil {
+		w.t.Fatal(err)
+	}
+	for _, s := range secrets.Items {
+		if key, ok := w.gw.APIKeyWithValue(string(s.Data["apiKey"])); ok {
+			values[key.Name] = string(s.Data["apiKey"])
+		}
+	}
+	return values
+}
+
+func (w *world) certificatesToRecord() []resource.Managed {
+	w.t.Helper()
+	ref := &gatewayv1alpha1.CertificateKeyReference{Name: "ca"}
+	w.create(w.secret("ca", map[string]string{"ca.crt": certtest.CA("a")}),
+		&corev1.ConfigMap{ObjectMeta: w.named("ca"), Data: map[string]string{"ca.crt": certtest.CA("b") + certtest.CA("c")}})
+	w.gw.AddCertificate("by-hand", certtest.CA("d"))
+	imported := w.certificate("imported-ca", gatewayv1alpha1.CertificateParameters{Certificate: new(certtest.CA("d"))})
+	meta.SetExternalName(imported, "by-hand")
+	all := []resource.Managed{
+		imported,
+		w.certificate("from-secret", gatewayv1alpha1.CertificateParameters{CertificateSecretRef: ref}),
+		w.certificate("from-config-map", gatewayv1alpha1.CertificateParameters{CertificateConfigMapRef: ref}),
+	}
+	w.createReady(all...)
+	return all
+}
