@@ -47,6 +47,19 @@ const (
 	// TypeWritable tells whether the gateway accepts changes. It is False for a
 	// gateway that runs in immutable mode and is configured from files.
 	TypeWritable xpv2.ConditionType = "Writable"
+	// TypeHasCapacity is False if the gateway has, or soon will have, more than
+	// its policy engine accepts. It is absent until that first happens.
+	TypeHasCapacity xpv2.ConditionType = "HasCapacity"
+)
+
+// Reasons of the condition HasCapacity.
+const (
+	// ReasonGatewayNearlyFull means 80 % of the limit or more.
+	ReasonGatewayNearlyFull xpv2.ConditionReason = "GatewayNearlyFull"
+	// ReasonGatewayFull means that changes and revocations no longer reach the router.
+	ReasonGatewayFull xpv2.ConditionReason = "GatewayFull"
+	// ReasonBelowLimit means that an earlier warning is over.
+	ReasonBelowLimit xpv2.ConditionReason = "BelowLimit"
 )
 
 // A GatewayGeneration says what a gateway can do with a subscription.

@@ -26,6 +26,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
@@ -53,6 +54,7 @@ func (g *Gateway) ObserveAPIKey(ctx context.Context, l ReadOptions, parent gatew
 type apiKeyList struct {
 	collection collection[gateway.APIKey]
 	cache      *observation.Cache[gateway.APIKey]
+	size       *listSize
 
 	// parentMissing is the last list's 404, or nil. The cache takes a missing parent for an empty
 	// list, since a failed list would count as an outage.
@@ -64,7 +66,7 @@ type apiKeyList struct {
 
 func newAPIKeyList(parent gateway.APIKeyParent) *apiKeyList {
 	l := &apiKeyList{}
-	l.collection = collection[gateway.APIKey]{subscriber: gateway.KindAPIKey, source: func(c *gateway.Client) observation.Source[gateway.APIKey] {
+	l.collection = collection[gateway.APIKey]{subscriber: gateway.KindAPIKey, size: capacity.OfAPIKey, source: func(c *gateway.Client) observation.Source[gateway.APIKey] {
 		return observation.Source[gateway.APIKey]{
 			List: func(ctx context.Context) ([]gateway.APIKey, error) {
 				keys, err := c.ListAPIKeys(ctx, parent)
@@ -100,7 +102,9 @@ func (apiKeyCollections) newCache(c *gateway.Client, o observation.Options, enqu
 		parents:  map[types.NamespacedName]gateway.APIKeyParent{},
 		newList: func(parent gateway.APIKeyParent) *apiKeyList {
 			l := newAPIKeyList(parent)
-			l.cache, _ = l.collection.newCache(c, o, enqueue).sharedList.(*observation.Cache[gateway.APIKey])
+			created := l.collection.newCache(c, o, enqueue)
+			l.cache, _ = created.sharedList.(*observation.Cache[gateway.APIKey])
+			l.size = created.size
 			return l
 		},
 	}}

@@ -26,6 +26,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
@@ -93,6 +94,8 @@ type collection[T any] struct {
 
 	// source needs List and ID. Same defaults to deep equality.
 	source func(*gateway.Client) observation.Source[T]
+	// size is nil if the objects take no room in the router.
+	size func(*T) capacity.Size
 }
 
 // A cacheable is a collection of any type of object.
@@ -103,6 +106,7 @@ type cacheable interface {
 // A cache is one collection at one gateway.
 type cache struct {
 	sharedList
+	size *listSize
 
 	subscriber gateway.Kind
 	lookup     lookup
@@ -132,7 +136,12 @@ func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, 
 		}
 		enqueue(c.subscriber, cause, names)
 	}
-	return cache{sharedList: observation.New(source, o), subscriber: c.subscriber, lookup: c.lookup}
+	var size *listSize
+	if c.size != nil {
+		size = &listSize{}
+		source.List = measured(source.List, c.size, size)
+	}
+	return cache{sharedList: observation.New(source, o), size: size, subscriber: c.subscriber, lookup: c.lookup}
 }
 
 // get returns an object and subscribes the managed resource to its changes. A collection that
@@ -205,12 +214,14 @@ func (c *collection[T]) getLive(ctx context.Context, client *gateway.Client, key
 // cacheSet contains the caches of one gateway. It is nil if caching is off.
 type cacheSet struct {
 	caches map[cacheable]cache
+	// settlesAt is when every managed resource has had the time to subscribe.
+	settlesAt time.Time
 }
 
 // newCacheSet creates all caches at once, since a cache that was created later would miss a write
 // in flight. A cache reads nothing until it has a subscriber.
 func newCacheSet(c *gateway.Client, interval time.Duration, now func() time.Time, enqueue EnqueueFunc) *cacheSet {
-	o := &cacheSet{caches: map[cacheable]cache{}}
+	o := &cacheSet{caches: map[cacheable]cache{}, settlesAt: now().Add(interval)}
 	for _, declared := range collections {
 		o.caches[declared] = declared.newCache(c, observation.Options{Interval: interval, Clock: passiveClock(now)}, enqueue)
 	}

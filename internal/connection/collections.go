@@ -21,6 +21,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
@@ -34,6 +35,7 @@ var collections = []cacheable{
 
 var restAPIs = &collection[ObservedRestAPI]{
 	subscriber: gateway.KindRestAPI,
+	size:       func(a *ObservedRestAPI) capacity.Size { return capacity.OfRestAPI(&a.RestAPI) },
 	source: func(c *gateway.Client) observation.Source[ObservedRestAPI] {
 		return observation.Source[ObservedRestAPI]{
 			List: func(ctx context.Context) ([]ObservedRestAPI, error) {
@@ -81,6 +83,7 @@ var plansByName = &collection[gateway.SubscriptionPlan]{
 
 var subscriptions = &collection[gateway.Subscription]{
 	subscriber: gateway.KindSubscription,
+	size:       capacity.OfSubscription,
 	source: func(c *gateway.Client) observation.Source[gateway.Subscription] {
 		return observation.Source[gateway.Subscription]{
 			List: func(ctx context.Context) ([]gateway.Subscription, error) {
@@ -131,14 +134,15 @@ var managedSecrets = &collection[gateway.ManagedSecret]{
 }
 
 var (
-	mcps         = artifactCollection[gateway.MCPSpec](gateway.KindMCP)
-	llmProviders = artifactCollection[gateway.LLMProviderSpec](gateway.KindLLMProvider)
-	llmProxies   = artifactCollection[gateway.LLMProxySpec](gateway.KindLLMProxy)
+	mcps         = artifactCollection(gateway.KindMCP, capacity.OfMCP)
+	llmProviders = artifactCollection(gateway.KindLLMProvider, capacity.OfLLMProvider)
+	llmProxies   = artifactCollection(gateway.KindLLMProxy, capacity.OfLLMProxy)
 )
 
-func artifactCollection[S gateway.ArtifactSpec[S]](kind gateway.Kind) *collection[gateway.Artifact[S]] {
+func artifactCollection[S gateway.ArtifactSpec[S]](kind gateway.Kind, size func(*gateway.Artifact[S]) capacity.Size) *collection[gateway.Artifact[S]] {
 	return &collection[gateway.Artifact[S]]{
 		subscriber: kind,
+		size:       size,
 		source: func(c *gateway.Client) observation.Source[gateway.Artifact[S]] {
 			return observation.Source[gateway.Artifact[S]]{
 				List: gateway.ArtifactsOf[S](c).List,

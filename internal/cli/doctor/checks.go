@@ -41,7 +41,7 @@ type check struct {
 // checks are in the order of their findings, the gravest first.
 func checks() []check {
 	return []check{
-		{"startup", checkStartup}, {"policies", checkPolicies}, {"contexts", checkContexts},
+		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"contexts", checkContexts},
 		{"access", checkAccess}, {"expiry", checkExpiry}, {"owners", checkOwners},
 	}
 }
@@ -93,7 +93,8 @@ func checkAccess(out findings, f *facts) {
 		return
 	}
 	for _, c := range f.config.Status.Conditions {
-		if c.Status == corev1.ConditionFalse && c.Type != "Ready" {
+		// checkCapacity knows more objects than the provider does.
+		if c.Status == corev1.ConditionFalse && c.Type != "Ready" && c.Type != v1alpha1.TypeHasCapacity {
 			out.add(Error, fmt.Sprintf("the provider reports %s=False on %s: %s", c.Type, f.config.Ref, cmp.Or(c.Message, string(c.Reason))),
 				fmt.Sprintf("Look up the reason %s in the provider's troubleshooting page.", c.Reason), nil)
 		}

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package doctor is the command that checks a gateway. command.go gathers the facts, checks.go and
-// startup.go turn them into findings without any I/O, and report.go prints.
+// Package doctor is the command that checks a gateway. command.go gathers the facts, report.go prints,
+// and the other files turn facts into findings without any I/O.
 package doctor
 
 import (
@@ -38,7 +38,7 @@ type Command struct {
 
 	Output string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
 	Days   uint16   `default:"30" help:"Report what expires within this many days."`
-	Skip   []string `enum:"access,owners,policies,contexts,startup,expiry" help:"Checks to leave out: access, owners, policies, contexts, startup or expiry." placeholder:"CHECK"`
+	Skip   []string `enum:"access,owners,policies,contexts,startup,capacity,expiry" help:"Checks to leave out: access, owners, policies, contexts, startup, capacity or expiry." placeholder:"CHECK"`
 }
 
 // Help has the details for --help.

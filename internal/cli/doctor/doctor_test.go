@@ -207,7 +207,7 @@ func TestAccess(t *testing.T) {
 	}
 
 	f.gw.Inject(emulator.Always(emulator.Match{Kind: emulator.MCPProxies}, emulator.Status(http.StatusInternalServerError, "down")))
-	_, lines = f.check(2, "--skip", "access,startup,expiry")
+	_, lines = f.check(2, "--skip", "access,startup,capacity,expiry")
 	f.want(lines, "contexts not checked")
 }
 

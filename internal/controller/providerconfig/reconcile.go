@@ -107,7 +107,8 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	cause := r.probe(ctx, ref)
 	health, _ := r.gateways.Health(ref)
 	pc.SetGatewayStatus(gatewayStatus(currentGatewayStatus(pc), health))
-	pc.SetConditions(withoutUninformed(pc, conditions(pc.GetGeneration(), health, cause))...)
+	size, settled := r.gateways.EstimateSize(ref)
+	pc.SetConditions(withoutUninformed(pc, withCapacity(pc, conditions(pc.GetGeneration(), health, cause), size, settled))...)
 	if err := r.client.Status().Update(ctx, pc); err != nil {
 		return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))
 	}

@@ -1,0 +1,74 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package connection
+
+import (
+	"context"
+	"sync/atomic"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
+)
+
+// EstimateSize returns the size of the gateway's snapshots by the lists that are cached anyway, and
+// sends no request. It leaves out the kinds, and the parents of keys, that no managed resource
+// reads. settled is false while some resources may not have had their first list.
+func (p *Pool) EstimateSize(ref Ref) (size capacity.Size, settled bool) {
+	var set *cacheSet
+	p.mu.Lock()
+	if e, ok := p.entries[ref]; ok && e.lastGood != nil {
+		set = e.lastGood.gate.caches
+	}
+	p.mu.Unlock()
+	if set == nil {
+		return size, p.o.DriftInterval <= 0
+	}
+	settled = !p.o.Now().Before(set.settlesAt)
+	add := func(listed *listSize, list sharedList) {
+		if listed == nil || list.Subscribers() == 0 {
+			return
+		}
+		if s := listed.Load(); s != nil {
+			size = size.Plus(*s)
+		} else {
+			settled = false
+		}
+	}
+	for _, c := range set.caches {
+		add(c.size, c.sharedList)
+		if keys, ok := c.sharedList.(*apiKeyLists); ok {
+			for _, l := range keys.inUse() {
+				add(l.size, l.cache)
+			}
+		}
+	}
+	return size, settled
+}
+
+// A listSize is the size of the objects in the last list, or nil before the first.
+type listSize = atomic.Pointer[capacity.Size]
+
+// measured returns a list function that records the size of its results.
+func measured[T any](list func(context.Context) ([]T, error), sizeOf func(*T) capacity.Size, last *listSize) func(context.Context) ([]T, error) {
+	return func(ctx context.Context) ([]T, error) {
+		listed, err := list(ctx)
+		if err == nil {
+			size := capacity.Sum(listed, sizeOf)
+			last.Store(&size)
+		}
+		return listed, err
+	}
+}

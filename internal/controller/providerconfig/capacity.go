@@ -1,0 +1,69 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package providerconfig
+
+import (
+	"slices"
+	"strings"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
+)
+
+// withCapacity adds the condition HasCapacity to the conditions that are about to be set, of which
+// Ready is the first. A full gateway is not Ready, since its router takes no change.
+func withCapacity(pc config, cs []xpv2.Condition, size capacity.Size, settled bool) []xpv2.Condition {
+	c, ok := decideCapacity(pc.GetCondition(v1alpha1.TypeHasCapacity), size, settled)
+	if !ok {
+		return cs
+	}
+	if c.Reason == v1alpha1.ReasonGatewayFull && cs[0].Status == corev1.ConditionTrue {
+		cs[0].Status, cs[0].Reason, cs[0].Message = c.Status, c.Reason, c.Message
+	}
+	return append(cs, c.WithObservedGeneration(pc.GetGeneration()))
+}
+
+// decideCapacity returns the condition HasCapacity. A provider config has none before its first
+// warning, since the estimate may lack objects and so cannot promise room. An estimate that has not
+// settled, as after a restart, does not take a warning back.
+func decideCapacity(was xpv2.Condition, size capacity.Size, settled bool) (xpv2.Condition, bool) {
+	warnings := size.Warnings()
+	full := slices.ContainsFunc(warnings, func(w capacity.Warning) bool { return w.Full })
+	if was.Status == corev1.ConditionFalse && !settled && (!full || was.Reason == v1alpha1.ReasonGatewayFull) {
+		return was, true
+	}
+	c := xpv2.Condition{Type: v1alpha1.TypeHasCapacity, Status: corev1.ConditionFalse, LastTransitionTime: metav1.Now(), Reason: v1alpha1.ReasonGatewayNearlyFull}
+	if len(warnings) == 0 {
+		c.Status, c.Reason = corev1.ConditionTrue, v1alpha1.ReasonBelowLimit
+		return c, was.Status != corev1.ConditionUnknown
+	}
+	if full {
+		c.Reason = v1alpha1.ReasonGatewayFull
+	}
+	var texts []string
+	for _, w := range warnings {
+		if w.Full == full {
+			texts = append(texts, w.Problem+". "+w.Remedy)
+		}
+	}
+	c.Message = strings.Join(texts, " Also, ")
+	return c, true
+}
