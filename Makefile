@@ -148,9 +148,9 @@ mutants: ## Disable one guard at a time and check that a test fails (ARGS='statu
 	go run ./test/mutants $(ARGS)
 
 .PHONY: conformance
-conformance: ## Run the conformance suite against a gateway: GATEWAY_URL=… GATEWAY_USER=… GATEWAY_PASSWORD=… GATEWAY_GENERATION=legacy|in-place
+conformance: ## Run the conformance suite against a gateway: GATEWAY_URL=… GATEWAY_USER=… GATEWAY_PASSWORD=… GATEWAY_GENERATION=legacy|in-place; GATEWAY_XDS=host:18000,host:18001 adds its router
 	@echo "==> conformance of $${GATEWAY_URL:-the emulator, in both generations}"
-	go $(GOTEST) -count=1 -v -timeout 15m $(TESTFLAGS) ./test/conformance/...
+	go $(GOTEST) -count=1 -v -timeout 45m $(TESTFLAGS) ./test/conformance/...
 
 .PHONY: fuzz
 fuzz: ## Run each fuzz target for FUZZTIME=30s; a failing input is saved in testdata/fuzz

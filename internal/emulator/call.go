@@ -95,7 +95,7 @@ func (s *store) call(c Call, hops int) Answer {
 	rest := cmp.Or(strings.TrimPrefix(path, matched.context), "/")
 	switch {
 	case matched.fixed:
-		a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, matched.upstream+rawQuery, header
+		a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, withPath(matched.upstream)+rawQuery, header
 	case matched.providers == nil:
 		a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, strings.TrimSuffix(matched.upstream, "/")+rest+rawQuery, header
 	case hops == 0:
@@ -106,6 +106,16 @@ func (s *store) call(c Call, hops int) Answer {
 		a.Status, a.ProviderHandle, a.UpstreamURL, a.UpstreamHeader = next.Status, next.Handle, next.UpstreamURL, next.UpstreamHeader
 	}
 	return a
+}
+
+// withPath gives a URL without a path the path /, as a request has one.
+func withPath(upstream string) string {
+	u, err := url.Parse(upstream)
+	if err != nil || u.Path != "" {
+		return upstream
+	}
+	u.Path = "/"
+	return u.String()
 }
 
 // provider returns the provider with a name, or else the default one.

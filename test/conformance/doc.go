@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package conformance checks each behaviour of a gateway's management API that
-// the provider relies on.
+// Package conformance checks each behaviour of a gateway's management API and
+// router that the provider relies on.
 //
 // It sends its own HTTP requests, so that a mistake in the provider's client
 // cannot hide a mistake in the emulator. By default it runs against the emulator
@@ -32,4 +32,13 @@ limitations under the License.
 //	GATEWAY_DEVELOPER, GATEWAY_CONSUMER  user:password with that role
 //	GATEWAY_POLICY      a policy of the gateway that accepts any params, in
 //	                    major version v1
+//	GATEWAY_XDS         the controller's two xDS addresses, Envoy's first, such
+//	                    as localhost:18000,localhost:18001
+//	GATEWAY_RESTART     a shell command that restarts the controller, and ends
+//	                    once it answers again
+//
+// With GATEWAY_XDS, the router's checks read the controller's snapshots through
+// hack/tools/xds, and decide from them whether a call would pass, and with which
+// upstream and credential. They run no Envoy and no policy, and need a gateway
+// that nobody else writes to.
 package conformance

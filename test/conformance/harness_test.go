@@ -31,6 +31,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -54,6 +55,8 @@ type target struct {
 	others   map[string]login
 	policy   string
 	emulator *emulator.Server
+	// xds has the addresses of a real gateway's snapshots, and restartCommand restarts it.
+	xds, restartCommand string
 
 	// ignoresPlanNulls is only known of the emulator.
 	ignoresPlanNulls bool
@@ -71,6 +74,8 @@ type gatewayUnderTest struct {
 
 	prefix string
 	client *http.Client
+	// snapshots is nil if there was a write since they were read.
+	snapshots atomic.Pointer[snapshots]
 
 	mu      sync.Mutex
 	n       int
@@ -104,7 +109,7 @@ func TestEmulator(t *testing.T) {
 				{Name: consumer.name, Password: consumer.password, Roles: []emulator.Role{emulator.RoleConsumer}},
 			}
 			o.BearerTokens = map[string][]emulator.Role{"b3arer": {emulator.RoleAdmin}}
-			o.Policies = map[string][]string{"anything": {"v1"}}
+			o.Policies = map[string][]string{"anything": {"v1"}, "subscription-validation": {"v1"}, "api-key-auth": {"v1"}, "set-headers": {"v1"}}
 			s, err := emulator.Start(t.Context(), o)
 			if err != nil {
 				t.Fatal(err)
@@ -133,6 +138,7 @@ func TestGateway(t *testing.T) {
 		admin:  login{os.Getenv("GATEWAY_USER"), os.Getenv("GATEWAY_PASSWORD")},
 		others: map[string]login{},
 		policy: os.Getenv("GATEWAY_POLICY"),
+		xds:    os.Getenv("GATEWAY_XDS"), restartCommand: os.Getenv("GATEWAY_RESTART"),
 	}
 	switch g := os.Getenv("GATEWAY_GENERATION"); g {
 	case "", "legacy":
@@ -164,6 +170,8 @@ type check struct {
 	// real gateway has only after a restart, or a look inside, or is about
 	// something on which the description of gateways is silent.
 	emulator bool
+	// router marks a check that calls the router.
+	router bool
 }
 
 func run(t *testing.T, to target) {
@@ -200,6 +208,7 @@ func run(t *testing.T, to target) {
 		{"Version", versionChecks()},
 		{"Client", clientChecks()},
 		{"Database", databaseChecks()},
+		{"Router", routerChecks()},
 	} {
 		t.Run(group.name, func(t *testing.T) {
 			for _, c := range group.checks {
@@ -207,6 +216,8 @@ func run(t *testing.T, to target) {
 					switch {
 					case c.emulator && g.emulator == nil:
 						t.Skip("runs on the emulator only")
+					case c.router && g.emulator == nil && g.xds == "":
+						t.Skip("GATEWAY_XDS names no snapshots")
 					case c.inPlace && !g.inPlace:
 						t.Skip("about in-place gateways")
 					case c.legacy && g.inPlace:
@@ -293,6 +304,9 @@ func (g *gatewayUnderTest) send(ctx context.Context, r request) (answer, error) 
 	}
 	for k, v := range r.headers {
 		req.Header.Set(k, v)
+	}
+	if r.method != http.MethodGet {
+		g.snapshots.Store(nil)
 	}
 	if r.method == http.MethodPut || r.method == http.MethodDelete {
 		g.mu.Lock()

@@ -39,8 +39,10 @@ const (
 type chain struct {
 	owner
 	// Upstream is the URL that the engine chooses where Envoy's route names none.
-	Upstream string          `json:"upstream"`
-	Policies json.RawMessage `json:"policies"`
+	Upstream string `json:"upstream"`
+	// BasePaths has the path of each upstream that a policy can select, by name.
+	BasePaths map[string]string `json:"basePaths,omitempty"`
+	Policies  json.RawMessage   `json:"policies"`
 }
 
 type owner struct {
@@ -64,6 +66,7 @@ type resource struct {
 	Upstream struct {
 		URL string `json:"url"`
 	} `json:"default_upstream"`
+	BasePaths map[string]string `json:"upstream_definition_paths"`
 
 	Subscriptions []json.RawMessage `json:"subscriptions"`
 	Keys          []json.RawMessage `json:"apiKeys"`
@@ -97,7 +100,7 @@ func (out *output) add(r resource) {
 	}
 	if r.Key != "" {
 		c := out.Chains[r.Key]
-		c.owner, c.Upstream = r.Owner, r.Upstream.URL
+		c.owner, c.Upstream, c.BasePaths = r.Owner, r.Upstream.URL, r.BasePaths
 		out.Chains[r.Key] = c
 	}
 	out.Subscriptions = append(out.Subscriptions, r.Subscriptions...)
