@@ -56,7 +56,8 @@ const (
 const (
 	// ReasonGatewayNearlyFull means 80 % of the limit or more.
 	ReasonGatewayNearlyFull xpv2.ConditionReason = "GatewayNearlyFull"
-	// ReasonGatewayFull means that changes and revocations no longer reach the router.
+	// ReasonGatewayFull means that changes and revocations no longer reach the router,
+	// or only by chance.
 	ReasonGatewayFull xpv2.ConditionReason = "GatewayFull"
 	// ReasonBelowLimit means that an earlier warning is over.
 	ReasonBelowLimit xpv2.ConditionReason = "BelowLimit"

@@ -18,7 +18,8 @@ limitations under the License.
 //
 // The gateway's controller sends its policy engine four snapshots, each in one gRPC message. The
 // engine keeps gRPC's limit of 4 MiB for a message, and a larger one ends the stream that all four
-// share. The sizes here were measured on gateway 1.2.0, and test/conformance checks them.
+// share. It then connects again and again, and gets another snapshot only if that happens to be sent
+// first. The sizes here were measured on gateway 1.2.0, and test/conformance checks them.
 package capacity
 
 import (
@@ -76,9 +77,9 @@ func (s Size) Warnings() []Warning {
 		w := Warning{Full: snapshot.bytes > Limit, Percent: snapshot.bytes / (Limit / 100), Remedy: snapshot.remedy}
 		switch {
 		case w.Full:
-			w.Problem = fmt.Sprintf("changes and revocations no longer reach the router: by estimate, the gateway's %s exceed the 4 MiB that its policy engine accepts", snapshot.content)
+			w.Problem = fmt.Sprintf("changes and revocations no longer reach the router, or only by chance: by estimate, the gateway's %s exceed the 4 MiB that its policy engine accepts", snapshot.content)
 		case w.Percent >= warnPercent:
-			w.Problem = fmt.Sprintf("by estimate, the gateway's %s take %d %% or more of the 4 MiB that its policy engine accepts; above that limit, changes and revocations will not reach the router", snapshot.content, warnPercent)
+			w.Problem = fmt.Sprintf("by estimate, the gateway's %s take %d %% or more of the 4 MiB that its policy engine accepts; above that limit, changes and revocations will not reach the router reliably", snapshot.content, warnPercent)
 		default:
 			continue
 		}
