@@ -37,12 +37,14 @@ import (
 func (g *Gateway) ObserveAPIKey(ctx context.Context, l ReadOptions, parent gateway.APIKeyParent, name string) (*gateway.APIKey, error) {
 	lists, ok := g.gate.caches.all()[apiKeyCollections{}].sharedList.(*apiKeyLists)
 	if !ok {
-		list := newAPIKeyList(parent)
+		list := newAPIKeyList(parent, func(observation.Existence) {})
 		return list.result(list.collection.getLive(ctx, g.Client, name))
 	}
 	endWait := beginWait(ctx)
 	defer endWait()
-	g.gate.pool.subscribers.subscribe(Subscriber{gateway.KindAPIKey, l.Subscriber}, g.gate.caches)
+	subscriber := Subscriber{gateway.KindAPIKey, l.Subscriber}
+	g.gate.pool.subscribers.subscribe(subscriber, g.gate.caches)
+	g.SetParents(subscriber, parent)
 	list, release := lists.acquire(l.Subscriber, parent)
 	defer release()
 	// A list from earlier in a burst may lack a key that a POST would overwrite.
@@ -64,8 +66,10 @@ type apiKeyList struct {
 	readers int
 }
 
-func newAPIKeyList(parent gateway.APIKeyParent) *apiKeyList {
+// newAPIKeyList returns a collection that calls report when a list shows that the parent went or came.
+func newAPIKeyList(parent gateway.APIKeyParent, report func(observation.Existence)) *apiKeyList {
 	l := &apiKeyList{}
+	var listed atomic.Bool
 	l.collection = collection[gateway.APIKey]{subscriber: gateway.KindAPIKey, size: capacity.OfAPIKey, source: func(c *gateway.Client) observation.Source[gateway.APIKey] {
 		return observation.Source[gateway.APIKey]{
 			List: func(ctx context.Context) ([]gateway.APIKey, error) {
@@ -73,7 +77,13 @@ func newAPIKeyList(parent gateway.APIKeyParent) *apiKeyList {
 				if r := gateway.ReasonOf(err); err != nil && r != gateway.ReasonMissingDependency && r != gateway.ReasonUnsafeID {
 					return nil, err
 				}
-				l.parentMissing.Store(gateway.AsError(err))
+				wasMissing := l.parentMissing.Swap(gateway.AsError(err)) != nil
+				switch first := !listed.Swap(true); {
+				case wasMissing && err == nil:
+					report(observation.Appeared)
+				case !wasMissing && err != nil && !first:
+					report(observation.Lost)
+				}
 				return keys, nil
 			},
 			ID: func(k *gateway.APIKey) string { return k.Name },
@@ -96,13 +106,13 @@ func (l *apiKeyList) result(key *gateway.APIKey, err error) (*gateway.APIKey, er
 // parent.
 type apiKeyCollections struct{}
 
-func (apiKeyCollections) newCache(c *gateway.Client, o observation.Options, enqueue EnqueueFunc) cache {
+func (apiKeyCollections) newCache(c *gateway.Client, o observation.Options, notify notifier) cache {
 	return cache{subscriber: gateway.KindAPIKey, sharedList: &apiKeyLists{
 		byParent: map[gateway.APIKeyParent]*apiKeyList{},
 		parents:  map[types.NamespacedName]gateway.APIKeyParent{},
 		newList: func(parent gateway.APIKeyParent) *apiKeyList {
-			l := newAPIKeyList(parent)
-			created := l.collection.newCache(c, o, enqueue)
+			l := newAPIKeyList(parent, func(change observation.Existence) { notify.parentChanged(parent, change, true) })
+			created := l.collection.newCache(c, o, notify)
 			l.cache, _ = created.sharedList.(*observation.Cache[gateway.APIKey])
 			l.size = created.size
 			return l
@@ -136,6 +146,15 @@ func (a *apiKeyLists) acquire(who types.NamespacedName, parent gateway.APIKeyPar
 		a.mu.Lock()
 		defer a.mu.Unlock()
 		l.readers--
+	}
+}
+
+// Invalidate makes the earlier reads of a managed resource's key stale.
+func (a *apiKeyLists) Invalidate(who types.NamespacedName) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if l := a.byParent[a.parents[who]]; l != nil {
+		l.cache.Invalidate(who)
 	}
 }
 

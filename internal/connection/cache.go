@@ -100,7 +100,14 @@ type collection[T any] struct {
 
 // A cacheable is a collection of any type of object.
 type cacheable interface {
-	newCache(c *gateway.Client, o observation.Options, enqueue EnqueueFunc) cache
+	newCache(c *gateway.Client, o observation.Options, notify notifier) cache
+}
+
+// A notifier passes on the changes that the caches of one gateway find.
+type notifier struct {
+	enqueue EnqueueFunc
+	// parentChanged is told that a parent went or came. byChild is true if a list of its children showed that.
+	parentChanged func(p Parent, change observation.Existence, byChild bool)
 }
 
 // A cache is one collection at one gateway.
@@ -115,13 +122,14 @@ type cache struct {
 // A sharedList is an observation.Cache of any type of object.
 type sharedList interface {
 	Writing(id string) (done func())
+	Invalidate(who types.NamespacedName)
 	Forget(who types.NamespacedName)
 	Refresh(ctx context.Context)
 	Age() (age time.Duration, ok bool)
 	Subscribers() int
 }
 
-func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, enqueue EnqueueFunc) cache {
+func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, notify notifier) cache {
 	source := c.source(client)
 	source.SameFailure = sameFailure
 	if source.Get != nil {
@@ -134,7 +142,12 @@ func (c *collection[T]) newCache(client *gateway.Client, o observation.Options, 
 		for i := range names {
 			names[i].Name = strings.TrimSuffix(names[i].Name, secondSuffix)
 		}
-		enqueue(c.subscriber, cause, names)
+		notify.enqueue(c.subscriber, cause, names)
+	}
+	if isParent(c.subscriber) && c.lookup == ownByID {
+		o.Existence = func(handle string, change observation.Existence) {
+			notify.parentChanged(Parent{Kind: c.subscriber, Handle: handle}, change, false)
+		}
 	}
 	var size *listSize
 	if c.size != nil {
@@ -214,16 +227,24 @@ func (c *collection[T]) getLive(ctx context.Context, client *gateway.Client, key
 // cacheSet contains the caches of one gateway. It is nil if caching is off.
 type cacheSet struct {
 	caches map[cacheable]cache
+	notify notifier
 	// settlesAt is when every managed resource has had the time to subscribe.
 	settlesAt time.Time
 }
 
 // newCacheSet creates all caches at once, since a cache that was created later would miss a write
 // in flight. A cache reads nothing until it has a subscriber.
-func newCacheSet(c *gateway.Client, interval time.Duration, now func() time.Time, enqueue EnqueueFunc) *cacheSet {
-	o := &cacheSet{caches: map[cacheable]cache{}, settlesAt: now().Add(interval)}
+func (p *Pool) newCacheSet(c *gateway.Client) *cacheSet {
+	o := &cacheSet{caches: map[cacheable]cache{}, settlesAt: p.o.Now().Add(p.o.DriftInterval)}
+	o.notify = notifier{enqueue: p.o.Enqueue, parentChanged: func(parent Parent, change observation.Existence, byChild bool) {
+		var listed *cacheSet
+		if byChild {
+			listed = o
+		}
+		p.parentChanged(parentKey{c.Endpoint(), parent}, change, byChild, listed)
+	}}
 	for _, declared := range collections {
-		o.caches[declared] = declared.newCache(c, observation.Options{Interval: interval, Clock: passiveClock(now)}, enqueue)
+		o.caches[declared] = declared.newCache(c, observation.Options{Interval: p.o.DriftInterval, Clock: passiveClock(p.o.Now)}, o.notify)
 	}
 	return o
 }
@@ -240,11 +261,33 @@ func (o *cacheSet) writing(call gateway.Call) (done func()) {
 	if call.ID != "" && call.Verb.Writes() {
 		for _, c := range o.all() {
 			if c.subscriber == call.Kind && c.lookup == ownByID {
-				return c.Writing(call.ID)
+				return o.afterWrite(call, c.Writing(call.ID))
 			}
 		}
 	}
 	return func() {}
+}
+
+// afterWrite adds the report of a parent's deletion, which no read follows. A failed deletion counts
+// too: its response may be lost, and the gateway deletes an LLM provider's keys before it refuses.
+func (o *cacheSet) afterWrite(call gateway.Call, done func()) func() {
+	if call.Verb != gateway.VerbDelete || !isParent(call.Kind) {
+		return done
+	}
+	return func() {
+		done()
+		o.notify.parentChanged(Parent{Kind: call.Kind, Handle: call.ID}, observation.Lost, false)
+	}
+}
+
+// invalidate makes the cached copies of a managed resource's own objects stale.
+func (o *cacheSet) invalidate(subscriber Subscriber) {
+	for _, c := range o.all() {
+		if c.subscriber == subscriber.Kind && c.lookup == ownByID {
+			c.Invalidate(subscriber.Name)
+			c.Invalidate(secondOf(subscriber.Name))
+		}
+	}
 }
 
 func (o *cacheSet) refresh(ctx context.Context) {

@@ -53,6 +53,7 @@ var restAPIs = &collection[ObservedRestAPI]{
 			// Each proof of absence costs a list, which every missing API would repeat per poll.
 			StaysAbsent: true,
 			Same:        sameAPI,
+			Replaced:    func(a, b *ObservedRestAPI) bool { return replaced(a.Status, b.Status) },
 		}
 	},
 }
@@ -148,6 +149,8 @@ func artifactCollection[S gateway.ArtifactSpec[S]](kind gateway.Kind, size func(
 				List: gateway.ArtifactsOf[S](c).List,
 				Get:  gateway.ArtifactsOf[S](c).Get,
 				ID:   func(a *gateway.Artifact[S]) string { return a.Metadata.Name },
+
+				Replaced: func(a, b *gateway.Artifact[S]) bool { return replaced(a.Status, b.Status) },
 			}
 		},
 	}

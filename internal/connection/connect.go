@@ -129,7 +129,7 @@ func (p *Pool) storeResult(e *entry, s settings, version string, m clientConfig,
 		g.gate = p.newGate(e, s, m, config)
 		g.Client = gateway.New(p.clientOptions(g.gate, s, m))
 		if p.o.DriftInterval > 0 {
-			g.gate.caches = newCacheSet(g.Client, p.o.DriftInterval, p.o.Now, p.o.Enqueue)
+			g.gate.caches = p.newCacheSet(g.Client)
 		}
 		if old != nil {
 			old.gate.transport.CloseIdleConnections()

@@ -84,6 +84,7 @@ type Pool struct {
 	endpoints map[gateway.Endpoint]*endpointState
 
 	subscribers subscribers
+	families    families
 }
 
 // entry is the pool's state for one provider config.

@@ -66,6 +66,13 @@ func (l *subscribers) move(subscriber Subscriber, to *cacheSet) {
 	}
 }
 
+// cachesOf returns the caches that a resource subscribes to, or nil.
+func (l *subscribers) cachesOf(subscriber Subscriber) *cacheSet {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.caches[subscriber]
+}
+
 // byKind returns the subscribers of a set of caches.
 func (l *subscribers) byKind(o *cacheSet) map[gateway.Kind][]types.NamespacedName {
 	l.mu.Lock()
@@ -99,4 +106,7 @@ func (p *Pool) IsSubscribed(subscriber Subscriber) bool {
 }
 
 // Unsubscribe unsubscribes a managed resource that was deleted.
-func (p *Pool) Unsubscribe(subscriber Subscriber) { p.subscribers.subscribe(subscriber, nil) }
+func (p *Pool) Unsubscribe(subscriber Subscriber) {
+	p.subscribers.subscribe(subscriber, nil)
+	p.families.set(subscriber)
+}

@@ -37,6 +37,8 @@ type entry[T any] struct {
 
 	// shown is true if the last result of a read, as opposed to a write, was the object.
 	shown bool
+	// reported is the state that reportExistence last saw.
+	reported state[T]
 
 	// listedSeq is the last list that contained the object, and missingSeq the last that did not.
 	listedSeq, missingSeq uint64

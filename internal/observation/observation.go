@@ -57,6 +57,9 @@ type Source[T any] struct {
 	// Same reports whether two objects are equal in the fields that subscribers use.
 	Same func(a, b *T) bool
 
+	// Replaced reports whether the second object was created after the first, which had its ID, was
+	// deleted. Only Options.Existence needs it.
+	Replaced func(a, b *T) bool
 	// SameFailure reports whether two errors have the same cause, even for different objects. If it
 	// is nil, all errors do.
 	SameFailure func(a, b error) bool
@@ -92,6 +95,9 @@ type Options struct {
 	// Notify notifies subscribers. It is called without locks held. It must not block, since callers
 	// of Get wait for it before they receive a list's result.
 	Notify func(c Cause, who []types.NamespacedName)
+	// Existence is told when a read shows that a subscriber's object came or went. It is called with
+	// the cache's lock held, and must not block. Optional.
+	Existence func(id string, change Existence)
 }
 
 // A Freshness says how fresh a read must be.
@@ -138,6 +144,8 @@ type Cache[T any] struct {
 	// due is when to list next. refreshAge is the age at which an object is read again.
 	due        time.Time
 	refreshAge time.Duration
+	// expiredSeq is the last call of Expire, and lastListSeq the last successful list.
+	expiredSeq, lastListSeq uint64
 
 	// failures counts consecutive failures, failure is the last error, and retryAt is the earliest
 	// time for a retry.

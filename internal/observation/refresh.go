@@ -57,7 +57,7 @@ func (r *Cache[T]) Refresh(ctx context.Context) {
 	case len(r.subscribers) == 0, now.Before(r.retryAt), ctx.Err() != nil:
 	case r.readsSingly():
 		r.refreshSingly(ctx)
-	case !now.Before(r.due):
+	case !now.Before(r.due), r.lastListSeq < r.expiredSeq:
 		// Subscribers learn of a failure through Notify.
 		_ = r.wait(ctx, r.list(ctx))
 	}
@@ -100,7 +100,7 @@ func (r *Cache[T]) storeList(l *request[T], items []T) {
 	}
 	r.failures, r.failure, r.retryAt = 0, nil, time.Time{}
 	r.refreshAge = r.nextRefreshAge()
-	r.due = l.began.Add(r.refreshAge)
+	r.due, r.lastListSeq = l.began.Add(r.refreshAge), l.seq
 	r.maxSingleReads, r.lastListAt = min(singleReadLimit, max(0, len(items)-1)/singleReadRatio), l.began
 	r.fullList = nil
 	if r.keepsFullList {
@@ -123,6 +123,7 @@ func (r *Cache[T]) markMissing(e *entry[T], seq uint64, began time.Time) {
 	if r.source.StaysAbsent && e.notFound != nil && r.unaffectedByWrites(e.id, e.seq) {
 		r.store(e, seq, began, nil, e.notFound)
 	}
+	r.reportExistence(e)
 }
 
 // refreshSingly reads the objects that are due, one by one. It stops at the first error other than
@@ -131,7 +132,7 @@ func (r *Cache[T]) markMissing(e *entry[T], seq uint64, began time.Time) {
 func (r *Cache[T]) refreshSingly(ctx context.Context) {
 	var due []*entry[T]
 	for _, e := range r.entries {
-		if e.failures > 0 || r.o.Clock.Since(e.began) >= r.refreshAge {
+		if e.failures > 0 || e.seq < r.expiredSeq || r.o.Clock.Since(e.began) >= r.refreshAge {
 			due = append(due, e)
 		}
 	}

@@ -181,4 +181,5 @@ func (r *Cache[T]) store(e *entry[T], seq uint64, began time.Time, value *T, not
 		e.value = clone(value)
 	}
 	e.seq, e.began, e.notFound = seq, began, notFound
+	r.reportExistence(e)
 }

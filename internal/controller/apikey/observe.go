@@ -73,6 +73,11 @@ func (e *external) plan(ctx context.Context, cr apiKey, l location) (s step, err
 		lifecycle.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", l.id).SetConditions(cr)
 		return s, nil
 	}
+	if at := &cr.Status.AtProvider; l.action == create && at.CreationStamp != nil {
+		// Status keeps the key's name, which records its owner. LlmProxies see that the key is gone.
+		at.CreationStamp = nil
+		conditions.Set(cr, xpv2.Unavailable().WithMessage("the key was deleted at the gateway"))
+	}
 	if s.value, err = e.readValue(ctx, cr, l); err != nil {
 		return s, err
 	}

@@ -45,8 +45,12 @@ func (e *external) Create(ctx context.Context, cr apiKey) (managed.ExternalCreat
 	}
 	switch {
 	case err == nil:
+		orphaned := e.Gateway.TakeOrphaned(connection.Subscriber{Kind: gateway.KindAPIKey, Name: e.Read.Subscriber})
 		if cr.Status.Deployed && cr.GetCondition(v1alpha1.TypeApplied).Reason != v1alpha1.ReasonExpired {
-			e.contests.Recreated(cr.UID, e.now())
+			if !orphaned {
+				// Otherwise the deletion counts against the parent's resource, or was the provider's own.
+				e.contests.Recreated(cr.UID, e.now())
+			}
 			e.Recorder.Event(cr, kind.Recreated(noun))
 		}
 		e.setBaseline(cr, s.id, s.record.IssuedAt)

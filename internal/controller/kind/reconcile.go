@@ -234,7 +234,7 @@ func (r *reconciler[T]) inputFingerprint(ctx context.Context, mg T) string {
 	a := mg.GetAnnotations()
 	overdue, _ := r.splitDue(mg, r.clock.Now())
 	fingerprint := []string{
-		fmt.Sprint(mg.GetGeneration(), overdue),
+		fmt.Sprint(mg.GetGeneration(), overdue, r.options.Gateways.ParentChanges(r.subscriber(client.ObjectKeyFromObject(mg)))),
 		a[meta.AnnotationKeyExternalName],
 		a[meta.AnnotationKeyReconcileRequestedAt],
 		a[meta.AnnotationKeyReconciliationPaused],

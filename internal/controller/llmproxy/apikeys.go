@@ -23,6 +23,7 @@ import (
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -59,9 +60,15 @@ func apiKeys() lifecycle.Reference[managed] {
 				return ""
 			}
 			at := key.Status.AtProvider
-			return fmt.Sprint(at.ID, at.ParentID, at.Endpoint, at.IssuedAt, secretOf(key), key.GetCondition(v1alpha1.TypeApplied).Reason)
+			return fmt.Sprint(at.ID, at.ParentID, at.Endpoint, at.IssuedAt, secretOf(key), isAbsent(key), key.GetCondition(v1alpha1.TypeApplied).Reason)
 		},
 	}
+}
+
+// isAbsent reports whether the gateway never had an ApiKey's key, or has lost it.
+func isAbsent(key *v1alpha1.ApiKey) bool {
+	at := key.Status.AtProvider
+	return at.ID == "" || at.CreationStamp == nil && key.GetCondition(xpv2.TypeReady).Status == corev1.ConditionFalse
 }
 
 // secretOf returns where an ApiKey has its value. The name is empty if it has none.
@@ -88,7 +95,7 @@ func (a adapter) authValue(ctx context.Context, mg managed, set *credentials.Set
 		return "", lifecycle.Problemf(v1alpha1.ReasonKeyMissing, "%s: there is no ApiKey %q in this namespace; create it, or name another", field, name)
 	case err != nil:
 		return "", errors.Wrapf(err, "cannot get ApiKey %q", name)
-	case at.ID == "":
+	case isAbsent(key):
 		return "", lifecycle.Problemf(v1alpha1.ReasonKeyMissing, "%s: ApiKey %q is not at the gateway; check its conditions", field, name)
 	case at.Endpoint != a.Target.Endpoint || at.ParentKind != v1alpha1.LlmProviderKind || at.ParentID != provider:
 		return "", lifecycle.Problemf(v1alpha1.ReasonRefused, "%s: ApiKey %q is not a key of the LLM provider %q on this gateway; name an ApiKey with that parent", field, name, provider)

@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	obs "github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 )
 
 // listAPI lists the subscriptions on an API. A missing API has none.
@@ -85,11 +86,16 @@ func (m *missingAPIs) add(api apiKey, now time.Time, poll time.Duration) {
 	m.m[api] = now
 }
 
-// has reports whether an API is missing, and whether the caller has to check that again.
-func (m *missingAPIs) has(api apiKey, now time.Time, maxAge time.Duration) (missing, check bool) {
+// has reports whether an API is missing, and whether the caller has to check that again. came is
+// when the provider last learnt that the API exists.
+func (m *missingAPIs) has(api apiKey, came, now time.Time, maxAge time.Duration) (missing, check bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	checked, ok := m.m[api]
+	if came.After(checked) {
+		delete(m.m, api)
+		return false, false
+	}
 	if !ok || now.Sub(checked) < maxAge {
 		return ok, false
 	}
@@ -109,7 +115,8 @@ func (e *external) noteMissingAPI(d desiredState, err error) error {
 	if !gateway.IsAPIMissing(err) {
 		return err
 	}
-	e.missing.add(apiKey{e.Gateway.Ref(), e.target.Endpoint, d.APIID}, e.now(), e.Options.PollInterval)
+	// The API may have come since the request was sent.
+	e.missing.add(apiKey{e.Gateway.Ref(), e.target.Endpoint, d.APIID}, e.began, e.Options.PollInterval)
 	return e.apiMissing(d)
 }
 
@@ -122,7 +129,7 @@ func (e *external) checkAPI(ctx context.Context, d desiredState) error {
 		maxAge = 0
 	}
 	key := apiKey{e.Gateway.Ref(), e.target.Endpoint, d.APIID}
-	missing, check := e.missing.has(key, e.now(), maxAge)
+	missing, check := e.missing.has(key, e.Gateway.ParentHistory(apiParent(d.APIID)).Came, e.now(), maxAge)
 	if !missing {
 		return nil
 	}
@@ -130,6 +137,7 @@ func (e *external) checkAPI(ctx context.Context, d desiredState) error {
 		_, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: d.APIID})
 		if err == nil {
 			e.missing.remove(key)
+			e.Gateway.ReportParent(apiParent(d.APIID), obs.Appeared)
 		}
 		if !gateway.IsAPIMissing(err) {
 			return err

@@ -73,6 +73,9 @@ type external struct {
 
 	target target.Target
 	memory *memory
+	// began is when the reconcile began, and parents are set by followAPI.
+	began   time.Time
+	parents []connection.Parent
 
 	// observation is set by Observe, and only read afterwards.
 	observation observation
@@ -84,7 +87,7 @@ func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, env
 	if err != nil {
 		return nil, err
 	}
-	return &external{controller: c, Environment: env, target: at, memory: c.memoryOf(cr)}, nil
+	return &external{controller: c, Environment: env, target: at, memory: c.memoryOf(cr), began: c.now()}, nil
 }
 
 // Disconnect does nothing: connections are shared.
@@ -174,6 +177,8 @@ type memory struct {
 
 	// created is the response to a create, until the Observe that confirms the create has used it.
 	created *gateway.Subscription
+	// createSent is when the last successful create was sent, or zero once its API went.
+	createSent time.Time
 
 	// deleted is true if the gateway acknowledged the delete.
 	deleted bool

@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	obs "github.com/crossplane-contrib/provider-apiplatform/internal/observation"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -95,7 +96,7 @@ func (e *external) reserveAndLock(cr *v1alpha1.Subscription, o observation) erro
 
 // post sends the create, and records its outcome.
 func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, o observation, t token, fingerprint string) error {
-	d := o.desired
+	d, sent := o.desired, e.now()
 	s, err := e.Gateway.CreateSubscription(ctx, gateway.SubscriptionCreate{
 		ExternalRefID:         o.attempt.RequestedID,
 		APIID:                 d.APIID,
@@ -114,6 +115,11 @@ func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, o observ
 		if !gateway.MayHaveBeenApplied(err) {
 			e.closeAttempt(cr, o)
 		}
+		if gateway.IsAPIMissing(err) && o.baseline != nil {
+			e.Gateway.ReportParent(apiParent(d.APIID), obs.Lost)
+		} else if gateway.IsAPIMissing(err) {
+			e.Gateway.ReportParent(apiParent(d.APIID), obs.Absent)
+		}
 		return e.noteMissingAPI(d, err)
 	case e.target.Unconfirmed(o.baseline, s.GatewayID):
 		return e.rollBack(ctx, cr, o, s)
@@ -126,7 +132,7 @@ func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, o observ
 	e.Gateway.CacheSubscription(e.Read, s)
 	e.locks.release(cr.GetUID(), e.now())
 	e.grace.Start(cr.GetUID(), e.now())
-	e.memory.created = s
+	e.memory.created, e.memory.createSent = s, sent
 	e.recordCreated(cr, o, s, d.fields(), v1alpha1.OriginCreated, &t)
 	return nil
 }
@@ -168,8 +174,16 @@ func (e *external) recordRecovered(cr *v1alpha1.Subscription, o observation, s *
 func (e *external) recordCreated(cr *v1alpha1.Subscription, o observation, s *gateway.Subscription, fields map[string]string, origin v1alpha1.Origin, t *token) {
 	b := record.Baseline{Fields: fields, PlanChoice: o.desired.Plan.Choice}
 	rotation := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	if o.rotationOpen && o.baseline == nil {
+		// tokenForCreate has handled the request, unless it had to keep the token.
+		rotation = cr.Status.AtProvider.HandledRotation
+	}
+	orphaned := e.Gateway.TakeOrphaned(e.subscriber())
 	if was := o.baseline; was != nil {
-		e.contests.Recreated(cr.GetUID(), e.now())
+		if !orphaned {
+			// Otherwise the deletion counts against the RestApi, or was the provider's own.
+			e.contests.Recreated(cr.GetUID(), e.now())
+		}
 		e.Recorder.Event(cr, kind.Recreated(describeRecreated(was.ID, s.ID)))
 		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDs
 		if was.ID != s.ID && replaceable(cr) {

@@ -42,5 +42,6 @@ limitations under the License.
 //
 // The files that are no phase serve several: owners.go ranks the resources that want the same
 // subscription, token.go reads the token, publish.go writes the connection Secret, status.go
-// writes status, retry.go ends a blocked back-off early, and preview.go serves the plugin's diff.
+// writes status, parent.go follows the API, rotation_request.go knows which rotate-token is
+// handled, retry.go ends a blocked back-off early, and preview.go serves the plugin's diff.
 package subscription

@@ -43,6 +43,8 @@ type inputs struct {
 
 	// rotationDue is true if the schedule asks for a new generated token now.
 	rotationDue bool
+	// rotationOpen is true if there is no status, and the connection Secret shows an unhandled rotate-token.
+	rotationOpen bool
 
 	// refusal says why a new token or plan does not get the replacement that it needs.
 	refusal *lifecycle.Problem
@@ -111,6 +113,10 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 		return nil, err
 	}
 	e.memory.plan = in.desired.Plan.ID
+	e.followAPI(cr, in)
+	if in.rotationOpen, err = e.restoreHandledRotation(ctx, cr); err != nil && !in.desired.revokes() {
+		return nil, err
+	}
 
 	var keepToken bool
 	if in.baseline == nil {

@@ -21,6 +21,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -70,7 +71,13 @@ func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in 
 		return created, nil
 	}
 
-	opts, lagging := e.Read, e.readLag(cr, b)
+	opts := e.Read
+	if sent := e.memory.createSent; !sent.IsZero() && e.apiWentSince(sent) {
+		// The cache may have the create's response from after that.
+		opts, e.memory.createSent = opts.Live(), time.Time{}
+		e.grace.End(cr.GetUID())
+	}
+	lagging := e.readLag(cr, b)
 	lastReadFailed := cr.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionTrue
 	if lagging != nil && lastReadFailed {
 		// The cache may have that read's 404.

@@ -71,7 +71,8 @@ func (e *external) prepareCreate(ctx context.Context, cr *v1alpha1.Subscription,
 	if c.lockFreeAt, err = e.awaitLock(ctx, cr, in.desired); err != nil {
 		return nil, err
 	}
-	t, err := e.tokenForCreate(ctx, cr, in, keepToken)
+	// A first create that is still pending may yet take effect, with the published token.
+	t, err := e.tokenForCreate(ctx, cr, in, keepToken || in.baseline == nil && c.earlierPending)
 	if err != nil {
 		return nil, err
 	}

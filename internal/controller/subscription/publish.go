@@ -172,7 +172,7 @@ func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscript
 	}
 	change := connectionsecret.Change{Data: details}
 	if !issuedAt.IsZero() {
-		change.Annotations = map[string]string{v1alpha1.AnnotationTokenIssuedAt: issuedAt.UTC().Format(time.RFC3339Nano)}
+		change.Annotations = issueAnnotations(cr, issuedAt)
 	}
 	s, err := connectionsecret.Write(ctx, kube, cr, v1alpha1.SubscriptionGroupVersionKind, was, change)
 	return before, versionOf(s, keyToken), err

@@ -20,6 +20,9 @@ import (
 	"context"
 	"fmt"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
@@ -43,7 +46,12 @@ func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription,
 	if !e.Policies.ShouldCreate() && !e.confirmedByStatus(cr, b) {
 		return false, nil, unproven()
 	}
-	conditions.Set(cr, tokenUnsure(fmt.Sprintf("subscription %q was deleted on the gateway", b.ID)))
+	deleted := fmt.Sprintf("subscription %q was deleted on the gateway", b.ID)
+	conditions.Set(cr, tokenUnsure(deleted))
+	if cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
+		// A failed request or a wait on the way to the create leaves Ready as it is.
+		conditions.Set(cr, xpv2.Unavailable().WithMessage(deleted))
+	}
 	if err := at.Identify(ctx, e.Gateway, b.GatewayID); err != nil {
 		return false, nil, err
 	}

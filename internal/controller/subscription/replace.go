@@ -188,7 +188,7 @@ func (e *external) readSecond(ctx context.Context, cr *v1alpha1.Subscription, b 
 	}
 	s, err := e.Gateway.ObserveSubscription(ctx, opts, state.SecondID)
 	switch {
-	case gateway.IsAbsent(err) && state.SecondCreationStamp == nil:
+	case gateway.IsAbsent(err) && state.SecondCreationStamp == nil && !e.apiWentSince(state.Since.Time):
 		// No read has shown the subscription yet, so the 404 may be read lag.
 		return nil, kind.AwaitFirstRead(state.Since.Time, e.now())
 	case err != nil:

@@ -47,7 +47,7 @@ const (
 // reportLive writes a subscription that was read into status.
 func (e *external) reportLive(ctx context.Context, cr *v1alpha1.Subscription, in inputs, s *gateway.Subscription) {
 	at := &cr.Status.AtProvider
-	if at.ID == "" {
+	if at.ID == "" && !in.rotationOpen {
 		// Only a change of the annotation requests a rotation, not an initial or restored value.
 		at.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	}

@@ -99,12 +99,6 @@ func generatesToken(cr *v1alpha1.Subscription) bool {
 // generate returns a token that cannot be guessed.
 func generate() gateway.Secret { return gateway.Secret(rand.Text() + rand.Text()) }
 
-// rotationRequested reports whether the rotate-token annotation has a value that was not handled.
-func rotationRequested(cr *v1alpha1.Subscription) bool {
-	requested := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
-	return requested != "" && cr.Status.AtProvider.ID != "" && requested != cr.Status.AtProvider.HandledRotation
-}
-
 // createToken returns the version of the Secret whose token the last create sent, or nil.
 func createToken(cr *v1alpha1.Subscription) *v1alpha1.TokenVersion {
 	v := &v1alpha1.TokenVersion{}
