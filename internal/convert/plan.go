@@ -38,8 +38,7 @@ func Plan(p v1alpha1.SubscriptionPlanParameters) gateway.SubscriptionPlanWrite {
 		w.ThrottleLimitUnit = string(*p.ThrottleLimitUnit)
 	}
 	if p.ExpiryTime != nil {
-		t := p.ExpiryTime.Time
-		w.ExpiryTime = &t
+		w.ExpiryTime = new(gateway.ClampTime(p.ExpiryTime.Time))
 	}
 	if p.Status != nil {
 		w.Status = string(*p.Status)
@@ -100,7 +99,7 @@ func compareLimits(p v1alpha1.SubscriptionPlanParameters, observed *gateway.Subs
 			differs = append(differs, "throttleLimitUnit")
 		}
 	}
-	if p.ExpiryTime != nil && (observed.ExpiryTime == nil || !sameInstant(p.ExpiryTime.Time, *observed.ExpiryTime)) {
+	if p.ExpiryTime != nil && (observed.ExpiryTime == nil || !sameInstant(gateway.ClampTime(p.ExpiryTime.Time), *observed.ExpiryTime)) {
 		differs = append(differs, fieldExpiry)
 	}
 	return differs

@@ -298,7 +298,7 @@ func parseTime(src any) (time.Time, bool) {
 		"2006-01-02 15:04:05.999999999",
 	} {
 		if t, err := time.Parse(layout, strings.TrimSpace(s)); err == nil {
-			return t.UTC(), true
+			return ClampTime(t), true
 		}
 	}
 	return time.Time{}, false
