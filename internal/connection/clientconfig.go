@@ -271,12 +271,15 @@ func parseBundle(bundle string) (*x509.CertPool, error) {
 		if block == nil {
 			break
 		}
+		if err := savedtext.PKCS7(block); err != nil {
+			return nil, err
+		}
 		if block.Type != "CERTIFICATE" {
 			return nil, errors.Errorf("it contains a block of type %q", block.Type)
 		}
-		cert, err := x509.ParseCertificate(block.Bytes)
+		cert, err := savedtext.Certificate(block.Bytes)
 		if err != nil {
-			return nil, errors.Errorf("certificate number %d cannot be read", certificates+1)
+			return nil, errors.Errorf("certificate number %d %v", certificates+1, err)
 		}
 		pool.AddCert(cert)
 		certificates++

@@ -382,7 +382,7 @@ func TestConfigErrors(t *testing.T) {
 		"NotACertificate": {
 			"A block must be what it says.",
 			[]client.Object{config(end, inline("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n")), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: certificate number 1 cannot be read`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: certificate number 1 is not a valid X.509 certificate; export the certificate again`, ProblemInvalid,
 		},
 		"EmptySecretBundle": {
 			"So it is from a Secret.",

@@ -17,6 +17,7 @@ limitations under the License.
 package convert
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"crypto/x509"
 	"encoding/pem"
@@ -48,13 +49,16 @@ func ParseBundle(raw string) (Bundle, error) {
 		return nil, err
 	}
 	var b Bundle
+	noCertificate := errors.New("it has no certificate; give PEM text with a line -----BEGIN CERTIFICATE-----")
 	for block, rest := pem.Decode([]byte(text)); block != nil; block, rest = pem.Decode(rest) {
+		pkcs7 := savedtext.PKCS7(block)
 		if block.Type != pemCertificate {
+			noCertificate = cmp.Or(pkcs7, noCertificate)
 			continue
 		}
-		c, err := x509.ParseCertificate(block.Bytes)
+		c, err := savedtext.Certificate(block.Bytes)
 		if err != nil {
-			return nil, fmt.Errorf("its CERTIFICATE block number %d is not a valid X.509 certificate; export the certificate again", len(b)+1)
+			return nil, cmp.Or(pkcs7, fmt.Errorf("its CERTIFICATE block number %d %w", len(b)+1, err))
 		}
 		b = append(b, c)
 	}
@@ -63,7 +67,7 @@ func ParseBundle(raw string) (Bundle, error) {
 		return nil, errors.New("it has a certificate that is cut off, damaged or not in a plain CERTIFICATE block; export the certificate again with openssl x509")
 	}
 	if len(b) == 0 {
-		return nil, errors.New("it has no certificate; give PEM text with a line -----BEGIN CERTIFICATE-----")
+		return nil, noCertificate
 	}
 	return b, nil
 }
@@ -89,6 +93,18 @@ func (b Bundle) Expiry(now time.Time) (notAfter time.Time, expired int) {
 	}
 	slices.SortFunc(ends, time.Time.Compare)
 	return ends[min(expired, len(ends)-1)].UTC(), expired
+}
+
+// Start returns when the next certificate becomes valid, and the number of those that are not valid yet.
+func (b Bundle) Start(now time.Time) (notBefore time.Time, early int) {
+	for _, c := range b {
+		if c.NotBefore.After(now) && c.NotAfter.After(now) {
+			if early++; early == 1 || c.NotBefore.Before(notBefore) {
+				notBefore = c.NotBefore.UTC()
+			}
+		}
+	}
+	return notBefore, early
 }
 
 // Resembles reports whether everything that the gateway shows of a bundle matches b.

@@ -47,6 +47,11 @@ func TestParseBundle(t *testing.T) {
 		"StartCutOff":   {text: one[100:] + two, problem: "cut off"},
 		"Damaged":       {text: strings.Replace(one, "M", "!", 1) + two, problem: "damaged"},
 		"Trusted":       {text: strings.ReplaceAll(one, "CERTIFICATE", "TRUSTED CERTIFICATE") + two, problem: "plain CERTIFICATE block"},
+		"PKCS7":         {text: certtest.PKCS7("one", "PKCS7"), problem: "openssl pkcs7 -print_certs"},
+		"PKCS7Windows":  {text: certtest.PKCS7("one", "CERTIFICATE"), problem: "openssl pkcs7 -print_certs"},
+		"PKCS7AsCMS":    {text: certtest.PKCS7("one", "CMS"), problem: "replace CMS by PKCS7"},
+		"PKCS7Binary":   {text: certtest.PKCS7("one", ""), problem: "openssl pkcs7 -inform der -print_certs"},
+		"Negative":      {text: one + certtest.NegativeSerial("two"), problem: "number 2 has a negative serial number"},
 		"KeyInDisguise": {text: one + strings.ReplaceAll(key, "PRIVATE KEY", "CERTIFICATE"), problem: "block number 2"},
 	}
 	for name, tc := range cases {

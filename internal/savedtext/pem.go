@@ -36,6 +36,9 @@ var (
 // PEM returns certificates or a private key in the form that encoding/pem reads without skipping
 // a block. It does not check the blocks.
 func PEM(raw string) (string, error) {
+	if isPKCS7(raw) {
+		return "", errors.New("it is binary PKCS #7; convert it with openssl pkcs7 -inform der -print_certs")
+	}
 	if isDER(raw) {
 		return "", errors.New("it is binary DER or PKCS #12; convert it with openssl x509 -inform der, openssl pkey -inform der or openssl pkcs12 -nodes")
 	}

@@ -18,10 +18,12 @@ limitations under the License.
 package certtest
 
 import (
+	"bytes"
 	"crypto/ed25519"
 	"crypto/sha256"
 	"crypto/x509"
 	"crypto/x509/pkix"
+	"encoding/asn1"
 	"encoding/pem"
 	"math/big"
 	"time"
@@ -34,15 +36,49 @@ func CA(name string) string {
 
 // Until returns a self-signed certificate as PEM. The same arguments give the same bytes.
 func Until(name string, notAfter time.Time) string {
+	return Between(name, time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC), notAfter)
+}
+
+// Between is Until with a start of validity.
+func Between(name string, notBefore, notAfter time.Time) string {
 	key := keyOf(name)
 	template := &x509.Certificate{
 		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: name}, SubjectKeyId: []byte{1},
-		NotBefore: time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC), NotAfter: notAfter,
+		NotBefore: notBefore, NotAfter: notAfter,
 		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
 	}
 	// Ed25519 signs without randomness.
 	der, err := x509.CreateCertificate(nil, template, template, key.Public(), key)
 	return encode("CERTIFICATE", der, err)
+}
+
+// NegativeSerial is CA with the serial number -1, which crypto/x509 does not issue. Its signature is wrong.
+func NegativeSerial(name string) string {
+	block, _ := pem.Decode([]byte(CA(name)))
+	const version = "\xa0\x03\x02\x01\x02"
+	return encode(block.Type, bytes.Replace(block.Bytes, []byte(version+"\x02\x01\x01"), []byte(version+"\x02\x01\xff"), 1), nil)
+}
+
+// PKCS7 returns a PKCS #7 file with the certificate of CA: PEM with a block type, or else DER.
+func PKCS7(name, blockType string) string {
+	block, _ := pem.Decode([]byte(CA(name)))
+	type signedData struct {
+		Version      int
+		Digests      []int `asn1:"set"`
+		Content      struct{ Type asn1.ObjectIdentifier }
+		Certificates []asn1.RawValue `asn1:"tag:0"`
+		Signers      []int           `asn1:"set"`
+	}
+	data := signedData{Version: 1, Certificates: []asn1.RawValue{{FullBytes: block.Bytes}}}
+	data.Content.Type = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 7, 1}
+	der, err := asn1.Marshal(struct {
+		Type asn1.ObjectIdentifier
+		Data signedData `asn1:"explicit,tag:0"`
+	}{asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 7, 2}, data})
+	if err == nil && blockType == "" {
+		return string(der)
+	}
+	return encode(blockType, der, err)
 }
 
 // Key returns the private key of the certificates with a name, as PEM.

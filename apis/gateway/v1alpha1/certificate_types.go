@@ -28,6 +28,7 @@ const (
 	ReasonCertificateMissing       xpv2.ConditionReason = "CertificateMissing"
 	ReasonCertificateSourceMissing xpv2.ConditionReason = "CertificateSourceMissing"
 	ReasonCertificateExpired       xpv2.ConditionReason = "CertificateExpired"
+	ReasonCertificateNotYetValid   xpv2.ConditionReason = "CertificateNotYetValid"
 )
 
 // DefaultCertificateKey is the key under which cert-manager stores a CA.

@@ -343,6 +343,25 @@ func TestExpiry(t *testing.T) {
 	w.has(bundle)
 }
 
+// contract: X4
+func TestNotYetValid(t *testing.T) {
+	w := newWorld(t)
+	start := w.Now().Add(10 * time.Second)
+	early, expired := certtest.Between("early", start, start.Add(time.Hour)), certtest.Until("expired", w.Now())
+	mg := w.add("a", first+early)
+	if note := w.ready(mg).GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(note, "1 certificate whose validity has not begun") {
+		t.Errorf("the note is %q", note)
+	}
+	for _, bundle := range []string{early, expired + early} {
+		w.Edit(mg, with(bundle))
+		w.reports(mg, v1alpha1.ReasonCertificateNotYetValid, "valid before "+start.Format(time.RFC3339))
+		w.has(first + early)
+	}
+	w.Advance(10 * time.Second)
+	w.ready(mg)
+	w.has(expired + early)
+}
+
 // contract: X6
 func TestImport(t *testing.T) {
 	w := newWorld(t)

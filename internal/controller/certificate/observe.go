@@ -21,6 +21,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -259,11 +260,18 @@ func (e *external) compare(mg certificate, f facts, bundles []gateway.Certificat
 }
 
 func (e *external) reportApplied(mg certificate, f facts) {
-	note := ""
+	var invalid []string
 	if f.desired != nil {
 		if _, expired := f.desired.Expiry(e.now()); expired > 0 {
-			note = fmt.Sprintf("the bundle contains %s; the others are valid", conditions.Count(expired, "expired certificate"))
+			invalid = append(invalid, conditions.Count(expired, "expired certificate"))
 		}
+		if _, early := f.desired.Start(e.now()); early > 0 {
+			invalid = append(invalid, conditions.Count(early, "certificate")+" whose validity has not begun")
+		}
+	}
+	note := ""
+	if len(invalid) > 0 {
+		note = fmt.Sprintf("the bundle contains %s; the others are valid", strings.Join(invalid, " and "))
 	}
 	conditions.Set(mg, conditions.Applied(note), xpv2.Available())
 }

@@ -34,7 +34,7 @@ import (
 )
 
 // desiredBundle returns the certificates that the spec names, or nil if it names none. A bundle
-// that has expired is returned together with the problem.
+// that has no valid certificate is returned together with the problem.
 func desiredBundle(ctx context.Context, kube client.Reader, mg certificate, now time.Time) (convert.Bundle, error) {
 	var field, text string
 	var err error
@@ -55,7 +55,13 @@ func desiredBundle(ctx context.Context, kube client.Reader, mg certificate, now 
 	if err != nil {
 		return nil, lifecycle.Problemf(v1alpha1.ReasonRefused, "cannot use %s: %v", field, err)
 	}
-	if notAfter, expired := b.Expiry(now); expired == len(b) {
+	notAfter, expired := b.Expiry(now)
+	if notBefore, early := b.Start(now); early > 0 && early+expired == len(b) {
+		p := lifecycle.Problemf(v1alpha1.ReasonCertificateNotYetValid, "no certificate in %s is valid before %s, so the bundle is not sent until then; wait, or add a certificate that is valid now", field, notBefore.Format(time.RFC3339))
+		p.RetryWithin = notBefore.Sub(now)
+		return b, p
+	}
+	if expired == len(b) {
 		return b, lifecycle.Problemf(v1alpha1.ReasonCertificateExpired, "the certificate in %s expired at %s; give a certificate that is still valid", field, notAfter.Format(time.RFC3339))
 	}
 	return b, nil
