@@ -26,9 +26,14 @@ import (
 
 const (
 	// eventsPerPoll leaves a margin below the 100 events that a poll of the gateway delivers at most.
-	eventsPerPoll = 90
+	// It delivers fewer if the gateway has not finished those of the last poll.
+	eventsPerPoll = 75
 
-	// rememberedEvents is at least eleven minutes of backlog at the gateway's default poll interval.
+	// minBatchTime bounds the rate at a shorter poll interval, which does not make the events cheaper:
+	// a busy gateway with 1,000 keys applied 24 to 30 events a second, at 3s and at 100ms.
+	minBatchTime = 3 * time.Second
+
+	// rememberedEvents is at least thirteen minutes of backlog at the gateway's default poll interval.
 	rememberedEvents = 20_000
 )
 
@@ -71,7 +76,7 @@ func decideBacklog(events []time.Time, now time.Time, poll time.Duration) time.D
 	var backlog time.Duration
 	for i, queued := range events {
 		furtherPolls := (len(events) - i - 1) / eventsPerPoll
-		backlog = max(backlog, time.Duration(furtherPolls)*poll-max(now.Sub(queued), 0))
+		backlog = max(backlog, time.Duration(furtherPolls)*max(poll, minBatchTime)-max(now.Sub(queued), 0))
 	}
 	return backlog
 }

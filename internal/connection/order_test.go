@@ -202,13 +202,13 @@ func TestDecideBacklog(t *testing.T) {
 		want   time.Duration
 	}{
 		"None":     {"An idle gateway has no backlog.", nil, 0},
-		"OneBatch": {"The next poll takes them all.", events(90, 0, 0), 0},
-		"OneMore":  {"The last event misses that poll.", events(91, 0, 0), 3 * time.Second},
-		"Burst":    {"Each batch takes a poll.", events(1000, 0, 0), 33 * time.Second},
-		"Draining": {"Polls since the burst have taken a part.", events(1000, 0, 10*time.Second), 23 * time.Second},
+		"OneBatch": {"The next poll takes them all.", events(75, 0, 0), 0},
+		"OneMore":  {"The last event misses that poll.", events(76, 0, 0), 3 * time.Second},
+		"Burst":    {"Each batch takes a poll.", events(1000, 0, 0), 39 * time.Second},
+		"Draining": {"Polls since the burst have taken a part.", events(1000, 0, 10*time.Second), 29 * time.Second},
 		"Drained":  {"Or all of it.", events(1000, 0, time.Minute), 0},
-		"Steady":   {"The router keeps up with 25 events a second.", events(10_000, 40*time.Millisecond, 0), 0},
-		"NoCredit": {"Idle polls do not serve a later burst.", slices.Concat(events(10, 0, time.Hour), events(1000, 0, 0)), 33 * time.Second},
+		"Steady":   {"The router keeps up with 20 events a second.", events(10_000, 50*time.Millisecond, 0), 0},
+		"NoCredit": {"Idle polls do not serve a later burst.", slices.Concat(events(10, 0, time.Hour), events(1000, 0, 0)), 39 * time.Second},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -216,6 +216,14 @@ func TestDecideBacklog(t *testing.T) {
 				t.Errorf("\n%s\n-want, +got:\n%s", tc.reason, diff)
 			}
 		})
+	}
+}
+
+func TestShortPollDoesNotShortenBacklog(t *testing.T) {
+	now := time.Now()
+	burst := slices.Repeat([]time.Time{now}, 1000)
+	if got, want := decideBacklog(burst, now, 100*time.Millisecond), decideBacklog(burst, now, 3*time.Second); got != want {
+		t.Errorf("the backlog is %s, want %s as at the default poll interval", got, want)
 	}
 }
 
@@ -237,7 +245,7 @@ func TestBacklogCountsEventsOfAllConfigs(t *testing.T) {
 		_ = twin.DeleteSubscription(t.Context(), "absent")
 		_ = twin.DeleteCertificate(t.Context(), "present")
 	}
-	if got := w.must(t).RouterBacklog(time.Second); got != time.Second {
+	if got := w.must(t).RouterBacklog(5 * time.Second); got != 5*time.Second {
 		t.Errorf("the backlog is %s, want one poll: only the accepted deletes of subscriptions have events", got)
 	}
 }

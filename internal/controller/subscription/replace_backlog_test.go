@@ -55,7 +55,7 @@ func TestReplacementWaitsForBacklog(t *testing.T) {
 			w.setToken("tok", otherToken)
 			w.reconcileThrice("s")
 			w.restart()
-			for range 20 {
+			for range 25 {
 				w.reconcileThrice("s")
 				w.wantWorking(true, w.published())
 				w.wait(time.Second)
