@@ -42,7 +42,7 @@ type config struct {
 	reuseCluster bool
 
 	// Numbers of objects.
-	n, nBcrypt, nLone, nAPIs, nWarmUp int
+	n, nBcrypt, nLone, nAPIs, nRouter, nWarmUp int
 	// Sizes of steady: the edits, and the subscriptions that drift in each of two ways.
 	edits, drifted int
 	// Sizes of hang: all gateways, and the edits in each quarter of the measurement.
@@ -57,6 +57,8 @@ type config struct {
 	quiet time.Duration
 	// hangTimeout is the request timeout of the gateway that hangs.
 	hangTimeout time.Duration
+	// eventPoll is the interval at which the gateway of router polls its events.
+	eventPoll time.Duration
 
 	gatewayURL, gatewayUser, gatewayPassword string
 
@@ -70,10 +72,10 @@ type config struct {
 
 func defaults() config {
 	return config{
-		runs: 1, seed: 1, n: 1000, nBcrypt: 200, nLone: 30, nAPIs: 500, nWarmUp: 10,
+		runs: 1, seed: 1, n: 1000, nBcrypt: 200, nLone: 30, nAPIs: 500, nRouter: 100, nWarmUp: 10,
 		edits: 500, drifted: 20, gateways: 10, hangEdits: 400, apiLists: 8,
 		poll: defaultPoll, apiPoll: 2 * time.Second, idle: time.Minute, quiet: 2 * time.Second, hangTimeout: 5 * time.Second,
-		log: io.Discard,
+		eventPoll: 3 * time.Second, log: io.Discard,
 	}
 }
 
@@ -82,12 +84,13 @@ func (c *config) shrink() {
 	c.n, c.nBcrypt, c.nAPIs = min(c.n, 150), min(c.nBcrypt, goalRequestsFrom), min(c.nAPIs, 50)
 	c.poll, c.idle = min(c.poll, 3*time.Second), min(c.idle, 6*time.Second)
 	c.nLone, c.nWarmUp, c.edits, c.drifted, c.gateways, c.hangEdits, c.apiLists = 10, 4, 50, 5, 3, 30, 4
+	c.nRouter, c.eventPoll = 20, time.Second
 	c.apiPoll, c.quiet, c.hangTimeout, c.reuseCluster = time.Second, time.Second, time.Second, true
 }
 
 func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	c := defaults()
-	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, lone, busy, steady, hang, restapis; * matches a part")
+	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, lone, busy, steady, router, hang, restapis; * matches a part")
 	burst := f.Bool("burst", false, "run only the bursts, and save no figures")
 	quick := f.Bool("quick", false, "use small numbers, and save no figures")
 	f.IntVar(&c.runs, "runs", c.runs, "runs of each scenario; the median is reported")

@@ -31,6 +31,7 @@ const (
 	goalLone            = 1.2 // times a bare edit and PUT
 	goalSuspension      = 500 // ms
 	goalHang            = 1.2 // times the p99 while all gateways answer
+	goalRouter          = 1.1 // times the gateway's event poll, at p99
 	goalGrowth          = 1.2 // times the cost per API at a tenth of the APIs
 	goalIdleRequests    = 10  // per minute, at the default poll interval
 	goalIdleCPU         = 2   // percent of a core, at the default poll interval

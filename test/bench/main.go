@@ -48,6 +48,7 @@ limitations under the License.
 //     older subscriptions are suspended.
 //   - steady: with N subscriptions, the latency of edits, idle cost, memory, a restart, and the
 //     correction of drift that happens just after a poll, which is the worst case.
+//   - router: the time from a revocation until the router refuses the token, at an idle gateway.
 //   - hang: the latency of edits at nine gateways, with and without a tenth gateway hanging.
 //   - restapis: creation and idle cost per RestApi of 100 operations, at two sizes.
 //

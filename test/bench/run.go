@@ -62,6 +62,7 @@ func allScenarios(c config) []scenario {
 		{"lone", c.nLone, legacyBcrypt, runLone},
 		{"busy", c.n, inPlace, runBusy},
 		{"steady", c.n, inPlace, runSteady},
+		{"router", c.nRouter, gatewayOptions{generation: emulator.Legacy, eventPoll: c.eventPoll}, runRouter},
 		{"hang", c.n, inPlace, runHang},
 		{"restapis", c.nAPIs, inPlace, runRestAPIs},
 	}

@@ -36,6 +36,7 @@ func TestSmoke(t *testing.T) {
 	c.n, c.nBcrypt, c.nLone, c.nAPIs, c.nWarmUp = 10, 2, 2, 10, 1
 	c.edits, c.gateways, c.hangEdits, c.apiLists = 6, 2, 3, 1
 	c.poll, c.idle, c.quiet = time.Second, time.Second, 100*time.Millisecond
+	c.nRouter, c.eventPoll = 2, 50*time.Millisecond
 	c.configPatch, c.outDir, c.log = `{"timeout":"20s"}`, t.TempDir(), t.Output()
 	t.Setenv(envStrict, "")
 	if err := run(t.Context(), c, t.Output()); err != nil {

@@ -47,6 +47,8 @@ const (
 type gatewayOptions struct {
 	generation emulator.Generation
 	bcrypt     bool
+	// eventPoll is zero if the router gets each change at once.
+	eventPoll time.Duration
 
 	url, user, password string
 }
@@ -97,7 +99,7 @@ func (t *tenant) emulate(ctx context.Context, o gatewayOptions) error {
 	}
 	// Set-up has its own user, which spares it the hash.
 	admin := emulator.User{Name: "admin", Password: t.password, Roles: roles}
-	t.emulator = emulator.New(emulator.Options{Generation: o.generation, GatewayID: t.namespace, Users: []emulator.User{user, admin}, JournalLimit: 100})
+	t.emulator = emulator.New(emulator.Options{Generation: o.generation, GatewayID: t.namespace, Users: []emulator.User{user, admin}, JournalLimit: 100, RouterPoll: o.eventPoll})
 	t.relay.next = t.emulator
 	direct, err := t.serve(ctx, t.emulator)
 	if err != nil {

@@ -28,7 +28,7 @@ import (
 const (
 	// users is the number of concurrent requests that apply, edit or delete objects.
 	users = 16
-	// tick is the interval at which conditions are checked. No latency depends on it.
+	// tick is the interval at which conditions are checked. Only the latencies of router depend on it.
 	tick = 20 * time.Millisecond
 )
 
