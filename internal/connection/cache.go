@@ -230,6 +230,7 @@ type cacheSet struct {
 	notify notifier
 	// settlesAt is when every managed resource has had the time to subscribe.
 	settlesAt time.Time
+	routes    *routeReader
 }
 
 // newCacheSet creates all caches at once, since a cache that was created later would miss a write
@@ -296,6 +297,7 @@ func (o *cacheSet) refresh(ctx context.Context) {
 		wg.Go(func() { c.Refresh(ctx) })
 	}
 	wg.Wait()
+	o.routes.refresh(ctx)
 }
 
 // ages returns the age of each kind's cache, if the cache has subscribers.
@@ -311,6 +313,9 @@ func (o *cacheSet) ages() map[gateway.Kind]time.Duration {
 
 // forget ends all subscriptions of a managed resource.
 func (o *cacheSet) forget(subscriber Subscriber) {
+	if o != nil {
+		o.routes.table.Forget(routeWatcher{subscriber, o.routes})
+	}
 	for _, c := range o.all() {
 		if c.subscriber == subscriber.Kind {
 			c.Forget(subscriber.Name)

@@ -128,8 +128,10 @@ func (p *Pool) storeResult(e *entry, s settings, version string, m clientConfig,
 	} else {
 		g.gate = p.newGate(e, s, m, config)
 		g.Client = gateway.New(p.clientOptions(g.gate, s, m))
+		g.gate.routes.client = g.Client
 		if p.o.DriftInterval > 0 {
 			g.gate.caches = p.newCacheSet(g.Client)
+			g.gate.caches.routes = g.gate.routes
 		}
 		if old != nil {
 			old.gate.transport.CloseIdleConnections()
@@ -154,7 +156,7 @@ func (p *Pool) storeResult(e *entry, s settings, version string, m clientConfig,
 func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config) *gate {
 	state, ok := p.endpoints[m.endpoint]
 	if !ok {
-		state = &endpointState{now: p.o.Now}
+		state = &endpointState{routes: newRouteTable(&p.o), now: p.o.Now}
 		p.endpoints[m.endpoint] = state
 	}
 	e.health.setEndpoint(m.endpoint.String())
@@ -164,6 +166,7 @@ func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config)
 		breaker:   &breaker{now: p.o.Now, random: p.o.Random},
 		limit:     newRequestLimit(m.maxConcurrent, timeout),
 		transport: transportFor(config),
+		routes:    newRouteReader(state.routes, &p.o),
 	}
 	if m.source == v1alpha1.CredentialsOAuth2ClientCredentials {
 		l.tokens = newTokenSource(m, tokenTransport(m, config), timeout, p.o.Now, p.o.Random)

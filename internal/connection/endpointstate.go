@@ -23,6 +23,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // Generation says which subscription features a gateway has.
@@ -49,7 +50,8 @@ func generationOf(g v1alpha1.GatewayGeneration) Generation {
 // endpointState is shared by all provider configs with the same endpoint: the order of writes,
 // their events, a pending Retry-After, and the gateway's ID and generation.
 type endpointState struct {
-	now func() time.Time
+	now    func() time.Time
+	routes *routing.Table[routeWatcher]
 
 	requests dispatcher
 	events   eventLog

@@ -132,6 +132,7 @@ type gate struct {
 	secretHint string
 	// caches is nil if caching is off.
 	caches *cacheSet
+	routes *routeReader
 	apiIDs apiIDs
 	// listed has the lists of subscriptions by filter, if Options.Snapshot is true.
 	listed sync.Map
@@ -165,6 +166,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 			"config", l.ref.String(), "kind", string(c.Kind), "verb", string(c.Verb), "id", c.ID)
 	}
 	endWrite := l.caches.writing(c)
+	storeRoutes := l.routes.observe(c)
 	began := l.pool.o.Now()
 	return func(o gateway.Outcome) {
 		defer release()
@@ -172,6 +174,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		l.pool.o.Called(c, o.Err, l.pool.o.Now().Sub(began))
 		endWrite()
 		l.endpoint.events.record(c, o.Err, l.pool.o.Now())
+		storeRoutes(o)
 		e := gateway.AsError(o.Err)
 		v, message := livenessOf(e)
 		if isListOrProbe(c) {

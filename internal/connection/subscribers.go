@@ -95,6 +95,9 @@ func (p *Pool) BeginRead(subscriber Subscriber) {
 		p.subscribers.pending = sets.New[Subscriber]()
 	}
 	p.subscribers.pending.Insert(subscriber)
+	if o := p.subscribers.caches[subscriber]; o != nil {
+		o.routes.table.StopWaiting(routeWatcher{subscriber, o.routes})
+	}
 }
 
 // IsSubscribed reports whether a managed resource has subscribed to its own object since the last

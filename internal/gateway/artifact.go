@@ -46,6 +46,7 @@ type ArtifactSpec[S any] interface {
 
 	versionedPayload
 	route() artifactRoute
+	routes() []Route
 }
 
 // An artifactRoute locates a kind of artifact in the management API.
@@ -57,6 +58,8 @@ type artifactRoute struct {
 // Summary holds the fields that all kinds of artifact have.
 type Summary struct {
 	DisplayName, Version, Context, DeploymentState string
+	// Vhost has the main hosts, or is empty for the gateway's default.
+	Vhost string
 	// UpstreamDefinitions is nil for an LLM proxy.
 	UpstreamDefinitions []UpstreamDefinition
 }
@@ -77,7 +80,7 @@ type Common struct {
 }
 
 func (c Common) summary(definitions []UpstreamDefinition) Summary {
-	return Summary{DisplayName: c.DisplayName, Version: c.Version, Context: c.Context, DeploymentState: c.DeploymentState, UpstreamDefinitions: definitions}
+	return Summary{DisplayName: c.DisplayName, Version: c.Version, Context: c.Context, DeploymentState: c.DeploymentState, Vhost: c.Vhost, UpstreamDefinitions: definitions}
 }
 
 // Types of Auth. An MCP proxy sends its header whatever the type.
@@ -160,6 +163,7 @@ func artifacts[S ArtifactSpec[S]]() resource[Artifact[S]] {
 		kind: r.kind, path: r.path, list: r.list,
 		id:          func(a *Artifact[S]) string { return a.Metadata.Name },
 		gatewayInfo: func(*Artifact[S]) Outcome { return Outcome{} },
+		routed:      RoutedOf[S],
 	}
 }
 

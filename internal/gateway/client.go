@@ -61,6 +61,8 @@ type Outcome struct {
 	GatewayID string
 	// Generation is unknown unless the response contained a subscription.
 	Generation Generation
+	// Routed returns the artifacts in the response. It is nil for other responses.
+	Routed func() []Routed
 }
 
 // A Gate allows or refuses each call, and receives its outcome.

@@ -35,6 +35,16 @@ type resource[T any] struct {
 	silentDelete bool
 	// gatewayInfo extracts the gateway's ID and generation from an object.
 	gatewayInfo func(*T) Outcome
+	// routed is set for artifacts.
+	routed func([]T) []Routed
+}
+
+// withRoutes adds the routes of a response's objects to its outcome.
+func (r resource[T]) withRoutes(o Outcome, objects ...T) Outcome {
+	if r.routed != nil {
+		o.Routed = func() []Routed { return r.routed(objects) }
+	}
+	return o
 }
 
 // payload is the body of a request.
@@ -57,7 +67,7 @@ func listAll[T any](ctx context.Context, c *Client, r resource[T], query url.Val
 	for i := 0; i < len(out) && info.GatewayID == ""; i++ {
 		info = r.gatewayInfo(&out[i])
 	}
-	return out, resp.finish(nil, info)
+	return out, resp.finish(nil, r.withRoutes(info, out...))
 }
 
 func getOne[T any](ctx context.Context, c *Client, r resource[T], id string) (*T, error) {
@@ -133,5 +143,5 @@ func decodeOne[T any](a *response, r resource[T], wantID *string) (*T, error) {
 	case wantID != nil && id != *wantID:
 		return nil, a.finish(errors.New("the answer is about a different object than the one requested"), Outcome{})
 	}
-	return out, a.finish(nil, r.gatewayInfo(out))
+	return out, a.finish(nil, r.withRoutes(r.gatewayInfo(out), *out))
 }

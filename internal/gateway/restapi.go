@@ -17,6 +17,7 @@ limitations under the License.
 package gateway
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -73,7 +74,10 @@ func (s RestAPISpec) ResolvedContext() string { return s.Summary().ResolvedConte
 
 // Summary implements ArtifactSpec.
 func (s RestAPISpec) Summary() Summary {
-	return Summary{DisplayName: s.DisplayName, Version: s.Version, Context: s.Context, DeploymentState: s.DeploymentState, UpstreamDefinitions: s.UpstreamDefinitions}
+	return Summary{
+		DisplayName: s.DisplayName, Version: s.Version, Context: s.Context, DeploymentState: s.DeploymentState,
+		Vhost: cmp.Or(s.Vhosts, &Vhosts{}).Main, UpstreamDefinitions: s.UpstreamDefinitions,
+	}
 }
 
 // WithVhost implements ArtifactSpec.

@@ -119,9 +119,8 @@ spec:
                     description: |-
                       Base path of all operations, for example /books or /books/$version. The gateway
                       replaces $version with the API's version. The path has at most 200 characters,
-                      starts with a slash and, unless it is the root, does not end with one. The
-                      gateway accepts two APIs with the same context, and it is then undefined which
-                      API serves a request.
+                      starts with a slash and, unless it is the root, does not end with one. Objects
+                      may share a context, but no route: a method, path and host.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -133,8 +132,8 @@ spec:
                   deploymentState:
                     description: |-
                       Whether the gateway serves the API. With undeployed, the gateway stops routing
-                      requests but keeps the API, its subscriptions and its API keys. If unset, the
-                      API is deployed.
+                      requests but keeps the API, its subscriptions and its API keys, under a private
+                      host, so that another object can have its routes. If unset, the API is deployed.
                     enum:
                     - deployed
                     - undeployed

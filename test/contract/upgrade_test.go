@@ -70,7 +70,7 @@ type correction struct {
 // corrections lists them by release. The changelog must name each.
 func corrections() map[string][]correction {
 	return map[string][]correction{
-		"64af1e2": {},
+		"64af1e2": {{emulator.RestAPIs, "undeployed-api"}, {emulator.LLMProviders, "undeployed-provider"}},
 	}
 }
 

@@ -160,6 +160,7 @@ var variable = []struct {
 	{"memory", regexp.MustCompile(`(token-memory=)(.+)`)},
 	{"gateway", regexp.MustCompile(`()(?:http://)?((?:127\.0\.0\.1|localhost):\d+)`)},
 	{"id", regexp.MustCompile(`()([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})`)},
+	{"host", regexp.MustCompile(`()([a-z2-7]{26}\.invalid)`)},
 	{"hash", regexp.MustCompile(`("conflict":")([^"]+)`)},
 }
 

@@ -68,7 +68,7 @@ type ArtifactParameters struct {
 	Resilience *Resilience `json:"resilience,omitempty"`
 
 	// Whether the gateway serves the object. With undeployed, the gateway keeps the object and
-	// its API keys, but routes no requests to it. If unset, the object is deployed.
+	// its API keys under a private host, and routes no requests to it. If unset, the object is deployed.
 	// +optional
 	DeploymentState *DeploymentState `json:"deploymentState,omitempty"`
 

@@ -71,6 +71,7 @@ const (
 	ReasonReplacing          xpv2.ConditionReason = "Replacing"
 	ReasonConflict           xpv2.ConditionReason = "Conflict"
 	ReasonImmutableField     xpv2.ConditionReason = "ImmutableField"
+	ReasonRouteConflict      xpv2.ConditionReason = "RouteConflict"
 	ReasonRefused            xpv2.ConditionReason = "Refused"
 	ReasonTokenSecretMissing xpv2.ConditionReason = "TokenSecretMissing"
 	ReasonPlanMissing        xpv2.ConditionReason = "PlanMissing"

@@ -336,9 +336,8 @@ type RestApiParameters struct { //nolint:revive // Named as the gateway names it
 
 	// Base path of all operations, for example /books or /books/$version. The gateway
 	// replaces $version with the API's version. The path has at most 200 characters,
-	// starts with a slash and, unless it is the root, does not end with one. The
-	// gateway accepts two APIs with the same context, and it is then undefined which
-	// API serves a request.
+	// starts with a slash and, unless it is the root, does not end with one. Objects
+	// may share a context, but no route: a method, path and host.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')`,message="context must begin with a slash, not end with one unless it is the root, and have at most 200 characters, for example /books"
@@ -395,8 +394,8 @@ type RestApiParameters struct { //nolint:revive // Named as the gateway names it
 	Operations []Operation `json:"operations"`
 
 	// Whether the gateway serves the API. With undeployed, the gateway stops routing
-	// requests but keeps the API, its subscriptions and its API keys. If unset, the
-	// API is deployed.
+	// requests but keeps the API, its subscriptions and its API keys, under a private
+	// host, so that another object can have its routes. If unset, the API is deployed.
 	// +optional
 	DeploymentState *DeploymentState `json:"deploymentState,omitempty"`
 

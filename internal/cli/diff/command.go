@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
@@ -84,7 +85,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 
 // mayNameAnOwner reports whether a result is a conflict of a kind whose objects carry the cluster's ID.
 func mayNameAnOwner(r Result) bool {
-	return r.Action == Conflict && r.Kind != string(gateway.KindSubscription) && r.Kind != string(gateway.KindSubscriptionPlan)
+	return r.Action == Conflict && r.Reason != string(v1alpha1.ReasonRouteConflict) && r.Kind != string(gateway.KindSubscription) && r.Kind != string(gateway.KindSubscriptionPlan)
 }
 
 func (c *Command) newPreview(ctx context.Context, env *command.Env, given []manifest) (*preview, error) {

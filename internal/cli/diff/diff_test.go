@@ -100,8 +100,20 @@ func TestWithoutCluster(t *testing.T) {
 		"HandleTaken":      {manifests: resourceYAML("RestApi", "books", "", apiSpec("books", "")), code: 1, stdout: []string{"RestApi default/books: conflict", "  "}},
 		"DisplayNameTaken": {manifests: resourceYAML("RestApi", "a", "", apiSpec("books", "")), code: 1, stdout: []string{"RestApi default/a: conflict", "  the object books at the gateway has the displayName"}},
 		"DisplayNameFreed": {
-			manifests: resourceYAML("RestApi", "a", "", apiSpec("books", "")) + resourceYAML("RestApi", "b", "books", strings.Replace(apiSpec("books", ""), "v1.0", "v0.9", 1)),
+			manifests: resourceYAML("RestApi", "a", "", strings.Replace(apiSpec("books", ""), "/books", "/new", 1)) + resourceYAML("RestApi", "b", "books", strings.Replace(apiSpec("books", ""), "v1.0", "v0.9", 1)),
 			code:      1, stdout: []string{"RestApi default/a: create", "RestApi default/b: update", `  spec.forProvider.version: "v1.0" -> "v0.9"`, "  " + ownerNote},
+		},
+		"RouteTaken": {
+			manifests: resourceYAML("RestApi", "a", "", strings.Replace(apiSpec("a", ""), "/a", "/books", 1)),
+			code:      1, stdout: []string{"RestApi default/a: conflict", `  RestApi "books" has the route GET /books/;`},
+		},
+		"RouteFreed": {
+			manifests: resourceYAML("RestApi", "a", "", strings.Replace(apiSpec("a", ""), "/a", "/books", 1)) + resourceYAML("RestApi", "b", "books", apiSpec("books", ", deploymentState: undeployed")),
+			code:      1, stdout: []string{"RestApi default/a: create", "RestApi default/b: update", "  spec.forProvider.deploymentState", "  it moves to a private host", "  " + ownerNote},
+		},
+		"SameRouteTwice": {
+			manifests: resourceYAML("RestApi", "a", "", apiSpec("a", "")) + resourceYAML("RestApi", "b", "", strings.Replace(apiSpec("b", ""), "/b,", "/a,", 1)),
+			code:      1, stdout: []string{"RestApi default/a: create", "RestApi default/b: conflict", `  RestApi "a" has the route GET /a/;`},
 		},
 		"SameHandleTwice": {
 			manifests: resourceYAML("RestApi", "a", "new", apiSpec("a", "")) + resourceYAML("RestApi", "b", "new", apiSpec("b", "")),

@@ -24,5 +24,6 @@ limitations under the License.
 //   - configs.go connects the controllers to the gateway that the user named.
 //   - preview.go calls the controllers of kinds.go, and outcome.go reads their decisions.
 //   - effects.go shows the predicted writes to the resources that depend on them.
+//   - routes.go finds the routes that would be shared after all writes.
 //   - changes.go masks values, and report.go prints.
 package diff

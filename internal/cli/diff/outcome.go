@@ -59,6 +59,9 @@ type subscriptionClient interface {
 // readOutcome turns a successful Observe into a result. It returns the problem that the controller
 // would report in place of a write, or after it.
 func (p *preview) readOutcome(ctx context.Context, it *item, o observed) error {
+	if e, ok := o.client.(lifecycle.Preview); ok {
+		it.handle = e.ObservedID()
+	}
 	applied, drifted := o.mg.GetCondition(v1alpha1.TypeApplied), o.mg.GetCondition(v1alpha1.TypeDrifted)
 	switch {
 	case !o.ResourceExists && o.policies.ShouldCreate():
@@ -153,7 +156,13 @@ func artifactOutcome[S gateway.ArtifactSpec[S]](ctx context.Context, p *preview,
 		if err != nil {
 			return err
 		}
-		it.addArtifactChanges(changes)
+		it.addArtifactChanges(withoutPrivateHosts(it, changes, desired.Spec.Summary().Vhost, observed.Spec.Summary().Vhost))
+	}
+	if it.Action != Unchanged {
+		it.routes = &routeChange{desired: desired.Routed()}
+		if observed != nil {
+			it.routes.observed = new(observed.Routed())
+		}
 	}
 	return planArtifact(ctx, p, it, desired, observed)
 }

@@ -81,6 +81,9 @@ type item struct {
 	connection *connection.Gateway
 	// unique are the values that the predicted write takes, and that only one object may have.
 	unique []uniqueValue
+	// handle is set for an artifact at the gateway, and routes for a write of an artifact.
+	handle string
+	routes *routeChange
 	// effect shows the predicted write to later stages. Optional.
 	effect func(ctx context.Context) error
 }
@@ -126,7 +129,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 	})
 	progress := p.env.Log.Progress("Comparing", len(p.items))
 	defer progress.End()
-	results, settled := make([]Result, 0, len(p.items)), 0
+	settled := 0
 	for i, it := range p.items {
 		if err := p.observe(ctx, it); err != nil {
 			p.explain(it, err)
@@ -136,18 +139,21 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 			continue
 		}
 		for ; settled <= i; settled++ {
-			done := p.items[settled]
-			if err := p.settle(ctx, done); err != nil {
+			if err := p.settle(ctx, p.items[settled]); err != nil {
 				return nil, err
-			}
-			if done.indirect {
-				done.note("it is not in the files, but reads a Secret or ConfigMap that they change")
-			}
-			if !done.indirect || done.Action != Unchanged {
-				results = append(results, done.Result)
 			}
 		}
 		p.showPlans()
+	}
+	p.checkRoutes(ctx)
+	results := make([]Result, 0, len(p.items))
+	for _, it := range p.items {
+		if it.indirect {
+			it.note("it is not in the files, but reads a Secret or ConfigMap that they change")
+		}
+		if !it.indirect || it.Action != Unchanged {
+			results = append(results, it.Result)
+		}
 	}
 	return results, ctx.Err()
 }
@@ -213,7 +219,7 @@ func (p *preview) leaveOutHiddenToken(ctx context.Context, it *item, mg managedR
 
 // explain records why a resource would not be applied, or could not be compared.
 func (p *preview) explain(it *item, err error) {
-	it.unique, it.effect = nil, nil
+	it.unique, it.effect, it.routes = nil, nil, nil
 	problem, isProblem := errors.AsType[*lifecycle.Problem](err)
 	valueMissing := []xpv2.ConditionReason{v1alpha1.ReasonValueSecretMissing, v1alpha1.ReasonTokenSecretMissing, v1alpha1.ReasonCertificateSourceMissing}
 	switch {
@@ -225,7 +231,7 @@ func (p *preview) explain(it *item, err error) {
 		it.Action = Unknown
 		it.note("there is no cluster to read its Secret or ConfigMap from; add that object to the files")
 		return
-	case problem.Reason == v1alpha1.ReasonConflict || problem.Reason == v1alpha1.ReasonAdoptionRefused:
+	case problem.Reason == v1alpha1.ReasonConflict || problem.Reason == v1alpha1.ReasonAdoptionRefused || problem.Reason == v1alpha1.ReasonRouteConflict:
 		it.Action, it.Reason = Conflict, string(problem.Reason)
 	default:
 		it.Action, it.Reason = Refused, string(problem.Reason)

@@ -19,8 +19,6 @@ package doctor
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 	"time"
 
@@ -169,41 +167,6 @@ func isDeployed[S gateway.ArtifactSpec[S]](a gateway.Artifact[S]) bool {
 		state = cmp.Or(a.Status.State, state)
 	}
 	return state != gateway.StateUndeployed
-}
-
-// routes has the artifacts under each host and context.
-type routes map[string][]Object
-
-func addRoutes[S gateway.ArtifactSpec[S]](r routes, kind gateway.Kind, all []gateway.Artifact[S], hosts func(S) string) {
-	for _, a := range all {
-		if !isDeployed(a) {
-			continue
-		}
-		for _, host := range slices.Compact(slices.Sorted(strings.SplitSeq(strings.ToLower(strings.ReplaceAll(hosts(a.Spec), " ", "")), ";"))) {
-			route := "/" + strings.Trim(a.Spec.Summary().ResolvedContext(), "/")
-			if host != "" && host != "*" { // The default host is *.
-				route += " on " + host
-			}
-			r[route] = append(r[route], Object{Kind: kind, Name: a.Metadata.Name, Parent: route})
-		}
-	}
-}
-
-func checkContexts(out findings, f *facts) {
-	out.needs(f, "some or all contexts", gateway.KindRestAPI, gateway.KindMCP, gateway.KindLLMProvider, gateway.KindLLMProxy)
-	r := routes{}
-	addRoutes(r, gateway.KindRestAPI, f.APIs, func(s gateway.RestAPISpec) string { return cmp.Or(s.Vhosts, &gateway.Vhosts{}).Main })
-	addRoutes(r, gateway.KindMCP, f.MCPs, func(s gateway.MCPSpec) string { return s.Vhost })
-	addRoutes(r, gateway.KindLLMProvider, f.Providers, func(s gateway.LLMProviderSpec) string { return s.Vhost })
-	addRoutes(r, gateway.KindLLMProxy, f.Proxies, func(s gateway.LLMProxySpec) string { return s.Vhost })
-	var shared []Object
-	for _, route := range slices.Sorted(maps.Keys(r)) {
-		if len(r[route]) > 1 {
-			shared = append(shared, r[route]...)
-		}
-	}
-	out.group(Error, "objects that share a context, so that a call can reach the wrong backend under the wrong policies",
-		"Give each its own context or virtual host, or undeploy all but one. A context with $version tells versions apart.", shared)
 }
 
 func checkExpiry(out findings, f *facts) {

@@ -18,7 +18,6 @@ package artifact
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -31,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/routes"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -67,7 +67,7 @@ func Define[M resource.ModernManaged, P any](d lifecycle.Definition[M], fields f
 }
 
 // An Adapter implements lifecycle.Adapter except for Desired and Get, and also lifecycle.Validator,
-// Diagnoser and NameChecker. S is the gateway's spec.
+// Diagnoser, NameChecker and RouteWatcher. S is the gateway's spec.
 type Adapter[M resource.ModernManaged, P any, S gateway.ArtifactSpec[S]] struct {
 	lifecycle.Env
 
@@ -80,6 +80,19 @@ type Adapter[M resource.ModernManaged, P any, S gateway.ArtifactSpec[S]] struct 
 
 func (a Adapter[M, P, S]) calls() gateway.Artifacts[S] {
 	return gateway.ArtifactsOf[S](a.Gateway.Client)
+}
+
+func (a Adapter[M, P, S]) routes() routes.Guard[S] {
+	var none M
+	return routes.Guard[S]{Env: a.Env, NameTaken: a.NameTaken(none)}
+}
+
+// RoutesChanged implements lifecycle.RouteWatcher.
+func (a Adapter[M, P, S]) RoutesChanged() bool { return a.routes().Changed() }
+
+// Overlap returns a problem if the object shares a route with another, for Assess.
+func (a Adapter[M, P, S]) Overlap(ctx context.Context, observed *gateway.Artifact[S]) *lifecycle.Problem {
+	return a.routes().Assess(ctx, observed)
 }
 
 // Identify implements lifecycle.Adapter.
@@ -119,9 +132,9 @@ func (a Adapter[M, P, S]) Delete(ctx context.Context, observed *gateway.Artifact
 	return a.calls().Delete(ctx, observed.Metadata.Name)
 }
 
-// Validate refuses an object that the provider config forbids, or that the gateway would not take or
-// not serve. It runs before the object's secrets are written.
-func (a Adapter[M, P, S]) Validate(mg M, desired gateway.ArtifactWrite[S], _ *gateway.Artifact[S]) error {
+// Validate refuses an object that the provider config forbids, that the gateway would not take or not
+// serve, or that would take another object's route. It runs before the object's secrets are written.
+func (a Adapter[M, P, S]) Validate(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) error {
 	if a.calls().Kind() != gateway.KindMCP && len(validation.IsDNS1123Subdomain(desired.Name)) > 0 {
 		return lifecycle.Problemf(v1alpha1.ReasonRefused, "the handle %q of an %s must have only lower-case letters, digits, hyphens and dots; change the annotation crossplane.io/external-name", desired.Name, a.Noun)
 	}
@@ -137,15 +150,15 @@ func (a Adapter[M, P, S]) Validate(mg M, desired gateway.ArtifactWrite[S], _ *ga
 			return &lifecycle.Problem{Reason: v1alpha1.ReasonRefused, Message: why}
 		}
 	}
-	return credentials.CheckExpressions(a.Env, mg, a.Fields(mg).ForProvider)
+	if err := credentials.CheckExpressions(a.Env, mg, a.Fields(mg).ForProvider); err != nil {
+		return err
+	}
+	return a.routes().Check(ctx, desired, observed)
 }
 
 // Diagnose finds out whether a write failed on a taken name. For an update, the gateway reports that
 // as 404 for an MCP proxy and as 500 for an LLM proxy.
 func (a Adapter[M, P, S]) Diagnose(ctx context.Context, mg M, observed *gateway.Artifact[S], err error) *lifecycle.Problem {
-	if p, ok := errors.AsType[*lifecycle.Problem](err); ok {
-		return p
-	}
 	if gateway.IsConflict(err) {
 		return a.NameTaken(mg)
 	}

@@ -18,7 +18,6 @@ package artifact
 
 import (
 	"context"
-	"crypto/rand"
 	"strings"
 	"time"
 
@@ -36,12 +35,22 @@ import (
 // trialOf returns the trial of a body. Its policies' params may name secrets, and cannot be left out
 // without the gateway refusing the policies, so the trial has a host name that nobody can guess.
 func trialOf[S gateway.ArtifactSpec[S]](w gateway.ArtifactWrite[S]) gateway.ArtifactWrite[S] {
-	w.Spec = w.Spec.WithAuth(func(string, *gateway.Auth) *gateway.Auth { return nil }).WithVhost(strings.ToLower(rand.Text()) + ".invalid")
+	w.Spec = w.Spec.WithAuth(func(string, *gateway.Auth) *gateway.Auth { return nil }).WithVhost(convert.NewPrivateHost())
 	return w
 }
 
-// Create creates the object, by way of a trial if it may hold a credential or is to be undeployed.
+// Create implements lifecycle.Adapter.
 func (a Adapter[M, P, S]) Create(ctx context.Context, desired gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
+	return a.routes().Write(desired, nil, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.create(ctx, w) })
+}
+
+// Update implements lifecycle.Adapter.
+func (a Adapter[M, P, S]) Update(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
+	return a.routes().Write(desired, observed, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.update(ctx, mg, w, observed) })
+}
+
+// create creates the object, by way of a trial if it may hold a credential or is to be undeployed.
+func (a Adapter[M, P, S]) create(ctx context.Context, desired gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
 	if !convert.MayHoldCredential(desired.Spec) && desired.Spec.Summary().DeploymentState != gateway.StateUndeployed {
 		return a.calls().Create(ctx, desired)
 	}
@@ -57,8 +66,8 @@ func (a Adapter[M, P, S]) Create(ctx context.Context, desired gateway.ArtifactWr
 	return trial, nil
 }
 
-// Update replaces the object, by way of a trial if it may hold a credential and gains a field.
-func (a Adapter[M, P, S]) Update(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
+// update replaces the object, by way of a trial if it may hold a credential and gains a field.
+func (a Adapter[M, P, S]) update(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
 	if !convert.MayHoldCredential(desired.Spec) || len(convert.MissingFields(desired.Spec, observed.Spec)) == 0 {
 		return a.put(ctx, desired, observed)
 	}

@@ -40,7 +40,7 @@ limitations under the License.
 //		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
 //	}
 //	set.Input("template", version) // Any object whose change needs an update of the artifact.
-//	return credentials.Attach(ctx, set, body, in.Observed)
+//	return credentials.Attach(ctx, set, body, in.Observed, a.Diff)
 //
 // For a Secret that the adapter has found itself, as for an apiKeyRef, call Set.AuthFromSecret in
 // place of Set.Auth. SecretNames does not know that Secret, so a lifecycle.Reference must enqueue the
@@ -55,6 +55,7 @@ limitations under the License.
 //
 //   - references.go finds the Secrets that a spec names, and value.go reads them.
 //   - set.go compares the inputs with the gateway, and subscribe.go notices changes there.
+//   - stage.go chooses their handles, so that a new value and an edit take effect together.
 //   - write.go writes and prunes a resource's secrets.
 //   - removal.go deletes a secret only if the gateway can start without it, for ManagedSecret too.
 package credentials

@@ -57,6 +57,8 @@ type Set struct {
 	// artifact at the gateway has.
 	own      map[string]*ownSecret
 	recorded convert.Inputs
+	// overwrites is true if Write changes a secret that the artifact at the gateway uses.
+	overwrites bool
 }
 
 // An ownSecret is a secret that only this resource uses.
@@ -142,8 +144,10 @@ func (s *Set) authValue(field, prefix, handle string) string {
 func (s *Set) Input(name, version string) { s.inputs.Objects[name] = version }
 
 // Attach compares the set with the gateway, and returns the desired state of an artifact with its
-// annotation and its secrets. Observed is nil before a create.
-func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (lifecycle.Desired[gateway.ArtifactWrite[S]], error) {
+// annotation and its secrets. Observed is nil before a create, and diff is the kind's comparison.
+func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway.ArtifactWrite[S], observed *gateway.Artifact[S],
+	diff func(gateway.ArtifactWrite[S], *gateway.Artifact[S]) ([]string, error),
+) (lifecycle.Desired[gateway.ArtifactWrite[S]], error) {
 	var desired lifecycle.Desired[gateway.ArtifactWrite[S]]
 	if observed != nil {
 		s.recorded = convert.ReadInputs(observed.Metadata.Annotations)
@@ -151,22 +155,32 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 	if s.err != nil {
 		return desired, s.err
 	}
-	// A resource that writes nothing needs neither the values nor the role to read secrets.
-	inputs := s.recorded
-	if s.writes() {
-		if err := s.observe(ctx); err != nil {
+	if !s.writes() {
+		// A resource that writes nothing needs neither the values nor the role to read secrets.
+		desired.State = withInputs(body, s.recorded)
+		return desired, nil
+	}
+	if err := s.observe(ctx); err != nil {
+		return desired, err
+	}
+	if observed != nil && s.env.Policies.ShouldUpdate() {
+		if err := stage(ctx, s, body, func(w gateway.ArtifactWrite[S]) ([]string, error) { return diff(w, observed) }); err != nil {
 			return desired, err
 		}
-		inputs, desired.Companions = s.inputs, s
 	}
+	body, inputs, err := resolve(s, body)
+	desired.State, desired.Companions = withInputs(body, inputs), s
+	return desired, err
+}
+
+func withInputs[S gateway.ArtifactSpec[S]](body gateway.ArtifactWrite[S], inputs convert.Inputs) gateway.ArtifactWrite[S] {
 	annotations := map[string]string{}
 	maps.Copy(annotations, body.Annotations)
 	if annotations[v1alpha1.AnnotationInputs] = inputs.String(); annotations[v1alpha1.AnnotationInputs] == "" {
 		delete(annotations, v1alpha1.AnnotationInputs)
 	}
 	body.Annotations = annotations
-	desired.State = body
-	return desired, nil
+	return body
 }
 
 func (s *Set) writes() bool { return s.env.Policies.ShouldCreate() || s.env.Policies.ShouldUpdate() }
@@ -179,21 +193,13 @@ func (s *Set) observe(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		s.own[s.handle(from.ref)] = &ownSecret{source: from, value: value}
+		s.own[s.handleInUse(s.handle(from.ref))] = &ownSecret{source: from, value: value}
 	}
 	slot := 0
 	for _, handle := range s.handles() {
-		own := s.own[handle]
-		observed, err := s.subscribe(ctx, slot, handle)
-		if err != nil {
-			return s.explain(own.field, err)
+		if err := s.observeOwn(ctx, slot, handle, s.recorded.Secrets[handle]); err != nil {
+			return err
 		}
-		if !s.mayWrite(observed) {
-			return lifecycle.Problemf(v1alpha1.ReasonConflict, "%s: the secret %q at the gateway has another owner; delete that secret, or name another Secret or key", own.field, handle)
-		}
-		own.observed = observed
-		own.revision, own.stale = decideRevision(observed, own.value.Secret, s.recorded.Secrets[handle])
-		s.inputs.Secrets[handle] = strconv.Itoa(own.revision)
 		slot++
 	}
 	for _, use := range s.managed {
@@ -206,6 +212,21 @@ func (s *Set) observe(ctx context.Context) error {
 		slot++
 	}
 	s.unsubscribeFrom(slot)
+	return nil
+}
+
+// observeOwn compares one of the resource's secrets with its value. Recorded is the artifact's revision.
+func (s *Set) observeOwn(ctx context.Context, slot int, handle, recorded string) error {
+	own := s.own[handle]
+	observed, err := s.subscribe(ctx, slot, handle)
+	if err != nil {
+		return s.explain(own.field, err)
+	}
+	if !s.mayWrite(observed) {
+		return lifecycle.Problemf(v1alpha1.ReasonConflict, "%s: the secret %q at the gateway has another owner; delete that secret, or name another Secret or key", own.field, handle)
+	}
+	own.observed = observed
+	own.revision, own.stale = decideRevision(observed, own.value.Secret, recorded)
 	return nil
 }
 

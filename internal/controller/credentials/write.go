@@ -45,6 +45,12 @@ func (s *Set) Write(ctx context.Context) (context.Context, error) {
 	if err := s.record(ctx, slices.Concat(s.handles(), s.listed(), slices.Collect(maps.Keys(s.recorded.Secrets)))); err != nil {
 		return ctx, err
 	}
+	if s.overwrites {
+		// The Secret was read live and the resource from the cache, which may lack an edit of the URL.
+		if err := kind.PatchMetadata(ctx, s.env.Kube, s.mg, map[string]any{"resourceVersion": s.mg.GetResourceVersion()}); err != nil {
+			return ctx, errors.Wrap(err, "cannot confirm that the spec is current")
+		}
+	}
 	var values []gateway.Secret
 	for slot, handle := range s.handles() {
 		own := s.own[handle]

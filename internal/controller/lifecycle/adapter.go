@@ -129,7 +129,7 @@ type Provenance struct {
 // A Validator refuses a desired state before it is sent.
 type Validator[M resource.ModernManaged, O, D any] interface {
 	// Validate returns a *Problem if the state must not be sent. Observed is nil before a create.
-	Validate(mg M, desired D, observed *O) error
+	Validate(ctx context.Context, mg M, desired D, observed *O) error
 }
 
 // An Assessor examines an object that no update would change.
@@ -151,6 +151,11 @@ type NameChecker[M resource.ModernManaged] interface {
 	// NameTaken returns the problem that Diagnose reports for a taken name.
 	NameTaken(mg M) *Problem
 	NameIsFree(ctx context.Context, mg M) (bool, error)
+}
+
+// A RouteWatcher lets a resource whose route was taken go on as soon as the route may be free.
+type RouteWatcher interface {
+	RoutesChanged() bool
 }
 
 // A LateInitializer fills the fields that the spec of an import leaves out.

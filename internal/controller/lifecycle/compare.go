@@ -62,7 +62,12 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 			conditions.Drop(status, v1alpha1.TypeApplied)
 			return s, nil
 		}
-		note, _ := e.assess(ctx, mg, desired, o.object)
+		note, problem := e.assess(ctx, mg, desired, o.object)
+		if problem != nil && problem.Reason == v1alpha1.ReasonRouteConflict {
+			// Ready says only that the object exists, but its callers are affected all the same.
+			conditions.Set(mg, conditions.NotApplied(problem.Reason, problem.Message))
+			return s, nil
+		}
 		conditions.Set(mg, conditions.Applied(note))
 		return s, nil
 	}
@@ -74,7 +79,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 		// The provider may have died between an update and the pruning that follows it.
 		return s, desired.pruneCompanions(ctx)
 	}
-	if err := e.validate(mg, desired, o.object); err != nil {
+	if err := e.validate(ctx, mg, desired, o.object); err != nil {
 		return step[M, O, D]{}, err
 	}
 	if e.memory.contests.FieldsPaused(mg.GetUID(), mg.GetGeneration(), desired.contestKey(differences), e.now()) {
@@ -137,9 +142,9 @@ func (e *external[M, O, D]) assess(ctx context.Context, mg M, desired Desired[D]
 	return "", nil
 }
 
-func (e *external[M, O, D]) validate(mg M, desired Desired[D], object *O) error {
+func (e *external[M, O, D]) validate(ctx context.Context, mg M, desired Desired[D], object *O) error {
 	if v, ok := e.adapter.(Validator[M, O, D]); ok {
-		return v.Validate(mg, desired.State, object)
+		return v.Validate(ctx, mg, desired.State, object)
 	}
 	return nil
 }

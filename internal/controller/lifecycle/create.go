@@ -89,7 +89,7 @@ func (e *external[M, O, D]) desiredInFull(ctx context.Context, mg M, o observati
 	if desired.Unresolved != nil {
 		return desired, desired.Unresolved.whileCreating(true)
 	}
-	return desired, e.validate(mg, desired, o.object)
+	return desired, e.validate(ctx, mg, desired, o.object)
 }
 
 func (e *external[M, O, D]) recordAttempt(mg M, o observation[M, O]) {

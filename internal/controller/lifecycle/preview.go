@@ -23,6 +23,8 @@ type Preview interface {
 	Differences() (paths []string, exists bool, err error)
 	// Unresolved returns the problem of a reference that an update would leave out, or nil.
 	Unresolved() *Problem
+	// ObservedID returns the ID of the existing object, or "".
+	ObservedID() string
 }
 
 // Differences implements Preview.
@@ -36,6 +38,9 @@ func (e *external[M, O, D]) Differences() (paths []string, exists bool, err erro
 
 // Unresolved implements Preview.
 func (e *external[M, O, D]) Unresolved() *Problem { return e.next.desired.Unresolved }
+
+// ObservedID implements Preview.
+func (e *external[M, O, D]) ObservedID() string { return e.next.identity.ID }
 
 // DesiredState returns the state that Observe resolved the spec to.
 func (e *external[M, O, D]) DesiredState() D { return e.next.desired.State }

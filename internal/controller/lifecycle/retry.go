@@ -30,6 +30,9 @@ import (
 // handle or name is free, or its object was deleted or changed at the gateway.
 func (e *external[M, O, D]) shouldRetry(ctx context.Context, blocked M) (bool, error) {
 	status, applied := e.def.Status(blocked), blocked.GetCondition(v1alpha1.TypeApplied)
+	if w, ok := e.adapter.(RouteWatcher); ok && applied.Reason == v1alpha1.ReasonRouteConflict && w.RoutesChanged() {
+		return true, nil
+	}
 	if c, ok := e.adapter.(NameChecker[M]); ok && applied.Message == c.NameTaken(blocked).Message {
 		if free, err := c.NameIsFree(ctx, blocked); free || err != nil || !*status.Deployed {
 			return free, err

@@ -19,6 +19,7 @@ package lifecycle
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -74,6 +75,9 @@ func (e *external[M, O, D]) writeFailed(ctx context.Context, mg M, s step[M, O, 
 }
 
 func (e *external[M, O, D]) diagnose(ctx context.Context, mg M, object *O, err error) *Problem {
+	if p, ok := errors.AsType[*Problem](err); ok {
+		return p
+	}
 	if d, ok := e.adapter.(Diagnoser[M, O]); ok {
 		return d.Diagnose(ctx, mg, object, err)
 	}

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/routes"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -41,6 +42,7 @@ var (
 	_ lifecycle.Validator[managed, object, body] = adapter{}
 	_ lifecycle.Assessor[managed, object, body]  = adapter{}
 	_ lifecycle.Diagnoser[managed, object]       = adapter{}
+	_ lifecycle.RouteWatcher                     = adapter{}
 	_ lifecycle.NameChecker[managed]             = adapter{}
 	_ lifecycle.DeleteChecker[object]            = adapter{}
 )
@@ -89,7 +91,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	if auth := state.Spec.Upstream.Auth; auth != nil {
 		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
 	}
-	return credentials.Attach(ctx, set, state, in.Observed)
+	return credentials.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 }
 
 func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenance) {
@@ -104,8 +106,11 @@ func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle st
 	return a.Gateway.ObserveLLMProvider(ctx, read, handle)
 }
 
-// Assess notes an LLM provider that everybody can call.
-func (adapter) Assess(_ context.Context, _ managed, desired body, _ *object) (string, *lifecycle.Problem) {
+// Assess reports a shared route, and notes an LLM provider that everybody can call.
+func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *lifecycle.Problem) {
+	if p := a.Overlap(ctx, observed); p != nil {
+		return "", p
+	}
 	if convert.LLMProviderIsOpen(desired.Spec) {
 		return "anybody who reaches the gateway can call the LLM provider, and spend its vendor's key; add a policy such as api-key-auth for all of its paths", nil
 	}

@@ -106,7 +106,7 @@ func TestUndeployedFromTheStart(t *testing.T) {
 
 	s.Restart()
 	s.SettleReady(mg)
-	if a := built(s); a.Deployed || a.CredentialWasLive || a.Stored["vhost"] != nil {
+	if a := built(s); a.Deployed || a.CredentialWasLive {
 		t.Errorf("got %+v", a)
 	}
 	wantKey(t, s, true)

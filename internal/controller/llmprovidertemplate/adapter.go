@@ -95,7 +95,7 @@ func (a adapter) Delete(ctx context.Context, observed *object) error {
 }
 
 // Validate refuses a change that the gateway cannot make, or that the provider config forbids.
-func (a adapter) Validate(mg managed, desired body, observed *object) error {
+func (a adapter) Validate(_ context.Context, mg managed, desired body, observed *object) error {
 	if field, want, has := convert.ImmutableTemplateField(desired.Spec, observed); field != "" {
 		return lifecycle.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.%s is %q, but the gateway has %q and cannot change it; "+
 			"restore the value, or create another LlmProviderTemplate with another handle", field, want, has)

@@ -112,7 +112,12 @@ func (a *adapter) Create(ctx context.Context, desired body) (*object, error) {
 	return nil, err
 }
 
-func (a *adapter) Update(ctx context.Context, _ managed, desired body, _ *object) (*object, error) {
+func (a *adapter) Update(ctx context.Context, mg managed, desired body, observed *object) (*object, error) {
+	if !observed.HasValue(desired.Value) {
+		if err := a.awaitBackends(ctx, mg, desired.Name); err != nil {
+			return nil, err
+		}
+	}
 	return a.Gateway.UpdateManagedSecret(ctx, desired.Name, desired)
 }
 

@@ -41,7 +41,7 @@ func Setup(mgr ctrl.Manager, o kind.Options) error { return Kind(mgr.GetClient()
 
 // Kind returns the wiring of ManagedSecrets.
 func Kind(kube client.Client) *kind.Kind[*v1alpha1.ManagedSecret] {
-	return lifecycle.ByHandle(kube, lifecycle.Definition[managed]{
+	k := lifecycle.ByHandle(kube, lifecycle.Definition[managed]{
 		GroupVersionKind: v1alpha1.ManagedSecretGroupVersionKind,
 		New:              func() managed { return &v1alpha1.ManagedSecret{} },
 		NewList:          func() resource.ManagedList { return &v1alpha1.ManagedSecretList{} },
@@ -59,4 +59,6 @@ func Kind(kube client.Client) *kind.Kind[*v1alpha1.ManagedSecret] {
 			}
 		},
 	}, func(env lifecycle.Env) lifecycle.Adapter[managed, object, body] { return &adapter{Env: env} })
+	k.Needs = append(k.Needs, v1alpha1.LlmProviderGroupVersionKind, v1alpha1.McpGroupVersionKind)
+	return k
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/routes"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
@@ -31,6 +32,7 @@ var (
 	_ lifecycle.Validator[managed, object, body] = adapter{}
 	_ lifecycle.Assessor[managed, object, body]  = adapter{}
 	_ lifecycle.Diagnoser[managed, object]       = adapter{}
+	_ lifecycle.RouteWatcher                     = adapter{}
 	_ lifecycle.NameChecker[managed]             = adapter{}
 )
 
@@ -44,7 +46,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	if auth := state.Spec.Upstream.Auth; auth != nil {
 		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
 	}
-	return credentials.Attach(ctx, set, state, in.Observed)
+	return credentials.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 }
 
 func (adapter) Diff(desired body, observed *object) ([]string, error) {
@@ -55,8 +57,11 @@ func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle st
 	return a.Gateway.ObserveMCP(ctx, read, handle)
 }
 
-// Assess notes an MCP proxy that lends its credential to everybody.
-func (adapter) Assess(_ context.Context, _ managed, desired body, _ *object) (string, *lifecycle.Problem) {
+// Assess reports a shared route, and notes an MCP proxy that lends its credential to everybody.
+func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *lifecycle.Problem) {
+	if p := a.Overlap(ctx, observed); p != nil {
+		return "", p
+	}
 	if convert.MCPIsOpen(desired.Spec) {
 		return "anybody who reaches the gateway can call the MCP server with this credential; add a policy such as mcp-auth to spec.forProvider.policies", nil
 	}

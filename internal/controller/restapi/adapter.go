@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/credentials"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/routes"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -38,6 +39,7 @@ var (
 	_ lifecycle.Assessor[*v1alpha1.RestApi, connection.ObservedRestAPI, gateway.RestAPIWrite]  = adapter{}
 	_ lifecycle.Diagnoser[*v1alpha1.RestApi, connection.ObservedRestAPI]                       = adapter{}
 	_ lifecycle.NameChecker[*v1alpha1.RestApi]                                                 = adapter{}
+	_ lifecycle.RouteWatcher                                                                   = adapter{}
 	_ lifecycle.DeleteChecker[connection.ObservedRestAPI]                                      = adapter{}
 )
 
@@ -56,7 +58,10 @@ func (a adapter) Desired(ctx context.Context, mg *v1alpha1.RestApi, in lifecycle
 	if err != nil {
 		return lifecycle.Desired[gateway.RestAPIWrite]{}, err
 	}
-	desired, err := credentials.Attach(ctx, set, body, apiOf(in.Observed))
+	body = routes.HideUndeployed(a.Env, body, apiOf(in.Observed))
+	desired, err := credentials.Attach(ctx, set, body, apiOf(in.Observed), func(w gateway.RestAPIWrite, _ *gateway.RestAPI) ([]string, error) {
+		return a.Diff(w, in.Observed)
+	})
 	desired.Unresolved = unresolved
 	return desired, err
 }
@@ -108,11 +113,15 @@ func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle st
 }
 
 func (a adapter) Create(ctx context.Context, desired gateway.RestAPIWrite) (*connection.ObservedRestAPI, error) {
-	return asObserved(a.Gateway.CreateRestAPI(ctx, desired))
+	return asObserved(a.routes().Write(desired, nil, func(w gateway.RestAPIWrite) (*gateway.RestAPI, error) {
+		return a.Gateway.CreateRestAPI(ctx, w)
+	}))
 }
 
 func (a adapter) Update(ctx context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (*connection.ObservedRestAPI, error) {
-	return asObserved(a.Gateway.UpdateRestAPI(ctx, desired.Name, convert.KeepArtifactID(desired, &observed.RestAPI)))
+	return asObserved(a.routes().Write(desired, &observed.RestAPI, func(w gateway.RestAPIWrite) (*gateway.RestAPI, error) {
+		return a.Gateway.UpdateRestAPI(ctx, w.Name, convert.KeepArtifactID(w, &observed.RestAPI))
+	}))
 }
 
 func (a adapter) Delete(ctx context.Context, observed *connection.ObservedRestAPI) error {

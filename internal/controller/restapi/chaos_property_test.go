@@ -263,7 +263,7 @@ func (c *chaos) check() {
 			c.T.Errorf("%s is ready, and %s is not there or not its own: %s", mg.Name, h, applied.Message)
 		case ready:
 			settled = append(settled, mg)
-		case applied.Reason != v1alpha1.ReasonConflict || !c.isBlocked(mg, h):
+		case applied.Reason != v1alpha1.ReasonConflict && applied.Reason != v1alpha1.ReasonRouteConflict || !c.isBlocked(mg, h):
 			c.T.Errorf("%s is not applied: %s %s", mg.Name, applied.Reason, applied.Message)
 		}
 		if mg.Status.Deployed {
@@ -283,16 +283,21 @@ func (c *chaos) check() {
 	c.WantIdle()
 }
 
-// isBlocked reports whether another API has the resource's handle or displayName, or whether the
-// handle's owner cannot re-create its API because its displayName is taken.
+// isBlocked reports whether another API has the resource's handle, displayName or routes, or whether
+// the handle's owner cannot re-create its API because its displayName or a route is taken.
 func (c *chaos) isBlocked(mg restAPI, h string) bool {
 	for _, o := range c.Wanted() {
-		if o.UID != mg.UID && lifecycletest.BaselineID(o) == h && strings.Contains(o.GetCondition(v1alpha1.TypeApplied).Message, "displayName") {
+		if o.UID != mg.UID && lifecycletest.BaselineID(o) == h &&
+			(strings.Contains(o.GetCondition(v1alpha1.TypeApplied).Message, "displayName") || o.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonRouteConflict) {
 			return true
 		}
 	}
 	for _, a := range c.Gateway.APIs() {
 		if a.Handle != h && a.DisplayName == mg.Spec.ForProvider.DisplayName {
+			return true
+		}
+		if spec, _ := a.Document["spec"].(map[string]any); a.Handle != h && a.Deployed && spec["context"] == mg.Spec.ForProvider.Context &&
+			mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonRouteConflict {
 			return true
 		}
 		if a.Handle == h && c.creator[h] != mg.UID {
@@ -318,14 +323,14 @@ func (c *chaos) checkFresh(settled []restAPI) {
 	}
 }
 
-// stableFields leaves out IDs and times, defaults, and the virtual hosts that a gateway fills in on a
-// create but not on an update.
+// stableFields leaves out IDs and times, defaults, an undeployed API's random host, and the virtual hosts
+// that a gateway fills in on a create but not on an update.
 func stableFields(a emulator.API) map[string]any {
 	out := maps.Clone(a.Document)
 	delete(out, "status")
 	s, _ := out["spec"].(map[string]any)
 	s = maps.Clone(s)
-	if v, _ := s["vhosts"].(map[string]any); v["main"] == "*" {
+	if v, _ := s["vhosts"].(map[string]any); v["main"] == "*" || !a.Deployed {
 		delete(s, "vhosts")
 	}
 	if s["deploymentState"] == "deployed" {

@@ -249,6 +249,7 @@ func TestSecretOfAnotherTeam(t *testing.T) {
 	settled := s.SettleReady(s.mg)
 	rival := fixture.Resource(fixture.ExternalName("rival"), withParams(fmt.Sprintf(`{"value":"{{ secret \"%s\" }}"}`, s.Gateway.Secrets()[0].Handle)))
 	rival.Namespace, rival.UID, rival.Spec.ForProvider.DisplayName = "team-b", "rival", "Rival"
+	rival.Spec.ForProvider.Context = "/rival"
 	rival.Annotations[v1alpha1.AnnotationSecrets] = settled.Annotations[v1alpha1.AnnotationSecrets]
 	s.Add(rival, keysIn("team-b", secondValue))
 	s.WantRefused(rival, v1alpha1.ReasonRefused, "spec.templateExpressions")

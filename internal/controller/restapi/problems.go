@@ -26,15 +26,30 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/routes"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// Validate refuses an API that the gateway would not serve, or that the provider config forbids.
-func (a adapter) Validate(mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) error {
+// Validate refuses an API that the gateway would not serve, that the provider config forbids, or that
+// would take another object's route.
+func (a adapter) Validate(ctx context.Context, mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) error {
 	if p := a.notServed(desired.Spec); p != nil {
 		return p
 	}
+	if err := a.checkExpressions(mg, desired, observed); err != nil {
+		return err
+	}
+	return a.routes().Check(ctx, desired, apiOf(observed))
+}
+
+func (a adapter) routes() routes.Guard[gateway.RestAPISpec] {
+	return routes.Guard[gateway.RestAPISpec]{Env: a.Env, NameTaken: a.NameTaken(nil)}
+}
+
+func (a adapter) RoutesChanged() bool { return a.routes().Changed() }
+
+func (a adapter) checkExpressions(mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) error {
 	if !a.Target.ExpressionsDenied {
 		return nil
 	}
@@ -51,12 +66,14 @@ func (a adapter) Validate(mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, ob
 	return &lifecycle.Problem{Reason: v1alpha1.ReasonRefused, Message: convert.ExpressionDenied(path, config.Kind, config.Name)}
 }
 
-// Assess reports an API that the gateway does not serve, and notes one that is open to everybody.
-func (a adapter) Assess(_ context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, _ *connection.ObservedRestAPI) (string, *lifecycle.Problem) {
+// Assess reports an API that the gateway does not serve or that shares a route, and notes one that is
+// open to everybody.
+func (a adapter) Assess(ctx context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (string, *lifecycle.Problem) {
+	overlap := a.routes().Assess(ctx, apiOf(observed))
 	if !a.Policies.ShouldUpdate() {
-		return "", nil
+		return "", overlap
 	}
-	return openToAll(desired.Spec), a.notServed(desired.Spec)
+	return openToAll(desired.Spec), cmp.Or(a.notServed(desired.Spec), overlap)
 }
 
 // Diagnose explains a 409 that is not about the handle.

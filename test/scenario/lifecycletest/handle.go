@@ -208,7 +208,7 @@ func (f *Fixture[T]) handleOfDeletedObject(t *testing.T) {
 	s.wantOwner(f.Name, f.owner())
 
 	// A forged baseline does not reserve a handle against an older resource.
-	films := f.resourceFor("films", f.ExternalName("films"), f.createdAt(1500))
+	films := f.resourceFor("films", f.ExternalName("films"), f.createdAt(1500), f.Change)
 	s.Add(films, f.Resource(f.called("forger"), f.createdAt(2000), f.baseline(record.Baseline{ID: "films", Endpoint: s.Gateway.Endpoint()})))
 	s.SettleReady(films)
 }

@@ -121,7 +121,7 @@ spec:
                   deploymentState:
                     description: |-
                       Whether the gateway serves the object. With undeployed, the gateway keeps the object and
-                      its API keys, but routes no requests to it. If unset, the object is deployed.
+                      its API keys under a private host, and routes no requests to it. If unset, the object is deployed.
                     enum:
                     - deployed
                     - undeployed

@@ -1,0 +1,103 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package managedsecret
+
+import (
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpmanaged "github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// awaitBackends keeps a new value back while a user of the secret has a new backend in its spec and
+// not at the gateway. The gateway's next restart would send the value to the former backend. An LLM
+// proxy is left out, because its backend is the gateway itself.
+func (a *adapter) awaitBackends(ctx context.Context, mg managed, handle string) error {
+	providers, mcps := &v1alpha1.LlmProviderList{}, &v1alpha1.McpList{}
+	for _, l := range []client.ObjectList{providers, mcps} {
+		if err := a.Kube.List(ctx, l, client.InNamespace(mg.GetNamespace())); err != nil {
+			return errors.Wrap(err, "cannot list the users of the secret")
+		}
+	}
+	for _, p := range providers.Items {
+		desired, err := convert.LLMProvider(p.Status.AtProvider.ID, p.Spec.ForProvider, "", "")
+		if err == nil && a.mayChange(&p, p.Status.Deployed, p.Status.AtProvider.ArtifactObservation) {
+			err = awaitBackend(ctx, a, handle, &p, desired, func(s gateway.LLMProviderSpec) gateway.Upstream { return s.Upstream.Upstream })
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for _, m := range mcps.Items {
+		desired, err := convert.MCP(m.Status.AtProvider.ID, m.Spec.ForProvider, "")
+		if err == nil && a.mayChange(&m, m.Status.Deployed, m.Status.AtProvider) {
+			err = awaitBackend(ctx, a, handle, &m, desired, func(s gateway.MCPSpec) gateway.Upstream { return s.Upstream.Upstream })
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// mayChange reports whether a resource has an artifact at this gateway, and a spec that is yet to be applied.
+func (a *adapter) mayChange(user resource.Managed, deployed bool, at v1alpha1.ArtifactObservation) bool {
+	applied := user.GetCondition(v1alpha1.TypeApplied)
+	return deployed && at.Endpoint == a.Target.Endpoint && !meta.WasDeleted(user) &&
+		xpmanaged.NewManagementPoliciesResolver(true, user.GetManagementPolicies()).ShouldUpdate() &&
+		(applied.Status != corev1.ConditionTrue || applied.ObservedGeneration != user.GetGeneration())
+}
+
+func awaitBackend[S gateway.ArtifactSpec[S]](ctx context.Context, a *adapter, handle string, user client.Object, desired gateway.ArtifactWrite[S], upstream func(S) gateway.Upstream) error {
+	calls := gateway.ArtifactsOf[S](a.Gateway.Client)
+	observed, err := calls.Get(ctx, desired.Name)
+	if gateway.IsAbsent(err) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if _, uses := convert.ReadInputs(observed.Metadata.Annotations).Secrets[handle]; !uses ||
+		slices.Equal(backends(upstream(desired.Spec), desired.Spec.Summary()), backends(upstream(observed.Spec), observed.Spec.Summary())) {
+		return nil
+	}
+	p := lifecycle.Problemf(v1alpha1.ReasonRefused, "%s: the new value waits until the new upstream of %s %q is applied, because the gateway would send the value to the former upstream; see that resource's conditions, and correct or revert its edit",
+		valueField, calls.Kind(), user.GetName())
+	p.RetryWithin = a.Options.PollInterval
+	return p
+}
+
+// backends returns the URLs that an artifact's credential can be sent to.
+func backends(u gateway.Upstream, s gateway.Summary) []string {
+	urls := []string{u.URL, u.Ref}
+	for _, d := range s.UpstreamDefinitions {
+		for _, target := range d.Upstreams {
+			urls = append(urls, target.URL)
+		}
+	}
+	return urls
+}

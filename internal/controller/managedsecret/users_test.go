@@ -1,0 +1,60 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package managedsecret_test
+
+import (
+	"net/http"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+)
+
+// contract: K8
+func TestValueWaitsForNewBackend(t *testing.T) {
+	s, mg := start(t)
+	s.SettleReady(mg)
+	send := func(method, path, url string) {
+		t.Helper()
+		inputs := convert.Inputs{Secrets: map[string]string{handle: "1"}}
+		if code, answer := s.Gateway.Do(method, path, fields{
+			"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "Mcp", "metadata": fields{"name": "tools", "annotations": fields{v1alpha1.AnnotationInputs: inputs.String()}},
+			"spec": fields{"displayName": "Tools", "version": "v1.0", "context": "/tools", "upstream": fields{"url": url}},
+		}); code >= http.StatusMultipleChoices {
+			t.Fatal(code, answer)
+		}
+	}
+	send(http.MethodPost, "/mcp-proxies", "https://a.example.org")
+
+	user := &v1alpha1.Mcp{ObjectMeta: metav1.ObjectMeta{Namespace: mg.Namespace, Name: "tools"}}
+	user.Spec.ManagementPolicies, user.Spec.ForProvider.Upstream.URL = mg.Spec.ManagementPolicies, new("https://b.example.org")
+	s.Add(user)
+	user.Status.Deployed, user.Status.AtProvider.ID, user.Status.AtProvider.Endpoint = true, "tools", s.Gateway.Endpoint()
+	if err := s.Kube.Status().Update(t.Context(), user); err != nil {
+		t.Fatal(err)
+	}
+
+	setValue(t, s, mg, "key-of-b")
+	s.WantRefused(mg, v1alpha1.ReasonRefused, `the new upstream of Mcp "tools"`)
+	wantValue(t, s, firstValue)
+
+	send(http.MethodPut, "/mcp-proxies/tools", "https://b.example.org")
+	s.SettleReady(mg)
+	wantValue(t, s, "key-of-b")
+}

@@ -1,0 +1,102 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package routing finds artifacts that share a route. It does no I/O.
+//
+// This file has the rule, which the provider, diff and doctor all use. A Table applies it to one
+// gateway while the provider reads and writes there.
+package routing
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"slices"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// An ID identifies an artifact at a gateway.
+type ID struct {
+	Kind   gateway.Kind
+	Handle string
+}
+
+// IDOf returns the ID of an artifact.
+func IDOf(a gateway.Routed) ID { return ID{a.Kind, a.Metadata.Name} }
+
+func (id ID) String() string { return fmt.Sprintf("%s %q", id.Kind, id.Handle) }
+
+func (id ID) compare(other ID) int {
+	return cmp.Or(cmp.Compare(id.Kind, other.Kind), cmp.Compare(id.Handle, other.Handle))
+}
+
+// A Conflict is a route that another artifact has too.
+type Conflict struct {
+	Route gateway.Route
+	With  gateway.Routed
+}
+
+// Remedy says how to end a conflict.
+func (c Conflict) Remedy() string {
+	const move = "give one of the two another context, host or path"
+	if !c.With.Deployed {
+		return move + ", or delete the other object, which is undeployed but keeps its policies"
+	}
+	return move + ", delete one, or set deploymentState: undeployed in its resource"
+}
+
+type routeSet map[gateway.Route]bool
+
+func setOf(routes []gateway.Route) routeSet {
+	set := make(routeSet, len(routes))
+	for _, r := range routes {
+		set[r] = true
+	}
+	return set
+}
+
+func (s routeSet) has(r gateway.Route) bool { return s[r] }
+
+// Added returns the routes that a write would begin to serve. Only these can keep the write from being
+// sent, so that an existing overlap blocks no edit. Observed is nil for a create.
+func Added(desired gateway.Routed, observed *gateway.Routed) []gateway.Route {
+	if observed == nil || !observed.Deployed && desired.Deployed {
+		return desired.Routes
+	}
+	return slices.DeleteFunc(slices.Clone(desired.Routes), setOf(observed.Routes).has)
+}
+
+// Conflicts returns the sorted conflicts of some of an artifact's routes. Undeployed artifacts count,
+// because the gateway keeps their policies.
+func Conflicts(self ID, routes []gateway.Route, all iter.Seq[gateway.Routed]) (found []Conflict) {
+	if len(routes) == 0 {
+		return nil
+	}
+	own := setOf(routes)
+	for other := range all {
+		if IDOf(other) == self {
+			continue
+		}
+		for _, r := range other.Routes {
+			if own[r] {
+				found = append(found, Conflict{Route: r, With: other})
+			}
+		}
+	}
+	slices.SortFunc(found, func(a, b Conflict) int { return cmp.Or(a.Route.Compare(b.Route), IDOf(a.With).compare(IDOf(b.With))) })
+	return found
+}

@@ -1,0 +1,168 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package routing
+
+import (
+	"iter"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// A Table has the routes of all artifacts at one gateway, as the provider's requests have shown them,
+// and tells watchers of changes. W identifies a watcher. It is safe for concurrent use.
+type Table[W comparable] struct {
+	// notify is called without the lock, and must not block.
+	notify func(W)
+
+	mu sync.Mutex
+	// seq increases when a request begins or a write ends, and so orders them.
+	seq       uint64
+	artifacts map[ID]entry
+	lists     map[gateway.Kind]Mark
+	reserved  []*reservation
+	watches   map[W]*watch
+}
+
+// NewTable returns an empty table.
+func NewTable[W comparable](notify func(W)) *Table[W] {
+	return &Table[W]{notify: notify, artifacts: map[ID]entry{}, lists: map[gateway.Kind]Mark{}, watches: map[W]*watch{}}
+}
+
+// An entry without routes is a deleted artifact, which an older list must not bring back.
+type entry struct {
+	gateway.Routed
+
+	seq uint64
+}
+
+// A Mark is a moment in a table's order of events.
+type Mark struct {
+	seq  uint64
+	Time time.Time
+}
+
+// After reports whether a mark was taken after another.
+func (m Mark) After(other Mark) bool { return m.seq > other.seq }
+
+// Mark returns the present moment.
+func (t *Table[W]) Mark(now time.Time) Mark {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.seq++
+	return Mark{t.seq, now}
+}
+
+// Listed returns when the last successful list of a kind began.
+func (t *Table[W]) Listed(kind gateway.Kind) Mark {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.lists[kind]
+}
+
+// StoreList records all artifacts of a kind, from a request that began at a mark.
+func (t *Table[W]) StoreList(kind gateway.Kind, began Mark, listed []gateway.Routed) {
+	t.change(func(changed changes) {
+		if !began.After(t.lists[kind]) {
+			return
+		}
+		t.lists[kind] = began
+		for _, a := range listed {
+			t.store(changed, IDOf(a), entry{a, began.seq})
+		}
+		for id, e := range t.artifacts {
+			if id.Kind == kind && e.seq < began.seq {
+				changed.add(id, e.Routes, nil)
+				delete(t.artifacts, id)
+			}
+		}
+		t.endReservations(changed, func(r *reservation) bool { return r.Kind == kind && r.lostAt != 0 && r.lostAt < began.seq })
+	})
+}
+
+// Store records one artifact as of a mark: the beginning of a read, or the end of a write. A deleted
+// artifact has no routes.
+func (t *Table[W]) Store(at Mark, a gateway.Routed) {
+	t.change(func(changed changes) {
+		if at.After(t.lists[a.Kind]) {
+			t.store(changed, IDOf(a), entry{a, at.seq})
+		}
+	})
+}
+
+func (t *Table[W]) store(changed changes, id ID, e entry) {
+	if was := t.artifacts[id]; was.seq < e.seq {
+		changed.add(id, was.Routes, e.Routes)
+		t.artifacts[id] = e
+	}
+}
+
+// changes has the routes that each artifact has gained or lost.
+type changes map[gateway.Route][]ID
+
+func (c changes) add(id ID, before, after []gateway.Route) {
+	if slices.Equal(before, after) {
+		return
+	}
+	had, has := setOf(before), setOf(after)
+	for _, r := range slices.Concat(before, after) {
+		if had[r] != has[r] {
+			c[r] = append(c[r], id)
+		}
+	}
+}
+
+// change runs a function with the lock held, and then notifies the watchers of the changed routes.
+func (t *Table[W]) change(do func(changes)) {
+	t.mu.Lock()
+	changed := changes{}
+	do(changed)
+	var affected []W
+	for watcher, w := range t.watches {
+		if len(changed) == 0 {
+			break
+		}
+		byOther := func(r gateway.Route) bool {
+			return slices.ContainsFunc(changed[r], func(id ID) bool { return id != w.id })
+		}
+		if slices.ContainsFunc(w.added, byOther) || slices.ContainsFunc(t.artifacts[w.id].Routes, byOther) {
+			w.changed, affected = true, append(affected, watcher)
+		}
+	}
+	t.mu.Unlock()
+	for _, watcher := range affected {
+		t.notify(watcher)
+	}
+}
+
+// all yields the artifacts, and optionally the writes that are under way.
+func (t *Table[W]) all(reserved bool) iter.Seq[gateway.Routed] {
+	return func(yield func(gateway.Routed) bool) {
+		for _, e := range t.artifacts {
+			if !yield(e.Routed) {
+				return
+			}
+		}
+		for _, r := range t.reserved {
+			if !reserved || !yield(r.Routed) {
+				return
+			}
+		}
+	}
+}
