@@ -210,9 +210,9 @@ func TestCorrelationIDReused(t *testing.T) {
 			t.Fatalf("want 201 and the correlation ID, got %d, %q", status, h.Get(CorrelationIDHeader))
 		}
 	}
-	if !s.LetThrough("a", "one") || s.LetThrough("a", "two") || s.NotDeployed() != 1 || len(s.Subscriptions()) != 2 {
-		t.Errorf("want the second write stored and not deployed: LetThrough(one)=%t, LetThrough(two)=%t, NotDeployed()=%d",
-			s.LetThrough("a", "one"), s.LetThrough("a", "two"), s.NotDeployed())
+	if !s.LetThrough("a", "one") || s.LetThrough("a", "two") || s.LostEvents() != 1 || len(s.Subscriptions()) != 2 {
+		t.Errorf("want the second write stored and not deployed: LetThrough(one)=%t, LetThrough(two)=%t, LostEvents()=%d",
+			s.LetThrough("a", "one"), s.LetThrough("a", "two"), s.LostEvents())
 	}
 }
 

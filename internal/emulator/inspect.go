@@ -211,14 +211,6 @@ func (g *Gateway) HoldsToken(subscriptionID, token string) bool {
 	return ok && s.hash == hashOf(token)
 }
 
-// NotDeployed returns how many writes were stored but never reached the data
-// plane, because their correlation ID had been used before.
-func (g *Gateway) NotDeployed() int {
-	g.store.lock()
-	defer g.store.mu.Unlock()
-	return g.store.events.lost
-}
-
 // GatewayID returns the gateway's own ID.
 func (g *Gateway) GatewayID() string {
 	g.store.lock()

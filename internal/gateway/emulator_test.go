@@ -151,7 +151,7 @@ func TestAgainstEmulator(t *testing.T) {
 			reason("delete an API", "", c.DeleteRestAPI(ctx, "orders"))
 			_, err = c.GetRestAPI(ctx, "orders")
 			reason("get an API that is gone", gateway.ReasonNotFound, err)
-			if n := e.NotDeployed(); n != 0 {
+			if n := e.LostEvents(); n != 0 {
 				t.Errorf("%d writes were dropped, since their correlation ID had been used before", n)
 			}
 		})

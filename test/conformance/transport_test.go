@@ -134,7 +134,7 @@ func transportChecks() []check {
 			}
 		}},
 		{fact: "a write that reuses a correlation ID is not deployed", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			handle, id, before := g.api(t), map[string]string{"X-Correlation-Id": g.name()}, g.emulator.NotDeployed()
+			handle, id, before := g.api(t), map[string]string{"X-Correlation-Id": g.name()}, g.emulator.LostEvents()
 			for i, secret := range []string{token(), token()} {
 				a := g.do(t, request{
 					method: http.MethodPost, url: "/subscriptions", headers: id,
@@ -148,7 +148,7 @@ func transportChecks() []check {
 					t.Errorf("write %d: LetThrough is %t", i, got)
 				}
 			}
-			if n := g.emulator.NotDeployed() - before; n != 1 {
+			if n := g.emulator.LostEvents() - before; n != 1 {
 				t.Errorf("want one write not deployed, got %d", n)
 			}
 		}},

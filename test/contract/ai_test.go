@@ -86,6 +86,7 @@ func TestAIGatewayLifeCycle(t *testing.T) {
 			ArtifactParameters: artifactNamed("vendor"), Upstream: backendWith("vendor"), TemplateRef: &gatewayv1alpha1.Reference{Name: "acme"},
 			AccessControl: gatewayv1alpha1.LlmAccessControl{Mode: gatewayv1alpha1.AccessModeAllowAll},
 		}}}
+		provider.Spec.ForProvider.GlobalPolicies = []gatewayv1alpha1.Policy{needsKey}
 		key := &gatewayv1alpha1.ApiKey{ObjectMeta: w.named("chat"), Spec: gatewayv1alpha1.ApiKeySpec{ManagedResourceSpec: w.spec()}}
 		key.Spec.ForProvider.Parent = gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.LlmProviderKind, IDRef: &gatewayv1alpha1.Reference{Name: "vendor"}}
 		key.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "chat-key"}
@@ -125,6 +126,12 @@ func TestAIGatewayLifeCycle(t *testing.T) {
 		w.updatesAfter(func() {
 			edit(w, secret, func(s *corev1.Secret) { s.Data["key"] = []byte("second-vendor-key") })
 		}, map[emulator.Kind]int{emulator.LLMProviders: 1, emulator.MCPProxies: 1})
+		for kind, handle := range map[emulator.Kind]string{emulator.LLMProxies: "chat", emulator.MCPProxies: "tools"} {
+			if a := w.gw.CallWith(kind, handle, ""); a.Status != http.StatusOK || !strings.Contains(fmt.Sprint(a.UpstreamHeader), "second-vendor-key") {
+				t.Errorf("a call to %s got %+v", handle, a)
+			}
+		}
+		w.answers(emulator.LLMProviders, "vendor", http.StatusUnauthorized, "")
 
 		w.ready(template, provider, key, proxy, mcp)
 		w.gw.ResetJournal()

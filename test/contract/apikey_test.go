@@ -18,6 +18,7 @@ package contract
 
 import (
 	"errors"
+	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -29,6 +30,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -45,6 +47,8 @@ func (w *world) apiKey(name string, parent gatewayv1alpha1.APIKeyParent) *gatewa
 	return k
 }
 
+var needsKey = gatewayv1alpha1.Policy{Name: "api-key-auth", Params: &runtime.RawExtension{Raw: []byte(`{"key":"X-API-Key","in":"header"}`)}}
+
 // workingValue waits until a connection Secret has a value, other than the old one, that the
 // gateway has too.
 func (w *world) workingValue(secret, old string) string {
@@ -60,6 +64,19 @@ func (w *world) workingValue(secret, old string) string {
 	return string(s.Data["apiKey"])
 }
 
+// answers waits until the router answers calls to an artifact with a status, for each of some keys.
+func (w *world) answers(kind emulator.Kind, handle string, status int, keys ...string) {
+	w.t.Helper()
+	for _, key := range keys {
+		w.eventually(fmt.Sprintf("a call to %s gets %d", handle, status), func() error {
+			if got := w.gw.CallWith(kind, handle, key).Status; got != status {
+				return fmt.Errorf("it gets %d", got)
+			}
+			return nil
+		})
+	}
+}
+
 // contract: Y1, Y3, Y4, Y5, Y7, Y8
 func TestAPIKeyLifecycle(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
@@ -69,9 +86,12 @@ func TestAPIKeyLifecycle(t *testing.T) {
 		own.Spec.ForProvider.APIKeySecretRef = &gatewayv1alpha1.APIKeySecretReference{Name: "source"}
 		w.create(generated, own, source)
 		w.refused(generated, gatewayv1alpha1.ReasonParentMissing)
-		w.create(w.api("books"))
+		api := w.api("books")
+		api.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{needsKey}
+		w.create(api)
 		w.ready(generated, own)
 		value := w.workingValue("generated", "")
+		w.answers(emulator.RestAPIs, "books", http.StatusOK, value, first)
 
 		// Each time, the count includes three more polls.
 		wantPosts := func(want int) {
@@ -96,20 +116,26 @@ func TestAPIKeyLifecycle(t *testing.T) {
 			meta.AddAnnotations(k, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "1"})
 		})
 		w.workingValue("own", first)
+		former := value
 		value = w.workingValue("generated", value)
+		w.answers(emulator.RestAPIs, "books", http.StatusOK, value, second)
+		w.answers(emulator.RestAPIs, "books", http.StatusUnauthorized, former, first)
 		wantPosts(4)
 
 		w.gw.Do(http.MethodDelete, "/rest-apis/books", nil)
 		if w.workingValue("generated", "") != value || w.workingValue("own", "") != second {
 			t.Error("a key came back with another value")
 		}
+		w.answers(emulator.RestAPIs, "books", http.StatusOK, value, second)
 
 		edit(w, own, func(k *gatewayv1alpha1.ApiKey) {
 			k.Spec.ForProvider.ExpiresAt = &metav1.Time{Time: time.Now().Add(2 * time.Second)}
 		})
 		w.refused(own, gatewayv1alpha1.ReasonExpired)
+		w.answers(emulator.RestAPIs, "books", http.StatusUnauthorized, second)
 		w.delete(generated, own)
 		w.gone(generated, own)
+		w.answers(emulator.RestAPIs, "books", http.StatusUnauthorized, value)
 		if left := w.gw.APIKeys(); len(left) > 0 {
 			t.Errorf("left at the gateway: %+v", left)
 		}

@@ -516,8 +516,8 @@ func TestNoCorrelationID(t *testing.T) {
 		w.delete(s, a, p)
 		w.gone(s, a, p)
 		given := emulator.Match{Where: func(r emulator.Request) bool { return r.CorrelationIDGiven }}
-		if n := w.gw.Count(given); n != 0 || w.gw.NotDeployed() != 0 {
-			t.Errorf("%d requests with a correlation ID, and %d changes that were never deployed", n, w.gw.NotDeployed())
+		if n := w.gw.Count(given); n != 0 || w.gw.LostEvents() != 0 {
+			t.Errorf("%d requests with a correlation ID, and %d changes that were never deployed", n, w.gw.LostEvents())
 		}
 		for _, method := range []string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodDelete} {
 			if w.gw.Count(emulator.Match{Method: method}) == 0 {

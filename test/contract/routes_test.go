@@ -45,7 +45,7 @@ func (w *world) routes(path string, api *gatewayv1alpha1.RestApi) {
 // contract: O2, O3
 func TestRoutesChangeHands(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
-		w.reconfigure(func(o *controller.Options) { o.PollInterval = time.Hour })
+		w.reconfigure(func(o *controller.Options) { o.Poll = time.Hour })
 		at := func(context string) func(*gatewayv1alpha1.RestApi) {
 			return func(api *gatewayv1alpha1.RestApi) { api.Spec.ForProvider.Context = context }
 		}

@@ -23,7 +23,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -36,7 +35,6 @@ import (
 func (w *world) artifactsToRecord() []resource.Managed {
 	w.t.Helper()
 	const fromSecret = `{"valueFrom":{"secretKeyRef":{"name":"vendor","key":"key"}}}`
-	needsKey := gatewayv1alpha1.Policy{Name: "api-key-auth", Params: &runtime.RawExtension{Raw: []byte(`{"key":"X-API-Key","in":"header"}`)}}
 	undeployed := new(gatewayv1alpha1.DeploymentState("undeployed"))
 
 	withKeys := w.apiWithParameter("with-keys", fromSecret)

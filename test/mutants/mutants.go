@@ -30,6 +30,8 @@ const (
 	plan         = "internal/controller/subscriptionplan"
 	record       = "internal/record"
 	restAPI      = "internal/controller/restapi"
+	routes       = "internal/controller/routes"
+	routing      = "internal/routing"
 	secret       = "internal/controller/managedsecret"
 	subscription = "internal/controller/subscription"
 	template     = "internal/controller/llmprovidertemplate"
@@ -50,6 +52,23 @@ var mutants = []mutant{
 		name: "backlog-is-ignored", promise: "S37",
 		pkg: subscription, fn: "external.routerBacklog", edit: returns("nil"),
 		test: "TestReplacementWaitsForBacklog",
+	},
+
+	// A call gets its own artifact's policies, and a key its own URL.
+	{
+		name: "route-is-shared", promise: "O2",
+		pkg: routing, fn: "Conflicts", edit: returns("nil"),
+		test: "TestSharedRouteIsNotSent", testPkg: restAPI,
+	},
+	{
+		name: "undeployed-keeps-routes", promise: "O1",
+		pkg: routes, fn: "HideUndeployed", edit: returns("$2"),
+		test: "TestUndeployedTwinKeepsNoRoute", testPkg: restAPI,
+	},
+	{
+		name: "key-precedes-url", promise: "K8",
+		pkg: credentials, fn: "stage", edit: returns("nil"),
+		test: "TestKeyAndURLChangeTogether", testPkg: llmProvider,
 	},
 
 	// Revocation comes first.
