@@ -17,6 +17,7 @@ limitations under the License.
 package convert
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -65,14 +66,31 @@ func TemplateRevision(t *gateway.LLMProviderTemplate) string {
 // LLMProviderRevision returns a digest of the settings that LLM proxies copy from an LLM provider and
 // its template. The vendor's key is not among them.
 func LLMProviderRevision(p *gateway.LLMProvider) string {
+	copied := []string{p.Spec.Summary().ResolvedContext(), p.Spec.Vhost, p.Spec.Template, KeyPrefix(p)}
+	return revision(append(copied, slices.Sorted(maps.Values(ReadInputs(p.Metadata.Annotations).Objects))...))
+}
+
+// KeyPrefix returns the scheme that the gateway puts before the key that an LLM proxy sends to an LLM provider.
+func KeyPrefix(p *gateway.LLMProvider) string {
 	var keyPolicy struct {
 		ValuePrefix string `json:"valuePrefix"`
 	}
 	if i := slices.IndexFunc(p.Spec.GlobalPolicies, func(p gateway.Policy) bool { return p.Name == "api-key-auth" }); i >= 0 {
 		_ = json.Unmarshal(p.Spec.GlobalPolicies[i].Params, &keyPolicy) // The gateway, too, ignores a prefix that is no string.
 	}
-	copied := []string{p.Spec.Summary().ResolvedContext(), p.Spec.Vhost, p.Spec.Template, keyPolicy.ValuePrefix}
-	return revision(append(copied, slices.Sorted(maps.Values(ReadInputs(p.Metadata.Annotations).Objects))...))
+	return keyPolicy.ValuePrefix
+}
+
+// OnOtherHosts reports whether two LLM providers are known to be served under different hosts.
+func OnOtherHosts(a, b *gateway.LLMProvider) bool {
+	var hosts [2]string
+	for i, p := range []*gateway.LLMProvider{a, b} {
+		// A private host stands in for the real one while an LLM provider is not served.
+		if hosts[i] = cmp.Or(p.Spec.Vhost, "*"); IsPrivateHost(hosts[i]) || strings.Contains(hosts[i], ExpressionStart) {
+			return false
+		}
+	}
+	return !strings.EqualFold(hosts[0], hosts[1])
 }
 
 func revision[T any](settings T) string {

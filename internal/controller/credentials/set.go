@@ -24,6 +24,7 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -50,6 +51,7 @@ type Set struct {
 
 	sources []source
 	managed []managedUse
+	headers []header
 	inputs  convert.Inputs
 	err     error
 
@@ -120,6 +122,13 @@ func (s *Set) Auth(ctx context.Context, field string, a *v1alpha1.Auth) string {
 	}
 	s.managed = append(s.managed, managedUse{field, secret})
 	s.inputs.Secrets[secret.Status.AtProvider.ID] = versionOf(secret)
+	h := header{field: field, prefix: a.ValuePrefix}
+	if ref := secret.Spec.ForProvider.ValueSecretRef; ref != nil {
+		// The ManagedSecret reports a failed read.
+		value, _ := Read(ctx, s.env.Kube, s.mg.GetNamespace(), field, *ref)
+		h.value = value.Secret
+	}
+	s.headers = append(s.headers, h)
 	return s.authValue(field, a.ValuePrefix, secret.Status.AtProvider.ID)
 }
 
@@ -127,6 +136,7 @@ func (s *Set) Auth(ctx context.Context, field string, a *v1alpha1.Auth) string {
 // resource's namespace. Field is the reference that led to the Secret.
 func (s *Set) AuthFromSecret(field, prefix string, ref v1alpha1.SecretKeyReference) string {
 	s.sources = append(s.sources, source{field: field, ref: ref, header: true})
+	s.headers = append(s.headers, header{field: field, prefix: prefix})
 	return s.authValue(field, prefix, s.handle(ref))
 }
 
@@ -163,6 +173,7 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 	if err := s.observe(ctx); err != nil {
 		return desired, err
 	}
+	desired.Notes = s.notes()
 	if observed != nil && s.env.Policies.ShouldUpdate() {
 		if err := stage(ctx, s, body, func(w gateway.ArtifactWrite[S]) ([]string, error) { return diff(w, observed) }); err != nil {
 			return desired, err
@@ -194,6 +205,9 @@ func (s *Set) observe(ctx context.Context) error {
 			return err
 		}
 		s.own[s.handleInUse(s.handle(from.ref))] = &ownSecret{source: from, value: value}
+		if i := slices.IndexFunc(s.headers, func(h header) bool { return h.field == from.field }); i >= 0 {
+			s.headers[i].value = value.Secret
+		}
 	}
 	slot := 0
 	for _, handle := range s.handles() {

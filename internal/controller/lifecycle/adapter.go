@@ -93,6 +93,9 @@ type Desired[D any] struct {
 	// An owned object is still updated, so State must keep its observed values for the reference.
 	Unresolved *Problem
 
+	// Notes are shown in the Applied condition, before an Assessor's note. Optional.
+	Notes []string
+
 	// Companions are written before the object. Optional.
 	Companions Companions
 

@@ -19,6 +19,7 @@ package lifecycle
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
@@ -135,11 +136,15 @@ func (e *external[M, O, D]) reportApplied(ctx context.Context, mg M, desired Des
 	conditions.Set(mg, conditions.Applied(note), xpv2.Available())
 }
 
-func (e *external[M, O, D]) assess(ctx context.Context, mg M, desired Desired[D], object *O) (string, *Problem) {
+func (e *external[M, O, D]) assess(ctx context.Context, mg M, desired Desired[D], object *O) (note string, problem *Problem) {
 	if a, ok := e.adapter.(Assessor[M, O, D]); ok {
-		return a.Assess(ctx, mg, desired.State, object)
+		note, problem = a.Assess(ctx, mg, desired.State, object)
 	}
-	return "", nil
+	notes := desired.Notes
+	if note != "" {
+		notes = append(slices.Clip(notes), note)
+	}
+	return strings.Join(notes, "; "), problem
 }
 
 func (e *external[M, O, D]) validate(ctx context.Context, mg M, desired Desired[D], object *O) error {

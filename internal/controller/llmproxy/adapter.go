@@ -112,7 +112,11 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 			return lifecycle.Desired[body]{}, err
 		}
 	}
-	return credentials.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
+	desired, err := credentials.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
+	if err == nil {
+		err = a.checkReach(ctx, &desired, handles, set)
+	}
+	return desired, err
 }
 
 func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenance) {
