@@ -24,7 +24,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	manifests "github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -33,9 +36,13 @@ type fields = map[string]any
 
 // applied returns a stored object after an apply of a manifest: fields that the previous manifest
 // had and this one lacks are gone, and fields that the provider or a patch added stay.
-func applied(stored metav1.Object, manifest fields) (fields, error) {
-	out, err := runtime.DefaultUnstructuredConverter.ToUnstructured(stored)
+func applied(stored client.Object, manifest fields) (fields, error) {
+	raw, err := manifests.JSON(stored.DeepCopyObject())
 	if err != nil {
+		return nil, err
+	}
+	var out fields
+	if err := utiljson.Unmarshal(raw, &out); err != nil {
 		return nil, err
 	}
 	previous := previousManifest(stored, out)

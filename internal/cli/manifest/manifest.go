@@ -46,6 +46,9 @@ var Scheme = sync.OnceValue(func() *runtime.Scheme {
 	return s
 })
 
+// year10000 matches how metav1.Time writes a time such as 9999-12-31T23:59:59-05:00. Nothing can read that.
+var year10000 = regexp.MustCompile(`"(expiresAt|expiryTime)":"10000-01-01T[0-9:]{8}Z"`)
+
 // JSON returns an object with its apiVersion and kind, which it sets if the object lacks them.
 func JSON(o runtime.Object) ([]byte, error) {
 	if o.GetObjectKind().GroupVersionKind().Empty() {
@@ -55,7 +58,8 @@ func JSON(o runtime.Object) ([]byte, error) {
 		}
 		o.GetObjectKind().SetGroupVersionKind(kinds[0])
 	}
-	return json.Marshal(o)
+	raw, err := json.Marshal(o)
+	return year10000.ReplaceAll(raw, []byte(`"$1":"9999-12-31T23:59:59Z"`)), err
 }
 
 // Write writes an object as one YAML document that starts with "---", followed by a line for each
