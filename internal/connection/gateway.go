@@ -154,7 +154,9 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		endWait()
 		return nil, l.skip(c, minBackoff, err.Error())
 	}
-	done, wait, message := l.admit(r.priority == revoking && markOf(ctx) == revoking)
+	// A list may have inherited the mark, and a DELETE has the priority without it.
+	ignoresBackoff := r.priority == revoking && markOf(ctx) == revoking
+	done, wait, message := l.admit(ignoresBackoff)
 	if done == nil {
 		release()
 		endWait()

@@ -73,9 +73,9 @@ func ForRevocation(ctx context.Context) context.Context {
 	return context.WithValue(ctx, priorityKey{}, revoking)
 }
 
-// AfterDelete marks a write that restores a key or token which the caller has just had to delete. It goes
-// even before revocations, since calls are refused until it is sent.
-func AfterDelete(ctx context.Context) context.Context {
+// ForRestore marks a write that restores a key, token or route which the caller has just had to remove.
+// It goes even before revocations, since calls are refused until it is sent.
+func ForRestore(ctx context.Context) context.Context {
 	return context.WithValue(ctx, priorityKey{}, restoring)
 }
 
@@ -143,7 +143,7 @@ func (r *request) waitsFor(sent *request) bool {
 	return sent.delay != hanging || sent.limit == r.limit
 }
 
-// traffic is the requests to one endpoint, from all provider configs. Its methods are pure.
+// traffic is the requests to one endpoint, from all provider configs. The methods in this file only read it.
 type traffic struct {
 	// waiting is in order of arrival. writes are the requests in flight that have an event.
 	waiting, writes []*request

@@ -143,10 +143,10 @@ func TestOrderOfWrites(t *testing.T) {
 			})},
 		"NoStarvation": {"An ordinary write gets a turn during many revocations.", slices.Concat(
 			series(1, deleteKey, 10, 0), series(1, key, 10, 90), series(8, deleteKey, 10, 10), series(2, deleteKey, 10, 100))},
-		"AfterDelete": {"A key that was deleted to be rotated returns before the next is deleted.", []timedCall{
+		"ForRestore": {"A key that was deleted to be rotated returns before the next is deleted.", []timedCall{
 			{call: deleteKey, takes: 10},
 			{call: deleteKey, takes: 10, want: 20},
-			{call: key, mark: AfterDelete, takes: 10, want: 10},
+			{call: key, mark: ForRestore, takes: 10, want: 10},
 		}},
 		"HangingConfig": {"A hanging write holds back its own provider config, and another for three seconds.", []timedCall{
 			{call: key, takes: hangs},

@@ -50,8 +50,8 @@ type routeReader struct {
 
 	// listing is held during a round of lists, so that waiting reconciles share the round.
 	listing chan struct{}
-	// tried has the beginning of each kind's last list, whatever its result.
-	tried sync.Map
+	// pausedUntil has the time before which a kind's failed list is repeated only for a write.
+	pausedUntil sync.Map
 }
 
 func newRouteTable(o *Options) *routing.Table[routeWatcher] {
@@ -103,21 +103,24 @@ func (r *routeReader) list(ctx context.Context, due func(gateway.Kind) bool) err
 		if !due(kind) {
 			continue
 		}
-		r.tried.Store(kind, r.o.Now())
 		// The response reaches the table through observe.
-		if _, err := r.client.ListRouted(ctx, kind); err != nil && !gateway.IsHidden(err) {
+		switch _, err := r.client.ListRouted(ctx, kind); {
+		case gateway.IsHidden(err):
+			r.pausedUntil.Store(kind, r.o.Now().Add(routeListPolls*r.o.DriftInterval))
+		case err != nil:
+			r.pausedUntil.Store(kind, r.o.Now().Add(r.o.DriftInterval))
 			return err
 		}
 	}
 	return nil
 }
 
-// older reports whether a kind was last listed, with or without success, at least so long ago.
+// older reports whether a kind was last listed at least so long ago, and may be listed again.
 func (r *routeReader) older(kind gateway.Kind, age time.Duration) bool {
-	stored, _ := r.tried.Load(kind)
-	tried, _ := stored.(time.Time)
+	stored, _ := r.pausedUntil.Load(kind)
+	paused, _ := stored.(time.Time)
 	now := r.o.Now()
-	return now.Sub(tried) >= age && now.Sub(r.table.Listed(kind).Time) >= age
+	return !now.Before(paused) && now.Sub(r.table.Listed(kind).Time) >= age
 }
 
 // refresh lists the kinds that are due, while a resource watches routes through this client.

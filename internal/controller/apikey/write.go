@@ -97,7 +97,7 @@ func (e *external) post(ctx context.Context, cr apiKey, s step, exists bool) (un
 		if err := e.Gateway.DeleteAPIKey(ctx, s.id.Parent, s.id.Name); err != nil {
 			return false, e.explain(ctx, s, err)
 		}
-		ctx = connection.AfterDelete(ctx)
+		ctx = connection.ForRestore(ctx)
 	}
 	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.id.Name, cr.Spec.ForProvider, secret, s.record)); err == nil {
 		return false, nil

@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
@@ -77,7 +78,7 @@ func (a Adapter[M, P, S]) update(ctx context.Context, mg M, desired gateway.Arti
 	}
 	dropped := convert.MissingFields(desired.Spec, trial.Spec)
 	if len(dropped) == 0 {
-		return a.replaceTrial(ctx, desired, trial)
+		return a.replaceTrial(connection.ForRestore(ctx), desired, trial)
 	}
 	// Otherwise this write would pass for another client's, and end the back-off at every poll.
 	a.Fields(mg).AtProvider.UpdatedAt = conditions.Seconds(a.Identify(trial).UpdatedAt)

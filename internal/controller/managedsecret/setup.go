@@ -59,6 +59,6 @@ func Kind(kube client.Client) *kind.Kind[*v1alpha1.ManagedSecret] {
 			}
 		},
 	}, func(env lifecycle.Env) lifecycle.Adapter[managed, object, body] { return &adapter{Env: env} })
-	k.Needs = append(k.Needs, v1alpha1.LlmProviderGroupVersionKind, v1alpha1.McpGroupVersionKind)
+	retryWithUsers(k, kube)
 	return k
 }

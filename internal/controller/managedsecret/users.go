@@ -18,7 +18,9 @@ package managedsecret
 
 import (
 	"context"
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -26,8 +28,12 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/artifact"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/kind"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -66,10 +72,8 @@ func (a *adapter) awaitBackends(ctx context.Context, mg managed, handle string) 
 
 // mayChange reports whether a resource has an artifact at this gateway, and a spec that is yet to be applied.
 func (a *adapter) mayChange(user resource.Managed, deployed bool, at v1alpha1.ArtifactObservation) bool {
-	applied := user.GetCondition(v1alpha1.TypeApplied)
 	return deployed && at.Endpoint == a.Target.Endpoint && !meta.WasDeleted(user) &&
-		xpmanaged.NewManagementPoliciesResolver(true, user.GetManagementPolicies()).ShouldUpdate() &&
-		(applied.Status != corev1.ConditionTrue || applied.ObservedGeneration != user.GetGeneration())
+		xpmanaged.NewManagementPoliciesResolver(true, user.GetManagementPolicies()).ShouldUpdate() && !isApplied(user)
 }
 
 func awaitBackend[S gateway.ArtifactSpec[S]](ctx context.Context, a *adapter, handle string, user client.Object, desired gateway.ArtifactWrite[S], upstream func(S) gateway.Upstream) error {
@@ -100,4 +104,41 @@ func backends(u gateway.Upstream, s gateway.Summary) []string {
 		}
 	}
 	return urls
+}
+
+// retryWithUsers retries a refused ManagedSecret as soon as an LlmProvider or Mcp of its namespace is
+// applied. The new upstream gets the former value until then.
+func retryWithUsers(k *kind.Kind[managed], kube client.Reader) {
+	k.Needs = append(k.Needs, v1alpha1.LlmProviderGroupVersionKind, v1alpha1.McpGroupVersionKind)
+	watch := k.Watch
+	k.Watch = func(w kind.Watches) {
+		if watch != nil {
+			watch(w)
+		}
+		for _, user := range []client.Object{&v1alpha1.LlmProvider{}, &v1alpha1.Mcp{}} {
+			w.Add(user, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, user client.Object) []reconcile.Request {
+				return artifact.Requests(ctx, kube, k, func(mg managed) bool {
+					return mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonRefused
+				}, client.InNamespace(user.GetNamespace()))
+			}))
+		}
+	}
+	k.InputFingerprint = func(ctx context.Context, mg managed) string {
+		var pending []string
+		for _, l := range []resource.ManagedList{&v1alpha1.LlmProviderList{}, &v1alpha1.McpList{}} {
+			_ = kube.List(ctx, l, client.InNamespace(mg.GetNamespace()), client.UnsafeDisableDeepCopy) // A failed read only costs a retry.
+			for _, user := range l.GetItems() {
+				if !isApplied(user) {
+					pending = append(pending, fmt.Sprint(user.GetUID(), user.GetGeneration()))
+				}
+			}
+		}
+		slices.Sort(pending)
+		return strings.Join(pending, ",")
+	}
+}
+
+func isApplied(user resource.Managed) bool {
+	applied := user.GetCondition(v1alpha1.TypeApplied)
+	return applied.Status == corev1.ConditionTrue && applied.ObservedGeneration == user.GetGeneration()
 }

@@ -23,6 +23,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
@@ -54,7 +55,15 @@ func TestValueWaitsForNewBackend(t *testing.T) {
 	s.WantRefused(mg, v1alpha1.ReasonRefused, `the new upstream of Mcp "tools"`)
 	wantValue(t, s, firstValue)
 
+	blocked := s.Kind.InputFingerprint(t.Context(), mg)
 	send(http.MethodPut, "/mcp-proxies/tools", "https://b.example.org")
+	conditions.Set(user, conditions.Applied(""))
+	if err := s.Kube.Status().Update(t.Context(), user); err != nil {
+		t.Fatal(err)
+	}
+	if s.Kind.InputFingerprint(t.Context(), mg) == blocked {
+		t.Error("the applied edit does not end the back-off")
+	}
 	s.SettleReady(mg)
 	wantValue(t, s, "key-of-b")
 }

@@ -93,7 +93,8 @@ func (g Guard[S]) Assess(ctx context.Context, observed *gateway.Artifact[S]) *li
 	if c == nil {
 		return nil
 	}
-	return lifecycle.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls get the backend and the policies of either at random; %s", g.describe(c.With), c.Route, c.Remedy())
+	other, remedy := g.describe(*c)
+	return lifecycle.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls get the backend and the policies of either at random; %s", other, c.Route, remedy)
 }
 
 // Changed reports whether another artifact has gained or lost one of the routes since the last check.
@@ -114,14 +115,15 @@ func (g Guard[S]) refusal(v routing.Verdict, observed *gateway.Artifact[S]) *lif
 	if observed != nil && convert.IsPrivateHost(observed.Spec.Summary().Vhost) {
 		effect += " and this object serves no calls"
 	}
-	return lifecycle.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s, so %s; %s", g.describe(v.Conflict.With), v.Conflict.Route, effect, v.Conflict.Remedy())
+	other, remedy := g.describe(*v.Conflict)
+	return lifecycle.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s, so %s; %s", other, v.Conflict.Route, effect, remedy)
 }
 
 // describe does not name an artifact that another namespace or cluster owns.
-func (g Guard[S]) describe(other gateway.Routed) string {
-	owner := other.Metadata.Annotations[v1alpha1.AnnotationOwner]
+func (g Guard[S]) describe(c routing.Conflict) (other, remedy string) {
+	owner := c.With.Metadata.Annotations[v1alpha1.AnnotationOwner]
 	if owner != "" && !strings.HasPrefix(owner, g.Options.ClusterID+"/"+g.Read.Subscriber.Namespace+"/") {
-		return "an object of another namespace or cluster"
+		return "an object of another namespace or cluster", "give this object another context, host or path"
 	}
-	return "the gateway's " + routing.IDOf(other).String()
+	return "the gateway's " + routing.IDOf(c.With).String(), c.Remedy()
 }

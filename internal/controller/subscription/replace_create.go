@@ -226,10 +226,10 @@ func (e *external) createAgain(ctx context.Context, cr *v1alpha1.Subscription, o
 // Gateways also answer 500 to invalid input, so a 500 counts as a refusal if the create is repeated.
 func (e *external) createOrRestore(ctx context.Context, cr *v1alpha1.Subscription, o observation, repeated bool) error {
 	refused := func(err error) bool { return rejected(err) && !gateway.IsConflict(err) }
-	s, refusal := e.postReplacement(connection.AfterDelete(ctx), o, o.attempt.PlanID)
+	s, refusal := e.postReplacement(connection.ForRestore(ctx), o, o.attempt.PlanID)
 	err := refusal
 	if refused(refusal) || repeated && isInternalError(refusal) {
-		s, err = e.postReplacement(connection.AfterDelete(ctx), o, o.attempt.Replaces.PlanID)
+		s, err = e.postReplacement(connection.ForRestore(ctx), o, o.attempt.Replaces.PlanID)
 	}
 	switch {
 	case err == nil:

@@ -233,7 +233,7 @@ func (e *external) moveTokenToOwned(ctx context.Context, cr *v1alpha1.Subscripti
 	}
 	// A plan that the gateway refuses must not take the token with it.
 	o.desired.Plan, o.desired.Status = desiredPlan{ID: o.live.SubscriptionPlanID}, o.replacement.status
-	if _, err := e.putAll(connection.AfterDelete(ctx), cr, o); err != nil {
+	if _, err := e.putAll(connection.ForRestore(ctx), cr, o); err != nil {
 		conditions.Set(cr, xpv2.Unavailable().WithMessage(fmt.Sprintf("the overlap has ended, and subscription %q does not have the new token yet", o.baseline.ID)))
 		return err
 	}
