@@ -24,6 +24,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -157,5 +158,54 @@ func TestAIGatewayLifeCycle(t *testing.T) {
 		if left := len(w.gw.Secrets()) + len(w.gw.Templates()) + len(w.gw.Artifacts(emulator.MCPProxies)); left > 0 {
 			t.Errorf("%d objects are left at the gateway", left)
 		}
+	})
+}
+
+// Helm, Kustomize and Argo CD write the Secret before the resource.
+//
+// contract: K8
+func TestSecretPrecedesRefusedEdit(t *testing.T) {
+	in(t, emulator.Legacy, func(t *testing.T, w *world) {
+		secret := w.secret("vendor", map[string]string{"key": "key-of-vendor-a"})
+		shared := &gatewayv1alpha1.ManagedSecret{ObjectMeta: w.named("shared"), Spec: gatewayv1alpha1.ManagedSecretSpec{ManagedResourceSpec: w.spec()}}
+		shared.Spec.ForProvider.ValueSecretRef = &gatewayv1alpha1.SecretKeyReference{Name: "vendor", Key: "key"}
+		mcp := func(name string) *gatewayv1alpha1.Mcp {
+			return &gatewayv1alpha1.Mcp{ObjectMeta: w.named(name), Spec: gatewayv1alpha1.McpSpec{ManagedResourceSpec: w.spec(), ForProvider: gatewayv1alpha1.McpParameters{
+				ArtifactParameters: artifactNamed(name), Upstream: backendWith("vendor"),
+			}}}
+		}
+		users := []*gatewayv1alpha1.Mcp{mcp("own"), mcp("managed")}
+		users[1].Spec.ForProvider.Upstream.Auth = &gatewayv1alpha1.Auth{Header: "Authorization", ValueManagedSecretRef: &gatewayv1alpha1.Reference{Name: "shared"}}
+		w.create(secret, shared, users[0], users[1])
+		w.ready(shared, users[0], users[1])
+		editAll := func(policies ...gatewayv1alpha1.Policy) {
+			for _, user := range users {
+				edit(w, user, func(mg *gatewayv1alpha1.Mcp) {
+					mg.Spec.ForProvider.Upstream.URL, mg.Spec.ForProvider.Policies = new("https://vendor-b.example.org"), policies
+				})
+			}
+		}
+		wantCalls := func(url, key string) {
+			t.Helper()
+			for _, user := range users {
+				w.eventually(user.Name+" sends "+key+" to "+url, func() error {
+					if a := w.gw.CallWith(emulator.MCPProxies, user.Name, ""); !strings.HasPrefix(a.UpstreamURL, url) || a.UpstreamHeader.Get("Authorization") != key {
+						return fmt.Errorf("got %+v", a)
+					}
+					return nil
+				})
+			}
+		}
+
+		edit(w, secret, func(s *corev1.Secret) { s.Data["key"] = []byte("key-of-vendor-b") })
+		editAll(gatewayv1alpha1.Policy{Name: "basic-ratelimit", Version: new("v9")})
+		for _, o := range []resource.Managed{users[0], users[1], shared} {
+			w.refused(o, gatewayv1alpha1.ReasonRefused)
+		}
+		w.gw.Restart()
+		wantCalls("https://vendor.example.org", "key-of-vendor-a")
+
+		editAll()
+		wantCalls("https://vendor-b.example.org", "key-of-vendor-b")
 	})
 }

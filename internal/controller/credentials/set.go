@@ -59,8 +59,8 @@ type Set struct {
 	// artifact at the gateway has.
 	own      map[string]*ownSecret
 	recorded convert.Inputs
-	// overwrites is true if Write changes a secret that the artifact at the gateway uses.
-	overwrites bool
+	// overwrites is set if Write changes a secret that the artifact at the gateway uses.
+	overwrites *ownSecret
 }
 
 // An ownSecret is a secret that only this resource uses.

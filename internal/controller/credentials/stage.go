@@ -65,7 +65,8 @@ func stage[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway.
 		}
 		inputs.Secrets[changed[0]] = s.recorded.Secrets[changed[0]]
 		others, err := diff(withInputs(body, inputs))
-		if s.overwrites = len(others) == 0; err != nil || s.overwrites {
+		if err != nil || len(others) == 0 {
+			s.overwrites = s.own[changed[0]]
 			return err
 		}
 	}

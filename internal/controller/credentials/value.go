@@ -20,6 +20,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
@@ -39,6 +40,8 @@ type Value struct {
 	Secret gateway.Secret
 	// Version is the resource version of the Secret.
 	Version string
+
+	edited time.Time
 }
 
 // Read returns the value that a field of a spec refers to, or a *lifecycle.Problem if it is missing
@@ -87,7 +90,7 @@ func (r reader) read(ctx context.Context, from source) (Value, error) {
 	if err != nil {
 		return Value{}, lifecycle.Problemf(v1alpha1.ReasonRefused, "%s: key %q of Secret %q has no usable value: %v", from.field, key, name, err)
 	}
-	return Value{Secret: value, Version: s.GetResourceVersion()}, nil
+	return Value{Secret: value, Version: s.GetResourceVersion(), edited: editedAt(s)}, nil
 }
 
 // clean returns the value to store at the gateway. Its errors quote nothing of the value.
@@ -108,5 +111,29 @@ func clean(raw string, header bool) (gateway.Secret, error) {
 		return "", fmt.Errorf("it is longer than the gateway's limit of %d bytes; use a shorter value", gateway.MaxSecretValue)
 	default:
 		return gateway.Secret(text), nil
+	}
+}
+
+func editedAt(s *corev1.Secret) (last time.Time) {
+	for _, f := range s.GetManagedFields() {
+		if f.Time != nil && f.Time.After(last) {
+			last = f.Time.Time
+		}
+	}
+	return last
+}
+
+// settleTime is how long after an edit of a Secret its value may overwrite a secret that is in use.
+// Kubernetes rounds the time of the edit down to a second.
+const settleTime = 2 * time.Second
+
+// Settle waits for the rest of an apply that has just changed the value. Helm, Kustomize and Argo CD
+// write Secrets first, and the new URL that belongs to the value follows a moment later.
+func (v Value) Settle(ctx context.Context) {
+	wait := time.NewTimer(min(settleTime, time.Until(v.edited.Add(settleTime))))
+	defer wait.Stop()
+	select {
+	case <-wait.C:
+	case <-ctx.Done(): // The write that follows reports this.
 	}
 }

@@ -45,8 +45,12 @@ func (s *Set) Write(ctx context.Context) (context.Context, error) {
 	if err := s.record(ctx, slices.Concat(s.handles(), s.listed(), slices.Collect(maps.Keys(s.recorded.Secrets)))); err != nil {
 		return ctx, err
 	}
-	if s.overwrites {
-		// The Secret was read live and the resource from the cache, which may lack an edit of the URL.
+	if s.overwrites != nil {
+		// A proxy's calls are refused until it has a rotated key, and its backend is the gateway itself.
+		if s.kind != v1alpha1.LlmProxyKind {
+			s.overwrites.value.Settle(ctx)
+		}
+		// This fails if the resource has been edited meanwhile, and the next reconcile applies both changes.
 		if err := kind.PatchMetadata(ctx, s.env.Kube, s.mg, map[string]any{"resourceVersion": s.mg.GetResourceVersion()}); err != nil {
 			return ctx, errors.Wrap(err, "cannot confirm that the spec is current")
 		}

@@ -42,6 +42,8 @@ type adapter struct {
 
 	// removal is the result of CheckDelete, for Delete.
 	removal credentials.Removal
+	// value is the result of Desired, for Update.
+	value credentials.Value
 }
 
 var _ lifecycle.DeleteChecker[object] = (*adapter)(nil)
@@ -59,6 +61,7 @@ func (a *adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[ob
 			return lifecycle.Desired[body]{}, err
 		}
 	}
+	a.value = value
 	return lifecycle.Desired[body]{State: convert.ManagedSecret(in.Handle, p, value.Secret, in.Owner), Inputs: value.Version}, nil
 }
 
@@ -114,6 +117,7 @@ func (a *adapter) Create(ctx context.Context, desired body) (*object, error) {
 
 func (a *adapter) Update(ctx context.Context, mg managed, desired body, observed *object) (*object, error) {
 	if !observed.HasValue(desired.Value) {
+		a.value.Settle(ctx)
 		if err := a.awaitBackends(ctx, mg, desired.Name); err != nil {
 			return nil, err
 		}
