@@ -84,7 +84,7 @@ func newAPIKeyList(parent gateway.APIKeyParent, report func(observation.Existenc
 				case !wasMissing && err != nil && !first:
 					report(observation.Lost)
 				}
-				return keys, nil
+				return keys, nil //nolint:nilerr // A missing parent has no keys.
 			},
 			ID: func(k *gateway.APIKey) string { return k.Name },
 		}

@@ -73,7 +73,7 @@ type chainedPolicy struct {
 }
 
 var buildReader = sync.OnceValues(func() ([]byte, error) {
-	return exec.Command("../../hack/tools/build.sh", "xds").Output() //nolint:noctx // It is built once, for all tests.
+	return exec.Command("../../hack/tools/build.sh", "xds").Output()
 })
 
 func (g *gatewayUnderTest) readSnapshots(t *testing.T) *snapshots {
