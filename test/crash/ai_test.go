@@ -49,6 +49,7 @@ func aiJourneys() []journey {
 		proxy.Spec.ForProvider = gatewayv1alpha1.LlmProxyParameters{
 			ArtifactParameters: common, Provider: gatewayv1alpha1.LlmProxyProvider{IDRef: &gatewayv1alpha1.Reference{Name: theName}},
 		}
+		proxy.Spec.ForProvider.Context = new("/proxy")
 		return []resource.ModernManaged{template, provider.DeepCopy(), proxy.DeepCopy()}
 	}
 	editTemplate := func(c *scene) {
