@@ -67,6 +67,7 @@ providerConfigRef: {kind: ProviderConfig, name: gateway}
 forProvider:
   displayName: NAME
   version: v1.0
+  context: /NAME
   provider: {id: vendor, auth: {type: api-key, header: X-API-Key, valueSecretRef: {name: NAME-token, key: token}}}
   additionalProviders: [{id: vendor, as: again, transformer: {type: log, version: v1, params: {model: a}}}]
 `},

@@ -160,6 +160,10 @@ func runKilled(t *testing.T, j journey, g emulator.Generation, f killSequence) [
 	}
 	c.eventually("the result is reached", settled)
 	writes = c.trap.seen()
+	if j.retries {
+		c.waitUntilIdle()
+		c.eventually("the retry has ended", settled)
+	}
 	c.checkStableAndDelete(settled, j.finish)
 	return writes
 }
