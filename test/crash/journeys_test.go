@@ -307,9 +307,10 @@ func createdGeneratedAndRotated(c *scene) error {
 		return createdGenerated(c)
 	case c.inPlace && c.firstKill.reported:
 		return all(c.hasPublishedToken(theAPI, c.oldToken), c.hasID(), c.ready(), c.tokenApplied())
-	case c.inPlace || !c.firstKill.created && !c.firstKill.survived:
+	case c.inPlace:
 		return createdGenerated(c)
 	}
+	// A create that may have been sent keeps its token, which a legacy gateway then cannot rotate.
 	return all(c.hasPublishedToken(theAPI), c.hasID(), either(c.ready(), c.refused(gatewayv1alpha1.ReasonLegacyGateway)))
 }
 
