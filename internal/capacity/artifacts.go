@@ -98,7 +98,7 @@ func OfLLMProxy(a *gateway.LLMProxy) Size {
 	s, paths := a.Spec, llmPaths{}
 	paths.add(everyCall(), 0)
 	policies, extra := policiesBytes(s.GlobalPolicies)+headerPolicyBytes, llmRouteBytes+len(s.Provider.ID)
-	for _, p := range append([]gateway.AdditionalProvider{{ProxyProvider: s.Provider}}, s.AdditionalProviders...) {
+	for _, p := range s.Providers() {
 		if n := authBytes(p.Auth); n > 0 {
 			policies += n + conditionBytes
 		}
@@ -160,6 +160,9 @@ func policiesBytes(policies []gateway.Policy) int {
 }
 
 func authBytes(auth *gateway.Auth) int {
+	if auth != nil && len(auth.PolicyParams) > 0 {
+		return policyBytes + len(auth.PolicyName) + paramsBytes(auth.PolicyParams)
+	}
 	if auth == nil || auth.Header == "" {
 		return 0
 	}

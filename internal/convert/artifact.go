@@ -109,6 +109,13 @@ func DiffArtifact[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S], o
 // ArtifactChanges returns all differences of DiffArtifact, with their values.
 func ArtifactChanges[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]Change, error) {
 	desired = KeepArtifactID(desired, observed)
+	stored := gateway.Auths(observed.Spec)
+	desired.Spec = desired.Spec.WithAuth(func(path string, a *gateway.Auth) *gateway.Auth {
+		if a.IsBareOther() && !stored[path].IsBareOther() {
+			return nil // It is sent as none.
+		}
+		return a
+	})
 	w, err := tree(desired.Spec)
 	if err != nil {
 		return nil, err
@@ -150,7 +157,7 @@ func prune(key string, v any) any {
 	case map[string]any:
 		out := map[string]any{}
 		for k, e := range v {
-			if k == "params" {
+			if IsParams(k) {
 				// The top level of params may be left out if it is empty. Below it
 				// only the policy knows what an empty list means.
 				if e = params(e); !empty(e) {

@@ -137,7 +137,7 @@ func TestProviderUsers(t *testing.T) {
 	proxy := func(handle, provider string, additional ...string) gateway.LLMProxy {
 		p := gateway.LLMProxy{Metadata: gateway.Metadata{Name: handle}, Spec: gateway.LLMProxySpec{Provider: gateway.ProxyProvider{ID: provider}}}
 		for _, id := range additional {
-			p.Spec.AdditionalProviders = append(p.Spec.AdditionalProviders, gateway.AdditionalProvider{ProxyProvider: gateway.ProxyProvider{ID: id}})
+			p.Spec.AdditionalProviders = append(p.Spec.AdditionalProviders, gateway.ProxyProvider{ID: id})
 		}
 		return p
 	}

@@ -30,19 +30,56 @@ func MayHoldCredential[S gateway.ArtifactSpec[S]](spec S) bool {
 	return path != "" || err != nil
 }
 
-// alwaysKnown are the optional fields of a spec that every supported gateway stores.
+// alwaysKnown are the optional fields of a spec that every supported gateway stores, with all below them.
 var alwaysKnown = []string{"context", "vhost", "deploymentState", "specVersion", "tools", "resources", "prompts"}
 
-// MissingFields returns the sorted top-level fields that a desired spec sets and an observed spec
-// lacks, and that a gateway may not know.
+// knownWithParent are the nested fields that every gateway stores which knows their parent, by name
+// or by path. Each further one would cost an update a trial, during which calls fail.
+var knownWithParent = strings.Fields(`url ref hostRewrite auth type header id name version executionCondition params
+	paths path methods mode exceptions basePath timeout idleTimeout connect upstreams weight
+	additionalProviders[*].as additionalProviders[*].transformer`)
+
+// MissingFields returns the sorted paths of the fields, at any depth, that a desired spec sets and an
+// observed spec lacks, and that a gateway may not know. A path has [*] for any item of a list.
 func MissingFields[S gateway.ArtifactSpec[S]](desired, observed S) []string {
-	fieldsOf := func(spec S) []string {
-		decoded, _ := tree(spec) // The request for such a spec fails with the same error.
-		fields, _ := decoded.(map[string]any)
-		return slices.Sorted(maps.Keys(fields))
+	has, missing := map[string]bool{}, map[string]bool{}
+	walkFields(observed, func(path, _ string) bool {
+		has[path] = true
+		return true
+	})
+	walkFields(desired, func(path, name string) bool {
+		switch {
+		case slices.Contains(alwaysKnown, path):
+			return false
+		case has[path], path != name && slices.Contains(knownWithParent, name), slices.Contains(knownWithParent, path):
+			return true
+		}
+		missing[path] = true
+		return false
+	})
+	return slices.Sorted(maps.Keys(missing))
+}
+
+// walkFields visits the fields that a spec sets, and those below a field if visit returns true. It
+// does not enter params, which a gateway stores whole.
+func walkFields[S gateway.ArtifactSpec[S]](spec S, visit func(path, name string) bool) {
+	var walk func(path string, value any)
+	walk = func(path string, value any) {
+		switch v := value.(type) {
+		case []any:
+			for _, item := range v {
+				walk(path+"[*]", item)
+			}
+		case map[string]any:
+			for name, field := range v {
+				if at := strings.TrimPrefix(path+"."+name, "."); visit(at, name) && !IsParams(name) {
+					walk(at, field)
+				}
+			}
+		}
 	}
-	known := append(fieldsOf(observed), alwaysKnown...)
-	return slices.DeleteFunc(fieldsOf(desired), func(field string) bool { return slices.Contains(known, field) })
+	decoded, _ := tree(spec) // The request for such a spec fails with the same error.
+	walk("", decoded)
 }
 
 // authenticates reports whether a policy turns away unknown callers, whatever the request. The

@@ -104,7 +104,7 @@ func revision[T any](settings T) string {
 func ProviderUsers(handle string, proxies []gateway.LLMProxy) []string {
 	var users []string
 	for _, p := range proxies {
-		switch ids := p.Spec.ProviderIDs(); {
+		switch ids := p.Spec.NeededProviders(); {
 		case slices.ContainsFunc(ids, func(id string) bool { return strings.EqualFold(id, handle) }): // SQL Server ignores case.
 			users = append(users, fmt.Sprintf("%q", p.Metadata.Name))
 		case strings.Contains(strings.Join(ids, " "), ExpressionStart):

@@ -28,8 +28,8 @@ const noCredentialHeader = "X-No-Credential" //nolint:gosec // The name of a hea
 // no value yet.
 func MCP(handle string, p v1alpha1.McpParameters, owner string) (gateway.MCPWrite, error) {
 	out, err := artifact[gateway.MCPSpec](handle, p, p.Labels, p.Annotations, owner)
-	if a := out.Spec.Upstream.Auth; a != nil && a.Type != gateway.AuthAPIKey {
-		// The gateway refuses an auth without a header and a value.
+	if a := out.Spec.Upstream.Auth; a != nil && a.Type != gateway.AuthAPIKey && !a.HasPolicy() {
+		// Gateway 1.2.0 refuses an auth without a header and a value.
 		out.Spec.Upstream.Auth = nil
 	}
 	return out, err
@@ -45,11 +45,14 @@ func ReplaceMCPAuth(w gateway.MCPWrite, observed *gateway.MCP) gateway.MCPWrite 
 }
 
 // MCPAuth returns the auth of an MCP proxy as the gateway applies it: nil if there is no
-// credential, and otherwise of the type api-key, since the type has no effect.
+// credential. Without a policy it has the type api-key, since gateway 1.2.0 ignores the type.
 func MCPAuth(s gateway.MCPSpec) *gateway.Auth {
 	a := s.Upstream.Auth
-	if a == nil || a.Type == gateway.AuthNone && a.Header == noCredentialHeader {
+	switch {
+	case a == nil, a.Type == gateway.AuthNone && (a.Header == "" || a.Header == noCredentialHeader):
 		return nil
+	case a.HasPolicy():
+		return a.WithoutValue()
 	}
 	return &gateway.Auth{Type: gateway.AuthAPIKey, Header: a.Header}
 }

@@ -18,6 +18,7 @@ package convert
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -32,11 +33,29 @@ func RestAPI(handle string, p v1alpha1.RestApiParameters, plans []string, owner 
 	return out, err
 }
 
+const subscriptionPolicy = "subscription-validation"
+
+// UnknownSubscriptionPolicy returns a version of the policy subscription-validation in an API that
+// is not known to enforce the limits of plans, or "". The drafts of v2 leave those to another policy.
+func UnknownSubscriptionPolicy(s gateway.RestAPISpec) string {
+	policies := slices.Clone(s.Policies)
+	for _, o := range s.Operations {
+		policies = append(policies, o.Policies...)
+	}
+	for _, p := range policies {
+		// No version means the latest in the gateway's image, which is v1 in every release.
+		if p.Name == subscriptionPolicy && !slices.Contains([]string{"", "v0", "v1"}, p.Version) && !strings.Contains(p.Version, ExpressionStart) {
+			return p.Version
+		}
+	}
+	return ""
+}
+
 // ChecksSubscriptions reports whether every operation of an API has the policy
 // subscription-validation, without which the gateway checks neither tokens nor limits.
 func ChecksSubscriptions(s gateway.RestAPISpec) bool {
 	checks := func(all []gateway.Policy) bool {
-		return slices.ContainsFunc(all, func(p gateway.Policy) bool { return p.Name == "subscription-validation" })
+		return slices.ContainsFunc(all, func(p gateway.Policy) bool { return p.Name == subscriptionPolicy })
 	}
 	return checks(s.Policies) || !slices.ContainsFunc(s.Operations, func(o gateway.Operation) bool { return !checks(o.Policies) })
 }

@@ -130,7 +130,7 @@ func (u *secretUses) inValue(value any, inParams bool) {
 			if auth, ok := item.(map[string]any); ok && key == "auth" && !inParams && u.mayHideValue(auth) {
 				u.hiddenAuths++
 			}
-			u.inValue(item, inParams || key == "params")
+			u.inValue(item, inParams || IsParams(key))
 		}
 	}
 }
@@ -139,6 +139,8 @@ func (u *secretUses) mayHideValue(auth map[string]any) bool {
 	header, _ := auth["header"].(string)
 	switch {
 	case auth["value"] != nil: // Gateway 1.1.0 shows the value.
+		return false
+	case auth["policyParams"] != nil && header == "": // Its secrets are in the params, which are shown.
 		return false
 	case auth["type"] == gateway.AuthNone: // An MCP proxy sends its header whatever the type.
 		return header != "" && header != noCredentialHeader

@@ -39,7 +39,7 @@ func artifactKindOf(collection Kind) *artifactKind {
 var mcpKind = &artifactKind{
 	collection: MCPProxies, list: "mcpProxies", noun: "MCP proxy", plural: "MCP proxies",
 	operations: mcpOperations,
-	fields:     []string{"specVersion", "upstream", "upstreamDefinitions", "tools", "resources", "prompts"},
+	fields:     []string{"specVersion", "specVersions", "upstream", "upstreamDefinitions", "tools", "resources", "prompts"},
 	validate:   validateMCP,
 	respond: func(f writeFailure, update bool, handle string) (int, string) {
 		switch {
@@ -76,7 +76,7 @@ var providerKind = &artifactKind{
 var proxyKind = &artifactKind{
 	collection: LLMProxies, list: "proxies", noun: "LLM proxy", plural: "LLM proxies",
 	operations: llmOperations, hasKeys: true, llm: true,
-	fields:   []string{"provider", "additionalProviders", "globalPolicies", "operationPolicies"},
+	fields:   []string{"provider", "additionalProviders", "providers", "globalPolicies", "operationPolicies"},
 	validate: validateProxy,
 	respond: func(f writeFailure, update bool, handle string) (int, string) {
 		switch missing := f.cause == causeAbsent || f.cause == causeDependency; {
@@ -108,7 +108,9 @@ func validateMCP(g *Gateway, doc artifactDoc) string {
 	if !templated(spec.Version) && !versionRule.MatchString(spec.Version) {
 		r.add("spec.version", "Version must follow semantic versioning pattern (e.g., v1.0, v2.1.3)")
 	}
-	if v := spec.SpecVersion; v != nil && !templated(*v) && *v != "2025-06-18" && *v != "2025-11-25" {
+	if g.store.version.newer() {
+		r.specVersions(spec)
+	} else if v := spec.SpecVersion; v != nil && !templated(*v) && *v != "2025-06-18" && *v != "2025-11-25" {
 		r.add("spec.specVersion", "Unsupported MCP spec version (supported versions: 2025-06-18, 2025-11-25)")
 	}
 	switch {
@@ -118,7 +120,9 @@ func validateMCP(g *Gateway, doc artifactDoc) string {
 		r.add("spec.vhost", "Vhost is required when context is not specified")
 	}
 	r.backend(spec)
-	if a := value(spec.Upstream).Auth; a != nil {
+	if a := value(spec.Upstream).Auth; a != nil && g.store.version.newer() {
+		r.newerAuth("spec.upstream.auth", *a)
+	} else if a != nil {
 		r.credential("spec.upstream.auth", *a)
 	}
 	r.resilience("spec.resilience", spec.Resilience)
@@ -149,13 +153,19 @@ func validateProvider(g *Gateway, doc artifactDoc) string {
 
 func validateProxy(g *Gateway, doc artifactDoc) string {
 	r, spec := llmReport(g, doc, "LlmProxy"), doc.Spec
-	primary := value(spec.Provider).ID
+	var primary string
+	if all := spec.providers(); len(all) > 0 {
+		primary = all[0].ID
+	}
+	if spec.Providers != nil && (spec.Provider != nil || spec.AdditionalProviders != nil) {
+		r.add("spec.providers", "providers cannot be combined with provider or additionalProviders")
+	}
 	if primary == "" {
 		r.add("spec.provider.id", "Provider is required")
 	} else {
 		r.dnsName("spec.provider.id", primary)
 	}
-	names := []string{primary}
+	names := []string{cmp.Or(value(value(spec.Provider).As), primary)}
 	for i, p := range value(spec.AdditionalProviders) {
 		field, name := fmt.Sprintf("spec.additionalProviders[%d]", i), cmp.Or(value(p.As), p.ID)
 		r.dnsName(field+".id", p.ID)
@@ -181,11 +191,13 @@ func llmReport(g *Gateway, doc artifactDoc, kind string) *report {
 	for _, slot := range spec.authSlots() {
 		switch a := *slot.auth; {
 		case a == nil:
+		case g.store.version.newer():
+			r.newerAuth("spec."+slot.path, *a)
 		case a.Type == authAPIKey:
 			r.credential("spec."+slot.path, *a)
 		case r.lenient:
 			r.add("spec."+slot.path+".type", "Auth type must be 'api-key'")
-		case a.Type != authNone && a.Type != "other":
+		case a.Type != authNone && a.Type != authOther:
 			r.add("spec."+slot.path+".type", "Auth type must be one of 'api-key', 'other', 'none'")
 		}
 	}

@@ -39,8 +39,12 @@ var anyMethod = []string{http.MethodGet, http.MethodPost, http.MethodPut, http.M
 func artifactRoutes(kind Kind, b build) (routes []route) {
 	spec, of := b.spec, artifactKindOf(kind)
 	providers, auth := providerRoutes(b)
-	if u := spec.Upstream; u != nil && u.Auth != nil && (!of.llm || u.Auth.Type == authAPIKey) {
-		auth = []step{setHeader(u.Auth.Header, u.Auth.Value)}
+	switch a := value(spec.Upstream).Auth; {
+	case a == nil:
+	case a.PolicyParams != nil && a.Type != authNone:
+		auth = []step{a.policyStep()}
+	case a.Type == authAPIKey, !of.llm && !b.newer:
+		auth = []step{setHeader(a.Header, a.Value)}
 	}
 	for _, r := range of.operations(b) {
 		r.context, r.providers = routeContext(value(spec.Context), spec.Version), providers
@@ -61,11 +65,18 @@ func providerRoutes(b build) (routes []providerRoute, auth []step) {
 	for i, p := range b.spec.providers() {
 		// Calls to all providers get the default provider's host.
 		r := providerRoute{name: cmp.Or(value(p.As), p.ID), context: b.providers[i].context, host: cmp.Or(b.providers[0].vhost, loopbackHost)}
-		if routes = append(routes, r); value(p.Auth).Type == authAPIKey {
-			s := setHeader(p.Auth.Header, strings.TrimLeft(strings.TrimSpace(b.providers[i].valuePrefix)+" "+p.Auth.Value, " "))
-			s.provider = r.name
-			auth = append(auth, s)
+		routes = append(routes, r)
+		var s step
+		switch a := value(p.Auth); {
+		case a.PolicyParams != nil && a.Type != authNone:
+			s = a.policyStep()
+		case a.Type == authAPIKey:
+			s = setHeader(a.Header, strings.TrimLeft(strings.TrimSpace(b.providers[i].valuePrefix)+" "+a.Value, " "))
+		default:
+			continue
 		}
+		s.provider = r.name
+		auth = append(auth, s)
 	}
 	return routes, auth
 }

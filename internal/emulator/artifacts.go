@@ -224,7 +224,7 @@ func (h artifactHandlers) delete(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	handle := a.doc.Metadata.Name
-	usesIt := func(proxy *artifactRow) bool { return proxy.built.spec.Provider.ID == handle }
+	usesIt := func(proxy *artifactRow) bool { return proxy.built.spec.providers()[0].ID == handle }
 	if h.kind.collection == LLMProviders && slices.ContainsFunc(newestArtifacts(h.g.store.artifacts[LLMProxies]), usesIt) {
 		// The keys are gone before the gateway finds that out.
 		h.g.store.keys = slices.DeleteFunc(h.g.store.keys, func(k *keyRow) bool { return k.Parent == "/llm-providers/"+handle })

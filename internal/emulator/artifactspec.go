@@ -45,9 +45,11 @@ type artifactSpec struct {
 	Policies            *[]pathPolicy         `json:"policies,omitempty"`
 	Prompts             *[]mcpPrompt          `json:"prompts,omitempty"`
 	Provider            *proxyProvider        `json:"provider,omitempty"`
+	Providers           *[]listedProvider     `json:"providers,omitempty"`
 	Resilience          *resilience           `json:"resilience,omitempty"`
 	Resources           *[]mcpResource        `json:"resources,omitempty"`
 	SpecVersion         *string               `json:"specVersion,omitempty"`
+	SpecVersions        *[]string             `json:"specVersions,omitempty"`
 	Template            string                `json:"template,omitempty"`
 	Tools               *[]mcpTool            `json:"tools,omitempty"`
 	Upstream            *authUpstream         `json:"upstream,omitempty"`
@@ -86,14 +88,19 @@ type authUpstream struct {
 }
 
 type auth struct {
-	Header string `json:"header,omitempty"`
-	Type   string `json:"type"`
-	Value  string `json:"value,omitempty"`
+	Header        string          `json:"header,omitempty"`
+	PolicyName    string          `json:"policyName,omitempty"`
+	PolicyParams  *map[string]any `json:"policyParams,omitempty"`
+	PolicyVersion string          `json:"policyVersion,omitempty"`
+	Type          string          `json:"type"`
+	Value         string          `json:"value,omitempty"`
 }
 
 const (
 	authAPIKey = "api-key"
 	authNone   = "none"
+	authOAuth2 = "oauth2"
+	authOther  = "other"
 )
 
 type proxyProvider struct {
@@ -167,6 +174,7 @@ func (s *store) parseArtifact(r *http.Request, k *artifactKind) (doc artifactDoc
 			slices.Contains(s.unknownFields, field) || s.version.before120() && slices.Contains(fieldsSince120, field)
 	})
 	doc.Spec, doc.Status = recast[artifactSpec](spec), nil
+	s.version.dropNewer(&doc.Spec)
 	return doc, nil
 }
 
@@ -187,6 +195,10 @@ func (s *artifactSpec) authSlots() (slots []authSlot) {
 	additional := value(s.AdditionalProviders)
 	for i, p := range additional {
 		slots = append(slots, authSlot{fmt.Sprintf("additionalProviders[%d].auth", i), "additional/" + p.ID, &additional[i].Auth})
+	}
+	listed := value(s.Providers)
+	for i, p := range listed {
+		slots = append(slots, authSlot{fmt.Sprintf("providers[%d].auth", i), "listed/" + p.ID, &listed[i].Auth})
 	}
 	return slots
 }
@@ -211,7 +223,7 @@ func (s *artifactSpec) inherit(stored artifactSpec) {
 // providers returns the providers of an LLM proxy, the default one first.
 func (s *artifactSpec) providers() []proxyProvider {
 	if s.Provider == nil {
-		return nil
+		return primaryFirst(value(s.Providers))
 	}
 	return append([]proxyProvider{*s.Provider}, value(s.AdditionalProviders)...)
 }

@@ -31,6 +31,8 @@ import (
 type build struct {
 	// spec has its expressions rendered.
 	spec artifactSpec
+	// newer is true if gateway 2026.09.24 made the build.
+	newer bool
 	// template is the one of an LLM provider, or of an LLM proxy's default provider.
 	template templateSettings
 	// providers are those of an LLM proxy.
@@ -55,7 +57,7 @@ func (s *store) renderArtifact(kind Kind, spec artifactSpec) (artifactSpec, erro
 
 // build adds to a spec the settings that it copies from its template and providers.
 func (s *store) build(spec artifactSpec) (build, error) {
-	b, template := build{spec: spec}, spec.Template
+	b, template := build{spec: spec, newer: s.version.newer()}, spec.Template
 	for i, p := range spec.providers() {
 		row := s.artifacts[LLMProviders][p.ID]
 		if row == nil {
@@ -125,6 +127,12 @@ func (g *Gateway) CanRestart() error {
 			note(kind, handle, err)
 		}
 	}
+	for kind, specs := range g.store.documents {
+		for handle, spec := range specs {
+			_, err := rendered(g.store, spec)
+			note(kind, handle, err)
+		}
+	}
 	return errors.Join(errs...)
 }
 
@@ -171,6 +179,7 @@ func (g *Gateway) Artifacts(kind Kind) []Artifact {
 	for _, a := range newestArtifacts(g.store.artifacts[kind]) {
 		spec, renderErr := g.store.renderArtifact(kind, a.doc.Spec)
 		now, err := g.store.build(spec)
+		now.newer = a.built.newer
 		out = append(out, Artifact{
 			Handle: a.doc.Metadata.Name, Document: asObject(a.document(g.store.version)), Stored: asObject(a.doc.Spec), Rendered: asObject(a.built.spec),
 			Credentials: a.credentials(), CredentialWasLive: a.credentialWasLive,

@@ -103,6 +103,7 @@ type policy struct {
 
 type resilience struct {
 	IdleTimeout *string `json:"idleTimeout,omitempty"`
+	Retry       *retry  `json:"retry,omitempty"`
 	Timeout     *string `json:"timeout,omitempty"`
 }
 

@@ -107,6 +107,12 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 			endpoint{http.MethodDelete, path + "/{id}", writers, h.delete},
 		)
 	}
+	if v.newer() {
+		endpoints = append(endpoints,
+			endpoint{http.MethodGet, "/agents", developer, g.listDocuments(Agents, "agents")},
+			endpoint{http.MethodGet, "/graphql-apis", developer, g.listDocuments(GraphQLAPIs, "graphqlApis")},
+		)
+	}
 	for _, route := range endpoints {
 		guarded := g.guard(v, route.allowed, route.handler)
 		mux.Handle(route.method+" "+v.basePath()+route.path, guarded)

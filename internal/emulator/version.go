@@ -30,6 +30,10 @@ const (
 	Version110 Version = "1.1.0"
 
 	Version120 Version = "1.2.0"
+
+	// Version20260924 follows that release's schemas and later sources, and was never compared with
+	// a build of it. See newer.go.
+	Version20260924 Version = "2026.09.24"
 )
 
 const (
@@ -73,6 +77,10 @@ func (g *Gateway) version() Version {
 
 // dropUnknown removes the fields that the version does not know.
 func (v Version) dropUnknown(spec *apiSpec) {
+	v.dropRetry(spec.Resilience)
+	for _, o := range spec.Operations {
+		v.dropRetry(o.Resilience)
+	}
 	if !v.before120() {
 		return
 	}

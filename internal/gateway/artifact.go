@@ -29,6 +29,9 @@ type Artifact[S ArtifactSpec[S]] struct {
 	Metadata   Metadata        `json:"metadata"`
 	Spec       S               `json:"spec"`
 	Status     *ResourceStatus `json:"status,omitempty"`
+
+	// Unknown has the paths of the fields that the gateway returned and that this type lacks.
+	Unknown []string `json:"-"`
 }
 
 // An ArtifactSpec is everything a gateway accepts in the spec of one kind of artifact. S is the
@@ -83,9 +86,10 @@ func (c Common) summary(definitions []UpstreamDefinition) Summary {
 	return Summary{DisplayName: c.DisplayName, Version: c.Version, Context: c.Context, DeploymentState: c.DeploymentState, Vhost: c.Vhost, UpstreamDefinitions: definitions}
 }
 
-// Types of Auth. An MCP proxy sends its header whatever the type.
+// Types of Auth. On gateway 1.2.0, an MCP proxy sends its header whatever the type.
 const (
 	AuthAPIKey = "api-key"
+	AuthOAuth2 = "oauth2"
 	AuthOther  = "other"
 	AuthNone   = "none"
 )
@@ -97,6 +101,32 @@ type Auth struct {
 	// Value is a template expression that names a secret, never the credential itself. It is empty
 	// in every response: gateway 1.2.0 hides it, and the client drops the value that 1.1.0 shows.
 	Value string `json:"value,omitempty"`
+
+	// The policy that authenticates, since gateway 2026.09.24. Responses do not hide its params.
+	PolicyName    string `json:"policyName,omitempty"`
+	PolicyVersion string `json:"policyVersion,omitempty"`
+	PolicyParams  Params `json:"policyParams,omitempty"`
+}
+
+// HasPolicy reports whether an auth names or configures a policy. It is false for nil.
+func (a *Auth) HasPolicy() bool {
+	return a != nil && (a.PolicyName != "" || a.PolicyVersion != "" || len(a.PolicyParams) > 0)
+}
+
+// IsBareOther reports whether an auth has the type other and no policy. Gateway 1.2.0 takes that for
+// none, and later gateways refuse it.
+func (a *Auth) IsBareOther() bool { return a != nil && a.Type == AuthOther && !a.HasPolicy() }
+
+// Auths returns the auths that a spec has, by path.
+func Auths[S ArtifactSpec[S]](spec S) map[string]*Auth {
+	all := map[string]*Auth{}
+	spec.WithAuth(func(path string, a *Auth) *Auth {
+		if a != nil {
+			all[path] = a
+		}
+		return a
+	})
+	return all
 }
 
 // WithoutValue returns a copy without the value, or nil for nil.
@@ -104,7 +134,9 @@ func (a *Auth) WithoutValue() *Auth {
 	if a == nil {
 		return nil
 	}
-	return &Auth{Type: a.Type, Header: a.Header}
+	out := *a
+	out.Value = ""
+	return &out
 }
 
 // AuthenticatedUpstream is a backend with the credential for it.
@@ -136,6 +168,8 @@ func (w ArtifactWrite[S]) wire(at Endpoint) any {
 				return nil
 			case a == nil && kind != KindMCP:
 				// Gateway 1.2.0 would keep the stored credential, and send it to a changed URL.
+				return &Auth{Type: AuthNone}
+			case a.IsBareOther() && kind != KindMCP:
 				return &Auth{Type: AuthNone}
 			}
 			return a

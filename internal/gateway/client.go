@@ -231,6 +231,10 @@ func (c *Client) do(ctx context.Context, call Call, collection string, query url
 		}
 	}
 	a, e := c.roundTrip(ctx, bounded, call, u, content, body)
+	if lacksKind(call.Kind, e) {
+		done(Outcome{})
+		return nil, e
+	}
 	if isUnknownRoute(e) && c.relocate(ctx, bounded, at, e) {
 		a, e = c.send(ctx, bounded, c.Location(), r)
 	}

@@ -148,6 +148,9 @@ func looksLike(body []byte) string {
 // that loses nothing; what cannot be converted is left unset, as is null.
 func fill(dst any, src map[string]any) {
 	assign(reflect.ValueOf(dst).Elem(), src)
+	if o, ok := dst.(replacedWhole); ok {
+		o.noteUnknown(src)
+	}
 }
 
 func assign(dst reflect.Value, src any) bool {

@@ -101,11 +101,8 @@ func (LLMProviderSpec) route() artifactRoute {
 func (s LLMProviderSpec) droppedBy110() []FieldError {
 	return append(s.LLMPolicies.droppedBy110(), removeIfSet(
 		fieldUse{"resilience", s.Resilience.isSet()},
-		fieldUse{"upstreamDefinitions", len(s.UpstreamDefinitions) > 0},
-		fieldUse{"upstream.auth", s.Upstream.Auth.isOther()})...)
+		fieldUse{"upstreamDefinitions", len(s.UpstreamDefinitions) > 0})...)
 }
-
-func (a *Auth) isOther() bool { return a != nil && a.Type == AuthOther }
 
 func (p LLMPolicies) droppedBy110() []FieldError {
 	fields := removeIfSet(fieldUse{"globalPolicies", len(p.GlobalPolicies) > 0}, fieldUse{"operationPolicies", len(p.OperationPolicies) > 0})

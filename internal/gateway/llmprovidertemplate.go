@@ -29,6 +29,9 @@ type LLMProviderTemplate struct {
 	Metadata   Metadata                `json:"metadata"`
 	Spec       LLMProviderTemplateSpec `json:"spec"`
 	Status     *ResourceStatus         `json:"status,omitempty"`
+
+	// Unknown has the paths of the fields that the gateway returned and that this type lacks.
+	Unknown []string `json:"-"`
 }
 
 // LLMProviderTemplateSpec is everything a gateway accepts in the spec of a template.

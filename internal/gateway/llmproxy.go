@@ -18,6 +18,7 @@ package gateway
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 )
 
@@ -34,21 +35,31 @@ func (c *Client) LLMProxies() Artifacts[LLMProxySpec] { return ArtifactsOf[LLMPr
 type LLMProxySpec struct {
 	Common
 
-	Provider            ProxyProvider        `json:"provider"`
-	AdditionalProviders []AdditionalProvider `json:"additionalProviders,omitempty"`
+	Provider            ProxyProvider   `json:"provider"`
+	AdditionalProviders []ProxyProvider `json:"additionalProviders,omitempty"`
 
 	LLMPolicies
+
+	// ListedProviders are the handles in providers, a field that newer gateways accept in place of
+	// Provider and AdditionalProviders. It is never sent.
+	ListedProviders []string `json:"-"`
+}
+
+func (s *LLMProxySpec) noteListedProviders(src any) {
+	var listed struct {
+		Providers []ProxyProvider `json:"providers"`
+	}
+	assign(reflect.ValueOf(&listed).Elem(), src)
+	for _, p := range listed.Providers {
+		s.ListedProviders = append(s.ListedProviders, p.ID)
+	}
 }
 
 // ProxyProvider names an LLM provider, with the API key that the proxy sends to it.
 type ProxyProvider struct {
 	ID   string `json:"id"`
 	Auth *Auth  `json:"auth,omitempty"`
-}
-
-// AdditionalProvider is an LLM provider that policies can select.
-type AdditionalProvider struct {
-	ProxyProvider
+	// Before gateway 2026.09.24, only an additional provider has As and Transformer.
 
 	As          string       `json:"as,omitempty"`
 	Transformer *Transformer `json:"transformer,omitempty"`
@@ -63,11 +74,7 @@ type Transformer struct {
 
 // Providers returns the proxy's LLM providers, the default one first.
 func (s LLMProxySpec) Providers() []ProxyProvider {
-	all := []ProxyProvider{s.Provider}
-	for _, p := range s.AdditionalProviders {
-		all = append(all, p.ProxyProvider)
-	}
-	return all
+	return append([]ProxyProvider{s.Provider}, s.AdditionalProviders...)
 }
 
 // ProviderIDs returns their handles.
@@ -76,6 +83,11 @@ func (s LLMProxySpec) ProviderIDs() (ids []string) {
 		ids = append(ids, p.ID)
 	}
 	return ids
+}
+
+// NeededProviders returns the handles of all LLM providers that the proxy names, in either form.
+func (s LLMProxySpec) NeededProviders() []string {
+	return slices.DeleteFunc(append(s.ProviderIDs(), s.ListedProviders...), func(id string) bool { return id == "" })
 }
 
 // Summary implements ArtifactSpec.
@@ -104,6 +116,5 @@ func (LLMProxySpec) route() artifactRoute {
 func (s LLMProxySpec) droppedBy110() []FieldError {
 	return append(s.LLMPolicies.droppedBy110(), removeIfSet(
 		fieldUse{"resilience", s.Resilience.isSet()},
-		fieldUse{"additionalProviders", len(s.AdditionalProviders) > 0},
-		fieldUse{"provider.auth", s.Provider.Auth.isOther()})...)
+		fieldUse{"additionalProviders", len(s.AdditionalProviders) > 0})...)
 }

@@ -30,6 +30,7 @@ type MCPSpec struct {
 	Common
 
 	SpecVersion         string               `json:"specVersion,omitempty"`
+	SpecVersions        []string             `json:"specVersions,omitempty"`
 	UpstreamDefinitions []UpstreamDefinition `json:"upstreamDefinitions,omitempty"`
 	// Upstream.Auth cannot be removed on gateway 1.2.0, only replaced: an update without it keeps
 	// the stored one, and every type needs a header and a value.

@@ -507,6 +507,15 @@ spec:
                 - kind
                 - name
                 type: object
+              unknownFields:
+                description: |-
+                  What to do before the first update of a template that has fields which this provider
+                  does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
+                  allows the update, which removes them. Later updates remove such fields in either case.
+                enum:
+                - Refuse
+                - Erase
+                type: string
               writeConnectionSecretToRef:
                 description: |-
                   WriteConnectionSecretToReference specifies the namespace and name of a
@@ -583,6 +592,13 @@ spec:
                       Digest of the settings that the gateway copies into LLM providers and proxies. When it
                       changes, the provider updates the LlmProviders that use this template.
                     type: string
+                  unknownFields:
+                    description: Paths of the fields on the gateway that this provider
+                      does not know. An update removes them.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   updatedAt:
                     description: Time when any client last updated the template on
                       the gateway.

@@ -304,6 +304,18 @@ spec:
                     maxLength: 256
                     pattern: ^(\d{4}-\d{2}-\d{2}|.*\{\{.+\}\}.*)$
                     type: string
+                  specVersions:
+                    description: |-
+                      Versions of the Model Context Protocol that the server speaks, in place of specVersion.
+                      Needs gateway 2026.09.24.
+                    items:
+                      maxLength: 256
+                      pattern: ^(\d{4}-\d{2}-\d{2}|.*\{\{.+\}\}.*)$
+                      type: string
+                    maxItems: 16
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
                   tools:
                     description: Tools of the server, for information. The list does
                       not limit which tools clients can call.
@@ -348,17 +360,41 @@ spec:
                           header:
                             description: |-
                               Name of the header that carries the credential, for example Authorization. Required
-                              for the type api-key.
+                              for the type api-key without policyParams.
                             maxLength: 256
                             pattern: ^[a-zA-Z0-9!#$%&'*+\-.^_`|~]+$
+                            type: string
+                          policyName:
+                            description: |-
+                              Policy that authenticates. If unset, the gateway uses set-headers for api-key, and
+                              oauth2-generator for oauth2. Needs gateway 2026.09.24.
+                            maxLength: 255
+                            minLength: 1
+                            type: string
+                          policyParams:
+                            description: |-
+                              Parameters of that policy, for example tokenEndpoint, clientId and clientSecret. In place
+                              of any string, {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+                              A secret in clear text is refused. Needs gateway 2026.09.24.
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          policyVersion:
+                            description: |-
+                              Major version of that policy, for example v1. If unset, the gateway uses the latest
+                              version in its image. Needs gateway 2026.09.24.
+                            maxLength: 64
+                            pattern: ^v\d+$
                             type: string
                           type:
                             default: api-key
                             description: |-
-                              With api-key, the gateway sends a credential in a header. With other, a policy such as
-                              aws-authentication authenticates instead. With none, the gateway sends no credential.
+                              With api-key, the gateway sends a credential in a header. With oauth2, it gets a token
+                              as policyParams say. With other, the policy in policyName authenticates; without
+                              policyName, other means none. With none, the gateway sends no credential, but a policy
+                              such as aws-authentication may.
                             enum:
                             - api-key
+                            - oauth2
                             - other
                             - none
                             type: string
@@ -406,11 +442,22 @@ spec:
                         x-kubernetes-validations:
                         - message: the type api-key needs header and exactly one of
                             valueSecretRef and valueManagedSecretRef
-                          rule: self.type != 'api-key' || has(self.header) && has(self.valueSecretRef)
-                            != has(self.valueManagedSecretRef)
-                        - message: only the type api-key takes a header and a value
-                          rule: self.type == 'api-key' || !has(self.header) && !has(self.valuePrefix)
-                            && !has(self.valueSecretRef) && !has(self.valueManagedSecretRef)
+                          rule: self.type != 'api-key' || has(self.policyParams) ||
+                            has(self.header) && has(self.valueSecretRef) != has(self.valueManagedSecretRef)
+                        - message: only the type api-key takes a header and a value,
+                            and only without policyParams
+                          rule: self.type == 'api-key' && !has(self.policyParams)
+                            || !has(self.header) && !has(self.valuePrefix) && !has(self.valueSecretRef)
+                            && !has(self.valueManagedSecretRef)
+                        - message: the type oauth2 needs policyParams
+                          rule: self.type != 'oauth2' || has(self.policyParams)
+                        - message: the type other needs both policyName and policyParams,
+                            or no policy at all
+                          rule: self.type != 'other' || has(self.policyName) == has(self.policyParams)
+                            && (has(self.policyName) || !has(self.policyVersion))
+                        - message: the type none takes no policy
+                          rule: self.type != 'none' || !has(self.policyName) && !has(self.policyVersion)
+                            && !has(self.policyParams)
                       hostRewrite:
                         description: |-
                           How the gateway treats the Host header: auto replaces the header with the
@@ -548,6 +595,8 @@ spec:
                   message: displayName must be 1 to 100 letters, digits, spaces, hyphens,
                     underscores and dots
                   rule: self.displayName.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')
+                - message: specVersion and specVersions cannot be combined
+                  rule: '!has(self.specVersion) || !has(self.specVersions)'
               managementPolicies:
                 default:
                 - '*'
@@ -590,6 +639,15 @@ spec:
                 - kind
                 - name
                 type: object
+              unknownFields:
+                description: |-
+                  What to do before the first update of an MCP proxy that has fields which this provider
+                  does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
+                  allows the update, which removes them. Later updates remove such fields in either case.
+                enum:
+                - Refuse
+                - Erase
+                type: string
               writeConnectionSecretToRef:
                 description: |-
                   WriteConnectionSecretToReference specifies the namespace and name of a
@@ -661,6 +719,13 @@ spec:
                       Deployment state that the gateway has stored: deployed or undeployed. The gateway's
                       routers apply a change a few seconds later.
                     type: string
+                  unknownFields:
+                    description: Paths of the fields on the gateway that this provider
+                      does not know. An update removes them.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   updatedAt:
                     description: Time when any client last updated the object on the
                       gateway.

@@ -682,6 +682,15 @@ spec:
                 - kind
                 - name
                 type: object
+              unknownFields:
+                description: |-
+                  What to do before the first update of an API that has fields which this provider
+                  does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
+                  allows the update, which removes them. Later updates remove such fields in either case.
+                enum:
+                - Refuse
+                - Erase
+                type: string
               writeConnectionSecretToRef:
                 description: |-
                   WriteConnectionSecretToReference specifies the namespace and name of a
@@ -756,6 +765,13 @@ spec:
                     type: string
                   subscriptionPlans:
                     description: Names of the plans that the API offers on the gateway.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  unknownFields:
+                    description: Paths of the fields on the gateway that this provider
+                      does not know. An update removes them.
                     items:
                       type: string
                     type: array

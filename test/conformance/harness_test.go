@@ -96,6 +96,7 @@ func TestEmulator(t *testing.T) {
 	for name, o := range map[string]emulator.Options{
 		"Legacy":                   {Generation: emulator.Legacy},
 		"1.1.0":                    {Version: emulator.Version110},
+		"2026.09.24":               {Version: emulator.Version20260924},
 		"Postgres":                 {Generation: emulator.Legacy, ThrottleLimit32Bit: true},
 		"InPlace":                  {Generation: emulator.InPlace},
 		"InPlaceIgnoringPlanNulls": {Generation: emulator.InPlace, IgnorePlanNulls: true},

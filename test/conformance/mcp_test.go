@@ -31,9 +31,9 @@ func mcpChecks() []check {
 			for text, change := range map[string]func(obj){
 				"spec.displayName":          with("displayName", "a/b"),
 				"spec.version":              with("version", "one"),
-				"spec.specVersion":          with("specVersion", "2020-01-01"),
+				"spec.specVersion":          with("specVersion", "latest"),
 				"spec.vhost":                with("context", nil),
-				"spec.upstream.auth.header": withAuth(obj{"type": "none"}),
+				"spec.upstream.auth.header": withAuth(obj{"type": "api-key"}),
 				"spec.policies[0].version":  with("policies", []any{obj{"name": "no-such-policy", "version": "v1"}}),
 			} {
 				g.refused(t, http.StatusBadRequest, "1. "+text, http.MethodPost, a.path, a.doc(g.name(), change))
@@ -41,7 +41,7 @@ func mcpChecks() []check {
 			}
 			g.refused(t, http.StatusNotFound, "not found", http.MethodPut, a.path+"/"+handle, a.doc(handle, with("displayName", other)))
 		}},
-		{fact: "auth of the type none needs a header and a value, and then replaces the credential", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "auth of the type none with a header and a value replaces the credential", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			secret, path := g.secret(t, "value")
 			a := g.mcps()
 			handle := a.create(t, withAuth(keyAuth(secretExpression(secret))))

@@ -225,4 +225,8 @@ type ArtifactObservation struct {
 	// or Imported (by the crossplane.io/external-name annotation).
 	// +optional
 	Origin Origin `json:"origin,omitempty"`
+	// Paths of the fields on the gateway that this provider does not know. An update removes them.
+	// +optional
+	// +listType=atomic
+	UnknownFields []string `json:"unknownFields,omitempty"`
 }

@@ -166,3 +166,16 @@ type Selector struct {
 	// +optional
 	MatchControllerRef *bool `json:"matchControllerRef,omitempty"`
 }
+
+// An UnknownFieldsPolicy decides whether a resource's first update may remove fields that a newer
+// gateway has and this provider does not know.
+// +kubebuilder:validation:Enum=Refuse;Erase
+type UnknownFieldsPolicy string
+
+// Policies for unknown fields.
+const (
+	// UnknownFieldsRefuse leaves the object unchanged and names the fields.
+	UnknownFieldsRefuse UnknownFieldsPolicy = "Refuse"
+	// UnknownFieldsErase allows the update.
+	UnknownFieldsErase UnknownFieldsPolicy = "Erase"
+)

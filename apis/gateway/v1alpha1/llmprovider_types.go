@@ -110,6 +110,12 @@ type LlmProviderSpec struct {
 	// +kubebuilder:default=Never
 	AdoptionPolicy HandleAdoptionPolicy `json:"adoptionPolicy,omitempty"`
 
+	// What to do before the first update of an LLM provider that has fields which this provider
+	// does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
+	// allows the update, which removes them. Later updates remove such fields in either case.
+	// +optional
+	UnknownFields UnknownFieldsPolicy `json:"unknownFields,omitempty"`
+
 	// Complete definition of the LLM provider on the gateway. An update replaces the whole
 	// LLM provider, so settings that are missing here are removed, also after an adoption. Strings
 	// may contain template expressions such as {{ env "NAME" }}, which the gateway evaluates,

@@ -198,6 +198,10 @@ type LlmProviderTemplateObservation struct {
 	// annotation).
 	// +optional
 	Origin Origin `json:"origin,omitempty"`
+	// Paths of the fields on the gateway that this provider does not know. An update removes them.
+	// +optional
+	// +listType=atomic
+	UnknownFields []string `json:"unknownFields,omitempty"`
 }
 
 // An LlmProviderTemplateSpec is the desired state of an LlmProviderTemplate.
@@ -214,6 +218,12 @@ type LlmProviderTemplateSpec struct {
 	// +optional
 	// +kubebuilder:default=Never
 	AdoptionPolicy HandleAdoptionPolicy `json:"adoptionPolicy,omitempty"`
+
+	// What to do before the first update of a template that has fields which this provider
+	// does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
+	// allows the update, which removes them. Later updates remove such fields in either case.
+	// +optional
+	UnknownFields UnknownFieldsPolicy `json:"unknownFields,omitempty"`
 
 	// Complete definition of the template on the gateway. An update replaces the whole
 	// template, so settings that are missing here are removed, also from an adopted

@@ -44,6 +44,18 @@ type LlmProxyProvider struct {
 	// If unset, the proxy sends no key.
 	// +optional
 	Auth *ProviderAuth `json:"auth,omitempty"`
+
+	// Name by which policies select this LLM provider, unique within the proxy. If unset, the
+	// handle is used. Needs gateway 2026.09.24.
+	// +optional
+	// +kubebuilder:validation:MaxLength=100
+	// +kubebuilder:validation:Pattern=`^[a-zA-Z0-9\-_]+$`
+	As string `json:"as,omitempty"`
+
+	// Policy that translates the requests to this LLM provider, and its responses. Needs
+	// gateway 2026.09.24.
+	// +optional
+	Transformer *LlmTransformer `json:"transformer,omitempty"`
 }
 
 // An LlmTransformer is a policy that translates requests and responses for another vendor.
@@ -133,6 +145,12 @@ type LlmProxySpec struct {
 	// +optional
 	// +kubebuilder:default=Never
 	AdoptionPolicy HandleAdoptionPolicy `json:"adoptionPolicy,omitempty"`
+
+	// What to do before the first update of an LLM proxy that has fields which this provider
+	// does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
+	// allows the update, which removes them. Later updates remove such fields in either case.
+	// +optional
+	UnknownFields UnknownFieldsPolicy `json:"unknownFields,omitempty"`
 
 	// Complete definition of the LLM proxy on the gateway. An update replaces the whole
 	// LLM proxy, so settings that are missing here are removed, also after an adoption. Strings

@@ -135,6 +135,7 @@ type McpPrompt struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.upstream.ref) || (has(self.upstreamDefinitions) && self.upstreamDefinitions.exists(d, d.name == self.upstream.ref))",message="upstream.ref must be the name of one of upstreamDefinitions"
 // +kubebuilder:validation:XValidation:rule="has(self.context) || has(self.vhost)",message="context or vhost must be given"
 // +kubebuilder:validation:XValidation:rule=`self.displayName.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')`,fieldPath=".displayName",message="displayName must be 1 to 100 letters, digits, spaces, hyphens, underscores and dots"
+// +kubebuilder:validation:XValidation:rule="!has(self.specVersion) || !has(self.specVersions)",message="specVersion and specVersions cannot be combined"
 type McpParameters struct {
 	ArtifactParameters `json:",inline"`
 
@@ -144,6 +145,16 @@ type McpParameters struct {
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:Pattern=`^(\d{4}-\d{2}-\d{2}|.*\{\{.+\}\}.*)$`
 	SpecVersion *string `json:"specVersion,omitempty"`
+
+	// Versions of the Model Context Protocol that the server speaks, in place of specVersion.
+	// Needs gateway 2026.09.24.
+	// +optional
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=256
+	// +kubebuilder:validation:items:Pattern=`^(\d{4}-\d{2}-\d{2}|.*\{\{.+\}\}.*)$`
+	// +listType=atomic
+	SpecVersions []string `json:"specVersions,omitempty"`
 
 	// Named backends that upstream can refer to. Needs gateway 1.2.0.
 	// +optional
@@ -193,6 +204,12 @@ type McpSpec struct {
 	// +optional
 	// +kubebuilder:default=Never
 	AdoptionPolicy HandleAdoptionPolicy `json:"adoptionPolicy,omitempty"`
+
+	// What to do before the first update of an MCP proxy that has fields which this provider
+	// does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
+	// allows the update, which removes them. Later updates remove such fields in either case.
+	// +optional
+	UnknownFields UnknownFieldsPolicy `json:"unknownFields,omitempty"`
 
 	// Complete definition of the MCP proxy on the gateway. An update replaces the whole
 	// MCP proxy, so settings that are missing here are removed, also after an adoption. Strings

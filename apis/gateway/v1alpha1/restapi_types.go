@@ -466,6 +466,10 @@ type RestApiObservation struct { //nolint:revive // Named as the gateway names i
 	// annotation).
 	// +optional
 	Origin Origin `json:"origin,omitempty"`
+	// Paths of the fields on the gateway that this provider does not know. An update removes them.
+	// +optional
+	// +listType=atomic
+	UnknownFields []string `json:"unknownFields,omitempty"`
 }
 
 // A RestApiSpec is the desired state of a RestApi.
@@ -482,6 +486,12 @@ type RestApiSpec struct { //nolint:revive // Named as the gateway names it.
 	// +optional
 	// +kubebuilder:default=Never
 	AdoptionPolicy RestApiAdoptionPolicy `json:"adoptionPolicy,omitempty"`
+
+	// What to do before the first update of an API that has fields which this provider
+	// does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
+	// allows the update, which removes them. Later updates remove such fields in either case.
+	// +optional
+	UnknownFields UnknownFieldsPolicy `json:"unknownFields,omitempty"`
 
 	// Complete definition of the API on the gateway. Every field can be changed. An
 	// update replaces the whole API, so settings that are missing here are removed,

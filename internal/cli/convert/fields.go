@@ -28,8 +28,8 @@ import (
 	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
 // schema returns the schema of spec.forProvider.
@@ -77,7 +77,7 @@ func (o *object) dropOthers(n *yaml.Node, path string, read ...string) {
 func (o *object) copyValue(n *yaml.Node, s structural.Structural, path string) any {
 	switch {
 	case s.XPreserveUnknownFields:
-		return o.params(n, path, manifest.Param{})
+		return o.params(n, path, convert.Param{})
 	case n.Kind == yaml.MappingNode && len(s.Properties) > 0:
 		return o.copyFields(n, s, path)
 	case n.Kind == yaml.SequenceNode && s.Items != nil:
@@ -110,7 +110,7 @@ var (
 
 // spell returns text in the spelling that the schema allows, if there is one with the same meaning.
 func (o *object) spell(text string, s structural.Structural, path string) string {
-	if manifest.HasURLPassword(text) {
+	if convert.HasURLPassword(text) {
 		o.refuse(path, "has a password in a URL; remove the user and the password, and send them in an Authorization header, with auth or a policy")
 		return ""
 	}

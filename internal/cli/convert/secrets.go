@@ -115,7 +115,7 @@ func (o *object) auth(n *yaml.Node, s structural.Structural, path string) fields
 		o.refuse(join(path, "value"), `has an expression that a Secret cannot replace; write the value itself, or a prefix and {{ secret "handle" }}`)
 	} else if ref := o.secretRef(n, path, "value", "auth"); ref != nil {
 		auth["valueSecretRef"] = ref
-	} else if auth["type"] == gateway.AuthAPIKey {
+	} else if auth["type"] == gateway.AuthAPIKey && auth["policyParams"] == nil {
 		o.refuse(join(path, "value"), "is missing, and the gateway never shows it; add the credential")
 	}
 	return auth

@@ -90,7 +90,7 @@ func (r *Result) addInputChanges(desired, observed convert.Inputs) {
 
 // present returns a change as it may be shown.
 func present(path string, from, to any) Change {
-	inParams := strings.Contains(path, ".params")
+	inParams := strings.Contains(path, ".params") || strings.Contains(path, ".policyParams")
 	before, isList := from.([]any)
 	if after, ok := to.([]any); ok && isList {
 		c := Change{Path: path}
@@ -123,7 +123,7 @@ func mask(value any, inParams bool) any {
 	case map[string]any:
 		out := make(map[string]any, len(v))
 		for key, item := range v {
-			out[key] = mask(item, inParams || key == "params")
+			out[key] = mask(item, inParams || convert.IsParams(key))
 		}
 		return out
 	case []any:

@@ -109,6 +109,9 @@ func (p *preview) lifecycleOutcome(ctx context.Context, it *item, o observed) er
 	if problem := decision.Unresolved(); problem != nil {
 		it.note(problem.Message)
 	}
+	if unknown := decision.UnknownFields(); len(unknown) > 0 && it.Action == Update {
+		it.note("the update erases fields that this provider does not know: " + strings.Join(unknown, ", "))
+	}
 	switch e := o.client.(type) {
 	case lifecycleClient[gateway.RestAPIWrite, connection.ObservedRestAPI]:
 		var api *gateway.RestAPI

@@ -40,7 +40,7 @@ type check struct {
 func checks() []check {
 	return []check{
 		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"contexts", checkContexts},
-		{"access", checkAccess}, {"expiry", checkExpiry}, {"owners", checkOwners},
+		{"access", checkAccess}, {"expiry", checkExpiry}, {"fields", checkFields}, {"owners", checkOwners},
 	}
 }
 
@@ -145,8 +145,11 @@ func checkPolicies(out findings, f *facts) {
 	for _, s := range f.Subscriptions {
 		subscriptions[s.API]++
 	}
-	var open []Object
+	var open, unlimited []Object
 	for _, api := range f.APIs {
+		if version := convert.UnknownSubscriptionPolicy(api.Spec); version != "" && isDeployed(api) {
+			unlimited = append(unlimited, Object{Kind: gateway.KindRestAPI, Name: api.Metadata.Name, Detail: version})
+		}
 		n := subscriptions[api.Metadata.Name]
 		if (n > 0 || len(api.Spec.SubscriptionPlans) > 0) && isDeployed(api) && !convert.ChecksSubscriptions(api.Spec) {
 			detail := "offers plans"
@@ -158,6 +161,8 @@ func checkPolicies(out findings, f *facts) {
 	}
 	out.group(Error, "APIs that have subscriptions or plans, and check no token or limit on some or all operations",
 		"Add {name: subscription-validation, version: v1} to the policies of each API. Calls without a valid token then fail.", open)
+	out.group(Warning, "APIs with a version of subscription-validation that is not known to enforce the limits of plans",
+		"Use version v1, or check that a call over the limit fails.", unlimited)
 }
 
 // isDeployed prefers status, because a create ignores spec.deploymentState.

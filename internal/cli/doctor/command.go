@@ -38,7 +38,7 @@ type Command struct {
 
 	Output string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
 	Days   uint16   `default:"30" help:"Report what expires within this many days."`
-	Skip   []string `enum:"access,owners,policies,contexts,startup,capacity,expiry" help:"Checks to leave out: access, owners, policies, contexts, startup, capacity or expiry." placeholder:"CHECK"`
+	Skip   []string `enum:"access,owners,policies,contexts,startup,capacity,expiry,fields" help:"Checks to leave out: access, owners, policies, contexts, startup, capacity, expiry or fields." placeholder:"CHECK"`
 }
 
 // Help has the details for --help.

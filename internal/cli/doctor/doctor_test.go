@@ -210,13 +210,13 @@ func TestAccess(t *testing.T) {
 
 	f.Env = map[string]string{connect.EnvUsername: "dev", connect.EnvPassword: "SECRET"}
 	about, lines = f.check(1)
-	if f.want(lines, "access warning", "startup not checked", "startup not checked", "expiry not checked"); about.Role != "developer" {
+	if f.want(lines, "access warning", "startup not checked", "startup not checked", "expiry not checked", "fields not checked"); about.Role != "developer" {
 		t.Errorf("as a developer: %+v", about)
 	}
 
 	f.gw.Inject(emulator.Always(emulator.Match{Kind: emulator.MCPProxies}, emulator.Status(http.StatusInternalServerError, "down")))
 	_, lines = f.check(2, "--skip", "access,startup,capacity,expiry")
-	f.want(lines, "contexts not checked")
+	f.want(lines, "contexts not checked", "fields not checked")
 }
 
 func TestManyObjectsStayReadable(t *testing.T) {
@@ -231,4 +231,22 @@ func TestManyObjectsStayReadable(t *testing.T) {
 		!strings.Contains(got, "strays (10000)") || !strings.Contains(got, " and 98 more\n") || !strings.Contains(got, "and 9000 more; -o json") {
 		t.Errorf("the text is\n%s", got)
 	}
+}
+
+// contract: U4
+func TestUnknownFields(t *testing.T) {
+	f := newFixture(t, emulator.Options{Version: emulator.Version20260924})
+	f.addAPI("plain", "/plain", nil)
+	f.addAPI("retrying", "/retrying", fields{"resilience": fields{"retry": fields{"statusCodes": []int{503}}}})
+	_, lines := f.check(1)
+	f.want(lines, "fields warning retrying")
+}
+
+// contract: U6
+func TestVersionOfSubscriptionPolicy(t *testing.T) {
+	f := newFixture(t, emulator.Options{Policies: map[string][]string{"subscription-validation": {"v1", "v2"}}})
+	f.addAPI("known", "/known", validated)
+	f.addAPI("later", "/later", fields{"policies": []any{fields{"name": "subscription-validation", "version": "v2"}}})
+	_, lines := f.check(1)
+	f.want(lines, "policies warning later")
 }

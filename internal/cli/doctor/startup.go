@@ -45,7 +45,7 @@ func checkStartup(out findings, f *facts) {
 			providers.exist.Insert(strings.ToLower(p.Metadata.Name))
 		}
 		for _, p := range f.Proxies {
-			providers.use(gateway.KindLLMProxy, p.Metadata.Name, p.Spec.ProviderIDs()...)
+			providers.use(gateway.KindLLMProxy, p.Metadata.Name, p.Spec.NeededProviders()...)
 		}
 		providers.report(out, "LLM provider")
 	}

@@ -49,6 +49,7 @@ func artifacts[S gateway.ArtifactSpec[S]](e *exporter, listed []gateway.Artifact
 			// The provider does not compare this annotation while it only observes.
 			a.Metadata.Annotations = maps.Clone(a.Metadata.Annotations)
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationInputs)
+			d.lacks(a.Unknown)
 			return cmp.Or(build(d, &a), checkExpressions(e, d, a.Spec))
 		}
 		all = append(all, c)
@@ -114,6 +115,7 @@ func (e *exporter) templates() (all []candidate) {
 		}
 		c := byHandle(t.Metadata.Name, t.Metadata.Annotations[v1alpha1.AnnotationOwner], t.Status)
 		c.build = func(d *draft) error {
+			d.lacks(t.Unknown)
 			p, err := convert.LLMProviderTemplateParameters(&t)
 			d.resource = &v1alpha1.LlmProviderTemplate{Spec: v1alpha1.LlmProviderTemplateSpec{ForProvider: p}}
 			if err != nil {

@@ -244,6 +244,15 @@ func (d *draft) compared(paths []string, err error) error {
 	return err
 }
 
+// lacks adds the fields of the object that no manifest can have.
+func (d *draft) lacks(unknown []string) {
+	if len(unknown) == 0 {
+		return
+	}
+	d.notes = append(d.notes, "the manifest lacks fields that this provider does not know, so the resource reports Drifted: "+strings.Join(unknown, ", "))
+	d.needf("an update would erase the unknown fields; upgrade the provider, or set spec.unknownFields to Erase")
+}
+
 func (d *draft) needf(format string, args ...any) {
 	d.needs = append(d.needs, fmt.Sprintf(format, args...))
 }

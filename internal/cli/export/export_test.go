@@ -213,3 +213,27 @@ func TestFolder(t *testing.T) {
 		t.Errorf("--overwrite wrote in place, or changed the mode to %v", mode)
 	}
 }
+
+// contract: U4
+func TestUnknownFields(t *testing.T) {
+	gw := must(emulator.Start(t.Context(), emulator.Options{Version: emulator.Version20260924}))
+	t.Cleanup(gw.Close)
+	clitest.Fill(t, gw.Do, api("retrying", "", backend+"resilience: {retry: {statusCodes: [587]}}"))
+	r := run(t, gw, clitest.Options{}, 0, "--manage")
+	contains(t, r.Stderr, "spec.resilience.retry", "is only observed")
+	contains(t, r.Stdout, "spec.resilience.retry", "spec.unknownFields", "- Observe")
+	if strings.Contains(r.Stdout+r.Stderr, "587") {
+		t.Errorf("the output has the value:\n%s%s", r.Stdout, r.Stderr)
+	}
+}
+
+// contract: U7
+func TestAuthPolicy(t *testing.T) {
+	gw := must(emulator.Start(t.Context(), emulator.Options{Version: emulator.Version20260924}))
+	t.Cleanup(gw.Close)
+	clitest.Fill(t, gw.Do, `- {path: /mcp-proxies, body: {kind: Mcp, metadata: {name: tools}, spec: {displayName: Tools, version: v1, context: /tools, specVersions: ["2026-07-28"],
+   upstream: {url: "http://backend", auth: {type: oauth2, policyParams: {clientId: gateway, clientSecret: hidden-secret}}}}}}`)
+	r := run(t, gw, clitest.Options{}, 1)
+	contains(t, r.Stderr, "upstream.auth.policyParams.clientSecret looks like a secret")
+	contains(t, r.Stdout, "type: oauth2", "clientId: gateway", "specVersions:")
+}

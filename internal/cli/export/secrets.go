@@ -28,6 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
 // secretName is the Secret in which the user is to put the credentials of a resource.
@@ -36,7 +37,7 @@ func (d *draft) secretName() string { return d.name + "-" + strings.ToLower(stri
 // nameCredential points an auth, whose value the gateway hides, at a Secret that does not exist
 // yet. The provider does not read the Secret while the resource only observes.
 func (d *draft) nameCredential(auth *v1alpha1.Auth, key string) {
-	if auth == nil || auth.Type != v1alpha1.AuthTypeAPIKey {
+	if auth == nil || auth.Type != v1alpha1.AuthTypeAPIKey || auth.PolicyParams != nil {
 		return
 	}
 	auth.Type, auth.ValueSecretRef = "", &v1alpha1.SecretKeyReference{Name: d.secretName(), Key: key}
@@ -87,15 +88,15 @@ func (r *remover) flawf(format string, args ...any) {
 
 // clean returns a JSON value without secrets. It changes objects and lists in place. Outside a
 // policy's params, at is nil.
-func (r *remover) clean(value any, path string, at *manifest.Param) any {
+func (r *remover) clean(value any, path string, at *convert.Param) any {
 	switch v := value.(type) {
 	case string:
 		if at != nil && at.BelongsInSecret(v) {
 			return r.fromSecret(path, at.Name)
 		}
-		if manifest.HasURLPassword(v) {
+		if convert.HasURLPassword(v) {
 			r.flawf("%s has a password in a URL, which is left out; send the credential with a policy, from a Secret", path)
-			return manifest.WithoutUserinfo(v)
+			return convert.WithoutUserinfo(v)
 		}
 	case json.Number:
 		if at != nil && at.Secret {
@@ -111,11 +112,11 @@ func (r *remover) clean(value any, path string, at *manifest.Param) any {
 			return text
 		}
 		for _, key := range slices.Sorted(maps.Keys(v)) {
-			var next *manifest.Param
+			var next *convert.Param
 			if at != nil {
 				next = new(at.Field(key, textOf))
-			} else if key == "params" {
-				next = &manifest.Param{}
+			} else if convert.IsParams(key) {
+				next = &convert.Param{}
 			}
 			v[key] = r.clean(v[key], path+"."+key, next)
 		}

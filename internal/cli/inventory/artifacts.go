@@ -21,6 +21,7 @@ import (
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -40,6 +41,27 @@ func (g *Gateway) ArtifactSize() (total capacity.Size) {
 	return total
 }
 
+// Unknown names the fields of an object that this version does not know.
+type Unknown struct {
+	Kind   gateway.Kind
+	Handle string
+	Paths  []string
+}
+
+// UnknownFields returns the artifacts and templates that have unknown fields.
+func (g *Gateway) UnknownFields() (all []Unknown) {
+	for _, a := range g.artifacts() {
+		all = append(all, a.unknown()...)
+	}
+	for _, t := range g.Templates {
+		// The provider never updates a built-in template.
+		if len(t.Unknown) > 0 && !convert.IsBuiltInTemplate(t.Metadata.Name, &t) {
+			all = append(all, Unknown{gateway.KindLLMProviderTemplate, t.Metadata.Name, t.Unknown})
+		}
+	}
+	return all
+}
+
 // An artifactList is the field of a Gateway that has one kind of artifact.
 type artifactList interface {
 	kind() gateway.Kind
@@ -48,6 +70,7 @@ type artifactList interface {
 	handles() []string
 	routed() []gateway.Routed
 	size() capacity.Size
+	unknown() []Unknown
 }
 
 func artifactsIn[S gateway.ArtifactSpec[S]](field *[]gateway.Artifact[S], sizeOf func(*gateway.Artifact[S]) capacity.Size) artifactList {
@@ -77,4 +100,13 @@ func (f artifactField[S]) handles() []string {
 		handles[i] = a.Metadata.Name
 	}
 	return handles
+}
+
+func (f artifactField[S]) unknown() (all []Unknown) {
+	for _, a := range *f.all {
+		if len(a.Unknown) > 0 {
+			all = append(all, Unknown{f.kind(), a.Metadata.Name, a.Unknown})
+		}
+	}
+	return all
 }

@@ -41,6 +41,7 @@ type adapter struct{ shared }
 
 var (
 	_ lifecycle.Validator[managed, object, body] = adapter{}
+	_ lifecycle.Replacer[managed, object]        = adapter{}
 	_ lifecycle.Assessor[managed, object, body]  = adapter{}
 	_ lifecycle.Diagnoser[managed, object]       = adapter{}
 	_ lifecycle.RouteWatcher                     = adapter{}
@@ -93,6 +94,9 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	}
 	if auth := state.Spec.Upstream.Auth; auth != nil {
 		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
+	}
+	if a.Policies.ShouldUpdate() {
+		state.Spec = convert.OtherAsNone(state.Spec)
 	}
 	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 }

@@ -53,3 +53,6 @@ func TestLifecycle(t *testing.T) { fixture.RunCommon(t) }
 
 // contract: L1
 func TestLifecycleByHandle(t *testing.T) { fixture.RunByHandle(t) }
+
+// contract: U1, U2, U3
+func TestUnknownFields(t *testing.T) { fixture.RunUnknownFields(t) }

@@ -19,6 +19,7 @@ package llmprovidertemplate
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
@@ -36,6 +37,7 @@ type adapter struct{ lifecycle.Env }
 
 var (
 	_ lifecycle.Validator[managed, object, body] = adapter{}
+	_ lifecycle.Replacer[managed, object]        = adapter{}
 	_ lifecycle.DeleteChecker[object]            = adapter{}
 	_ lifecycle.UseChecker[object]               = adapter{}
 )
@@ -67,10 +69,16 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 		ID: observed.Metadata.Name, DisplayName: s.DisplayName, GroupID: s.GroupID, Version: s.Version, ManagedBy: s.ManagedBy,
 		Revision:  convert.TemplateRevision(observed),
 		BuiltIn:   convert.IsBuiltInTemplate(observed.Metadata.Name, observed),
-		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin,
+		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin, UnknownFields: slices.Clone(observed.Unknown),
 		CreatedAt: conditions.Seconds(p.CreatedAt), CreationStamp: conditions.Microseconds(p.CreatedAt),
 		UpdatedAt: conditions.Seconds(a.Identify(observed).UpdatedAt),
 	}
+}
+
+func (adapter) UnknownFields(observed *object) []string { return observed.Unknown }
+
+func (adapter) UnknownFieldsPolicy(mg managed) v1alpha1.UnknownFieldsPolicy {
+	return mg.Spec.UnknownFields
 }
 
 // Get refuses a built-in template to a resource that may write, before the resource can come to

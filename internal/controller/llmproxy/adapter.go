@@ -39,6 +39,7 @@ type adapter struct{ shared }
 
 var (
 	_ lifecycle.Validator[managed, object, body] = adapter{}
+	_ lifecycle.Replacer[managed, object]        = adapter{}
 	_ lifecycle.Assessor[managed, object, body]  = adapter{}
 	_ lifecycle.Diagnoser[managed, object]       = adapter{}
 	_ lifecycle.RouteWatcher                     = adapter{}
@@ -112,6 +113,9 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 		if state.Spec.Providers()[n].Auth.Value, err = a.authValue(ctx, mg, set, providerField(n)+".auth", auth, handles[n]); err != nil {
 			return lifecycle.Desired[body]{}, err
 		}
+	}
+	if a.Policies.ShouldUpdate() {
+		state.Spec = convert.OtherAsNone(state.Spec)
 	}
 	desired, err := gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 	if err == nil {

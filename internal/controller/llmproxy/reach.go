@@ -96,7 +96,7 @@ func decideRefusal(proxy gateway.LLMProxySpec, n int, p *gateway.LLMProvider, ex
 		return "", ""
 	case expired != "" && demandsKey:
 		return expiredMessage(field+".apiKeyRef", expired), v1alpha1.ReasonKeyExpired
-	case !missing:
+	case !missing, auth.HasPolicy(): // Only the policy knows which header it sets.
 		return "", ""
 	case auth != nil && auth.Header == "" && !convert.ReadsOwnKey(proxy, place):
 		return fmt.Sprintf("%s sends no key, so a call reaches the LLM provider %q only if its caller or a policy puts one in %s", field, p.Metadata.Name, place), ""

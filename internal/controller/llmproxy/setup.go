@@ -68,7 +68,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.LlmProxy] {
 func fields(mg managed) artifact.Fields[v1alpha1.LlmProxyParameters] {
 	p, s := &mg.Spec.ForProvider, &mg.Status
 	return artifact.Fields[v1alpha1.LlmProxyParameters]{
-		AdoptionPolicy: mg.Spec.AdoptionPolicy, ForProvider: p, Common: &p.ArtifactParameters,
+		AdoptionPolicy: mg.Spec.AdoptionPolicy, UnknownFields: mg.Spec.UnknownFields, ForProvider: p, Common: &p.ArtifactParameters,
 		Conditions: &s.ConditionedStatus, Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt, AtProvider: &s.AtProvider.ArtifactObservation,
 	}
 }

@@ -155,6 +155,31 @@ func TestDeleteInUse(t *testing.T) {
 	s.WantObjects()
 }
 
+// contract: U5
+func TestDeleteInUseByNewerKind(t *testing.T) {
+	s, mg := start(t)
+	s.Gateway.SetVersion(emulator.Version20260924)
+	s.SettleReady(mg)
+	s.Delete(mg)
+	for _, user := range []struct {
+		collection emulator.Kind
+		kind       string
+	}{{emulator.Agents, "Agent"}, {emulator.GraphQLAPIs, "GraphQLApi"}} {
+		s.Gateway.SetDocument(user.collection, "planner", fields{"upstream": fields{"url": `http://example.org/{{ secret "vendor" }}`}})
+		s.WantCondition(s.WantTransientError(mg), xpv2.TypeSynced, corev1.ConditionFalse, user.kind+` "planner"`)
+		if err := s.Gateway.CanRestart(); err != nil {
+			t.Fatal(err)
+		}
+		s.Gateway.SetDocument(user.collection, "planner", nil)
+
+		heal := s.Gateway.Inject(emulator.Always(emulator.Match{Kind: user.collection}, emulator.Status(http.StatusInternalServerError, "down")))
+		s.WantTransientError(mg)
+		heal()
+	}
+	s.ReconcileUntilGone(mg)
+	s.WantObjects()
+}
+
 // contract: K5
 func TestDeleteBesideHiddenAuth(t *testing.T) {
 	s, mg := start(t)

@@ -31,6 +31,7 @@ type adapter struct{ shared }
 
 var (
 	_ lifecycle.Validator[managed, object, body] = adapter{}
+	_ lifecycle.Replacer[managed, object]        = adapter{}
 	_ lifecycle.Assessor[managed, object, body]  = adapter{}
 	_ lifecycle.Diagnoser[managed, object]       = adapter{}
 	_ lifecycle.RouteWatcher                     = adapter{}

@@ -19,6 +19,7 @@ package restapi
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
@@ -39,6 +40,7 @@ var (
 	_ lifecycle.Assessor[*v1alpha1.RestApi, connection.ObservedRestAPI, gateway.RestAPIWrite]  = adapter{}
 	_ lifecycle.Diagnoser[*v1alpha1.RestApi, connection.ObservedRestAPI]                       = adapter{}
 	_ lifecycle.NameChecker[*v1alpha1.RestApi]                                                 = adapter{}
+	_ lifecycle.Replacer[*v1alpha1.RestApi, connection.ObservedRestAPI]                        = adapter{}
 	_ lifecycle.RouteWatcher                                                                   = adapter{}
 	_ lifecycle.DeleteChecker[connection.ObservedRestAPI]                                      = adapter{}
 )
@@ -99,6 +101,7 @@ func (adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observed
 		GatewayID:         p.GatewayID,
 		Endpoint:          p.Endpoint,
 		Origin:            p.Origin,
+		UnknownFields:     slices.Clone(observed.Unknown),
 		CreatedAt:         conditions.Seconds(p.CreatedAt),
 		CreationStamp:     conditions.Microseconds(p.CreatedAt),
 	}
@@ -106,6 +109,12 @@ func (adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observed
 		at.State, at.UpdatedAt, at.DeployedAt = s.State, conditions.Seconds(s.UpdatedAt), conditions.Seconds(s.DeployedAt)
 	}
 	mg.Status.AtProvider = at
+}
+
+func (adapter) UnknownFields(observed *connection.ObservedRestAPI) []string { return observed.Unknown }
+
+func (adapter) UnknownFieldsPolicy(mg *v1alpha1.RestApi) v1alpha1.UnknownFieldsPolicy {
+	return mg.Spec.UnknownFields
 }
 
 func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*connection.ObservedRestAPI, error) {

@@ -74,3 +74,6 @@ func TestLifecycle(t *testing.T) { fixture.RunCommon(t) }
 
 // contract: R1, R2, S12, S30, S32, S33, S34, S36, A1, A5, A8, A11
 func TestLifecycleByHandle(t *testing.T) { fixture.RunByHandle(t) }
+
+// contract: U1, U2, U3
+func TestUnknownFields(t *testing.T) { fixture.RunUnknownFields(t) }

@@ -39,6 +39,7 @@ import (
 // Fields point into a managed resource whose spec.forProvider has the type P.
 type Fields[P any] struct {
 	AdoptionPolicy v1alpha1.HandleAdoptionPolicy
+	UnknownFields  v1alpha1.UnknownFieldsPolicy
 	ForProvider    *P
 	// Common is the part of ForProvider that the kinds share.
 	Common *v1alpha1.ArtifactParameters
@@ -68,7 +69,7 @@ func Define[M resource.ModernManaged, P any](d lifecycle.Definition[M], fields f
 }
 
 // An Adapter implements lifecycle.Adapter except for Desired and Get, and also lifecycle.Validator,
-// Diagnoser, NameChecker and RouteWatcher. S is the gateway's spec.
+// Diagnoser, Replacer, NameChecker and RouteWatcher. S is the gateway's spec.
 type Adapter[M resource.ModernManaged, P any, S gateway.ArtifactSpec[S]] struct {
 	lifecycle.Env
 
@@ -119,12 +120,22 @@ func (a Adapter[M, P, S]) SetAtProvider(mg M, observed *gateway.Artifact[S], p l
 	spec := observed.Spec.Summary()
 	*at = v1alpha1.ArtifactObservation{
 		ID: observed.Metadata.Name, DisplayName: spec.DisplayName, Version: spec.Version, Context: spec.ResolvedContext(),
-		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin,
+		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin, UnknownFields: slices.Clone(observed.Unknown),
 		CreatedAt: conditions.Seconds(p.CreatedAt), CreationStamp: conditions.Microseconds(p.CreatedAt),
 	}
 	if s := observed.Status; s != nil {
 		at.State, at.UpdatedAt, at.DeployedAt = s.State, conditions.Seconds(s.UpdatedAt), conditions.Seconds(s.DeployedAt)
 	}
+}
+
+// UnknownFields implements lifecycle.Replacer.
+func (Adapter[M, P, S]) UnknownFields(observed *gateway.Artifact[S]) []string {
+	return observed.Unknown
+}
+
+// UnknownFieldsPolicy implements lifecycle.Replacer.
+func (a Adapter[M, P, S]) UnknownFieldsPolicy(mg M) v1alpha1.UnknownFieldsPolicy {
+	return a.Fields(mg).UnknownFields
 }
 
 // Delete implements lifecycle.Adapter.
@@ -149,6 +160,9 @@ func (a Adapter[M, P, S]) Validate(ctx context.Context, mg M, desired gateway.Ar
 		if why := convert.MixedSchemes(spec.UpstreamDefinitions); why != "" {
 			return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: why}
 		}
+	}
+	if path := convert.ClearAuthSecret(desired.Spec); path != "" {
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s looks like a secret, which the gateway would show to its readers; put the value into a Secret, and write {valueFrom: {secretKeyRef: {name: …, key: …}}}", path)
 	}
 	if err := gatewaysecrets.CheckExpressions(a.Env, mg, a.Fields(mg).ForProvider); err != nil {
 		return err

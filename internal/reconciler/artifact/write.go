@@ -31,23 +31,45 @@ import (
 
 // A gateway deploys every object that it creates, and silently drops the fields that it does not
 // know, such as the list with the policy that authenticates callers. So an object is first written
-// as a trial, which has no auth and which no caller can reach. The response shows the dropped fields.
+// as a trial, which has no auth value and which no caller can reach. The response shows the dropped fields.
 
 // trialOf returns the trial of a body. Its policies' params may name secrets, and cannot be left out
 // without the gateway refusing the policies, so the trial has a host name that nobody can guess.
 func trialOf[S gateway.ArtifactSpec[S]](w gateway.ArtifactWrite[S]) gateway.ArtifactWrite[S] {
-	w.Spec = w.Spec.WithAuth(func(string, *gateway.Auth) *gateway.Auth { return nil }).WithVhost(convert.NewPrivateHost())
+	w.Spec = w.Spec.WithAuth(func(_ string, a *gateway.Auth) *gateway.Auth {
+		if !a.HasPolicy() {
+			return nil
+		}
+		// The trial has to show whether the gateway keeps the auth's policy.
+		if a = a.WithoutValue(); a.Header != "" {
+			a.Value = "trial"
+		}
+		return a
+	}).WithVhost(convert.NewPrivateHost())
 	return w
 }
 
 // Create implements lifecycle.Adapter.
 func (a Adapter[M, P, S]) Create(ctx context.Context, desired gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
-	return a.routes().Write(desired, nil, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.create(ctx, w) })
+	created, err := a.routes().Write(desired, nil, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.create(ctx, w) })
+	return created, explainAuthPolicy(err, desired.Spec, nil)
 }
 
 // Update implements lifecycle.Adapter.
 func (a Adapter[M, P, S]) Update(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
-	return a.routes().Write(desired, observed, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.update(ctx, mg, w, observed) })
+	updated, err := a.routes().Write(desired, observed, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.update(ctx, mg, w, observed) })
+	return updated, explainAuthPolicy(err, desired.Spec, observed)
+}
+
+// explainAuthPolicy adds a likely cause to the refusal of an object's first auth with a policy. An
+// older gateway drops the policy, and then complains of the type or of a missing header.
+func explainAuthPolicy[S gateway.ArtifactSpec[S]](err error, desired S, observed *gateway.Artifact[S]) error {
+	if gateway.ReasonOf(err) != gateway.ReasonInvalid || !convert.HasAuthPolicy(desired) || observed != nil && convert.HasAuthPolicy(observed.Spec) {
+		return err
+	}
+	failure := *gateway.AsError(err)
+	failure.Message += "; the auth type oauth2 and an auth's policy need gateway 2026.09.24 or later"
+	return &failure
 }
 
 // create creates the object, by way of a trial if it may hold a credential or is to be undeployed.
@@ -70,20 +92,32 @@ func (a Adapter[M, P, S]) create(ctx context.Context, desired gateway.ArtifactWr
 // update replaces the object, by way of a trial if it may hold a credential and gains a field.
 func (a Adapter[M, P, S]) update(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
 	if !convert.MayHoldCredential(desired.Spec) || len(convert.MissingFields(desired.Spec, observed.Spec)) == 0 {
-		return a.put(ctx, desired, observed)
+		updated, err := a.put(ctx, desired, observed)
+		if err != nil {
+			return nil, err
+		}
+		return updated, a.checkKept(mg, desired, updated, "")
 	}
 	trial, err := a.put(ctx, trialOf(desired), observed)
 	if err != nil {
 		return nil, err
 	}
-	dropped := convert.MissingFields(desired.Spec, trial.Spec)
+	if err := a.checkKept(mg, desired, trial, ", so the "+a.Noun+" has no credential and cannot be called"); err != nil {
+		return nil, err
+	}
+	return a.replaceTrial(connection.ForRestore(ctx), desired, trial)
+}
+
+// checkKept returns a problem if the gateway has dropped a field from a write.
+func (a Adapter[M, P, S]) checkKept(mg M, desired gateway.ArtifactWrite[S], written *gateway.Artifact[S], consequence string) error {
+	dropped := convert.MissingFields(desired.Spec, written.Spec)
 	if len(dropped) == 0 {
-		return a.replaceTrial(connection.ForRestore(ctx), desired, trial)
+		return nil
 	}
 	// Otherwise this write would pass for another client's, and end the back-off at every poll.
-	a.Fields(mg).AtProvider.UpdatedAt = conditions.Seconds(a.Identify(trial).UpdatedAt)
-	return nil, rules.Problemf(v1alpha1.ReasonRefused, "the gateway does not know spec.forProvider.%s and drops it, so the %s has no credential and cannot be called; upgrade the gateway, or do without the field",
-		strings.Join(dropped, " and spec.forProvider."), a.Noun)
+	a.Fields(mg).AtProvider.UpdatedAt = conditions.Seconds(a.Identify(written).UpdatedAt)
+	return rules.Problemf(v1alpha1.ReasonRefused, "the gateway does not know spec.forProvider.%s and drops it%s; upgrade the gateway, or do without the field",
+		strings.Join(dropped, " and spec.forProvider."), consequence)
 }
 
 func (a Adapter[M, P, S]) replaceTrial(ctx context.Context, desired gateway.ArtifactWrite[S], trial *gateway.Artifact[S]) (*gateway.Artifact[S], error) {

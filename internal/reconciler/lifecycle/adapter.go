@@ -166,6 +166,14 @@ type RouteWatcher interface {
 	RoutesChanged() bool
 }
 
+// A Replacer updates an object by replacing it, which erases the fields that only a newer gateway knows.
+type Replacer[M resource.ModernManaged, O any] interface {
+	// UnknownFields returns the paths of those fields.
+	UnknownFields(observed *O) []string
+	// UnknownFieldsPolicy returns spec.unknownFields.
+	UnknownFieldsPolicy(mg M) v1alpha1.UnknownFieldsPolicy
+}
+
 // A LateInitializer fills the fields that the spec of an import leaves out.
 type LateInitializer[M resource.ModernManaged, O any] interface {
 	// LateInitialize returns the names of the fields that it filled.

@@ -59,8 +59,9 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 	status := e.def.Status(mg).Conditions
 
 	if !mayUpdate {
-		conditions.Set(mg, xpv2.Available(), conditions.Drifted(differences))
-		if len(differences) > 0 {
+		drift := slices.Concat(differences, asDifferences(e.inheritedUnknownFields(mg, o, origin)))
+		conditions.Set(mg, xpv2.Available(), conditions.Drifted(drift))
+		if len(drift) > 0 {
 			conditions.Drop(status, v1alpha1.TypeApplied)
 			return s, nil
 		}
@@ -80,6 +81,9 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 		e.reportApplied(ctx, mg, desired, o.object)
 		// The provider may have died between an update and the pruning that follows it.
 		return s, desired.pruneCompanions(ctx)
+	}
+	if err := e.checkErasure(mg, o, origin); err != nil {
+		return step[M, O, D]{}, err
 	}
 	if err := e.validate(ctx, mg, desired, o.object); err != nil {
 		return step[M, O, D]{}, err
@@ -144,6 +148,9 @@ func (e *external[M, O, D]) assess(ctx context.Context, mg M, desired Desired[D]
 	notes := desired.Notes
 	if note != "" {
 		notes = append(slices.Clip(notes), note)
+	}
+	if unknown := e.unknownFields(object); len(unknown) > 0 {
+		notes = append(slices.Clip(notes), unknownFieldsNote(unknown))
 	}
 	return strings.Join(notes, "; "), problem
 }

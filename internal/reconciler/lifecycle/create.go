@@ -67,6 +67,9 @@ func (e *external[M, O, D]) prepareAdoption(ctx context.Context, mg M, o observa
 		return e.manage(ctx, mg, o)
 	}
 
+	if err := e.checkErasure(mg, o, v1alpha1.OriginAdopted); err != nil {
+		return step[M, O, D]{}, err
+	}
 	desired, err := e.desiredInFull(ctx, mg, o, v1alpha1.OriginAdopted)
 	if err != nil {
 		return step[M, O, D]{}, err
@@ -191,6 +194,10 @@ func (e *external[M, O, D]) adopt(ctx context.Context, mg M, s step[M, O, D]) er
 		return err
 	}
 	if len(differences) > 0 && e.Policies.ShouldUpdate() {
+		// After a 409, Observe has not seen the object.
+		if err := e.checkErasure(mg, s.observation, v1alpha1.OriginAdopted); err != nil {
+			return e.writeFailed(ctx, mg, s, err, true)
+		}
 		if _, err := e.adapter.Update(ctx, mg, s.desired.State, s.object); err != nil {
 			return e.writeFailed(ctx, mg, s, err, true)
 		}

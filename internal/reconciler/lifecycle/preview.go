@@ -29,6 +29,8 @@ type Preview interface {
 	Unresolved() *rules.Problem
 	// ObservedID returns the ID of the existing object, or "".
 	ObservedID() string
+	// UnknownFields returns the paths of the existing object's fields that this provider does not know.
+	UnknownFields() []string
 }
 
 // Differences implements Preview.
@@ -45,6 +47,9 @@ func (e *external[M, O, D]) Unresolved() *rules.Problem { return e.next.desired.
 
 // ObservedID implements Preview.
 func (e *external[M, O, D]) ObservedID() string { return e.next.identity.ID }
+
+// UnknownFields implements Preview.
+func (e *external[M, O, D]) UnknownFields() []string { return e.unknownFields(e.next.object) }
 
 // DesiredState returns the state that Observe resolved the spec to.
 func (e *external[M, O, D]) DesiredState() D { return e.next.desired.State }

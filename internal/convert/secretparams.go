@@ -14,19 +14,17 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package manifest
+package convert
 
 import (
 	"regexp"
 	"strings"
-
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
 var secretWords = regexp.MustCompile(`(?i)(password|passwd|passphrase|secret|token|credentials?|authorization|cookie|(api|access|private|secret|signing|subscription|functions)[-_]?key)$`)
 
 // A Param is a place in a policy's params, and the zero value is their root. The gateway does not mark
-// secret params, so every command that keeps them out of a manifest descends with Field. The items of
+// secret params, so all code that keeps them out of a manifest descends with Field. The items of
 // a list are at the list's place.
 type Param struct {
 	Name string
@@ -43,7 +41,7 @@ func (p Param) Field(name string, textOf func(field string) string) Param {
 
 // BelongsInSecret reports whether a Secret can and should replace the text at p.
 func (p Param) BelongsInSecret(text string) bool {
-	return text != "" && !strings.Contains(text, convert.ExpressionStart) && (p.Secret || HasURLPassword(text))
+	return text != "" && !strings.Contains(text, ExpressionStart) && (p.Secret || HasURLPassword(text))
 }
 
 // userinfo matches the user and password of a URL.
@@ -52,7 +50,7 @@ var userinfo = regexp.MustCompile(`://[^/?#\s]*@`)
 // HasURLPassword reports whether text contains a URL with a literal password.
 func HasURLPassword(text string) bool {
 	for _, found := range userinfo.FindAllString(text, -1) {
-		if strings.Count(found, ":") > 1 && !strings.Contains(found, convert.ExpressionStart) {
+		if strings.Count(found, ":") > 1 && !strings.Contains(found, ExpressionStart) {
 			return true
 		}
 	}
@@ -61,3 +59,6 @@ func HasURLPassword(text string) bool {
 
 // WithoutUserinfo removes the user and password of each URL in text.
 func WithoutUserinfo(text string) string { return userinfo.ReplaceAllString(text, "://") }
+
+// IsParams reports whether a field of a spec holds a policy's params.
+func IsParams(field string) bool { return field == "params" || field == "policyParams" }

@@ -1,0 +1,152 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package emulator
+
+import (
+	"cmp"
+	"maps"
+	"net/http"
+	"slices"
+	"time"
+)
+
+// This file has what gateway 2026.09.24 adds to 1.2.0.
+
+func (v Version) newer() bool { return v == Version20260924 }
+
+// retry is in no release, but in https://github.com/wso2/api-platform/pull/3172. It stands for the
+// fields that a client does not know. The router ignores it.
+type retry struct {
+	NumRetries  *int  `json:"numRetries,omitempty"`
+	StatusCodes []int `json:"statusCodes"`
+}
+
+func (v Version) dropRetry(r *resilience) {
+	if r != nil && !v.newer() {
+		r.Retry = nil
+	}
+}
+
+// dropNewer removes the fields that came after 1.2.0, unless the version has them.
+func (v Version) dropNewer(spec *artifactSpec) {
+	if v.newer() {
+		return
+	}
+	v.dropRetry(spec.Resilience)
+	spec.Providers, spec.SpecVersions = nil, nil
+	if p := spec.Provider; p != nil {
+		p.As, p.Transformer = nil, nil
+	}
+	for _, slot := range spec.authSlots() {
+		if a := *slot.auth; a != nil {
+			a.PolicyName, a.PolicyVersion, a.PolicyParams = "", "", nil
+		}
+	}
+}
+
+// newerAuth validates the auth of any kind.
+func (r *report) newerAuth(field string, a auth) {
+	switch {
+	case !slices.Contains([]string{authAPIKey, authOAuth2, authOther, authNone}, a.Type):
+		r.add(field+".type", "Auth type must be 'api-key', 'oauth2', 'other', or 'none'")
+	case a.Type == authNone:
+	case a.Type == authOther && a.PolicyName == "":
+		r.add(field+".policyName", "Auth policyName is required when auth type is 'other'")
+	case a.PolicyParams == nil && a.Type == authAPIKey:
+		r.credential(field, a)
+	case a.PolicyParams == nil:
+		r.add(field+".policyParams", "Auth policyParams is required when auth type is '%s'", a.Type)
+	case a.Type == authAPIKey && a.Header+a.Value != "":
+		r.add(field+".policyParams", "Auth policyParams cannot be combined with header and value")
+	}
+}
+
+// specVersions accepts any date, also of a revision that the gateway does not implement.
+func (r *report) specVersions(spec artifactSpec) {
+	field, versions := "spec.specVersions", value(spec.SpecVersions)
+	switch {
+	case spec.SpecVersion != nil && spec.SpecVersions != nil:
+		r.add(field, "specVersion cannot be combined with specVersions")
+	case spec.SpecVersion != nil:
+		field, versions = "spec.specVersion", []string{*spec.SpecVersion}
+	case spec.SpecVersions != nil && len(versions) == 0:
+		r.add(field, "specVersions must not be empty")
+	}
+	for _, v := range versions {
+		if _, err := time.Parse(time.DateOnly, v); err != nil && !templated(v) {
+			r.add(field, "Invalid MCP spec version %q", v)
+		}
+	}
+}
+
+// OAuth2Token is the token that the router sends for an auth of the type oauth2. It asks no token
+// endpoint, so the token shows the client's credentials.
+func OAuth2Token(clientID, clientSecret string) string {
+	return "token-of-" + clientID + "-" + clientSecret
+}
+
+// policyStep returns the step of an auth that has policyParams.
+func (a auth) policyStep() step {
+	s := step{name: cmp.Or(a.PolicyName, policySetHeaders), params: *a.PolicyParams}
+	if a.Type != authOAuth2 {
+		return s
+	}
+	return setHeader("Authorization", "Bearer "+cmp.Or(s.text("bearerToken"), OAuth2Token(s.text("clientId"), s.text("clientSecret"))))
+}
+
+// A listedProvider is an item of an LLM proxy's providers.
+type listedProvider struct {
+	Alias       *string      `json:"alias,omitempty"`
+	Auth        *auth        `json:"auth,omitempty"`
+	ID          string       `json:"id"`
+	IsPrimary   bool         `json:"isPrimary"`
+	Transformer *transformer `json:"transformer,omitempty"`
+}
+
+func primaryFirst(listed []listedProvider) (all []proxyProvider) {
+	for _, p := range listed {
+		at := len(all)
+		if p.IsPrimary {
+			at = 0
+		}
+		all = slices.Insert(all, at, proxyProvider{As: p.Alias, Auth: p.Auth, ID: p.ID, Transformer: p.Transformer})
+	}
+	return all
+}
+
+// SetDocument stores the spec of an Agent or a GraphQL API by hand, or deletes it if spec is nil.
+// These kinds are only listed, and count for CanRestart. GraphQL APIs are in no known release.
+func (g *Gateway) SetDocument(kind Kind, handle string, spec map[string]any) {
+	g.store.lock()
+	defer g.store.mu.Unlock()
+	if g.store.documents[kind][handle] = spec; spec == nil {
+		delete(g.store.documents[kind], handle)
+	}
+}
+
+func (g *Gateway) listDocuments(kind Kind, list string) http.HandlerFunc {
+	return func(w http.ResponseWriter, _ *http.Request) {
+		if g.failedOnDatabase(w, "Failed to list "+string(kind)) {
+			return
+		}
+		docs, specs := []map[string]any{}, g.store.documents[kind]
+		for _, handle := range slices.Sorted(maps.Keys(specs)) {
+			docs = append(docs, map[string]any{"metadata": metadata{Name: handle}, "spec": specs[handle]})
+		}
+		writeJSON(w, http.StatusOK, map[string]any{"status": "success", "count": len(docs), list: docs})
+	}
+}

@@ -1,0 +1,69 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package lifecycle
+
+import (
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+func (e *external[M, O, D]) unknownFields(object *O) []string {
+	if r, ok := e.adapter.(Replacer[M, O]); ok && object != nil {
+		return r.UnknownFields(object)
+	}
+	return nil
+}
+
+// inheritedUnknownFields returns the unknown fields of an object that the resource has not written
+// yet. Those of its own object are defaults of the gateway, or drift. They must hold no write back,
+// or an upgrade of the gateway would stop every rotation.
+func (e *external[M, O, D]) inheritedUnknownFields(mg M, o observation[M, O], origin v1alpha1.Origin) []string {
+	// A created object is the resource's own also after another client's update has removed the owner.
+	if o.identity.Owner == e.OwnerOf(mg).String() || origin == v1alpha1.OriginCreated && o.action == manage {
+		return nil
+	}
+	return e.unknownFields(o.object)
+}
+
+// checkErasure refuses a first update that would erase unknown fields, unless the spec allows that.
+func (e *external[M, O, D]) checkErasure(mg M, o observation[M, O], origin v1alpha1.Origin) error {
+	paths := e.inheritedUnknownFields(mg, o, origin)
+	r, ok := e.adapter.(Replacer[M, O])
+	if !ok || len(paths) == 0 || !e.Policies.ShouldUpdate() || r.UnknownFieldsPolicy(mg) == v1alpha1.UnknownFieldsErase {
+		return nil
+	}
+	p := rules.Problemf(v1alpha1.ReasonRefused, "the %s %q at the gateway has fields that this provider does not know, and that an update would erase: %s; "+
+		"upgrade the provider, or set spec.unknownFields to Erase if the %[1]s can do without them", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))
+	// Nothing announces that someone has removed the fields at the gateway.
+	p.RetryWithin = e.Options.PollInterval
+	return p
+}
+
+// asDifferences marks unknown fields for the Drifted condition, since no edit of the spec removes them.
+func asDifferences(unknown []string) []string {
+	marked := make([]string, len(unknown))
+	for i, path := range unknown {
+		marked[i] = path + " (unknown to this provider)"
+	}
+	return marked
+}
+
+func unknownFieldsNote(paths []string) string {
+	return "the gateway has fields that this provider does not know, and that an update erases: " + strings.Join(paths, ", ")
+}
