@@ -34,6 +34,7 @@ import (
 // function as soon as one changes; otherwise it calls after this time.
 const (
 	ttlSettled = 10 * time.Minute
+	// ttlWaiting also bounds how long a withdrawal takes if Crossplane does not watch the product.
 	ttlWaiting = time.Minute
 	// ttlUnresponsive applies while Crossplane drops a composite's events, including a
 	// suspension. A few quick edits make it do so for five minutes.
@@ -105,6 +106,7 @@ func observed(req *fnv1.RunFunctionRequest) map[string]*resource {
 
 // respond adds a decision to the desired state of earlier pipeline steps.
 func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v decision) error {
+	composite := &unstructured.Unstructured{Object: req.GetObserved().GetComposite().GetResource().AsMap()}
 	if rsp.GetDesired() == nil {
 		rsp.Desired = &fnv1.State{}
 	}
@@ -124,32 +126,9 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v deci
 		rsp.Desired.Resources[name] = r
 	}
 
-	xr := rsp.GetDesired().GetComposite()
-	if xr == nil {
-		xr = &fnv1.Resource{}
-		rsp.Desired.Composite = xr
+	if err := setComposite(rsp, composite, v); err != nil {
+		return err
 	}
-	desired := xr.GetResource().AsMap()
-	status := fields(desired, "status")
-	if status == nil {
-		status = map[string]any{}
-	}
-	maps.Copy(status, v.Status)
-	desired["status"] = status
-	if _, ok := desired["apiVersion"]; !ok {
-		of := req.GetObserved().GetComposite().GetResource().AsMap()
-		desired["apiVersion"], desired["kind"] = of["apiVersion"], of["kind"]
-	}
-	s, err := structpb.NewStruct(desired)
-	if err != nil {
-		return errors.Wrap(err, "cannot encode the status of the composite resource")
-	}
-	xr.Resource = s
-	if v.NotReady {
-		// Otherwise leave readiness to Crossplane, whose message names the unready resources.
-		xr.Ready = fnv1.Ready_READY_FALSE
-	}
-
 	for _, c := range v.Conditions {
 		add := response.ConditionUnknown
 		switch c.Status {
@@ -163,8 +142,44 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v deci
 	for _, e := range v.Events {
 		response.Warning(rsp, errors.New(e.Message)).WithReason(e.Reason).TargetCompositeAndClaim()
 	}
-	responsive, _ := conditionOf(&unstructured.Unstructured{Object: req.GetObserved().GetComposite().GetResource().AsMap()}, typeResponsive)
+	if unwatched(req, rsp) {
+		v.Waiting = true
+	}
+	responsive, _ := conditionOf(composite, typeResponsive)
 	rsp.Meta.Ttl = durationpb.New(decideTTL(v, responsive, time.Now()))
+	return nil
+}
+
+// setComposite adds a decision's status and readiness to the desired composite resource.
+func setComposite(rsp *fnv1.RunFunctionResponse, composite *unstructured.Unstructured, v decision) error {
+	xr := rsp.GetDesired().GetComposite()
+	if xr == nil {
+		xr = &fnv1.Resource{}
+		rsp.Desired.Composite = xr
+	}
+	desired := xr.GetResource().AsMap()
+	status := fields(desired, "status")
+	if status == nil {
+		status = map[string]any{}
+	}
+	maps.Copy(status, v.Status)
+	desired["status"] = status
+	if _, ok := desired["apiVersion"]; !ok {
+		desired["apiVersion"], desired["kind"] = composite.GetAPIVersion(), composite.GetKind()
+	}
+	// Crossplane applies this status together with the conditions in its cache. While its watch
+	// lags, two versions would overwrite each other without end. With a resourceVersion, the API
+	// server refuses the outdated one: https://github.com/crossplane/crossplane/issues/7062
+	(&unstructured.Unstructured{Object: desired}).SetResourceVersion(composite.GetResourceVersion())
+	s, err := structpb.NewStruct(desired)
+	if err != nil {
+		return errors.Wrap(err, "cannot encode the status of the composite resource")
+	}
+	xr.Resource = s
+	if v.NotReady {
+		// Otherwise leave readiness to Crossplane, whose message names the unready resources.
+		xr.Ready = fnv1.Ready_READY_FALSE
+	}
 	return nil
 }
 

@@ -23,6 +23,8 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  context:
+    access.apiplatform.crossplane.io/unwatched: true
   desired:
     composite:
       ready: READY_FALSE

@@ -47,6 +47,8 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  context:
+    access.apiplatform.crossplane.io/unwatched: true
   desired:
     composite:
       resource:
