@@ -86,7 +86,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 		}
 	}
 	reading := env.Log.Progress("Reading", 0)
-	for doc, err := range input.Read(c.Filename, env.Stdin) {
+	for doc, err := range (input.Reader{Stdin: env.Stdin, Concerns: concernsConvert}).Read(c.Filename) {
 		if err == nil {
 			err = b.add(doc)
 		}

@@ -18,6 +18,7 @@ package convert
 
 import (
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -55,6 +56,15 @@ type shape struct {
 	foreign bool
 }
 
+// sourceText matches a file that has an object of the gateway, even if it is no valid YAML.
+var sourceText = regexp.MustCompile(`apiVersion\W+` + regexp.QuoteMeta(sourceGroup) + `|(?m)^\W{0,5}(planName|apiId)"?:`)
+
+// concernsConvert reports whether a file in a folder must be valid.
+func concernsConvert(text string) bool {
+	return sourceText.MatchString(text) || !strings.Contains(text, "apiVersion") &&
+		slices.ContainsFunc(kinds, func(kind gateway.Kind) bool { return strings.Contains(text, "kind: "+string(kind)) })
+}
+
 // detect tells the dialects apart by shape, because they share apiVersion and kind.
 func detect(doc *input.Document) shape {
 	has := func(keys ...string) bool { return !input.IsNull(input.Field(doc.Root, keys...)) }
@@ -70,12 +80,13 @@ func detect(doc *input.Document) shape {
 		return shape{kind: gateway.KindSubscriptionPlan, dialect: dialectGateway, flat: true}
 	case kind == "" && has("apiId"):
 		return shape{kind: gateway.KindSubscription, dialect: dialectGateway, flat: true}
-	case kind == "" && has("certificate"):
+	case kind == "" && has("certificate") && (!doc.Found || strings.Contains(doc.Text("certificate"), "-----BEGIN")):
 		return shape{kind: gateway.KindCertificate, dialect: dialectGateway, flat: true}
 	case kind == "Secret":
 		return shape{kind: gateway.KindManagedSecret, dialect: dialectGateway}
 	case !slices.Contains(kinds, kind):
-		return shape{}
+		// A folder also has the files of other tools.
+		return shape{foreign: doc.Found && group == "" && !has("spec", "context") && !has("spec", "displayName")}
 	}
 	s := shape{kind: kind, dialect: dialectAny}
 	spec := input.Field(doc.Root, "spec")

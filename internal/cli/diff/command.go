@@ -25,14 +25,16 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // Command is kubectl apiplatform diff.
 type Command struct {
-	Filename []string `help:"File or folder with manifests, or - for standard input. Can be repeated." placeholder:"PATH" required:"" sep:"none" short:"f" type:"path"`
-	Output   string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
+	Filename  []string `help:"File or folder with manifests, or - for standard input. Can be repeated." placeholder:"PATH" required:"" sep:"none" short:"f" type:"path" xor:"files"`
+	Kustomize string   `help:"Folder with a kustomization to build, without remote bases and plugins." placeholder:"DIR" required:"" short:"k" type:"path" xor:"files"`
+	Output    string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
 
 	connect.Flags `embed:""`
 
@@ -46,13 +48,21 @@ func (*Command) Help() string {
 Examples:
 
 	kubectl apiplatform diff -f manifests/
-	kubectl kustomize . | kubectl apiplatform diff -f - -o json
+	kubectl apiplatform diff -k overlays/prod -o json
 	kubectl apiplatform diff -f api.yaml --provider-config default --endpoint http://localhost:9090`
 }
 
 // Run compares the manifests with the gateway.
 func (c *Command) Run(ctx context.Context, env *command.Env) error {
-	given := readManifests(env, c.Filename)
+	paths := c.Filename
+	if c.Kustomize != "" {
+		file, err := input.Kustomization(c.Kustomize)
+		if err != nil {
+			return err
+		}
+		paths = []string{file}
+	}
+	given := readManifests(ctx, env, paths)
 	if len(given) == 0 {
 		if env.Log.Errors() > 0 {
 			return command.ErrReported

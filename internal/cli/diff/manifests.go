@@ -64,27 +64,31 @@ func firstResource(all []manifest) *manifest {
 }
 
 // readManifests reports each bad document, and returns the others.
-func readManifests(env *command.Env, paths []string) (all []manifest) {
+func readManifests(ctx context.Context, env *command.Env, paths []string) (all []manifest) {
 	namespace, first, ignored := connect.Namespace(env), map[objectName]*input.Document{}, sets.New[string]()
-	for doc, err := range input.Read(paths, env.Stdin) {
+	files := input.Reader{Stdin: env.Stdin, Concerns: concernsDiff, Kustomize: true, Warn: func(e *input.Error) { env.Log.Warnf("%s", e) }}
+	for doc, err := range files.Read(paths) {
+		if err == nil && groupOf(doc) != "" && doc.Text("kind") != "" {
+			err = checkGroup(ctx, doc)
+		}
 		if err != nil {
 			env.Log.Errorf("%s", err)
 			continue
 		}
-		group, _, _ := strings.Cut(doc.Text("apiVersion"), "/")
+		group := groupOf(doc)
 		m := manifest{doc, objectName{doc.Text("kind"), client.ObjectKey{Namespace: cmp.Or(doc.Text("metadata", "namespace"), namespace), Name: doc.Text("metadata", "name")}}}
 		switch earlier := first[m.objectName]; {
-		case group == "gateway.api-platform.wso2.com":
-			err = doc.Errorf("apiVersion", "this object is for the gateway or its operator; turn it into a manifest with kubectl apiplatform convert")
 		case group == "" || m.kind == "":
-			err = doc.Errorf("", "this is no manifest, since it lacks apiVersion or kind")
+			if !isForeign(doc) {
+				err = doc.Errorf("", "this is no manifest, since it lacks apiVersion or kind")
+			}
 		case m.isResource() && group != v1alpha1.Group, !m.isResource() && group != "v1":
 			// A provider config in a file is ignored too. It could send a Secret of the cluster anywhere.
 			ignored.Insert(m.kind)
 		case env.Namespace != "" && m.key.Namespace != env.Namespace:
 			err = doc.Errorf("metadata.namespace", "the namespace is %q, but -n is %q; remove either", m.key.Namespace, env.Namespace)
 		case earlier != nil && m.key.Name != "":
-			err = doc.Errorf("metadata.name", "%s %s is also at %s:%d; remove or rename one of the two", m.kind, m.key, earlier.File, earlier.Line(""))
+			err = doc.Errorf("metadata.name", "%s %s is also at %s; remove or rename one of the two", m.kind, m.key, earlier.Place())
 		default:
 			all, first[m.objectName] = append(all, m), doc
 		}

@@ -48,6 +48,16 @@ type Document struct {
 	Root *yaml.Node
 	// Written is the object as the file has it, with its aliases.
 	Written *yaml.Node
+	// Found is true if the user named a folder or a kustomization, and not the file itself.
+	Found bool
+}
+
+// Place returns the file and the object's first line. An object that kustomize built has no line.
+func (d *Document) Place() string {
+	if d.Root.Line == 0 {
+		return d.File
+	}
+	return fmt.Sprintf("%s:%d", d.File, d.Root.Line)
 }
 
 // Object returns a new copy of the object as kubectl would send it, for use as

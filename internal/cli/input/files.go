@@ -26,8 +26,6 @@ import (
 	"io/fs"
 	"iter"
 	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
@@ -45,33 +43,6 @@ const (
 
 // Stdin is the path that stands for standard input.
 const Stdin = "-"
-
-// Read yields the objects in files, in folders and on standard input, in order. A list yields its
-// items. Of a folder it reads the .yaml, .yml and .json files at any depth, except hidden ones.
-func Read(paths []string, stdin io.Reader) iter.Seq2[*Document, error] {
-	return func(yield func(*Document, error) bool) {
-		seen := map[string]bool{}
-		for _, path := range paths {
-			files, errs := list(path)
-			for _, err := range errs {
-				if !yield(nil, err) {
-					return
-				}
-			}
-			for _, file := range files {
-				if seen[filepath.Clean(file)] {
-					continue
-				}
-				seen[filepath.Clean(file)] = true
-				for doc, err := range ReadFile(file, stdin) {
-					if !yield(doc, err) {
-						return
-					}
-				}
-			}
-		}
-	}
-}
 
 // ReadFile yields the objects in one file, or on standard input.
 func ReadFile(path string, stdin io.Reader) iter.Seq2[*Document, error] {
@@ -91,6 +62,10 @@ func Text(path string, stdin io.Reader) (string, error) {
 	if err != nil {
 		return "", fileError(path, err)
 	}
+	return decode(path, raw)
+}
+
+func decode(path, raw string) (string, error) {
 	text, err := savedtext.File(raw)
 	if err != nil {
 		return "", &Error{File: Name(path), Line: 1 + strings.Count(text, "\n"), Cause: err.Error()}
@@ -130,35 +105,6 @@ func readAll(path string, from io.Reader) (string, error) {
 			return "", err
 		}
 	}
-}
-
-// list returns the files that a path stands for, sorted.
-func list(path string) (files []string, errs []error) {
-	if info, err := os.Stat(path); path == Stdin || err != nil || !info.IsDir() {
-		return []string{path}, nil
-	}
-	// The separator makes WalkDir follow a path that is a link to a folder.
-	root := path + string(filepath.Separator)
-	_ = filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			errs = append(errs, fileError(file, err))
-		case file != root && strings.HasPrefix(entry.Name(), "."):
-			if entry.IsDir() {
-				return filepath.SkipDir
-			}
-		case slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(file))):
-			// Opening a pipe would wait for ever. A broken link is reported when it is read.
-			if info, err := os.Stat(file); err != nil || info.Mode().IsRegular() {
-				files = append(files, file)
-			}
-		}
-		return nil
-	})
-	if len(files)+len(errs) == 0 {
-		errs = append(errs, &Error{File: path, Cause: "the folder has no .yaml, .yml or .json file"})
-	}
-	return files, errs
 }
 
 // Name returns how messages name a path.
