@@ -18,6 +18,10 @@ package function
 
 import "slices"
 
+// prefixCause starts the name of the ConfigMap of showCause. examples/access/policy.yaml reserves
+// it: a team's own ConfigMap under that name could make Crossplane fail before it calls the function.
+const prefixCause = "apiplatform-access-"
+
 // showCause puts an access's first problem where people look: into status.reason, which is a
 // column of kubectl get, and into the condition Ready, which crossplane resource trace prints.
 //
@@ -36,10 +40,14 @@ func (c accessFacts) showCause(v *decision) {
 	if transient || c.Namespace == "" || !v.NotReady && v.Composed[nameSubscription].Ready {
 		return
 	}
+	metadata := map[string]any{"namespace": c.Namespace}
+	if c.Observed[cause.Reason] == nil {
+		metadata["generateName"] = prefixCause
+	}
 	v.Composed[cause.Reason] = desiredResource{Object: map[string]any{
 		"apiVersion": "v1",
 		"kind":       "ConfigMap",
-		"metadata":   map[string]any{"namespace": c.Namespace},
+		"metadata":   metadata,
 		"data":       map[string]any{"message": cause.Message},
 	}}
 	// The ConfigMap keeps the access unready. Setting Ready to false would suppress the message.

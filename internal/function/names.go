@@ -30,7 +30,7 @@ func avoidInvalidNames(composite string, composed map[string]desiredResource) {
 		return
 	}
 	for _, r := range composed {
-		if metadata, ok := r.Object["metadata"].(map[string]any); ok && metadata["name"] == nil {
+		if metadata, ok := r.Object["metadata"].(map[string]any); ok && metadata["name"] == nil && metadata["generateName"] == nil {
 			metadata["generateName"] = strings.ReplaceAll(composite, ".", "-") + "-"
 		}
 	}

@@ -11,7 +11,7 @@ spec:
     resourceRefs:
     - apiVersion: v1
       kind: ConfigMap
-      name: web-shop-f066fac6b6a5
+      name: apiplatform-access-f066fac6b6a5
   plan: bronze
   productRef:
     name: books
@@ -67,10 +67,10 @@ kind: ConfigMap
 metadata:
   annotations:
     crossplane.io/composition-resource-name: ProductMissing
-  generateName: web-shop-
+  generateName: apiplatform-access-
   labels:
     crossplane.io/composite: web-shop
-  name: web-shop-f066fac6b6a5
+  name: apiplatform-access-f066fac6b6a5
   namespace: default
   ownerReferences:
   - apiVersion: access.apiplatform.crossplane.io/v1alpha1

@@ -50,6 +50,7 @@ want:
               spec.api: v1, v2'
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
   meta:
     tag: a-tag

@@ -99,6 +99,7 @@ want:
               another one
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_TRUE

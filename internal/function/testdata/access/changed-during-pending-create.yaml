@@ -125,6 +125,7 @@ want:
               this access keeps API "v1" and plan "bronze"
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE

@@ -76,6 +76,7 @@ want:
               "default" does not exist'
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE

@@ -98,6 +98,7 @@ want:
               "web-shop-1a2b3c"'
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE

@@ -71,6 +71,7 @@ want:
             message: the managed resource is being deleted, and will then be recreated
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE

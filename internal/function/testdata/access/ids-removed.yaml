@@ -93,6 +93,7 @@ want:
               which replaces a generated token
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE

@@ -80,6 +80,7 @@ want:
               this access, which replaces a generated token
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE

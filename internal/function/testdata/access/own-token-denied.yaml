@@ -55,6 +55,7 @@ want:
               of the product to Allow
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
   meta:
     tag: a-tag

@@ -81,6 +81,7 @@ want:
               "v1" and plan "bronze"'
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE

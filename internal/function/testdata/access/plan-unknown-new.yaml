@@ -50,6 +50,7 @@ want:
               these in spec.plan: bronze, gold'
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
   meta:
     tag: a-tag

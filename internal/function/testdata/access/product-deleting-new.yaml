@@ -50,6 +50,7 @@ want:
               name another one in spec.productRef
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
   meta:
     tag: a-tag

@@ -78,6 +78,7 @@ want:
               to create it; until then, this access keeps API "v1" and plan "bronze"
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE

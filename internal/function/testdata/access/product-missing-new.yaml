@@ -49,6 +49,7 @@ want:
               to create it
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
   meta:
     tag: a-tag

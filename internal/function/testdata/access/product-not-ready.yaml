@@ -88,6 +88,7 @@ want:
               ready: the handle "books.v1" is taken'
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE

@@ -78,6 +78,7 @@ want:
               to another name
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_TRUE

@@ -53,6 +53,7 @@ want:
               to another name
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
   meta:
     tag: a-tag

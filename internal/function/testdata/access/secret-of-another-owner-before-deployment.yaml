@@ -93,6 +93,7 @@ want:
               by this object; name another one, or delete it if nobody uses it
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE

@@ -81,6 +81,7 @@ want:
               spec.tokenSecretRef names Secret "my-token", which does not exist'
           kind: ConfigMap
           metadata:
+            generateName: apiplatform-access-
             namespace: shop
       subscription:
         ready: READY_FALSE
