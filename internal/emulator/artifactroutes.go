@@ -49,7 +49,7 @@ func artifactRoutes(kind Kind, b build) (routes []route) {
 	for _, r := range of.operations(b) {
 		r.context, r.providers = routeContext(value(spec.Context), spec.Version), providers
 		r.upstream = upstreamURL(value(spec.Upstream).upstream, spec.UpstreamDefinitions)
-		r.chain = slices.Concat(stepsOf(spec.GlobalPolicies), r.chain, auth)
+		r.chain = slices.Concat(globalSteps(spec.GlobalPolicies), r.chain, auth)
 		routes = append(routes, r.under(value(spec.Vhost))...)
 	}
 	return routes
@@ -88,7 +88,7 @@ func mcpOperations(b build) []route {
 		{method: http.MethodDelete, path: mcpPath, fixed: true},
 		{method: http.MethodGet, path: mcpMetadataPath},
 	}
-	chain := stepsOf(withoutPaths(b.spec.Policies))
+	chain := globalSteps(withoutPaths(b.spec.Policies))
 	if slices.ContainsFunc(chain, func(s step) bool { return strings.EqualFold(s.name, "cors") }) {
 		operations = append(operations, route{method: http.MethodOptions, path: mcpPath, fixed: true}, route{method: http.MethodOptions, path: mcpMetadataPath})
 	}

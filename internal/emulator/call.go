@@ -18,6 +18,8 @@ package emulator
 
 import (
 	"cmp"
+	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -32,6 +34,8 @@ type Call struct {
 	// Method defaults to GET, and Host to localhost. Path may have a query.
 	Method, Host, Path string
 	Header             http.Header
+	// Body is read only by the emulated vendor.
+	Body []byte
 
 	// Provider is the name of the additional provider that a policy of an LLM proxy selects for
 	// the call. Empty selects the default provider.
@@ -41,7 +45,8 @@ type Call struct {
 // An Answer is what the router does with a Call.
 type Answer struct {
 	// Status is 200 if the call passes, 401 without a valid API key, 403 without a valid
-	// subscription token, and 404 without a route or if an LLM provider's access control denies it.
+	// subscription token, 404 without a route or if an LLM provider's access control denies it,
+	// and 429 if a rate limit is spent.
 	Status int
 
 	// Kind and Handle name the artifact whose route took the call.
@@ -56,6 +61,11 @@ type Answer struct {
 	// if the router answers itself.
 	UpstreamURL    string
 	UpstreamHeader http.Header
+	// Header has what policies add to the response.
+	Header http.Header
+
+	// completion is the emulated vendor's response, if the call is for a chat completion.
+	completion *completion
 }
 
 // Call routes a call and runs its policies. It dials no upstream. See Options.RouterPoll for the
@@ -78,15 +88,13 @@ func (s *store) call(c Call, hops int) Answer {
 		return Answer{Status: http.StatusNotFound}
 	}
 	twin := s.router.chainOf(matched)
-	a := Answer{Kind: matched.owner.kind, Handle: matched.owner.handle, ChainHandle: twin.owner.handle}
+	a := Answer{Kind: matched.owner.kind, Handle: matched.owner.handle, ChainHandle: twin.owner.handle, Header: http.Header{}}
 
 	// A malformed query only lacks the key that a policy looks for.
 	query, _ := url.ParseQuery(strings.TrimPrefix(rawQuery, "?"))
-	p := passage{router: s.router, now: s.now(), artifact: twin.owner.id, header: header, query: query}
-	for _, step := range twin.chain {
-		if differs(step.provider, twin.provider(c.Provider).name) {
-			continue
-		}
+	p := passage{router: s.router, now: s.now(), route: twin, sent: header.Clone(), header: header, query: query, answer: &a}
+	chain := slices.DeleteFunc(slices.Clone(twin.chain), func(s step) bool { return differs(s.provider, twin.provider(c.Provider).name) })
+	for _, step := range chain {
 		if a.Status = p.run(step); a.Status != 0 {
 			return a
 		}
@@ -102,8 +110,16 @@ func (s *store) call(c Call, hops int) Answer {
 		a.Status = http.StatusLoopDetected
 	default:
 		to := matched.provider(c.Provider)
-		next := s.call(Call{Method: c.Method, Host: to.host, Path: strings.TrimSuffix(to.context, "/") + rest + rawQuery, Header: header}, hops-1)
+		next := s.call(Call{Method: c.Method, Host: to.host, Path: strings.TrimSuffix(to.context, "/") + rest + rawQuery, Header: header, Body: c.Body}, hops-1)
 		a.Status, a.ProviderHandle, a.UpstreamURL, a.UpstreamHeader = next.Status, next.Handle, next.UpstreamURL, next.UpstreamHeader
+		a.completion = next.completion
+		maps.Copy(a.Header, next.Header)
+	}
+	if a.Kind == LLMProviders && c.Method == http.MethodPost && strings.HasSuffix(rest, chatPath) {
+		a.completion = complete(c.Body, p.now)
+	}
+	for _, step := range slices.Backward(chain) {
+		p.respond(step)
 	}
 	return a
 }
@@ -187,10 +203,18 @@ func (r *route) callWith(credential string) Call {
 
 // Router returns the router as an HTTP handler. In place of the upstream's response it answers
 // with the artifact and the request's method and path. The upstream's URL and headers may hold
-// secrets, so it leaves them out.
+// secrets, so it leaves them out. Behind every LLM provider is a vendor that answers chat
+// completions as OpenAI does.
 func (g *Gateway) Router() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		a := g.Call(Call{Method: r.Method, Host: r.Host, Path: r.URL.RequestURI(), Header: r.Header})
+		// The vendor takes an incomplete body for an empty one.
+		body, _ := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
+		a := g.Call(Call{Method: r.Method, Host: r.Host, Path: r.URL.RequestURI(), Header: r.Header, Body: body})
+		maps.Copy(w.Header(), a.Header)
+		if a.completion != nil {
+			a.completion.write(w)
+			return
+		}
 		if a.Status >= http.StatusBadRequest {
 			writeJSON(w, a.Status, map[string]string{"error": http.StatusText(a.Status)})
 			return

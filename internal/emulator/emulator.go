@@ -132,6 +132,9 @@ type Options struct {
 	// major version, and every other name in any.
 	Policies map[string][]string
 
+	// MissingPolicies are the names of policies that the gateway image lacks in every version.
+	MissingPolicies []string
+
 	// Env holds the values of the template function env; other names are empty. Apart from
 	// env and secret, templates are not rendered and pass validation.
 	Env map[string]string

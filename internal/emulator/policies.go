@@ -25,8 +25,8 @@ import (
 	"time"
 )
 
-// The policies that the router runs. All others let every call pass, and execution conditions
-// count as true.
+// The policies that the router runs, beside those of limits.go. All others let every call pass,
+// and execution conditions count as true.
 const (
 	policySubscription = "subscription-validation"
 	policyAPIKey       = "api-key-auth" //nolint:gosec // A name, not a key.
@@ -52,6 +52,9 @@ var shippedPolicies = map[string][]string{
 
 // hasPolicy reports whether the gateway's image has a policy in a major version.
 func (o Options) hasPolicy(name, version string) bool {
+	if slices.Contains(o.MissingPolicies, name) {
+		return false
+	}
 	if o.Policies != nil {
 		return slices.Contains(o.Policies[name], version)
 	}
@@ -67,38 +70,81 @@ func (o Options) hasPolicy(name, version string) bool {
 type passage struct {
 	router *router
 	now    time.Time
-	// artifact is the internal ID of the chain's owner, whose tokens and keys count.
-	artifact string
-	header   http.Header
-	query    url.Values
+	// route has the chain. Its owner's tokens and keys count.
+	route ownedRoute
+	// sent are the caller's headers, and header those for the upstream.
+	sent, header http.Header
+	query        url.Values
+	answer       *Answer
+	// nanoDollars is the price of the response, once the policy llm-cost has seen it.
+	nanoDollars int64
 }
 
 // run returns the status with which a policy ends the call, or 0.
-func (p passage) run(s step) int {
+func (p *passage) run(s step) int {
 	switch s.name {
 	case policySubscription:
-		if !p.router.tokens[apiToken{p.artifact, hashOf(strings.TrimSpace(p.header.Get(s.tokenHeader())))}] {
+		if !p.router.tokens[apiToken{p.route.owner.id, hashOf(strings.TrimSpace(p.header.Get(s.tokenHeader())))}] {
 			return http.StatusForbidden
 		}
 	case policyAPIKey:
 		if !p.hasKey(s) {
 			return http.StatusUnauthorized
 		}
-	case policySetHeaders:
-		for _, h := range recast[struct{ Headers []headerMatch }](s.params["request"]).Headers {
-			p.header.Set(h.Name, h.Value)
+		if s.text("in") != "query" {
+			p.header.Del(s.keyName())
 		}
+	case policySetHeaders:
+		s.setHeaders("request", p.header)
 	case policyRespond:
 		if status, ok := s.params["statusCode"].(float64); ok && status >= 200 && status < 600 {
 			return int(status)
 		}
 		return http.StatusOK
+	default:
+		return p.admit(s)
 	}
 	return 0
 }
 
-func (p passage) hasKey(s step) bool {
-	sent := p.header.Get(s.keyName())
+// respond runs a policy on the upstream's response.
+func (p *passage) respond(s step) {
+	switch s.name {
+	case policySetHeaders:
+		s.setHeaders("response", p.answer.Header)
+	case policyLLMCost:
+		p.nanoDollars = p.answer.completion.nanoDollars()
+	default:
+		p.charge(s)
+	}
+}
+
+func (s step) setHeaders(phase string, header http.Header) {
+	for _, h := range recast[struct{ Headers []headerMatch }](s.params[phase]).Headers {
+		if s.text("mode") == "append" {
+			header.Add(h.Name, h.Value)
+		} else {
+			header.Set(h.Name, h.Value)
+		}
+	}
+}
+
+// lastOfEachName is what gateway 1.1.0 makes of an API's own policies: it looks them up by name,
+// so the last entry of a name runs in place of the others.
+func lastOfEachName(policies *[]policy) *[]policy {
+	last := map[string]policy{}
+	for _, p := range value(policies) {
+		last[p.Name] = p
+	}
+	var run []policy
+	for _, p := range value(policies) {
+		run = append(run, last[p.Name])
+	}
+	return &run
+}
+
+func (p *passage) hasKey(s step) bool {
+	sent := p.sent.Get(s.keyName())
 	if s.text("in") == "query" {
 		sent = p.query.Get(s.keyName())
 	}
@@ -107,7 +153,7 @@ func (p passage) hasKey(s step) bool {
 		return false
 	}
 	hash, issuer := hashOf(strings.TrimSpace(sent[len(prefix):])), s.text("issuer")
-	for _, k := range p.router.keys[p.artifact] {
+	for _, k := range p.router.keys[p.route.owner.id] {
 		if k.hash == hash && !differs(issuer, k.issuer) && (k.expiresAt == nil || !p.now.After(*k.expiresAt)) {
 			return true
 		}

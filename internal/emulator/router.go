@@ -36,6 +36,9 @@ type router struct {
 	keys map[string]map[string]servedKey
 	// keyIDs is the controller's memory, which refuses a second ID under one name.
 	keyIDs map[string]map[string]uint64
+
+	// counters are the policy engine's memory, which outlasts an artifact and the controller.
+	counters map[quotaKey][]counter
 }
 
 type servedArtifact struct {
@@ -43,6 +46,7 @@ type servedArtifact struct {
 	kind     Kind
 	id       string
 	handle   string
+	name     string
 	deployed bool
 	routes   []route
 }
@@ -63,6 +67,7 @@ func newRouter() *router {
 		artifacts: map[string]*servedArtifact{},
 		tokens:    map[apiToken]bool{}, tokenOf: map[string]apiToken{},
 		keys: map[string]map[string]servedKey{}, keyIDs: map[string]map[string]uint64{},
+		counters: map[quotaKey][]counter{},
 	}
 }
 
@@ -122,7 +127,10 @@ func (s *store) loadAPI(a *apiRow) {
 		return
 	}
 	a.built = spec
-	s.router.serve(&servedArtifact{seq: a.seq, kind: RestAPIs, id: a.uuid, handle: a.handle(), deployed: a.deployed, routes: apiRoutes(spec)})
+	if s.version.before120() {
+		spec.Policies = lastOfEachName(spec.Policies)
+	}
+	s.router.serve(&servedArtifact{seq: a.seq, kind: RestAPIs, id: a.uuid, handle: a.handle(), name: spec.DisplayName, deployed: a.deployed, routes: apiRoutes(spec)})
 	for _, k := range s.keys {
 		if k.parentID == a.uuid {
 			s.router.serveKey(k)
@@ -141,12 +149,13 @@ func (s *store) loadArtifact(kind Kind, a *artifactRow) {
 		return
 	}
 	a.built = built
-	s.router.serve(&servedArtifact{seq: a.seq, kind: kind, id: a.uuid, handle: a.doc.Metadata.Name, deployed: a.deployed, routes: artifactRoutes(kind, built)})
+	s.router.serve(&servedArtifact{seq: a.seq, kind: kind, id: a.uuid, handle: a.doc.Metadata.Name, name: spec.DisplayName, deployed: a.deployed, routes: artifactRoutes(kind, built)})
 }
 
 func (s *store) loadEverything() {
-	snapshot := s.router.snapshot
+	snapshot, counters := s.router.snapshot, s.router.counters
 	s.router = newRouter()
+	s.router.counters = counters
 	for _, a := range s.apis {
 		s.loadAPI(a)
 	}
@@ -166,6 +175,7 @@ func (s *store) loadEverything() {
 }
 
 func (r *router) serve(a *servedArtifact) {
+	r.releaseCounters(r.artifacts[a.id], a)
 	r.artifacts[a.id] = a
 	r.snapshot++
 }

@@ -56,11 +56,21 @@ type step struct {
 	params map[string]any
 	// provider, if set, limits the step to the calls that an LLM proxy sends to that provider.
 	provider string
+	// global is true if the policy is the artifact's own, and not an operation's.
+	global bool
 }
 
 func stepsOf(policies *[]policy) (steps []step) {
 	for _, p := range value(policies) {
 		steps = append(steps, step{name: p.Name, params: value(p.Params)})
+	}
+	return steps
+}
+
+func globalSteps(policies *[]policy) []step {
+	steps := stepsOf(policies)
+	for i := range steps {
+		steps[i].global = true
 	}
 	return steps
 }
@@ -71,7 +81,7 @@ func apiRoutes(spec apiSpec) (routes []route) {
 	for _, op := range spec.Operations {
 		r := route{
 			method: value(op.Method), path: value(op.Path), context: routeContext(spec.Context, spec.Version),
-			chain: slices.Concat(stepsOf(spec.Policies), stepsOf(op.Policies)), upstream: upstreamURL(spec.Upstream.Main, spec.UpstreamDefinitions),
+			chain: slices.Concat(globalSteps(spec.Policies), stepsOf(op.Policies)), upstream: upstreamURL(spec.Upstream.Main, spec.UpstreamDefinitions),
 		}
 		if m := op.Match; m != nil {
 			r.method, r.path, r.headers, r.exact = m.Method, m.Path.Value, value(m.Headers), cmp.Or(value(m.Path.Type), "Exact") == "Exact"

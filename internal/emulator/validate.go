@@ -342,7 +342,7 @@ func (g *Gateway) validatePolicies(r *report, field string, policies *[]policy) 
 		version := strings.TrimSpace(p.Version)
 		_, known := g.options.Policies[p.Name]
 		switch {
-		case version == "" && (g.options.Policies == nil || known):
+		case version == "" && (g.options.Policies == nil || known) && !slices.Contains(g.options.MissingPolicies, p.Name):
 		case version == "":
 			r.add(at, "policy '%s' not found in loaded policy definitions", p.Name)
 		case fullVersionRule.MatchString(version):
