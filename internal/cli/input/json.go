@@ -81,10 +81,10 @@ func (p *jsonParser) value(depth int) (*yaml.Node, error) {
 	case string:
 		n.Tag, n.Value, n.Style = "!!str", t, yaml.DoubleQuotedStyle
 	case json.Number:
-		n.Tag, n.Value = "!!int", t.String()
-		if _, err := t.Int64(); err != nil {
-			n.Tag = "!!float"
-		}
+		// The YAML library decodes a number only under the tag that it would give it. As in a YAML
+		// file, a number beyond the range of float64 is text.
+		n.Value = t.String()
+		n.Tag = n.ShortTag()
 	case bool:
 		n.Tag, n.Value = "!!bool", "false"
 		if t {
