@@ -26,6 +26,9 @@ import (
 // The rate limits that the router runs, as gateway 1.2.0 does by default: in memory, dollars in a
 // bucket that refills evenly, and the others in fixed windows. Of advanced-ratelimit it runs the
 // quotas that count requests by API name or by route.
+//
+// Two faults of a global basic-ratelimit beside a global token-based-ratelimit are not emulated:
+// any change of the chain resets the tokens, and in Redis both add to one counter.
 const (
 	policyBasicLimit    = "basic-ratelimit"
 	policyAdvancedLimit = "advanced-ratelimit"
@@ -206,13 +209,14 @@ func (p *passage) admit(s step) int {
 	return 0
 }
 
-// charge counts what the response reports, so the call that exceeds a limit still completes.
+// charge counts what the response reports, so the call that exceeds a limit still completes. A
+// response that reports nothing counts as one token.
 func (p *passage) charge(s step) {
 	for _, q := range p.route.quotas(s) {
 		used := p.answer.completion.reported()
 		n := map[unit]int64{
-			unitPromptTokens: used.Prompt, unitCompletionTokens: used.Completion, unitTotalTokens: used.Total,
-			unitNanoDollars: p.nanoDollars,
+			unitPromptTokens: max(used.Prompt, 1), unitCompletionTokens: max(used.Completion, 1),
+			unitTotalTokens: max(used.Total, 1), unitNanoDollars: p.nanoDollars,
 		}[q.unit]
 		counters := p.router.countersOf(q)
 		for i := range counters {

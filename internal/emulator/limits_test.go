@@ -126,6 +126,7 @@ func TestWhatBudgetsMiss(t *testing.T) {
 		"UnknownModel": {"A model without a price is free.", dollars, `{"model": "other"}`, "200 200 200"},
 		"Order":        {"Responses run in reverse, so a price before the limit comes too late.", pricing + ", " + twoChatsCost, `{"model": "gpt-4o"}`, "200 200 200"},
 		"Stream":       {"A stream reports no tokens.", fiftyTokens + ", " + dollars, `{"model": "gpt-4o", "stream": true}`, "200 200 200"},
+		"OneToken":     {"It counts as one token.", strings.Replace(fiftyTokens, "50", "3", 1), `{"stream": true}`, "200 200 200 total_tokens"},
 		"StreamUsage":  {"A stream that reports them counts.", fiftyTokens, `{"stream": true, "stream_options": {"include_usage": true}}`, "200 200 total_tokens"},
 	}
 	for name, tc := range cases {
