@@ -60,7 +60,7 @@ run: ## Run the provider on this machine, against the cluster of the current kub
 
 .PHONY: tools
 tools: ## Fetch or build the tools that the tests need
-	@for tool in etcd kube-apiserver kube-controller-manager kubectl promql gitops crane xpkg helm crossplane-core crossplane-cli function-patch-and-transform; do $(TOOL) $$tool >/dev/null; done
+	@for tool in etcd kube-apiserver kube-controller-manager kubectl promql gitops openai crane xpkg helm crossplane-core crossplane-cli function-patch-and-transform; do $(TOOL) $$tool >/dev/null; done
 
 .PHONY: build
 build: ## Build the provider, the function, the kubectl plugin and the sandbox into bin/

@@ -20,6 +20,7 @@ case "$name" in
   crossplane-core)         module=crossplane-core; package=github.com/crossplane/crossplane/v2/cmd/crossplane ;;
   promql)                  module=promql;        package=. ;;
   gitops)                  module=gitops;        package=. ;;
+  openai)                  module=openai;        package=. ;;
   xds)                     module=xds;           package=. ;;
   crossplane-cli)          module=crossplane-cli; package=github.com/crossplane/cli/v2/cmd/crossplane ;;
   function-patch-and-transform) module=$name;    package=github.com/crossplane-contrib/$name ;;
