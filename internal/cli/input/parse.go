@@ -169,6 +169,7 @@ func explain(part string, err error) (line int, cause string) {
 		}
 	}
 	lineAt := func(offset int) int { return 1 + strings.Count(part[:max(offset, 0)], "\n") }
+	content := strings.TrimLeft(part, " \t\n")
 	switch anchor := unknownAnchor.FindStringSubmatch(cause); {
 	case anchor != nil:
 		// The name is not quoted, because it may be a password that starts with *.
@@ -177,6 +178,12 @@ func explain(part string, err error) (line int, cause string) {
 		return line, tooDeep
 	case strings.HasPrefix(cause, "control characters"):
 		return lineAt(strings.IndexFunc(part, func(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\t' })), "the line has a control character; remove it"
+	case strings.HasPrefix(content, "```"):
+		return lineAt(len(part) - len(content)), "the line is a Markdown code fence; remove it and the closing one"
+	case strings.HasPrefix(content, "//"), strings.HasPrefix(content, "/*"):
+		return lineAt(len(part) - len(content)), "neither JSON nor YAML has comments that start with a slash; remove the comment"
+	case strings.HasPrefix(cause, "mapping values") && strings.Contains(part, ":\u00a0"):
+		return lineAt(strings.Index(part, ":\u00a0")), "a no-break space follows a colon; replace it with a space"
 	case strings.Contains(cause, "tab character"), strings.Contains(cause, "cannot start any token"):
 		return line, "invalid YAML: " + cause + "; indent with spaces, and put a value that starts with a sign in quotes"
 	default:
