@@ -224,8 +224,6 @@ linters:
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/cli
               desc: the plugin is a program of its own
-            - pkg: github.com/getkin/kin-openapi
-              desc: only the plugin reads OpenAPI documents
         the-plugin-has-no-controllers:
           list-mode: lax
           files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!**/internal/cli/diff/*.go", "!$test"]

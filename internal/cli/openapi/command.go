@@ -17,8 +17,15 @@ limitations under the License.
 // Package openapi is the command openapi, which makes a RestApi from an OpenAPI document.
 //
 //	command.go     flags, input and output
-//	references.go  checks the document's $refs
-//	document.go    reads the operations, servers and security schemes
+//	files.go       reads the document's files, and none outside its folder
+//	references.go  resolves $refs
+//	limits.go      checks how far $refs multiply and nest
+//	document.go    reads a document's fields through $refs
+//	paths.go       reads the operations
+//	servers.go     reads the servers
+//	security.go    reads the security schemes, and compares them with policies
+//	names.go       decides name, displayName and version
+//	upstream.go    decides the upstream
 //	restapi.go     builds a new RestApi
 //	into.go        edits the operations of an existing manifest
 package openapi
@@ -29,6 +36,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -42,22 +50,25 @@ import (
 // Command is kubectl apiplatform openapi.
 type Command struct {
 	Filename    string `help:"OpenAPI document in YAML or JSON, or - for standard input." placeholder:"FILE" required:"" short:"f" type:"path"`
-	Name        string `help:"Name of the RestApi. Default: from the title, or with --into the file's only RestApi." placeholder:"NAME"`
+	Name        string `help:"Name of the RestApi. Default: from the display name, or with --into the file's only RestApi." placeholder:"NAME"`
+	DisplayName string `help:"Display name, which with the version must be unique at a gateway. Default: from the title." placeholder:"TEXT" xor:"display"`
+	APIVersion  string `help:"Version of the API, such as v2 or 1.0.1. Default: from the document's version." name:"api-version" placeholder:"VERSION" xor:"version"`
 	Upstream    string `help:"URL of the backend, with its base path. Default: the document's server." placeholder:"URL" xor:"upstream"`
 	ContextPath string `help:"Path under which the gateway serves the API. Default: a slash and the name." placeholder:"PATH" xor:"context"`
 	Auth        string `default:"none" enum:"none,subscription,api-key" help:"What callers must present: none, subscription or api-key."`
-	Into        string `help:"Replace the operations of the RestApi in this YAML file, and keep everything else." placeholder:"FILE" type:"path" xor:"upstream,context"`
+	Into        string `help:"Replace the operations of the RestApi in this YAML file, and keep everything else." placeholder:"FILE" type:"path" xor:"upstream,context,display,version"`
 	DryRun      bool   `help:"With --into, print the result and leave the file as it is."`
 }
 
 // Help is shown by --help.
 func (*Command) Help() string {
-	return `Reads OpenAPI 2.0, 3.0 or 3.1, and never follows a reference to a URL or another file. The gateway does not enforce the document's security schemes, so without --auth the API is open to everybody.
+	return `Reads OpenAPI 2.0, 3.0, 3.1 or 3.2. A relative $ref may lead to a file in or below the document's folder; other files and URLs are never read. The gateway does not enforce the document's security schemes, so without --auth the API is open to everybody.
 
 Examples:
 
 	kubectl apiplatform openapi -f petstore.json --auth subscription > petstore.yaml
 	kubectl apiplatform openapi -f petstore.json --upstream http://pets.shop:8080/v2 --context-path /pets
+	kubectl apiplatform openapi -f v2/openapi.yaml --name pets-v2 --display-name Pets --api-version v2
 	kubectl apiplatform openapi -f petstore.json --into petstore.yaml`
 }
 
@@ -83,7 +94,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	}
 	switch {
 	case len(d.operations) == 0:
-		return d.source.Errorf("paths", "the document has no operation that the gateway can serve")
+		return d.root.errorf("the document has no operation that the gateway can serve")
 	case c.Into == "":
 		err = c.print(ctx, env, d)
 	case len(d.errors) > 0:
@@ -100,6 +111,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 // flagFor names the flag that sets a field, for a value that the CRD refuses.
 var flagFor = map[string]string{
 	"metadata.name": "check --name", "metadata.namespace": "check -n", "spec.forProvider.context": "check --context-path",
+	"spec.forProvider.displayName": "check --display-name", "spec.forProvider.version": "check --api-version",
 	"spec.forProvider.upstream.main.url": "check --upstream", "spec.forProvider.operations": "split the document into several APIs",
 }
 
@@ -110,11 +122,11 @@ func (c *Command) print(ctx context.Context, env *command.Env, d *document) erro
 	}
 	if problems := schema.Check(ctx, api); len(problems) > 0 {
 		for _, p := range problems {
-			env.Log.Errorf("%s", d.source.Errorf("", "the RestApi would be refused: %s", strings.TrimSuffix(p.String()+"; "+flagFor[p.Field], "; ")))
+			env.Log.Errorf("%s", d.root.errorf("the RestApi would be refused: %s", strings.TrimSuffix(p.String()+"; "+flagFor[p.Field], "; ")))
 		}
 		return command.ErrReported
 	}
-	for _, w := range warnings {
+	for _, w := range append(warnings, mismatches(api, d)...) {
 		env.Log.Warnf("%s", w)
 	}
 	var comments []string
@@ -144,8 +156,8 @@ func (c *Command) edit(ctx context.Context, env *command.Env, d *document) error
 	if err != nil {
 		return fmt.Errorf("cannot write %s: %w", c.Into, err)
 	}
-	for _, dropped := range e.dropped {
-		env.Log.Warnf("%s", dropped)
+	for _, w := range slices.Concat(e.dropped, otherVersion(d, e.api.Spec.ForProvider.Version), mismatches(e.api, d)) {
+		env.Log.Warnf("%s", w)
 	}
 	env.Log.Infof("Operations of %s %q: %d kept, %d added, %d dropped.", v1alpha1.RestApiKind, e.api.Name, e.kept, e.added, len(e.dropped))
 	if open := openness(e.api, d); open != "" {

@@ -120,13 +120,14 @@ func TestBadDocuments(t *testing.T) {
 		document, want string
 		code           int
 	}{
-		"RemotePath":   {pets + "  /more: {$ref: '" + remote.URL + "'}\n", ":7: the $ref leads to a URL or another file", 1},
-		"FilePath":     {pets + "  /more: {$ref: '" + file + "'}\n", ":7: the $ref leads to a URL or another file", 1},
-		"RemoteSchema": {pets + "components: {schemas: {A: {$ref: '" + remote.URL + "'}}}\n", ":7: a $ref to a URL or another file is not followed", 0},
+		"RemotePath":   {pets + "  /more: {$ref: '" + remote.URL + "'}\n", `:7: the path "/more" is left out: the $ref is not followed: it is a URL`, 1},
+		"FilePath":     {pets + "  /more: {$ref: '" + file + "'}\n", "it is an absolute path", 1},
+		"RemoteSchema": {pets + "components: {schemas: {A: {$ref: '" + remote.URL + "'}}}\n", ":7: the RestApi is complete without 1 of the references", 0},
 		"Circle":       {pets + "  /more: {$ref: '#/paths/~1more'}\n", "leads in a circle", 1},
 		"Dangling":     {pets + "  /more: {$ref: '#/nothing'}\n", "leads to nothing", 1},
 		"Expression":   {pets + "  '/more/{{ env \"KEY\" }}': {get: {}}\n", "is left out", 1},
-		"Query":        {pets + "  /more?a=b: {get: {}}\n", "is left out", 1},
+		"Piped":        {pets + "  /more: {$ref: command.go}\n", "standard input or a pipe has no folder", 1},
+		"Space":        {pets + "  /more pets?a=b: {get: {}}\n", "is left out", 1},
 		"Bomb":         {pets + bomb.String(), "expands to more than the limit", 2},
 		"Chain":        {pets + chain.String(), "nested deeper than the limit", 2},
 		"TooMany":      {pets + many.String(), "split the document", 2},

@@ -17,6 +17,7 @@ limitations under the License.
 package openapi
 
 import (
+	"errors"
 	"fmt"
 	"net/url"
 	"strconv"
@@ -27,139 +28,170 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 )
 
-// The limits on references, which docs/plugin.md states.
-const (
-	// maxExpansion limits the values that one reference stands for.
-	maxExpansion = 10_000_000
-	// maxNesting limits the depth of a value, counted through references.
-	maxNesting = 10_000
-)
+// A value is a node with its file, on which the meaning of its $refs depends. A missing value has
+// no node.
+type value struct {
+	node *yaml.Node
+	file *file
+}
 
-// references resolves and measures the $refs of a document, without expanding them.
+func (v value) with(n *yaml.Node) value { return value{n, v.file} }
+
+func (v value) is(kind yaml.Kind) bool { return !input.IsNull(v.node) && v.node.Kind == kind }
+
+func (v value) errorf(format string, args ...any) *input.Error {
+	err := &input.Error{File: v.file.name, Cause: fmt.Sprintf(format, args...)}
+	if v.node != nil {
+		err.Line = v.node.Line
+	}
+	return err
+}
+
+// references resolves the $refs of a document, without expanding them.
 type references struct {
-	doc *input.Document
-	// external has the references to URLs and other files.
-	external []*yaml.Node
-
+	files *files
+	// self is the URI by which an OpenAPI 3.2 document may refer to itself.
+	self     string
 	children map[*yaml.Node]map[string]*yaml.Node
-	measured map[*yaml.Node]measure
+	targets  map[*yaml.Node]target
+	// resolving counts the $refs that are being resolved, each for the pointer of the one before.
+	resolving int
+	// exceeded is the error of the first file that exceeds a limit.
+	exceeded *input.Error
 }
 
-type measure struct {
-	values int
-	// recursive is true of a value that leads to a cycle. Recursive schemas are common and have no
-	// size, so a reference to one counts as one value.
-	recursive bool
+type target struct {
+	value value
+	err   *input.Error
 }
 
-// checkReferences refuses a document whose references multiply beyond the limits.
-func checkReferences(doc *input.Document) (*references, error) {
-	r := &references{doc: doc, children: map[*yaml.Node]map[string]*yaml.Node{}, measured: map[*yaml.Node]measure{}}
-	_, err := r.measure(doc.Root, 0)
-	return r, err
+func newReferences(f *files) *references {
+	return &references{
+		files: f, self: textAt(f.main.root, "$self"),
+		children: map[*yaml.Node]map[string]*yaml.Node{}, targets: map[*yaml.Node]target{},
+	}
 }
 
-func (r *references) measure(n *yaml.Node, depth int) (measure, error) {
-	if n.Kind == yaml.ScalarNode {
-		return measure{values: 1}, nil
-	}
-	if m, ok := r.measured[n]; ok {
-		return m, nil
-	}
-	if depth > maxNesting {
-		return measure{}, r.errorAt(n, "references are nested deeper than the limit of %d levels", maxNesting)
-	}
-	r.measured[n] = measure{values: 1, recursive: true} // For references to n from below n.
-	total := measure{values: 1}
-	for _, child := range n.Content {
-		m, err := r.measure(child, depth+1)
-		if err != nil {
-			return m, err
+// refOf returns the text of a mapping's $ref, if it has one.
+func (r *references) refOf(v value) (value, bool) {
+	ref := v.with(r.child(v.node, "$ref"))
+	return ref, ref.node != nil && ref.node.Tag == "!!str"
+}
+
+// follow returns a value, and then each value that its chain of $refs leads to.
+func (r *references) follow(v value) ([]value, *input.Error) {
+	chain := []value{v}
+	for ref, ok := r.refOf(v); ok; ref, ok = r.refOf(v) {
+		if len(chain) > input.MaxDepth {
+			return chain[:1], circleAt(ref)
 		}
-		total = measure{min(total.values+m.values, maxExpansion+1), total.recursive || m.recursive}
-	}
-	if ref := refOf(n); ref != nil && !isLocal(ref) {
-		r.external = append(r.external, ref)
-	} else if target := r.resolve(ref); target != nil {
-		switch m, err := r.measure(target, depth+1); {
-		case err != nil:
-			return m, err
-		case m.recursive:
-			total.recursive = true
-		case m.values > maxExpansion:
-			return m, r.errorAt(ref, "the $ref expands to more than the limit of %d values", maxExpansion)
-		default:
-			total.values += m.values
+		var err *input.Error
+		if v, err = r.resolve(ref); err != nil {
+			return chain, err
 		}
-	}
-	r.measured[n] = total
-	return total, nil
-}
-
-// refOf returns the value of a mapping's $ref, or nil.
-func refOf(n *yaml.Node) *yaml.Node {
-	if ref := input.Field(n, "$ref"); ref != nil && ref.Tag == "!!str" {
-		return ref
-	}
-	return nil
-}
-
-func isLocal(ref *yaml.Node) bool { return strings.HasPrefix(ref.Value, "#") }
-
-var unescapeStep = strings.NewReplacer("~1", "/", "~0", "~")
-
-// resolve returns the node that a JSON pointer into the document names, or nil.
-func (r *references) resolve(ref *yaml.Node) *yaml.Node {
-	if ref == nil || !strings.HasPrefix(ref.Value, "#/") {
-		return nil
-	}
-	pointer, err := url.PathUnescape(ref.Value[2:])
-	if err != nil {
-		return nil
-	}
-	n := r.doc.Root
-	for step := range strings.SplitSeq(pointer, "/") {
-		if n = r.child(n, unescapeStep.Replace(step)); n == nil {
-			return nil
-		}
-	}
-	return n
-}
-
-// child indexes each node on first use, because a document can have thousands of schemas.
-func (r *references) child(n *yaml.Node, name string) *yaml.Node {
-	if n.Kind == yaml.SequenceNode {
-		if i, err := strconv.Atoi(name); err == nil && i >= 0 && i < len(n.Content) {
-			return n.Content[i]
-		}
-		return nil
-	}
-	if r.children[n] == nil {
-		r.children[n] = map[string]*yaml.Node{}
-		for key, value := range input.Fields(n) {
-			r.children[n][key.Value] = value
-		}
-	}
-	return r.children[n][name]
-}
-
-// follow returns a mapping, and then each mapping that its chain of $refs leads to.
-func (r *references) follow(n *yaml.Node) ([]*yaml.Node, *input.Error) {
-	chain := []*yaml.Node{n}
-	for ref := refOf(n); ref != nil; ref = refOf(n) {
-		switch n = r.resolve(ref); {
-		case !isLocal(ref):
-			return nil, r.errorAt(ref, "the $ref leads to a URL or another file, which is never read; bundle the document into one file")
-		case n == nil:
-			return nil, r.errorAt(ref, "the $ref %.200q leads to nothing in the document", ref.Value)
-		case len(chain) > input.MaxDepth:
-			return nil, r.errorAt(ref, "the $ref leads in a circle, or through more than %d references", input.MaxDepth)
-		}
-		chain = append(chain, n)
+		chain = append(chain, v)
 	}
 	return chain, nil
 }
 
-func (r *references) errorAt(n *yaml.Node, format string, args ...any) *input.Error {
-	return &input.Error{File: r.doc.File, Line: n.Line, Cause: fmt.Sprintf(format, args...)}
+func circleAt(ref value) *input.Error {
+	return ref.errorf("the $ref leads in a circle, or through more than %d references", input.MaxDepth)
+}
+
+// resolve returns the value that a $ref names.
+func (r *references) resolve(ref value) (value, *input.Error) {
+	t, known := r.targets[ref.node]
+	if !known {
+		if r.resolving > input.MaxDepth {
+			return value{}, circleAt(ref)
+		}
+		r.resolving++
+		t.value, t.err = r.find(ref)
+		r.resolving--
+		r.targets[ref.node] = t
+	}
+	return t.value, t.err
+}
+
+var unescapeStep = strings.NewReplacer("~1", "/", "~0", "~")
+
+func (r *references) find(ref value) (value, *input.Error) {
+	location, pointer, _ := strings.Cut(ref.node.Value, "#")
+	in, failure := r.fileAt(ref, location)
+	if failure != nil {
+		return value{}, failure
+	}
+	if decoded, err := url.PathUnescape(pointer); err == nil {
+		pointer = decoded
+	}
+	v := value{in.root, in}
+	if pointer == "" || pointer == "/" && r.child(v.node, "") == nil {
+		return v, nil
+	}
+	for step := range strings.SplitSeq(strings.TrimPrefix(pointer, "/"), "/") {
+		step = unescapeStep.Replace(step)
+		chain := []value{v}
+		// A pointer may lead through a $ref, as when all components are in another file.
+		if r.child(v.node, step) == nil {
+			if chain, failure = r.follow(v); failure != nil {
+				return value{}, failure
+			}
+		}
+		if v = r.firstChild(chain, step); v.node == nil {
+			return value{}, ref.errorf("the $ref %.200q leads to nothing in the document", ref.node.Value)
+		}
+	}
+	return v, nil
+}
+
+func (r *references) fileAt(ref value, location string) (*file, *input.Error) {
+	switch location {
+	case "":
+		return ref.file, nil
+	case r.self:
+		return r.files.main, nil
+	}
+	in, err := r.files.open(ref.file, location)
+	if failure, ok := errors.AsType[*input.Error](err); ok && failure.IsLimit() && r.exceeded == nil {
+		r.exceeded = failure
+	}
+	switch {
+	case errors.Is(err, errURL):
+		return nil, ref.errorf("the $ref is not followed: %s", err)
+	case err != nil:
+		return nil, ref.errorf("the $ref %.200q is not followed: %s", location, err)
+	}
+	return in, nil
+}
+
+// firstChild returns a child of the first value that has it, so a field beside a $ref wins.
+func (r *references) firstChild(chain []value, name string) value {
+	for _, v := range chain {
+		if n := r.child(v.node, name); n != nil {
+			return v.with(n)
+		}
+	}
+	return chain[0].with(nil)
+}
+
+// child indexes a large mapping on first use, because a document can have thousands of schemas.
+func (r *references) child(n *yaml.Node, name string) *yaml.Node {
+	const small = 32
+	switch {
+	case n == nil:
+		return nil
+	case n.Kind == yaml.SequenceNode:
+		if i, err := strconv.Atoi(name); err == nil && i >= 0 && i < len(n.Content) {
+			return n.Content[i]
+		}
+		return nil
+	case len(n.Content) <= small:
+		return input.Field(n, name)
+	case r.children[n] == nil:
+		r.children[n] = map[string]*yaml.Node{}
+		for key, child := range input.Fields(n) {
+			r.children[n][key.Value] = child
+		}
+	}
+	return r.children[n][name]
 }

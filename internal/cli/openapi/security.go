@@ -1,0 +1,200 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package openapi
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+)
+
+const (
+	policySubscription = "subscription-validation"
+	policyAPIKey       = "api-key-auth"
+	inHeader           = "header"
+)
+
+// A security is what a list of security requirements demands.
+type security struct {
+	// stated is false if the document says nothing, and required is false if callers need nothing.
+	stated, required bool
+}
+
+// A key is a security scheme of the type apiKey.
+type key struct {
+	at value
+	// in is header, query or cookie, and name the name there.
+	scheme, in, name string
+}
+
+// securityOf returns the security of an operation, and notes the schemes that it uses.
+func (r *reader) securityOf(op value) *security {
+	list := r.final(r.field(op, "security"))
+	if !list.is(yaml.SequenceNode) {
+		list = r.final(r.field(r.root, "security"))
+	}
+	if s := r.securities[list.node]; s != nil {
+		return s
+	}
+	s := &security{stated: !input.IsNull(list.node)}
+	s.required = s.stated && (len(list.node.Content) > 0 || list.is(yaml.ScalarNode))
+	for item := range r.items(list) {
+		requirement := r.final(item)
+		// An empty requirement makes credentials optional.
+		if requirement.is(yaml.MappingNode) && len(requirement.node.Content) == 0 {
+			s.required = false
+		}
+		for name := range input.Fields(requirement.node) {
+			r.use(requirement.with(name))
+		}
+	}
+	r.securities[list.node] = s
+	return s
+}
+
+func (r *reader) schemes() value {
+	if r.swagger {
+		return r.field(r.root, "securityDefinitions")
+	}
+	return r.field(r.root, "components", "securitySchemes")
+}
+
+// use notes the scheme that a requirement names. OpenAPI 3.2 may name it by a URI, as a $ref does.
+func (r *reader) use(name value) {
+	scheme := r.field(r.schemes(), name.node.Value)
+	if scheme.node == nil && strings.ContainsAny(name.node.Value, "#/.") {
+		var err *input.Error
+		if scheme, err = r.refs.resolve(name); err != nil {
+			r.warnBroken(err)
+			return
+		}
+	}
+	if scheme.node != nil && !r.usedSchemes[scheme.node] {
+		r.usedSchemes[scheme.node] = true
+		r.addKey(name.node.Value, scheme)
+	}
+}
+
+// readKeys completes the keys that the operations use. Many documents define a key and never say
+// that they use it, so if no operation uses one, all count.
+func (r *reader) readKeys() {
+	if len(r.keys) == 0 {
+		for _, schemes := range r.chain(r.schemes()) {
+			for name, scheme := range input.Fields(schemes.node) {
+				r.addKey(name.Value, schemes.with(scheme))
+			}
+		}
+	}
+	slices.SortStableFunc(r.keys, func(a, b key) int { return cmp.Compare(a.scheme, b.scheme) })
+}
+
+func (r *reader) addKey(name string, scheme value) {
+	if strings.EqualFold(r.text(scheme, "type").text, "apiKey") {
+		r.keys = append(r.keys, key{scheme, name, strings.ToLower(r.text(scheme, "in").text), r.text(scheme, "name").text})
+	}
+}
+
+var headerName = regexp.MustCompile(`^[-_.a-zA-Z0-9]+$`)
+
+// keyHeader returns the header in which the document's callers send an API key.
+func (d *document) keyHeader() string {
+	for _, k := range d.keys {
+		if k.in == inHeader && headerName.MatchString(k.name) {
+			return k.name
+		}
+	}
+	return "X-API-Key"
+}
+
+// misplacedKeys warns of the document's keys that the policies of an API do not look for.
+func misplacedKeys(api *v1alpha1.RestApi, d *document) (warnings []*input.Error) {
+	policies := slices.Clone(api.Spec.ForProvider.Policies)
+	for _, op := range api.Spec.ForProvider.Operations {
+		policies = append(policies, op.Policies...)
+	}
+	var read []key
+	for _, p := range policies {
+		var params struct{ In, Key string }
+		if p.Name == policyAPIKey && p.Params != nil && json.Unmarshal(p.Params.Raw, &params) == nil && params.Key != "" {
+			read = append(read, key{in: cmp.Or(params.In, inHeader), name: params.Key})
+		}
+	}
+	subscription := slices.ContainsFunc(policies, func(p v1alpha1.Policy) bool { return p.Name == policySubscription })
+	for _, k := range d.keys {
+		var instead string
+		switch {
+		case slices.ContainsFunc(read, func(r key) bool { return r.in == k.in && strings.EqualFold(r.name, k.name) }):
+			continue
+		case len(read) > 0:
+			instead = fmt.Sprintf("%s reads the %s %q", policyAPIKey, read[0].in, read[0].name)
+		case subscription && k.in != inHeader:
+			instead = policySubscription + " reads a token from a header"
+		default:
+			continue
+		}
+		warnings = append(warnings, k.at.errorf("the document wants the key %.60q in the %.20s %.60q, but %s; callers that follow the document are refused until they send it there", k.scheme, k.in, k.name, instead))
+	}
+	return warnings
+}
+
+// authenticated is true if a policy authenticates all callers of an operation.
+func authenticated(api *v1alpha1.RestApi, op v1alpha1.Operation) bool {
+	authenticates := func(p v1alpha1.Policy) bool {
+		// A policy with a condition lets the other requests through.
+		return (p.Name == policySubscription || strings.HasSuffix(p.Name, "-auth")) && (p.ExecutionCondition == nil || *p.ExecutionCondition == "")
+	}
+	return slices.ContainsFunc(api.Spec.ForProvider.Policies, authenticates) || slices.ContainsFunc(op.Policies, authenticates)
+}
+
+// closedOperations warns of the operations that are public in the document, but not in the API. A
+// document that never mentions security does not say that anything is public.
+func closedOperations(api *v1alpha1.RestApi, d *document) []*input.Error {
+	guarded := map[operation]bool{}
+	for _, op := range api.Spec.ForProvider.Operations {
+		guarded[operationOf(op).route()] = authenticated(api, op)
+	}
+	secured := d.secured()
+	closed := slices.DeleteFunc(slices.Clone(d.declared), func(op declaration) bool {
+		return op.security.required || !op.security.stated && !secured || !guarded[op.route()]
+	})
+	if len(closed) == 0 {
+		return nil
+	}
+	return []*input.Error{closed[0].at.errorf("%d of the operations are public in the document, but need credentials at the gateway: %s; to keep them open, put the authentication policy on the other operations only", len(closed), listOperations(closed))}
+}
+
+// openness says how many operations no policy authenticates, or returns "".
+func openness(api *v1alpha1.RestApi, d *document) string {
+	all := api.Spec.ForProvider.Operations
+	open := slices.DeleteFunc(slices.Clone(all), func(op v1alpha1.Operation) bool { return authenticated(api, op) })
+	if len(open) == 0 {
+		return ""
+	}
+	text := fmt.Sprintf("OPEN TO EVERYBODY: no policy authenticates callers of %d of %d operations, such as %s.", len(open), len(all), operationOf(open[0]))
+	if d.secured() {
+		text += " The gateway does not enforce the document's security schemes."
+	}
+	return text
+}
