@@ -43,7 +43,7 @@ type Command struct {
 
 // Help has the details for --help.
 func (*Command) Help() string {
-	return `Without --provider-config and --endpoint, the gateway is that of the first manifest. Secrets and ConfigMaps among the manifests count too. The exit code is 0 if nothing would change, 1 if something would change or be refused, and 2 after an error.
+	return `Each resource is compared with the gateway of its provider config; --provider-config and --endpoint say how to reach one of them. Secrets and ConfigMaps among the manifests count too. The exit code is 0 if nothing would change, 1 if something would change or be refused, and 2 after an error.
 
 Examples:
 

@@ -26,6 +26,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -40,15 +41,16 @@ import (
 )
 
 // newPool returns connections that have the endpoint of the provider configs, because the resources'
-// records name it, and that reach the gateway at the address and with the credentials of the user.
+// records name it, and that reach each gateway at the address and with the credentials of the user.
 func (p *preview) newPool() *connection.Pool {
-	user := p.gateway.Options
-	p.snapshot = &snapshot{next: forwarder{next: user.Transport, from: p.endpoint, to: user.Endpoint.String()}, answers: map[string]answer{}}
+	p.snapshot = &snapshot{answers: map[string]answer{}}
+	p.addSite(p.endpoint, p.gateway)
 	return connection.NewPool(connection.Options{
-		Live: p.overlay, Cache: p.overlay, Metadata: p.overlay, UserAgent: user.UserAgent, Snapshot: true,
+		Live: p.overlay, Cache: p.overlay, Metadata: p.overlay, UserAgent: p.gateway.Options.UserAgent, Snapshot: true,
 		Enqueue: func(gateway.Kind, gatewaycache.Cause, []client.ObjectKey) {},
 		Adjust: func(o *gateway.Options) {
-			o.Transport, o.Authorizer, o.Secrets = p.snapshot, user.Authorizer, user.Secrets
+			s := p.sites[o.Endpoint.String()]
+			o.Transport, o.Authorizer, o.Secrets = s.transport, s.user.Options.Authorizer, s.user.Options.Secrets
 		},
 	})
 }
@@ -88,6 +90,9 @@ func (p *preview) chooseEndpoint(ctx context.Context) string {
 		return normalised(c.Settings.Endpoint)
 	}
 	for _, it := range p.items {
+		if it.unknowns.opaque {
+			continue
+		}
 		_, settings, err := p.readConfig(ctx, scheduling.ConfigOf(it.mg))
 		endpoint := normalised(settings.Endpoint)
 		if b, _ := record.ReadBaseline(it.mg); err != nil && b != nil {
@@ -124,24 +129,36 @@ func (p *preview) readConfig(ctx context.Context, ref connection.Ref) (client.Ob
 	return c, &c.Spec.ConnectionSettings, err
 }
 
-// connect returns the connection of a resource, or an error if the resource is for another gateway.
-func (p *preview) connect(ctx context.Context, mg managedResource) (*connection.Gateway, error) {
-	ref := scheduling.ConfigOf(mg)
+// connect sets an item's gateway, which is that of its provider config, and its connection.
+func (p *preview) connect(ctx context.Context, it *item) (err error) {
+	ref := scheduling.ConfigOf(it.mg)
 	config, settings, err := p.readConfig(ctx, ref)
 	switch {
 	case err != nil && p.gateway.Config != nil:
-		return nil, fmt.Errorf("cannot read its %s: %w; create it, or name its gateway with --endpoint alone", ref, err)
+		return fmt.Errorf("cannot read its %s: %w; create it, or name its gateway with --endpoint alone", ref, err)
 	case err != nil:
 		*settings = v1alpha1.ConnectionSettings{Endpoint: p.endpoint, Certificates: v1alpha1.CertificatesAllow}
-	case normalised(settings.Endpoint) != p.endpoint:
-		return nil, fmt.Errorf("its %s leads to another gateway; compare it in a separate run, which uses that config by default", ref)
+		p.guessed.Insert(ref.Name)
+	}
+	if it.site = p.siteOf(ctx, ref, normalised(settings.Endpoint)); it.site.err != nil {
+		return it.site.err
 	}
 	p.overlay.put(config)
-	if p.cluster.Get(ctx, client.ObjectKey{Name: mg.GetNamespace()}, namespaceMetadata()) != nil {
-		// The namespace may be new, or hidden from the user, so allowedNamespaces cannot be checked.
-		return p.options.Gateways.ForConfig(ctx, ref)
+	if p.overlay.Get(ctx, client.ObjectKey{Name: it.Namespace}, namespaceMetadata()) != nil {
+		// The namespace is hidden from the user, so allowedNamespaces cannot be checked.
+		it.connection, err = p.options.Gateways.ForConfig(ctx, ref)
+	} else {
+		it.connection, err = p.options.Gateways.For(ctx, ref, it.Namespace)
 	}
-	return p.options.Gateways.For(ctx, ref, mg.GetNamespace())
+	return err
+}
+
+// warnOfGuesses warns if the resources of several provider configs were compared with one gateway.
+func (p *preview) warnOfGuesses() {
+	if len(p.guessed) > 1 {
+		p.env.Log.Warnf("the provider configs %s cannot be read, so all their resources are compared with %s; if they name different gateways, use a kubeconfig or separate runs",
+			strings.Join(sets.List(p.guessed), ", "), p.gateway.Endpoint())
+	}
 }
 
 func namespaceMetadata() *metav1.PartialObjectMetadata {
@@ -158,14 +175,14 @@ func (p *preview) findClusterID(ctx context.Context) (id string, known bool) {
 	}
 	askedGateway := false
 	for _, r := range p.stored.Resources {
-		if !r.Owns || r.Endpoint != p.endpoint {
+		if !r.Owns {
 			continue
 		}
 		owner := ""
 		if b, _ := record.ReadBaseline(r); b != nil {
 			owner = b.Owner
 		}
-		if key, ok := r.Managed.(*gatewayv1alpha1.ApiKey); ok && !askedGateway {
+		if key, ok := r.Managed.(*gatewayv1alpha1.ApiKey); ok && !askedGateway && r.Endpoint == p.endpoint {
 			// The keys come last, and only the gateway has their owners.
 			owner = p.ownerOfKey(ctx, key.Status.AtProvider)
 			askedGateway = owner != ""

@@ -95,6 +95,7 @@ func TestWithoutCluster(t *testing.T) {
 				`  spec.forProvider.policies: (not set) -> [{"name":"p","params":{"key":"***","limit":5},"version":"v1"}]`,
 				`  spec.forProvider.upstream.main.url: "http://backend.example.com" -> "http://***@b.example.com?***"`,
 				"  " + ownerNote,
+				`  no object at the gateway uses the policy "p" v1`,
 			},
 		},
 		"HandleTaken":      {manifests: resourceYAML("RestApi", "books", "", apiSpec("books", "")), code: 1, stdout: []string{"RestApi default/books: conflict", "  "}},
@@ -252,13 +253,15 @@ func TestWithCluster(t *testing.T) {
 		c.Spec.Endpoint, c.Spec.Credentials.Source = endpoint, v1alpha1.CredentialsNone
 		return c
 	}
-	// Only the cluster could reach these addresses, and every run names the emulator.
+	stopped := startGateway(t, emulator.Options{})
+	stopped.Stop()
+	// Only the cluster could reach this address, and every run names the emulator.
 	const inCluster = "http://gateway.invalid/api/management/v1"
 	stored := &gatewayv1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "s", UID: "uid"}}
 	stored.Spec.ForProvider = gatewayv1alpha1.SubscriptionParameters{APIID: new("books"), SubscriptionTokenSecretRef: &gatewayv1alpha1.TokenSecretReference{Name: "token"}}
 	stored.Status.Deployed, stored.Status.AtProvider = true, gatewayv1alpha1.SubscriptionObservation{ID: s.ID, Endpoint: inCluster, APIID: "books"}
 	record.WriteBaseline(stored, record.Baseline{ID: s.ID, Endpoint: inCluster, GatewayID: gw.GatewayID(), APIInternalID: s.APIID, Fields: map[string]string{"apiId": "books"}})
-	cluster := fake.NewClientBuilder().WithScheme(plugin.Scheme()).WithObjects(config("default", inCluster), config("other", "http://other.invalid"), stored).
+	cluster := fake.NewClientBuilder().WithScheme(plugin.Scheme()).WithObjects(config("default", inCluster), config("other", stopped.URL()), stored).
 		WithInterceptorFuncs(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 			if _, ok := o.(*corev1.Secret); ok {
 				return kerrors.NewForbidden(corev1.Resource("secrets"), key.Name, errors.New("no role"))

@@ -21,9 +21,13 @@ limitations under the License.
 //
 //   - manifests.go reads the files, and apply.go merges each manifest with its stored resource.
 //   - overlay.go is the cluster in memory, and snapshot.go the gateway with each response read once.
-//   - configs.go connects the controllers to the gateway that the user named.
+//   - groups.go tells our objects from others.
+//   - placeholders.go finds the values that a deployment tool replaces, and pending.go keeps them unknown.
+//   - configs.go connects the controllers to their gateways, and sites.go has what is known of each.
 //   - preview.go calls the controllers of kinds.go, and outcome.go reads their decisions.
-//   - effects.go shows the predicted writes to the resources that depend on them.
+//   - facts.go and credentials.go add the refusals that the provider learns of only by a write.
+//   - settle.go decides between writes that want the same name, and effects.go shows the others to
+//     the resources that depend on them.
 //   - routes.go finds the routes that would be shared after all writes.
 //   - changes.go masks values, and report.go prints.
 package diff

@@ -22,51 +22,30 @@ import (
 	"net/url"
 	"reflect"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// effects are the predicted writes that other resources can notice.
+// effects are the predicted writes that other resources can notice. Each site has its own lists.
 type effects struct {
 	// taken says who has each unique value, for a message.
-	taken map[uniqueValue]string
-	// namesRead has the kinds whose display names at the gateway are in taken.
-	namesRead map[string]bool
-	// plans are all plans after the predicted writes, and plansAt is set while they have yet to be shown.
-	plans   []gateway.SubscriptionPlan
-	plansAt *connection.Gateway
+	taken map[claim]string
+	// listed has a claim without a value for each set of values that was read into taken.
+	listed map[claim]bool
+	// mayHave says whose Secret has a credential that is not known to be at the gateway.
+	mayHave map[claim][]string
 }
-
-type uniqueValue struct{ kind, field, value string }
 
 func newEffects() effects {
-	return effects{taken: map[uniqueValue]string{}, namesRead: map[string]bool{}}
-}
-
-// settle runs when all resources of a stage are observed, because one may free a name for another.
-func (p *preview) settle(ctx context.Context, it *item) error {
-	for _, u := range it.unique {
-		if holder := p.taken[u]; holder != "" {
-			p.explain(it, rules.Problemf(v1alpha1.ReasonConflict, "%s has the %s %q too; change one of the two", holder, u.field, u.value))
-			return nil
-		}
-	}
-	for _, u := range it.unique {
-		p.taken[u] = it.String()
-	}
-	if it.effect == nil {
-		return nil
-	}
-	return it.effect(ctx)
+	return effects{taken: map[claim]string{}, listed: map[claim]bool{}, mayHave: map[claim][]string{}}
 }
 
 // deployed puts a copy of a resource into the overlay, with the status that references will find.
@@ -87,26 +66,27 @@ func named(handle string) map[string]any {
 	return map[string]any{"metadata": gateway.Metadata{Name: handle}}
 }
 
+func nameOfArtifact(kind string, s gateway.Summary) uniqueValue {
+	return uniqueValue{kind, "displayName and version", s.DisplayName + " " + s.Version}
+}
+
 func planArtifact[S gateway.ArtifactSpec[S]](ctx context.Context, p *preview, it *item, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) error {
-	nameOf := func(spec S) uniqueValue {
-		return uniqueValue{it.Kind, "displayName and version", spec.Summary().DisplayName + " " + spec.Summary().Version}
-	}
-	if !p.namesRead[it.Kind] {
+	if names := (claim{it.site, uniqueValue{kind: it.Kind}}); !p.listed[names] {
 		listed, err := gateway.ArtifactsOf[S](it.connection.Client).List(ctx)
 		if err != nil {
 			return err
 		}
 		for _, a := range listed {
-			p.taken[nameOf(a.Spec)] = "the object " + a.Metadata.Name + " at the gateway"
+			p.taken[claim{it.site, nameOfArtifact(it.Kind, a.Spec.Summary())}] = "the object " + a.Metadata.Name + " at the gateway"
 		}
-		p.namesRead[it.Kind] = true
+		p.listed[names] = true
 	}
 	if observed != nil {
-		delete(p.taken, nameOf(observed.Spec))
+		it.frees = []uniqueValue{nameOfArtifact(it.Kind, observed.Spec.Summary())}
 	}
-	it.unique = []uniqueValue{{it.Kind, "handle", desired.Name}, nameOf(desired.Spec)}
-	it.effect = func(context.Context) error {
-		at, path, kind := v1alpha1.ArtifactObservation{ID: desired.Name, Endpoint: p.endpoint}, url.PathEscape(desired.Name), gateway.Kind(it.Kind)
+	it.unique = []uniqueValue{{it.Kind, "handle", desired.Name}, nameOfArtifact(it.Kind, desired.Spec.Summary())}
+	it.effect = func(ctx context.Context) error {
+		at, path, kind := v1alpha1.ArtifactObservation{ID: desired.Name, Endpoint: it.site.endpoint}, url.PathEscape(desired.Name), gateway.Kind(it.Kind)
 		switch spec := any(desired.Spec).(type) {
 		case gateway.LLMProviderSpec:
 			deployed(p, it, func(mg *v1alpha1.LlmProvider) {
@@ -126,7 +106,9 @@ func planArtifact[S gateway.ArtifactSpec[S]](ctx context.Context, p *preview, it
 		if kind.HasKeys() {
 			p.show(it, kind.ArtifactPath()+"/"+path+"/api-keys", map[string]any{"apiKeys": nil})
 		}
-		if kind == gateway.KindRestAPI {
+		if spec, ok := any(desired.Spec).(gateway.RestAPISpec); ok {
+			it.site.readOffers(ctx, it.connection.Client)
+			it.site.offered[desired.Name] = spec.SubscriptionPlans
 			p.show(it, "subscriptions?apiId="+url.QueryEscape(desired.Name), map[string]any{"subscriptions": nil})
 		}
 		return nil
@@ -140,7 +122,7 @@ func (p *preview) planTemplate(it *item, desired gateway.LLMProviderTemplateWrit
 		deployed(p, it, func(mg *v1alpha1.LlmProviderTemplate) {
 			mg.Status.Deployed = true
 			mg.Status.AtProvider = v1alpha1.LlmProviderTemplateObservation{
-				ID: desired.Name, Endpoint: p.endpoint, Revision: convert.TemplateRevision(&gateway.LLMProviderTemplate{Spec: desired.Spec}),
+				ID: desired.Name, Endpoint: it.site.endpoint, Revision: convert.TemplateRevision(&gateway.LLMProviderTemplate{Spec: desired.Spec}),
 			}
 		})
 		p.show(it, "llm-provider-templates/"+url.PathEscape(desired.Name), named(desired.Name))
@@ -152,8 +134,9 @@ func (p *preview) planSecret(it *item, desired gateway.ManagedSecretWrite) {
 	it.unique = []uniqueValue{{it.Kind, "handle", desired.Name}}
 	it.effect = func(context.Context) error {
 		deployed(p, it, func(mg *v1alpha1.ManagedSecret) {
-			mg.Status.AtProvider = v1alpha1.ManagedSecretObservation{ID: desired.Name, Endpoint: p.endpoint, UpdateStamp: new(metav1.NewMicroTime(time.Now()))}
+			mg.Status.AtProvider = v1alpha1.ManagedSecretObservation{ID: desired.Name, Endpoint: it.site.endpoint, UpdateStamp: new(metav1.NewMicroTime(time.Now()))}
 		})
+		it.site.newSecrets[strings.ToLower(desired.Name)] = true
 		body := named(desired.Name)
 		body["spec"] = map[string]string{"description": desired.Description} // It names the owner.
 		p.snapshot.show(it.connection.Location(), "secrets/"+url.PathEscape(desired.Name), body)
@@ -166,7 +149,7 @@ func (p *preview) planKey(it *item, id gateway.APIKeyID) {
 	it.unique = []uniqueValue{{it.Kind, "parent and name", id.Parent.Path() + "/" + id.Name}}
 	it.effect = func(context.Context) error {
 		deployed(p, it, func(mg *v1alpha1.ApiKey) {
-			mg.Status.AtProvider = v1alpha1.ApiKeyObservation{ID: id.Name, ParentKind: string(id.Parent.Kind), ParentID: id.Parent.Handle, Endpoint: p.endpoint}
+			mg.Status.AtProvider = v1alpha1.ApiKeyObservation{ID: id.Name, ParentKind: string(id.Parent.Kind), ParentID: id.Parent.Handle, Endpoint: it.site.endpoint}
 		})
 		if name := connectionsecret.Name(it.mg); name != "" {
 			// A proxy that uses the key only has to see that the value is new.
@@ -179,49 +162,55 @@ func (p *preview) planKey(it *item, id gateway.APIKeyID) {
 }
 
 // planPlan takes the plan at the gateway, or nil.
-func (p *preview) planPlan(it *item, mg *v1alpha1.SubscriptionPlan, observed *gateway.SubscriptionPlan) {
+func (p *preview) planPlan(ctx context.Context, it *item, mg *v1alpha1.SubscriptionPlan, observed *gateway.SubscriptionPlan) error {
+	s, nameOf := it.site, func(plan gateway.SubscriptionPlan) uniqueValue {
+		return uniqueValue{it.Kind, "planName", plan.PlanName}
+	}
+	if names := (claim{s, uniqueValue{kind: it.Kind}}); !p.listed[names] {
+		if err := s.readPlans(ctx, it.connection.Client); err != nil {
+			return err
+		}
+		for _, other := range s.plans {
+			p.taken[claim{s, nameOf(other)}] = "the plan " + other.ID + " at the gateway"
+		}
+		p.listed[names] = true
+	}
 	plan := gateway.SubscriptionPlan{ID: "new-" + string(mg.UID)}
 	if observed != nil {
-		plan = *observed
+		plan, it.frees = *observed, []uniqueValue{nameOf(*observed)}
 	}
-	plan.PlanName = mg.Spec.ForProvider.PlanName
-	it.unique = []uniqueValue{{it.Kind, "planName", plan.PlanName}}
-	it.effect = func(ctx context.Context) (err error) {
-		if p.plansAt == nil {
-			if p.plans, err = it.connection.ListSubscriptionPlans(ctx); err != nil {
-				return err
-			}
-			p.plansAt = it.connection
+	if it.Action != Unchanged {
+		plan.PlanName = mg.Spec.ForProvider.PlanName
+		if status := mg.Spec.ForProvider.Status; status != nil {
+			plan.Status = string(*status)
 		}
-		if slices.ContainsFunc(p.plans, func(other gateway.SubscriptionPlan) bool {
-			return other.PlanName == plan.PlanName && other.ID != plan.ID
-		}) {
-			p.explain(it, rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another plan with the name %q; choose another spec.forProvider.planName", plan.PlanName))
-			return nil
-		}
-		p.plans = append(slices.DeleteFunc(p.plans, func(other gateway.SubscriptionPlan) bool { return other.ID == plan.ID }), plan)
+	}
+	it.unique = []uniqueValue{nameOf(plan)}
+	it.effect = func(context.Context) error {
+		s.plans, s.plansAt = append(slices.DeleteFunc(s.plans, func(other gateway.SubscriptionPlan) bool { return other.ID == plan.ID }), plan), it.connection
 		deployed(p, it, func(mg *v1alpha1.SubscriptionPlan) {
-			mg.Status.AtProvider = v1alpha1.SubscriptionPlanObservation{ID: plan.ID, PlanName: plan.PlanName, Endpoint: p.endpoint}
+			mg.Status.AtProvider = v1alpha1.SubscriptionPlanObservation{ID: plan.ID, PlanName: plan.PlanName, Endpoint: s.endpoint}
 		})
 		return nil
 	}
+	return nil
 }
 
-// showPlans makes the new plans and names appear in the gateway's list.
+// showPlans makes the new plans and names appear in the gateways' lists.
 func (p *preview) showPlans() {
-	if p.plansAt != nil {
-		p.snapshot.show(p.plansAt.Location(), "subscription-plans", map[string]any{"subscriptionPlans": p.plans})
-		p.plansAt = nil
+	for _, s := range p.sites {
+		if s.plansAt != nil {
+			p.snapshot.show(s.plansAt.Location(), "subscription-plans", map[string]any{"subscriptionPlans": s.plans})
+			s.plansAt = nil
+		}
 	}
 }
 
 // planName returns the name of the plan with an ID, or else the ID, or nil for no plan.
-func (p *preview) planName(ctx context.Context, it *item, id any) any {
-	if p.plans == nil {
-		p.plans, _ = it.connection.ListSubscriptionPlans(ctx) // The ID will do.
-	}
-	if i := slices.IndexFunc(p.plans, func(plan gateway.SubscriptionPlan) bool { return plan.ID == id }); i >= 0 {
-		return p.plans[i].PlanName
+func planName(ctx context.Context, it *item, id any) any {
+	_ = it.site.readPlans(ctx, it.connection.Client) // The ID will do.
+	if i := slices.IndexFunc(it.site.plans, func(plan gateway.SubscriptionPlan) bool { return plan.ID == id }); i >= 0 {
+		return it.site.plans[i].PlanName
 	}
 	return orNil(id)
 }

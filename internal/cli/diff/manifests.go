@@ -21,14 +21,12 @@ import (
 	"context"
 	"encoding/json"
 	"maps"
-	"reflect"
 	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -41,12 +39,22 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-const kindConfigMap = "ConfigMap"
+const (
+	kindConfigMap = "ConfigMap"
+	kindNamespace = "Namespace"
+)
 
-// A manifest is a managed resource, a Secret or a ConfigMap in a file.
+// A manifest is a managed resource, a Secret, a ConfigMap or a Namespace in a file.
 type manifest struct {
 	doc *input.Document
 	objectName
+
+	// source is true if the document is not the Secret, but a sealed or external secret that it is made of.
+	source bool
+	// twice is the place of a second Secret or ConfigMap of this name in a folder.
+	twice string
+	// asInBase is true if the files before the change had the same document.
+	asInBase bool
 }
 
 type objectName struct {
@@ -54,52 +62,93 @@ type objectName struct {
 	key  client.ObjectKey
 }
 
-func (m manifest) isResource() bool { return m.kind != kindSecret && m.kind != kindConfigMap }
+func (m manifest) isResource() bool { return groupOf(m.doc) == v1alpha1.Group }
 
+func (m manifest) hasValues() bool {
+	return m.source || groupOf(m.doc) == "v1" && (m.kind == kindSecret || m.kind == kindConfigMap)
+}
+
+func (m manifest) isNamespace() bool { return groupOf(m.doc) == "v1" && m.kind == kindNamespace }
+
+// firstResource returns the first resource that shows its provider config.
 func firstResource(all []manifest) *manifest {
-	if i := slices.IndexFunc(all, manifest.isResource); i >= 0 {
-		return &all[i]
+	for i, m := range all {
+		if m.isResource() && !hasPlaceholder(placeholdersOf(m.doc), m.key.Namespace+m.doc.Text("spec", "providerConfigRef", "name")) {
+			return &all[i]
+		}
 	}
 	return nil
 }
 
 // readManifests reports each bad document, and returns the others.
-func readManifests(ctx context.Context, env *command.Env, paths []string) (all []manifest) {
-	namespace, first, ignored := connect.Namespace(env), map[objectName]*input.Document{}, sets.New[string]()
+func readManifests(ctx context.Context, env *command.Env, paths []string) []manifest {
+	l := loader{namespace: connect.Namespace(env), onlyNamespace: env.Namespace, first: map[objectName]int{}, ignored: sets.New[string]()}
 	files := input.Reader{Stdin: env.Stdin, Concerns: concernsDiff, Kustomize: true, Warn: func(e *input.Error) { env.Log.Warnf("%s", e) }}
 	for doc, err := range files.Read(paths) {
-		if err == nil && groupOf(doc) != "" && doc.Text("kind") != "" {
-			err = checkGroup(ctx, doc)
-		}
-		if err != nil {
-			env.Log.Errorf("%s", err)
-			continue
-		}
-		group := groupOf(doc)
-		m := manifest{doc, objectName{doc.Text("kind"), client.ObjectKey{Namespace: cmp.Or(doc.Text("metadata", "namespace"), namespace), Name: doc.Text("metadata", "name")}}}
-		switch earlier := first[m.objectName]; {
-		case group == "" || m.kind == "":
-			if !isForeign(doc) {
-				err = doc.Errorf("", "this is no manifest, since it lacks apiVersion or kind")
-			}
-		case m.isResource() && group != v1alpha1.Group, !m.isResource() && group != "v1":
-			// A provider config in a file is ignored too. It could send a Secret of the cluster anywhere.
-			ignored.Insert(m.kind)
-		case env.Namespace != "" && m.key.Namespace != env.Namespace:
-			err = doc.Errorf("metadata.namespace", "the namespace is %q, but -n is %q; remove either", m.key.Namespace, env.Namespace)
-		case earlier != nil && m.key.Name != "":
-			err = doc.Errorf("metadata.name", "%s %s is also at %s; remove or rename one of the two", m.kind, m.key, earlier.Place())
-		default:
-			all, first[m.objectName] = append(all, m), doc
+		if err == nil {
+			err = l.add(ctx, doc)
 		}
 		if err != nil {
 			env.Log.Errorf("%s", err)
 		}
 	}
-	if len(ignored) > 0 {
-		env.Log.Infof("Ignored the objects of these kinds: %s", strings.Join(sets.List(ignored), ", "))
+	if len(l.ignored) > 0 {
+		env.Log.Infof("Ignored the objects of these kinds: %s", strings.Join(sets.List(l.ignored), ", "))
 	}
-	return all
+	if !slices.ContainsFunc(l.all, func(m manifest) bool { return !m.isNamespace() }) {
+		return nil
+	}
+	return l.all
+}
+
+// A loader sorts documents into manifests and others.
+type loader struct {
+	// namespace is for objects that name none, and onlyNamespace is that of -n.
+	namespace, onlyNamespace string
+
+	all []manifest
+	// first has indexes of all.
+	first   map[objectName]int
+	ignored sets.Set[string]
+}
+
+func (l *loader) add(ctx context.Context, doc *input.Document) error {
+	m := manifest{doc: doc, objectName: objectName{doc.Text("kind"), client.ObjectKey{Namespace: cmp.Or(doc.Text("metadata", "namespace"), l.namespace), Name: doc.Text("metadata", "name")}}}
+	switch {
+	case (groupOf(doc) == "" || m.kind == "") && isForeign(doc):
+		return nil
+	case groupOf(doc) == "" || m.kind == "":
+		return doc.Errorf("", "this is no manifest, since it lacks apiVersion or kind")
+	case hasPlaceholder(withoutFlux, m.kind):
+		l.ignored.Insert("(encrypted)")
+		return nil
+	}
+	if err := checkGroup(ctx, doc); err != nil {
+		return err
+	}
+	made := secretsMadeBy(doc)
+	for _, name := range made {
+		l.all = append(l.all, manifest{doc: doc, objectName: objectName{kindSecret, client.ObjectKey{Namespace: m.key.Namespace, Name: name}}, source: true})
+	}
+	switch i, twice := l.first[m.objectName]; {
+	case len(made) > 0:
+	case m.isNamespace():
+		m.key.Namespace = ""
+		l.all = append(l.all, m)
+	case !m.isResource() && !m.hasValues():
+		// A provider config in a file is ignored too. It could send a Secret of the cluster anywhere.
+		l.ignored.Insert(m.kind)
+	case l.onlyNamespace != "" && m.key.Namespace != l.onlyNamespace && !hasPlaceholder(withFlux, m.key.Namespace):
+		return doc.Errorf("metadata.namespace", "the namespace is %q, but -n is %q; remove either", m.key.Namespace, l.onlyNamespace)
+	case twice && m.hasValues() && doc.Found:
+		// Other applications in a repository may each have one, and get their namespaces elsewhere.
+		l.all[i].twice = doc.Place()
+	case twice && m.key.Name != "":
+		return doc.Errorf("metadata.name", "%s %s is also at %s; remove or rename one of the two", m.kind, m.key, l.all[i].doc.Place())
+	default:
+		l.all, l.first[m.objectName] = append(l.all, m), len(l.all)
+	}
+	return nil
 }
 
 // apply puts the manifests into the overlay, and adds an item for each resource that they concern.
@@ -108,18 +157,25 @@ func (p *preview) apply(ctx context.Context, given []manifest) {
 	defer progress.End()
 	inFiles := sets.New[objectName]()
 	for _, m := range given {
-		if inFiles.Insert(m.objectName); m.isResource() {
+		switch inFiles.Insert(m.objectName); {
+		case m.isResource():
 			p.applyResource(ctx, m)
-		} else {
+		case m.isNamespace():
+			p.applyNamespace(ctx, m)
+		case m.source:
+			p.applySource(ctx, m)
+		case m.twice != "":
+			p.addPending(m.objectName, pendingKeys{why: "is both at " + m.doc.Place() + " and at " + m.twice})
+		default:
 			p.applyValues(ctx, m)
 		}
 		progress.Step()
 	}
-	if len(p.edited) == 0 || p.stored == nil {
+	if len(p.edited)+len(p.pending) == 0 || p.stored == nil {
 		return
 	}
 	for _, r := range p.stored.Resources {
-		if name := (objectName{string(r.Kind), client.ObjectKeyFromObject(r)}); !inFiles.Has(name) && p.gateway.IsAt(r.Endpoint) && p.readsEdited(name.kind, r.Managed) {
+		if name := (objectName{string(r.Kind), client.ObjectKeyFromObject(r)}); !inFiles.Has(name) && (p.readsEdited(name.kind, r.Managed) || p.readsUnknown(r.Managed)) {
 			p.add(name, r.Managed, r.Managed).indirect = true
 		}
 	}
@@ -135,23 +191,37 @@ func (p *preview) readsEdited(kind string, mg managedResource) bool {
 	return slices.ContainsFunc(p.controllers[p.indexOf(kind)].Secrets(mg), func(name string) bool { return edited(kindSecret, name) })
 }
 
+func (p *preview) readsUnknown(mg managedResource) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(p.pendingFor(mg))), func(k pendingKeys) bool { return !k.same })
+}
+
 func (p *preview) applyResource(ctx context.Context, m manifest) {
 	object := m.doc.Object()
 	var stored managedResource
 	if r := p.stored.Get(gateway.Kind(m.kind), m.key.Namespace, m.key.Name); r != nil {
+		stored = r.Managed
+	}
+	unknown, open := resolveFields(m, object, stored)
+	if stored != nil {
 		var err error
-		if object, err = applied(r.Managed, object); err != nil {
-			p.env.Log.Errorf("%s", m.doc.Errorf("", "cannot merge the manifest with %s: %v", r, err))
+		if object, err = applied(stored, object); err != nil {
+			p.env.Log.Errorf("%s", m.doc.Errorf("", "cannot merge the manifest with %s %s: %v", m.kind, m.key, err))
 			return
 		}
-		stored = r.Managed
 	}
 	status := object["status"]
 	problems := schema.Admit(ctx, object)
+	unknown.opaque = len(problems) > 0
+	problems = slices.DeleteFunc(problems, func(problem schema.Problem) bool { return isAboutAny(problem, open) })
 	for _, problem := range problems {
 		p.env.Log.Errorf("%s", m.doc.Errorf(problem.Field, "%s %s would not be admitted: %s", m.kind, m.key, problem))
 	}
 	if len(problems) > 0 {
+		return
+	}
+	if unknown.opaque || slices.Contains(open, "spec.providerConfigRef.name") {
+		unknown.opaque, p.opaque[m.key.Namespace] = true, true
+		p.add(m.objectName, p.controllers[p.indexOf(m.kind)].New(), nil).unknowns = unknown
 		return
 	}
 	if stored != nil {
@@ -167,16 +237,25 @@ func (p *preview) applyResource(ctx context.Context, m manifest) {
 		mg.SetCreationTimestamp(metav1.NewTime(time.Now()))
 	}
 	p.overlay.put(mg)
-	p.add(m.objectName, mg, stored)
+	p.add(m.objectName, mg, stored).unknowns = unknown
 }
 
 // applyValues puts a Secret or ConfigMap into the overlay, unless the cluster has the same data.
 func (p *preview) applyValues(ctx context.Context, m manifest) {
-	var stored, next client.Object = &corev1.ConfigMap{}, &corev1.ConfigMap{}
-	if m.kind == kindSecret {
-		stored, next = &corev1.Secret{}, &corev1.Secret{}
+	stored, next := newValues(m.kind), newValues(m.kind)
+	readErr := p.cluster.Get(ctx, m.key, stored)
+	object, exists, was := m.doc.Object(), readErr == nil, valuesOf(stored)
+	delete(object, "sops")
+	delete(object, "type") // SOPS may have encrypted it, and no controller reads it.
+	pending := takePlaceholders(object, placeholdersOf(m.doc), was)
+	if len(pending) > 0 && client.IgnoreNotFound(readErr) != nil {
+		// The user may not read the object, so no key can be compared.
+		p.addPending(m.objectName, pendingKeys{why: notReplaced, same: m.asInBase})
+		return
 	}
-	object, exists := m.doc.Object(), p.cluster.Get(ctx, m.key, stored) == nil
+	if len(pending) > 0 {
+		p.addPending(m.objectName, pendingKeys{keys: pending, why: notReplaced, same: m.asInBase})
+	}
 	var err error
 	if exists {
 		object, err = applied(stored, object)
@@ -185,26 +264,57 @@ func (p *preview) applyValues(ctx context.Context, m manifest) {
 		p.env.Log.Errorf("%s", m.doc.Errorf("data", "%s %s would not be admitted: its values must be text, and those of a Secret's data must be base64", m.kind, m.key))
 		return
 	}
-	if s, ok := next.(*corev1.Secret); ok && len(s.StringData) > 0 {
-		data := map[string][]byte{}
-		maps.Copy(data, s.Data)
-		for key, value := range s.StringData {
-			data[key] = []byte(value)
+	values := valuesOf(next)
+	for _, key := range pending {
+		if value, ok := was[key]; ok {
+			values[key] = value
 		}
-		s.Data, s.StringData = data, nil
 	}
-	if exists && reflect.DeepEqual(dataOf(stored), dataOf(next)) {
+	if exists && maps.Equal(was, values) {
 		return
 	}
+	setValues(next, values)
 	next.SetNamespace(m.key.Namespace)
 	next.SetResourceVersion("edited")
 	p.overlay.put(next)
 	p.edited.Insert(m.objectName)
 }
 
-func dataOf(o client.Object) []any {
-	all, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(o) // A Secret or ConfigMap always converts.
-	return []any{all["data"], all["binaryData"]}
+func newValues(kind string) client.Object {
+	if kind == kindSecret {
+		return &corev1.Secret{}
+	}
+	return &corev1.ConfigMap{}
+}
+
+// valuesOf returns the data of a Secret or ConfigMap.
+func valuesOf(o client.Object) map[string]string {
+	var binary map[string][]byte
+	var text map[string]string
+	switch o := o.(type) {
+	case *corev1.Secret:
+		binary, text = o.Data, o.StringData
+	case *corev1.ConfigMap:
+		binary, text = o.BinaryData, o.Data
+	}
+	values := map[string]string{}
+	for key, value := range binary {
+		values[key] = string(value)
+	}
+	maps.Copy(values, text)
+	return values
+}
+
+func setValues(o client.Object, values map[string]string) {
+	switch o := o.(type) {
+	case *corev1.Secret:
+		o.Data, o.StringData = map[string][]byte{}, nil
+		for key, value := range values {
+			o.Data[key] = []byte(value)
+		}
+	case *corev1.ConfigMap:
+		o.Data, o.BinaryData = values, nil
+	}
 }
 
 // decode returns no error, because that could quote a secret.

@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription"
@@ -82,7 +83,7 @@ func (p *preview) readOutcome(ctx context.Context, it *item, o observed) error {
 	case *v1alpha1.Subscription:
 		return p.subscriptionOutcome(ctx, it, o, mg)
 	case *v1alpha1.ApiKey:
-		p.keyOutcome(it, o, mg)
+		p.keyOutcome(ctx, it, o, mg)
 	case *v1alpha1.Certificate:
 		if it.Action == Update {
 			it.Action, it.Changes = Replace, []Change{{Path: forProvider + "certificate"}}
@@ -141,7 +142,6 @@ func (p *preview) lifecycleOutcome(ctx context.Context, it *item, o observed) er
 		ObservedObject() *gateway.SubscriptionPlan
 	}:
 		plan, _ := o.mg.(*v1alpha1.SubscriptionPlan)
-		p.planPlan(it, plan, e.ObservedObject())
 		for _, path := range paths {
 			name := strings.TrimPrefix(path, forProvider)
 			it.Changes = append(it.Changes, Change{Path: path, From: fieldOf(e.ObservedObject(), name), To: fieldOf(plan.Spec.ForProvider, name)})
@@ -149,6 +149,7 @@ func (p *preview) lifecycleOutcome(ctx context.Context, it *item, o observed) er
 		if exists && !o.ResourceExists {
 			it.note(ownerNote)
 		}
+		return p.planPlan(ctx, it, plan, e.ObservedObject())
 	}
 	return nil
 }
@@ -168,6 +169,11 @@ func artifactOutcome[S gateway.ArtifactSpec[S]](ctx context.Context, p *preview,
 		if observed != nil {
 			it.routes.observed = new(observed.Routed())
 		}
+		spec := []byte(compact(desired.Spec))
+		if err := checkSecrets(ctx, it, spec); err != nil {
+			return err
+		}
+		notePolicies(ctx, it, spec)
 	}
 	return planArtifact(ctx, p, it, desired, observed)
 }
@@ -192,7 +198,7 @@ func (r *Result) addSecretChanges(paths []string, desired gateway.ManagedSecretW
 	}
 }
 
-func (p *preview) keyOutcome(it *item, o observed, key *v1alpha1.ApiKey) {
+func (p *preview) keyOutcome(ctx context.Context, it *item, o observed, key *v1alpha1.ApiKey) {
 	differences, at := strings.Split(o.Diff, ", "), key.Status.AtProvider
 	switch reason := key.GetCondition(v1alpha1.TypeApplied).Reason; {
 	case o.Diff == convert.APIKeyRetirement, o.Diff == convert.APIKeyRepair:
@@ -201,6 +207,7 @@ func (p *preview) keyOutcome(it *item, o observed, key *v1alpha1.ApiKey) {
 	case o.Diff == convert.APIKeySuspension:
 		it.Action = Delete
 		it.note("the gateway cannot suspend a key; it returns with the same value when spec.suspended is removed")
+		p.freeCredential(ctx, it, "")
 		return
 	case reason == v1alpha1.ReasonExpired:
 		it.Action = Delete
@@ -225,6 +232,7 @@ func (p *preview) keyOutcome(it *item, o observed, key *v1alpha1.ApiKey) {
 	}
 	if it.Action == Create || rotates {
 		p.planKey(it, id)
+		p.claimCredential(ctx, it, "")
 	}
 }
 
@@ -233,11 +241,14 @@ func (p *preview) subscriptionOutcome(ctx context.Context, it *item, o observed,
 		return p.newSubscriptionOutcome(ctx, it, s)
 	}
 	e, _ := o.client.(subscriptionClient)
-	decision := e.Preview()
+	decision, at := e.Preview(), s.Status.AtProvider
+	plan, newPlan := at.SubscriptionPlanID, ""
 	for _, c := range decision.Changes {
 		change := Change{Path: forProvider + c.Path, From: orNil(c.Observed), To: orNil(c.Desired)}
 		if c.Path == "subscriptionPlanId" {
-			change.From, change.To = p.planName(ctx, it, c.Observed), p.planName(ctx, it, c.Desired)
+			change.From, change.To = planName(ctx, it, c.Observed), planName(ctx, it, c.Desired)
+			newPlan, _ = c.Desired.(string)
+			plan = newPlan
 		}
 		it.Changes = append(it.Changes, change)
 	}
@@ -261,7 +272,14 @@ func (p *preview) subscriptionOutcome(ctx context.Context, it *item, o observed,
 	if decision.SendsToken && !decision.NewToken {
 		it.note("the gateway does not show the token, so the provider would send the token in the Secret; calls with any other token would then fail")
 	}
-	return nil
+	if decision.NewToken {
+		p.claimCredential(ctx, it, at.APIID)
+	}
+	if it.Action == Replace {
+		// An update may keep a plan that a new subscription would not get.
+		newPlan = plan
+	}
+	return checkPlan(ctx, it, at.APIID, newPlan)
 }
 
 // newSubscriptionOutcome adds the facts that the provider would learn only from the response to its create.
@@ -273,10 +291,14 @@ func (p *preview) newSubscriptionOutcome(ctx context.Context, it *item, s *v1alp
 	if _, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: a.APIID}); gateway.IsAPIMissing(err) {
 		return rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway has no API %q; add its RestApi to the files, or correct spec.forProvider.apiId", a.APIID)
 	}
+	if err := checkPlan(ctx, it, a.APIID, a.PlanID); err != nil {
+		return err
+	}
 	it.unique = []uniqueValue{{it.Kind, "ID", a.RequestedID}}
-	unowned := slices.IndexFunc(a.Known, func(id string) bool { return !p.ownsSubscription(id) })
+	p.claimCredential(ctx, it, a.APIID)
+	unowned := slices.IndexFunc(a.Known, func(id string) bool { return !p.ownsSubscription(it.site, id) })
 	switch {
-	case !a.AbsentBefore && (p.ownsSubscription(a.RequestedID) || s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever):
+	case !a.AbsentBefore && (p.ownsSubscription(it.site, a.RequestedID) || s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever):
 		return rules.Problemf(v1alpha1.ReasonConflict, "the ID %q is taken at the gateway; choose another spec.forProvider.externalRefId", a.RequestedID)
 	case !a.AbsentBefore:
 		it.Action = Unknown
@@ -288,7 +310,6 @@ func (p *preview) newSubscriptionOutcome(ctx context.Context, it *item, s *v1alp
 	return nil
 }
 
-func (p *preview) ownsSubscription(id string) bool {
-	owners := p.stored.Observers(gateway.KindSubscription, id, time.Time{})
-	return len(owners) > 0 && owners[0].Owns
+func (p *preview) ownsSubscription(s *site, id string) bool {
+	return slices.ContainsFunc(p.stored.WithID(gateway.KindSubscription, id), func(r *inventory.Resource) bool { return r.Owns && s.has(r) })
 }

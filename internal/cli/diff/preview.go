@@ -51,8 +51,11 @@ import (
 type preview struct {
 	env     *command.Env
 	gateway *connect.Gateway
-	// endpoint is the gateway's address in the cluster.
+	// endpoint is the address in the cluster of that gateway, which is the first of the sites.
 	endpoint string
+	sites    map[string]*site
+	// guessed has the provider configs that cannot be read, and are taken to name the first gateway.
+	guessed  sets.Set[string]
 	snapshot *snapshot
 
 	// cluster and stored are from before the apply. Stored is nil if there is no cluster.
@@ -61,6 +64,11 @@ type preview struct {
 	overlay *overlay
 	// edited has the Secrets and ConfigMaps that the manifests change.
 	edited sets.Set[objectName]
+	// pending has the values that the files do not show, and standIns those that were made up.
+	pending  map[objectName][]pendingKeys
+	standIns map[valueRef]bool
+	// opaque has the namespaces with a resource that placeholders keep from being compared.
+	opaque map[string]bool
 
 	controllers    []controller.Preview
 	options        scheduling.Options
@@ -79,10 +87,14 @@ type item struct {
 	stage      int
 	// indirect is true for a resource that is not in the files.
 	indirect bool
-	// connection is set once the controller has connected.
+	unknowns unknowns
+
+	// site and connection are set once the controller has connected.
+	site       *site
 	connection *connection.Gateway
-	// unique are the values that the predicted write takes, and that only one object may have.
-	unique []uniqueValue
+	// unique are the values that the predicted write takes, and that only one object may have. It
+	// gives up those in frees.
+	unique, frees []uniqueValue
 	// handle is set for an artifact at the gateway, and routes for a write of an artifact.
 	handle string
 	routes *routeChange
@@ -92,6 +104,8 @@ type item struct {
 
 func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, cluster client.Reader, stored *inventory.Cluster) (*preview, error) {
 	p := &preview{env: env, gateway: gw, cluster: newReadCache(cluster), stored: stored, edited: sets.New[objectName](), effects: newEffects()}
+	p.sites, p.guessed = map[string]*site{}, sets.New[string]()
+	p.pending, p.standIns, p.opaque = map[objectName][]pendingKeys{}, map[valueRef]bool{}, map[string]bool{}
 	p.overlay = &overlay{below: p.cluster, tables: map[reflect.Type]toolscache.Indexer{}}
 	p.controllers = controllers(p.overlay)
 	p.options = scheduling.Options{Clock: clock.RealClock{}, Metrics: metrics.New(env.Version)}
@@ -136,18 +150,19 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 		if err := p.observe(ctx, it); err != nil {
 			p.explain(it, err)
 		}
+		p.admitUnknowns(it)
 		progress.Step()
 		if i+1 < len(p.items) && p.items[i+1].stage == it.stage {
 			continue
 		}
-		for ; settled <= i; settled++ {
-			if err := p.settle(ctx, p.items[settled]); err != nil {
-				return nil, err
-			}
+		if err := p.settle(ctx, settled, i+1); err != nil {
+			return nil, err
 		}
-		p.showPlans()
+		settled = i + 1
 	}
-	p.checkRoutes(ctx)
+	p.reportSharedRoutes(ctx)
+	p.warnOfGuesses()
+
 	results := make([]Result, 0, len(p.items))
 	for _, it := range p.items {
 		if it.indirect {
@@ -161,7 +176,10 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 }
 
 // observe runs the controller's Observe, and records its decision in the item.
-func (p *preview) observe(ctx context.Context, it *item) (err error) {
+func (p *preview) observe(ctx context.Context, it *item) error {
+	if it.unknowns.opaque {
+		return errOpaque
+	}
 	mg := deepCopy(it.mg)
 	policies := managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies())
 	switch {
@@ -174,9 +192,14 @@ func (p *preview) observe(ctx context.Context, it *item) (err error) {
 		it.note("it is paused, so the provider would do nothing")
 		return nil
 	}
-	if it.connection, err = p.connect(ctx, mg); err != nil {
+	if err := p.checkNamespace(ctx, it); err != nil {
 		return err
 	}
+	if err := p.connect(ctx, it); err != nil {
+		return err
+	}
+	p.supplyValues(ctx, it)
+	detectGeneration(ctx, it)
 	// Only the conditions that this Observe sets may count, and no read may be skipped because of the others.
 	mg.CommonStatus().Conditions.Conditions = nil
 	p.leaveOutHiddenToken(ctx, it, mg)
@@ -221,7 +244,7 @@ func (p *preview) leaveOutHiddenToken(ctx context.Context, it *item, mg managedR
 
 // explain records why a resource would not be applied, or could not be compared.
 func (p *preview) explain(it *item, err error) {
-	it.unique, it.effect, it.routes = nil, nil, nil
+	it.unique, it.frees, it.effect, it.routes = nil, nil, nil, nil
 	problem, isProblem := errors.AsType[*rules.Problem](err)
 	valueMissing := []xpv2.ConditionReason{v1alpha1.ReasonValueSecretMissing, v1alpha1.ReasonTokenSecretMissing, v1alpha1.ReasonCertificateSourceMissing}
 	switch {

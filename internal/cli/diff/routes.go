@@ -19,6 +19,7 @@ package diff
 import (
 	"context"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -35,63 +36,163 @@ type routeChange struct {
 	observed *gateway.Routed
 }
 
-// checkRoutes judges the routes as they would be after all writes, because one write may free a route
-// for another.
-func (p *preview) checkRoutes(ctx context.Context) {
-	artifacts := slices.DeleteFunc(slices.Clone(p.items), func(it *item) bool { return !gateway.Kind(it.Kind).IsRouted() || it.connection == nil })
-	if len(artifacts) == 0 {
+// A routeJudge judges the routes of each gateway as they would be after all writes, because one
+// write may free a route for another.
+type routeJudge struct {
+	*preview
+
+	// artifacts are the items so far that have routes.
+	artifacts map[*site][]*item
+	// later has the artifacts of the stages to come, which may yet give up their routes.
+	later map[*site][]routing.ID
+}
+
+// newRouteJudge is for the stage p.items[from:to].
+func (p *preview) newRouteJudge(ctx context.Context, from, to int) routeJudge {
+	j := routeJudge{preview: p, artifacts: map[*site][]*item{}, later: map[*site][]routing.ID{}}
+	if !gateway.Kind(p.items[from].Kind).IsRouted() {
+		return j
+	}
+	for i, it := range p.items {
+		switch kind := gateway.Kind(it.Kind); {
+		case !kind.IsRouted():
+		case i < to && it.connection != nil:
+			p.readRoutes(ctx, it)
+			j.artifacts[it.site] = append(j.artifacts[it.site], it)
+		case i >= to && it.stored != nil && mayMove(it):
+			at := it.stored.CommonStatus()
+			j.later[p.sites[at.Endpoint]] = append(j.later[p.sites[at.Endpoint]], routing.ID{Kind: kind, Handle: at.ID})
+		}
+	}
+	return j
+}
+
+// mayMove reports whether a stored artifact is edited or pruned.
+func mayMove(it *item) bool {
+	spec := func(mg managedResource) any { return reflect.ValueOf(mg).Elem().FieldByName("Spec").Interface() }
+	return it.mg == it.stored || compact(spec(it.mg)) != compact(spec(it.stored))
+}
+
+func (p *preview) readRoutes(ctx context.Context, it *item) {
+	if it.site.routes != nil {
 		return
 	}
-	before := map[routing.ID]gateway.Routed{}
+	it.site.routes = map[routing.ID]gateway.Routed{}
 	for _, kind := range gateway.RoutedKinds() {
-		listed, err := artifacts[0].connection.ListRouted(ctx, kind)
+		listed, err := it.connection.ListRouted(ctx, kind)
 		if err != nil && !gateway.IsHidden(err) {
 			p.env.Log.Errorf("cannot check for shared routes: %s", err)
 			return
 		}
 		for _, a := range listed {
-			before[routing.IDOf(a)] = a
-		}
-	}
-	after := p.refuseAddedRoutes(artifacts, before)
-	for _, it := range artifacts {
-		id := routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle}
-		if found := routing.Conflicts(id, after[id].Routes, maps.Values(after)); len(found) > 0 && (it.Action == Unchanged || it.Action == Update) {
-			problem := rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls get the backend and the policies of either at random; %s",
-				routing.IDOf(found[0].With), found[0].Route, found[0].Remedy())
-			if it.Action == Update {
-				it.note(problem.Message) // An existing overlap blocks no edit.
-			} else {
-				p.explain(it, problem)
-			}
+			it.site.routes[routing.IDOf(a)] = a
 		}
 	}
 }
 
-// refuseAddedRoutes refuses the writes that add another artifact's route, and returns the artifacts
-// after the other writes. Of two writes that add one route, the later in the report is refused.
-func (p *preview) refuseAddedRoutes(items []*item, before map[routing.ID]gateway.Routed) map[routing.ID]gateway.Routed {
-	after := maps.Clone(before)
-	for _, it := range items {
-		if it.routes != nil {
-			after[routing.IDOf(it.routes.desired)] = it.routes.desired
+// A routeTable has the artifacts of a gateway, and finds them by route.
+type routeTable struct {
+	artifacts map[routing.ID]gateway.Routed
+	byRoute   map[gateway.Route][]routing.ID
+}
+
+func (t routeTable) conflicts(id routing.ID, routes []gateway.Route) []routing.Conflict {
+	others := map[routing.ID]gateway.Routed{}
+	for _, r := range routes {
+		for _, other := range t.byRoute[r] {
+			others[other] = t.artifacts[other]
 		}
 	}
-	// A refused write keeps its former routes, which may refuse another.
+	return routing.Conflicts(id, routes, maps.Values(others))
+}
+
+// after returns the artifacts of a gateway after the writes that are not refused yet.
+func (j routeJudge) after(s *site) routeTable {
+	t := routeTable{artifacts: maps.Clone(s.routes), byRoute: map[gateway.Route][]routing.ID{}}
+	for _, id := range j.later[s] {
+		delete(t.artifacts, id)
+	}
+	for _, it := range j.artifacts[s] {
+		if it.Action == Delete {
+			delete(t.artifacts, routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle})
+		}
+	}
+	for _, it := range j.artifacts[s] {
+		if it.routes != nil {
+			t.artifacts[routing.IDOf(it.routes.desired)] = it.routes.desired
+		}
+	}
+	for id, a := range t.artifacts {
+		for _, r := range a.Routes {
+			t.byRoute[r] = append(t.byRoute[r], id)
+		}
+	}
+	return t
+}
+
+// refuseHeld refuses the writes that add a route which another artifact has and keeps. A refused write
+// keeps its former routes, which may refuse another.
+func (j routeJudge) refuseHeld() {
 	for again := true; again; {
-		again = false
+		again = j.refuse(func(s *site, c routing.Conflict) bool {
+			return slices.Contains(s.routes[routing.IDOf(c.With)].Routes, c.Route)
+		})
+	}
+}
+
+// refuseContested refuses, of two writes that add one route, the later in the report.
+func (j routeJudge) refuseContested() bool {
+	return j.refuse(func(*site, routing.Conflict) bool { return true })
+}
+
+func (j routeJudge) refuse(counts func(*site, routing.Conflict) bool) (refused bool) {
+	for s, items := range j.artifacts {
+		after := j.after(s)
 		for _, it := range slices.Backward(items) {
 			if it.routes == nil {
 				continue
 			}
 			id := routing.IDOf(it.routes.desired)
-			if found := routing.Conflicts(id, routing.Added(it.routes.desired, it.routes.observed), maps.Values(after)); len(found) > 0 {
-				p.explain(it, rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s; %s", routing.IDOf(found[0].With), found[0].Route, found[0].Remedy()))
-				after[id], again = before[id], true
+			found := after.conflicts(id, routing.Added(it.routes.desired, it.routes.observed))
+			if i := slices.IndexFunc(found, func(c routing.Conflict) bool { return counts(s, c) }); i >= 0 {
+				j.explain(it, routeProblem(it.routes.desired, found[i]))
+				after.artifacts[id], refused = s.routes[id], true
 			}
 		}
 	}
-	return after
+	return refused
+}
+
+func routeProblem(desired gateway.Routed, c routing.Conflict) *rules.Problem {
+	if c.With.Kind == desired.Kind && c.With.Name == desired.Name {
+		// That usually is the same artifact under another handle, as the provider says too.
+		return rules.Problemf(v1alpha1.ReasonConflict, "the object %s at the gateway has the displayName and version %q too; change one of the two", c.With.Metadata.Name, desired.Name)
+	}
+	return rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s; %s", routing.IDOf(c.With), c.Route, c.Remedy())
+}
+
+// reportSharedRoutes reports the routes that artifacts share already, and still would after all writes.
+func (p *preview) reportSharedRoutes(ctx context.Context) {
+	first := slices.IndexFunc(p.items, func(it *item) bool { return gateway.Kind(it.Kind).IsRouted() })
+	if first < 0 {
+		return
+	}
+	j := p.newRouteJudge(ctx, first, len(p.items))
+	for s, items := range j.artifacts {
+		after := j.after(s)
+		for _, it := range items {
+			id := routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle}
+			if found := after.conflicts(id, after.artifacts[id].Routes); len(found) > 0 && (it.Action == Unchanged || it.Action == Update) {
+				problem := rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls get the backend and the policies of either at random; %s",
+					routing.IDOf(found[0].With), found[0].Route, found[0].Remedy())
+				if it.Action == Update {
+					it.note(problem.Message) // An existing overlap blocks no edit.
+				} else {
+					p.explain(it, problem)
+				}
+			}
+		}
+	}
 }
 
 // withoutPrivateHosts replaces the change to or from a private host by a note. The host is random, and

@@ -181,6 +181,14 @@ func (c *Cluster) Get(kind gateway.Kind, namespace, name string) *Resource {
 	return c.byName[resourceName{kind, namespace, name}]
 }
 
+// WithID returns the resources whose status shows an ID, at any gateway.
+func (c *Cluster) WithID(kind gateway.Kind, id string) []*Resource {
+	if c == nil {
+		return nil
+	}
+	return c.byID[objectID{kind, id}]
+}
+
 // Observers returns the resources whose status shows an object of the gateway, owners or not. At
 // another address of the gateway, such as a port-forward, the object's creation time identifies it.
 func (c *Cluster) Observers(kind gateway.Kind, id string, created time.Time) (found []*Resource) {

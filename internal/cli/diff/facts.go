@@ -1,0 +1,204 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+// The checks in this file are those of the API server and the gateway. The provider learns of them
+// only from the response to a write, so no Observe makes them.
+
+// applyNamespace puts a Namespace into the overlay, since a provider config can select its labels.
+func (p *preview) applyNamespace(ctx context.Context, m manifest) {
+	next, given := namespaceMetadata(), namespaceMetadata()
+	if err := p.cluster.Get(ctx, m.key, next); client.IgnoreNotFound(err) != nil || !decode(m.doc.Object(), given) {
+		return
+	}
+	labels := map[string]string{corev1.LabelMetadataName: m.key.Name}
+	maps.Copy(labels, next.Labels)
+	maps.Copy(labels, given.Labels)
+	next.Name, next.Labels = m.key.Name, labels
+	p.overlay.put(next)
+}
+
+// checkNamespace refuses a new resource whose namespace is neither in the cluster nor in the files.
+func (p *preview) checkNamespace(ctx context.Context, it *item) error {
+	if p.stored == nil || it.stored != nil || it.Namespace == metav1.NamespaceDefault ||
+		!kerrors.IsNotFound(p.overlay.Get(ctx, client.ObjectKey{Name: it.Namespace}, namespaceMetadata())) {
+		return nil
+	}
+	return rules.Problemf(v1alpha1.ReasonRefused, "the cluster has no namespace %q; add its Namespace to the files, or correct metadata.namespace", it.Namespace)
+}
+
+// detectGeneration is for a plan that loses a limit, which a legacy gateway cannot clear. Only a
+// subscription shows the generation, and those are compared after the plans.
+func detectGeneration(ctx context.Context, it *item) {
+	plan, ok := it.mg.(*v1alpha1.SubscriptionPlan)
+	if ok && it.connection.Generation() == connection.GenerationUnknown &&
+		slices.ContainsFunc(plan.Status.ClearOnRemoval, func(field string) bool { return fieldOf(plan.Spec.ForProvider, field) == nil }) {
+		_, _ = it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{}) // The generation then stays unknown.
+	}
+}
+
+// readPlans lists the gateway's plans once.
+func (s *site) readPlans(ctx context.Context, at *gateway.Client) error {
+	if s.plans != nil {
+		return nil
+	}
+	listed, err := at.ListSubscriptionPlans(ctx)
+	if err == nil {
+		s.plans = append([]gateway.SubscriptionPlan{}, listed...)
+	}
+	return err
+}
+
+// readOffers lists the plans of the gateway's APIs once.
+func (s *site) readOffers(ctx context.Context, at *gateway.Client) {
+	if s.offered != nil {
+		return
+	}
+	s.offered = map[string][]string{}
+	listed, _ := gateway.ArtifactsOf[gateway.RestAPISpec](at).List(ctx) // A user may be allowed to read only subscriptions.
+	for _, api := range listed {
+		s.offered[api.Metadata.Name] = api.Spec.SubscriptionPlans
+	}
+}
+
+// checkPlan refuses a plan that the gateway would not give to a subscription of an API.
+func checkPlan(ctx context.Context, it *item, api, planID string) error {
+	s := it.site
+	if planID == "" {
+		return nil
+	}
+	if err := s.readPlans(ctx, it.connection.Client); gateway.IsHidden(err) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(s.plans, func(plan gateway.SubscriptionPlan) bool { return plan.ID == planID })
+	if i < 0 {
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the gateway has no plan with the ID %q; correct spec.forProvider.subscriptionPlanId", planID)
+	}
+	s.readOffers(ctx, it.connection.Client)
+	switch plan, offered := s.plans[i], s.offered[api]; {
+	case plan.Status == string(v1alpha1.SubscriptionPlanInactive):
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the plan %q is INACTIVE, so it takes no new subscriptions; make it ACTIVE, or choose another plan", plan.PlanName)
+	case len(offered) > 0 && !slices.ContainsFunc(offered, func(name string) bool { return strings.EqualFold(name, plan.PlanName) }):
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the API %q does not offer the plan %q, only %s; add the plan to the API, or choose one of those", api, plan.PlanName, strings.Join(offered, ", "))
+	}
+	return nil
+}
+
+// checkSecrets refuses a spec whose expressions name a secret that the gateway will not have.
+func checkSecrets(ctx context.Context, it *item, spec []byte) error {
+	s := it.site
+	handles, _, _ := convert.SecretsOf(gateway.Document{Spec: spec})
+	for _, handle := range handles {
+		// The provider writes its own secrets with the artifact. Some databases ignore case.
+		if strings.HasPrefix(handle, convert.OwnSecretPrefix) || s.newSecrets[strings.ToLower(handle)] {
+			continue
+		}
+		if s.secrets == nil {
+			listed, err := it.connection.ListManagedSecrets(ctx)
+			if gateway.IsHidden(err) {
+				return nil
+			} else if err != nil {
+				return err
+			}
+			s.secrets = map[string]bool{}
+			for _, secret := range listed {
+				s.secrets[strings.ToLower(secret.Name)] = true
+			}
+		}
+		if !s.secrets[strings.ToLower(handle)] {
+			return rules.Problemf(v1alpha1.ReasonRefused, "the gateway has no secret %q; add a ManagedSecret of that name to the files, or correct the expression", handle)
+		}
+	}
+	return nil
+}
+
+type policy struct{ name, version string }
+
+// policiesIn returns the policies in the spec of an artifact of any kind.
+func policiesIn(spec []byte) (found []policy) {
+	var visit func(value any, isPolicy bool)
+	visit = func(value any, isPolicy bool) {
+		switch v := value.(type) {
+		case []any:
+			for _, item := range v {
+				visit(item, isPolicy)
+			}
+		case fields:
+			if name, ok := v["name"].(string); ok && isPolicy {
+				version, _ := v["version"].(string)
+				found = append(found, policy{name, version})
+				return
+			}
+			for key, item := range v {
+				if !convert.IsParams(key) {
+					visit(item, strings.HasSuffix(strings.ToLower(key), "policies"))
+				}
+			}
+		}
+	}
+	var value any
+	_ = json.Unmarshal(spec, &value) // A spec that is no JSON has no policies.
+	visit(value, false)
+	slices.SortFunc(found, func(a, b policy) int { return cmp.Or(cmp.Compare(a.name, b.name), cmp.Compare(a.version, b.version)) })
+	return slices.Compact(found)
+}
+
+// notePolicies names the policies that may be misspelt. The gateway does not list the policies that
+// it has, so its objects are the only evidence.
+func notePolicies(ctx context.Context, it *item, spec []byte) {
+	s := it.site
+	for _, wanted := range policiesIn(spec) {
+		if s.policies == nil {
+			documents, err := it.connection.ListDocuments(ctx)
+			if err != nil {
+				return
+			}
+			s.policies = map[policy]bool{}
+			for _, d := range documents {
+				for _, used := range policiesIn(d.Spec) {
+					s.policies[used] = true
+				}
+			}
+		}
+		if !s.policies[wanted] {
+			it.note(fmt.Sprintf("no object at the gateway uses the policy %q %s; check its name and version, since the gateway refuses a policy that it lacks", wanted.name, wanted.version))
+		}
+	}
+}

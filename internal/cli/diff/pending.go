@@ -1,0 +1,238 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
+)
+
+// pendingKeys are the keys of a Secret or ConfigMap whose values the files do not show. The overlay
+// keeps the cluster's values for them, so that they are never taken for new credentials.
+type pendingKeys struct {
+	// keys is nil for all keys.
+	keys []string
+	why  string
+	// same is true if the files are known to leave the values as they are.
+	same bool
+}
+
+const notReplaced = "has yet to be decrypted or substituted"
+
+// unknowns are what the files do not show of one resource.
+type unknowns struct {
+	notes []string
+	// standIn is true if the controller was given a made-up credential.
+	standIn bool
+	// open is true if the spec still has placeholders, and opaque if it cannot be admitted with them.
+	open, opaque bool
+}
+
+// applySource records a Secret that a controller makes of a sealed or external secret.
+func (p *preview) applySource(ctx context.Context, m manifest) {
+	object, stored := m.doc.Object(), &unstructured.Unstructured{}
+	stored.SetAPIVersion(m.doc.Text("apiVersion"))
+	stored.SetKind(m.doc.Text("kind"))
+	name := client.ObjectKey{Namespace: m.key.Namespace, Name: m.doc.Text("metadata", "name")}
+	same := m.asInBase || p.cluster.Reader != nil && p.cluster.Reader.Get(ctx, name, stored) == nil && isPartOf(object["spec"], stored.Object["spec"])
+	p.addPending(m.objectName, pendingKeys{keys: keysMadeBy(m.doc), why: "comes from " + stored.GetKind() + " " + name.Name, same: same})
+}
+
+// isPartOf reports whether a stored value is a manifest's with defaults added.
+func isPartOf(given, stored any) bool {
+	switch v := given.(type) {
+	case nil:
+		return true
+	case fields:
+		was, _ := stored.(fields)
+		for key, item := range v {
+			if !isPartOf(item, was[key]) {
+				return false
+			}
+		}
+		return true
+	case []any:
+		was, _ := stored.([]any)
+		return slices.EqualFunc(v, was, isPartOf)
+	}
+	return reflect.DeepEqual(given, stored)
+}
+
+func (p *preview) addPending(name objectName, keys pendingKeys) {
+	p.pending[name] = append(p.pending[name], keys)
+}
+
+// A valueRef is a key of a Secret or ConfigMap that a resource reads.
+type valueRef struct {
+	objectName
+	dataKey string
+}
+
+// pendingFor returns the keys that a resource reads and that the files do not show.
+func (p *preview) pendingFor(mg managedResource) map[valueRef]pendingKeys {
+	if len(p.pending) == 0 {
+		return nil
+	}
+	found := map[valueRef]pendingKeys{}
+	add := func(kind, name, key string) {
+		object := objectName{kind, client.ObjectKey{Namespace: mg.GetNamespace(), Name: name}}
+		for _, pending := range p.pending[object] {
+			if pending.keys == nil || slices.Contains(pending.keys, key) {
+				found[valueRef{object, key}] = pending
+			}
+		}
+	}
+	if name, key := ownCredential(mg); name != "" {
+		add(kindSecret, name, key)
+		return found
+	}
+	object, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(mg) // A managed resource always converts.
+	visitRefs("", object["spec"], add)
+	return found
+}
+
+func visitRefs(field string, value any, visit func(kind, name, key string)) {
+	switch v := value.(type) {
+	case []any:
+		for _, item := range v {
+			visitRefs(field, item, visit)
+		}
+	case fields:
+		name, _ := v["name"].(string)
+		key, hasKey := v["key"].(string)
+		switch {
+		case hasKey && strings.HasSuffix(field, "ConfigMapRef"):
+			visit(kindConfigMap, name, key)
+		case hasKey && (strings.HasSuffix(field, "SecretRef") || field == "secretKeyRef"):
+			visit(kindSecret, name, key)
+		}
+		for field, item := range v {
+			visitRefs(field, item, visit)
+		}
+	}
+}
+
+// supplyValues notes the unknown values that a resource reads, and makes up those that the cluster
+// lacks, so that the rest of the resource can be compared.
+func (p *preview) supplyValues(ctx context.Context, it *item) {
+	for ref, pending := range p.pendingFor(it.mg) {
+		if !p.standIns[ref] && p.lacksValue(ctx, ref, pending.same && it.stored != nil) {
+			if p.standIns[ref] = true; ref.kind == kindSecret {
+				s := &corev1.Secret{}
+				_ = p.overlay.Get(ctx, ref.key, s) // The Secret may be new.
+				if s.Namespace, s.Name = ref.key.Namespace, ref.key.Name; s.Data == nil {
+					s.Data = map[string][]byte{}
+				}
+				s.Data[ref.dataKey] = []byte(rand.Text() + rand.Text())
+				p.overlay.put(s)
+			}
+		}
+		it.unknowns.standIn = it.unknowns.standIn || p.standIns[ref]
+		if p.standIns[ref] || !pending.same {
+			it.unknowns.notes = append(it.unknowns.notes, fmt.Sprintf("key %q of %s %s %s, so its value is unknown", ref.dataKey, ref.kind, ref.key.Name, pending.why))
+		}
+	}
+	slices.Sort(it.unknowns.notes)
+}
+
+// lacksValue is false of a Secret that is hidden from the user, if the value is known to stay.
+func (p *preview) lacksValue(ctx context.Context, ref valueRef, stays bool) bool {
+	object := newValues(ref.kind)
+	if err := p.overlay.Get(ctx, ref.key, object); err != nil {
+		return client.IgnoreNotFound(err) == nil || !stays
+	}
+	_, ok := valuesOf(object)[ref.dataKey]
+	return !ok
+}
+
+// resolveFields gives a resource's placeholders their values in the cluster, where they have any. It
+// returns the paths of the others.
+func resolveFields(m manifest, object fields, stored managedResource) (u unknowns, open []string) {
+	delete(object, "sops")
+	r := resolver{pattern: placeholdersOf(m.doc)}
+	if r.resolve("", object, nil); len(r.open) > 0 && stored != nil {
+		was, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(stored) // A managed resource always converts.
+		r.open = nil
+		r.resolve("", object, was)
+	}
+	if m.asInBase {
+		r.kept = nil
+	}
+	for _, path := range slices.Sorted(slices.Values(slices.Concat(r.kept, r.open))) {
+		if label, ok := strings.CutPrefix(path, "metadata.labels."); ok && slices.Contains(r.open, path) {
+			unstructured.RemoveNestedField(object, "metadata", "labels", label)
+		}
+		// Labels and other tools' annotations do not reach the gateway.
+		if strings.HasPrefix(path, "spec.") || strings.HasPrefix(path, "metadata.name") || strings.Contains(path, "crossplane.io/") {
+			u.notes = append(u.notes, path+" "+notReplaced+", so its value is unknown")
+			u.open = u.open || slices.Contains(r.open, path)
+		}
+	}
+	return u, r.open
+}
+
+// isAboutAny reports whether a problem is at one of the paths, or in a rule above one.
+func isAboutAny(problem schema.Problem, paths []string) bool {
+	ownFault := problem.Cause == "is required" || strings.HasPrefix(problem.Cause, "is not a field")
+	return !ownFault && slices.ContainsFunc(paths, func(path string) bool { return strings.HasPrefix(path, problem.Field) })
+}
+
+var errOpaque = errors.New("to compare it, replace the values first and pipe the result to -f -")
+
+// admitUnknowns withdraws the part of a prediction that rests on a value that the files do not show.
+func (p *preview) admitUnknowns(it *item) {
+	u := it.unknowns
+	refused := it.Action == Refused || it.Action == Conflict
+	if refused && p.refersToOpaque(it) {
+		it.note("it may refer to a resource that cannot be compared")
+		it.Action, it.Reason = Unknown, ""
+	}
+	if len(u.notes) == 0 {
+		return
+	}
+	if u.standIn {
+		it.Changes = slices.DeleteFunc(it.Changes, func(c Change) bool {
+			return slices.Contains([]string{"credentials", "value", "apiKey", "subscriptionToken"}, c.Path)
+		})
+	}
+	_, isCertificate := it.mg.(*v1alpha1.Certificate)
+	aboutStandIn := u.standIn && (isCertificate || it.Reason == string(v1alpha1.ReasonLegacyGateway) || it.Action == Update || it.Action == Replace) && len(it.Changes) == 0
+	if it.Action == Unchanged || aboutStandIn || u.opaque || u.open && refused {
+		if aboutStandIn {
+			it.Notes, it.unique, it.frees, it.effect = nil, nil, nil, nil
+		}
+		it.Action, it.Reason, it.failed = Unknown, "", false
+	}
+	it.Notes = slices.Concat(u.notes, it.Notes)
+}
+
+func (p *preview) refersToOpaque(it *item) bool {
+	return p.opaque[it.Namespace] && (strings.HasSuffix(it.Reason, "Missing") || it.Reason == string(v1alpha1.ReasonPlanPending))
+}

@@ -1,0 +1,114 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+// A uniqueValue is one that only one object of a gateway may have.
+type uniqueValue struct{ kind, field, value string }
+
+// A claim is a unique value at one gateway.
+type claim struct {
+	site *site
+	uniqueValue
+}
+
+// settle decides which writes of a stage succeed, and shows those to the later stages. It runs when
+// all resources of the stage are observed, because one may free a name or a route for another.
+func (p *preview) settle(ctx context.Context, from, to int) error {
+	stage := p.items[from:to]
+	routes := p.newRouteJudge(ctx, from, to)
+	var after map[claim]string
+	for again := true; again; {
+		// A write that can never succeed must not take anything from another, so those go first.
+		routes.refuseHeld()
+		var refused bool
+		after, refused = p.refuseTaken(stage)
+		again = refused || routes.refuseContested()
+	}
+	for c, holder := range after {
+		p.taken[c] = holder
+	}
+	for _, it := range stage {
+		if it.effect != nil {
+			if err := it.effect(ctx); err != nil {
+				return err
+			}
+		}
+	}
+	p.showPlans()
+	return nil
+}
+
+// refuseTaken refuses the writes whose unique values never become free. Two objects cannot swap a
+// value, since either write waits for the other. It returns the holders that change.
+func (p *preview) refuseTaken(stage []*item) (after map[claim]string, refused bool) {
+	after = map[claim]string{}
+	obstacle := func(it *item) (u uniqueValue, holder string) {
+		for _, u := range it.unique {
+			holder, changed := after[claim{it.site, u}]
+			if !changed && !slices.Contains(it.frees, u) {
+				holder = p.taken[claim{it.site, u}]
+			}
+			if holder != "" {
+				return u, holder
+			}
+		}
+		return uniqueValue{}, ""
+	}
+	waiting := slices.Clone(stage)
+	for before := 0; before != len(waiting); {
+		before = len(waiting)
+		waiting = slices.DeleteFunc(waiting, func(it *item) bool {
+			if _, holder := obstacle(it); holder != "" {
+				return false
+			}
+			for _, u := range it.frees {
+				after[claim{it.site, u}] = ""
+			}
+			for _, u := range it.unique {
+				after[claim{it.site, u}] = it.String()
+			}
+			return true
+		})
+	}
+	for _, it := range waiting {
+		u, holder := obstacle(it)
+		p.explain(it, takenProblem(it, u, holder))
+	}
+	return after, len(waiting) > 0
+}
+
+func takenProblem(it *item, u uniqueValue, holder string) *rules.Problem {
+	if u.field != fieldToken && u.field != fieldKeyValue {
+		return rules.Problemf(v1alpha1.ReasonConflict, "%s has the %s %q too; change one of the two", holder, u.field, u.value)
+	}
+	var reason xpv2.ConditionReason
+	if s, ok := it.mg.(*v1alpha1.Subscription); ok && it.Action == Create && s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
+		reason = v1alpha1.ReasonAdoptionRefused
+	}
+	return rules.Problemf(cmp.Or(reason, v1alpha1.ReasonConflict), "%s has the same %s; put another value into the Secret", holder, u.field)
+}
