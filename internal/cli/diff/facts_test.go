@@ -154,6 +154,7 @@ func TestFactsAtHand(t *testing.T) {
 	})
 }
 
+// contract: G1
 func TestUnknownValues(t *testing.T) {
 	type want = map[string]string
 	const (
