@@ -214,10 +214,10 @@ linters:
             - github.com/crossplane-contrib/provider-apiplatform/test/release
         nothing-imports-the-function:
           list-mode: lax
-          files: [$all, "!**/internal/function/**", "!**/cmd/function-apiplatform/**"]
+          files: [$all, "!**/internal/function/**", "!**/cmd/function-apiplatform/**", "!**/internal/cli/diff/function.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/function
-              desc: the function is a program of its own
+              desc: the function is a program of its own, which only diff calls as Crossplane does
         nothing-imports-the-plugin:
           list-mode: lax
           files: [$all, "!**/internal/cli/**", "!**/cmd/kubectl-apiplatform/**", "!$test"]

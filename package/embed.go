@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package manifests builds the provider's CRDs into its binaries.
+// Package manifests builds the CRDs and XRDs into the binaries that need them.
 package manifests
 
 import "embed"
@@ -23,3 +23,8 @@ import "embed"
 //
 //go:embed crds/*.yaml
 var CRDs embed.FS
+
+// XRDs has the CompositeResourceDefinitions, each as configuration/<name>/definition.yaml.
+//
+//go:embed configuration/*/definition.yaml
+var XRDs embed.FS

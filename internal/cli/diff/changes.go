@@ -53,19 +53,20 @@ func secretChange(path string) Change { return Change{Path: path, From: masked, 
 func annotationPath(name string) string { return "metadata.annotations[" + strconv.Quote(name) + "]" }
 
 // addArtifactChanges adds the changes of an object with a spec and metadata.
-func (r *Result) addArtifactChanges(changes []convert.Change) {
+func (it *item) addArtifactChanges(changes []convert.Change) {
+	shown := literalsOf(fieldOf(it.mg, "spec"), fieldOf(it.stored, "spec"))
 	for _, c := range changes {
 		switch c.Path {
 		case annotationPath(v1alpha1.AnnotationOwner):
-			r.note(ownerNote)
+			it.note(ownerNote)
 		case annotationPath(v1alpha1.AnnotationInputs):
-			r.addInputChanges(inputsIn(c.Desired), inputsIn(c.Observed))
+			it.addInputChanges(inputsIn(c.Desired), inputsIn(c.Observed))
 		case annotationPath(corev1.LastAppliedConfigAnnotation):
 			// The gateway's operator copies this annotation, which repeats a manifest with its literal secrets.
-			r.Changes = append(r.Changes, Change{Path: forProvider + strings.TrimPrefix(c.Path, "metadata."), From: mask(c.Observed, true), To: mask(c.Desired, true)})
+			it.Changes = append(it.Changes, Change{Path: forProvider + strings.TrimPrefix(c.Path, "metadata."), From: literals{}.mask(c.Observed, true), To: literals{}.mask(c.Desired, true)})
 		default:
 			_, field, _ := strings.Cut(c.Path, ".")
-			r.Changes = append(r.Changes, present(forProvider+field, c.Observed, c.Desired))
+			it.Changes = append(it.Changes, shown.present(forProvider+field, c.Observed, c.Desired))
 		}
 	}
 }
@@ -89,16 +90,16 @@ func (r *Result) addInputChanges(desired, observed convert.Inputs) {
 }
 
 // present returns a change as it may be shown.
-func present(path string, from, to any) Change {
+func (l literals) present(path string, from, to any) Change {
 	inParams := strings.Contains(path, ".params") || strings.Contains(path, ".policyParams")
 	before, isList := from.([]any)
 	if after, ok := to.([]any); ok && isList {
 		c := Change{Path: path}
-		c.Removed, _ = mask(without(before, after), inParams).([]any)
-		c.Added, _ = mask(without(after, before), inParams).([]any)
+		c.Removed, _ = l.mask(without(before, after), inParams).([]any)
+		c.Added, _ = l.mask(without(after, before), inParams).([]any)
 		return c
 	}
-	return Change{Path: path, From: mask(from, inParams), To: mask(to, inParams)}
+	return Change{Path: path, From: l.mask(from, inParams), To: l.mask(to, inParams)}
 }
 
 // without returns the items of a list that another list lacks. Repeated items count.
@@ -116,24 +117,23 @@ func without(list, other []any) (rest []any) {
 	return rest
 }
 
-// mask hides each string in a policy's params, since only the policy knows which are secret, and the
-// parts of a URL that can hold a credential.
-func mask(value any, inParams bool) any {
+// mask hides the other texts in a policy's params, and the parts of a URL that can hold a credential.
+func (l literals) mask(value any, inParams bool) any {
 	switch v := value.(type) {
 	case map[string]any:
 		out := make(map[string]any, len(v))
 		for key, item := range v {
-			out[key] = mask(item, inParams || convert.IsParams(key))
+			out[key] = l.mask(item, inParams || convert.IsParams(key))
 		}
 		return out
 	case []any:
 		out := make([]any, len(v))
 		for i, item := range v {
-			out[i] = mask(item, inParams)
+			out[i] = l.mask(item, inParams)
 		}
 		return out
 	case string:
-		if inParams {
+		if inParams && !l.shows(v) {
 			return masked
 		}
 		return maskURL(v)

@@ -22,11 +22,14 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -34,7 +37,9 @@ import (
 type Command struct {
 	Filename  []string `help:"File or folder with manifests, or - for standard input. Can be repeated." placeholder:"PATH" required:"" sep:"none" short:"f" type:"path" xor:"files"`
 	Kustomize string   `help:"Folder with a kustomization to build, without remote bases and plugins." placeholder:"DIR" required:"" short:"k" type:"path" xor:"files"`
-	Output    string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
+	Base      []string `help:"The files before the change: a file, a folder or a kustomization. What only they have counts as pruned. Can be repeated." placeholder:"PATH" sep:"none" type:"path"`
+	FailOn    []Action `enum:"create,update,replace,delete,suspend,conflict,refused,unknown" help:"Only these outcomes give exit code 1: ${enum}. Default: all." placeholder:"LIST"`
+	Output    string   `default:"text" enum:"text,json,markdown" help:"Format: text, json, or markdown for a comment on a pull request." short:"o"`
 
 	connect.Flags `embed:""`
 
@@ -43,12 +48,13 @@ type Command struct {
 
 // Help has the details for --help.
 func (*Command) Help() string {
-	return `Each resource is compared with the gateway of its provider config; --provider-config and --endpoint say how to reach one of them. Secrets and ConfigMaps among the manifests count too. The exit code is 0 if nothing would change, 1 if something would change or be refused, and 2 after an error.
+	return `Each resource is compared with the gateway of its provider config; --provider-config and --endpoint say how to reach one of them. APIProducts, APIAccesses, Secrets and ConfigMaps among the manifests count too. The exit code is 0 if nothing would change, 1 if something would change or be refused, and 2 after an error.
 
 Examples:
 
 	kubectl apiplatform diff -f manifests/
 	kubectl apiplatform diff -k overlays/prod -o json
+	kubectl apiplatform diff -f apis/ --base ../main/apis/ --fail-on refused,conflict,delete,suspend -o markdown
 	kubectl apiplatform diff -f api.yaml --provider-config default --endpoint http://localhost:9090`
 }
 
@@ -62,14 +68,20 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 		}
 		paths = []string{file}
 	}
-	given := readManifests(ctx, env, paths)
-	if len(given) == 0 {
-		if env.Log.Errors() > 0 {
-			return command.ErrReported
-		}
-		return errors.New("the files have no managed resource of this provider; check -f")
+	if slices.Contains(paths, input.Stdin) && slices.Contains(c.Base, input.Stdin) {
+		return errors.New("-f and --base cannot both read standard input; write one side to a file")
 	}
-	p, err := c.newPreview(ctx, env, given)
+	files := readChange(ctx, env, paths, c.Base)
+	if files.isEmpty() {
+		if env.Log.Errors() == 0 {
+			return errors.New("the files have no managed resource of this provider; check -f")
+		}
+		if c.Output == "markdown" {
+			fmt.Fprint(env.Stdout, Report{}.markdown(true))
+		}
+		return command.ErrReported
+	}
+	p, err := c.newPreview(ctx, env, files)
 	if err != nil {
 		return err
 	}
@@ -87,7 +99,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	switch {
 	case env.Log.Errors() > 0 || r.failed():
 		return command.ErrReported
-	case r.Summary[Unchanged] < len(results):
+	case r.has(c.FailOn):
 		return command.ErrFindings
 	}
 	return nil
@@ -95,14 +107,37 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 
 // mayNameAnOwner reports whether a result is a conflict of a kind whose objects carry the cluster's ID.
 func mayNameAnOwner(r Result) bool {
-	return r.Action == Conflict && r.Reason != string(v1alpha1.ReasonRouteConflict) && r.Kind != string(gateway.KindSubscription) && r.Kind != string(gateway.KindSubscriptionPlan)
+	return r.Action == Conflict && r.Reason != "" && r.Reason != string(v1alpha1.ReasonRouteConflict) && r.Kind != string(gateway.KindSubscription) && r.Kind != string(gateway.KindSubscriptionPlan)
 }
 
-func (c *Command) newPreview(ctx context.Context, env *command.Env, given []manifest) (*preview, error) {
+// firstConfig returns the provider config of the first manifest, with that manifest's namespace. An
+// access has its product's.
+func firstConfig(ctx context.Context, env *command.Env, leads []manifest) (connection.Ref, bool) {
+	of := func(object fields, namespace string) connection.Ref {
+		ref := fieldsAt(object, "spec", "providerConfigRef")
+		return connection.Ref{Kind: textAt(ref, "kind"), Namespace: namespace, Name: textAt(ref, "name")}
+	}
+	if m := firstResource(leads); m != nil {
+		return of(m.doc.Object(), m.key.Namespace), true
+	}
+	cluster, err := connect.Cluster(env)
+	for _, m := range leads {
+		if m.kind != kindAccess || err != nil {
+			continue
+		}
+		product := &unstructured.Unstructured{Object: fields{"apiVersion": groupAccess + "/" + v1alpha1.Version, "kind": kindProduct}}
+		if cluster.Get(ctx, productOf(m.doc.Object(), m.key.Namespace).key, product) == nil {
+			return of(product.Object, product.GetNamespace()), true
+		}
+	}
+	return connection.Ref{}, false
+}
+
+func (c *Command) newPreview(ctx context.Context, env *command.Env, files *change) (*preview, error) {
 	flags, scoped := c.Flags, *env
-	if m := firstResource(given); m != nil {
-		if scoped.Namespace = m.key.Namespace; !flags.Named() {
-			flags = connect.FlagsFor(m.doc.Text("spec", "providerConfigRef", "kind"), m.doc.Text("spec", "providerConfigRef", "name"))
+	if config, ok := firstConfig(ctx, env, files.leads); ok {
+		if scoped.Namespace = config.Namespace; !flags.Named() {
+			flags = connect.FlagsFor(config.Kind, config.Name)
 		}
 	}
 	gw, err := flags.Gateway(ctx, &scoped)
@@ -128,7 +163,8 @@ func (c *Command) newPreview(ctx context.Context, env *command.Env, given []mani
 	if err != nil {
 		return nil, err
 	}
-	p.apply(ctx, given)
+	p.change = files
+	p.applyChange(ctx)
 	p.endpoint = p.chooseEndpoint(ctx)
 	p.options.ClusterID, p.knowsClusterID = c.ClusterID, true
 	if c.ClusterID == "" {

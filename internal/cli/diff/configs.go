@@ -43,8 +43,6 @@ import (
 // newPool returns connections that have the endpoint of the provider configs, because the resources'
 // records name it, and that reach each gateway at the address and with the credentials of the user.
 func (p *preview) newPool() *connection.Pool {
-	p.snapshot = &snapshot{answers: map[string]answer{}}
-	p.addSite(p.endpoint, p.gateway)
 	return connection.NewPool(connection.Options{
 		Live: p.overlay, Cache: p.overlay, Metadata: p.overlay, UserAgent: p.gateway.Options.UserAgent, Snapshot: true,
 		Enqueue: func(gateway.Kind, gatewaycache.Cause, []client.ObjectKey) {},

@@ -20,6 +20,10 @@ limitations under the License.
 // the cluster as it would be after the apply.
 //
 //   - manifests.go reads the files, and apply.go merges each manifest with its stored resource.
+//   - tree.go compares the files with their base, and prune.go finds what leaves the cluster.
+//   - composites.go chooses the products and accesses. compose.go and parts.go play Crossplane with
+//     function.go, and verdict.go sums up the outcomes of what they compose.
+//   - deletions.go predicts the pruned resources' deletes, and hide.go shows them to the others.
 //   - overlay.go is the cluster in memory, and snapshot.go the gateway with each response read once.
 //   - groups.go tells our objects from others.
 //   - placeholders.go finds the values that a deployment tool replaces, and pending.go keeps them unknown.
@@ -29,5 +33,5 @@ limitations under the License.
 //   - settle.go decides between writes that want the same name, and effects.go shows the others to
 //     the resources that depend on them.
 //   - routes.go finds the routes that would be shared after all writes.
-//   - changes.go masks values, and report.go prints.
+//   - changes.go and literals.go mask values, and report.go and markdown.go print.
 package diff

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -70,10 +71,10 @@ func (m manifest) hasValues() bool {
 
 func (m manifest) isNamespace() bool { return groupOf(m.doc) == "v1" && m.kind == kindNamespace }
 
-// firstResource returns the first resource that shows its provider config.
+// firstResource returns the first managed resource or product that shows its provider config.
 func firstResource(all []manifest) *manifest {
 	for i, m := range all {
-		if m.isResource() && !hasPlaceholder(placeholdersOf(m.doc), m.key.Namespace+m.doc.Text("spec", "providerConfigRef", "name")) {
+		if (m.isResource() || m.kind == kindProduct) && !hasPlaceholder(placeholdersOf(m.doc), m.key.Namespace+m.doc.Text("spec", "providerConfigRef", "name")) {
 			return &all[i]
 		}
 	}
@@ -81,28 +82,26 @@ func firstResource(all []manifest) *manifest {
 }
 
 // readManifests reports each bad document, and returns the others.
-func readManifests(ctx context.Context, env *command.Env, paths []string) []manifest {
-	l := loader{namespace: connect.Namespace(env), onlyNamespace: env.Namespace, first: map[objectName]int{}, ignored: sets.New[string]()}
+func (t *tree) readManifests(ctx context.Context, env *command.Env, paths []string) []manifest {
+	l := loader{tree: t, namespace: connect.Namespace(env), onlyNamespace: env.Namespace, first: map[objectName]int{}, ignored: sets.New[string]()}
 	files := input.Reader{Stdin: env.Stdin, Concerns: concernsDiff, Kustomize: true, Warn: func(e *input.Error) { env.Log.Warnf("%s", e) }}
 	for doc, err := range files.Read(paths) {
 		if err == nil {
 			err = l.add(ctx, doc)
 		}
-		if err != nil {
+		if err != nil && !(t.mayBeEmpty && errors.Is(err, input.ErrEmptyFolder)) {
 			env.Log.Errorf("%s", err)
 		}
 	}
-	if len(l.ignored) > 0 {
+	if len(l.ignored) > 0 && !t.isBase {
 		env.Log.Infof("Ignored the objects of these kinds: %s", strings.Join(sets.List(l.ignored), ", "))
-	}
-	if !slices.ContainsFunc(l.all, func(m manifest) bool { return !m.isNamespace() }) {
-		return nil
 	}
 	return l.all
 }
 
 // A loader sorts documents into manifests and others.
 type loader struct {
+	tree *tree
 	// namespace is for objects that name none, and onlyNamespace is that of -n.
 	namespace, onlyNamespace string
 
@@ -124,6 +123,9 @@ func (l *loader) add(ctx context.Context, doc *input.Document) error {
 		return nil
 	}
 	if err := checkGroup(ctx, doc); err != nil {
+		return err
+	}
+	if isComposite, err := l.tree.record(m, l.onlyNamespace); isComposite {
 		return err
 	}
 	made := secretsMadeBy(doc)

@@ -165,7 +165,7 @@ func artifactOutcome[S gateway.ArtifactSpec[S]](ctx context.Context, p *preview,
 		it.addArtifactChanges(withoutPrivateHosts(it, changes, desired.Spec.Summary().Vhost, observed.Spec.Summary().Vhost))
 	}
 	if it.Action != Unchanged {
-		it.routes = &routeChange{desired: desired.Routed()}
+		it.routes, it.written = &routeChange{desired: desired.Routed()}, documentOf(it.Kind, desired)
 		if observed != nil {
 			it.routes.observed = new(observed.Routed())
 		}

@@ -174,7 +174,7 @@ func (p *preview) lacksValue(ctx context.Context, ref valueRef, stays bool) bool
 
 // resolveFields gives a resource's placeholders their values in the cluster, where they have any. It
 // returns the paths of the others.
-func resolveFields(m manifest, object fields, stored managedResource) (u unknowns, open []string) {
+func resolveFields(m manifest, object fields, stored client.Object) (u unknowns, open []string) {
 	delete(object, "sops")
 	r := resolver{pattern: placeholdersOf(m.doc)}
 	if r.resolve("", object, nil); len(r.open) > 0 && stored != nil {

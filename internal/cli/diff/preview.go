@@ -42,6 +42,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -74,7 +75,18 @@ type preview struct {
 	options        scheduling.Options
 	knowsClusterID bool
 
-	items []*item
+	change *change
+	items  []*item
+	// others are results that need no controller.
+	others []Result
+	// deleted has the resources whose objects are deleted by pruning, their own or their parent's.
+	deleted sets.Set[fullName]
+
+	composites []*composite
+	inCluster  clusterComposites
+	// assumed has the managed resources that the composites take to be deployed.
+	assumed map[assumedID]managedResource
+
 	effects
 }
 
@@ -85,8 +97,9 @@ type item struct {
 	mg, stored managedResource
 	controller controller.Preview
 	stage      int
-	// indirect is true for a resource that is not in the files.
+	// indirect is true for a resource that is not in the files, and cause may say why it is compared.
 	indirect bool
+	cause    string
 	unknowns unknowns
 
 	// site and connection are set once the controller has connected.
@@ -98,12 +111,15 @@ type item struct {
 	// handle is set for an artifact at the gateway, and routes for a write of an artifact.
 	handle string
 	routes *routeChange
+	// written returns an artifact after its write.
+	written func() gateway.Document
 	// effect shows the predicted write to later stages. Optional.
 	effect func(ctx context.Context) error
 }
 
 func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, cluster client.Reader, stored *inventory.Cluster) (*preview, error) {
 	p := &preview{env: env, gateway: gw, cluster: newReadCache(cluster), stored: stored, edited: sets.New[objectName](), effects: newEffects()}
+	p.deleted, p.assumed = sets.New[fullName](), map[assumedID]managedResource{}
 	p.sites, p.guessed = map[string]*site{}, sets.New[string]()
 	p.pending, p.standIns, p.opaque = map[objectName][]pendingKeys{}, map[valueRef]bool{}, map[string]bool{}
 	p.overlay = &overlay{below: p.cluster, tables: map[reflect.Type]toolscache.Indexer{}}
@@ -139,7 +155,10 @@ func (p *preview) add(name objectName, mg, stored managedResource) *item {
 
 // run compares the items, each after those that it can refer to.
 func (p *preview) run(ctx context.Context) ([]Result, error) {
+	p.snapshot = &snapshot{answers: map[string]answer{}, hidden: hidden{}}
+	p.addSite(p.endpoint, p.gateway)
 	p.options.Gateways = p.newPool()
+	deletions := p.startDeletions(ctx)
 	slices.SortFunc(p.items, func(a, b *item) int {
 		return cmp.Or(cmp.Compare(a.stage, b.stage), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
@@ -161,24 +180,33 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 		settled = i + 1
 	}
 	p.reportSharedRoutes(ctx)
+	deletions.finish(ctx)
 	p.warnOfGuesses()
 
 	results := make([]Result, 0, len(p.items))
+	for _, it := range deletions.pruned {
+		results = append(results, it.Result)
+	}
 	for _, it := range p.items {
 		if it.indirect {
-			it.note("it is not in the files, but reads a Secret or ConfigMap that they change")
+			it.note(cmp.Or(it.cause, "it is not in the files, but reads a Secret or ConfigMap that they change"))
 		}
 		if !it.indirect || it.Action != Unchanged {
 			results = append(results, it.Result)
 		}
 	}
-	return results, ctx.Err()
+	return p.withComposites(append(results, p.others...)), ctx.Err()
 }
+
+var errBeingDeleted = errors.New("the resource is being deleted; compare again when it is gone")
 
 // observe runs the controller's Observe, and records its decision in the item.
 func (p *preview) observe(ctx context.Context, it *item) error {
 	if it.unknowns.opaque {
 		return errOpaque
+	}
+	if err := p.resolveAssumed(it); err != nil {
+		return err
 	}
 	mg := deepCopy(it.mg)
 	policies := managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies())
@@ -186,7 +214,7 @@ func (p *preview) observe(ctx context.Context, it *item) error {
 	case p.stored != nil && p.stored.OnlyNamespace != "" && p.stored.OnlyNamespace != it.Namespace:
 		return fmt.Errorf("you may not list managed resources in all namespaces, so only those of %q were read; compare each namespace in a run of its own", p.stored.OnlyNamespace)
 	case meta.WasDeleted(mg):
-		return errors.New("the resource is being deleted; compare again when it is gone")
+		return errBeingDeleted
 	case meta.IsPaused(mg) || policies.IsPaused():
 		it.Action = Unchanged
 		it.note("it is paused, so the provider would do nothing")

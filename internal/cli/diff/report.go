@@ -18,6 +18,7 @@ package diff
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -37,6 +38,7 @@ const (
 	Update    Action = "update"
 	Replace   Action = "replace"
 	Delete    Action = "delete"
+	Suspend   Action = "suspend"
 	Conflict  Action = "conflict"
 	Refused   Action = "refused"
 	Unknown   Action = "unknown"
@@ -50,7 +52,7 @@ func (a Action) words() string {
 	return string(a)
 }
 
-// A Result is the prediction for one managed resource.
+// A Result is the prediction for one resource.
 type Result struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace"`
@@ -60,12 +62,49 @@ type Result struct {
 	Reason  string   `json:"reason,omitempty"`
 	Changes []Change `json:"changes,omitempty"`
 	Notes   []string `json:"notes,omitempty"`
+	// Pruned is true for a resource that leaves the cluster, whatever happens at the gateway.
+	Pruned bool `json:"pruned,omitempty"`
+	// Dependents are deleted by the gateway together with the resource's object.
+	Dependents []Dependent `json:"dependents,omitempty"`
+	// ComposedBy names the APIProduct or APIAccess that the resource is part of.
+	ComposedBy string `json:"composedBy,omitempty"`
+	// Claim is true for an APIAccess of the legacy group.
+	Claim bool `json:"claim,omitempty"`
 
 	// failed is true if an error kept the resource from being compared.
 	failed bool
 }
 
-func (r *Result) String() string { return r.Kind + " " + r.Namespace + "/" + r.Name }
+// A Dependent is a subscription or a key at the gateway.
+type Dependent struct {
+	Kind        string `json:"kind"`
+	ID          string `json:"id"`
+	Application string `json:"application,omitempty"`
+	// Resource is the namespace and name of its managed resource, if it has one.
+	Resource string `json:"resource,omitempty"`
+}
+
+func (d Dependent) String() string {
+	text := fmt.Sprintf("%s %s", d.Kind, d.Resource)
+	if d.Resource == "" {
+		text = fmt.Sprintf("the %s %q without a resource", strings.ToLower(strings.TrimPrefix(d.Kind, "Api")), d.ID)
+	}
+	if d.Application != "" {
+		text += fmt.Sprintf(", of application %q", d.Application)
+	}
+	return text
+}
+
+func (r *Result) String() string {
+	text := r.Kind + " " + strings.TrimPrefix(r.Namespace+"/"+r.Name, "/")
+	if r.Claim {
+		text += " (claim)"
+	}
+	return text
+}
+
+// isNews reports whether people are told of a result.
+func (r *Result) isNews() bool { return r.Action != Unchanged || len(r.Notes) > 0 }
 
 func (r *Result) note(text string) { r.Notes = append(r.Notes, text) }
 
@@ -89,7 +128,11 @@ func (r Report) failed() bool {
 
 func (r Report) write(env *command.Env, format string) error {
 	out := bufio.NewWriter(env.Stdout)
-	if format == "json" {
+	switch format {
+	case "markdown":
+		fmt.Fprint(out, r.markdown(env.Log.Errors() > 0 || r.failed()))
+		return out.Flush()
+	case "json":
 		e := json.NewEncoder(out)
 		e.SetIndent("", "  ")
 		if err := e.Encode(r); err != nil {
@@ -98,23 +141,35 @@ func (r Report) write(env *command.Env, format string) error {
 		return out.Flush()
 	}
 	for _, result := range r.Resources {
-		if result.Action != Unchanged || len(result.Notes) > 0 {
+		if result.isNews() {
 			result.writeText(out, env.Colors)
 		}
 	}
 	if err := out.Flush(); err != nil {
 		return err
 	}
+	if r.Summary[Unchanged] < len(r.Resources) {
+		env.Log.Infof("%s", r.counts())
+	}
+	return nil
+}
+
+func (r Report) counts() string {
 	var counts []string
-	for _, a := range []Action{Create, Update, Replace, Delete, Conflict, Refused, Unknown, Unchanged} {
+	for _, a := range []Action{Create, Update, Replace, Delete, Suspend, Conflict, Refused, Unknown, Unchanged} {
 		if n := r.Summary[a]; n > 0 {
 			counts = append(counts, fmt.Sprintf("%d %s", n, a.words()))
 		}
 	}
-	if r.Summary[Unchanged] < len(r.Resources) {
-		env.Log.Infof("%s", strings.Join(counts, ", "))
+	return cmp.Or(strings.Join(counts, ", "), "nothing was compared")
+}
+
+// has reports whether a resource has one of the outcomes, or without any, whether one would change.
+func (r Report) has(outcomes []Action) bool {
+	if len(outcomes) == 0 {
+		return r.Summary[Unchanged] < len(r.Resources)
 	}
-	return nil
+	return slices.ContainsFunc(outcomes, func(a Action) bool { return r.Summary[a] > 0 })
 }
 
 // The text shows only the beginning of long values and lists. JSON has them in full.
@@ -135,7 +190,13 @@ func (r *Result) writeText(w io.Writer, colors terminal.Colors) {
 	default:
 	}
 	fmt.Fprintf(w, "%s: %s\n", terminal.Safe(r.String()), paint(r.Action.words()))
-	var lines []string
+	for _, line := range r.lines(colors) {
+		fmt.Fprintln(w, "  "+line)
+	}
+}
+
+// lines returns the details of a result, each safe to print.
+func (r *Result) lines(colors terminal.Colors) (lines []string) {
 	for _, c := range r.Changes {
 		path := terminal.Safe(c.Path)
 		switch {
@@ -153,24 +214,31 @@ func (r *Result) writeText(w io.Writer, colors terminal.Colors) {
 			lines = append(lines, path+": "+colors.Green("+ "+short(item)))
 		}
 	}
+	for _, d := range r.Dependents {
+		lines = append(lines, "also deleted: "+terminal.Safe(d.String()))
+	}
 	if more := len(lines) - maxLines; more > 1 {
 		lines = append(lines[:maxLines], fmt.Sprintf("and %d more; -o json has all", more))
 	}
 	for _, note := range r.Notes {
 		lines = append(lines, terminal.Safe(note))
 	}
-	for _, line := range lines {
-		fmt.Fprintln(w, "  "+line)
+	if r.ComposedBy != "" {
+		lines = append(lines, "part of "+terminal.Safe(r.ComposedBy))
 	}
+	return lines
 }
 
 func short(value any) string {
 	if value == nil {
 		return "(not set)"
 	}
-	text := []rune(compact(value))
-	if len(text) > maxValueLength {
-		text = append(text[:maxValueLength], '…')
+	return terminal.Safe(cut(compact(value), maxValueLength))
+}
+
+func cut(text string, length int) string {
+	if runes := []rune(text); len(runes) > length {
+		return string(runes[:length]) + "…"
 	}
-	return terminal.Safe(string(text))
+	return text
 }

@@ -55,7 +55,7 @@ func (p *preview) addSite(endpoint string, user *connect.Gateway) *site {
 	s := &site{endpoint: endpoint, user: user, newSecrets: map[string]bool{}}
 	if user != nil {
 		// The answers are by address, so all sites can share them.
-		s.transport = &snapshot{next: forwarder{next: user.Options.Transport, from: endpoint, to: user.Endpoint().String()}, answers: p.snapshot.answers}
+		s.transport = &snapshot{next: forwarder{next: user.Options.Transport, from: endpoint, to: user.Endpoint().String()}, answers: p.snapshot.answers, hidden: p.snapshot.hidden}
 	}
 	p.sites[endpoint] = s
 	return s

@@ -32,6 +32,7 @@ import (
 type snapshot struct {
 	next    http.RoundTripper
 	answers map[string]answer
+	hidden  hidden
 }
 
 type answer struct {
@@ -68,6 +69,7 @@ func (s *snapshot) get(r *http.Request) (answer, error) {
 	if a.body, err = io.ReadAll(io.LimitReader(resp.Body, gateway.DefaultMaxBody+1)); err != nil {
 		return answer{}, err
 	}
+	a = s.hidden.filter(r.URL.String(), a)
 	s.answers[r.URL.String()] = a
 	return a, nil
 }

@@ -62,10 +62,12 @@ func (p Problem) String() string {
 	return p.Field + ": " + p.Cause
 }
 
-// A Kind is the schema of one managed resource kind.
+// A Kind is the schema of one kind.
 type Kind struct {
 	// Schema describes the whole object. Callers do not change it.
 	Schema *structural.Structural
+
+	name, apiVersion string
 
 	values validation.SchemaValidator
 	rules  func() *cel.Validator
@@ -80,18 +82,23 @@ var kinds = sync.OnceValue(func() map[string]*Kind {
 		must(err)
 		var crd extv1.CustomResourceDefinition
 		must(yaml.Unmarshal(text, &crd))
-		var props apiextensions.JSONSchemaProps
-		must(extv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(crd.Spec.Versions[0].Schema.OpenAPIV3Schema, &props, nil))
-		k := &Kind{}
-		k.Schema, err = structural.NewStructural(&props)
-		must(err)
-		k.values, _, err = validation.NewSchemaValidator(&props)
-		must(err)
-		k.rules = sync.OnceValue(func() *cel.Validator { return cel.NewValidator(k.Schema, true, celconfig.PerCallLimit) })
-		kinds[crd.Spec.Names.Kind] = k
+		kinds[crd.Spec.Names.Kind] = kindOf(&crd)
 	}
 	return kinds
 })
+
+func kindOf(crd *extv1.CustomResourceDefinition) *Kind {
+	var props apiextensions.JSONSchemaProps
+	err := extv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(crd.Spec.Versions[0].Schema.OpenAPIV3Schema, &props, nil)
+	must(err)
+	k := &Kind{name: crd.Spec.Names.Kind, apiVersion: crd.Spec.Group + "/" + crd.Spec.Versions[0].Name}
+	k.Schema, err = structural.NewStructural(&props)
+	must(err)
+	k.values, _, err = validation.NewSchemaValidator(&props)
+	must(err)
+	k.rules = sync.OnceValue(func() *cel.Validator { return cel.NewValidator(k.Schema, true, celconfig.PerCallLimit) })
+	return k
+}
 
 // must is for errors that only a broken build can have, since the CRDs are embedded.
 func must(err error) {
@@ -124,8 +131,13 @@ func Admit(ctx context.Context, object map[string]any) []Problem {
 	if k == nil {
 		return []Problem{{"kind", "is not a kind of " + v1alpha1.Group}}
 	}
-	if version := v1alpha1.SchemeGroupVersion.String(); object["apiVersion"] != version {
-		return []Problem{{"apiVersion", "must be " + version}}
+	return k.Admit(ctx, object)
+}
+
+// Admit is the function Admit for an object of this kind.
+func (k *Kind) Admit(ctx context.Context, object map[string]any) []Problem {
+	if object["apiVersion"] != k.apiVersion {
+		return []Problem{{"apiVersion", "must be " + k.apiVersion}}
 	}
 	delete(object, "status")
 	meta, _, unknown, err := objectmeta.GetObjectMetaWithOptions(object, objectmeta.ObjectMetaOptions{ReturnUnknownFieldPaths: true})
@@ -150,7 +162,7 @@ func Admit(ctx context.Context, object map[string]any) []Problem {
 
 	var problems []Problem
 	for _, path := range unknown {
-		problems = append(problems, Problem{path, "is not a field of " + name})
+		problems = append(problems, Problem{path, "is not a field of " + k.name})
 	}
 	for _, err := range errs {
 		problems = append(problems, problem(err))

@@ -1,0 +1,268 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/xcrd"
+	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	kschema "k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+)
+
+const (
+	productYAML = `---
+apiVersion: access.apiplatform.crossplane.io/v1alpha1
+kind: APIProduct
+metadata: {name: maps}
+spec:
+  allowedNamespaces: {matchLabels: {tier: one}}
+  approvals: [{namespace: team, name: old, plan: gold}]
+  apis:
+  - name: v1
+    forProvider: {displayName: Maps, version: v1.0, context: /maps, upstream: {main: {url: "http://maps.example.org"}}, operations: [{method: GET, path: /}], policies: [{name: subscription-validation, version: v1}]}
+  plans:
+  - {name: free, forProvider: {throttleLimitCount: 1000000, throttleLimitUnit: Hour}}
+  - {name: gold, approval: Manual, forProvider: {}}
+  - {name: spare, forProvider: {}}
+`
+	teamYAML   = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: team, labels: {tier: one}}}\n"
+	homeYAML   = "---\n{apiVersion: access.apiplatform.crossplane.io/v1alpha1, kind: APIAccess, metadata: {name: home}, spec: {productRef: {name: maps}, plan: free, application: home}}\n"
+	guestsYAML = `---
+{apiVersion: access.apiplatform.crossplane.io/v1alpha1, kind: APIAccess, metadata: {namespace: team, name: app}, spec: {productRef: {namespace: default, name: maps}, plan: free, application: app}}
+---
+{apiVersion: legacy.apiplatform.crossplane.io/v1alpha1, kind: APIAccess, metadata: {namespace: team, name: old}, spec: {productRef: {namespace: default, name: maps}, plan: gold, application: old}}
+`
+)
+
+func (w *world) list(apiVersion, kind string, opts ...client.ListOption) []unstructured.Unstructured {
+	list := &unstructured.UnstructuredList{Object: fields{"apiVersion": apiVersion, "kind": kind + "List"}}
+	w.must(w.Kube.List(w.t.Context(), list, opts...))
+	return list.Items
+}
+
+// put applies an object as kubectl does.
+func (w *world) put(o *unstructured.Unstructured) {
+	manifest, stored := compact(o.Object), o.DeepCopy()
+	ensure(o.Object, "metadata", "annotations")[corev1.LastAppliedConfigAnnotation] = manifest
+	err := w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(o), stored)
+	if err == nil {
+		o.Object, err = applied(stored, o.Object)
+		w.must(err)
+	}
+	w.must(o.UnmarshalJSON([]byte(compact(o.Object))))
+	status, gvk := o.Object["status"], o.GroupVersionKind()
+	if kind := schema.OfComposite(gvk.Group, gvk.Kind); kind != nil {
+		kind.Admit(w.t.Context(), o.Object)
+	} else if gvk.Group == v1alpha1.Group {
+		w.admit(o)
+	}
+	if kerrors.IsNotFound(err) {
+		w.Add(o)
+		return
+	}
+	if o.Object["status"] = status; compact(o.Object["spec"]) != compact(stored.Object["spec"]) {
+		o.SetGeneration(o.GetGeneration() + 1)
+	}
+	w.must(w.Kube.Update(w.t.Context(), o))
+}
+
+// offer applies manifests, and lets the function and the provider work on the cluster in turns.
+func (w *world) offer(manifests string) {
+	for _, o := range w.objects(manifests) {
+		w.put(o)
+	}
+	for range 6 {
+		for _, of := range [][2]string{{groupAccess, kindProduct}, {groupAccess, kindAccess}, {groupLegacy, kindAccess}} {
+			for _, o := range w.list(of[0]+"/v1alpha1", of[1]) {
+				name := nameIn(of[0], of[1], o.GetNamespace(), o.GetName())
+				w.composeOnce(&composite{Result: name.result(), name: name, object: o.Object, stored: o.Object})
+			}
+		}
+		for _, c := range controllers(nil) {
+			for _, o := range w.list(v1alpha1.SchemeGroupVersion.String(), c.Kind) {
+				w.Reconcile[c.Kind](client.ObjectKeyFromObject(&o))
+				w.Reconcile[c.Kind](client.ObjectKeyFromObject(&o))
+			}
+		}
+		w.Advance(time.Minute)
+	}
+}
+
+func (w *world) composeOnce(c *composite) {
+	if c.Claim {
+		ensure(c.stored, "spec")["resourceRef"] = fields{"apiVersion": groupLegacy + "/v1alpha1", "kind": kindClaimed, "name": c.Name + "-abcde"}
+	}
+	observed := map[string]*encodable{}
+	for _, k := range controllers(nil) {
+		for _, o := range w.list(v1alpha1.SchemeGroupVersion.String(), k.Kind) {
+			if composer, _ := composerOf(&o); composer == c.composer() {
+				observed[o.GetAnnotations()[xcrd.AnnotationKeyCompositionResourceName]] = &encodable{fields: o.Object}
+			}
+		}
+	}
+	r, err := render(w.t.Context(), c.observed(), observed, func(by selector) (found []*encodable, _ error) {
+		for _, o := range w.list(by.apiVersion, by.kind, client.InNamespace(by.namespace), client.MatchingLabels(by.labels)) {
+			if by.name == "" || by.name == o.GetName() {
+				found = append(found, &encodable{fields: o.Object})
+			}
+		}
+		return found, nil
+	})
+	w.must(err)
+	for role, desired := range r.composed {
+		o := &unstructured.Unstructured{Object: desired}
+		if group := o.GroupVersionKind().Group; group != v1alpha1.Group && group != groupUsage {
+			continue
+		}
+		if o.GetName() == "" {
+			o.SetName(c.Name + "-" + strings.ReplaceAll(role, "/", "-"))
+		}
+		ensure(desired, "metadata", "annotations")[xcrd.AnnotationKeyCompositionResourceName] = role
+		o.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: c.name.group + "/v1alpha1", Kind: c.composer().kind, Name: c.composer().key.Name, UID: "uid", Controller: new(true)}})
+		w.put(o)
+	}
+	for role, o := range observed {
+		if r.composed[role] == nil {
+			w.must(w.Kube.Delete(w.t.Context(), &unstructured.Unstructured{Object: o.fields}))
+		}
+	}
+	c.stored["status"] = r.statusFields()
+	w.must(w.Kube.Update(w.t.Context(), &unstructured.Unstructured{Object: c.stored}))
+}
+
+// lockedOut returns the accesses whose credentials the router refuses.
+func (w *world) lockedOut(kind emulator.Kind, credential, handle string, accesses ...string) (names []string) {
+	for _, access := range accesses {
+		s := &corev1.Secret{}
+		namespace, name, _ := strings.Cut(access, "/")
+		w.must(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, s))
+		if w.Gateway.CallWith(kind, string(s.Data[handle]), string(s.Data[credential])).Status != 200 {
+			names = append(names, "APIAccess/"+name)
+		}
+	}
+	return names
+}
+
+func suspendedIn(results map[string]Result) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(results)), func(name string) bool { return results[name].Action != Suspend })
+}
+
+// contract: G5
+func TestProductsAndAccesses(t *testing.T) {
+	type want = map[string]Action
+	const ours = teamYAML + productYAML + homeYAML
+	for name, tc := range map[string]struct {
+		edits []string
+		want  want
+		// applies is true if the test's Crossplane can play the change, so that the router judges the prediction.
+		applies bool
+	}{
+		"Applied":  {want: want{}, applies: true},
+		"Upstream": {edits: []string{"//maps.", "//tiles."}, want: want{"APIProduct/maps": Update, "RestApi/maps.v1": Update}},
+		"ApprovalRemoved": {
+			edits: []string{"  approvals: [{namespace: team, name: old, plan: gold}]\n", ""}, applies: true,
+			want: want{"APIProduct/maps": Update, "APIAccess/old": Suspend, "Subscription/old-subscription": Update},
+		},
+		"PlanNeedsApproval": {
+			edits: []string{"name: free,", "name: free, approval: Manual,"}, applies: true,
+			want: want{"APIProduct/maps": Update, "APIAccess/home": Suspend, "APIAccess/app": Suspend, "Subscription/home-subscription": Update, "Subscription/app-subscription": Update},
+		},
+		"NamespaceRelabelled": {
+			edits: []string{"labels: {tier: one}", "labels: {tier: two}"}, applies: true,
+			want: want{"APIAccess/app": Suspend, "APIAccess/old": Suspend, "Subscription/app-subscription": Update, "Subscription/old-subscription": Update},
+		},
+		"UnusedPlanRemoved": {edits: []string{"  - {name: spare, forProvider: {}}\n", ""}, want: want{"APIProduct/maps": Update, "RestApi/maps.v1": Update, "SubscriptionPlan/maps.spare": Delete}},
+		"UsedPlanRemoved":   {edits: []string{"  - {name: gold, approval: Manual, forProvider: {}}\n", ""}, want: want{"APIProduct/maps": Update, "APIAccess/old": Unchanged}, applies: true},
+		"UnknownPlan":       {edits: []string{"plan: free", "plan: none"}, want: want{"APIAccess/home": Refused}},
+		"AsksForApproval":   {edits: []string{"plan: free", "plan: gold"}, want: want{"APIAccess/home": Update}},
+		"AccessPruned":      {edits: []string{homeYAML, ""}, want: want{"APIAccess/home": Delete, "Subscription/home-subscription": Delete}},
+		"UsedProductPruned": {edits: []string{homeYAML, "", productYAML, ""}, want: want{"APIProduct/maps": Refused, "APIAccess/home": Delete, "Subscription/home-subscription": Delete}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w, files := newWorld(t, emulator.InPlace), strings.NewReplacer(tc.edits...).Replace(ours)
+			w.offer(ours + guestsYAML)
+			results := w.predictPruning(ours, files)
+			if d := cmp.Diff(tc.want, outcomes(results)); d != "" {
+				t.Errorf("-want +got:\n%s\n%v", d, results)
+			}
+			if !tc.applies {
+				return
+			}
+			w.offer(files)
+			if got := w.lockedOut("rest-apis", "token", "apiId", "team/app", "default/home", "team/old"); !slices.Equal(got, suspendedIn(results)) {
+				t.Errorf("the router refuses %v, and diff predicted %v", got, suspendedIn(results))
+			}
+			if after := outcomes(w.predict(files + guestsYAML)); len(after) > 0 {
+				t.Errorf("applied files give %v", after)
+			}
+		})
+	}
+}
+
+// contract: G5
+func TestAWholeProduct(t *testing.T) {
+	const all = teamYAML + productYAML + homeYAML + guestsYAML
+	w := newWorld(t, emulator.Legacy)
+	count := func(results map[string]Result) map[Action]int {
+		return newReport(slices.Collect(maps.Values(results))).Summary
+	}
+	// One product, three accesses, an API, three plans and three subscriptions.
+	if got := w.predict(all); !maps.Equal(count(got), map[Action]int{Create: 11}) {
+		t.Errorf("a new product gives %v", got)
+	}
+	w.offer(all)
+	if got := w.predictPruning(all, teamYAML); !maps.Equal(count(got), map[Action]int{Delete: 11}) {
+		t.Errorf("a pruned product gives %v", got)
+	}
+	if got := w.predict(strings.Replace(homeYAML, "plan: free", "plan: free, suspended: true", 1)); got["APIAccess/home"].Action != Suspend || len(got) != 2 {
+		t.Errorf("an access alone gives %v", got)
+	}
+
+	invalid := clitest.Run[Command](t, clitest.Options{Cluster: w.Kube, Stdin: strings.Replace(productYAML, "Manual", "Sometimes", 1)}, "-f", "-")
+	if invalid.Code != 2 || !strings.Contains(invalid.Stderr, "standard input:13: APIProduct default/maps would not be admitted: spec.plans[1].approval") {
+		t.Errorf("an invalid product gives %+v", invalid)
+	}
+	narrow := interceptor.NewClient(w.Kube, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+		if _, ok := list.(*unstructured.UnstructuredList); ok && (&client.ListOptions{}).ApplyOptions(opts).Namespace == "" {
+			return kerrors.NewForbidden(kschema.GroupResource{}, "", errors.New("no role"))
+		}
+		return c.List(ctx, list, opts...)
+	}})
+	blind := clitest.Run[Command](t, clitest.Options{Cluster: narrow, Stdin: strings.Replace(productYAML, "tier: one", "tier: two", 1)}, "-f", "-", "--fail-on", "suspend")
+	if blind.Code != 2 || !strings.Contains(blind.Stdout, "in all namespaces") {
+		t.Errorf("accesses that the user cannot see give %+v", blind)
+	}
+}

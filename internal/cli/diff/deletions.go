@@ -1,0 +1,400 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// deletions predict what the pruned resources do at their gateways. Most go before the other resources
+// are compared, since they free names and routes. One whose object is in use waits for those resources.
+type deletions struct {
+	*preview
+
+	pruned []*item
+	gone   hidden
+	// users keep the object of a pruned resource at the gateway.
+	users map[*item][]gatewayObject
+	// documents and subscriptions are read once for each gateway.
+	documents     map[string][]gateway.Document
+	subscriptions map[string]map[string][]string
+}
+
+// A gatewayObject is an object at one gateway.
+type gatewayObject struct{ endpoint, kind, id string }
+
+func (it *item) object(kind, id string) gatewayObject {
+	return gatewayObject{it.connection.Location().String(), kind, id}
+}
+
+func (it *item) name() fullName { return nameIn(v1alpha1.Group, it.Kind, it.Namespace, it.Name) }
+
+// startDeletions takes the pruned resources out of the items, and hides what they delete at once.
+func (p *preview) startDeletions(ctx context.Context) *deletions {
+	d := &deletions{preview: p, gone: hidden{}, users: map[*item][]gatewayObject{}, documents: map[string][]gateway.Document{}, subscriptions: map[string]map[string][]string{}}
+	p.items = slices.DeleteFunc(p.items, func(it *item) bool {
+		if it.Pruned {
+			d.pruned = append(d.pruned, it)
+		}
+		return it.Pruned
+	})
+	if len(d.pruned) == 0 {
+		return d
+	}
+	// An object's users come before it.
+	slices.SortStableFunc(d.pruned, func(a, b *item) int { return cmp.Compare(b.stage, a.stage) })
+	progress := p.env.Log.Progress("Comparing the deletions", len(d.pruned))
+	defer progress.End()
+	for _, it := range d.pruned {
+		if err := d.start(ctx, it); err != nil {
+			p.explain(it, err)
+		}
+		progress.Step()
+	}
+	for _, it := range d.pruned {
+		if stored := p.overlay.get(it.mg, it.name().key); stored != nil && stored.GetUID() == it.mg.GetUID() && len(d.users[it]) == 0 && (it.Action == Delete || it.Action == Unchanged) {
+			_ = p.overlay.table(reflect.TypeOf(stored)).Delete(stored) // It fails only for a value without metadata.
+		}
+	}
+	d.addAffected()
+	// A pool keeps the lists that it has decoded.
+	p.options.Gateways = p.newPool()
+	p.snapshot.hide(d.gone)
+	return d
+}
+
+func (d *deletions) start(ctx context.Context, it *item) (err error) {
+	policies := managed.NewManagementPoliciesResolver(true, it.mg.GetManagementPolicies())
+	switch {
+	case meta.IsPaused(it.mg) || policies.IsPaused():
+		it.Action = Refused
+		it.note("it is paused, so its deletion waits until the pause ends")
+		return nil
+	case !policies.ShouldDelete():
+		it.Action = Unchanged
+		it.note("it is pruned, but spec.managementPolicies lacks Delete, so its object stays in force at the gateway")
+		return nil
+	}
+	if err := d.connect(ctx, it); err != nil {
+		return err
+	}
+	it.mg = deepCopy(it.mg)
+	it.mg.SetDeletionTimestamp(new(metav1.Now()))
+	owns := d.observeDeleted
+	if d.stored == nil {
+		owns = d.assumeOwned
+	}
+	if exists, err := owns(ctx, it); err != nil {
+		return err
+	} else if !exists {
+		it.Action = Unchanged
+		it.note("it is pruned, but owns no object at the gateway")
+		return nil
+	}
+	if it.Action = Delete; it.handle == "" {
+		return nil
+	}
+	if d.users[it], err = d.usersOf(ctx, it); err != nil {
+		return err
+	}
+	if len(d.users[it]) == 0 {
+		return d.hide(ctx, it)
+	}
+	// A successor takes the object from a resource that is being deleted.
+	if stored := d.overlay.get(it.mg, it.name().key); stored == nil || stored.GetUID() == it.mg.GetUID() {
+		d.overlay.put(it.mg)
+	}
+	return nil
+}
+
+// observeDeleted asks the controller whether a deleted resource has an object to delete.
+func (d *deletions) observeDeleted(ctx context.Context, it *item) (bool, error) {
+	mg := deepCopy(it.mg)
+	mg.CommonStatus().Conditions.Conditions = nil // They would let a read be skipped.
+	e, observe, err := it.controller.Connect(ctx, mg, scheduling.Environment{
+		Gateway: it.connection, Kube: d.overlay, Cache: d.overlay, Recorder: event.NewNopRecorder(), Options: d.options,
+		Policies: managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies()), Read: connection.ReadOptions{Subscriber: client.ObjectKeyFromObject(mg)},
+	})
+	if err != nil {
+		return false, err
+	}
+	o, err := observe(ctx)
+	it.handle = cmp.Or(it.mg.CommonStatus().ID, meta.GetExternalName(it.mg))
+	if decision, ok := e.(lifecycle.Preview); ok {
+		it.handle = decision.ObservedID()
+	}
+	return o.ResourceExists, err
+}
+
+// assumeOwned stands in for observeDeleted where no cluster has the resource's records.
+func (d *deletions) assumeOwned(ctx context.Context, it *item) (exists bool, err error) {
+	it.handle, exists = meta.GetExternalName(it.mg), true
+	switch mg := it.mg.(type) {
+	case *v1alpha1.Subscription, *v1alpha1.ApiKey, *v1alpha1.Certificate:
+	case *v1alpha1.ManagedSecret:
+		it.handle = cmp.Or(it.handle, it.Name)
+	case *v1alpha1.SubscriptionPlan:
+		it.handle, err = it.connection.ObservePlanID(ctx, connection.ReadOptions{}, mg.Spec.ForProvider.PlanName)
+		exists = it.handle != ""
+	default:
+		var documents []gateway.Document
+		documents, err = d.documentsAt(ctx, it)
+		it.handle = cmp.Or(it.handle, it.Name)
+		exists = slices.ContainsFunc(documents, func(o gateway.Document) bool { return string(o.Kind) == it.Kind && o.Metadata.Name == it.handle })
+	}
+	if exists {
+		it.note("without a cluster, it is taken to own its object")
+	}
+	return exists, err
+}
+
+func (d *deletions) documentsAt(ctx context.Context, it *item) (documents []gateway.Document, err error) {
+	at := it.connection.Location().String()
+	if documents = d.documents[at]; documents == nil {
+		documents, err = it.connection.ListDocuments(ctx)
+		d.documents[at] = documents
+	}
+	return documents, err
+}
+
+func (it *item) collection(kind gateway.Kind) string {
+	return collectionOf(it.connection.Location(), kind, gateway.APIKeyParent{})
+}
+
+// usersOf returns the objects that block a deletion, and are not deleted themselves.
+func (d *deletions) usersOf(ctx context.Context, it *item) (users []gatewayObject, err error) {
+	switch gateway.Kind(it.Kind) {
+	case gateway.KindSubscriptionPlan:
+		at := it.collection(gateway.KindSubscription)
+		if d.subscriptions[at] == nil {
+			listed, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
+			if err != nil {
+				return nil, err
+			}
+			d.subscriptions[at] = map[string][]string{}
+			for _, s := range listed {
+				d.subscriptions[at][s.SubscriptionPlanID] = append(d.subscriptions[at][s.SubscriptionPlanID], s.ID)
+			}
+		}
+		for _, id := range d.subscriptions[at][it.handle] {
+			if !d.gone[at].Has(id) {
+				users = append(users, it.object(v1alpha1.SubscriptionKind, id))
+			}
+		}
+	case gateway.KindManagedSecret, gateway.KindLLMProvider, gateway.KindLLMProviderTemplate:
+		documents, err := d.documentsAt(ctx, it)
+		if err != nil {
+			return nil, err
+		}
+		for _, o := range documents {
+			if uses(o, it) && !d.gone[it.collection(o.Kind)].Has(o.Metadata.Name) {
+				users = append(users, it.object(string(o.Kind), o.Metadata.Name))
+			}
+		}
+	default:
+	}
+	return users, nil
+}
+
+// uses reports whether an object needs the secret, LLM provider or template of an item.
+func uses(o gateway.Document, it *item) bool {
+	var users []string
+	switch kind := gateway.Kind(it.Kind); {
+	case kind == gateway.KindManagedSecret:
+		users, _ = convert.SecretUsers(it.handle, []gateway.Document{o})
+	case kind == gateway.KindLLMProvider && o.Kind == gateway.KindLLMProxy:
+		users = convert.ProviderUsers(it.handle, []gateway.LLMProxy{recode[gateway.LLMProxy](o)})
+	case kind == gateway.KindLLMProviderTemplate && o.Kind == gateway.KindLLMProvider:
+		users = convert.TemplateUsers(it.handle, []gateway.LLMProvider{recode[gateway.LLMProvider](o)})
+	}
+	return len(users) > 0
+}
+
+// recode converts between two types for the same JSON, as far as they agree.
+func recode[T any](from any) (to T) {
+	_ = json.Unmarshal([]byte(compact(from)), &to)
+	return to
+}
+
+// hide marks an item's object as deleted, with the subscriptions and keys that the gateway deletes with it.
+func (d *deletions) hide(ctx context.Context, it *item) error {
+	kind := gateway.Kind(it.Kind)
+	d.deleted.Insert(it.name())
+	if key, ok := it.mg.(*v1alpha1.ApiKey); ok {
+		at := key.Status.AtProvider
+		d.gone.add(collectionOf(it.connection.Location(), kind, gateway.APIKeyParent{Kind: gateway.Kind(at.ParentKind), Handle: at.ParentID}), cmp.Or(at.CurrentID, it.handle))
+		return nil
+	}
+	d.gone.add(it.collection(kind), it.handle)
+	if kind == gateway.KindRestAPI {
+		listed, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: it.handle})
+		if err != nil {
+			return fmt.Errorf("it would be deleted, but its subscriptions cannot be listed: %w", err)
+		}
+		for _, s := range listed {
+			d.gone.add(it.collection(gateway.KindSubscription), s.ID)
+			d.addDependent(it, Dependent{Kind: v1alpha1.SubscriptionKind, ID: s.ID, Application: s.ApplicationID}, s.ID)
+		}
+	}
+	return d.addKeys(ctx, it)
+}
+
+func (d *deletions) addKeys(ctx context.Context, it *item) error {
+	parent := gateway.APIKeyParent{Kind: gateway.Kind(it.Kind), Handle: it.handle}
+	if !parent.Kind.HasKeys() {
+		return nil
+	}
+	keys, err := it.connection.ListAPIKeys(ctx, parent)
+	if err != nil {
+		return fmt.Errorf("it would be deleted, but its keys cannot be listed: %w", err)
+	}
+	for _, k := range keys {
+		d.addDependent(it, Dependent{Kind: v1alpha1.ApiKeyKind, ID: k.Name}, inventory.KeyID(parent, k.Name))
+	}
+	return nil
+}
+
+func (d *deletions) addDependent(it *item, dependent Dependent, id string) {
+	for _, owner := range d.stored.WithID(gateway.Kind(dependent.Kind), id) {
+		if !owner.Owns || !it.site.has(owner) {
+			continue
+		}
+		dependent.Resource = client.ObjectKeyFromObject(owner).String()
+		d.deleted.Insert(managedName(dependent.Kind, owner))
+	}
+	it.Dependents = append(it.Dependents, dependent)
+}
+
+// addAffected adds the cluster's resources that lose their parent, or that refer to a pruned resource.
+func (d *deletions) addAffected() {
+	if d.stored == nil {
+		return
+	}
+	compared, pruned, namespaces := sets.New[fullName](), sets.New[client.ObjectKey](), sets.New[string]()
+	for _, it := range slices.Concat(d.items, d.pruned) {
+		if compared.Insert(it.name()); it.Pruned {
+			pruned.Insert(it.name().key)
+			namespaces.Insert(it.Namespace)
+		}
+	}
+	for _, r := range d.stored.Resources {
+		name := managedName(string(r.Kind), r)
+		if compared.Has(name) || meta.WasDeleted(r) {
+			continue
+		}
+		affected := d.deleted.Has(name)
+		if !affected && namespaces.Has(r.GetNamespace()) {
+			// A reference to another kind of that name only costs a comparison.
+			eachReference(fieldsAt(recode[fields](r.Managed), "spec", "forProvider"), "", func(_ string, ref fields) {
+				affected = affected || pruned.Has(client.ObjectKey{Namespace: r.GetNamespace(), Name: textAt(ref, "name")})
+			})
+		}
+		if affected {
+			it := d.add(name.objectName, r.Managed, r.Managed)
+			it.indirect, it.cause = true, "it is not in the files, but depends on a resource that is pruned"
+		}
+	}
+}
+
+// finish decides the deletions that wait for users, now that the other resources are compared.
+func (d *deletions) finish(ctx context.Context) {
+	if len(d.pruned) == 0 {
+		return
+	}
+	holders, creators := map[gatewayObject]*item{}, map[gatewayObject]*item{}
+	for _, it := range slices.Concat(d.pruned, d.items) {
+		switch {
+		case it.connection == nil, it.Action == Conflict, it.Action == Unknown:
+		case it.Action == Create && it.routes != nil:
+			creators[it.object(it.Kind, it.routes.desired.Metadata.Name)] = it
+		case it.Kind == v1alpha1.SubscriptionKind && it.stored != nil:
+			holders[it.object(it.Kind, it.stored.CommonStatus().ID)] = it
+		case it.handle != "":
+			holders[it.object(it.Kind, it.handle)] = it
+		}
+	}
+	for _, it := range d.pruned {
+		if it.Action != Delete {
+			continue
+		}
+		self := it.object(it.Kind, it.handle)
+		if creator := creators[self]; creator != nil {
+			it.note(creator.String() + " creates it again, and calls fail meanwhile")
+		}
+		if len(d.users[it]) == 0 {
+			continue
+		}
+		var staying []string
+		for _, user := range d.users[it] {
+			if holder := holders[user]; holder == nil {
+				staying = append(staying, fmt.Sprintf("the %s %q at the gateway", user.kind, user.id))
+			} else if !holder.leaves(it) {
+				staying = append(staying, holder.String())
+			}
+		}
+		switch successor := holders[self]; {
+		case successor != it && successor.Action != Refused:
+			it.Action = Unchanged
+			it.note("it is pruned, and its object passes to " + successor.String())
+		case len(staying) > 0:
+			it.Action = Refused
+			it.note("its deletion waits while it is used by " + firstOf(staying) + "; restore it, or change them too")
+		default:
+			if err := d.addKeys(ctx, it); err != nil {
+				d.explain(it, err)
+			}
+		}
+	}
+}
+
+// leaves reports whether the predicted write makes a user stop using another item's object.
+func (it *item) leaves(used *item) bool {
+	switch {
+	case it.Action != Update && it.Action != Replace:
+		return it.Action == Delete
+	case it.written != nil:
+		return !uses(it.written(), used)
+	}
+	return slices.ContainsFunc(it.Changes, func(c Change) bool { return c.Path == forProvider+"subscriptionPlanId" })
+}
+
+// documentOf returns an artifact as the gateway would list it after a write.
+func documentOf[S gateway.ArtifactSpec[S]](kind string, w gateway.ArtifactWrite[S]) func() gateway.Document {
+	return func() gateway.Document {
+		return gateway.Document{Kind: gateway.Kind(kind), Metadata: gateway.Metadata{Name: w.Name, Annotations: w.Annotations}, Spec: recode[gateway.Params](w.Spec)}
+	}
+}
