@@ -299,3 +299,25 @@ func FuzzDialect(f *testing.F) {
 		}
 	})
 }
+
+func TestForeignFilesInAFolder(t *testing.T) {
+	const plan = "{apiVersion: gateway.api-platform.wso2.com/v1, kind: SubscriptionPlan, metadata: {name: gold}, spec: {planName: Gold}}"
+	folder := t.TempDir()
+	convert := func(files map[string]string) clitest.Result {
+		for name, text := range files {
+			if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+		return clitest.Run[Command](t, clitest.Options{}, "--new", "-f", folder)
+	}
+	got := convert(map[string]string{
+		"plan.yaml": plan, "package.json": `{"name": "x"}`, "openapi.yaml": "openapi: 3.0.0", "values.yaml": "certificate: {enabled: true}", "template.yaml": "name: {{ .Name }}",
+	})
+	if got.Code != 0 || len(resources(t, got.Stdout)) != 1 {
+		t.Errorf("with other tools' files: %+v", got)
+	}
+	if got := convert(map[string]string{"broken.yaml": plan[:len(plan)-1]}); got.Code != 1 || !strings.Contains(got.Stderr, "broken.yaml") {
+		t.Errorf("with a broken file of the gateway: %+v", got)
+	}
+}

@@ -75,6 +75,7 @@ func TestRepositories(t *testing.T) {
 			code: 1, stdout: "RestApi prod/lamps: create\n", stderr: "1 create",
 		},
 		"NotIncluded":  {files: files{"api.yaml": api, "new.yaml": api, "kustomization.yaml": "resources: [api.yaml]"}, code: 1, stdout: created, stderr: "new.yaml: skipped"},
+		"WrongKind":    {files: with("kind: KUSTOMIZATION"), code: 2, stderr: "kind should be Kustomization"},
 		"MissingFile":  {files: files{"kustomization.yaml": "resources: [api.yaml]"}, code: 2, stderr: `it includes "api.yaml"`},
 		"Cycle":        {files: files{"a/api.yaml": api, "a/kustomization.yaml": "resources: [../b]", "b/kustomization.yaml": "resources: [../a]"}, code: 2, stderr: "cycle"},
 		"BadResource":  {files: files{"api.yaml": api + "\tx: SECRET", "kustomization.yaml": "resources: [api.yaml]"}, code: 2, stderr: "api.yaml:"},

@@ -25,6 +25,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/api/konfig"
@@ -188,7 +189,10 @@ var (
 )
 
 func withoutValues(err error) string {
-	return kustomizeValues.ReplaceAllString(kustomizeNoise.ReplaceAllString(err.Error(), ""), " …")
+	// The cause of a wrong kind or apiVersion is on the second line.
+	text := strings.Replace(kustomizeNoise.ReplaceAllString(err.Error(), ""), ":\nkind should", ": kind should", 1)
+	text = strings.Replace(text, ":\napiVersion for", ": apiVersion for", 1)
+	return kustomizeValues.ReplaceAllString(text, " …")
 }
 
 // builtDocument names an object after the file that it came from. Its lines are in no file.
