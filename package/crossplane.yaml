@@ -14,6 +14,7 @@ metadata:
     friendly-kind-name.meta.crossplane.io/llmprovider.gateway.apiplatform.crossplane.io: LLM provider
     friendly-kind-name.meta.crossplane.io/llmproxy.gateway.apiplatform.crossplane.io: LLM proxy
     friendly-kind-name.meta.crossplane.io/mcp.gateway.apiplatform.crossplane.io: MCP proxy
+    friendly-kind-name.meta.crossplane.io/agent.gateway.apiplatform.crossplane.io: A2A agent
     friendly-kind-name.meta.crossplane.io/apikey.gateway.apiplatform.crossplane.io: API key
     friendly-kind-name.meta.crossplane.io/managedsecret.gateway.apiplatform.crossplane.io: Gateway secret
     friendly-kind-name.meta.crossplane.io/certificate.gateway.apiplatform.crossplane.io: Trusted certificate
@@ -37,6 +38,7 @@ metadata:
       | `ManagedSecret` | An encrypted secret on the gateway, from a Kubernetes Secret. |
       | `Certificate` | CAs with which the gateway verifies upstreams. |
       | `Mcp` | A proxy for an MCP server. |
+      | `Agent` | A proxy for an A2A agent. |
       | `LlmProviderTemplate` | Where an LLM vendor's API reports token counts and model names. |
       | `LlmProvider` | An LLM vendor's API, with the vendor's key. |
       | `LlmProxy` | An application's entry to an LLM provider, with its own policies. |

@@ -25,6 +25,7 @@ spec:
     - apikeys.gateway.apiplatform.crossplane.io
     - certificates.gateway.apiplatform.crossplane.io
     - mcps.gateway.apiplatform.crossplane.io
+    - agents.gateway.apiplatform.crossplane.io
     - llmproviders.gateway.apiplatform.crossplane.io
     - llmproxies.gateway.apiplatform.crossplane.io
     # Self-service.
@@ -53,5 +54,6 @@ spec:
     - apikeys.gateway.apiplatform.crossplane.io
     - certificates.gateway.apiplatform.crossplane.io
     - mcps.gateway.apiplatform.crossplane.io
+    - agents.gateway.apiplatform.crossplane.io
     - llmproviders.gateway.apiplatform.crossplane.io
     - llmproxies.gateway.apiplatform.crossplane.io

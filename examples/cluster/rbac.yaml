@@ -23,6 +23,7 @@ rules:
   verbs: [get, list, watch, create, update]
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources:
+  - agents
   - apikeys
   - certificates
   - llmproviders
@@ -36,6 +37,7 @@ rules:
   verbs: [get, list, watch, update, patch]
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources:
+  - agents/status
   - apikeys/status
   - certificates/status
   - llmproviders/status
@@ -52,6 +54,7 @@ rules:
 # these subresources.
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources:
+  - agents/finalizers
   - apikeys/finalizers
   - certificates/finalizers
   - llmproviders/finalizers

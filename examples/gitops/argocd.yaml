@@ -62,7 +62,7 @@ data:
           local passes = {
             ApiMissing = true, PlanPending = true, PlanMissing = true, TokenSecretMissing = true, Replacing = true,
             TemplateMissing = true, ProviderMissing = true, ProxyMissing = true, McpMissing = true, ParentMissing = true,
-            KeyMissing = true, SecretMissing = true, ValueSecretMissing = true,
+            AgentMissing = true, KeyMissing = true, SecretMissing = true, ValueSecretMissing = true,
             CertificateMissing = true, CertificateSourceMissing = true, CertificateNotYetValid = true,
           }
           if not passes[applied.reason] then

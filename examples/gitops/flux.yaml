@@ -73,6 +73,10 @@ spec:
     failed: *failed
     current: *current
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: Agent
+    failed: *failed
+    current: *current
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: Mcp
     failed: *failed
     current: *current

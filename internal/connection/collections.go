@@ -30,7 +30,7 @@ import (
 // collection and adds it here.
 var collections = []cacheable{
 	trustStores, restAPIs, plans, subscriptions,
-	managedSecrets, mcps, llmProviderTemplates, llmProviders, llmProxies, apiKeyCollections{},
+	managedSecrets, mcps, llmProviderTemplates, llmProviders, llmProxies, agents, apiKeyCollections{},
 }
 
 var restAPIs = &collection[ObservedRestAPI]{
@@ -104,6 +104,7 @@ var (
 	mcps         = artifactCollection(gateway.KindMCP, capacity.OfMCP)
 	llmProviders = artifactCollection(gateway.KindLLMProvider, capacity.OfLLMProvider).readAlsoBy(gateway.KindLLMProxy)
 	llmProxies   = artifactCollection(gateway.KindLLMProxy, capacity.OfLLMProxy)
+	agents       = artifactCollection(gateway.KindAgent, capacity.OfAgent)
 )
 
 func artifactCollection[S gateway.ArtifactSpec[S]](kind gateway.Kind, size func(*gateway.Artifact[S]) capacity.Size) *collection[gateway.Artifact[S]] {
@@ -160,6 +161,11 @@ func (g *Gateway) ObserveLLMProvider(ctx context.Context, l ReadOptions, handle 
 // ObserveLLMProxy returns the LLM proxy with a handle in the same way.
 func (g *Gateway) ObserveLLMProxy(ctx context.Context, l ReadOptions, handle string) (*gateway.LLMProxy, error) {
 	return llmProxies.get(ctx, g, l, handle)
+}
+
+// ObserveAgent returns the agent with a handle in the same way.
+func (g *Gateway) ObserveAgent(ctx context.Context, l ReadOptions, handle string) (*gateway.Agent, error) {
+	return agents.get(ctx, g, l, handle)
 }
 
 // ObserveProviderOfProxy returns the LLM provider with a handle for an LlmProxy, which is enqueued

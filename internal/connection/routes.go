@@ -52,6 +52,8 @@ type routeReader struct {
 	listing chan struct{}
 	// pausedUntil has the time before which a kind's failed list is repeated only for a write.
 	pausedUntil sync.Map
+	// lacked has the kinds that the gateway did not have at their last list.
+	lacked sync.Map
 }
 
 func newRouteTable(o *Options) *routing.Table[routeWatcher] {
@@ -104,7 +106,12 @@ func (r *routeReader) list(ctx context.Context, due func(gateway.Kind) bool) err
 			continue
 		}
 		// The response reaches the table through observe.
-		switch _, err := r.client.ListRouted(ctx, kind); {
+		_, err := r.client.ListRouted(ctx, kind)
+		r.lacked.Delete(kind)
+		if gateway.LacksKind(err) {
+			r.lacked.Store(kind, true)
+		}
+		switch {
 		case gateway.IsHidden(err):
 			r.pausedUntil.Store(kind, r.o.Now().Add(routeListPolls*r.o.DriftInterval))
 		case err != nil:
@@ -117,10 +124,19 @@ func (r *routeReader) list(ctx context.Context, due func(gateway.Kind) bool) err
 
 // older reports whether a kind was last listed at least so long ago, and may be listed again.
 func (r *routeReader) older(kind gateway.Kind, age time.Duration) bool {
+	return !r.paused(kind) && r.o.Now().Sub(r.table.Listed(kind).Time) >= age
+}
+
+func (r *routeReader) paused(kind gateway.Kind) bool {
 	stored, _ := r.pausedUntil.Load(kind)
-	paused, _ := stored.(time.Time)
-	now := r.o.Now()
-	return !now.Before(paused) && now.Sub(r.table.Listed(kind).Time) >= age
+	until, _ := stored.(time.Time)
+	return r.o.Now().Before(until)
+}
+
+// lacks reports whether the gateway lacked a kind when it was last asked, and that was recently.
+func (r *routeReader) lacks(kind gateway.Kind) bool {
+	_, lacked := r.lacked.Load(kind)
+	return lacked && r.paused(kind)
 }
 
 // refresh lists the kinds that are due, while a resource watches routes through this client.
@@ -159,6 +175,9 @@ func (x Routes) Check(ctx context.Context, desired gateway.Routed, added []gatew
 		endWait := beginWait(ctx)
 		defer endWait()
 		if err := r.list(ctx, func(kind gateway.Kind) bool {
+			if kind != x.watcher.Kind && r.lacks(kind) {
+				return false // Otherwise every write would cost an older gateway a failing list.
+			}
 			last := r.table.Listed(kind)
 			shared := !x.since.IsZero() && last.Time.After(x.since) && arrived.Time.Sub(last.Time) <= r.o.DriftInterval
 			return !shared && !last.After(arrived)

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/agent"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovider"
@@ -55,6 +56,7 @@ func Kinds() []Kind {
 		kindOf("mcps", mcp.Kind, mcp.Setup),
 		kindOf("llmprovidertemplates", llmprovidertemplate.Kind, llmprovidertemplate.Setup),
 		kindOf("llmproviders", llmprovider.Kind, llmprovider.Setup),
+		kindOf("agents", agent.Kind, agent.Setup),
 		kindOf("apikeys", apikey.Kind, apikey.Setup),
 		kindOf("llmproxies", llmproxy.Kind, llmproxy.Setup),
 	}

@@ -175,7 +175,7 @@ func EndsLikeAPIKey(value gateway.Secret, key *gateway.APIKey) bool {
 	return len(v) > 5 && key.Masked.Reveal() == "***"+v[len(v)-5:]
 }
 
-// APIKeyParent returns where a RestApi, LlmProvider or LlmProxy is deployed, and whether its spec
+// APIKeyParent returns where the parent of an ApiKey is deployed, and whether its spec
 // names the policy api-key-auth, for all operations or for some.
 func APIKeyParent(parent metav1.Object) (at v1alpha1.ArtifactObservation, asksForKey bool) {
 	const policy = "api-key-auth"
@@ -195,6 +195,9 @@ func APIKeyParent(parent metav1.Object) (at v1alpha1.ArtifactObservation, asksFo
 		return p.Status.AtProvider.ArtifactObservation, inLLM(p.Spec.ForProvider.LlmPolicies)
 	case *v1alpha1.LlmProxy:
 		return p.Status.AtProvider.ArtifactObservation, inLLM(p.Spec.ForProvider.LlmPolicies)
+	case *v1alpha1.Agent:
+		configs := p.Spec.ForProvider.A2A.OperationConfigs
+		return p.Status.AtProvider, in(configs.Policies) || slices.ContainsFunc(configs.Operations, func(o v1alpha1.A2AOperation) bool { return in(o.Policies) })
 	}
 	return at, false
 }

@@ -37,17 +37,23 @@ type keyPolicy struct {
 	Paths []keyPolicy
 }
 
-// APIKeyCallOf reads the spec of a RestApi, LlmProvider or LlmProxy, in JSON. The first policy
+// APIKeyCallOf reads the spec of a parent, in JSON. The first policy
 // api-key-auth counts.
 func APIKeyCallOf(spec []byte) APIKeyCall {
 	var s struct {
 		Context, Version                            string
 		GlobalPolicies, Policies, OperationPolicies []keyPolicy
 		Operations                                  []struct{ Policies []keyPolicy }
+		A2A                                         struct {
+			OperationConfigs struct {
+				Policies   []keyPolicy
+				Operations []struct{ Policies []keyPolicy }
+			}
+		}
 	}
 	_ = json.Unmarshal(spec, &s) // A value of another type, such as a reference to a Secret, stays empty.
-	policies := slices.Concat(s.GlobalPolicies, s.Policies, s.OperationPolicies)
-	for _, o := range s.Operations {
+	policies := slices.Concat(s.GlobalPolicies, s.Policies, s.OperationPolicies, s.A2A.OperationConfigs.Policies)
+	for _, o := range slices.Concat(s.Operations, s.A2A.OperationConfigs.Operations) {
 		policies = append(policies, o.Policies...)
 	}
 	c := APIKeyCall{Path: literalOnly("/" + strings.TrimPrefix(strings.ReplaceAll(s.Context, "$version", s.Version), "/"))}
@@ -73,6 +79,8 @@ func APIKeyCallTo(parent metav1.Object) APIKeyCall {
 	case *v1alpha1.LlmProvider:
 		spec, _ = json.Marshal(p.Spec.ForProvider)
 	case *v1alpha1.LlmProxy:
+		spec, _ = json.Marshal(p.Spec.ForProvider)
+	case *v1alpha1.Agent:
 		spec, _ = json.Marshal(p.Spec.ForProvider)
 	}
 	return APIKeyCallOf(spec)

@@ -151,13 +151,16 @@ func tree[S gateway.ArtifactSpec[S]](s S) (any, error) {
 	return prune("", v), err
 }
 
+// cardContent is the field with an agent's card, which is as free in form as params.
+const cardContent = "content"
+
 // prune removes empty and default values from typed fields.
 func prune(key string, v any) any {
 	switch v := v.(type) {
 	case map[string]any:
 		out := map[string]any{}
 		for k, e := range v {
-			if IsParams(k) {
+			if IsParams(k) || k == cardContent {
 				// The top level of params may be left out if it is empty. Below it
 				// only the policy knows what an empty list means.
 				if e = params(e); !empty(e) {

@@ -30,8 +30,8 @@ func MayHoldCredential[S gateway.ArtifactSpec[S]](spec S) bool {
 	return path != "" || err != nil
 }
 
-// alwaysKnown are the optional fields of a spec that every supported gateway stores, with all below them.
-var alwaysKnown = []string{"context", "vhost", "deploymentState", "specVersion", "tools", "resources", "prompts"}
+// alwaysKnown are the optional fields of a spec that every gateway with the kind stores, with all below them.
+var alwaysKnown = []string{"context", "vhost", "deploymentState", "specVersion", "tools", "resources", "prompts", "a2a"}
 
 // knownWithParent are the nested fields that every gateway stores which knows their parent, by name
 // or by path. Each further one would cost an update a trial, during which calls fail.

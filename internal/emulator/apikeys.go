@@ -78,7 +78,7 @@ type keyCall struct {
 // keyRoutes adds the routes of API keys. Regeneration and expiresIn are not emulated.
 func (g *Gateway) keyRoutes(mux *http.ServeMux, v Version) {
 	parents := []Kind{RestAPIs}
-	for _, k := range artifactKinds {
+	for _, k := range v.artifactKinds() {
 		if k.hasKeys {
 			parents = append(parents, k.collection)
 		}

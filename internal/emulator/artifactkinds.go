@@ -24,7 +24,7 @@ import (
 )
 
 // artifactKinds are served, stored and journaled.
-var artifactKinds = []*artifactKind{mcpKind, providerKind, proxyKind}
+var artifactKinds = []*artifactKind{mcpKind, providerKind, proxyKind, agentKind}
 
 // artifactKindOf returns the description of a kind, or nil.
 func artifactKindOf(collection Kind) *artifactKind {

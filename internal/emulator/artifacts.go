@@ -37,6 +37,9 @@ type artifactKind struct {
 	adminOnly, hasKeys bool
 	// llm kinds are rendered twice, are listed from memory, and send only a credential of type api-key.
 	llm bool
+	// newer kinds came with gateway 2026.09.24. A create honours deploymentState, an update neither
+	// renames nor keeps an auth that it leaves out, and a failing database makes an object 404.
+	newer bool
 
 	// validate returns why a rendered artifact is invalid, or "".
 	validate func(g *Gateway, doc artifactDoc) string
@@ -88,6 +91,9 @@ func (a *artifactRow) document(v Version) artifactDoc {
 			(*slot.auth).Value = ""
 		}
 	}
+	if doc.Spec.A2A != nil && doc.Spec.Context != nil {
+		doc.Spec.Context = ptr(resolvedContext(doc.Spec))
+	}
 	doc.Status = &apiStatus{
 		ID: ptr(doc.Metadata.Name), State: ptr(a.state()),
 		CreatedAt: ptr(a.createdAt), UpdatedAt: ptr(a.updatedAt), DeployedAt: ptr(a.deployedAt),
@@ -129,12 +135,13 @@ func (h artifactHandlers) get(w http.ResponseWriter, r *http.Request) {
 
 // lookUp returns the artifact of the path, or answers why there is none.
 func (h artifactHandlers) lookUp(w http.ResponseWriter, r *http.Request) *artifactRow {
-	if h.g.failedOnDatabase(w, "Failed to look up "+h.kind.noun) {
+	if !h.kind.newer && h.g.failedOnDatabase(w, "Failed to look up "+h.kind.noun) {
 		return nil
 	}
 	a := h.rows()[r.PathValue("id")]
-	if a == nil {
+	if a == nil || h.g.databaseDown.Load() {
 		fail(w, http.StatusNotFound, fmt.Sprintf("%s configuration with handle '%s' not found", h.kind.noun, r.PathValue("id")))
+		return nil
 	}
 	return a
 }
@@ -159,8 +166,8 @@ func (h artifactHandlers) write(w http.ResponseWriter, r *http.Request, update b
 		row.seq, row.uuid, row.createdAt, status = s.next(), s.newID(), now, http.StatusCreated
 	}
 	row.updatedAt, row.deployedAt = now, now.Truncate(time.Millisecond)
-	// A create always deploys, regardless of deploymentState.
-	row.deployed = !update || value(row.doc.Spec.DeploymentState) != stateUndeployed
+	// A create of an older kind deploys, regardless of deploymentState.
+	row.deployed = !update && !h.kind.newer || value(row.doc.Spec.DeploymentState) != stateUndeployed
 	row.credentialWasLive = row.credentialWasLive || row.deployed && len(row.credentials()) > 0
 	// Another handle in the body of an update renames the artifact.
 	delete(h.rows(), handle)
@@ -186,7 +193,10 @@ func (h artifactHandlers) prepare(r *http.Request, update bool) (row artifactRow
 	if err != nil {
 		return row, &writeFailure{causeInvalid, "failed to parse configuration: " + err.Error()}
 	}
-	if row = value(old); !g.store.version.before120() {
+	if update && h.kind.newer && doc.Metadata.Name != r.PathValue("id") {
+		return row, &writeFailure{causeInvalid, "the handle in the body is not the one in the path"}
+	}
+	if row = value(old); !g.store.version.before120() && (!h.kind.newer || value(doc.Spec.Upstream).Auth != nil) {
 		doc.Spec.inherit(row.doc.Spec)
 	}
 	row.doc = doc

@@ -24,7 +24,7 @@ import (
 	"slices"
 )
 
-// artifactDoc is an MCP proxy, LLM provider or LLM proxy as gateways keep it.
+// artifactDoc is an MCP proxy, LLM provider, LLM proxy or agent as gateways keep it.
 type artifactDoc struct {
 	APIVersion string       `json:"apiVersion"`
 	Kind       string       `json:"kind"`
@@ -33,8 +33,9 @@ type artifactDoc struct {
 	Status     *apiStatus   `json:"status,omitempty"`
 }
 
-// artifactSpec has the fields of all three kinds. artifactKind.fields says which belong to one.
+// artifactSpec has the fields of all kinds. artifactKind.fields says which belong to one.
 type artifactSpec struct {
+	A2A                 *a2a                  `json:"a2a,omitempty"`
 	AccessControl       *accessControl        `json:"accessControl,omitempty"`
 	AdditionalProviders *[]proxyProvider      `json:"additionalProviders,omitempty"`
 	Context             *string               `json:"context,omitempty"`

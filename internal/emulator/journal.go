@@ -243,7 +243,7 @@ func target(u *url.URL) (Kind, string) {
 	path := strings.TrimPrefix(strings.TrimPrefix(u.EscapedPath(), BasePath), basePath110)
 	parts := strings.Split(strings.TrimPrefix(path, "/"), "/")
 	kind := Kind(parts[0])
-	if artifactKindOf(kind) == nil && !slices.Contains([]Kind{Certificates, RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, Secrets, Agents, GraphQLAPIs}, kind) {
+	if artifactKindOf(kind) == nil && !slices.Contains([]Kind{Certificates, RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, Secrets, GraphQLAPIs}, kind) {
 		return "", ""
 	}
 	if len(parts) > 2 && Kind(parts[2]) == APIKeys {

@@ -28,6 +28,10 @@ import (
 
 func (v Version) newer() bool { return v == Version20260924 }
 
+func (v Version) artifactKinds() []*artifactKind {
+	return slices.DeleteFunc(slices.Clone(artifactKinds), func(k *artifactKind) bool { return k.newer && !v.newer() })
+}
+
 // retry is in no release, but in https://github.com/wso2/api-platform/pull/3172. It stands for the
 // fields that a client does not know. The router ignores it.
 type retry struct {
@@ -128,8 +132,8 @@ func primaryFirst(listed []listedProvider) (all []proxyProvider) {
 	return all
 }
 
-// SetDocument stores the spec of an Agent or a GraphQL API by hand, or deletes it if spec is nil.
-// These kinds are only listed, and count for CanRestart. GraphQL APIs are in no known release.
+// SetDocument stores the spec of a GraphQL API by hand, or deletes it if spec is nil.
+// The kind is only listed, and counts for CanRestart. It is in no known release.
 func (g *Gateway) SetDocument(kind Kind, handle string, spec map[string]any) {
 	g.store.lock()
 	defer g.store.mu.Unlock()

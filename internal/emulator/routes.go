@@ -94,7 +94,7 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 		{http.MethodPut, "/secrets/{id}", alwaysAdmin, g.updateSecret},
 		{http.MethodDelete, "/secrets/{id}", alwaysAdmin, g.deleteSecret},
 	}
-	for _, k := range artifactKinds {
+	for _, k := range v.artifactKinds() {
 		h, path, writers := artifactHandlers{g, k}, "/"+string(k.collection), developer
 		if k.adminOnly {
 			writers = alwaysAdmin
@@ -108,10 +108,7 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 		)
 	}
 	if v.newer() {
-		endpoints = append(endpoints,
-			endpoint{http.MethodGet, "/agents", developer, g.listDocuments(Agents, "agents")},
-			endpoint{http.MethodGet, "/graphql-apis", developer, g.listDocuments(GraphQLAPIs, "graphqlApis")},
-		)
+		endpoints = append(endpoints, endpoint{http.MethodGet, "/graphql-apis", developer, g.listDocuments(GraphQLAPIs, "graphqlApis")})
 	}
 	for _, route := range endpoints {
 		guarded := g.guard(v, route.allowed, route.handler)

@@ -118,9 +118,9 @@ type store struct {
 	keys       []*keyRow
 	templates  map[string]*templateRow
 	secrets    map[string]*secretRow
-	// artifacts are the MCP proxies, LLM providers and LLM proxies, by kind and handle.
+	// artifacts are the MCP proxies, LLM providers, LLM proxies and agents, by kind and handle.
 	artifacts map[Kind]map[string]*artifactRow
-	// documents are the specs of Agents and GraphQL APIs, by kind and handle.
+	// documents are the specs of GraphQL APIs, by kind and handle.
 	documents map[Kind]map[string]map[string]any
 	// unknownFields are fields of an artifact's spec that the gateway drops.
 	unknownFields []string
@@ -153,7 +153,7 @@ func (s *store) clear() {
 	s.keys = nil
 	s.templates = builtInTemplates(s.now())
 	s.secrets = map[string]*secretRow{}
-	s.documents = map[Kind]map[string]map[string]any{Agents: {}, GraphQLAPIs: {}}
+	s.documents = map[Kind]map[string]map[string]any{GraphQLAPIs: {}}
 	s.artifacts = map[Kind]map[string]*artifactRow{}
 	for _, k := range artifactKinds {
 		s.artifacts[k.collection] = map[string]*artifactRow{}

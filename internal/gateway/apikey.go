@@ -32,7 +32,7 @@ import (
 // setting api_key.api_keys_per_user_per_api says otherwise.
 const defaultAPIKeyQuota = 10
 
-// An APIKeyParent is the API, LLM provider or LLM proxy that keys belong to.
+// An APIKeyParent is the API, LLM provider, LLM proxy or agent that keys belong to.
 type APIKeyParent struct {
 	Kind   Kind
 	Handle string
@@ -125,7 +125,7 @@ func apiKeysOf[T any](c *Client, p APIKeyParent, verb Verb, name func(*T) string
 		return resource[T]{}, c.unsafeIDError(Call{Kind: KindAPIKey, Verb: verb}, err)
 	}
 	return resource[T]{
-		kind: KindAPIKey, path: p.Kind.ArtifactPath() + "/" + url.PathEscape(p.Handle) + "/api-keys", list: "apiKeys",
+		kind: KindAPIKey, parent: p.Kind, path: p.Kind.ArtifactPath() + "/" + url.PathEscape(p.Handle) + "/api-keys", list: "apiKeys",
 		id: name, gatewayInfo: func(*T) Outcome { return Outcome{} },
 	}, nil
 }

@@ -17,12 +17,14 @@ limitations under the License.
 package gateway
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"strings"
 )
 
 // An Artifact is an object that the gateway routes requests to: an API, an MCP proxy, an LLM
-// provider or an LLM proxy. Its identity is the handle, Metadata.Name.
+// provider, an LLM proxy or an agent. Its identity is the handle, Metadata.Name.
 type Artifact[S ArtifactSpec[S]] struct {
 	APIVersion string          `json:"apiVersion,omitempty"`
 	Kind       string          `json:"kind,omitempty"`
@@ -219,7 +221,16 @@ func (a Artifacts[S]) List(ctx context.Context) ([]Artifact[S], error) {
 
 // Get returns the artifact with a handle. Its 404 proves absence, except for an API.
 func (a Artifacts[S]) Get(ctx context.Context, handle string) (*Artifact[S], error) {
-	return withoutValues(getOne(ctx, a.client, artifacts[S](), handle))
+	got, err := withoutValues(getOne(ctx, a.client, artifacts[S](), handle))
+	if !IsNotFound(err) || a.Kind() != KindAgent {
+		return got, err
+	}
+	// The gateway also answers 404 for an agent if its database fails.
+	listed, listErr := a.List(ctx)
+	if i := slices.IndexFunc(listed, func(l Artifact[S]) bool { return l.Metadata.Name == handle }); i >= 0 {
+		return &listed[i], nil
+	}
+	return nil, cmp.Or(listErr, err)
 }
 
 // Unsupported returns the fields for which Create and Update would refuse a body without sending it.
@@ -242,7 +253,7 @@ func (a Artifacts[S]) Update(ctx context.Context, handle string, w ArtifactWrite
 	// For all kinds but RestApi, another handle in the body would rename the artifact.
 	w.Name = handle
 	updated, err := withoutValues(updateOne(ctx, a.client, artifacts[S](), handle, w))
-	if kind := a.Kind(); IsNotFound(err) && (kind == KindMCP || kind == KindLLMProxy) {
+	if kind := a.Kind(); IsNotFound(err) && (kind == KindMCP || kind == KindLLMProxy || kind == KindAgent) {
 		return nil, a.explainNotFound(ctx, handle, *AsError(err))
 	}
 	return updated, err
@@ -256,6 +267,10 @@ func (a Artifacts[S]) explainNotFound(ctx context.Context, handle string, failur
 		return &failure
 	case err != nil:
 		return err
+	}
+	if failure.Kind == KindAgent {
+		failure.Reason = ReasonUnavailable
+		return &failure
 	}
 	if failure.Kind == KindLLMProxy {
 		failure.Reason, failure.Subject = ReasonMissingDependency, SubjectProvider

@@ -71,7 +71,7 @@ func (c *Client) DeleteCertificate(ctx context.Context, id string) error {
 
 // ReloadCertificates makes the gateway trust exactly the bundles that it has stored.
 func (c *Client) ReloadCertificates(ctx context.Context) error {
-	resp, err := c.do(ctx, Call{Kind: KindCertificate, Verb: VerbCreate}, "certificates/reload", nil, nil)
+	resp, err := c.do(ctx, request{call: Call{Kind: KindCertificate, Verb: VerbCreate}, collection: "certificates/reload"})
 	if err == nil {
 		_, err = decodeObject(resp.body)
 		err = resp.finish(err, Outcome{})

@@ -101,6 +101,8 @@ type Client struct {
 	o        Options
 	http     *http.Client
 	location atomic.Pointer[Endpoint]
+	// answeredAt is the time of the last successful response.
+	answeredAt atomic.Pointer[time.Time]
 
 	secretDetails secretDetails
 }
@@ -148,6 +150,7 @@ type response struct {
 // finish reports the call's outcome to the gate. It returns bodyErr, if any, as an *Error.
 func (a *response) finish(bodyErr error, info Outcome) error {
 	if bodyErr == nil {
+		a.client.answeredAt.Store(new(a.client.o.Now()))
 		a.done(info)
 		return nil
 	}
@@ -175,6 +178,8 @@ type request struct {
 	collection string
 	query      url.Values
 	body       payload
+	// parent is set for the keys of a parent.
+	parent Kind
 }
 
 // encode returns the URL and the body of a request to the management API at a location.
@@ -206,8 +211,8 @@ func (c *Client) encode(at Endpoint, r request) (*url.URL, []byte, *Error) {
 
 // do makes one call. After a 2xx the caller must call the response's finish. After an error there
 // is nothing left to do.
-func (c *Client) do(ctx context.Context, call Call, collection string, query url.Values, body payload) (*response, error) {
-	r := request{call: call, collection: collection, query: query, body: body}
+func (c *Client) do(ctx context.Context, r request) (*response, error) {
+	call := r.call
 	at := c.Location()
 	u, content, e := c.encode(at, r)
 	if e != nil {
@@ -230,13 +235,15 @@ func (c *Client) do(ctx context.Context, call Call, collection string, query url
 			return nil, err
 		}
 	}
-	a, e := c.roundTrip(ctx, bounded, call, u, content, body)
-	if lacksKind(call.Kind, e) {
-		done(Outcome{})
-		return nil, e
-	}
+	a, e := c.roundTrip(ctx, bounded, call, u, content, r.body)
+	e = c.explainUnknownRoute(ctx, bounded, r, e)
 	if isUnknownRoute(e) && c.relocate(ctx, bounded, at, e) {
 		a, e = c.send(ctx, bounded, c.Location(), r)
+		e = c.explainUnknownRoute(ctx, bounded, r, e)
+	}
+	if e != nil && e.Reason == ReasonKindUnsupported {
+		done(Outcome{}) // The gateway works.
+		return nil, e
 	}
 	if e != nil {
 		done(Outcome{Err: e})

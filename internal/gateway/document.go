@@ -26,19 +26,12 @@ type Document struct {
 	Spec     Params   `json:"spec"`
 }
 
-// Kinds that can use secrets, and that only some gateways have.
+// Kinds that can use secrets, that only some gateways have, and that have no managed resource.
 const (
 	// kindWebSubAPI exists in gateway 1.1.0 only.
 	kindWebSubAPI  Kind = "WebSubApi"
-	kindAgent      Kind = "Agent"
 	kindGraphQLAPI Kind = "GraphQLApi"
 )
-
-// lacksKind reports whether a failure says only that the gateway does not have a kind. That is
-// no sign of a wrong endpoint.
-func lacksKind(k Kind, e *Error) bool { return k.isOptional() && isUnknownRoute(e) }
-
-func (k Kind) isOptional() bool { return k == kindWebSubAPI || k == kindAgent || k == kindGraphQLAPI }
 
 // ListDocuments returns the objects of all kinds that can use secrets, or an error if any list fails.
 func (c *Client) ListDocuments(ctx context.Context) ([]Document, error) {
@@ -47,20 +40,19 @@ func (c *Client) ListDocuments(ctx context.Context) ([]Document, error) {
 		routes = append(routes, kind.traits().artifact.route())
 	}
 	var all []Document
-	// The kinds that every gateway has come first: their lists find the location, and prove it.
+	// A kind that every gateway has comes first: its list finds the location, and proves it.
 	for _, r := range append(routes,
 		artifactRoute{KindLLMProviderTemplate, "llm-provider-templates", "templates"},
 		artifactRoute{kindWebSubAPI, "websub-apis", "websubApis"},
-		artifactRoute{kindAgent, "agents", "agents"},
 		artifactRoute{kindGraphQLAPI, "graphql-apis", "graphqlApis"},
 	) {
-		if r.kind.isOptional() && (r.kind == kindWebSubAPI) != c.Location().is110() {
+		if r.kind.IsOptional() && (r.kind == kindWebSubAPI) != c.Location().is110() {
 			continue
 		}
 		listed, err := listAll(ctx, c, resource[Document]{
 			kind: r.kind, path: r.path, list: r.list, gatewayInfo: func(*Document) Outcome { return Outcome{} },
 		}, nil)
-		if err != nil && !lacksKind(r.kind, AsError(err)) {
+		if err != nil && !LacksKind(err) {
 			return nil, err
 		}
 		for _, d := range listed {

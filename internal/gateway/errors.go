@@ -76,6 +76,9 @@ const (
 	// ReasonUnsupportedVersion means that the gateway is of version 1.0.0. It did
 	// not carry out the request.
 	ReasonUnsupportedVersion Reason = "UnsupportedVersion"
+	// ReasonKindUnsupported means that the management API has no route for the kind, or for the
+	// kind of a key's parent.
+	ReasonKindUnsupported Reason = "KindUnsupported"
 	// ReasonUnsafeID means that no call was made because the ID could reach
 	// another object.
 	ReasonUnsafeID Reason = "UnsafeID"

@@ -31,7 +31,7 @@ const maxFieldErrors = 5
 // Why returns the cause of the failure, without the request that failed. It is never empty.
 func (e *Error) Why() string {
 	switch {
-	case e.HTTPStatus == 0, e.Reason == ReasonBadAnswer, e.Reason == ReasonSkipped, e.Reason == ReasonUnsupportedVersion:
+	case e.HTTPStatus == 0, e.Reason == ReasonBadAnswer, e.Reason == ReasonSkipped, e.Reason == ReasonUnsupportedVersion, e.Reason == ReasonKindUnsupported:
 		return cmp.Or(e.details(), "the call failed")
 	case e.Envelope:
 		return join("; ", e.meaning(), join(": ", "the gateway answered "+statusLine(e.HTTPStatus), e.details()), e.advice())

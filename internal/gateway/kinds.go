@@ -32,6 +32,7 @@ const (
 	KindLLMProxy            Kind = "LlmProxy"
 	KindAPIKey              Kind = "ApiKey"
 	KindMCP                 Kind = "Mcp"
+	KindAgent               Kind = "Agent"
 	// KindManagedSecret is the one kind that the gateway names otherwise: Secret.
 	KindManagedSecret Kind = "ManagedSecret"
 )
@@ -48,6 +49,7 @@ var managedKinds = []traits{
 	{kind: KindLLMProviderTemplate},
 	{kind: KindLLMProvider, artifact: artifactOf[LLMProviderSpec]{}, hasKeys: true},
 	{kind: KindLLMProxy, artifact: artifactOf[LLMProxySpec]{}, hasKeys: true},
+	{kind: KindAgent, artifact: artifactOf[AgentSpec]{}, hasKeys: true, since: "2026.09.24"},
 	{kind: KindAPIKey},
 }
 
@@ -56,6 +58,8 @@ type traits struct {
 	// artifact is nil unless the gateway routes requests to objects of the kind.
 	artifact anyArtifact
 	hasKeys  bool
+	// since is the first gateway with the kind, if some supported gateways lack it.
+	since string
 }
 
 func (k Kind) traits() traits {

@@ -26,6 +26,8 @@ import (
 // resource describes a kind to the client.
 type resource[T any] struct {
 	kind Kind
+	// parent is set for the keys of a parent.
+	parent Kind
 	// path of the collection, relative to the endpoint.
 	path string
 	// list is the JSON field that contains the objects in a list response.
@@ -55,7 +57,7 @@ type payload interface {
 }
 
 func listAll[T any](ctx context.Context, c *Client, r resource[T], query url.Values) ([]T, error) {
-	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbList}, r.path, query, nil)
+	resp, err := c.do(ctx, request{call: Call{Kind: r.kind, Verb: VerbList}, collection: r.path, query: query, parent: r.parent})
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +73,7 @@ func listAll[T any](ctx context.Context, c *Client, r resource[T], query url.Val
 }
 
 func getOne[T any](ctx context.Context, c *Client, r resource[T], id string) (*T, error) {
-	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbGet, ID: id}, r.path, nil, nil)
+	resp, err := c.do(ctx, request{call: Call{Kind: r.kind, Verb: VerbGet, ID: id}, collection: r.path})
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +89,7 @@ func createOne[T any](ctx context.Context, c *Client, r resource[T], requestedID
 			return nil, c.unsafeIDError(call, err)
 		}
 	}
-	resp, err := c.do(ctx, call, r.path, nil, body)
+	resp, err := c.do(ctx, request{call: call, collection: r.path, body: body})
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +97,7 @@ func createOne[T any](ctx context.Context, c *Client, r resource[T], requestedID
 }
 
 func updateOne[T any](ctx context.Context, c *Client, r resource[T], id string, body payload) (*T, error) {
-	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbUpdate, ID: id}, r.path, nil, body)
+	resp, err := c.do(ctx, request{call: Call{Kind: r.kind, Verb: VerbUpdate, ID: id}, collection: r.path, body: body})
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +107,7 @@ func updateOne[T any](ctx context.Context, c *Client, r resource[T], id string, 
 // deleteOne accepts only the gateway's own ways to confirm a delete, because no read follows: a
 // proxy's login page does not mean that the object was deleted.
 func deleteOne[T any](ctx context.Context, c *Client, r resource[T], id string) error {
-	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbDelete, ID: id}, r.path, nil, nil)
+	resp, err := c.do(ctx, request{call: Call{Kind: r.kind, Verb: VerbDelete, ID: id}, collection: r.path})
 	if err != nil {
 		return err
 	}

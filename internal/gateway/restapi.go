@@ -235,7 +235,7 @@ func (c *Client) DeleteRestAPI(ctx context.Context, handle string) error {
 // gateway roles that the provider supports are allowed to make it.
 func (c *Client) Probe(ctx context.Context) error {
 	r := restAPIs()
-	resp, err := c.do(ctx, Call{Kind: r.kind, Verb: VerbProbe}, r.path, probeQuery(), nil)
+	resp, err := c.do(ctx, request{call: Call{Kind: r.kind, Verb: VerbProbe}, collection: r.path, query: probeQuery()})
 	if err != nil {
 		return err
 	}

@@ -74,9 +74,9 @@ func (artifactOf[S]) listRouted(ctx context.Context, c *Client) ([]Routed, error
 }
 
 // IsHidden reports whether an error says that a list is not shown to this client: the role is
-// missing, or a proxy does not pass the path on.
+// missing, a proxy does not pass the path on, or the gateway lacks the kind.
 func IsHidden(err error) bool {
-	return ReasonOf(err) == ReasonForbidden || isUnknownRoute(AsError(err))
+	return ReasonOf(err) == ReasonForbidden || LacksKind(err) || isUnknownRoute(AsError(err))
 }
 
 // RoutedOf returns the routes of some artifacts.

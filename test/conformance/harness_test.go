@@ -204,6 +204,7 @@ func run(t *testing.T, to target) {
 		{"Mcp", mcpChecks()},
 		{"LlmProvider", providerChecks()},
 		{"LlmProxy", proxyChecks()},
+		{"Agent", agentChecks()},
 		{"ApiKey", apiKeyChecks()},
 		{"InPlace", inPlaceChecks()},
 		{"Version", versionChecks()},

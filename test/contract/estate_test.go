@@ -149,6 +149,29 @@ spec:
     parent: {kind: LlmProvider, idRef: {name: the-vendor}}
     apiKeySecretRef: {name: values, key: apiKey}
 ---
+kind: Agent
+metadata: {name: the-agent}
+spec:
+  forProvider:
+    displayName: Planner
+    version: v1.0
+    context: /planner
+    upstream:
+      url: https://planner.example.org
+      auth: {header: Authorization, valueSecretRef: {name: values, key: planner}}
+    a2a:
+      protocolVersion: "1.0"
+      operationConfigs:
+        transports: [{protocolBinding: JSONRPC}]
+        policies: [{name: api-key-auth, version: v1, params: {key: X-API-Key, in: header}}]
+---
+kind: ApiKey
+metadata: {name: the-traveller}
+spec:
+  forProvider:
+    parent: {kind: Agent, idRef: {name: the-agent}}
+    apiKeySecretRef: {name: values, key: agentKey}
+---
 kind: Certificate
 metadata: {name: the-ca}
 spec:
@@ -159,8 +182,13 @@ spec:
 // The credentials that the estate's owner has chosen.
 const estateToken, estateKey = "token-of-the-partner", "key-of-the-bot-0123456789-0123456789-0123456789"
 
+const estateAgentKey = "key-of-the-traveller-0123456789-0123456789"
+
 func estateValues(ca string) map[string]string {
-	return map[string]string{"token": estateToken, "apiKey": estateKey, "backend": "backend-key", "tools": "tools-key", "vendor": "vendor-key", "ca": ca}
+	return map[string]string{
+		"token": estateToken, "apiKey": estateKey, "backend": "backend-key", "tools": "tools-key", "vendor": "vendor-key", "ca": ca,
+		"agentKey": estateAgentKey, "planner": "planner-key",
+	}
 }
 
 // parse returns manifests in the world's namespace, with its provider config.
@@ -220,6 +248,7 @@ func (w *world) available(all ...*unstructured.Unstructured) {
 func (w *world) newEstate() (all []*unstructured.Unstructured, ca string) {
 	w.t.Helper()
 	all, ca = w.parse(estate), certtest.CA("estate")
+	w.gw.SetVersion(emulator.Version20260924) // No older gateway has every kind.
 	w.allowCertificates()
 	w.create(w.secret("values", estateValues(ca)))
 	w.sync(all...)
@@ -244,6 +273,7 @@ func estateCallers() []caller {
 		{kind: emulator.RestAPIs, handle: "the-api", value: estateToken, backend: "backend-key"},
 		{kind: emulator.MCPProxies, handle: "the-mcp", backend: "tools-key"},
 		{kind: emulator.LLMProviders, handle: "the-vendor", value: estateKey, backend: "vendor-key"},
+		{kind: emulator.Agents, handle: "the-agent", value: estateAgentKey, backend: "planner-key"},
 		{kind: emulator.LLMProxies, handle: "the-proxy", secret: "team", key: "apiKey", backend: "vendor-key"},
 	}
 }
@@ -287,7 +317,7 @@ func (w *world) allCallsPass(callers []caller) []caller {
 func (w *world) census() map[string]int {
 	n := map[string]int{
 		"plans": len(w.gw.Plans()), "subscriptions": len(w.gw.Subscriptions()), "keys": len(w.gw.APIKeys()), "secrets": len(w.gw.Secrets()),
-		"templates": len(w.gw.Templates()), "certificates": len(w.gw.Certificates()), "APIs": len(w.gw.APIs()),
+		"templates": len(w.gw.Templates()), "certificates": len(w.gw.Certificates()), "APIs": len(w.gw.APIs()), "agents": len(w.gw.Artifacts(emulator.Agents)),
 	}
 	for _, kind := range aiCollections {
 		n[string(kind)] = len(w.gw.Artifacts(kind))

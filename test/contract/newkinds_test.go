@@ -120,6 +120,7 @@ func TestUpgradeWithoutNewKinds(t *testing.T) {
 
 // minimalSpecs have a spec.forProvider that the API server admits, for each kind after the first release.
 var minimalSpecs = map[string]string{
+	"agents":               `{displayName: A, version: v1.0, upstream: {url: "http://a.example.org"}, a2a: {protocolVersion: "1.0", operationConfigs: {transports: [{protocolBinding: JSONRPC}]}}}`,
 	"apikeys":              `{parent: {kind: LlmProxy, idRef: {name: none}}, apiKeySecretRef: {name: none}}`,
 	"certificates":         `{certificateSecretRef: {name: none}}`,
 	"llmproviders":         `{displayName: P, version: v1.0, context: /p, templateRef: {name: none}, upstream: {url: "http://p.example.org"}, accessControl: {mode: allow_all}}`,

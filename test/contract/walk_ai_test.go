@@ -41,6 +41,24 @@ forProvider:
   resources: [{uri: "file:///a", name: a, title: A, description: b, mimeType: text/plain, size: 1}]
   prompts: [{name: a, title: A, description: b, arguments: [{name: c, title: C, description: d, required: true}]}]
 `},
+	{"Agent", "Full", `
+adoptionPolicy: Never
+managementPolicies: ["*"]
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider:
+  displayName: NAME
+  version: v1.0
+  context: /NAME
+  upstream: {url: "http://a.example.org"}
+  a2a:
+    protocolVersion: "1.0"
+    operationConfigs:
+      transports: [{protocolBinding: JSONRPC, pathPrefix: /rpc}]
+      operations: [{name: GetTask}]
+    agentCard:
+      public: {mode: passthrough, path: /card, rewriteUrls: true}
+      protected: {mode: managed, content: {name: a}, signing: {enabled: false}}
+`},
 	{"LlmProvider", "Full", `
 adoptionPolicy: Never
 managementPolicies: ["*"]
@@ -76,13 +94,16 @@ forProvider:
 // walkedElsewhere matches the kinds and fields whose Go type is walked in another kind or field.
 var walkedElsewhere = regexp.MustCompile(`^(Mcp|LlmProvider|LlmProxy) forProvider\.(resilience|upstreamDefinitions|globalPolicies|policies|\w+(\.id)?Selector)\b` +
 	`|^(Mcp|LlmProxy) forProvider\.(version|vhost|deploymentState|labels|annotations|upstream|operationPolicies|additionalProviders\[\]\.auth)\b` +
+	`|^Agent forProvider\.(context|vhost|deploymentState|labels|annotations|upstream|upstreamDefinitions|(a2a\..*\.)?(policies|resilience))\b` +
 	`|^Llm(Provider|Proxy) .*\.(templateRef|idRef|apiKeyRef|valueManagedSecretRef)\.name$`)
 
-// aiCollectionOf returns the collection of an Mcp, LlmProvider or LlmProxy.
+// aiCollectionOf returns the collection of an Mcp, Agent, LlmProvider or LlmProxy.
 func aiCollectionOf(o resource.Object) emulator.Kind {
 	switch o.(type) {
 	case *gatewayv1alpha1.Mcp:
 		return emulator.MCPProxies
+	case *gatewayv1alpha1.Agent:
+		return emulator.Agents
 	case *gatewayv1alpha1.LlmProvider:
 		return emulator.LLMProviders
 	default:

@@ -265,6 +265,7 @@ func allSpecimens() []specimen {
 // leads to it, does not know or accept; by kind and field.
 var refusals = map[string][]string{
 	"SubscriptionPlan forProvider.planName":                               {"Iron"},
+	"Agent forProvider.a2a.protocolVersion":                               {"0.3"},
 	"Mcp forProvider.displayName":                                         {"taken"},
 	"Mcp forProvider.specVersion":                                         {"2020-01-01"},
 	"LlmProvider forProvider.template":                                    {"nowhere"},

@@ -63,17 +63,20 @@ func TestWalk(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		generation emulator.Generation
+		version    emulator.Version
 		walked     func(kind string) bool
 	}{
-		"InPlace": {emulator.InPlace, func(string) bool { return true }},
+		"InPlace":    {emulator.InPlace, "", func(kind string) bool { return kind != gatewayv1alpha1.AgentKind }},
+		"2026.09.24": {emulator.Legacy, emulator.Version20260924, func(kind string) bool { return kind == gatewayv1alpha1.AgentKind }},
 		// Of the others a legacy gateway thinks no different.
-		"Legacy": {emulator.Legacy, func(kind string) bool { return kind == gatewayv1alpha1.SubscriptionKind }},
+		"Legacy": {emulator.Legacy, "", func(kind string) bool { return kind == gatewayv1alpha1.SubscriptionKind }},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := newSetting(newWorld(t, emulator.Options{
 				Generation:   tc.generation,
+				Version:      tc.version,
 				JournalLimit: 200,
 				APIKeyQuota:  1000,
 				BearerTokens: map[string][]emulator.Role{"walkers-token": {emulator.RoleAdmin}},
@@ -115,7 +118,7 @@ func TestWalkFromTheStart(t *testing.T) {
 			before := s.inventory()
 			t.Run("Walk", func(t *testing.T) {
 				for kind, paths := range pathsOf(t, s, func(kind string) bool {
-					return kind == gatewayv1alpha1.SubscriptionKind || g == emulator.InPlace && !strings.HasSuffix(kind, v1alpha1.ProviderConfigKind)
+					return kind == gatewayv1alpha1.SubscriptionKind || g == emulator.InPlace && kind != gatewayv1alpha1.AgentKind && !strings.HasSuffix(kind, v1alpha1.ProviderConfigKind)
 				}) {
 					for _, p := range paths {
 						t.Run(kind+"/"+p.specimen.name, func(t *testing.T) {
@@ -224,7 +227,7 @@ func (s *setting) inventory() []string {
 	for _, a := range s.gw.APIs() {
 		out = append(out, "API "+a.Handle)
 	}
-	for _, kind := range aiCollections {
+	for _, kind := range slices.Concat(aiCollections, []emulator.Kind{emulator.Agents}) {
 		for _, a := range s.gw.Artifacts(kind) {
 			out = append(out, string(kind)+" "+a.Handle)
 		}
@@ -469,6 +472,9 @@ func prepared(s *setting, of specimen, name string) *walker {
 	case gatewayv1alpha1.McpKind:
 		o := &gatewayv1alpha1.Mcp{ObjectMeta: own}
 		w.object, w.managed = o, []resource.Managed{o}
+	case gatewayv1alpha1.AgentKind:
+		o := &gatewayv1alpha1.Agent{ObjectMeta: own}
+		w.object, w.managed = o, []resource.Managed{o}
 	case gatewayv1alpha1.LlmProviderKind:
 		o := &gatewayv1alpha1.LlmProvider{ObjectMeta: own}
 		w.object, w.managed = o, []resource.Managed{o}
@@ -637,7 +643,7 @@ func (w *walker) asParameters() map[string]any {
 		// It also has the names of those in subscriptionPlanRefs.
 		delete(out, "subscriptionPlans")
 		return out
-	case *gatewayv1alpha1.Mcp, *gatewayv1alpha1.LlmProvider, *gatewayv1alpha1.LlmProxy:
+	case *gatewayv1alpha1.Mcp, *gatewayv1alpha1.LlmProvider, *gatewayv1alpha1.LlmProxy, *gatewayv1alpha1.Agent:
 		return w.aiParameters()
 	case *gatewayv1alpha1.LlmProviderTemplate:
 		t, _ := w.gw.Template(id)
@@ -791,7 +797,7 @@ func (w *walker) states() map[string]any {
 				delete(status, "deployedAt")
 			}
 			out["API"] = []any{ok, a.Handle, a.InternalID, a.Document, a.CreatedAt}
-		case *gatewayv1alpha1.Mcp, *gatewayv1alpha1.LlmProvider, *gatewayv1alpha1.LlmProxy:
+		case *gatewayv1alpha1.Mcp, *gatewayv1alpha1.LlmProvider, *gatewayv1alpha1.LlmProxy, *gatewayv1alpha1.Agent:
 			out["artifact"] = w.aiState(o)
 		case *gatewayv1alpha1.LlmProviderTemplate:
 			t, ok := w.gw.Template(id)

@@ -37,6 +37,11 @@ func aiJourneys() []journey {
 		p.DeploymentState = new(gatewayv1alpha1.DeploymentStateUndeployed)
 		return []resource.ModernManaged{&gatewayv1alpha1.Mcp{ObjectMeta: c.named(theName), Spec: *(&gatewayv1alpha1.McpSpec{ManagedResourceSpec: managed(), ForProvider: p}).DeepCopy()}}
 	}
+	agent := func(c *scene) []resource.ModernManaged {
+		p := gatewayv1alpha1.AgentParameters{ArtifactParameters: common, Upstream: backend, A2A: gatewayv1alpha1.A2A{ProtocolVersion: "1.0"}}
+		p.A2A.OperationConfigs.Transports = []gatewayv1alpha1.A2ATransport{{ProtocolBinding: "JSONRPC"}}
+		return []resource.ModernManaged{&gatewayv1alpha1.Agent{ObjectMeta: c.named(theName), Spec: *(&gatewayv1alpha1.AgentSpec{ManagedResourceSpec: managed(), ForProvider: p}).DeepCopy()}}
+	}
 	chain := func(c *scene) []resource.ModernManaged {
 		template, provider, proxy := &gatewayv1alpha1.LlmProviderTemplate{}, &gatewayv1alpha1.LlmProvider{}, &gatewayv1alpha1.LlmProxy{}
 		template.ObjectMeta, provider.ObjectMeta, proxy.ObjectMeta = c.named(theName), c.named(theName), c.named(theName)
@@ -65,6 +70,16 @@ func aiJourneys() []journey {
 			}
 			return c.converged()
 		}},
+		{
+			name: "AgentCreate", about: agent, anyGeneration: true, there: func(c *scene) { c.gw.SetVersion(emulator.Version20260924) },
+			invariant: func(c *scene) error { return c.gw.CanRestart() },
+			settled: func(c *scene) error {
+				if a := c.gw.Call(emulator.Call{Method: http.MethodPost, Path: "/one"}); a.UpstreamHeader.Get("Authorization") != firstToken {
+					return errors.Errorf("a call gets %+v", a)
+				}
+				return c.converged()
+			},
+		},
 		{name: "TemplateEdit", about: chain, anyGeneration: true, act: editTemplate, invariant: func(c *scene) error { return c.gw.CanRestart() }, settled: func(c *scene) error {
 			return all(c.rebuiltOnce(emulator.LLMProviders), c.rebuiltOnce(emulator.LLMProxies), c.converged())
 		}},

@@ -42,8 +42,8 @@ type place struct {
 	want  string
 	// todo is what to do otherwise.
 	todo string
-	// artifacts is true for a place that only the kinds of artifact need.
-	artifacts bool
+	// only selects the kinds that need the place. Optional.
+	only func(gateway.Kind) bool
 }
 
 func in(files ...string) []string { return files }
@@ -57,7 +57,11 @@ var places = []place{
 
 	{files: in("internal/connection/*.go"), want: `(subscriber: +|artifactCollection\()gateway\.KindGONAME\b`, todo: "declare a collection, and add it to collections"},
 	{files: in("internal/cli/inventory/gateway.go"), want: `\bgateway\.(Kind)?GONAME\b`, todo: "add a field to Gateway, and list the kind"},
-	{files: in("internal/cli/inventory/gateway.go"), want: `artifactsIn\(.*OfGONAME\b`, todo: "add the field to Gateway.artifacts", artifacts: true},
+	{files: in("internal/cli/inventory/gateway.go"), want: `artifactsIn\(.*OfGONAME\b`, todo: "add the field to Gateway.artifacts", only: gateway.Kind.IsRouted},
+	{files: in("apis/gateway/v1alpha1/apikey_types.go"), want: `Enum=(\w+;)*KIND\b`, todo: "allow KIND in APIKeyParent.Kind", only: gateway.Kind.HasKeys},
+	{files: in("internal/controller/apikey/parent.go"), want: `v1alpha1\.KINDKind: `, todo: "add a row to parentReferences", only: gateway.Kind.HasKeys},
+	{files: in("internal/convert/apikey.go"), want: `case \*v1alpha1\.KIND:`, todo: "add a case to APIKeyParent", only: gateway.Kind.HasKeys},
+	{files: in("internal/convert/apikey_call.go"), want: `case \*v1alpha1\.KIND:`, todo: "add a case to APIKeyCallTo, and its policies to APIKeyCallOf", only: gateway.Kind.HasKeys},
 	{files: in("internal/cli/export/export.go"), want: `\bgateway\.KindGONAME: `, todo: "add the kind's candidates, for export"},
 	{files: in("internal/cli/diff/outcome.go"), want: `\b(gateway\.GONAMEWrite|v1alpha1\.KIND)\b`, todo: "add a case to lifecycleOutcome, for diff"},
 
@@ -142,7 +146,7 @@ func namesOf(t *testing.T, kind string) *strings.Replacer {
 func checkPlaces(t *testing.T, kind string, names *strings.Replacer) {
 	t.Helper()
 	for _, p := range places {
-		if p.artifacts && !gateway.Kind(kind).IsRouted() {
+		if p.only != nil && !p.only(gateway.Kind(kind)) {
 			continue
 		}
 		want := regexp.MustCompile(names.Replace(p.want))

@@ -51,11 +51,11 @@ const (
 // controller. A user sets it on an ApiKey to end the condition StaleAtRouter.
 const AnnotationGatewayRestartedAt = Group + "/gateway-restarted-at"
 
-// An APIKeyParent names the API, LLM provider or LLM proxy that a key gives access to.
+// An APIKeyParent names the API, LLM provider, LLM proxy or agent that a key gives access to.
 // +kubebuilder:validation:XValidation:rule="[has(self.id), has(self.idRef), has(self.idSelector)].filter(x, x).size() == 1",message="exactly one of id, idRef and idSelector must be given"
 type APIKeyParent struct {
 	// Kind of the parent.
-	// +kubebuilder:validation:Enum=RestApi;LlmProvider;LlmProxy
+	// +kubebuilder:validation:Enum=RestApi;LlmProvider;LlmProxy;Agent
 	Kind string `json:"kind"`
 
 	// Handle of the parent on the gateway. The parent need not be a managed resource.

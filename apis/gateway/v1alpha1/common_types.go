@@ -85,6 +85,7 @@ const (
 	ReasonAPIMissing         xpv2.ConditionReason = "ApiMissing"
 	ReasonTemplateMissing    xpv2.ConditionReason = "TemplateMissing"
 	ReasonLegacyGateway      xpv2.ConditionReason = "LegacyGateway"
+	ReasonKindUnsupported    xpv2.ConditionReason = "KindUnsupported"
 	ReasonAmbiguousAttempt   xpv2.ConditionReason = "AmbiguousAttempt"
 	ReasonGatewayChanged     xpv2.ConditionReason = "GatewayChanged"
 	ReasonNewerBaseline      xpv2.ConditionReason = "NewerBaseline"

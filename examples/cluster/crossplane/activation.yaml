@@ -7,6 +7,7 @@ spec:
   - restapis.gateway.apiplatform.crossplane.io
   - subscriptionplans.gateway.apiplatform.crossplane.io
   # The other kinds:
+  # - agents.gateway.apiplatform.crossplane.io
   # - apikeys.gateway.apiplatform.crossplane.io
   # - certificates.gateway.apiplatform.crossplane.io
   # - llmproviders.gateway.apiplatform.crossplane.io

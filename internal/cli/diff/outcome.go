@@ -129,6 +129,8 @@ func (p *preview) lifecycleOutcome(ctx context.Context, it *item, o observed) er
 		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.ArtifactChanges)
 	case lifecycleClient[gateway.LLMProxyWrite, gateway.LLMProxy]:
 		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.ArtifactChanges)
+	case lifecycleClient[gateway.AgentWrite, gateway.Agent]:
+		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.ArtifactChanges)
 	case lifecycleClient[gateway.LLMProviderTemplateWrite, gateway.LLMProviderTemplate]:
 		if p.planTemplate(it, e.DesiredState()); exists {
 			changes, err := convert.LLMProviderTemplateChanges(e.DesiredState(), e.ObservedObject())

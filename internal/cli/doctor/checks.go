@@ -85,7 +85,7 @@ func (r *Report) unreachable(err error, hasConfig bool) {
 
 func checkAccess(out findings, f *facts) {
 	if role := roleOf(f); role != roleAdmin && role != "" {
-		out.add(Warning, "the credentials lack the role admin, which the provider needs for every kind but RestApi, Mcp and LlmProxy", "Give the gateway user the role admin.", nil)
+		out.add(Warning, "the credentials lack the role admin, which the provider needs for every kind but RestApi, Mcp, LlmProxy and Agent", "Give the gateway user the role admin.", nil)
 	}
 	if f.config == nil {
 		return

@@ -108,6 +108,20 @@ func (e *exporter) mcps() []candidate {
 	})
 }
 
+func (e *exporter) agents() []candidate {
+	return artifacts(e, e.objects.Agents, func(d *draft, agent *gateway.Agent) (err error) {
+		mg := &v1alpha1.Agent{}
+		p := &mg.Spec.ForProvider
+		d.resource = mg
+		if *p, err = convert.AgentParameters(agent); err != nil {
+			return err
+		}
+		d.nameCredential(p.Upstream.Auth, "upstream")
+		body, err := convert.Agent(agent.Metadata.Name, *p, "")
+		return cmp.Or(err, d.compared(convert.DiffArtifact(body, agent)), removeSecrets(d, p))
+	})
+}
+
 func (e *exporter) templates() (all []candidate) {
 	for _, t := range e.objects.Templates {
 		if convert.IsBuiltInTemplate(t.Metadata.Name, &t) {

@@ -94,6 +94,9 @@ func ReadCluster(ctx context.Context, env *command.Env, gw *connect.Gateway) (*C
 	c := &Cluster{gateway: gw, byID: map[objectID][]*Resource{}, byName: map[resourceName]*Resource{}}
 	for _, kind := range gateway.ManagedKinds() {
 		err := c.list(ctx, reader, kind)
+		if kerrors.IsForbidden(err) && kind.IsOptional() && hasNone(ctx, gw, kind) {
+			err = nil // A role from before the kind existed is enough for a gateway without such objects.
+		}
 		if kerrors.IsForbidden(err) && c.OnlyNamespace == "" {
 			c.OnlyNamespace = connect.Namespace(env)
 			err = c.list(ctx, reader, kind)
@@ -104,6 +107,11 @@ func ReadCluster(ctx context.Context, env *command.Env, gw *connect.Gateway) (*C
 		progress.Step()
 	}
 	return c, nil
+}
+
+func hasNone(ctx context.Context, gw *connect.Gateway, kind gateway.Kind) bool {
+	listed, err := gw.Client.ListRouted(ctx, kind)
+	return err == nil && len(listed) == 0 || gateway.LacksKind(err)
 }
 
 func (c *Cluster) list(ctx context.Context, reader client.Reader, kind gateway.Kind) error {

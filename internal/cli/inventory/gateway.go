@@ -49,6 +49,7 @@ type Gateway struct {
 	Templates     []gateway.LLMProviderTemplate
 	Providers     []gateway.LLMProvider
 	Proxies       []gateway.LLMProxy
+	Agents        []gateway.Agent
 	Keys          []Key
 
 	// Failed has an error for each kind whose list may be incomplete, usually for lack of a role.
@@ -61,6 +62,7 @@ func (g *Gateway) artifacts() []artifactList {
 		artifactsIn(&g.MCPs, capacity.OfMCP),
 		artifactsIn(&g.Providers, capacity.OfLLMProvider),
 		artifactsIn(&g.Proxies, capacity.OfLLMProxy),
+		artifactsIn(&g.Agents, capacity.OfAgent),
 	}
 }
 
@@ -162,8 +164,8 @@ func (r *reader) isHopeless(kind gateway.Kind) bool {
 func (r *reader) fail(kind gateway.Kind, err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	// An object that was deleted since its list is no failure.
-	if err != nil && r.Failed[kind] == nil && gateway.ReasonOf(err) != gateway.ReasonMissingDependency {
+	// An object that was deleted since its list is no failure, and nor is a kind that the gateway lacks.
+	if err != nil && r.Failed[kind] == nil && gateway.ReasonOf(err) != gateway.ReasonMissingDependency && !gateway.LacksKind(err) {
 		r.Failed[kind] = err
 	}
 }

@@ -119,7 +119,7 @@ func (e *external) read(ctx context.Context, cr apiKey, l location) (location, e
 	}
 	family, err := e.Gateway.ObserveAPIKeys(ctx, read, l.id.Parent, l.id.Name)
 	if l.family, l.parentMissing = family, gateway.ReasonOf(err) == gateway.ReasonMissingDependency; err != nil && !l.parentMissing {
-		return l, rules.Unavailable(err)
+		return l, e.ReadFailed(err)
 	}
 	l.keys = slices.DeleteFunc(slices.Clone(family), func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(cr, k) })
 	key, own := named(family, l.id.Name), len(l.keys) > 0

@@ -35,6 +35,7 @@ var parentReferences = map[string]rules.Reference[apiKey]{
 	v1alpha1.RestApiKind:     referenceTo(v1alpha1.RestApiGroupVersionKind, func() client.Object { return &v1alpha1.RestApi{} }, func() resource.ManagedList { return &v1alpha1.RestApiList{} }),
 	v1alpha1.LlmProviderKind: referenceTo(v1alpha1.LlmProviderGroupVersionKind, func() client.Object { return &v1alpha1.LlmProvider{} }, func() resource.ManagedList { return &v1alpha1.LlmProviderList{} }),
 	v1alpha1.LlmProxyKind:    referenceTo(v1alpha1.LlmProxyGroupVersionKind, func() client.Object { return &v1alpha1.LlmProxy{} }, func() resource.ManagedList { return &v1alpha1.LlmProxyList{} }),
+	v1alpha1.AgentKind:       referenceTo(v1alpha1.AgentGroupVersionKind, func() client.Object { return &v1alpha1.Agent{} }, func() resource.ManagedList { return &v1alpha1.AgentList{} }),
 }
 
 func referenceTo(gvk schema.GroupVersionKind, one func() client.Object, list func() resource.ManagedList) rules.Reference[apiKey] {
@@ -48,9 +49,17 @@ func referenceTo(gvk schema.GroupVersionKind, one func() client.Object, list fun
 		},
 		Fingerprint: func(o client.Object) string {
 			at, _ := convert.APIKeyParent(o)
-			return fmt.Sprint(o.GetLabels(), o.GetGeneration(), at.ID, at.Endpoint, at.GatewayID, at.CreationStamp)
+			return fmt.Sprint(o.GetLabels(), o.GetGeneration(), at.ID, at.Endpoint, at.GatewayID, at.CreationStamp, unsupported(o))
 		},
 	}
+}
+
+// unsupported returns the message of a parent whose gateway lacks its kind, or "".
+func unsupported(parent client.Object) string {
+	if mg, ok := parent.(resource.Managed); ok && mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonKindUnsupported {
+		return mg.GetCondition(v1alpha1.TypeApplied).Message
+	}
+	return ""
 }
 
 // A resolvedParent is the parent that a spec names.
@@ -85,6 +94,8 @@ func (e *external) resolveParent(ctx context.Context, cr apiKey, recorded gatewa
 		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idRef names %s %q, which the provider does not find in namespace %q; create it, or correct the name or parent.kind", spec.Kind, spec.IDRef.Name, cr.GetNamespace())
 	case mg == nil:
 		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idSelector matches no %s in namespace %q; create a matching %[1]s, or correct the selector or parent.kind", spec.Kind, cr.GetNamespace())
+	case unsupported(mg) != "":
+		p.problem = &rules.Problem{Reason: v1alpha1.ReasonKindUnsupported, Message: unsupported(mg)}
 	case at.ID == "":
 		p.problem = rules.Problemf(reason, "waiting for %s %q to be deployed; see its condition Applied", spec.Kind, mg.GetName())
 	case !e.Target.Matches(at.Endpoint, at.GatewayID):

@@ -161,16 +161,30 @@ func TestDeleteInUseByNewerKind(t *testing.T) {
 	s.Gateway.SetVersion(emulator.Version20260924)
 	s.SettleReady(mg)
 	s.Delete(mg)
+	upstream := fields{"url": `http://example.org/{{ secret "vendor" }}`}
 	for _, user := range []struct {
-		collection emulator.Kind
-		kind       string
-	}{{emulator.Agents, "Agent"}, {emulator.GraphQLAPIs, "GraphQLApi"}} {
-		s.Gateway.SetDocument(user.collection, "planner", fields{"upstream": fields{"url": `http://example.org/{{ secret "vendor" }}`}})
+		collection  emulator.Kind
+		kind        string
+		add, remove func()
+	}{
+		{emulator.Agents, "Agent", func() {
+			s.Gateway.Do(http.MethodPost, "/agents", fields{"kind": "Agent", "metadata": fields{"name": "planner"}, "spec": fields{
+				"displayName": "Planner", "version": "v1.0", "upstream": upstream,
+				"a2a": fields{"protocolVersion": "1.0", "operationConfigs": fields{"transports": []fields{{"protocolBinding": "JSONRPC"}}}},
+			}})
+		}, func() { s.Gateway.Do(http.MethodDelete, "/agents/planner", nil) }},
+		{
+			emulator.GraphQLAPIs, "GraphQLApi",
+			func() { s.Gateway.SetDocument(emulator.GraphQLAPIs, "planner", fields{"upstream": upstream}) },
+			func() { s.Gateway.SetDocument(emulator.GraphQLAPIs, "planner", nil) },
+		},
+	} {
+		user.add()
 		s.WantCondition(s.WantTransientError(mg), xpv2.TypeSynced, corev1.ConditionFalse, user.kind+` "planner"`)
 		if err := s.Gateway.CanRestart(); err != nil {
 			t.Fatal(err)
 		}
-		s.Gateway.SetDocument(user.collection, "planner", nil)
+		user.remove()
 
 		heal := s.Gateway.Inject(emulator.Always(emulator.Match{Kind: user.collection}, emulator.Status(http.StatusInternalServerError, "down")))
 		s.WantTransientError(mg)

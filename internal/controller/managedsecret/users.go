@@ -43,29 +43,44 @@ import (
 // not at the gateway. The gateway's next restart would send the value to the former backend. An LLM
 // proxy is left out, because its backend is the gateway itself.
 func (a *adapter) awaitBackends(ctx context.Context, mg managed, handle string) error {
-	providers, mcps := &v1alpha1.LlmProviderList{}, &v1alpha1.McpList{}
-	for _, l := range []client.ObjectList{providers, mcps} {
+	for _, l := range userLists() {
 		if err := a.Kube.List(ctx, l, client.InNamespace(mg.GetNamespace())); err != nil {
 			return errors.Wrap(err, "cannot list the users of the secret")
 		}
-	}
-	for _, p := range providers.Items {
-		desired, err := convert.LLMProvider(p.Status.AtProvider.ID, p.Spec.ForProvider, "", "")
-		if err == nil && a.mayChange(&p, p.Status.Deployed, p.Status.AtProvider.ArtifactObservation) {
-			err = awaitBackend(ctx, a, handle, &p, desired, func(s gateway.LLMProviderSpec) gateway.Upstream { return s.Upstream.Upstream })
-		}
-		if err != nil {
-			return err
+		for _, user := range l.GetItems() {
+			if err := a.awaitUser(ctx, handle, user); err != nil {
+				return err
+			}
 		}
 	}
-	for _, m := range mcps.Items {
-		desired, err := convert.MCP(m.Status.AtProvider.ID, m.Spec.ForProvider, "")
-		if err == nil && a.mayChange(&m, m.Status.Deployed, m.Status.AtProvider) {
-			err = awaitBackend(ctx, a, handle, &m, desired, func(s gateway.MCPSpec) gateway.Upstream { return s.Upstream.Upstream })
-		}
-		if err != nil {
+	return nil
+}
+
+// userLists returns an empty list of each kind that sends a ManagedSecret upstream.
+func userLists() []resource.ManagedList {
+	return []resource.ManagedList{&v1alpha1.LlmProviderList{}, &v1alpha1.McpList{}, &v1alpha1.AgentList{}}
+}
+
+func (a *adapter) awaitUser(ctx context.Context, handle string, user resource.Managed) error {
+	switch u := user.(type) {
+	case *v1alpha1.LlmProvider:
+		desired, err := convert.LLMProvider(u.Status.AtProvider.ID, u.Spec.ForProvider, "", "")
+		if err != nil || !a.mayChange(u, u.Status.Deployed, u.Status.AtProvider.ArtifactObservation) {
 			return err
 		}
+		return awaitBackend(ctx, a, handle, u, desired, func(s gateway.LLMProviderSpec) gateway.Upstream { return s.Upstream.Upstream })
+	case *v1alpha1.Mcp:
+		desired, err := convert.MCP(u.Status.AtProvider.ID, u.Spec.ForProvider, "")
+		if err != nil || !a.mayChange(u, u.Status.Deployed, u.Status.AtProvider) {
+			return err
+		}
+		return awaitBackend(ctx, a, handle, u, desired, func(s gateway.MCPSpec) gateway.Upstream { return s.Upstream.Upstream })
+	case *v1alpha1.Agent:
+		desired, err := convert.Agent(u.Status.AtProvider.ID, u.Spec.ForProvider, "")
+		if err != nil || !a.mayChange(u, u.Status.Deployed, u.Status.AtProvider) {
+			return err
+		}
+		return awaitBackend(ctx, a, handle, u, desired, func(s gateway.AgentSpec) gateway.Upstream { return s.Upstream.Upstream })
 	}
 	return nil
 }
@@ -106,16 +121,16 @@ func backends(u gateway.Upstream, s gateway.Summary) []string {
 	return urls
 }
 
-// retryWithUsers retries a refused ManagedSecret as soon as an LlmProvider or Mcp of its namespace is
+// retryWithUsers retries a refused ManagedSecret as soon as a possible user in its namespace is
 // applied. The new upstream gets the former value until then.
 func retryWithUsers(k *scheduling.Kind[managed], kube client.Reader) {
-	k.Needs = append(k.Needs, v1alpha1.LlmProviderGroupVersionKind, v1alpha1.McpGroupVersionKind)
+	k.Needs = append(k.Needs, v1alpha1.LlmProviderGroupVersionKind, v1alpha1.McpGroupVersionKind, v1alpha1.AgentGroupVersionKind)
 	watch := k.Watch
 	k.Watch = func(w scheduling.Watches) {
 		if watch != nil {
 			watch(w)
 		}
-		for _, user := range []client.Object{&v1alpha1.LlmProvider{}, &v1alpha1.Mcp{}} {
+		for _, user := range []client.Object{&v1alpha1.LlmProvider{}, &v1alpha1.Mcp{}, &v1alpha1.Agent{}} {
 			w.Add(user, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, user client.Object) []reconcile.Request {
 				return artifact.Requests(ctx, kube, k, func(mg managed) bool {
 					return mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonRefused
@@ -125,7 +140,7 @@ func retryWithUsers(k *scheduling.Kind[managed], kube client.Reader) {
 	}
 	k.InputFingerprint = func(ctx context.Context, mg managed) string {
 		var pending []string
-		for _, l := range []resource.ManagedList{&v1alpha1.LlmProviderList{}, &v1alpha1.McpList{}} {
+		for _, l := range userLists() {
 			_ = kube.List(ctx, l, client.InNamespace(mg.GetNamespace()), client.UnsafeDisableDeepCopy) // A failed read only costs a retry.
 			for _, user := range l.GetItems() {
 				if !isApplied(user) {

@@ -146,7 +146,7 @@ func (a Adapter[M, P, S]) Delete(ctx context.Context, observed *gateway.Artifact
 // Validate refuses an object that the provider config forbids, that the gateway would not take or not
 // serve, or that would take another object's route. It runs before the object's secrets are written.
 func (a Adapter[M, P, S]) Validate(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) error {
-	if a.calls().Kind() != gateway.KindMCP && len(validation.IsDNS1123Subdomain(desired.Name)) > 0 {
+	if kind := a.calls().Kind(); (kind == gateway.KindLLMProvider || kind == gateway.KindLLMProxy) && len(validation.IsDNS1123Subdomain(desired.Name)) > 0 {
 		return rules.Problemf(v1alpha1.ReasonRefused, "the handle %q of an %s must have only lower-case letters, digits, hyphens and dots; change the annotation crossplane.io/external-name", desired.Name, a.Noun)
 	}
 	if fields := a.calls().Unsupported(desired); len(fields) > 0 {

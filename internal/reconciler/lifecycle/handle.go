@@ -189,7 +189,7 @@ func (s handleScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, 
 	case gateway.IsAbsent(err):
 		return o, lagging
 	case err != nil:
-		return o, rules.Unavailable(err)
+		return o, s.ReadFailed(err)
 	}
 	s.memory.lag.End(mg.GetUID())
 	o.object, o.identity = object, s.adapter.Identify(object)

@@ -18,6 +18,7 @@ package rules
 
 import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // GatewayChanged is the problem of a resource whose object is absent from a gateway that
@@ -26,4 +27,13 @@ func GatewayChanged(noun string) *Problem {
 	return Problemf(v1alpha1.ReasonGatewayChanged, "the provider config now leads to another gateway, which does not have this %[1]s. "+
 		"Restore the endpoint, or set the provider config's annotation apiplatform.crossplane.io/accept-gateway to the new endpoint to have the %[1]s created there; "+
 		"the old gateway then keeps its %[1]s, even if this object is deleted", noun)
+}
+
+// ReadFailed is Unavailable, except for a gateway that lacks the kind. Nothing announces an upgrade,
+// so that problem is checked at every poll.
+func (e Env) ReadFailed(err error) error {
+	if !gateway.LacksKind(err) {
+		return Unavailable(err)
+	}
+	return &Problem{Reason: v1alpha1.ReasonKindUnsupported, Message: gateway.AsError(err).Why(), RetryWithin: e.Options.PollInterval}
 }

@@ -1,4 +1,4 @@
-# All ten kinds as the operator has them, in no useful order.
+# Ten kinds as the operator has them, in no useful order.
 apiVersion: gateway.api-platform.wso2.com/v1
 kind: ApiKey
 metadata: {name: till, namespace: shop}

@@ -230,6 +230,7 @@ spec:
                         - RestApi
                         - LlmProvider
                         - LlmProxy
+                        - Agent
                         type: string
                     required:
                     - kind

@@ -1,0 +1,67 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package agent
+
+import (
+	"context"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+type adapter struct{ shared }
+
+var (
+	_ lifecycle.Validator[managed, object, body] = adapter{}
+	_ lifecycle.Replacer[managed, object]        = adapter{}
+	_ lifecycle.Assessor[managed, object, body]  = adapter{}
+	_ lifecycle.Diagnoser[managed, object]       = adapter{}
+	_ lifecycle.RouteWatcher                     = adapter{}
+	_ lifecycle.NameChecker[managed]             = adapter{}
+)
+
+func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
+	set, p := gatewaysecrets.New(a.Env, mg), mg.Spec.ForProvider.DeepCopy()
+	set.Params(p)
+	state, err := convert.Agent(in.Handle, *p, in.Owner)
+	if err != nil {
+		return lifecycle.Desired[body]{}, err
+	}
+	if auth := state.Spec.Upstream.Auth; auth != nil {
+		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
+	}
+	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
+}
+
+func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
+	return a.Gateway.ObserveAgent(ctx, read, handle)
+}
+
+// Assess reports a shared route, and notes an agent that lends its credential to everybody.
+func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
+	if p := a.Overlap(ctx, observed); p != nil {
+		return "", p
+	}
+	if convert.AgentIsOpen(desired.Spec) {
+		return "anybody who reaches the gateway can call the agent with this credential; add a policy such as api-key-auth to spec.forProvider.a2a.operationConfigs.policies", nil
+	}
+	return "", nil
+}

@@ -1,0 +1,175 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// Agent is a proxy for an agent that speaks the Agent2Agent protocol. Gateway 2026.09.24 adds the kind.
+type Agent = Artifact[AgentSpec]
+
+// AgentWrite creates an agent or replaces it.
+type AgentWrite = ArtifactWrite[AgentSpec]
+
+// AgentSpec is everything a gateway accepts in the spec of an agent. Responses resolve $version
+// in its context.
+type AgentSpec struct {
+	Common
+
+	UpstreamDefinitions []UpstreamDefinition `json:"upstreamDefinitions,omitempty"`
+	// Upstream.Auth sends its header for every type but none. The gateway ignores its policy.
+	Upstream AuthenticatedUpstream `json:"upstream"`
+	A2A      A2A                   `json:"a2a"`
+}
+
+// A2A has an agent's settings for the protocol.
+type A2A struct {
+	ProtocolVersion  string              `json:"protocolVersion"`
+	OperationConfigs A2AOperationConfigs `json:"operationConfigs"`
+	AgentCard        *AgentCards         `json:"agentCard,omitempty"`
+}
+
+// A2AOperationConfigs say where the operations are served, and under which policies.
+type A2AOperationConfigs struct {
+	Transports []A2ATransport `json:"transports"`
+	Policies   []Policy       `json:"policies,omitempty"`
+	Operations []A2AOperation `json:"operations,omitempty"`
+}
+
+// An A2ATransport serves the operations in one protocol binding, JSONRPC or HTTP+JSON.
+type A2ATransport struct {
+	ProtocolBinding string `json:"protocolBinding"`
+	PathPrefix      string `json:"pathPrefix,omitempty"`
+}
+
+// An A2AOperation has the settings of one operation.
+type A2AOperation struct {
+	Name       string      `json:"name"`
+	Policies   []Policy    `json:"policies,omitempty"`
+	Resilience *Resilience `json:"resilience,omitempty"`
+}
+
+// AgentCards are the two cards of an agent.
+type AgentCards struct {
+	Public    *PublicAgentCard `json:"public,omitempty"`
+	Protected *AgentCard       `json:"protected,omitempty"`
+}
+
+// An AgentCard describes an agent to its clients.
+type AgentCard struct {
+	Mode        string            `json:"mode,omitempty"`
+	Content     Params            `json:"content,omitempty"`
+	RewriteURLs *bool             `json:"rewriteUrls,omitempty"`
+	Signing     *AgentCardSigning `json:"signing,omitempty"`
+}
+
+// AgentCardSigning says whether the gateway signs a card.
+type AgentCardSigning struct {
+	Enabled bool `json:"enabled"`
+}
+
+// A PublicAgentCard has a route of its own.
+type PublicAgentCard struct {
+	AgentCard
+
+	Path     string   `json:"path,omitempty"`
+	Policies []Policy `json:"policies,omitempty"`
+}
+
+// Summary implements ArtifactSpec.
+func (s AgentSpec) Summary() Summary { return s.summary(s.UpstreamDefinitions) }
+
+// WithVhost implements ArtifactSpec.
+func (s AgentSpec) WithVhost(host string) AgentSpec {
+	s.Vhost = host
+	return s
+}
+
+// WithAuth implements ArtifactSpec.
+func (s AgentSpec) WithAuth(replace func(path string, a *Auth) *Auth) AgentSpec {
+	s.Upstream.Auth = replace("upstream.auth", s.Upstream.Auth)
+	return s
+}
+
+func (AgentSpec) route() artifactRoute { return artifactRoute{KindAgent, "agents", "agents"} }
+
+func (AgentSpec) droppedBy110() []FieldError { return nil }
+
+// An AgentCall is a method and a path below the context, with the policies that its calls pass.
+type AgentCall struct {
+	Method, Path string
+	Policies     []Policy
+}
+
+// a2aOperations are those of A2A 1.0, with their routes in the binding HTTP+JSON.
+var a2aOperations = []struct{ name, method, path string }{
+	{"SendMessage", "POST", "/message:send"},
+	{"SendStreamingMessage", "POST", "/message:stream"},
+	{"GetTask", "GET", "/tasks/{id}"},
+	{"ListTasks", "GET", "/tasks"},
+	{"CancelTask", "POST", "/tasks/{id}:cancel"},
+	{"SubscribeToTask", "POST", "/tasks/{id}:subscribe"},
+	{"CreateTaskPushNotificationConfig", "POST", "/tasks/{id}/pushNotificationConfigs"},
+	{"GetTaskPushNotificationConfig", "GET", "/tasks/{id}/pushNotificationConfigs/{configId}"},
+	{"ListTaskPushNotificationConfigs", "GET", "/tasks/{id}/pushNotificationConfigs"},
+	{"DeleteTaskPushNotificationConfig", "DELETE", "/tasks/{id}/pushNotificationConfigs/{configId}"},
+	{"GetExtendedAgentCard", "GET", "/extendedAgentCard"},
+}
+
+// OperationCalls returns each operation in each transport. Those of JSONRPC share one path.
+func (s AgentSpec) OperationCalls() (calls []AgentCall) {
+	configs := s.A2A.OperationConfigs
+	for _, t := range configs.Transports {
+		for _, o := range a2aOperations {
+			c := AgentCall{Method: "POST", Path: strings.TrimSuffix(t.PathPrefix, "/"), Policies: configs.Policies}
+			if t.ProtocolBinding != "JSONRPC" {
+				c.Method, c.Path = o.method, c.Path+o.path
+			}
+			if i := slices.IndexFunc(configs.Operations, func(own A2AOperation) bool { return own.Name == o.name }); i >= 0 {
+				c.Policies = slices.Concat(c.Policies, configs.Operations[i].Policies)
+			}
+			calls = append(calls, c)
+		}
+	}
+	return calls
+}
+
+// Calls returns the OperationCalls, and the call for the public card.
+func (s AgentSpec) Calls() []AgentCall {
+	card := cmp.Or(cmp.Or(s.A2A.AgentCard, &AgentCards{}).Public, &PublicAgentCard{})
+	return append(s.OperationCalls(), AgentCall{Method: "GET", Path: cmp.Or(card.Path, "/.well-known/agent-card.json"), Policies: card.Policies})
+}
+
+func (s AgentSpec) routes() []Route {
+	calls := s.Calls()
+	paths := make([]LLMRoute, len(calls))
+	for i, c := range calls {
+		paths[i] = LLMRoute{Path: c.Path, Methods: []string{c.Method}}
+		if c.Path == "" && strings.Trim(s.Context, "/") == "" {
+			paths[i].Path = "/"
+		}
+		if slices.ContainsFunc(c.Policies, func(p Policy) bool { return strings.EqualFold(p.Name, "cors") }) {
+			paths[i].Methods = append(paths[i].Methods, "OPTIONS")
+		}
+	}
+	all := routesFor(s.Summary(), paths)
+	slices.SortFunc(all, Route.Compare)
+	return slices.Compact(all)
+}
