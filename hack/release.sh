@@ -126,8 +126,8 @@ build_for_registry() {
     mv "$sbom" "$out/${name%-*}_${VERSION}_linux_${name##*-}.xpkg.spdx.json"
   done
 
-  # A package cannot carry ClusterRoles.
-  cp examples/access/roles.yaml "$out/apiplatform-roles.yaml"
+  # A package cannot carry ClusterRoles or admission policies.
+  { cat examples/access/roles.yaml; echo ---; cat examples/access/policy.yaml; } >"$out/apiplatform-roles.yaml"
 
   cp -R cluster/charts/provider-apiplatform "$tmp/chart"
   edit "s|$upstream/|$public/|" "$tmp/chart/values.yaml" "$tmp/chart/README.md"

@@ -20,6 +20,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -35,7 +36,7 @@ import (
 type selfService struct {
 	*scenario
 
-	// teams are the roles, the namespaces and the bindings.
+	// teams are the roles, the admission policy, the namespaces and the bindings.
 	teams   []*unstructured.Unstructured
 	product *unstructured.Unstructured
 }
@@ -58,7 +59,9 @@ func newSelfService(box *sandbox.Sandbox) (*selfService, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.teams = slices.DeleteFunc(access, func(o *unstructured.Unstructured) bool { return o.GetKind() != "ClusterRole" })
+	s.teams = slices.DeleteFunc(access, func(o *unstructured.Unstructured) bool {
+		return o.GetKind() != "ClusterRole" && !strings.HasPrefix(o.GetKind(), "ValidatingAdmissionPolicy")
+	})
 	teams, err := readObjects(examples.Files, "access/teams")
 	if err != nil {
 		return nil, err
@@ -94,7 +97,7 @@ func composedNames(product *unstructured.Unstructured, field string) []string {
 func (s *selfService) steps() []step {
 	return []step{
 		{
-			name: "Create the roles and the namespaces platform, shop and mobile: examples/access/roles.yaml, examples/access/teams/1-namespaces.yaml",
+			name: "Create the roles, their admission policy and the namespaces platform, shop and mobile: examples/access/roles.yaml, examples/access/policy.yaml, examples/access/teams/1-namespaces.yaml",
 			do:   func(ctx context.Context) error { return s.applyAll(ctx, s.teams...) },
 		},
 		{

@@ -1,4 +1,4 @@
-# For teams that share a namespace; roles.yaml is for teams with their own.
+# For teams that share a namespace; roles.yaml is for teams with their own. Both need policy.yaml.
 # Permissions for the team that owns the APIAccess web-shop, as a composite resource or a
 # claim. The team can list products, request access, edit its own APIAccess and read its
 # Secret. Create one Role per APIAccess, and replace web-shop with its name.

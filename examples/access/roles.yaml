@@ -1,6 +1,6 @@
-# The roles for self-service. Apply this file once per cluster: a Crossplane package cannot
-# carry ClusterRoles. Do not give teams Crossplane's own crossplane-edit instead, which can
-# also write products, managed resources and status. See docs/self-service.md.
+# The roles for self-service. Apply this file and policy.yaml once per cluster: a Crossplane
+# package can carry neither. Do not give teams Crossplane's own crossplane-edit instead, which
+# can also write products, managed resources and status. See docs/self-service.md.
 #
 # With Kubernetes' edit or admin in its namespace, a team can request access, change the
 # plan, rotate the token, suspend and delete. Those two roles also read the Secrets.

@@ -150,7 +150,7 @@ func TestGettingStarted(t *testing.T) {
 	}
 	w := &world{t: t, core: box.Crossplane, kube: kube, gw: box.Emulator, kubeconfig: box.ControlPlane.Kubeconfig()}
 	product := w.example("access/teams/2-product.yaml")
-	w.apply(slices.Concat(w.example("access/roles.yaml"), w.example("access/teams/1-namespaces.yaml"), w.example("quickstart/1-gateway.yaml"), product)...)
+	w.apply(slices.Concat(w.example("access/roles.yaml"), w.example("access/policy.yaml"), w.example("access/teams/1-namespaces.yaml"), w.example("quickstart/1-gateway.yaml"), product)...)
 	w.has(ready, product...)
 	w.play("docs/getting-started.md")
 	w.has(ready, w.example("access/teams/4-claim.yaml")...)

@@ -17,128 +17,233 @@ limitations under the License.
 package crossplane
 
 import (
+	"cmp"
+	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/tools/cache"
+	watchtools "k8s.io/client-go/tools/watch"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
 )
 
-// TestManyAccesses measures ACCESSES accesses to one product, in 20 namespaces, for docs/performance.md.
-// Run it alone: it leaves its objects in the shared cluster.
+// TestManyAccesses measures accesses that are applied at once to one product, for docs/performance.md.
+//
+//	ACCESSES  the runs, each as accesses x clients: 200x1,200x16,1000x16
+//	IDLE      how long nothing may be written (default: 5m)
+//	PROFILES  a folder for Crossplane's CPU profiles (default: none are taken)
+//
+// Run it alone: it stops the shared cluster, whose CPU time would count.
 func TestManyAccesses(t *testing.T) {
-	const namespaces, batch, rest = 20, 10, time.Minute
-	n, err := strconv.Atoi(os.Getenv("ACCESSES"))
-	if err != nil || n < 4 {
+	if os.Getenv("ACCESSES") == "" {
 		t.Skip("ACCESSES gives no number of accesses")
 	}
-	w := in(t)
-	w.pushed()
-	w.apply(w.activation("*"))
-	if err := w.core.PushAll(t.Context(), filepath.Join(shared.pages.reader.Dir, "_output", "xpkg"), "v0.2.0"); err != nil {
-		t.Fatal(err)
-	}
-	if err := w.core.Install(t.Context(), crossplane.Configuration("v0.2.0")); err != nil {
-		t.Fatal(err)
-	}
-
-	product := w.example("access/teams/2-product.yaml")[0]
-	w.apply(slices.Concat(w.example("access/roles.yaml"), w.example("access/teams/1-namespaces.yaml"), w.example("quickstart/1-gateway.yaml"))...)
-	w.apply(product)
-	for i := range namespaces {
-		w.apply(w.object(fmt.Sprintf("apiVersion: v1\nkind: Namespace\nmetadata: {name: team-%d, labels: {api-consumer: 'true'}}", i)))
-	}
-	const approval = `{"spec":{"approvals":[{"namespace":"team-0","name":"app-0","plan":"gold"}]}}`
-	w.edit(product, approval)
-	w.has(ready, product)
-	asks := make([]*unstructured.Unstructured, n)
-	for i := range asks {
-		asks[i] = w.variant(w.example("access/teams/3-access.yaml")[0], fmt.Sprintf("app-%d", i), "plan: bronze")
-		asks[i].SetNamespace(fmt.Sprintf("team-%d", i%namespaces))
-	}
-	asks[0].Object["spec"].(map[string]any)["plan"] = "gold"
-
-	// measure logs a step's duration, and the core's CPU time until it has calmed down.
-	measure := func(what string, do func()) {
-		started, before := time.Now(), w.coreCPU()
-		do()
-		took := time.Since(started)
-		w.calm()
-		load, _ := os.ReadFile("/proc/loadavg")
-		t.Logf("%s: %.1f s, %.2f s of the core's CPU; load %s", what, took.Seconds(), (w.coreCPU() - before).Seconds(), load)
-	}
-	measure("first access Ready", func() {
-		w.apply(asks[0])
-		w.has(ready, asks[0])
-	})
-	// A burst would saturate a small API server, and Crossplane then reconciles each access in a loop.
-	for _, upTo := range [][2]int{{1, n / 4}, {n / 4, n}} {
-		measure(fmt.Sprintf("accesses %d to %d Ready", upTo[0]+1, upTo[1]), func() {
-			for some := range slices.Chunk(asks[upTo[0]:upTo[1]], batch) {
-				w.apply(some...)
-				w.has(ready, some...)
-			}
-		})
-		before := w.coreCPU()
-		time.Sleep(rest)
-		t.Logf("%d at rest: %.1f%% of a core", upTo[1], 100*(w.coreCPU()-before).Seconds()/rest.Seconds())
-	}
-	measure("withdrawal at the gateway", func() {
-		w.edit(product, `{"spec":{"approvals":null}}`)
-		w.granted(asks[0], "gold", "INACTIVE")
-	})
-	measure("approval at the gateway", func() {
-		w.edit(product, approval)
-		w.granted(asks[0], "gold", "ACTIVE")
-	})
-	measure("more wait for approval than the status lists", func() {
-		for _, ask := range asks[1:min(n, 25)] {
-			w.edit(ask, `{"spec":{"plan":"gold"}}`)
-		}
-		w.eventually("the product counts them", func() error {
-			if got, _, _ := unstructured.NestedInt64(w.get(product).Object, "status", "waitingCount"); got != int64(min(n-1, 20)) {
-				return fmt.Errorf("it counts %d", got)
-			}
-			return nil
-		})
-	})
-	status, err := json.Marshal(w.get(product).Object["status"])
-	if t.Logf("the product's status: %d bytes", len(status)); err != nil || len(status) > 8<<10 {
-		t.Errorf("the status is not bounded: %v", err)
-	}
-}
-
-// coreCPU is the CPU time that Crossplane's core has used.
-func (w *world) coreCPU() time.Duration {
-	w.t.Helper()
-	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", w.core.PID()))
+	idle, err := time.ParseDuration(cmp.Or(os.Getenv("IDLE"), "5m"))
 	if err != nil {
-		w.t.Fatal(err)
+		t.Fatalf("IDLE: %v", err)
 	}
-	// User and system time are the 14th and 15th field, in hundredths of a second.
-	var user, system time.Duration
-	if _, err := fmt.Sscan(strings.Join(strings.Fields(string(stat))[13:15], " "), &user, &system); err != nil {
-		w.t.Fatal(err)
+	in(t).pushed()
+	shared.core.Stop()
+	shared.plane.Stop()
+	for run := range strings.SplitSeq(os.Getenv("ACCESSES"), ",") {
+		accesses, clients, _ := strings.Cut(run, "x")
+		n, badAccesses := strconv.Atoi(accesses)
+		c, badClients := strconv.Atoi(cmp.Or(clients, "1"))
+		if badAccesses != nil || badClients != nil || n < 2*approved || c < 1 {
+			t.Fatalf("ACCESSES has %q: write at least %d accesses and their clients, as in 200x16", run, 2*approved)
+		}
+		t.Run(run, func(t *testing.T) { manyAccesses(startAsInProduction(t), n, c, idle) })
 	}
-	return (user + system) * 10 * time.Millisecond
 }
 
-// calm waits, for 20 seconds at most, until the core uses less than 5% of a core for two seconds.
-func (w *world) calm() {
-	w.t.Helper()
-	for range 10 {
-		before := w.coreCPU()
-		time.Sleep(2 * time.Second)
-		if w.coreCPU()-before < 100*time.Millisecond {
-			return
+// approved is how many of the accesses have a plan that needs approval. Crossplane reconciles a
+// product's accesses in random order, so the last of ten is close to the worst case.
+const approved = 10
+
+// startAsInProduction starts a cluster in which Crossplane and the provider have their default flags.
+func startAsInProduction(t *testing.T) *measurement {
+	ctx, dir := t.Context(), t.TempDir()
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
 		}
 	}
+	crds, err := crossplane.CRDs(ctx)
+	must(err)
+	plane, err := controlplane.Start(ctx, controlplane.Options{Dir: filepath.Join(dir, "control-plane"), CRDs: []string{crds}})
+	must(err)
+	t.Cleanup(plane.Stop)
+	w := &world{t: t, kubeconfig: plane.Kubeconfig()}
+	w.core, err = crossplane.Start(ctx, crossplane.Options{ControlPlane: plane, Dir: filepath.Join(dir, "crossplane"), LogDir: os.Getenv("LOG_DIR"), Quiet: true})
+	must(err)
+	t.Cleanup(w.core.Stop)
+	w.gw, err = emulator.Start(ctx, emulator.Options{Generation: emulator.InPlace, Users: []emulator.User{{Name: "admin", Password: "admin", Roles: []emulator.Role{emulator.RoleAdmin}}}})
+	must(err)
+	t.Cleanup(w.gw.Close)
+	kube, err := client.NewWithWatch(plane.RESTConfig(), client.Options{Scheme: newScheme()})
+	must(err)
+	w.kube = kube
+	must(w.core.PushAll(ctx, filepath.Join(shared.pages.reader.Dir, "_output", "xpkg"), "v0.2.0"))
+	must(w.core.Install(ctx, crossplane.Configuration("v0.2.0")))
+	return &measurement{world: w, plane: plane, watcher: kube}
+}
+
+func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
+	const namespaces = 20
+	product := m.example("access/teams/2-product.yaml")[0]
+	m.apply(slices.Concat(m.example("access/roles.yaml"), m.example("access/policy.yaml"), m.example("access/teams/1-namespaces.yaml"), m.example("quickstart/1-gateway.yaml"))...)
+	for i := range namespaces {
+		m.apply(m.object(fmt.Sprintf("apiVersion: v1\nkind: Namespace\nmetadata: {name: team-%d, labels: {api-consumer: 'true'}}", i)))
+	}
+	asks, entries := make([]*unstructured.Unstructured, n), make([]string, approved)
+	example := m.example("access/teams/3-access.yaml")[0]
+	for i := range asks {
+		asks[i] = m.variant(example, fmt.Sprintf("app-%d", i), "plan: bronze")
+		asks[i].SetNamespace(fmt.Sprintf("team-%d", i%namespaces))
+		if i < approved {
+			asks[i].Object["spec"].(map[string]any)["plan"] = "gold"
+			entries[i] = fmt.Sprintf(`{"namespace":%q,"name":%q,"plan":"gold"}`, asks[i].GetNamespace(), asks[i].GetName())
+		}
+	}
+	approvals := `{"spec":{"approvals":[` + strings.Join(entries, ",") + `]}}`
+	m.apply(product)
+	m.edit(product, approvals)
+	m.has(ready, product)
+	m.calm()
+
+	m.measure("ready", func() { m.applyUntilReady(asks, clients) })
+	if used := m.measure("idle", func() { time.Sleep(idle) }); len(used.writes) > 0 {
+		m.t.Errorf("idle accesses are written: %s", used.writes)
+	}
+
+	var tokens []string
+	for _, ask := range asks[:approved] {
+		tokens = append(tokens, string(m.granted(ask, "gold", "ACTIVE")["token"]))
+	}
+	others := m.versionsOfOthers(asks[:approved])
+	for _, step := range []struct {
+		name, patch string
+		open        bool
+	}{{"withdrawal", `{"spec":{"approvals":null}}`, false}, {"approval", approvals, true}} {
+		m.measure(step.name, func() {
+			m.edit(product, step.patch)
+			m.eventually("the router follows the "+step.name, func() error {
+				if slices.ContainsFunc(tokens, func(token string) bool { return m.gw.LetThrough("music.v1", token) != step.open }) {
+					return errors.New("not for every token")
+				}
+				return nil
+			})
+		})
+	}
+	var rewritten []string
+	for name, version := range m.versionsOfOthers(asks[:approved]) {
+		if others[name] != version {
+			rewritten = append(rewritten, name)
+		}
+	}
+	if m.t.Logf("objects of the other accesses: %d of %d rewritten", len(rewritten), len(others)); len(rewritten) > 0 {
+		m.t.Errorf("an approval rewrites other accesses, such as %s", rewritten[0])
+	}
+
+	for _, ask := range asks[approved:min(n, approved+25)] {
+		m.edit(ask, `{"spec":{"plan":"gold"}}`)
+	}
+	m.eventually("the product counts the requests that wait", func() error {
+		if got, _, _ := unstructured.NestedInt64(m.get(product).Object, "status", "waitingCount"); got < int64(min(n-approved, 20)) {
+			return fmt.Errorf("it counts %d", got)
+		}
+		return nil
+	})
+	status, err := json.Marshal(m.get(product).Object["status"])
+	if m.t.Logf("the product's status: %d bytes", len(status)); err != nil || len(status) > 8<<10 {
+		m.t.Errorf("the status is not bounded: %v", err)
+	}
+}
+
+// applyUntilReady applies accesses from several clients at once, and waits until all are Ready. It
+// watches them, because polling would load the API server.
+func (m *measurement) applyUntilReady(asks []*unstructured.Unstructured, clients int) {
+	ctx, cancel := context.WithTimeout(m.t.Context(), patience+time.Duration(len(asks))*2*time.Second)
+	defer cancel()
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(asks[0].GroupVersionKind())
+	if err := m.kube.List(ctx, list); err != nil {
+		m.t.Fatal(err)
+	}
+	var applying sync.WaitGroup
+	defer applying.Wait()
+	for first := range clients {
+		applying.Go(func() {
+			for i := first; i < len(asks); i += clients {
+				if err := m.kube.Create(ctx, asks[i].DeepCopy()); err != nil {
+					m.t.Errorf("cannot create %s: %v", asks[i].GetName(), err)
+					cancel()
+					return
+				}
+			}
+		})
+	}
+	isReady := map[string]bool{}
+	_, err := watchtools.Until(ctx, list.GetResourceVersion(), &cache.ListWatch{
+		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
+			return m.watcher.Watch(ctx, list, &client.ListOptions{Raw: &o})
+		},
+	}, func(e watch.Event) (bool, error) {
+		ask := e.Object.(*unstructured.Unstructured)
+		conditions, err := conditionsOf(ask)
+		if conditions.GetCondition(ready).Status == corev1.ConditionTrue {
+			isReady[ask.GetName()] = true
+		} else if isReady[ask.GetName()] {
+			m.t.Errorf("%s was Ready, and says %s", ask.GetName(), said(conditions))
+			delete(isReady, ask.GetName())
+		}
+		return len(isReady) == len(asks), err
+	})
+	if err != nil {
+		m.t.Fatalf("%d of %d accesses are Ready: %v", len(isReady), len(asks), err)
+	}
+}
+
+// versionsOfOthers returns the resourceVersions of the teams' accesses, Subscriptions, Usages and
+// Secrets, except those of these accesses.
+func (m *measurement) versionsOfOthers(except []*unstructured.Unstructured) map[string]string {
+	versions := map[string]string{}
+	for _, kind := range []schema.GroupVersionKind{
+		except[0].GroupVersionKind(),
+		{Group: "gateway.apiplatform.crossplane.io", Version: "v1alpha1", Kind: "Subscription"},
+		{Group: "protection.crossplane.io", Version: "v1beta1", Kind: "Usage"},
+		{Version: "v1", Kind: "Secret"},
+	} {
+		list := &metav1.PartialObjectMetadataList{}
+		list.SetGroupVersionKind(kind)
+		if err := m.kube.List(m.t.Context(), list); err != nil {
+			m.t.Fatal(err)
+		}
+		for _, o := range list.Items {
+			access := cmp.Or(o.Labels["crossplane.io/composite"], o.Name)
+			if strings.HasPrefix(o.Namespace, "team-") && !slices.ContainsFunc(except, func(ask *unstructured.Unstructured) bool { return ask.GetName() == access }) {
+				versions[kind.Kind+" "+o.Namespace+"/"+o.Name] = o.ResourceVersion
+			}
+		}
+	}
+	return versions
 }

@@ -31,6 +31,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/version"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -41,8 +42,19 @@ import (
 // admin:admin. Run it with -run 'TestSelfService$/(Install|Teams)', as other steps need the emulator.
 const realGateway = "TEAMS_GATEWAY_URL"
 
-// promptly is how soon an approval or a withdrawal must reach the gateway.
-const promptly = 15 * time.Second
+// promptly returns how soon an approval or a withdrawal must reach the gateway. Before 2.4,
+// Crossplane does not watch an access's product, and polls it every 54 to 66 seconds.
+func (w *world) promptly() time.Duration {
+	w.t.Helper()
+	core, err := w.core.Version(w.t.Context())
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	if version.MustParseGeneric(core).LessThan(version.MajorMinor(2, 4)) {
+		return 80 * time.Second
+	}
+	return 15 * time.Second
+}
 
 // management returns a client of the gateway that the teams' story uses.
 func (w *world) management() *gateway.Client {
@@ -109,7 +121,8 @@ func (w *world) variant(ask *unstructured.Unstructured, name, spec string) *unst
 	return o
 }
 
-// teamsInTheirNamespaces plays the manual's story, in which each team has only the shipped roles.
+// teamsInTheirNamespaces plays the manual's story, in which each team has only the shipped roles
+// and is bound by the shipped policy.
 func teamsInTheirNamespaces(w *world) {
 	product := w.example("access/teams/2-product.yaml")[0]
 	jukebox, player := w.example("access/teams/3-access.yaml")[0], w.example("access/teams/4-claim.yaml")[0]
@@ -120,6 +133,7 @@ func teamsInTheirNamespaces(w *world) {
 	if url := os.Getenv(realGateway); url != "" {
 		w.edit(config, fmt.Sprintf(`{"spec":{"endpoint":%q}}`, url))
 	}
+	promptly := w.promptly()
 	var token string
 	keepsToken := func(w *world, secret map[string][]byte) {
 		w.t.Helper()
@@ -148,6 +162,7 @@ func teamsInTheirNamespaces(w *world) {
 		if err := w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(player), &corev1.Secret{}); !kerrors.IsNotFound(err) {
 			w.t.Errorf("want no Secret before the approval, got: %v", err)
 		}
+		w.policyKeepsConfigMaps("mobile")
 		w.play("docs/self-service.md#approve-a-request")
 		w.within(promptly, "from the approval to the gateway", func() { mobile.granted(player, "gold", "ACTIVE") })
 		mobile.has(ready, player)
@@ -167,6 +182,14 @@ func teamsInTheirNamespaces(w *world) {
 				w.t.Errorf("a team may %s: %v", what, err)
 			}
 		}
+	})
+
+	w.then("CannotStall", func(w *world) {
+		w.policyAdmits(jukebox)
+		w.policyAdmits(player)
+		w.pausedCanBeLeft(w.variant(jukebox, "paused", ""))
+		w.pausedCanBeLeft(w.variant(player, "paused", "plan: bronze"))
+		w.heldSecretKeepsNoToken(w.variant(jukebox, "held", ""))
 	})
 
 	approve := func(w *world, names ...string) {
@@ -297,7 +320,24 @@ func teamsInTheirNamespaces(w *world) {
 		w.play("docs/self-service.md#change-a-product")
 	})
 
+	w.then("LaggingWatch", func(w *world) {
+		manifest, err := product.MarshalJSON()
+		if err != nil {
+			w.t.Fatal(err)
+		}
+		second := w.object(strings.NewReplacer("music", "radio", "Music", "Radio").Replace(string(manifest)))
+		asks := []*unstructured.Unstructured{second, w.variant(jukebox, "lagging", ""), w.variant(player, "lagging", "plan: bronze")}
+		w.withLaggingWatches(func() {
+			w.apply(asks...)
+			w.settle(asks...)
+		})
+		w.eventually("the second product is deleted", func() error { return w.kube.Delete(w.t.Context(), second.DeepCopy()) })
+	})
+
 	w.then("DeleteNamespaces", func(w *world) {
+		unready := w.variant(jukebox, "unready", "plan: platinum")
+		w.as("shop").apply(unready)
+		w.says(unready, ready, "PlanUnknown")
 		w.delete(namespace("shop"), namespace("mobile"))
 		gw := w.management()
 		w.eventually("their subscriptions are deleted", func() error {
@@ -327,5 +367,7 @@ func teamsAreGone(w *world) {
 		}
 		return err
 	})
+	// The policy has not kept the teams' namespaces, of which shop had an unready access.
+	w.gone(setup[1], setup[2])
 	w.delete(setup...)
 }

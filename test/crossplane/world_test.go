@@ -221,10 +221,14 @@ func (w *world) conditions(o *unstructured.Unstructured) (*xpv2.ConditionedStatu
 	if err := w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(o), got); err != nil {
 		return nil, err
 	}
+	return conditionsOf(got)
+}
+
+func conditionsOf(o *unstructured.Unstructured) (*xpv2.ConditionedStatus, error) {
 	var of struct {
 		Status xpv2.ConditionedStatus `json:"status"`
 	}
-	return &of.Status, runtime.DefaultUnstructuredConverter.FromUnstructured(got.Object, &of)
+	return &of.Status, runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &of)
 }
 
 func said(s *xpv2.ConditionedStatus) string {

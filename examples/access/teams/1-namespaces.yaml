@@ -1,5 +1,5 @@
 # A platform team's namespace and two teams' namespaces. Each team has Kubernetes' edit in
-# its own namespace, and may browse all products. Needs ../roles.yaml.
+# its own namespace, and may browse all products. Needs ../roles.yaml and ../policy.yaml.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -22,12 +22,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/rest"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
 )
@@ -101,34 +103,50 @@ func (c *Crossplane) initialize(ctx context.Context, webhooks int) error {
 	return errors.Wrapf(err, "cannot initialize: %s", lastLines(out))
 }
 
+// corePorts are the ports that core listens on.
+type corePorts struct{ webhooks, metrics, health, profile int }
+
+func localAddress(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
+
 // startCore starts core and its RBAC manager, each as the service account that the
 // chart has for it.
-func (c *Crossplane) startCore(ctx context.Context, webhooks int) error {
+func (c *Crossplane) startCore(ctx context.Context) error {
 	for _, name := range []string{secretTLSServer, secretTLSClient} {
 		if err := c.writeSecret(ctx, Namespace, name, c.path(name)); err != nil {
 			return err
 		}
 	}
-	metrics, err := controlplane.FreePort(ctx)
-	if err != nil {
+	if _, err := c.startProcess(ctx, c.plane.RESTConfig(), serviceAccountRBAC, "rbac-manager", nil, "rbac", "start"); err != nil {
 		return err
 	}
-	health, err := controlplane.FreePort(ctx)
-	if err != nil {
-		return err
-	}
-	core, err := c.startProcess(ctx, serviceAccountCore, "crossplane", []string{
+	return c.startManager(ctx, c.plane.RESTConfig())
+}
+
+// RestartCore ends core and starts it against this address and CA of the API server, which may be
+// those of a proxy. Core's log starts anew.
+func (c *Crossplane) RestartCore(ctx context.Context, server *rest.Config) error {
+	ctx, cancel := context.WithTimeout(ctx, startTimeout)
+	defer cancel()
+	c.running = slices.DeleteFunc(c.running, func(p *process.Process) bool { return p == c.manager })
+	c.manager.Stop(0)
+	return errors.Wrap(c.startManager(ctx, server), "cannot restart Crossplane")
+}
+
+// startManager starts the process that runs core's controllers, and waits until it is ready.
+func (c *Crossplane) startManager(ctx context.Context, server *rest.Config) (err error) {
+	c.manager, err = c.startProcess(ctx, server, serviceAccountCore, "crossplane", []string{
 		"HTTPS_PROXY=" + c.services.url,
 		"NO_PROXY=127.0.0.1,localhost",
 		"POD_NAMESPACE=" + Namespace,
 		"POD_SERVICE_ACCOUNT=" + serviceAccountCore,
 	},
-		"core", "start", "--debug",
+		"core", "start",
 		"--package-runtime=Deployment",
 		"--cache-dir="+c.path("packages"),
-		"--webhook-port="+strconv.Itoa(webhooks),
-		"--metrics-port="+strconv.Itoa(metrics),
-		"--health-probe-port="+strconv.Itoa(health),
+		"--webhook-port="+strconv.Itoa(c.ports.webhooks),
+		"--metrics-port="+strconv.Itoa(c.ports.metrics),
+		"--health-probe-port="+strconv.Itoa(c.ports.health),
+		"--profile="+localAddress(c.ports.profile),
 		"--tls-server-secret-name="+secretTLSServer,
 		"--tls-server-certs-dir="+c.path(secretTLSServer),
 		"--tls-client-secret-name="+secretTLSClient,
@@ -137,22 +155,33 @@ func (c *Crossplane) startCore(ctx context.Context, webhooks int) error {
 	if err != nil {
 		return err
 	}
-	c.pid = core.PID()
-	if _, err := c.startProcess(ctx, serviceAccountRBAC, "rbac-manager", nil, "rbac", "start", "--debug"); err != nil {
-		return err
-	}
-	url := "http://" + net.JoinHostPort("127.0.0.1", strconv.Itoa(health)) + "/readyz"
-	return wait(ctx, core, func(ctx context.Context) error { return probe(ctx, url) })
+	return wait(ctx, c.manager, func(ctx context.Context) error { return probe(ctx, "http://"+localAddress(c.ports.health)+"/readyz") })
 }
 
-// PID returns the process ID of core.
-func (c *Crossplane) PID() int { return c.pid }
+// MetricsURL returns the URL of core's Prometheus metrics.
+func (c *Crossplane) MetricsURL() string {
+	return "http://" + localAddress(c.ports.metrics) + "/metrics"
+}
+
+// ProfileURL returns the URL of core's CPU profile, in the format of net/http/pprof.
+func (c *Crossplane) ProfileURL() string {
+	return "http://" + localAddress(c.ports.profile) + "/debug/pprof/profile"
+}
+
+// Version returns core's version, such as v2.4.0.
+func (c *Crossplane) Version(ctx context.Context) (string, error) {
+	out, err := c.run(ctx, c.core, "--version")
+	return strings.TrimSpace(string(out)), err
+}
 
 // startProcess runs the core binary as a service account.
-func (c *Crossplane) startProcess(ctx context.Context, serviceAccount, name string, env []string, args ...string) (*process.Process, error) {
-	kubeconfig, err := c.kubeconfig(ctx, Namespace, serviceAccount)
+func (c *Crossplane) startProcess(ctx context.Context, server *rest.Config, serviceAccount, name string, env []string, args ...string) (*process.Process, error) {
+	kubeconfig, err := c.kubeconfigFor(ctx, server, Namespace, serviceAccount)
 	if err != nil {
 		return nil, err
+	}
+	if !c.quiet {
+		args = append(args, "--debug")
 	}
 	return c.startTool(ctx, name, c.core, append(env, "KUBECONFIG="+kubeconfig), args...)
 }

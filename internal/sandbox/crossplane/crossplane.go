@@ -35,6 +35,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -107,6 +108,8 @@ type Options struct {
 	// The kubelet adds them: an ImageConfig would overrule the DeploymentRuntimeConfig that a
 	// user names in the Provider. Default: none.
 	ProviderArgs []string
+	// Quiet turns off core's debug log, which costs CPU time.
+	Quiet bool
 	// Log receives progress lines. Default: discarded.
 	Log io.Writer
 }
@@ -117,6 +120,7 @@ type Crossplane struct {
 	dir   string
 	logs  string
 	log   io.Writer
+	quiet bool
 	core  string
 	crane string
 	xpkg  string
@@ -127,7 +131,8 @@ type Crossplane struct {
 	services *services
 	kubelet  *kubelet
 	running  []*process.Process
-	pid      int
+	manager  *process.Process
+	ports    corePorts
 	once     sync.Once
 }
 
@@ -135,7 +140,7 @@ type Crossplane struct {
 // Stop. On failure nothing is left running, and the error has the last lines of the
 // process that failed.
 func Start(ctx context.Context, o Options) (*Crossplane, error) {
-	c := &Crossplane{plane: o.ControlPlane, dir: o.Dir, logs: o.LogDir, log: o.Log}
+	c := &Crossplane{plane: o.ControlPlane, dir: o.Dir, logs: o.LogDir, log: o.Log, quiet: o.Quiet}
 	if c.log == nil {
 		c.log = io.Discard
 	}
@@ -177,14 +182,15 @@ func (c *Crossplane) start(ctx context.Context, helm string, args []string) erro
 	if c.registry, err = c.startRegistry(ctx); err != nil {
 		return err
 	}
-	webhooks, err := controlplane.FreePort(ctx)
-	if err != nil {
+	for _, port := range []*int{&c.ports.webhooks, &c.ports.metrics, &c.ports.health, &c.ports.profile} {
+		if *port, err = controlplane.FreePort(ctx); err != nil {
+			return err
+		}
+	}
+	if err := c.installChart(ctx, helm, c.ports.webhooks); err != nil {
 		return err
 	}
-	if err := c.installChart(ctx, helm, webhooks); err != nil {
-		return err
-	}
-	if err := c.initialize(ctx, webhooks); err != nil {
+	if err := c.initialize(ctx, c.ports.webhooks); err != nil {
 		return err
 	}
 	c.kubelet = &kubelet{c: c, providerArgs: args}
@@ -194,7 +200,7 @@ func (c *Crossplane) start(ctx context.Context, helm string, args []string) erro
 	if err := c.configure(ctx); err != nil {
 		return err
 	}
-	if err := c.startCore(ctx, webhooks); err != nil {
+	if err := c.startCore(ctx); err != nil {
 		return err
 	}
 	c.kubelet.start(ctx)
@@ -218,15 +224,19 @@ func (c *Crossplane) apply(ctx context.Context, objects ...*unstructured.Unstruc
 // kubeconfig requests a service account token, as a kubelet does, and returns the path of a
 // kubeconfig that uses it.
 func (c *Crossplane) kubeconfig(ctx context.Context, namespace, serviceAccount string) (string, error) {
+	return c.kubeconfigFor(ctx, c.plane.RESTConfig(), namespace, serviceAccount)
+}
+
+// kubeconfigFor is kubeconfig with the address and the CA of this API server.
+func (c *Crossplane) kubeconfigFor(ctx context.Context, server *rest.Config, namespace, serviceAccount string) (string, error) {
 	life := int64(tokenLife)
 	token, err := c.clients.CoreV1().ServiceAccounts(namespace).CreateToken(ctx, serviceAccount,
 		&authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: &life}}, metav1.CreateOptions{})
 	if err != nil {
 		return "", errors.Wrapf(err, "cannot get a token for the service account %s", serviceAccount)
 	}
-	admin := c.plane.RESTConfig()
 	cfg := clientcmdapi.NewConfig()
-	cfg.Clusters[serviceAccount] = &clientcmdapi.Cluster{Server: admin.Host, CertificateAuthorityData: admin.CAData}
+	cfg.Clusters[serviceAccount] = &clientcmdapi.Cluster{Server: server.Host, CertificateAuthorityData: server.CAData}
 	cfg.AuthInfos[serviceAccount] = &clientcmdapi.AuthInfo{Token: token.Status.Token}
 	cfg.Contexts[serviceAccount] = &clientcmdapi.Context{Cluster: serviceAccount, AuthInfo: serviceAccount, Namespace: namespace}
 	cfg.CurrentContext = serviceAccount

@@ -1,0 +1,191 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package crossplane
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// judged fails unless the admission policy has refused a request with this message, or admitted
+// it if that is empty.
+func (w *world) judged(what string, err error, message string) {
+	w.t.Helper()
+	switch {
+	case message == "" && err != nil:
+		w.t.Errorf("%s: want it admitted, got: %v", what, err)
+	case message != "" && (!kerrors.IsForbidden(err) || !strings.Contains(err.Error(), message)):
+		w.t.Errorf("%s: want it refused with %q, got: %v", what, message, err)
+	}
+}
+
+// policyAdmits tries, in dry runs, what a team and the platform team may do to an access or a claim.
+func (w *world) policyAdmits(ask *unstructured.Unstructured) {
+	team, ctx := w.as(ask.GetNamespace()), w.t.Context()
+	field, composition, references := `{"spec":{"crossplane":{%s}}}`, "apiaccesses.access", `"resourceRefs":[{"apiVersion":"v1","kind":"ConfigMap","name":"other"}]`
+	// Each of these would delete the composite resource in the foreground.
+	foreground, indirectly := "in the foreground", `{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap","name":"owner","uid":"1"}]}}`
+	if strings.HasPrefix(ask.GetAPIVersion(), "legacy.") {
+		foreground, indirectly = "", `{"spec":{"compositeDeletePolicy":"Foreground"}}`
+		field, composition, references = `{"spec":{%s}}`, "xapiaccesses.legacy", `"resourceRef":{"apiVersion":"legacy.apiplatform.crossplane.io/v1alpha1","kind":"XAPIAccess","name":"other"}`
+	}
+	annotation := func(key, value string) string { return fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, key, value) }
+	const rotate = "gateway.apiplatform.crossplane.io/rotate-token"
+
+	for patch, message := range map[string]string{
+		`{"spec":{"suspended":true},"metadata":{"labels":{"app":"a"}}}`: "",
+		annotation(rotate, "today"):                                     "",
+		annotation("crossplane.io/paused", "false"):                     "",
+		annotation("crossplane.io/reconcile-requested-at", "now"):       "",
+		fmt.Sprintf(field, `"compositionUpdatePolicy":"Automatic","compositionRef":{"name":"`+composition+`.apiplatform.crossplane.io"}`): "",
+
+		indirectly: "can keep the token",
+		annotation("crossplane.io/paused", "true"):                                    "annotation crossplane.io/paused",
+		annotation("crossplane.io/poll-interval", "24h"):                              "annotation crossplane.io/poll-interval",
+		annotation(rotate, strings.Repeat("x", 1025)):                                 "more than 1024",
+		`{"metadata":{"labels":{"crossplane.io/composite":"No_Name"}}}`:               "label crossplane.io/composite",
+		`{"metadata":{"finalizers":["orphan"]}}`:                                      "not for teams to add",
+		`{"metadata":{"finalizers":["example.org/hold"]}}`:                            "not for teams to add",
+		fmt.Sprintf(field, `"compositionRef":{"name":"other"}`):                       "compositionRef is not",
+		fmt.Sprintf(field, `"compositionSelector":{"matchLabels":{"a":"b"}}`):         "compositionSelector is not",
+		fmt.Sprintf(field, `"compositionRevisionRef":{"name":"other"}`):               "compositionRevisionRef is not",
+		fmt.Sprintf(field, `"compositionRevisionSelector":{"matchLabels":{"a":"b"}}`): "compositionRevisionSelector is not",
+		fmt.Sprintf(field, `"compositionUpdatePolicy":"Manual"`):                      "compositionUpdatePolicy is not",
+		fmt.Sprintf(field, references):                                                "lose track",
+	} {
+		merge := client.RawPatch(types.MergePatchType, []byte(patch))
+		w.judged("a team's edit "+patch, team.kube.Patch(ctx, ask.DeepCopy(), merge, client.DryRunAll), message)
+		w.judged("the platform team's edit "+patch, w.kube.Patch(ctx, ask.DeepCopy(), merge, client.DryRunAll), "")
+
+		fresh := w.variant(ask, "fresh", "")
+		overlay(fresh.Object, w.object(`{"apiVersion":"`+ask.GetAPIVersion()+`","kind":"APIAccess",`+patch[1:]).Object)
+		w.judged("a team's new access with "+patch, team.kube.Create(ctx, fresh, client.DryRunAll), message)
+	}
+
+	for patch, message := range map[string]string{
+		`{"metadata":{"finalizers":null}}`:                            "not for teams to remove",
+		fmt.Sprintf(field, strings.Split(references, ":")[0]+":null"): "lose track",
+	} {
+		w.judged("a team's edit "+patch, team.kube.Patch(ctx, ask.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(patch)), client.DryRunAll), message)
+	}
+	w.judged("a GitOps tool's apply", team.kube.Apply(ctx, client.ApplyConfigurationFromUnstructured(ask.DeepCopy()), client.FieldOwner("gitops"), client.ForceOwnership, client.DryRunAll), "")
+
+	orphan := client.PropagationPolicy(metav1.DeletePropagationOrphan)
+	for what, tc := range map[string]struct {
+		option  client.DeleteOption
+		message string
+	}{
+		"by default":            {&client.DeleteOptions{}, ""},
+		"in the foreground":     {client.PropagationPolicy(metav1.DeletePropagationForeground), foreground},
+		"with --cascade=orphan": {orphan, "cannot orphan"},
+		"with orphanDependents": {&client.DeleteOptions{Raw: &metav1.DeleteOptions{OrphanDependents: new(true)}}, "cannot orphan"}, //nolint:staticcheck // The API server still obeys it.
+	} {
+		w.judged("a team's deletion "+what, team.kube.Delete(ctx, ask.DeepCopy(), tc.option, client.DryRunAll), tc.message)
+	}
+	w.judged("a team's deletion of all", team.kube.DeleteAllOf(ctx, ask.DeepCopy(), client.InNamespace(ask.GetNamespace()), orphan, client.DryRunAll), "cannot orphan")
+	w.judged("the platform team's orphaning", w.kube.Delete(ctx, ask.DeepCopy(), orphan, client.DryRunAll), "")
+}
+
+// overlay copies the fields of one object into another.
+func overlay(into, from map[string]any) {
+	for key, value := range from {
+		inner, isMap := value.(map[string]any)
+		if existing, has := into[key].(map[string]any); isMap && has {
+			overlay(existing, inner)
+			continue
+		}
+		into[key] = value
+	}
+}
+
+// policyKeepsConfigMaps tries what a team may do to the ConfigMaps of a namespace in which one
+// access is unready.
+func (w *world) policyKeepsConfigMaps(namespace string) {
+	team, ctx, list := w.as(namespace), w.t.Context(), &corev1.ConfigMapList{}
+	w.eventually("the access has a ConfigMap", func() error {
+		if err := w.kube.List(ctx, list, client.InNamespace(namespace), client.HasLabels{"crossplane.io/composite"}); err != nil || len(list.Items) > 0 {
+			return err
+		}
+		return errors.New("there is none")
+	})
+	named := func(name string) *corev1.ConfigMap {
+		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	}
+	const refused = "ConfigMaps of APIAccesses"
+	composed, strip := list.Items[0], client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":null}}`))
+	w.judged("an edit of the composed ConfigMap", team.kube.Patch(ctx, named(composed.Name), strip, client.DryRunAll), refused)
+	w.judged("its deletion", team.kube.Delete(ctx, named(composed.Name), client.DryRunAll), refused)
+	w.judged("a ConfigMap under a name like it", team.kube.Create(ctx, named(composed.Name+"0"), client.DryRunAll), refused)
+
+	released := named("named-by-a-release")
+	released.Labels, released.OwnerReferences = composed.Labels, composed.OwnerReferences
+	w.judged("the platform team's ConfigMap", w.kube.Create(ctx, released), "")
+	w.judged("an edit of a release's ConfigMap", team.kube.Patch(ctx, named(released.Name), strip, client.DryRunAll), refused)
+	w.judged("the platform team's deletion", w.kube.Delete(ctx, released), "")
+
+	own := named("own")
+	w.judged("a team's own ConfigMap", errors.Join(team.kube.Create(ctx, own), team.kube.Patch(ctx, own, strip), team.kube.Delete(ctx, own)), "")
+}
+
+// revoked waits until the gateway has deleted the subscription in this Secret.
+func (w *world) revoked(secret map[string][]byte) {
+	w.t.Helper()
+	gw := w.management()
+	w.eventually("the subscription is deleted", func() error {
+		_, err := gw.GetSubscription(w.t.Context(), string(secret["subscriptionId"]))
+		if gateway.IsNotFound(err) {
+			return nil
+		}
+		return errors.Join(errors.New("the gateway has it"), err)
+	})
+}
+
+// pausedCanBeLeft has a team edit, delete and unpause an access that the platform team has paused.
+func (w *world) pausedCanBeLeft(ask *unstructured.Unstructured) {
+	team := w.as(ask.GetNamespace())
+	team.apply(ask)
+	secret := team.granted(ask, "bronze", "ACTIVE")
+	w.edit(ask, `{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`)
+	team.edit(ask, `{"metadata":{"labels":{"app":"a"}}}`)
+	team.delete(ask)
+	team.edit(ask, `{"metadata":{"annotations":{"crossplane.io/paused":null}}}`)
+	w.gone(ask)
+	w.revoked(secret)
+}
+
+// heldSecretKeepsNoToken has a team hold its Secret with a finalizer, and delete its access.
+func (w *world) heldSecretKeepsNoToken(ask *unstructured.Unstructured) {
+	team := w.as(ask.GetNamespace())
+	team.apply(ask)
+	secret := team.granted(ask, "bronze", "ACTIVE")
+	held := w.object(fmt.Sprintf("apiVersion: v1\nkind: Secret\nmetadata: {namespace: %s, name: %s}", ask.GetNamespace(), ask.GetName()))
+	team.edit(held, `{"immutable":true,"metadata":{"finalizers":["example.org/hold"]}}`)
+	team.delete(ask)
+	w.revoked(secret)
+	team.edit(held, `{"metadata":{"finalizers":null}}`)
+	w.gone(ask, held)
+}
