@@ -60,6 +60,19 @@ func MissingFields[S gateway.ArtifactSpec[S]](desired, observed S) []string {
 	return slices.Sorted(maps.Keys(missing))
 }
 
+// guardNothing are the fields whose loss neither lets a caller in nor sends a credential elsewhere.
+var guardNothing = []string{"specVersions", "provider.as", "provider.transformer"}
+
+// NeedsTrial reports whether an update must first show, without the credential, that the gateway
+// keeps the fields that it adds. A trial that fails leaves the object unreachable, so one that
+// serves callers gets none for a field that guards nothing.
+func NeedsTrial[S gateway.ArtifactSpec[S]](desired, observed S) bool {
+	served := !IsPrivateHost(observed.Summary().Vhost)
+	return MayHoldCredential(desired) && slices.ContainsFunc(MissingFields(desired, observed), func(path string) bool {
+		return !served || !slices.Contains(guardNothing, path)
+	})
+}
+
 // walkFields visits the fields that a spec sets, and those below a field if visit returns true. It
 // does not enter params, which a gateway stores whole.
 func walkFields[S gateway.ArtifactSpec[S]](spec S, visit func(path, name string) bool) {

@@ -125,6 +125,7 @@ func (g *Gateway) CanRestart() error {
 			note(kind, handle, err)
 			_, err = g.store.build(a.doc.Spec)
 			note(kind, handle, err)
+			note(kind, handle, g.store.version.loadAuths(a.doc.Spec))
 		}
 	}
 	for kind, specs := range g.store.documents {

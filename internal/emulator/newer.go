@@ -18,6 +18,7 @@ package emulator
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"net/http"
 	"slices"
@@ -77,6 +78,16 @@ func (r *report) newerAuth(field string, a auth) {
 	case a.Type == authAPIKey && a.Header+a.Value != "":
 		r.add(field+".policyParams", "Auth policyParams cannot be combined with header and value")
 	}
+}
+
+// loadAuths fails for a stored auth that 1.2.0 accepted, and with which a newer gateway cannot start.
+func (v Version) loadAuths(spec artifactSpec) error {
+	for _, slot := range spec.authSlots() {
+		if a := value(*slot.auth); v.newer() && a.Type == authOther && a.PolicyName == "" {
+			return errors.New("an auth of the type other has no policyName")
+		}
+	}
+	return nil
 }
 
 // specVersions accepts any date, also of a revision that the gateway does not implement.

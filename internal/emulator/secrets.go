@@ -73,7 +73,7 @@ func (g *Gateway) listSecrets(w http.ResponseWriter, _ *http.Request) {
 }
 
 func (g *Gateway) createSecret(w http.ResponseWriter, r *http.Request) {
-	doc, ok := readSecret(w, r)
+	doc, ok := g.readSecret(w, r)
 	switch s, handle := g.store, doc.Metadata.Name; {
 	case !ok:
 	case g.databaseDown.Load():
@@ -98,7 +98,7 @@ func (g *Gateway) getSecret(w http.ResponseWriter, r *http.Request) {
 
 // updateSecret rebuilds no artifact that uses the secret.
 func (g *Gateway) updateSecret(w http.ResponseWriter, r *http.Request) {
-	doc, ok := readSecret(w, r)
+	doc, ok := g.readSecret(w, r)
 	handle := r.PathValue("id")
 	switch s := g.store.secrets[handle]; {
 	case !ok:
@@ -137,8 +137,10 @@ func (g *Gateway) lookUpSecret(w http.ResponseWriter, r *http.Request, databaseF
 }
 
 // readSecret returns the secret of a request, or answers why it is invalid.
-func readSecret(w http.ResponseWriter, r *http.Request) (doc secretDoc, ok bool) {
-	r.Body = http.MaxBytesReader(w, r.Body, maxSecretBody)
+func (g *Gateway) readSecret(w http.ResponseWriter, r *http.Request) (doc secretDoc, ok bool) {
+	if !g.store.version.before120() {
+		r.Body = http.MaxBytesReader(w, r.Body, maxSecretBody)
+	}
 	if err := parse(r, &doc); err != nil {
 		text := "failed to parse configuration: " + err.Error()
 		if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge {

@@ -19,6 +19,7 @@ package gateway
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -181,7 +182,15 @@ func (w ArtifactWrite[S]) wire(at Endpoint) any {
 
 func (w ArtifactWrite[S]) secrets() []Secret { return nil }
 
-func (w ArtifactWrite[S]) droppedBy110() []FieldError { return w.Spec.droppedBy110() }
+func (w ArtifactWrite[S]) droppedBy110() []FieldError {
+	fields, auths := w.Spec.droppedBy110(), Auths(w.Spec)
+	for _, path := range slices.Sorted(maps.Keys(auths)) {
+		if auths[path].HasPolicy() {
+			fields = append(fields, FieldError{Field: "spec." + path, Message: "the type oauth2 and a policy need gateway 2026.09.24"})
+		}
+	}
+	return fields
+}
 
 // Artifacts calls the gateway for one kind of artifact.
 type Artifacts[S ArtifactSpec[S]] struct{ client *Client }

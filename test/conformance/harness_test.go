@@ -205,6 +205,7 @@ func run(t *testing.T, to target) {
 		{"LlmProvider", providerChecks()},
 		{"LlmProxy", proxyChecks()},
 		{"Agent", agentChecks()},
+		{"AuthPolicy", authPolicyChecks()},
 		{"ApiKey", apiKeyChecks()},
 		{"InPlace", inPlaceChecks()},
 		{"Version", versionChecks()},

@@ -85,17 +85,25 @@ func secretChecks() []check {
 				g.refused(t, http.StatusNotFound, "not found", method, path, g.secretDoc(handle, nil))
 			}
 		}},
-		{fact: "value, description and body are limited", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "value and description are limited", run: func(t *testing.T, g *gatewayUnderTest) {
 			handle, path := g.secret(t, strings.Repeat("x", gateway.MaxSecretValue))
 			for text, fields := range map[string]obj{
 				"spec.value: Secret value is required":  {"value": ""},
 				"spec.value: Secret value must be less": {"value": strings.Repeat("x", gateway.MaxSecretValue+1)},
 				"spec.description":                      {"description": strings.Repeat("x", gateway.MaxSecretDescription+1)},
 				"spec.displayName":                      {"displayName": "a/b"},
-				"Request body too large":                {"value": strings.Repeat(`"`, 6000)},
 			} {
 				g.refused(t, http.StatusBadRequest, text, http.MethodPut, path, g.secretDoc(handle, fields))
 			}
+		}},
+		{fact: "the body is limited too, except on 1.1.0", run: func(t *testing.T, g *gatewayUnderTest) {
+			handle, path := g.secret(t, "value")
+			escaped := g.secretDoc(handle, obj{"value": strings.Repeat(`"`, 6000)})
+			if g.is110() {
+				g.want(t, http.StatusOK, http.MethodPut, path, escaped)
+				return
+			}
+			g.refused(t, http.StatusBadRequest, "Request body too large", http.MethodPut, path, escaped)
 		}},
 		{fact: "a secret in use can be deleted, and its user can then not be updated", run: func(t *testing.T, g *gatewayUnderTest) {
 			handle, path := g.secret(t, "backend")

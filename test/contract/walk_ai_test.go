@@ -93,7 +93,7 @@ forProvider:
 
 // walkedElsewhere matches the kinds and fields whose Go type is walked in another kind or field.
 var walkedElsewhere = regexp.MustCompile(`^(Mcp|LlmProvider|LlmProxy) forProvider\.(resilience|upstreamDefinitions|globalPolicies|policies|\w+(\.id)?Selector)\b` +
-	`|^(Mcp|LlmProxy) forProvider\.(version|vhost|deploymentState|labels|annotations|upstream|operationPolicies|additionalProviders\[\]\.auth)\b` +
+	`|^(Mcp|LlmProxy) forProvider\.(version|vhost|deploymentState|labels|annotations|upstream|operationPolicies|provider\.transformer|additionalProviders\[\]\.auth)\b` +
 	`|^Agent forProvider\.(context|vhost|deploymentState|labels|annotations|upstream|upstreamDefinitions|(a2a\..*\.)?(policies|resilience))\b` +
 	`|^Llm(Provider|Proxy) .*\.(templateRef|idRef|apiKeyRef|valueManagedSecretRef)\.name$`)
 

@@ -71,6 +71,23 @@ var mutants = []mutant{
 		test: "TestARestoredSecretThatThePolicyRefusesNamesARemedyThatKeepsTheToken",
 	},
 
+	// A newer gateway loses no field unseen and shows no secret, and an older one drops no guard.
+	{
+		name: "takeover-erases-unknown-fields", promise: "U2",
+		pkg: lifecycle, fn: "external.checkErasure", edit: returns("nil"),
+		test: "TestUnknownFields", testPkg: template,
+	},
+	{
+		name: "auth-shows-secret", promise: "U7",
+		pkg: "internal/convert", fn: "ClearAuthSecret", edit: returns(`""`),
+		test: "TestOAuth2", testPkg: llmProvider,
+	},
+	{
+		name: "credential-precedes-trial", promise: "L4",
+		pkg: "internal/convert", fn: "NeedsTrial", edit: returns("false"),
+		test: "TestAuthPolicyOnOlderGateway", testPkg: llmProvider,
+	},
+
 	// A call gets its own artifact's policies, and a key its own URL.
 	{
 		name: "route-is-shared", promise: "O2",

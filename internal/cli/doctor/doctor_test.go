@@ -242,6 +242,22 @@ func TestUnknownFields(t *testing.T) {
 	f.want(lines, "fields warning retrying")
 }
 
+// contract: U8
+func TestAuthThatStopsAnUpgrade(t *testing.T) {
+	f := newFixture(t, emulator.Options{})
+	for _, authType := range []string{"none", "other"} {
+		f.do(http.MethodPost, "/llm-providers", fields{"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "LlmProvider", "metadata": fields{"name": authType}, "spec": fields{
+			"displayName": authType, "version": "v1.0", "context": "/" + authType, "template": "openai", "accessControl": fields{"mode": "deny_all"},
+			"upstream": fields{"url": "http://vendor.example.com", "auth": fields{"type": authType}},
+		}})
+	}
+	_, lines := f.check(1)
+	f.want(lines, "startup warning other", "startup not checked other")
+	if f.gw.SetVersion(emulator.Version20260924); f.gw.CanRestart() == nil {
+		t.Error("the upgraded gateway can start")
+	}
+}
+
 // contract: U6
 func TestVersionOfSubscriptionPolicy(t *testing.T) {
 	f := newFixture(t, emulator.Options{Policies: map[string][]string{"subscription-validation": {"v1", "v2"}}})

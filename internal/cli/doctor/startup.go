@@ -17,6 +17,8 @@ limitations under the License.
 package doctor
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -25,7 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// checkStartup finds the deletions that a gateway allows, and after which it cannot start again.
+// checkStartup finds the writes that a gateway allows, and after which it or its upgrade cannot start.
 func checkStartup(out findings, f *facts) {
 	checkSecrets(out, f)
 	if out.needs(f, "the templates of LLM providers", gateway.KindLLMProviderTemplate, gateway.KindLLMProvider) {
@@ -49,6 +51,18 @@ func checkStartup(out findings, f *facts) {
 		}
 		providers.report(out, "LLM provider")
 	}
+	out.group(Warning, "objects with an auth of the type other and no policy, with which a gateway after 1.2.0 may not start",
+		"Before you upgrade the gateway, change the type to none, or for an MCP proxy to api-key.",
+		slices.Concat(withBareOther(gateway.KindMCP, f.MCPs), withBareOther(gateway.KindLLMProvider, f.Providers), withBareOther(gateway.KindLLMProxy, f.Proxies)))
+}
+
+func withBareOther[S gateway.ArtifactSpec[S]](kind gateway.Kind, artifacts []gateway.Artifact[S]) (found []Object) {
+	for _, a := range artifacts {
+		if slices.ContainsFunc(slices.Collect(maps.Values(gateway.Auths(a.Spec))), (*gateway.Auth).IsBareOther) {
+			found = append(found, Object{Kind: kind, Name: a.Metadata.Name})
+		}
+	}
+	return found
 }
 
 func checkSecrets(out findings, f *facts) {

@@ -107,6 +107,15 @@ func TestAuthPolicyOnOlderGateway(t *testing.T) {
 		s.SettleReady(mg)
 		wantVendor(t, s, vendorA, emulator.OAuth2Token("gateway", vendorKey))
 	})
+	t.Run("1.1.0", func(t *testing.T) {
+		mg := fixture.Resource(withKey)
+		s := start(t, emulator.Options{Version: emulator.Version110}, mg)
+		s.SettleReady(mg)
+		s.Gateway.ResetJournal()
+		s.Edit(mg, withOAuth2(fromSecret))
+		s.WantRefused(mg, v1alpha1.ReasonRefused, "spec.forProvider.upstream.auth", "2026.09.24")
+		s.WantWrites(0)
+	})
 	t.Run("Dropped", func(t *testing.T) {
 		mg := fixture.Resource(withKey, func(mg provider) { mg.Spec.ForProvider.Upstream.Auth.PolicyName = "sign-requests" })
 		s := start(t, emulator.Options{}, mg)
@@ -138,6 +147,9 @@ func TestOtherSurvivesUpgrade(t *testing.T) {
 	}
 
 	s.Gateway.SetVersion(emulator.Version20260924)
+	if err := s.Gateway.CanRestart(); err != nil {
+		t.Fatal(err)
+	}
 	s.Gateway.Restart()
 	s.Gateway.ResetJournal()
 	s.SettleReady(mg)

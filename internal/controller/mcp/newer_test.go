@@ -17,6 +17,7 @@ limitations under the License.
 package mcp_test
 
 import (
+	"net/http"
 	"testing"
 	"time"
 
@@ -47,6 +48,29 @@ func TestSpecVersions(t *testing.T) {
 	s.WantWrites(0)
 }
 
+// contract: L4
+func TestDroppedSpecVersionsKeepCallersServed(t *testing.T) {
+	mg := fixture.Resource(func(mg *v1alpha1.Mcp) {
+		mg.Spec.ForProvider.Upstream.Auth = &v1alpha1.Auth{
+			Type: v1alpha1.AuthTypeAPIKey, Header: "X-Key", ValueSecretRef: &v1alpha1.SecretKeyReference{Name: "login", Key: "secret"},
+		}
+	})
+	s := fixture.StartWith(t, scenario.Options{}, mg, login(mg))
+	s.SettleReady(mg)
+	s.Edit(mg, func(mg *v1alpha1.Mcp) {
+		mg.Spec.ForProvider.SpecVersion, mg.Spec.ForProvider.SpecVersions = nil, []string{"2025-11-25"}
+	})
+	s.WantRefused(mg, v1alpha1.ReasonRefused, "spec.forProvider.specVersions")
+	a := s.Gateway.Call(emulator.Call{Method: http.MethodPost, Path: "/ai/v1.0/mcp"})
+	if a.UpstreamHeader.Get("X-Key") != "of-the-client" {
+		t.Errorf("want the call to reach the server with the credential, got %+v", a)
+	}
+}
+
+func login(mg *v1alpha1.Mcp) *corev1.Secret {
+	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: mg.Namespace, Name: "login"}, Data: map[string][]byte{"secret": []byte("of-the-client")}}
+}
+
 // contract: L2, U7
 func TestOAuth2(t *testing.T) {
 	mg := fixture.Resource(func(mg *v1alpha1.Mcp) {
@@ -54,8 +78,7 @@ func TestOAuth2(t *testing.T) {
 			Raw: []byte(`{"clientId": "gateway", "clientSecret": {"valueFrom": {"secretKeyRef": {"name": "login", "key": "secret"}}}}`),
 		}}
 	})
-	s := fixture.StartWith(t, scenario.Options{}, mg,
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: mg.Namespace, Name: "login"}, Data: map[string][]byte{"secret": []byte("of-the-client")}})
+	s := fixture.StartWith(t, scenario.Options{}, mg, login(mg))
 	wantSent := func(want string) {
 		t.Helper()
 		if a := s.Gateway.CallWith(emulator.MCPProxies, fixture.Name, ""); a.UpstreamURL == "" || a.UpstreamHeader.Get("Authorization") != want {

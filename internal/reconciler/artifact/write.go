@@ -89,9 +89,9 @@ func (a Adapter[M, P, S]) create(ctx context.Context, desired gateway.ArtifactWr
 	return trial, nil
 }
 
-// update replaces the object, by way of a trial if it may hold a credential and gains a field.
+// update replaces the object, by way of a trial if it needs one.
 func (a Adapter[M, P, S]) update(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
-	if !convert.MayHoldCredential(desired.Spec) || len(convert.MissingFields(desired.Spec, observed.Spec)) == 0 {
+	if !convert.NeedsTrial(desired.Spec, observed.Spec) {
 		updated, err := a.put(ctx, desired, observed)
 		if err != nil {
 			return nil, err
