@@ -33,7 +33,7 @@ type options struct {
 	Address            string `help:"Address to listen on for Crossplane's requests." default:":9443" env:"ADDRESS"`
 	TLSServerCertsDir  string `help:"Folder with the server's certificate and key (tls.crt, tls.key) and the CA that verifies Crossplane (ca.crt). Crossplane mounts it." env:"TLS_SERVER_CERTS_DIR" placeholder:"DIR"`
 	Insecure           bool   `help:"Listen without TLS or authentication, for development and crossplane render. Ignores --tls-server-certs-dir." env:"INSECURE"`
-	MaxRecvMessageSize int    `help:"Largest request to accept, in MB. A request holds a composite resource and its composed resources; after an API or plan is removed from a product, also all accesses to that product." default:"64" env:"MAX_RECV_MESSAGE_SIZE"`
+	MaxRecvMessageSize int    `help:"Largest request to accept, in MB. A request for a product holds its composed resources and a few KB for each access." default:"64" env:"MAX_RECV_MESSAGE_SIZE"`
 	MetricsBindAddress string `help:"Address that serves /metrics; 0 turns it off." default:":8080" env:"METRICS_BIND_ADDRESS"`
 
 	Version kong.VersionFlag `help:"Print the version and exit."`

@@ -145,6 +145,7 @@ Crossplane is running, with the provider, function and configuration installed. 
 %s
 %s  curl -s -u %s "$GATEWAY/subscriptions?apiId=%s"
 
-docs/self-service.md explains these objects. Ctrl-C stops the sandbox.
+docs/self-service.md explains these objects. To give a team a model, and see 200 and then 429 once its
+budget is spent, follow "Try it" in docs/models.md. Ctrl-C stops the sandbox.
 `, s.shellSetup(ctx), teamCommands, s.curlUser(), s.apis[0])
 }

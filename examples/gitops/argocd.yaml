@@ -119,10 +119,10 @@ data:
         local passes = {
           LookingUp = true, Creating = true, Deleting = true, Pending = true, Replacing = true, NotAccepted = true,
           ApprovalPending = true, PlanPending = true, NotReady = true, ProductNotReady = true,
-          ProductMissing = true, ClaimMissing = true, ApiMissing = true, PlanMissing = true, TokenSecretMissing = true,
+          ProductMissing = true, ProviderMissing = true, ClaimMissing = true, ApiMissing = true, PlanMissing = true, TokenSecretMissing = true,
         }
         -- Ready stays True while an edit is refused, or the gateway cannot be reached.
-        for _, name in ipairs({"Accepted", "Applied", "ApisReady", "PlansReady"}) do
+        for _, name in ipairs({"Accepted", "Applied", "ApisReady", "PlansReady", "ModelReady"}) do
           local c = conditions[name]
           if c ~= nil and c.status ~= "True" then
             health.message = c.message

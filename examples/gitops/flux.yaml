@@ -103,7 +103,7 @@ spec:
     current: &composite >-
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
-      !status.conditions.exists(c, c.type in ['Synced', 'Accepted', 'Applied', 'ApisReady', 'PlansReady'] && c.status != 'True') &&
+      !status.conditions.exists(c, c.type in ['Synced', 'Accepted', 'Applied', 'ApisReady', 'PlansReady', 'ModelReady'] && c.status != 'True') &&
       !(spec.?suspended.orValue(false) && status.?state.orValue('') == 'ACTIVE')
   - apiVersion: access.apiplatform.crossplane.io/v1alpha1
     kind: APIProduct

@@ -35,7 +35,7 @@ schema:
       An APIAccess gives an application access to one API of an APIProduct, under
       one of the product's plans. It produces a Secret with the keys token, header,
       subscriptionId, apiId and, if the provider config sets gateway.invocationURL,
-      url and apiUrl.
+      url and apiUrl. For a product with spec.llm, the Secret has apiKey and apiUrl.
     required: [spec]
     properties:
       spec:
@@ -82,6 +82,10 @@ schema:
             maxLength: 63
           application:
             $schemaOf: {kind: Subscription, path: [spec, forProvider, applicationId], rename: {applicationId: application}, merge: {minLength: 1}}
+          purpose:
+            description: Why the team asks for access. The product's owner sees it with the waiting request.
+            type: string
+            maxLength: 200
           externalRefId:
             $schemaOf: {kind: Subscription, path: [spec, forProvider, externalRefId]}
           billingCustomerId:
@@ -101,6 +105,8 @@ schema:
             minLength: 1
             maxLength: 253
             pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+          secretMetadata:
+            $schemaOf: {kind: Subscription, path: [spec, connectionSecretMetadata], merge: {description: "Labels and annotations for the Secret."}}
           suspended:
             description: >-
               If true, the gateway rejects calls under this subscription until you set the
@@ -137,9 +143,13 @@ schema:
             type: string
           state:
             description: >-
-              Status of the subscription on the gateway, or EXPIRED once spec.expiresAt has
+              Status of the subscription on the gateway, or EXPIRED once status.expiresAt has
               suspended it. The gateway accepts calls only while the state is ACTIVE.
             type: string
+          expiresAt:
+            description: Time when access ends, by spec.expiresAt, the approval's expiry or the API's sunset.
+            type: string
+            format: date-time
           nextRotationAt:
             description: Time when the token is due to be rotated under the product's spec.rotation.every.
             type: string
@@ -150,7 +160,7 @@ schema:
             format: date-time
           url:
             description: >-
-              Base URL at which consumers call the gateway. Set only if the provider config
+              Base URL at which consumers call the gateway or, for a model, the access's proxy. Set only if the provider config
               sets gateway.invocationURL.
             type: string
           subscription:

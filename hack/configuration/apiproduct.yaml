@@ -27,6 +27,9 @@ spec:
     - name: WAITING
       type: integer
       jsonPath: .status.waitingCount
+    - name: ACCESSES
+      type: integer
+      jsonPath: .status.accessCount
     - name: SUMMARY
       type: string
       jsonPath: .status.summary
@@ -39,14 +42,43 @@ spec:
       openAPIV3Schema:
         type: object
         description: >-
-          An APIProduct offers one or more APIs on a gateway under a set of plans. Teams
+          An APIProduct offers APIs, or a model, on a gateway under a set of plans. Teams
           request access to the product with an APIAccess.
         required: [spec]
         properties:
           spec:
             type: object
-            description: The APIs and plans that the product offers.
-            required: [apis, plans]
+            description: The APIs or the model, and the plans, that the product offers.
+            required: [plans]
+            x-kubernetes-validations:
+            - rule: has(self.apis) != has(self.llm)
+              message: exactly one of apis and llm must be given; offer APIs and a model in separate products
+            - rule: has(self.llm) == has(oldSelf.llm)
+              message: a product cannot change between apis and llm; create another product
+            - rule: "!has(self.llm) || self.plans.all(p, has(p.budget))"
+              fieldPath: .plans
+              message: with llm, every plan needs a budget
+            - rule: "!has(self.llm) || self.plans.all(p, has(p.approval) && p.approval == 'Manual')"
+              fieldPath: .plans
+              message: with llm, every plan needs approval Manual, because it spends money
+            - rule: has(self.llm) || self.plans.all(p, !has(p.budget))
+              fieldPath: .plans
+              message: a budget needs llm; limit the calls to an API with the plan's forProvider.throttleLimitCount
+            - rule: "!has(self.llm) || !has(self.approvals) || size(self.approvals) <= 250"
+              fieldPath: .approvals
+              message: with llm, a product can have 250 approvals at most, because each is a proxy at the gateway; create a second product
+            - rule: "!has(self.llm) || !has(self.ownTokens) || self.ownTokens == 'Deny'"
+              fieldPath: .ownTokens
+              message: with llm, ownTokens must be Deny, because the keys are always generated
+            - rule: >-
+                !has(self.llm) || !has(oldSelf.llm) || self.llm.context == oldSelf.llm.context ||
+                !has(self.approvals) || size(self.approvals) == 0 || !has(oldSelf.approvals) || size(oldSelf.approvals) == 0
+              fieldPath: .llm.context
+              message: context cannot change while there are approvals, because it is in the teams' URLs; remove the approvals, or create another product
+            # Adding two lists of the type map merges the entries that have the same keys.
+            - rule: "!has(self.approvals) || !has(self.denials) || size(self.approvals + dyn(self.denials)) == size(self.approvals) + size(self.denials)"
+              fieldPath: .denials
+              message: an entry with the same namespace, name and plan is in both approvals and denials; remove one of the two
             properties:
               providerConfigRef:
                 description: >-
@@ -82,6 +114,9 @@ spec:
                 maxItems: 16
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [name]
+                x-kubernetes-validations:
+                - rule: self.all(a, !has(a.deprecation) || !has(a.deprecation.successor) || a.deprecation.successor != a.name && self.exists(b, b.name == a.deprecation.successor))
+                  message: deprecation.successor must be the name of another API in spec.apis; point to an API elsewhere with deprecation.link
                 items:
                   type: object
                   required: [name, forProvider]
@@ -100,6 +135,60 @@ spec:
                       $schemaOf: {kind: RestApi, path: [spec, adoptionPolicy], without: [default]}
                     forProvider:
                       $schemaOf: {kind: RestApi, path: [spec, forProvider], drop: [subscriptionPlans, subscriptionPlanRefs]}
+                    deprecation:
+                      description: >-
+                        Retires the API. It takes no new access, its accesses get the condition Deprecated,
+                        and its responses get the headers Deprecation, Sunset and Link, which need gateway
+                        1.2.0. In a rebuild from Git every access is new, so remove this field until they are Ready.
+                      type: object
+                      properties:
+                        sunset:
+                          description: >-
+                            Time at which all accesses to the API end, as in RFC 3339, for example
+                            2027-06-30T00:00:00Z. It still applies after you remove the API from the product.
+                          type: string
+                          format: date-time
+                          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                        successor:
+                          description: Name of the product's API that teams should move to.
+                          type: string
+                          minLength: 1
+                          maxLength: 63
+                        link:
+                          description: URL of a page about the deprecation.
+                          type: string
+                          maxLength: 1024
+                          x-kubernetes-validations:
+                          - rule: self.matches("^https?://[-A-Za-z0-9._~:/?#@!$&'()*+,;=%]+$")
+                            message: link must be an http or https URL; percent-encode spaces and other special characters
+              llm:
+                description: >-
+                  A model to offer in place of apis. Each approval gets an LlmProxy with its plan's
+                  budget, and its access gets a key for that proxy. Needs gateway 1.2.0.
+                type: object
+                required: [providerRef, context]
+                properties:
+                  providerRef:
+                    description: >-
+                      LlmProvider in the same namespace. Its globalPolicies must have api-key-auth, or
+                      teams could call it without a budget. Changing it refuses calls for some seconds.
+                    type: object
+                    required: [name]
+                    properties:
+                      name:
+                        description: Name of the LlmProvider.
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                  context:
+                    description: >-
+                      Base path of the proxies, for example /llm. An access is served below it, at its
+                      namespace and name. Cannot be changed while there are approvals.
+                    type: string
+                    maxLength: 64
+                    x-kubernetes-validations:
+                    - rule: self.matches('^(/[A-Za-z0-9][-A-Za-z0-9_.]*)+$')
+                      message: context must be a path such as /llm, of letters, digits, hyphens, underscores and dots, and without a final slash
               plans:
                 description: >-
                   Plans that an APIAccess can choose, for any API of the product. A plan that
@@ -116,6 +205,8 @@ spec:
                   x-kubernetes-validations:
                   - rule: "!has(self.subscriptionPlanRef) || !has(self.forProvider) && !has(self.adoptionPolicy)"
                     message: a plan with subscriptionPlanRef is defined by the SubscriptionPlan of that name; give neither forProvider nor adoptionPolicy
+                  - rule: "!has(self.budget) || !has(self.subscriptionPlanRef) && !has(self.forProvider) && !has(self.adoptionPolicy)"
+                    message: a plan with a budget has no SubscriptionPlan; remove subscriptionPlanRef, forProvider and adoptionPolicy
                   properties:
                     name:
                       description: >-
@@ -132,6 +223,80 @@ spec:
                         to Automatic.
                       type: string
                       enum: [Automatic, Manual]
+                    budget:
+                      description: >-
+                        With spec.llm, the limits of each access under this plan. This is no spending cap:
+                        without Redis, each router counts on its own and forgets at a restart, and the call
+                        that exhausts a limit completes. Changing a list starts its count again.
+                      type: object
+                      x-kubernetes-validations:
+                      - rule: has(self.requests) || has(self.tokens) || has(self.usd)
+                        message: a budget needs at least one of requests, tokens and usd
+                      - rule: "!has(self.usd) || has(self.tokens)"
+                        message: usd needs tokens beside it, because a model that the gateway has no price for costs nothing
+                      properties:
+                        requests:
+                          description: >-
+                            Limits on calls, in periods that are aligned to the clock.
+                          type: array
+                          minItems: 1
+                          maxItems: 4
+                          x-kubernetes-list-type: map
+                          x-kubernetes-list-map-keys: [per]
+                          items:
+                            type: object
+                            required: [count, per]
+                            properties:
+                              count:
+                                description: Number of calls in each period.
+                                type: integer
+                                minimum: 1
+                                maximum: 1000000000
+                              per:
+                                $file: period.yaml
+                        tokens:
+                          description: >-
+                            Limits on prompt and completion tokens together, as the vendor reports
+                            them. A streamed answer without usage counts nothing, so also set requests.
+                          type: array
+                          minItems: 1
+                          maxItems: 4
+                          x-kubernetes-list-type: map
+                          x-kubernetes-list-map-keys: [per]
+                          items:
+                            type: object
+                            required: [count, per]
+                            properties:
+                              count:
+                                description: Number of tokens in each period.
+                                type: integer
+                                minimum: 1
+                                maximum: 1000000000000
+                              per:
+                                $file: period.yaml
+                        usd:
+                          description: >-
+                            Limits on cost, by the gateway's price list. The amount refills evenly,
+                            so the first period can see twice the amount. Needs tokens beside it.
+                          type: array
+                          minItems: 1
+                          maxItems: 4
+                          x-kubernetes-list-type: map
+                          x-kubernetes-list-map-keys: [per]
+                          items:
+                            type: object
+                            required: [amount, per]
+                            x-kubernetes-validations:
+                            - rule: "!self.per.matches('^[1-9][0-9]{0,5}[smh]$') || double(self.amount) <= double(duration(self.per).getSeconds())"
+                              message: amount must not be more than one dollar for each second of the period, or the gateway limits nothing
+                            properties:
+                              amount:
+                                description: US dollars in each period.
+                                type: number
+                                minimum: 0.0001
+                                maximum: 1000000
+                              per:
+                                $file: period.yaml
                     subscriptionPlanRef:
                       description: >-
                         Existing SubscriptionPlan in the same namespace to offer, so that several
@@ -195,7 +360,8 @@ spec:
                 description: >-
                   Accesses that may use a plan with approval Manual. Removing an entry suspends
                   its access. An entry covers any APIAccess or claim of that name, also one that
-                  is created later, for any API of the product.
+                  is created later, for any API of the product. With spec.llm, an access has one
+                  approval: edit its plan, since only the last entry for an access counts.
                 type: array
                 # So that a JSON patch can append the first entry.
                 default: []
@@ -221,6 +387,46 @@ spec:
                       type: string
                       minLength: 1
                       maxLength: 63
+                    expiresAt:
+                      description: >-
+                        Time at which the approval, and with it the access, ends, as in RFC 3339, for
+                        example 2027-06-30T00:00:00Z. A later time restores access with the same token.
+                      type: string
+                      format: date-time
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+              denials:
+                description: >-
+                  Requests that the owner declines. An access that has the plan is suspended, and one
+                  that moves to it keeps its old plan. An entry covers any APIAccess or claim of that
+                  name, also one that is created again.
+                type: array
+                default: []
+                maxItems: 1000
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys: [namespace, name, plan]
+                items:
+                  type: object
+                  required: [namespace, name, plan]
+                  properties:
+                    namespace:
+                      description: Namespace of the APIAccess.
+                      type: string
+                      minLength: 1
+                      maxLength: 63
+                    name:
+                      description: Name of the APIAccess.
+                      type: string
+                      minLength: 1
+                      maxLength: 253
+                    plan:
+                      description: Name of the plan within the product.
+                      type: string
+                      minLength: 1
+                      maxLength: 63
+                    reason:
+                      description: Why the request is declined. The team reads it in the condition Accepted.
+                      type: string
+                      maxLength: 300
               ownTokens:
                 description: >-
                   Whether an APIAccess may supply its own token in spec.tokenSecretRef. With
@@ -254,16 +460,16 @@ spec:
                 type: object
                 properties:
                   apis:
-                    description: Names of the APIs.
+                    description: Names of the APIs, or of the LlmProvider.
                     type: string
                   plans:
-                    description: Names of the plans, each with its limit on the gateway and whether it needs approval.
+                    description: Names of the plans, each with its limit on the gateway or its budget, and whether it needs approval.
                     type: string
               waitingCount:
                 description: Number of accesses that wait for approval, counted up to 20. Unset if no plan needs approval.
                 type: integer
               waiting:
-                description: The 20 accesses that have waited longest for approval, in the form of spec.approvals.
+                description: The 20 accesses that have waited longest for approval.
                 type: array
                 maxItems: 20
                 items:
@@ -278,6 +484,34 @@ spec:
                     plan:
                       description: Name of the requested plan.
                       type: string
+                    purpose:
+                      description: The team's own words from spec.purpose of the APIAccess.
+                      type: string
+              accessCount:
+                description: >-
+                  Number of accesses that the product grants. Those that it has suspended do not
+                  count. All counts follow a change within about 30 seconds, once no more accesses arrive.
+                type: integer
+              countedAt:
+                description: Time when the counts or unmatchedApprovals last changed.
+                type: string
+                format: date-time
+              unmatchedApprovals:
+                description: The first 20 entries of spec.approvals that no access has or waits for.
+                type: array
+                maxItems: 20
+                items:
+                  type: object
+                  properties:
+                    namespace:
+                      description: Namespace in the approval.
+                      type: string
+                    name:
+                      description: Name in the approval.
+                      type: string
+                    plan:
+                      description: Plan in the approval.
+                      type: string
               apis:
                 description: State of each API of the product.
                 type: array
@@ -291,6 +525,9 @@ spec:
                     ready:
                       description: Whether the API is ready.
                       type: boolean
+                    accesses:
+                      description: Number of accesses that have the API, counted as for accessCount.
+                      type: integer
                     restApi:
                       description: Name of the composed RestApi, which is also the API's handle on the gateway.
                       type: string
@@ -324,6 +561,9 @@ spec:
                     ready:
                       description: Whether the plan is ready.
                       type: boolean
+                    accesses:
+                      description: Number of accesses that have the plan, counted as for accessCount.
+                      type: integer
                     subscriptionPlan:
                       description: Name of the composed or referenced SubscriptionPlan.
                       type: string

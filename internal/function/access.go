@@ -19,6 +19,7 @@ package function
 import (
 	"cmp"
 	"fmt"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -29,6 +30,7 @@ import (
 // Usage is never repointed at another product, because only deleting it lifts the protection.
 const (
 	nameSubscription = "subscription"
+	nameKey          = "key"
 	prefixUsage      = "usage-of-"
 	prefixRequest    = "request-for-"
 )
@@ -50,6 +52,11 @@ const (
 	reasonNamespaceNotAllowed = "NamespaceNotAllowed"
 	reasonApprovalPending     = "ApprovalPending"
 	reasonApprovalWithdrawn   = "ApprovalWithdrawn"
+	reasonApprovalExpired     = "ApprovalExpired"
+	reasonDenied              = "Denied"
+	reasonAPIDeprecated       = "ApiDeprecated"
+	reasonSunset              = "Sunset"
+	reasonNotForModels        = "NotForModels"
 	reasonConfigNotShared     = "ProviderConfigNotShared"
 	reasonProductNotReady     = "ProductNotReady"
 	reasonNotAccepted         = "NotAccepted"
@@ -68,6 +75,12 @@ const (
 	keySubscriptionID = "subscriptionId"
 	keyAPIID          = "apiId"
 	keyURL            = "url"
+
+	// These are for an access to a model.
+	keyAPIKey   = v1alpha1.DefaultAPIKeyKey
+	keyName     = "name"
+	keyParentID = "parentId"
+	keyAPIURL   = "apiUrl"
 )
 
 // accessFacts are the input of decideAccess.
@@ -93,8 +106,11 @@ type accessFacts struct {
 	DeployedAPI *unstructured.Unstructured
 	// Plans are the SubscriptionPlans of the product's namespace, if needsPlanLookup.
 	Plans []*unstructured.Unstructured
+	// Proxy is the LlmProxy that a product with spec.llm has composed for this access, or nil.
+	Proxy *resource
 	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
+	Now      time.Time
 }
 
 // A product is the part of an APIProduct that an APIAccess needs.
@@ -122,20 +138,30 @@ func (c accessFacts) hasProductOf(t target) bool {
 
 // decideAccess returns the desired resources, status and conditions of an APIAccess.
 func decideAccess(c accessFacts) decision {
-	sub := c.Observed[nameSubscription]
-	t, accepted := c.target(sub)
-	if sub != nil {
-		c.Namespace = cmp.Or(c.Namespace, sub.Object.GetNamespace())
+	sub, key, target := c.Observed[nameSubscription], c.Observed[nameKey], c.target
+	decide := accessFacts.decideSubscription
+	if c.isToModel() {
+		target, decide = c.modelTarget, accessFacts.decideKey
+	}
+	granted := cmp.Or(sub, key)
+	t, accepted := target(granted)
+	if granted != nil {
+		c.Namespace = cmp.Or(c.Namespace, granted.Object.GetNamespace())
 	}
 
-	v := c.decideSubscription(t, sub, accepted)
-	if accepted.Reason == reasonApprovalPending || accepted.Status == isTrue && c.Product.Spec.needsApproval(c.approvalOf(c.Spec.Plan)) {
+	v := decide(c, t, granted, accepted)
+	if c.waits(accepted) {
 		name, request := c.request()
 		v.Composed[name] = desiredResource{Object: request, Ready: true}
 	}
 	c.showCause(&v)
 	avoidInvalidNames(c.CompositeName, v.Composed)
 	return v
+}
+
+// waits reports whether nothing but the owner's approval is missing for the requested plan.
+func (c accessFacts) waits(accepted condition) bool {
+	return answer{Refusal: accepted.Reason}.waits() || accepted.Status == isTrue && c.Product.Spec.answer(c.requestFor(c.Spec.Plan), c.Now).waits()
 }
 
 // decideSubscription decides about the Subscription, and the Usage that goes with it.
@@ -148,15 +174,9 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 		return noAccess(accepted)
 	}
 
-	p := c.decidePermission(*t, sub)
-	if p.Message != "" {
-		message := p.Message
-		if p.Withheld == reasonApprovalWithdrawn && accepted.Status != isTrue && c.Spec.Plan != t.Plan {
-			// The team has tried to move to another plan, and needs to know why that failed.
-			message += "; the move has not happened: " + accepted.Message
-		}
-		accepted = notAccepted(p.Withheld, message)
-	}
+	// The gateway keeps the earlier plan until a change is applied, which a legacy gateway may refuse.
+	p := c.decidePermission(*t, recordedPermission(sub), t.Plan, cmp.Or(c.appliedPlan(sub).Name, t.Plan))
+	accepted = c.withPermission(accepted, *t, p)
 	spec, unchanged, cleared := c.forProvider(*t, p, sub)
 	if len(unchanged) > 0 && accepted.Status == isTrue {
 		accepted = notAccepted(reasonImmutable, fmt.Sprintf(
@@ -167,6 +187,9 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	}
 
 	settings := c.rotationSpec(*t, sub, token != nil)
+	if at := c.expiry(p); at != "" {
+		settings["expiresAt"] = string(at)
+	}
 	if invocation := c.invocation(*t, sub); invocation != nil {
 		settings["invocation"] = invocation
 	}
@@ -178,15 +201,20 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	v := decision{
 		Composed: map[string]desiredResource{
 			nameSubscription: {Object: desired, Ready: ready && published.Status == isTrue},
-			usage:            {Object: c.usage(*t), Ready: isReady(c.Observed[usage])},
+			usage:            {Object: c.usage(*t, p, v1alpha1.SubscriptionKind), Ready: isReady(c.Observed[usage])},
 		},
 		Conditions: []condition{accepted, c.explainApplied(applied, *t, p, sub), published, tokenInForce(sub)},
+		Until:      p.ends(),
 	}
 	// An access is not ready while any part of its spec is refused or still to be applied.
 	v.NotReady = refused != nil || len(unchanged) > 0 || cleared || p.Withheld != "" || !c.asksFor(*t)
 	v.Waiting = accepted.Status != isTrue || !ready || cleared
 	v.Soon = ready && published.Status != isTrue
 	c.setStatus(&v, *t, secret, token != nil, sub, accepted, applied)
+	if at := c.expiry(p); at != "" {
+		v.Status["expiresAt"] = string(at)
+	}
+	c.showDeprecation(&v, *t, p)
 	return v
 }
 

@@ -29,7 +29,9 @@ const prefixCause = "apiplatform-access-"
 // unready resources, so an access with a lasting problem composes an unready ConfigMap under the
 // name of the reason.
 func (c accessFacts) showCause(v *decision) {
-	i := slices.IndexFunc(v.Conditions, func(k condition) bool { return k.Status != isTrue && k.Type != TypeTokenInForce })
+	i := slices.IndexFunc(v.Conditions, func(k condition) bool {
+		return k.Status != isTrue && k.Type != TypeTokenInForce && k.Type != TypeDeprecated
+	})
 	if i < 0 {
 		return
 	}
@@ -37,7 +39,7 @@ func (c accessFacts) showCause(v *decision) {
 	v.Status["reason"], v.Status["message"] = cause.Reason, cause.Message
 
 	transient := slices.Contains([]string{reasonLookingUp, reasonCreating, reasonPending, reasonReplacing, reasonNotPublished}, cause.Reason)
-	if transient || c.Namespace == "" || !v.NotReady && v.Composed[nameSubscription].Ready {
+	if transient || c.Namespace == "" || !v.NotReady && (v.Composed[nameSubscription].Ready || v.Composed[nameKey].Ready) {
 		return
 	}
 	metadata := map[string]any{"namespace": c.Namespace}

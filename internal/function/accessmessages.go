@@ -31,6 +31,7 @@ import (
 // inOurTerms translates a Subscription's field paths to those of an APIAccess.
 var inOurTerms = strings.NewReplacer(
 	"spec.writeConnectionSecretToRef", "spec.secretName",
+	"spec.connectionSecretMetadata", "spec.secretMetadata",
 	"spec.forProvider.subscriptionTokenSecretRef", "spec.tokenSecretRef",
 	"spec.forProvider.externalRefId", "spec.externalRefId",
 	"spec.forProvider.applicationId", "spec.application",
@@ -67,7 +68,7 @@ func (c accessFacts) explainApplied(applied condition, t target, p permission, s
 			applied.Message += "; " + detail
 		}
 	case v1alpha1.ReasonExpired:
-		applied.Message = "expired: the gateway refuses calls with its token; set a later spec.expiresAt, or remove the field, to let them through again" + c.productWarning(t) + stillOpen(sub)
+		applied.Message = "expired: the gateway refuses calls with its token; " + c.howToRenew(p) + c.productWarning(t) + stillOpen(sub)
 	case v1alpha1.ReasonReplacing:
 		applied.Message = "the token or plan is being replaced, which needs no action; keep using the token in the Secret"
 	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused:
@@ -102,6 +103,14 @@ func (c accessFacts) explainApplied(applied condition, t target, p permission, s
 		applied.Message = "not suspended yet, the token is still accepted; " + applied.Message
 	}
 	return applied
+}
+
+// howToRenew names the way out of an expiry.
+func (c accessFacts) howToRenew(p permission) string {
+	if p.ends().hasPassed(c.Now) || p.ends() == c.expiry(p) && p.ends() != "" {
+		return "the product has ended this access, and the condition " + TypeAccepted + " says why"
+	}
+	return "set a later spec.expiresAt, or remove the field, to let them through again"
 }
 
 // stillOpen returns the warning that the application can call the API although its Subscription denies

@@ -17,7 +17,6 @@ limitations under the License.
 package function
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -25,9 +24,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
-
-// approvalManual is the approval of a plan that the product's owner grants to each access.
-const approvalManual = "Manual"
 
 // needsLabels reports whether a selector needs more than a namespace's name. Only then must
 // Crossplane read Namespaces, which it may not do by default.
@@ -67,98 +63,101 @@ func allows(s *metav1.LabelSelector, labels map[string]string) bool {
 	return true
 }
 
-// plan returns the plan of this name, if the product offers it.
-func (s productSpec) plan(name string) (productPlan, bool) {
-	if i := slices.IndexFunc(s.Plans, func(p productPlan) bool { return p.Name == name }); i >= 0 {
-		return s.Plans[i], true
-	}
-	return productPlan{}, false
-}
-
-func (s productSpec) hasManualPlan() bool {
-	return slices.ContainsFunc(s.Plans, func(p productPlan) bool { return p.Approval == approvalManual })
-}
-
-// needsApproval reports whether the product offers the plan only with this approval, and has not given it.
-func (s productSpec) needsApproval(a approval) bool {
-	p, _ := s.plan(a.Plan)
-	return p.Approval == approvalManual && !slices.Contains(s.Approvals, a)
-}
-
-// approvalOf returns the approval that this access needs for a plan.
-func (c accessFacts) approvalOf(plan string) approval {
-	return approval{Namespace: c.Namespace, Name: c.Name, Plan: plan}
-}
-
-// howToApprove says who has to do what for an approval.
-func howToApprove(product productRef, a approval) string {
-	return fmt.Sprintf("the owner of APIProduct %s has to add {namespace: %s, name: %s, plan: %s} to its spec.approvals", product, a.Namespace, a.Name, a.Plan)
-}
-
-// A permission is a product's decision about an existing Subscription.
+// A permission is a product's decision about an existing Subscription or ApiKey.
 type permission struct {
-	// Withheld is the reason why the product suspends the Subscription, or empty.
+	// Withheld is the reason why the product suspends the access, or empty.
 	Withheld string
 	// Message explains Withheld. It is empty if the decision is an earlier one that stands.
 	Message string
-	// ManualPlans are the Subscription's plans that need approval.
+	// ManualPlans are the access's plans that need approval.
 	ManualPlans []string
+	// ApprovedUntil and Sunset end the access. The provider enforces them by its own clock.
+	ApprovedUntil, Sunset instant
 }
 
-// decidePermission decides whether the target's product suspends the Subscription. Removing the
-// product, or a plan that needed approval, must not end a suspension, so the Subscription
-// records the suspension and its Manual plans in annotations.
-func (c accessFacts) decidePermission(t target, sub *resource) permission {
-	var earlier permission
-	if sub != nil {
-		annotations := sub.Object.GetAnnotations()
-		earlier = permission{Withheld: annotations[AnnotationWithheld], ManualPlans: strings.Fields(annotations[AnnotationManualPlans])}
+// recordedPermission returns the permission in the annotations of a Subscription or ApiKey.
+func recordedPermission(r *resource) permission {
+	if r == nil {
+		return permission{}
 	}
+	a := r.Object.GetAnnotations()
+	return permission{
+		Withheld: a[AnnotationWithheld], ManualPlans: strings.Fields(a[AnnotationManualPlans]),
+		ApprovedUntil: parseInstant(a[AnnotationApprovedUntil]), Sunset: parseInstant(a[AnnotationSunset]),
+	}
+}
+
+// annotations record a permission, because removing the product, an API, or a plan that needed
+// approval must not end a suspension.
+func (p permission) annotations() map[string]string {
+	return map[string]string{
+		AnnotationWithheld: p.Withheld, AnnotationManualPlans: strings.Join(p.ManualPlans, " "),
+		AnnotationApprovedUntil: string(p.ApprovedUntil), AnnotationSunset: string(p.Sunset),
+	}
+}
+
+func (p permission) ends() instant { return earliest(p.ApprovedUntil, p.Sunset) }
+
+// withhold suspends an access, unless there already is a reason.
+func (p *permission) withhold(reason, why string) {
+	if p.Withheld == "" {
+		p.Withheld, p.Message = reason, "this access is suspended, because "+why
+	}
+}
+
+// decidePermission decides whether, and until when, the target's product admits an access that has
+// these plans.
+func (c accessFacts) decidePermission(t target, earlier permission, plans ...string) permission {
 	of := c.productOf(t)
 	switch {
 	case of == nil:
 		return earlier
 	case of.Excluded:
-		return permission{Withheld: reasonNamespaceNotAllowed, ManualPlans: earlier.ManualPlans, Message: fmt.Sprintf(
-			"this access is suspended, because APIProduct %s no longer allows namespace %q; it comes back with the same token once the product's owner allows the namespace in spec.allowedNamespaces", t.Product, c.Namespace)}
+		earlier.Withheld = ""
+		earlier.withhold(reasonNamespaceNotAllowed, fmt.Sprintf(
+			"APIProduct %s no longer allows namespace %q; it comes back with the same token once the product's owner allows the namespace in spec.allowedNamespaces", t.Product, c.Namespace))
+		return earlier
 	}
 
-	var p permission
-	// The gateway keeps the earlier plan until a change is applied, which a legacy gateway may refuse.
-	for _, name := range slices.Compact([]string{t.Plan, cmp.Or(c.appliedPlan(sub).Name, t.Plan)}) {
+	p := permission{Sunset: earlier.Sunset}
+	if api, offered := of.Spec.api(t.API); offered {
+		p.Sunset = api.Deprecation.sunset()
+	}
+	if p.Sunset.hasPassed(c.Now) {
+		p.withhold(reasonSunset, retirement(t.API, of.Spec, p.Sunset, c.Now))
+	}
+	for _, name := range slices.Compact(plans) {
 		plan, offered := of.Spec.plan(name)
-		if offered && plan.Approval != approvalManual || !offered && !slices.Contains(earlier.ManualPlans, name) {
-			continue
+		manual := plan.Approval == approvalManual || !offered && slices.Contains(earlier.ManualPlans, name)
+		if manual {
+			p.ManualPlans = append(p.ManualPlans, name)
 		}
-		p.ManualPlans = append(p.ManualPlans, name)
-		if a := c.approvalOf(name); p.Withheld == "" && !slices.Contains(of.Spec.Approvals, a) {
-			p.Withheld = reasonApprovalWithdrawn
-			p.Message = fmt.Sprintf("this access is suspended, because it has no approval for plan %q; %s, or the access has to move to another plan", name, howToApprove(t.Product, a))
+		a := of.Spec.answerTo(c.requestFor(name), manual, c.Now)
+		p.ApprovedUntil = earliest(p.ApprovedUntil, a.Until)
+		switch a.Refusal {
+		case reasonApprovalPending:
+			p.withhold(reasonApprovalWithdrawn, fmt.Sprintf("it has no approval for plan %q; %s, or the access has to move to another plan", name, a.howToApprove(t.Product, of.Spec)))
+		case reasonApprovalExpired, reasonDenied:
+			p.withhold(a.Refusal, a.explain(t.Product, of.Spec))
 		}
 	}
 	return p
 }
 
-// request tells the product about an access that waits for approval. It is a Usage, because
-// teams cannot write those, and because the product can then watch the waiting accesses alone.
-func (c accessFacts) request() (name string, object map[string]any) {
-	ref := c.Spec.ProductRef
-	namespace := cmp.Or(ref.Namespace, c.Namespace)
-	// The name has no plan: a Usage that is dropped stays until its using resource is gone.
-	return fmt.Sprintf("%s%s/%s", prefixRequest, namespace, ref.Name), map[string]any{
-		"apiVersion": usageAPIVersion,
-		"kind":       usageKind,
-		"metadata": map[string]any{
-			"namespace":   c.Namespace,
-			"labels":      map[string]any{LabelRequestedProduct: ref.Name, LabelProductNamespace: namespace},
-			"annotations": map[string]any{AnnotationAccess: c.Name, AnnotationPlan: c.Spec.Plan},
-		},
-		"spec": map[string]any{
-			"of": usedProduct(ref),
-			// A Usage across namespaces needs a using resource. A waiting access always has the
-			// ConfigMap of showCause, and perhaps nothing else.
-			"by":     map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "resourceSelector": map[string]any{"matchControllerRef": true}},
-			"reason": fmt.Sprintf("APIAccess %q waits for approval; delete that APIAccess first, or stop allowing its namespace", c.Name),
-		},
+// withPermission returns the condition Accepted of an access, which a suspension by its product
+// overrides.
+func (c accessFacts) withPermission(accepted condition, t target, p permission) condition {
+	if p.Message == "" {
+		return accepted
 	}
+	if isAboutPlan := p.Withheld != reasonNamespaceNotAllowed && p.Withheld != reasonSunset; isAboutPlan && accepted.Status != isTrue && c.Spec.Plan != t.Plan {
+		// The team has tried to move to another plan, and needs to know why that failed.
+		p.Message += "; the move has not happened: " + accepted.Message
+	}
+	return notAccepted(p.Withheld, p.Message)
+}
+
+// expiry returns when an access ends, by its own spec or by its product's.
+func (c accessFacts) expiry(p permission) instant {
+	return earliest(parseInstant(c.Spec.ExpiresAt), p.ends())
 }

@@ -18,10 +18,8 @@ package function
 
 import (
 	"cmp"
-	"crypto/sha256"
 	"fmt"
 	"maps"
-	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
@@ -165,19 +163,9 @@ func (c accessFacts) invocation(t target, sub *resource) map[string]any {
 // subscription returns the desired Subscription. Crossplane generates its name, so that it
 // never takes over an existing Subscription.
 func (c accessFacts) subscription(t target, p permission, settings, forProvider map[string]any, secret string) map[string]any {
-	annotations := map[string]any{AnnotationAPI: t.API, AnnotationPlan: t.Plan}
-	labels := map[string]any{LabelProduct: t.Product.Name}
+	metadata := c.metadata(t, p)
 	if t.Product.Namespace != "" {
-		labels[LabelProductNamespace], annotations[AnnotationPlanObject] = t.Product.Namespace, t.PlanObject
-	}
-	for name, value := range map[string]string{
-		v1alpha1.AnnotationRotateToken: c.RotateToken,
-		AnnotationWithheld:             p.Withheld,
-		AnnotationManualPlans:          strings.Join(p.ManualPlans, " "),
-	} {
-		if value != "" {
-			annotations[name] = value
-		}
+		metadata["annotations"] = with(fields(metadata, "annotations"), AnnotationPlanObject, t.PlanObject)
 	}
 	spec := map[string]any{
 		"forProvider":                forProvider,
@@ -187,54 +175,27 @@ func (c accessFacts) subscription(t target, p permission, settings, forProvider 
 		"adoptionPolicy": string(v1alpha1.SubscriptionAdoptNever),
 	}
 	maps.Copy(spec, settings)
+	if len(c.Spec.SecretMetadata) > 0 {
+		spec["connectionSecretMetadata"] = c.Spec.SecretMetadata
+	}
 	if len(t.ProviderConfigRef) > 0 {
 		spec["providerConfigRef"] = t.ProviderConfigRef
 	}
 	return map[string]any{
 		"apiVersion": v1alpha1.SchemeGroupVersion.String(),
 		"kind":       v1alpha1.SubscriptionKind,
-		"metadata": map[string]any{
-			"namespace":   c.Namespace,
-			"labels":      labels,
-			"annotations": annotations,
-		},
-		"spec": spec,
+		"metadata":   metadata,
+		"spec":       spec,
 	}
 }
 
-// usage blocks the product's deletion while the Subscription exists, because the gateway
-// deletes subscriptions together with their API. The using resource is the Subscription: in a
-// foreground deletion, the APIAccess and its Usage would wait for each other.
-func (c accessFacts) usage(t target) map[string]any {
+// metadata returns that of a Subscription or ApiKey.
+func (c accessFacts) metadata(t target, p permission) map[string]any {
+	annotations := p.annotations()
+	annotations[AnnotationAPI], annotations[AnnotationPlan], annotations[v1alpha1.AnnotationRotateToken] = t.API, t.Plan, c.RotateToken
 	return map[string]any{
-		"apiVersion": usageAPIVersion,
-		"kind":       usageKind,
-		"metadata":   map[string]any{"name": usageName(c.CompositeName, t.Product.Name), "namespace": c.Namespace},
-		"spec": map[string]any{
-			"of": usedProduct(t.Product),
-			"by": map[string]any{
-				"apiVersion":       v1alpha1.SchemeGroupVersion.String(),
-				"kind":             v1alpha1.SubscriptionKind,
-				"resourceSelector": map[string]any{"matchControllerRef": true},
-			},
-			"reason": fmt.Sprintf("APIAccess %q is an access to it; have that deleted first", c.Name),
-		},
+		"namespace":   c.Namespace,
+		"labels":      nonEmpty(map[string]string{LabelProduct: t.Product.Name, LabelProductNamespace: t.Product.Namespace}),
+		"annotations": nonEmpty(annotations),
 	}
-}
-
-// usedProduct returns the spec.of of a Usage.
-func usedProduct(ref productRef) map[string]any {
-	resourceRef := map[string]any{"name": ref.Name}
-	if ref.Namespace != "" {
-		resourceRef["namespace"] = ref.Namespace
-	}
-	return map[string]any{"apiVersion": Group + "/" + Version, "kind": kindProduct, "resourceRef": resourceRef}
-}
-
-// usageName names the access, because Crossplane shows the name when it refuses to delete the
-// product. The name differs by product: a deleted Usage lingers, and a new Usage applied under
-// its name would be deleted with it.
-func usageName(composite, product string) string {
-	sum := sha256.Sum256([]byte(product))
-	return fmt.Sprintf("apiaccess-%s-%x", composite, sum[:4])
 }

@@ -26,13 +26,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// lastYear is the last year that RFC 3339 can express.
-const lastYear = 9999
-
-// rotationSpec returns a Subscription's replacementPolicy, rotation and expiresAt. Without its
+// rotationSpec returns a Subscription's replacementPolicy and rotation. Without its
 // product, a Subscription keeps the product's settings.
 //
-// Durations and times are parsed, and left out if the Subscription's CRD would refuse them.
+// Durations are parsed, and left out if the Subscription's CRD would refuse them.
 func (c accessFacts) rotationSpec(t target, sub *resource, ownToken bool) map[string]any {
 	var policy string
 	var r rotation
@@ -60,9 +57,6 @@ func (c accessFacts) rotationSpec(t target, sub *resource, ownToken bool) map[st
 	}
 	if len(durations) > 0 {
 		spec["rotation"] = durations
-	}
-	if at, err := time.Parse(time.RFC3339, c.Spec.ExpiresAt); err == nil && at.UTC().Year() <= lastYear {
-		spec["expiresAt"] = at.UTC().Format(time.RFC3339)
 	}
 	return spec
 }

@@ -179,7 +179,7 @@ func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedO
 		summary += ": " + applied.Reason
 	}
 	switch {
-	case accepted.Reason == reasonNamespaceNotAllowed || accepted.Reason == reasonApprovalWithdrawn:
+	case accepted.Reason == text(v.Composed[nameSubscription].Object, "metadata", "annotations", AnnotationWithheld):
 		summary += " (" + accepted.Reason + ")"
 	case accepted.Status != isTrue:
 		summary += " (asked for something else: " + accepted.Reason + ")"

@@ -40,7 +40,7 @@ type target struct {
 func (c accessFacts) target(sub *resource) (*target, condition) {
 	current, _ := c.currentTarget(sub)
 	if c.Namespace != "" && !c.LookedUp {
-		return current, condition{Type: TypeAccepted, Status: isUnknown, Reason: reasonLookingUp, Message: "the product is being looked up"}
+		return current, lookingUp()
 	}
 	t, accepted := c.requestedTarget(sub)
 	if t != nil {
@@ -50,6 +50,10 @@ func (c accessFacts) target(sub *resource) (*target, condition) {
 		accepted.Message += fmt.Sprintf("; until then, this access keeps API %q and plan %q", current.API, cmp.Or(c.appliedPlan(sub).Name, current.Plan))
 	}
 	return current, accepted
+}
+
+func lookingUp() condition {
+	return condition{Type: TypeAccepted, Status: isUnknown, Reason: reasonLookingUp, Message: "the product is being looked up"}
 }
 
 // refusal returns an Accepted condition that is False.
@@ -65,7 +69,7 @@ func (c accessFacts) requestedTarget(sub *resource) (*target, condition) {
 	}
 	ref, spec := c.Spec.ProductRef, c.Product.Spec
 	t := &target{Product: ref, ProviderConfigRef: spec.ProviderConfigRef}
-	if refused := cmp.Or(c.chooseAPI(t, sub), c.choosePlan(t, sub)); refused != nil {
+	if refused := cmp.Or(c.chooseAPI(t, sub), c.checkDeprecation(*t, current), c.choosePlan(t, sub)); refused != nil {
 		return nil, *refused
 	}
 
@@ -175,11 +179,11 @@ func checkConfig(t target) *condition {
 
 // checkApproval refuses a new plan that is not approved. decidePermission handles the current plan.
 func (c accessFacts) checkApproval(current *target) *condition {
-	a := c.approvalOf(c.Spec.Plan)
-	if !c.Product.Spec.needsApproval(a) || current != nil && current.Product == c.Spec.ProductRef && current.Plan == a.Plan {
+	a := c.Product.Spec.answer(c.requestFor(c.Spec.Plan), c.Now)
+	if a.Refusal == "" || current != nil && current.Product == c.Spec.ProductRef && current.Plan == c.Spec.Plan {
 		return nil
 	}
-	return refusal(reasonApprovalPending, "plan %q needs approval: %s", a.Plan, howToApprove(c.Spec.ProductRef, a))
+	return new(notAccepted(a.Refusal, a.explain(c.Spec.ProductRef, c.Product.Spec)))
 }
 
 // resolveIDs sets the IDs for a product in another namespace. They come from the product's status

@@ -24,8 +24,11 @@ limitations under the License.
 // protects the product. Both are in the namespace of the access; for a product in another
 // namespace, the Subscription has the IDs from the product's status in place of references.
 //
-// The access applies its product's allowedNamespaces and approvals itself (accesspermission.go),
+// The access applies its product's allowedNamespaces, approvals, denials and sunsets itself (accesspermission.go),
 // so they take effect without a reconcile of the product.
+//
+// A product with spec.llm composes an LlmProxy for each approval instead, and an access to it
+// composes an ApiKey for that proxy (model*.go).
 //
 // decideProduct and decideAccess are pure functions of the facts that lookup.go reads from
 // the request. They do not use protocol buffers.

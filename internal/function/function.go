@@ -93,13 +93,16 @@ func observed(req *fnv1.RunFunctionRequest) map[string]*resource {
 		res := &resource{Object: &unstructured.Unstructured{Object: r.GetResource().AsMap()}, Keys: map[string]bool{}}
 		all[name] = res
 		details := r.GetConnectionDetails()
-		if !writtenBy(string(details[keySubscriptionID]), res.Object) {
+		url := details[keyURL]
+		if name == nameKey && writtenByKey(string(details[keyName]), string(details[keyParentID]), res.Object) {
+			url = details[keyAPIURL]
+		} else if !writtenBy(string(details[keySubscriptionID]), res.Object) {
 			continue
 		}
 		for k, v := range details {
 			res.Keys[k] = len(v) > 0
 		}
-		res.URL = string(details[keyURL])
+		res.URL = string(url)
 	}
 	return all
 }
@@ -146,7 +149,8 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v deci
 		v.Waiting = true
 	}
 	responsive, _ := conditionOf(composite, typeResponsive)
-	rsp.Meta.Ttl = durationpb.New(decideTTL(v, responsive, time.Now()))
+	now := time.Now()
+	rsp.Meta.Ttl = durationpb.New(v.Until.shorten(decideTTL(v, responsive, now), now))
 	return nil
 }
 

@@ -18,6 +18,7 @@ package function
 
 import (
 	"cmp"
+	"time"
 
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -33,6 +34,9 @@ const (
 	requireNamespace      = "namespace"
 	requireAccesses       = "accesses"
 	requireOtherAccesses  = "accesses-elsewhere"
+	requireUsages         = "usages"
+	requireProvider       = "llm-provider"
+	requireProxy          = "llm-proxy"
 	requireRequests       = "requests"
 	requireDeployedAPI    = "held-api"
 	requirePlans          = "plans"
@@ -60,6 +64,15 @@ func (l lookup) byName(requirement, apiVersion, kind, namespace, name string) (*
 	return found[0], known
 }
 
+// managed is byName for a managed resource.
+func (l lookup) managed(requirement, kind, namespace, name string) (*resource, bool) {
+	found, known := l.byName(requirement, gatewayAPIVersion, kind, namespace, name)
+	if found == nil {
+		return nil, known
+	}
+	return &resource{Object: found}, known
+}
+
 // byLabels returns the matching resources of a namespace, or of all namespaces if that is empty.
 func (l lookup) byLabels(requirement, apiVersion, kind, namespace string, labels map[string]string) ([]*unstructured.Unstructured, bool) {
 	return l.require(requirement, namespace, &fnv1.ResourceSelector{
@@ -84,10 +97,10 @@ func (l lookup) require(requirement, namespace string, s *fnv1.ResourceSelector)
 	return all, known
 }
 
-// productFacts gathers the input of decideProduct. At rest it looks up no access, so that a
-// change of an access does not reconcile its product.
+// productFacts gathers the input of decideProduct. At rest it looks up no Subscription, so that
+// a rotation or an outage does not reconcile the product.
 func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
-	p := &compositeResource[productSpec, struct{}]{}
+	p := &compositeResource[productSpec, productStatus]{}
 	if err := decode(xr, p); err != nil {
 		return productFacts{}, err
 	}
@@ -95,6 +108,8 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 		Name:          p.Metadata.Name,
 		Namespace:     p.Metadata.Namespace,
 		Spec:          p.Spec,
+		Status:        p.Status,
+		Now:           time.Now(),
 		Observed:      observed(l.req),
 		Plans:         map[string]*resource{},
 		PlansLookedUp: map[string]bool{},
@@ -107,18 +122,18 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 		elsewhere, _ := l.byLabels(requireOtherAccesses, gatewayAPIVersion, v1alpha1.SubscriptionKind, "", map[string]string{LabelProductNamespace: c.Namespace})
 		c.Accesses = append(c.Accesses, elsewhere...)
 	}
+	c.Usages, c.UsagesLookedUp = l.byLabels(requireUsages, usageAPIVersion, usageKind, "", map[string]string{LabelProduct: c.Name, LabelProductNamespace: c.Namespace})
 	if c.Spec.hasManualPlan() {
 		c.Requests, _ = l.byLabels(requireRequests, usageAPIVersion, usageKind, "", map[string]string{LabelRequestedProduct: c.Name, LabelProductNamespace: c.Namespace})
+	}
+	if llm := c.Spec.LLM; llm != nil {
+		c.Provider, c.ProviderLookedUp = l.managed(requireProvider, v1alpha1.LlmProviderKind, c.Namespace, llm.ProviderRef.Name)
 	}
 	for _, plan := range p.Spec.Plans {
 		if plan.SubscriptionPlanRef == nil {
 			continue
 		}
-		found, known := l.byName(requirePlanPrefix+plan.Name, gatewayAPIVersion, v1alpha1.SubscriptionPlanKind, c.Namespace, plan.SubscriptionPlanRef.Name)
-		c.PlansLookedUp[plan.Name] = known
-		if found != nil {
-			c.Plans[plan.Name] = &resource{Object: found}
-		}
+		c.Plans[plan.Name], c.PlansLookedUp[plan.Name] = l.managed(requirePlanPrefix+plan.Name, v1alpha1.SubscriptionPlanKind, c.Namespace, plan.SubscriptionPlanRef.Name)
 	}
 	return c, nil
 }
@@ -135,6 +150,7 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 		CompositeName: a.Metadata.Name,
 		Spec:          a.Spec,
 		Status:        a.Status,
+		Now:           time.Now(),
 		RotateToken:   a.Metadata.Annotations[v1alpha1.AnnotationRotateToken],
 		Observed:      observed(l.req),
 	}
@@ -149,6 +165,9 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 		if c.Product, c.LookedUp, err = l.product(requireProduct, c.Spec.ProductRef, c.Namespace); err != nil {
 			return c, err
 		}
+	}
+	if c.isToModel() {
+		return l.withModel(c)
 	}
 	sub := c.Observed[nameSubscription]
 	if sub == nil {
@@ -168,6 +187,22 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 	if current.Product != c.Spec.ProductRef && current.Product.Name != "" {
 		// Naming another product must not free a subscription from its own product's decisions.
 		c.CurrentProduct, _, err = l.product(requireCurrentProduct, current.Product, namespace)
+	}
+	return c, err
+}
+
+// withModel adds the proxy of an access to a model, and the product of its key.
+func (l lookup) withModel(c accessFacts) (_ accessFacts, err error) {
+	ref, key := c.Spec.ProductRef, c.Observed[nameKey]
+	if key != nil {
+		ref = keyTarget(key).Product
+		if ref != c.Spec.ProductRef {
+			c.CurrentProduct, _, err = l.product(requireCurrentProduct, ref, key.Object.GetNamespace())
+		}
+	}
+	if c.Namespace != "" {
+		namespace := cmp.Or(ref.Namespace, c.Namespace)
+		c.Proxy, _ = l.managed(requireProxy, v1alpha1.LlmProxyKind, namespace, proxyName(namespace, ref.Name, c.requestFor("")))
 	}
 	return c, err
 }

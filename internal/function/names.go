@@ -16,7 +16,12 @@ limitations under the License.
 
 package function
 
-import "strings"
+import (
+	"crypto/sha256"
+	"fmt"
+	"regexp"
+	"strings"
+)
 
 // keptPrefixLength is how much of a composite resource's name Crossplane keeps in a name that it
 // generates.
@@ -34,4 +39,23 @@ func avoidInvalidNames(composite string, composed map[string]desiredResource) {
 			metadata["generateName"] = strings.ReplaceAll(composite, ".", "-") + "-"
 		}
 	}
+}
+
+// notInNames matches what the name of a key cannot contain.
+var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
+
+// maxReadable leaves room in a key's 63 characters for a hash, and for the suffix of a rotation.
+const maxReadable = 36
+
+// keyObjectName returns a name for an ApiKey that depends only on Git, since the gateway records a
+// key's owner by name. A readable part is followed by a hash of the parts that make the name unique.
+func keyObjectName(readable string, unique ...string) string {
+	readable = notInNames.ReplaceAllString(readable, "-")
+	sum := sha256.Sum256([]byte(strings.Join(unique, "/")))
+	return fmt.Sprintf("%s-%x", strings.Trim(readable[:min(len(readable), maxReadable)], "-"), sum[:8])
+}
+
+// proxyName returns the name, handle and display name of the LlmProxy for an access, under any plan.
+func proxyName(namespace, product string, r planRequest) string {
+	return keyObjectName(product+"-"+r.Namespace+"-"+r.Name, namespace, product, r.Namespace, r.Name)
 }

@@ -23,6 +23,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -58,6 +59,8 @@ const (
 type productFacts struct {
 	Name, Namespace string
 	Spec            productSpec
+	Status          productStatus
+	Now             time.Time
 	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
 	// Accesses are all Subscriptions of the namespace, and those elsewhere to its products. They
@@ -68,8 +71,15 @@ type productFacts struct {
 	// PlansLookedUp says which references Crossplane has looked up.
 	Plans         map[string]*resource
 	PlansLookedUp map[string]bool
+	// Provider is the LlmProvider of spec.llm, or nil.
+	Provider         *resource
+	ProviderLookedUp bool
 	// Requests are the Usages of the accesses that wait for approval.
 	Requests []*unstructured.Unstructured
+	// Usages are those of the accesses that have a Subscription or ApiKey. UsagesLookedUp covers
+	// Requests too.
+	Usages         []*unstructured.Unstructured
+	UsagesLookedUp bool
 }
 
 // A part of a product: an API or a plan.
@@ -86,6 +96,49 @@ type part struct {
 
 // decideProduct returns the desired resources, status and conditions of an APIProduct.
 func decideProduct(c productFacts) decision {
+	decide := c.decideAPIs
+	if c.Spec.LLM != nil {
+		decide = c.decideModel
+	}
+	v := decide()
+	v.Conditions = append(v.Conditions, c.decideProtection(&v))
+	if c.Spec.hasManualPlan() {
+		waiting := c.waiting()
+		v.Status["waiting"], v.Status["waitingCount"] = waiting, len(waiting)
+	}
+	c.showCensus(&v)
+	avoidInvalidNames(c.Name, v.Composed)
+	return v
+}
+
+// decideProtection composes the Usage for spec.protected, and returns the condition Protected.
+func (c productFacts) decideProtection(v *decision) condition {
+	protected := condition{Type: TypeProtected, Status: isFalse, Reason: reasonUnprotected, Message: "this product can be deleted once no access is left"}
+	if c.Spec.Protected {
+		protected = condition{Type: TypeProtected, Status: isTrue, Reason: reasonAsked, Message: "spec.protected is true; set it to false to be able to delete this product"}
+		c.protect(v, nameProtection, Group+"/"+Version, kindProduct, c.Name, protected.Message)
+		if !isReady(c.Observed[nameProtection]) {
+			protected = condition{Type: TypeProtected, Status: isUnknown, Reason: reasonPending, Message: "spec.protected is true, but the Usage that blocks the deletion of this product is not ready yet"}
+		}
+	}
+	return protected
+}
+
+// restAPI returns the desired RestApi for an API in the spec.
+func (c productFacts) restAPI(a productAPI, planRefs []any) map[string]any {
+	name, spec := objectName(c.Name, a.Name), c.managed(a.AdoptionPolicy)
+	object := c.object(v1alpha1.RestApiKind, name, spec)
+	if a.Deprecation != nil {
+		since := c.deprecatedAt(c.Observed[prefixAPI+a.Name])
+		annotate(object, AnnotationDeprecatedAt, string(since))
+		a.ForProvider = c.withDeprecationHeaders(a, since)
+	}
+	spec["forProvider"] = with(a.ForProvider, "subscriptionPlanRefs", planRefs)
+	return object
+}
+
+// decideAPIs decides about the APIs and plans of a product.
+func (c productFacts) decideAPIs() decision {
 	v := decision{Composed: map[string]desiredResource{}}
 	withdrawn := c.withdrawn()
 	refs := c.planRefs(withdrawn)
@@ -93,9 +146,7 @@ func decideProduct(c productFacts) decision {
 	var apis, plans []part
 	for _, a := range c.Spec.APIs {
 		name, object := prefixAPI+a.Name, objectName(c.Name, a.Name)
-		spec := c.managed(a.AdoptionPolicy)
-		spec["forProvider"] = with(a.ForProvider, "subscriptionPlanRefs", refs)
-		apis = append(apis, v.compose(name, c.Observed[name], c.object(v1alpha1.RestApiKind, object, spec), part{name: a.Name, object: object}))
+		apis = append(apis, v.compose(name, c.Observed[name], c.restAPI(a, refs), part{name: a.Name, object: object}))
 		c.protect(&v, prefixAPIUsage+a.Name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, object, apiReason(c.Name))
 	}
 	for _, p := range c.Spec.Plans {
@@ -144,19 +195,10 @@ func decideProduct(c productFacts) decision {
 	slices.SortFunc(apis, byName)
 	slices.SortFunc(plans, byName)
 
-	protected := condition{Type: TypeProtected, Status: isFalse, Reason: reasonUnprotected, Message: "this product can be deleted once no access is left"}
-	if c.Spec.Protected {
-		protected = condition{Type: TypeProtected, Status: isTrue, Reason: reasonAsked, Message: "spec.protected is true; set it to false to be able to delete this product"}
-		c.protect(&v, nameProtection, Group+"/"+Version, kindProduct, c.Name, protected.Message)
-		if !isReady(c.Observed[nameProtection]) {
-			protected = condition{Type: TypeProtected, Status: isUnknown, Reason: reasonPending, Message: "spec.protected is true, but the Usage that blocks the deletion of this product is not ready yet"}
-		}
-	}
 	v.Conditions = []condition{
 		summary(TypeAPIsReady, "API", apis),
 		summary(TypePlansReady, "plan", plans),
 		withdrawnCondition(apis, plans),
-		protected,
 	}
 	v.Status = map[string]any{
 		"apis":      statusOf(apis, "restApi", apiDetails),
@@ -165,12 +207,7 @@ func decideProduct(c productFacts) decision {
 		"summary": fmt.Sprintf("%d of %s, %d of %s ready",
 			readyOf(apis), count(len(apis), "API", "APIs"), readyOf(plans), count(len(plans), "plan", "plans")),
 	}
-	if c.Spec.hasManualPlan() {
-		waiting := c.waiting()
-		v.Status["waiting"], v.Status["waitingCount"] = waiting, len(waiting)
-	}
 	v.Waiting = readyOf(apis) < len(apis) || readyOf(plans) < len(plans) || withdrawn.any()
-	avoidInvalidNames(c.Name, v.Composed)
 	return v
 }
 

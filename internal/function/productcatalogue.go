@@ -85,7 +85,13 @@ func (c productFacts) catalogue(parts []part) map[string]any {
 		}
 		plans = append(plans, fmt.Sprintf("%s (%s)", name, terms))
 	}
-	return map[string]any{"apis": list(apiNames(c.Spec)), "plans": list(plans)}
+	apis := apiNames(c.Spec)
+	for i, name := range apis {
+		if api, _ := c.Spec.api(name); api.Deprecation != nil {
+			apis[i] += " (deprecated)"
+		}
+	}
+	return map[string]any{"apis": list(apis), "plans": list(plans)}
 }
 
 // limit describes the rate limit that the gateway has for a plan.
@@ -111,16 +117,24 @@ func (c productFacts) waiting() []any {
 		return cmp.Or(a.GetCreationTimestamp().Compare(b.GetCreationTimestamp().Time),
 			strings.Compare(a.GetNamespace(), b.GetNamespace()), strings.Compare(a.GetName(), b.GetName()))
 	})
-	oldest, seen := []any{}, map[approval]bool{}
-	for _, r := range requests {
-		a := approval{Namespace: r.GetNamespace(), Name: r.GetAnnotations()[AnnotationAccess], Plan: r.GetAnnotations()[AnnotationPlan]}
-		if seen[a] || r.GetDeletionTimestamp() != nil || !c.Spec.needsApproval(a) {
+	oldest, seen := []any{}, map[planRequest]bool{}
+	for _, usage := range requests {
+		r := requestIn(usage)
+		if len(oldest) == maxWaiting || seen[r] || usage.GetDeletionTimestamp() != nil || !c.Spec.answer(r, c.Now).waits() {
 			continue
 		}
-		seen[a] = true
-		if len(oldest) < maxWaiting {
-			oldest = append(oldest, map[string]any{"namespace": a.Namespace, "name": a.Name, "plan": a.Plan})
+		seen[r] = true
+		entry := r.fields()
+		if purpose := usage.GetAnnotations()[AnnotationPurpose]; purpose != "" {
+			entry["purpose"] = purpose
 		}
+		oldest = append(oldest, entry)
 	}
 	return oldest
+}
+
+// requestIn returns the access and plan that a Usage is for.
+func requestIn(usage *unstructured.Unstructured) planRequest {
+	a := usage.GetAnnotations()
+	return planRequest{Namespace: usage.GetNamespace(), Name: a[AnnotationAccess], Plan: a[AnnotationPlan]}
 }

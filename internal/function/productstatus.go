@@ -79,7 +79,10 @@ func readyOf(parts []part) int {
 func statusOf(parts []part, object string, details func(managed map[string]any) map[string]string) []any {
 	all := make([]any, 0, len(parts))
 	for _, p := range parts {
-		entry := map[string]any{"name": p.name, "ready": p.ready, object: p.object}
+		entry := map[string]any{"name": p.name, "ready": p.ready}
+		if p.object != "" {
+			entry[object] = p.object
+		}
 		if p.message != "" {
 			entry["message"] = p.message
 		}

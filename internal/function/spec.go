@@ -47,7 +47,7 @@ const (
 	AnnotationPlan = Group + "/plan"
 
 	// LabelProductNamespace is on a Subscription whose product is in another namespace, and on
-	// the Usage of a request for approval.
+	// the Usages of accesses.
 	LabelProductNamespace = Group + "/product-namespace"
 	// AnnotationPlanObject names the SubscriptionPlan of a Subscription that cannot refer to it,
 	// because it is in another namespace.
@@ -57,9 +57,18 @@ const (
 	AnnotationWithheld    = Group + "/withheld"
 	AnnotationManualPlans = Group + "/manual-plans"
 
-	// LabelRequestedProduct and AnnotationAccess are on the Usage of a request for approval.
-	LabelRequestedProduct = Group + "/requested-product"
+	// AnnotationApprovedUntil and AnnotationSunset record when a product ends an access. They
+	// outlast the product or API too.
+	AnnotationApprovedUntil = Group + "/approved-until"
+	AnnotationSunset        = Group + "/sunset"
+	// AnnotationDeprecatedAt records on a RestApi when its product first deprecated the API.
+	AnnotationDeprecatedAt = Group + "/deprecated-at"
+
+	// AnnotationAccess is on the Usages of an access. LabelRequestedProduct and AnnotationPurpose
+	// are on the Usage of a request for approval.
 	AnnotationAccess      = Group + "/access"
+	LabelRequestedProduct = Group + "/requested-product"
+	AnnotationPurpose     = Group + "/purpose"
 )
 
 // named refers to an object in the same namespace.
@@ -85,6 +94,7 @@ func (r productRef) String() string {
 type productSpec struct {
 	ProviderConfigRef map[string]any `json:"providerConfigRef,omitempty"`
 	APIs              []productAPI   `json:"apis"`
+	LLM               *productLLM    `json:"llm,omitempty"`
 	Plans             []productPlan  `json:"plans"`
 	OwnTokens         string         `json:"ownTokens,omitempty"`
 	Protected         bool           `json:"protected,omitempty"`
@@ -93,10 +103,25 @@ type productSpec struct {
 
 	AllowedNamespaces *metav1.LabelSelector `json:"allowedNamespaces,omitempty"`
 	Approvals         []approval            `json:"approvals,omitempty"`
+	Denials           []denial              `json:"denials,omitempty"`
 }
 
-// An approval names an access and a plan.
+// An approval grants a request, for ever or until a time.
 type approval struct {
+	planRequest
+
+	ExpiresAt string `json:"expiresAt,omitempty"`
+}
+
+// A denial declines a request.
+type denial struct {
+	planRequest
+
+	Reason string `json:"reason,omitempty"`
+}
+
+// A planRequest names an access and a plan.
+type planRequest struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
 	Plan      string `json:"plan"`
@@ -113,6 +138,14 @@ type productAPI struct {
 	Name           string         `json:"name"`
 	AdoptionPolicy string         `json:"adoptionPolicy,omitempty"`
 	ForProvider    map[string]any `json:"forProvider"`
+	Deprecation    *deprecation   `json:"deprecation,omitempty"`
+}
+
+// A deprecation retires an API. Successor names another API of the product.
+type deprecation struct {
+	Sunset    string `json:"sunset,omitempty"`
+	Successor string `json:"successor,omitempty"`
+	Link      string `json:"link,omitempty"`
 }
 
 // A productPlan is a plan that a product defines or refers to.
@@ -122,12 +155,54 @@ type productPlan struct {
 	SubscriptionPlanRef *named         `json:"subscriptionPlanRef,omitempty"`
 	AdoptionPolicy      string         `json:"adoptionPolicy,omitempty"`
 	ForProvider         map[string]any `json:"forProvider,omitempty"`
+	Budget              budget         `json:"budget"`
+}
+
+// A productLLM offers an LlmProvider. Each approval gets a path below Context.
+type productLLM struct {
+	ProviderRef named  `json:"providerRef"`
+	Context     string `json:"context"`
+}
+
+// A budget limits the use of a model. Requests and Tokens have counts, and USD has amounts.
+type budget struct {
+	Requests []allowance `json:"requests,omitempty"`
+	Tokens   []allowance `json:"tokens,omitempty"`
+	USD      []allowance `json:"usd,omitempty"`
+}
+
+// An allowance is a count or an amount for each period.
+type allowance struct {
+	Count  float64 `json:"count,omitempty"`
+	Amount float64 `json:"amount,omitempty"`
+	Per    string  `json:"per"`
 }
 
 // A productStatus is the status of an APIProduct.
 type productStatus struct {
 	APIs  []partStatus `json:"apis,omitempty"`
 	Plans []partStatus `json:"plans,omitempty"`
+
+	AccessCount        int           `json:"accessCount,omitempty"`
+	UnmatchedApprovals []planRequest `json:"unmatchedApprovals,omitempty"`
+	CountedAt          string        `json:"countedAt,omitempty"`
+	Conditions         conditionList `json:"conditions,omitempty"`
+}
+
+// A conditionList has the conditions of an observed composite resource.
+type conditionList []struct {
+	Type string `json:"type"`
+}
+
+// has reports whether a condition was ever set. Crossplane removes none, so the function has to
+// keep such a condition current.
+func (l conditionList) has(conditionType string) bool {
+	for _, c := range l {
+		if c.Type == conditionType {
+			return true
+		}
+	}
+	return false
 }
 
 // A partStatus is the status of one API or plan.
@@ -135,6 +210,8 @@ type partStatus struct {
 	Name    string `json:"name"`
 	Ready   bool   `json:"ready"`
 	Message string `json:"message,omitempty"`
+	// Accesses is how many accesses have the API or plan.
+	Accesses int `json:"accesses,omitempty"`
 	// RestAPI or SubscriptionPlan names the managed resource, and ID its object at the gateway.
 	RestAPI          string `json:"restApi,omitempty"`
 	SubscriptionPlan string `json:"subscriptionPlan,omitempty"`
@@ -167,6 +244,8 @@ type accessSpec struct {
 	SecretName            string          `json:"secretName,omitempty"`
 	Suspended             bool            `json:"suspended,omitempty"`
 	ExpiresAt             string          `json:"expiresAt,omitempty"`
+	Purpose               string          `json:"purpose,omitempty"`
+	SecretMetadata        map[string]any  `json:"secretMetadata,omitempty"`
 }
 
 // A tokenSecretRef names a Secret with a token.
@@ -177,6 +256,9 @@ type tokenSecretRef struct {
 
 // An accessStatus is the part of an APIAccess's status that the next request reads back.
 type accessStatus struct {
+	API        string        `json:"api,omitempty"`
+	Conditions conditionList `json:"conditions,omitempty"`
+
 	Secret struct {
 		Name  string `json:"name,omitempty"`
 		Token string `json:"token,omitempty"`

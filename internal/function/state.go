@@ -58,6 +58,13 @@ const (
 	TypeWithdrawn = "Withdrawn"
 	// TypeProtected says whether spec.protected blocks the deletion of an APIProduct.
 	TypeProtected = "Protected"
+	// TypeApprovalsMatched says whether each approval of an APIProduct is for an access that exists.
+	TypeApprovalsMatched = "ApprovalsMatched"
+	// TypeModelReady says whether the LlmProvider of an APIProduct, and the proxies in front of
+	// it, are ready.
+	TypeModelReady = "ModelReady"
+	// TypeDeprecated says whether the API of an APIAccess is being retired.
+	TypeDeprecated = "Deprecated"
 
 	reasonCreating       = "Creating"
 	reasonDeleting       = "Deleting"
@@ -108,6 +115,8 @@ type decision struct {
 	// Waiting shortens the response's TTL while a change is expected. Soon shortens it
 	// further, for a change that triggers no reconcile.
 	Waiting, Soon bool
+	// Until is when the decision changes by itself, or empty.
+	Until instant
 }
 
 // conditionOf returns an object's condition, unless it is from an older generation.
@@ -263,4 +272,20 @@ func count(n int, one, more string) string {
 		return "1 " + one
 	}
 	return fmt.Sprintf("%d %s", n, more)
+}
+
+// nonEmpty returns the entries that have a value, as fields of an object.
+func nonEmpty(entries map[string]string) map[string]any {
+	all := map[string]any{}
+	for name, value := range entries {
+		if value != "" {
+			all[name] = value
+		}
+	}
+	return all
+}
+
+// annotate sets an annotation of a desired object.
+func annotate(object map[string]any, name, value string) {
+	_ = unstructured.SetNestedField(object, value, "metadata", "annotations", name) // Only a metadata that is no map fails.
 }

@@ -191,7 +191,7 @@ func TestHealthOfEveryReason(t *testing.T) {
 	for _, r := range accessReports(t) {
 		walk(composites, "APIAccess", r)
 	}
-	for _, parts := range []string{"ApisReady", "PlansReady"} {
+	for _, parts := range []string{"ApisReady", "PlansReady", "ModelReady"} {
 		for status, reason := range map[string]string{"True": "Ready", "False": "NotReady", "Unknown": "GatewayUnavailable"} {
 			walk(composites, "APIProduct", report{parts, status, reason})
 		}

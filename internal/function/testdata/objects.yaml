@@ -185,3 +185,33 @@ namespace:
   apiVersion: v1
   kind: Namespace
   metadata: {name: shop, labels: {kubernetes.io/metadata.name: shop, team: "true"}}
+# A product that offers a model, its LlmProvider, and the status of any resource that is applied.
+modelProduct:
+  apiVersion: access.apiplatform.crossplane.io/v1alpha1
+  kind: APIProduct
+  metadata: {name: chat, namespace: platform}
+  spec:
+    providerConfigRef: {kind: ClusterProviderConfig, name: default}
+    allowedNamespaces: {}
+    llm: {providerRef: {name: gpt}, context: /llm}
+    plans:
+    - name: small
+      approval: Manual
+      budget: {requests: [{count: 10, per: 1m}], tokens: [{count: 50000000, per: 24h}], usd: [{amount: 2.5, per: 720h}]}
+    - {name: large, approval: Manual, budget: {tokens: [{count: 900, per: 1h}]}}
+    approvals: [{namespace: shop, name: web-shop, plan: small}]
+llmProvider:
+  apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+  kind: LlmProvider
+  metadata: {name: gpt, namespace: platform}
+  spec:
+    forProvider:
+      globalPolicies: [{name: api-key-auth, version: v1, params: {key: X-Provider-Key, in: header}}]
+  status: *ready
+settled:
+  status:
+    deployed: true
+    atProvider: {creationStamp: "2020-01-01T00:00:00Z"}
+    conditions:
+    - {type: Ready, status: "True", reason: Available}
+    - {type: Applied, status: "True", reason: Applied}

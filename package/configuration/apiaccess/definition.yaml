@@ -51,7 +51,7 @@ spec:
         description: An APIAccess gives an application access to one API of an APIProduct,
           under one of the product's plans. It produces a Secret with the keys token,
           header, subscriptionId, apiId and, if the provider config sets gateway.invocationURL,
-          url and apiUrl.
+          url and apiUrl. For a product with spec.llm, the Secret has apiKey and apiUrl.
         properties:
           spec:
             description: The access that the application requests.
@@ -151,6 +151,33 @@ spec:
                 required:
                 - name
                 type: object
+              purpose:
+                description: Why the team asks for access. The product's owner sees
+                  it with the waiting request.
+                maxLength: 200
+                type: string
+              secretMetadata:
+                description: Labels and annotations for the Secret.
+                properties:
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      Annotations of the Secret. The prefix gateway.apiplatform.crossplane.io/ is reserved
+                      for the provider.
+                    maxProperties: 64
+                    type: object
+                    x-kubernetes-validations:
+                    - message: annotations with the prefix gateway.apiplatform.crossplane.io/
+                        are set by the provider
+                      rule: self.all(k, !k.startsWith('gateway.apiplatform.crossplane.io/'))
+                  labels:
+                    additionalProperties:
+                      type: string
+                    description: Labels of the Secret.
+                    maxProperties: 64
+                    type: object
+                type: object
               secretName:
                 description: Name of the Secret, in the same namespace, that receives
                   the token. Defaults to the name of the APIAccess. An existing Secret
@@ -212,6 +239,11 @@ spec:
               api:
                 description: Name of the product's API that the subscription is for.
                 type: string
+              expiresAt:
+                description: Time when access ends, by spec.expiresAt, the approval's
+                  expiry or the API's sunset.
+                format: date-time
+                type: string
               message:
                 description: Message of that condition, which says who has to do what.
                 type: string
@@ -253,7 +285,7 @@ spec:
                 type: object
               state:
                 description: Status of the subscription on the gateway, or EXPIRED
-                  once spec.expiresAt has suspended it. The gateway accepts calls
+                  once status.expiresAt has suspended it. The gateway accepts calls
                   only while the state is ACTIVE.
                 type: string
               subscription:
@@ -271,8 +303,9 @@ spec:
                   with the reason for any problem.
                 type: string
               url:
-                description: Base URL at which consumers call the gateway. Set only
-                  if the provider config sets gateway.invocationURL.
+                description: Base URL at which consumers call the gateway or, for
+                  a model, the access's proxy. Set only if the provider config sets
+                  gateway.invocationURL.
                 type: string
             type: object
         required:

@@ -27,6 +27,9 @@ spec:
     - jsonPath: .status.waitingCount
       name: WAITING
       type: integer
+    - jsonPath: .status.accessCount
+      name: ACCESSES
+      type: integer
     - jsonPath: .status.summary
       name: SUMMARY
       priority: 1
@@ -39,11 +42,11 @@ spec:
     referenceable: true
     schema:
       openAPIV3Schema:
-        description: An APIProduct offers one or more APIs on a gateway under a set
+        description: An APIProduct offers APIs, or a model, on a gateway under a set
           of plans. Teams request access to the product with an APIAccess.
         properties:
           spec:
-            description: The APIs and plans that the product offers.
+            description: The APIs or the model, and the plans, that the product offers.
             properties:
               allowedNamespaces:
                 description: Label selector for the other namespaces whose accesses
@@ -117,6 +120,35 @@ spec:
                       - Never
                       - Takeover
                       type: string
+                    deprecation:
+                      description: Retires the API. It takes no new access, its accesses
+                        get the condition Deprecated, and its responses get the headers
+                        Deprecation, Sunset and Link, which need gateway 1.2.0. In
+                        a rebuild from Git every access is new, so remove this field
+                        until they are Ready.
+                      properties:
+                        link:
+                          description: URL of a page about the deprecation.
+                          maxLength: 1024
+                          type: string
+                          x-kubernetes-validations:
+                          - message: link must be an http or https URL; percent-encode
+                              spaces and other special characters
+                            rule: self.matches("^https?://[-A-Za-z0-9._~:/?#@!$&'()*+,;=%]+$")
+                        successor:
+                          description: Name of the product's API that teams should
+                            move to.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        sunset:
+                          description: Time at which all accesses to the API end,
+                            as in RFC 3339, for example 2027-06-30T00:00:00Z. It still
+                            applies after you remove the API from the product.
+                          format: date-time
+                          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                          type: string
+                      type: object
                     forProvider:
                       description: |-
                         Complete definition of the API on the gateway. Every field can be changed. An
@@ -658,14 +690,28 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+                x-kubernetes-validations:
+                - message: deprecation.successor must be the name of another API in
+                    spec.apis; point to an API elsewhere with deprecation.link
+                  rule: self.all(a, !has(a.deprecation) || !has(a.deprecation.successor)
+                    || a.deprecation.successor != a.name && self.exists(b, b.name
+                    == a.deprecation.successor))
               approvals:
                 default: []
-                description: Accesses that may use a plan with approval Manual. Removing
+                description: 'Accesses that may use a plan with approval Manual. Removing
                   an entry suspends its access. An entry covers any APIAccess or claim
                   of that name, also one that is created later, for any API of the
-                  product.
+                  product. With spec.llm, an access has one approval: edit its plan,
+                  since only the last entry for an access counts.'
                 items:
                   properties:
+                    expiresAt:
+                      description: Time at which the approval, and with it the access,
+                        ends, as in RFC 3339, for example 2027-06-30T00:00:00Z. A
+                        later time restores access with the same token.
+                      format: date-time
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                      type: string
                     name:
                       description: Name of the APIAccess.
                       maxLength: 253
@@ -693,6 +739,78 @@ spec:
                 - name
                 - plan
                 x-kubernetes-list-type: map
+              denials:
+                default: []
+                description: Requests that the owner declines. An access that has
+                  the plan is suspended, and one that moves to it keeps its old plan.
+                  An entry covers any APIAccess or claim of that name, also one that
+                  is created again.
+                items:
+                  properties:
+                    name:
+                      description: Name of the APIAccess.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespace:
+                      description: Namespace of the APIAccess.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    plan:
+                      description: Name of the plan within the product.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    reason:
+                      description: Why the request is declined. The team reads it
+                        in the condition Accepted.
+                      maxLength: 300
+                      type: string
+                  required:
+                  - namespace
+                  - name
+                  - plan
+                  type: object
+                maxItems: 1000
+                type: array
+                x-kubernetes-list-map-keys:
+                - namespace
+                - name
+                - plan
+                x-kubernetes-list-type: map
+              llm:
+                description: A model to offer in place of apis. Each approval gets
+                  an LlmProxy with its plan's budget, and its access gets a key for
+                  that proxy. Needs gateway 1.2.0.
+                properties:
+                  context:
+                    description: Base path of the proxies, for example /llm. An access
+                      is served below it, at its namespace and name. Cannot be changed
+                      while there are approvals.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: context must be a path such as /llm, of letters, digits,
+                        hyphens, underscores and dots, and without a final slash
+                      rule: self.matches('^(/[A-Za-z0-9][-A-Za-z0-9_.]*)+$')
+                  providerRef:
+                    description: LlmProvider in the same namespace. Its globalPolicies
+                      must have api-key-auth, or teams could call it without a budget.
+                      Changing it refuses calls for some seconds.
+                    properties:
+                      name:
+                        description: Name of the LlmProvider.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                required:
+                - providerRef
+                - context
+                type: object
               ownTokens:
                 default: Deny
                 description: Whether an APIAccess may supply its own token in spec.tokenSecretRef.
@@ -732,6 +850,121 @@ spec:
                       - Automatic
                       - Manual
                       type: string
+                    budget:
+                      description: 'With spec.llm, the limits of each access under
+                        this plan. This is no spending cap: without Redis, each router
+                        counts on its own and forgets at a restart, and the call that
+                        exhausts a limit completes. Changing a list starts its count
+                        again.'
+                      properties:
+                        requests:
+                          description: Limits on calls, in periods that are aligned
+                            to the clock.
+                          items:
+                            properties:
+                              count:
+                                description: Number of calls in each period.
+                                maximum: 1000000000
+                                minimum: 1
+                                type: integer
+                              per:
+                                description: Length of the period, from 1s to 8784h,
+                                  in one unit, for example 24h, or 720h for 30 days.
+                                maxLength: 16
+                                type: string
+                                x-kubernetes-validations:
+                                - message: per must be a period from 1s to 8784h in
+                                    one of the units s, m and h, for example 24h,
+                                    or 720h for 30 days
+                                  rule: self.matches('^[1-9][0-9]{0,5}[smh]$') &&
+                                    duration(self) <= duration('8784h')
+                            required:
+                            - count
+                            - per
+                            type: object
+                          maxItems: 4
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - per
+                          x-kubernetes-list-type: map
+                        tokens:
+                          description: Limits on prompt and completion tokens together,
+                            as the vendor reports them. A streamed answer without
+                            usage counts nothing, so also set requests.
+                          items:
+                            properties:
+                              count:
+                                description: Number of tokens in each period.
+                                maximum: 1000000000000
+                                minimum: 1
+                                type: integer
+                              per:
+                                description: Length of the period, from 1s to 8784h,
+                                  in one unit, for example 24h, or 720h for 30 days.
+                                maxLength: 16
+                                type: string
+                                x-kubernetes-validations:
+                                - message: per must be a period from 1s to 8784h in
+                                    one of the units s, m and h, for example 24h,
+                                    or 720h for 30 days
+                                  rule: self.matches('^[1-9][0-9]{0,5}[smh]$') &&
+                                    duration(self) <= duration('8784h')
+                            required:
+                            - count
+                            - per
+                            type: object
+                          maxItems: 4
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - per
+                          x-kubernetes-list-type: map
+                        usd:
+                          description: Limits on cost, by the gateway's price list.
+                            The amount refills evenly, so the first period can see
+                            twice the amount. Needs tokens beside it.
+                          items:
+                            properties:
+                              amount:
+                                description: US dollars in each period.
+                                maximum: 1000000
+                                minimum: 0.0001
+                                type: number
+                              per:
+                                description: Length of the period, from 1s to 8784h,
+                                  in one unit, for example 24h, or 720h for 30 days.
+                                maxLength: 16
+                                type: string
+                                x-kubernetes-validations:
+                                - message: per must be a period from 1s to 8784h in
+                                    one of the units s, m and h, for example 24h,
+                                    or 720h for 30 days
+                                  rule: self.matches('^[1-9][0-9]{0,5}[smh]$') &&
+                                    duration(self) <= duration('8784h')
+                            required:
+                            - amount
+                            - per
+                            type: object
+                            x-kubernetes-validations:
+                            - message: amount must not be more than one dollar for
+                                each second of the period, or the gateway limits nothing
+                              rule: '!self.per.matches(''^[1-9][0-9]{0,5}[smh]$'')
+                                || double(self.amount) <= double(duration(self.per).getSeconds())'
+                          maxItems: 4
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - per
+                          x-kubernetes-list-type: map
+                      type: object
+                      x-kubernetes-validations:
+                      - message: a budget needs at least one of requests, tokens and
+                          usd
+                        rule: has(self.requests) || has(self.tokens) || has(self.usd)
+                      - message: usd needs tokens beside it, because a model that
+                          the gateway has no price for costs nothing
+                        rule: '!has(self.usd) || has(self.tokens)'
                     forProvider:
                       description: |-
                         Desired settings of the plan on the gateway. Every field can be changed. For an
@@ -844,6 +1077,10 @@ spec:
                       of that name; give neither forProvider nor adoptionPolicy
                     rule: '!has(self.subscriptionPlanRef) || !has(self.forProvider)
                       && !has(self.adoptionPolicy)'
+                  - message: a plan with a budget has no SubscriptionPlan; remove
+                      subscriptionPlanRef, forProvider and adoptionPolicy
+                    rule: '!has(self.budget) || !has(self.subscriptionPlanRef) &&
+                      !has(self.forProvider) && !has(self.adoptionPolicy)'
                 maxItems: 50
                 minItems: 1
                 type: array
@@ -935,16 +1172,63 @@ spec:
                     || !self.every.matches(''^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$'')
                     || duration(self.overlap) <= duration(self.every)'
             required:
-            - apis
             - plans
             type: object
+            x-kubernetes-validations:
+            - message: exactly one of apis and llm must be given; offer APIs and a
+                model in separate products
+              rule: has(self.apis) != has(self.llm)
+            - message: a product cannot change between apis and llm; create another
+                product
+              rule: has(self.llm) == has(oldSelf.llm)
+            - fieldPath: .plans
+              message: with llm, every plan needs a budget
+              rule: '!has(self.llm) || self.plans.all(p, has(p.budget))'
+            - fieldPath: .plans
+              message: with llm, every plan needs approval Manual, because it spends
+                money
+              rule: '!has(self.llm) || self.plans.all(p, has(p.approval) && p.approval
+                == ''Manual'')'
+            - fieldPath: .plans
+              message: a budget needs llm; limit the calls to an API with the plan's
+                forProvider.throttleLimitCount
+              rule: has(self.llm) || self.plans.all(p, !has(p.budget))
+            - fieldPath: .approvals
+              message: with llm, a product can have 250 approvals at most, because
+                each is a proxy at the gateway; create a second product
+              rule: '!has(self.llm) || !has(self.approvals) || size(self.approvals)
+                <= 250'
+            - fieldPath: .ownTokens
+              message: with llm, ownTokens must be Deny, because the keys are always
+                generated
+              rule: '!has(self.llm) || !has(self.ownTokens) || self.ownTokens == ''Deny'''
+            - fieldPath: .llm.context
+              message: context cannot change while there are approvals, because it
+                is in the teams' URLs; remove the approvals, or create another product
+              rule: '!has(self.llm) || !has(oldSelf.llm) || self.llm.context == oldSelf.llm.context
+                || !has(self.approvals) || size(self.approvals) == 0 || !has(oldSelf.approvals)
+                || size(oldSelf.approvals) == 0'
+            - fieldPath: .denials
+              message: an entry with the same namespace, name and plan is in both
+                approvals and denials; remove one of the two
+              rule: '!has(self.approvals) || !has(self.denials) || size(self.approvals
+                + dyn(self.denials)) == size(self.approvals) + size(self.denials)'
           status:
             description: Observed state of the product.
             properties:
+              accessCount:
+                description: Number of accesses that the product grants. Those that
+                  it has suspended do not count. All counts follow a change within
+                  about 30 seconds, once no more accesses arrive.
+                type: integer
               apis:
                 description: State of each API of the product.
                 items:
                   properties:
+                    accesses:
+                      description: Number of accesses that have the API, counted as
+                        for accessCount.
+                      type: integer
                     context:
                       description: Base path of the API on the gateway, with $version
                         replaced.
@@ -982,17 +1266,25 @@ spec:
                 description: The product's offer, as kubectl get shows it.
                 properties:
                   apis:
-                    description: Names of the APIs.
+                    description: Names of the APIs, or of the LlmProvider.
                     type: string
                   plans:
                     description: Names of the plans, each with its limit on the gateway
-                      and whether it needs approval.
+                      or its budget, and whether it needs approval.
                     type: string
                 type: object
+              countedAt:
+                description: Time when the counts or unmatchedApprovals last changed.
+                format: date-time
+                type: string
               plans:
                 description: State of each plan of the product.
                 items:
                   properties:
+                    accesses:
+                      description: Number of accesses that have the plan, counted
+                        as for accessCount.
+                      type: integer
                     id:
                       description: ID of the plan, once it is on the gateway.
                       type: string
@@ -1022,9 +1314,25 @@ spec:
                 description: Number of APIs and plans that are ready, for example
                   "2 of 2 APIs, 1 of 2 plans ready".
                 type: string
+              unmatchedApprovals:
+                description: The first 20 entries of spec.approvals that no access
+                  has or waits for.
+                items:
+                  properties:
+                    name:
+                      description: Name in the approval.
+                      type: string
+                    namespace:
+                      description: Namespace in the approval.
+                      type: string
+                    plan:
+                      description: Plan in the approval.
+                      type: string
+                  type: object
+                maxItems: 20
+                type: array
               waiting:
-                description: The 20 accesses that have waited longest for approval,
-                  in the form of spec.approvals.
+                description: The 20 accesses that have waited longest for approval.
                 items:
                   properties:
                     name:
@@ -1035,6 +1343,9 @@ spec:
                       type: string
                     plan:
                       description: Name of the requested plan.
+                      type: string
+                    purpose:
+                      description: The team's own words from spec.purpose of the APIAccess.
                       type: string
                   type: object
                 maxItems: 20

@@ -142,6 +142,13 @@ want:
           apiVersion: protection.crossplane.io/v1beta1
           kind: Usage
           metadata:
+            annotations:
+              access.apiplatform.crossplane.io/access: web-shop
+              access.apiplatform.crossplane.io/api: v2
+              access.apiplatform.crossplane.io/plan: gold
+            labels:
+              access.apiplatform.crossplane.io/product: films
+              access.apiplatform.crossplane.io/product-namespace: shop
             name: apiaccess-web-shop-db944067
             namespace: shop
           spec:

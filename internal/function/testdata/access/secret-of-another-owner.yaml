@@ -133,6 +133,13 @@ want:
           apiVersion: protection.crossplane.io/v1beta1
           kind: Usage
           metadata:
+            annotations:
+              access.apiplatform.crossplane.io/access: web-shop
+              access.apiplatform.crossplane.io/api: v1
+              access.apiplatform.crossplane.io/plan: bronze
+            labels:
+              access.apiplatform.crossplane.io/product: books
+              access.apiplatform.crossplane.io/product-namespace: shop
             name: apiaccess-web-shop-6e317bcd
             namespace: shop
           spec:

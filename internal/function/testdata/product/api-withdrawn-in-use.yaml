@@ -65,11 +65,14 @@ want:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
         status:
+          accessCount: 0
           apis:
-          - name: v1
+          - accesses: 0
+            name: v1
             ready: true
             restApi: books.v1
-          - name: v2
+          - accesses: 0
+            name: v2
             ready: true
             restApi: books.v2
             withdrawn: true
@@ -77,10 +80,12 @@ want:
             apis: v1
             plans: bronze (not ready), gold (not ready)
           plans:
-          - name: bronze
+          - accesses: 0
+            name: bronze
             ready: true
             subscriptionPlan: books.bronze
-          - name: gold
+          - accesses: 0
+            name: gold
             ready: true
             subscriptionPlan: books.gold
           summary: 2 of 2 APIs, 2 of 2 plans ready
@@ -223,4 +228,11 @@ want:
         kind: Subscription
         matchLabels:
           labels:
+            access.apiplatform.crossplane.io/product-namespace: shop
+      usages:
+        apiVersion: protection.crossplane.io/v1beta1
+        kind: Usage
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
             access.apiplatform.crossplane.io/product-namespace: shop

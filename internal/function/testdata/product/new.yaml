@@ -26,18 +26,23 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  context:
+    access.apiplatform.crossplane.io/unwatched: true
   desired:
     composite:
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
         status:
+          accessCount: 0
           apis:
-          - message: the managed resource is being created
+          - accesses: 0
+            message: the managed resource is being created
             name: v1
             ready: false
             restApi: books.v1
-          - message: the managed resource is being created
+          - accesses: 0
+            message: the managed resource is being created
             name: v2
             ready: false
             restApi: books.v2
@@ -45,11 +50,13 @@ want:
             apis: v1, v2
             plans: bronze (not ready), gold (not ready)
           plans:
-          - message: the managed resource is being created
+          - accesses: 0
+            message: the managed resource is being created
             name: bronze
             ready: false
             subscriptionPlan: books.bronze
-          - message: the managed resource is being created
+          - accesses: 0
+            message: the managed resource is being created
             name: gold
             ready: false
             subscriptionPlan: books.gold
@@ -180,3 +187,12 @@ want:
   meta:
     tag: a-tag
     ttl: 60s
+  requirements:
+    resources:
+      usages:
+        apiVersion: protection.crossplane.io/v1beta1
+        kind: Usage
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
+            access.apiplatform.crossplane.io/product-namespace: shop

@@ -63,32 +63,39 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  context:
+    access.apiplatform.crossplane.io/unwatched: true
   desired:
     composite:
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
         status:
+          accessCount: 0
           apis:
-          - message: the handle "books.v1" is taken at the gateway; give the API or
+          - accesses: 0
+            message: the handle "books.v1" is taken at the gateway; give the API or
               the product another name
             name: v1
             ready: false
             restApi: books.v1
-          - name: v2
+          - accesses: 0
+            name: v2
             ready: true
             restApi: books.v2
           catalogue:
             apis: v1, v2
             plans: bronze (not ready), gold (not ready)
           plans:
-          - message: 'the gateway is unavailable; it keeps its last applied state,
+          - accesses: 0
+            message: 'the gateway is unavailable; it keeps its last applied state,
               and the provider retries; if this persists, check ClusterProviderConfig
               "default": no answer'
             name: bronze
             ready: true
             subscriptionPlan: books.bronze
-          - name: gold
+          - accesses: 0
+            name: gold
             ready: true
             subscriptionPlan: books.gold
           summary: 1 of 2 APIs, 2 of 2 plans ready
@@ -218,3 +225,12 @@ want:
   meta:
     tag: a-tag
     ttl: 60s
+  requirements:
+    resources:
+      usages:
+        apiVersion: protection.crossplane.io/v1beta1
+        kind: Usage
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
+            access.apiplatform.crossplane.io/product-namespace: shop

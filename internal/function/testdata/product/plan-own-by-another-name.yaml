@@ -62,21 +62,26 @@ want:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
         status:
+          accessCount: 0
           apis:
-          - name: v1
+          - accesses: 0
+            name: v1
             ready: true
             restApi: books.v1
-          - name: v2
+          - accesses: 0
+            name: v2
             ready: true
             restApi: books.v2
           catalogue:
             apis: v1, v2
             plans: best (not ready), bronze (not ready)
           plans:
-          - name: bronze
+          - accesses: 0
+            name: bronze
             ready: true
             subscriptionPlan: books.bronze
-          - message: SubscriptionPlan "books.gold" is composed by this product and
+          - accesses: 0
+            message: SubscriptionPlan "books.gold" is composed by this product and
               would be deleted if the product only referred to it, so it is kept unchanged;
               give plan "gold" its forProvider back and drop subscriptionPlanRef.
               Other products can still refer to it
@@ -218,3 +223,10 @@ want:
         kind: SubscriptionPlan
         matchName: books.gold
         namespace: shop
+      usages:
+        apiVersion: protection.crossplane.io/v1beta1
+        kind: Usage
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
+            access.apiplatform.crossplane.io/product-namespace: shop

@@ -63,24 +63,30 @@ want:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
         status:
+          accessCount: 0
           apis:
-          - name: v1
+          - accesses: 0
+            name: v1
             ready: true
             restApi: books.v1
-          - name: v2
+          - accesses: 0
+            name: v2
             ready: true
             restApi: books.v2
           catalogue:
             apis: v1, v2
             plans: best (not ready), bronze (not ready), gold (not ready)
           plans:
-          - name: bronze
+          - accesses: 0
+            name: bronze
             ready: true
             subscriptionPlan: books.bronze
-          - name: best
+          - accesses: 0
+            name: best
             ready: true
             subscriptionPlan: books.gold
-          - name: gold
+          - accesses: 0
+            name: gold
             ready: true
             subscriptionPlan: books.gold
           summary: 2 of 2 APIs, 3 of 3 plans ready
@@ -217,3 +223,10 @@ want:
         kind: SubscriptionPlan
         matchName: books.gold
         namespace: shop
+      usages:
+        apiVersion: protection.crossplane.io/v1beta1
+        kind: Usage
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
+            access.apiplatform.crossplane.io/product-namespace: shop

@@ -40,12 +40,15 @@ want:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
         status:
+          accessCount: 0
           apis:
-          - message: the managed resource is being created
+          - accesses: 0
+            message: the managed resource is being created
             name: v1
             ready: false
             restApi: books.v1
-          - message: the managed resource is being created
+          - accesses: 0
+            message: the managed resource is being created
             name: v2
             ready: false
             restApi: books.v2
@@ -53,7 +56,8 @@ want:
             apis: v1, v2
             plans: silver (not ready)
           plans:
-          - message: there is no SubscriptionPlan "the-silver" in namespace "shop";
+          - accesses: 0
+            message: there is no SubscriptionPlan "the-silver" in namespace "shop";
               create it, or name another one in subscriptionPlanRef
             name: silver
             ready: false
@@ -154,3 +158,10 @@ want:
         kind: SubscriptionPlan
         matchName: the-silver
         namespace: shop
+      usages:
+        apiVersion: protection.crossplane.io/v1beta1
+        kind: Usage
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
+            access.apiplatform.crossplane.io/product-namespace: shop

@@ -60,11 +60,14 @@ want:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
         status:
+          accessCount: 0
           apis:
-          - name: v1
+          - accesses: 0
+            name: v1
             ready: true
             restApi: books.v1
-          - message: the managed resource is about to be updated; if that does not
+          - accesses: 0
+            message: the managed resource is about to be updated; if that does not
               happen, the events of this object say why
             name: v2
             ready: false
@@ -73,10 +76,12 @@ want:
             apis: v1, v2
             plans: gold (not ready)
           plans:
-          - name: gold
+          - accesses: 0
+            name: gold
             ready: true
             subscriptionPlan: books.gold
-          - name: the-silver
+          - accesses: 0
+            name: the-silver
             ready: true
             subscriptionPlan: the-silver
             withdrawn: true
@@ -201,4 +206,11 @@ want:
         kind: Subscription
         matchLabels:
           labels:
+            access.apiplatform.crossplane.io/product-namespace: shop
+      usages:
+        apiVersion: protection.crossplane.io/v1beta1
+        kind: Usage
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
             access.apiplatform.crossplane.io/product-namespace: shop

@@ -42,12 +42,15 @@ want:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
         status:
+          accessCount: 0
           apis:
-          - message: the managed resource is being created
+          - accesses: 0
+            message: the managed resource is being created
             name: v1
             ready: false
             restApi: books.v1
-          - message: the managed resource is being created
+          - accesses: 0
+            message: the managed resource is being created
             name: v2
             ready: false
             restApi: books.v2
@@ -55,7 +58,8 @@ want:
             apis: v1, v2
             plans: silver (not ready)
           plans:
-          - name: silver
+          - accesses: 0
+            name: silver
             ready: true
             subscriptionPlan: the-silver
           summary: 0 of 2 APIs, 1 of 1 plan ready
@@ -154,3 +158,10 @@ want:
         kind: SubscriptionPlan
         matchName: the-silver
         namespace: shop
+      usages:
+        apiVersion: protection.crossplane.io/v1beta1
+        kind: Usage
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
+            access.apiplatform.crossplane.io/product-namespace: shop

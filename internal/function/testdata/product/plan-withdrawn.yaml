@@ -50,13 +50,16 @@ want:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
         status:
+          accessCount: 0
           apis:
-          - message: the managed resource is about to be updated; if that does not
+          - accesses: 0
+            message: the managed resource is about to be updated; if that does not
               happen, the events of this object say why
             name: v1
             ready: false
             restApi: books.v1
-          - message: the managed resource is about to be updated; if that does not
+          - accesses: 0
+            message: the managed resource is about to be updated; if that does not
               happen, the events of this object say why
             name: v2
             ready: false
@@ -65,7 +68,8 @@ want:
             apis: v1, v2
             plans: gold (not ready)
           plans:
-          - name: gold
+          - accesses: 0
+            name: gold
             ready: true
             subscriptionPlan: books.gold
           summary: 0 of 2 APIs, 1 of 1 plan ready
@@ -187,4 +191,11 @@ want:
         kind: Subscription
         matchLabels:
           labels:
+            access.apiplatform.crossplane.io/product-namespace: shop
+      usages:
+        apiVersion: protection.crossplane.io/v1beta1
+        kind: Usage
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
             access.apiplatform.crossplane.io/product-namespace: shop

@@ -41,27 +41,34 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  context:
+    access.apiplatform.crossplane.io/unwatched: true
   desired:
     composite:
       resource:
         apiVersion: access.apiplatform.crossplane.io/v1alpha1
         kind: APIProduct
         status:
+          accessCount: 0
           apis:
-          - name: v1
+          - accesses: 0
+            name: v1
             ready: true
             restApi: books.v1
-          - name: v2
+          - accesses: 0
+            name: v2
             ready: true
             restApi: books.v2
           catalogue:
             apis: v1, v2
             plans: bronze (not ready), gold (not ready)
           plans:
-          - name: bronze
+          - accesses: 0
+            name: bronze
             ready: true
             subscriptionPlan: books.bronze
-          - name: gold
+          - accesses: 0
+            name: gold
             ready: true
             subscriptionPlan: books.gold
           summary: 2 of 2 APIs, 2 of 2 plans ready
@@ -205,4 +212,13 @@ want:
               instead
   meta:
     tag: a-tag
-    ttl: 600s
+    ttl: 60s
+  requirements:
+    resources:
+      usages:
+        apiVersion: protection.crossplane.io/v1beta1
+        kind: Usage
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
+            access.apiplatform.crossplane.io/product-namespace: shop

@@ -1,0 +1,147 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+)
+
+// reasonCurrent is the reason of the condition Deprecated after a deprecation is taken back.
+const reasonCurrent = "Current"
+
+// api returns the API of this name, if the product offers it.
+func (s productSpec) api(name string) (productAPI, bool) {
+	if i := slices.IndexFunc(s.APIs, func(a productAPI) bool { return a.Name == name }); i >= 0 {
+		return s.APIs[i], true
+	}
+	return productAPI{}, false
+}
+
+func (d *deprecation) sunset() instant {
+	if d == nil {
+		return ""
+	}
+	return parseInstant(d.Sunset)
+}
+
+// retirement tells a team when an API ends, and where to go.
+func retirement(name string, s productSpec, sunset instant, now time.Time) string {
+	message := fmt.Sprintf("API %q is deprecated", name)
+	if sunset.hasPassed(now) {
+		message = fmt.Sprintf("API %q reached its sunset at %s", name, sunset)
+	} else if sunset != "" {
+		message += fmt.Sprintf(", and access ends at %s", sunset)
+	}
+	api, _ := s.api(name)
+	d := cmp.Or(api.Deprecation, &deprecation{})
+	if d.Successor != "" {
+		message += fmt.Sprintf("; create an access to its successor, API %q", d.Successor)
+	} else {
+		message += "; ask the product's owner which API to use"
+	}
+	if d.Link != "" {
+		message += "; see " + d.Link
+	}
+	return message
+}
+
+// checkDeprecation refuses a new access to a deprecated API. An access whose Subscription was
+// deleted is not new.
+func (c accessFacts) checkDeprecation(t target, current *target) *condition {
+	api, _ := c.Product.Spec.api(t.API)
+	if api.Deprecation == nil || current == nil && c.Status.API == t.API || current != nil && current.Product == t.Product && current.API == t.API {
+		return nil
+	}
+	return refusal(reasonAPIDeprecated, "APIProduct %s gives no new access: %s. To get an access back after a rebuild from Git, the product's owner has to remove the deprecation until this access is Ready",
+		t.Product, retirement(t.API, c.Product.Spec, api.Deprecation.sunset(), c.Now))
+}
+
+// showDeprecation sets the condition Deprecated of an access.
+func (c accessFacts) showDeprecation(v *decision, t target, p permission) {
+	var spec productSpec
+	if of := c.productOf(t); of != nil && !of.Excluded {
+		spec = of.Spec
+	}
+	switch api, _ := spec.api(t.API); {
+	case api.Deprecation != nil || p.Sunset != "":
+		reason := reasonAPIDeprecated
+		if p.Sunset.hasPassed(c.Now) {
+			reason = reasonSunset
+		} else {
+			v.Status["summary"] = text(v.Status, "summary") + " (deprecated)"
+		}
+		v.Conditions = append(v.Conditions, condition{Type: TypeDeprecated, Status: isTrue, Reason: reason, Message: retirement(t.API, spec, p.Sunset, c.Now)})
+	case c.Status.Conditions.has(TypeDeprecated):
+		v.Conditions = append(v.Conditions, condition{Type: TypeDeprecated, Status: isFalse, Reason: reasonCurrent})
+	}
+}
+
+// deprecatedAt returns when an API was deprecated. The spec does not say, so the RestApi records it.
+func (c productFacts) deprecatedAt(observed *resource) instant {
+	if observed == nil {
+		return instantOf(c.Now)
+	}
+	return cmp.Or(parseInstant(observed.Object.GetAnnotations()[AnnotationDeprecatedAt]), instantOf(c.Now))
+}
+
+// withDeprecationHeaders returns the forProvider of a deprecated API, whose responses get the headers
+// of RFC 9745 and RFC 8594. Responses pass the policies in reverse, so the first policy has the last word.
+func (c productFacts) withDeprecationHeaders(a productAPI, since instant) map[string]any {
+	sunset := a.Deprecation.sunset()
+	headers := []any{header("Deprecation", fmt.Sprintf("@%d", earliest(since, sunset).time().Unix()))}
+	if sunset != "" {
+		headers = append(headers, header("Sunset", sunset.time().Format(http.TimeFormat)))
+	}
+	policies := []any{policy("set-headers", map[string]any{"response": map[string]any{"headers": headers}})}
+
+	var links []string
+	if a.Deprecation.Link != "" {
+		links = append(links, fmt.Sprintf(`<%s>; rel="deprecation"`, a.Deprecation.Link))
+	}
+	successor, _ := c.Spec.api(a.Deprecation.Successor)
+	// Only the gateway can evaluate a template expression, and a path cannot name another host.
+	if path := strings.ReplaceAll(text(successor.ForProvider, "context"), "$version", text(successor.ForProvider, "version")); strings.HasPrefix(path, "/") &&
+		!strings.Contains(path, "{{") && text(successor.ForProvider, "vhosts", "main") == text(a.ForProvider, "vhosts", "main") {
+		links = append(links, fmt.Sprintf(`<%s>; rel="successor-version"`, (&url.URL{Path: path}).EscapedPath()))
+	}
+	if len(links) > 0 {
+		// The backend's own Link header stays, since callers may page by it.
+		policies = append(policies, policy("set-headers", map[string]any{"mode": "append", "response": map[string]any{"headers": []any{header("Link", list(links))}}}))
+	}
+
+	own, _ := a.ForProvider["policies"].([]any)
+	return with(a.ForProvider, "policies", append(policies, own...))
+}
+
+func header(name, value string) map[string]any {
+	return map[string]any{"name": name, "value": value}
+}
+
+// policy returns an entry of a list of policies. params may be nil.
+func policy(name string, params map[string]any) map[string]any {
+	p := map[string]any{"name": name, "version": "v1"}
+	if params != nil {
+		p["params"] = params
+	}
+	return p
+}

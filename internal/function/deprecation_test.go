@@ -1,0 +1,57 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// contract: R7
+func TestDeprecationHeaders(t *testing.T) {
+	const own = `{name: set-headers, version: v1, params: {response: {headers: [{name: X-Owner, value: me}]}}}`
+	const dated = `{name: set-headers, version: v1, params: {response: {headers: [{name: Deprecation, value: "@1577836800"}, {name: Sunset, value: "Wed, 01 Jan 2200 00:00:00 GMT"}]}}}`
+	link := func(value string) string {
+		return `{name: set-headers, version: v1, params: {mode: append, response: {headers: [{name: Link, value: '` + value + `'}]}}}`
+	}
+	cases := map[string]struct{ reason, deprecation, successor, want string }{
+		"All": {"The owner's policies stay, and the time of the deprecation is the recorded one.",
+			`{sunset: "` + future + `", successor: v2, link: "https://example.org/a?b"}`, `{context: /my books/$version, version: v2.0}`,
+			dated + `, ` + link(`<https://example.org/a?b>; rel="deprecation", </my%20books/v2.0>; rel="successor-version"`)},
+		"OnOtherHost": {"A path would lead nowhere.", `{sunset: "` + future + `", successor: v2}`, `{context: /books, vhosts: {main: new.example.org}}`, dated},
+		"Expression":  {"The gateway's environment is not for callers.", `{sunset: "` + future + `", successor: v2}`, `{context: '/{{ env "X" }}'}`, dated},
+		"SunsetFirst": {"RFC 9745 allows no sunset before the deprecation.", `{sunset: "2019-01-01T00:00:00Z"}`, `{}`,
+			`{name: set-headers, version: v1, params: {response: {headers: [{name: Deprecation, value: "@1546300800"}, {name: Sunset, value: "Tue, 01 Jan 2019 00:00:00 GMT"}]}}}`},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			rsp := runArgs(t, testArgs{
+				XR:       "product",
+				Change:   patch(t, `spec: {apis: [{name: v1, deprecation: `+tc.deprecation+`, forProvider: {policies: [`+own+`]}}, {name: v2, forProvider: `+tc.successor+`}]}`),
+				Observed: map[string]testObserved{"api-v1": {testObject: testObject{Is: "apiV1", Change: patch(t, recorded(AnnotationDeprecatedAt, past))}}},
+			})
+			want := patch(t, `policies: [`+tc.want+`, `+own+`]`)["policies"]
+			if diff := cmp.Diff(want, fields(composedIn(rsp, "api-v1"), "spec", "forProvider")["policies"]); diff != "" {
+				t.Errorf("%s\n-want, +got:\n%s", tc.reason, diff)
+			}
+			if got := text(statusIn(rsp), "catalogue", "apis"); got != "v1 (deprecated), v2" {
+				t.Errorf("the catalogue has %q", got)
+			}
+		})
+	}
+}

@@ -1,0 +1,81 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"fmt"
+	"net/http"
+	"strconv"
+)
+
+// keyPolicy checks API keys.
+const keyPolicy = "api-key-auth"
+
+// policies returns the globalPolicies of a proxy with this budget. The key is checked first, so that
+// strangers spend nothing.
+func (b budget) policies() []any {
+	limits := func(all []allowance, field string) []any {
+		var entries []any
+		for _, a := range all {
+			entries = append(entries, map[string]any{field: a.Count + a.Amount, "duration": a.Per})
+		}
+		return entries
+	}
+	all := []any{policy(keyPolicy, map[string]any{"key": "Authorization", "in": "header", "valuePrefix": "Bearer "})}
+	if len(b.Requests) > 0 {
+		// With basic-ratelimit, or without the constant and the status code, this limit would share its
+		// counter in Redis, and its entry in the router's cache, with the limit on tokens.
+		all = append(all, policy("advanced-ratelimit", map[string]any{
+			"quotas": []any{map[string]any{
+				"name":          "requests",
+				"limits":        limits(b.Requests, "limit"),
+				"keyExtraction": []any{map[string]any{"type": "apiname"}, map[string]any{"type": "constant", "key": "requests"}},
+			}},
+			"onRateLimitExceeded": map[string]any{"statusCode": int64(http.StatusTooManyRequests)},
+		}))
+	}
+	if len(b.Tokens) > 0 {
+		all = append(all, policy("token-based-ratelimit", map[string]any{"totalTokenLimits": limits(b.Tokens, "count")}))
+	}
+	if len(b.USD) > 0 {
+		// Responses pass the policies in reverse, so llm-cost has priced a call before the limit counts it.
+		all = append(all, policy("llm-cost-based-ratelimit", map[string]any{"budgetLimits": limits(b.USD, "amount")}), policy("llm-cost", nil))
+	}
+	return all
+}
+
+// String describes a budget for the catalogue.
+func (b budget) String() string {
+	var terms []string
+	for _, of := range []struct {
+		format string
+		all    []allowance
+	}{{"%s requests/%s", b.Requests}, {"%s tokens/%s", b.Tokens}, {"$%s/%s", b.USD}} {
+		for _, a := range of.all {
+			terms = append(terms, fmt.Sprintf(of.format, strconv.FormatFloat(a.Count+a.Amount, 'f', -1, 64), a.Per))
+		}
+	}
+	return list(terms)
+}
+
+// warning names the way around a budget, if there is one.
+func (b budget) warning() string {
+	if len(b.Requests) > 0 {
+		return ""
+	}
+	return "a streamed answer that reports no usage costs no tokens, so nothing limits such calls; add budget.requests"
+}

@@ -1,0 +1,184 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// Composition names of the resources of a product with spec.llm.
+const (
+	prefixProviderKey = "key-of-"
+	prefixProxy       = "proxy-for-"
+)
+
+// Reasons of the condition ModelReady.
+const (
+	reasonProviderMissing = string(v1alpha1.ReasonProviderMissing)
+	reasonProviderOpen    = "ProviderOpen"
+)
+
+// maxProblems bounds the proxies that a condition names.
+const maxProblems = 3
+
+// decideModel decides about a product with spec.llm. The gateway cannot count by key, so each
+// approval gets an LlmProxy with its plan's budget. The proxies share one key of the LlmProvider,
+// because the gateway allows ten.
+func (c productFacts) decideModel() decision {
+	v := decision{Composed: map[string]desiredResource{}}
+	provider, name := c.Spec.LLM.ProviderRef.Name, prefixProviderKey+c.Spec.LLM.ProviderRef.Name
+	key := keyObjectName(c.Name+"-provider", c.Namespace, c.Name, provider)
+	spec := c.managed("")
+	spec["forProvider"] = map[string]any{"parent": map[string]any{"kind": v1alpha1.LlmProviderKind, "idRef": map[string]any{"name": provider}}}
+	// With rotation, the old value works until all proxies have the new one.
+	spec["rotation"], spec["writeConnectionSecretToRef"] = map[string]any{"overlap": "0s"}, map[string]any{"name": key}
+	parts := []part{v.compose(name, c.Observed[name], c.object(v1alpha1.ApiKeyKind, key, spec), part{name: fmt.Sprintf("ApiKey %q", key)})}
+
+	approvals := map[string]planRequest{}
+	for _, a := range c.Spec.Approvals {
+		if a.canBeAccess() {
+			approvals[prefixProxy+a.Namespace+"/"+a.Name] = a.planRequest
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(approvals)) {
+		if proxy := c.proxy(approvals[name], key, c.Observed[name]); proxy != nil {
+			parts = append(parts, v.compose(name, c.Observed[name], proxy, part{name: fmt.Sprintf("LlmProxy %q", text(proxy, "metadata", "name"))}))
+		}
+	}
+
+	var plans []part
+	var offers []string
+	for _, name := range planNames(c.Spec) {
+		plan, _ := c.Spec.plan(name)
+		plans = append(plans, part{name: name, ready: true, message: plan.Budget.warning()})
+		offers = append(offers, fmt.Sprintf("%s (%s, needs approval)", name, plan.Budget))
+	}
+	model := cmp.Or(c.checkProvider(), new(modelCondition(parts)))
+	v.Conditions = []condition{*model, summary(TypePlansReady, "plan", plans)}
+	v.Status = map[string]any{
+		"plans":     statusOf(plans, "subscriptionPlan", planDetails),
+		"catalogue": map[string]any{"apis": provider + " (LLM)", "plans": list(offers)},
+		"summary":   fmt.Sprintf("%s, %s", count(len(parts)-1, "proxy", "proxies"), model.Reason),
+	}
+	v.NotReady, v.Waiting = model.Status == isFalse, model.Status != isTrue
+	return v
+}
+
+// canBeAccess is false for a mistyped name, which must not become part of a path or a template.
+func (r planRequest) canBeAccess() bool {
+	return len(validation.IsDNS1123Label(r.Namespace)) == 0 && len(validation.IsDNS1123Subdomain(r.Name)) == 0 && len(r.Name) <= validation.LabelValueMaxLength
+}
+
+// proxy returns the LlmProxy for an approval. If the product does not offer its plan, a proxy keeps
+// the budget that it has, and there is no new one.
+func (c productFacts) proxy(r planRequest, key string, observed *resource) map[string]any {
+	plan, offered := c.Spec.plan(r.Plan)
+	if !offered && observed == nil {
+		return nil
+	}
+	policies := plan.Budget.policies()
+	var had map[string]any
+	if observed != nil {
+		had = fields(observed.Object.Object, "spec", "forProvider")
+	}
+	if !offered {
+		policies, _ = had["globalPolicies"].([]any)
+		r.Plan = observed.Object.GetAnnotations()[AnnotationPlan]
+	}
+
+	name, spec := proxyName(c.Namespace, c.Name, r), c.managed("")
+	spec["forProvider"] = map[string]any{
+		// The gateway counts by display name.
+		"displayName": name,
+		"version":     "v1.0",
+		"context":     fmt.Sprintf("%s/%s/%s", c.Spec.LLM.Context, r.Namespace, r.Name),
+		"provider": map[string]any{
+			"idRef": map[string]any{"name": c.Spec.LLM.ProviderRef.Name},
+			"auth":  map[string]any{"header": cmp.Or(keyHeader(c.Provider), text(had, "provider", "auth", "header"), "X-API-Key"), "apiKeyRef": map[string]any{"name": key}},
+		},
+		"globalPolicies": policies,
+	}
+	proxy := c.object(v1alpha1.LlmProxyKind, name, spec)
+	annotate(proxy, AnnotationPlan, r.Plan)
+	return proxy
+}
+
+// keyHeader returns the header in which an LlmProvider demands a key for every call, or "".
+func keyHeader(provider *resource) string {
+	if provider == nil {
+		return ""
+	}
+	for _, p := range objects(provider.Object.Object, "spec", "forProvider", "globalPolicies") {
+		if header := text(p, "params", "key"); text(p, "name") == keyPolicy && text(p, "executionCondition") == "" && text(p, "params", "in") != "query" && validHeader.MatchString(header) {
+			return header
+		}
+	}
+	return ""
+}
+
+// checkProvider returns ModelReady if the LlmProvider is the problem.
+func (c productFacts) checkProvider() *condition {
+	name := c.Spec.LLM.ProviderRef.Name
+	problem := func(status, reason, format string, a ...any) *condition {
+		return &condition{Type: TypeModelReady, Status: status, Reason: reason, Message: fmt.Sprintf(format, a...)}
+	}
+	ready, applied := managedState(nil, c.Provider)
+	drifted := c.Provider != nil && isTrueNow(c.Provider, string(v1alpha1.TypeDrifted))
+	switch {
+	case !c.ProviderLookedUp:
+		return problem(isUnknown, reasonLookingUp, "LlmProvider %q is being looked up", name)
+	case c.Provider == nil:
+		return problem(isFalse, reasonProviderMissing, "there is no LlmProvider %q in namespace %q; create it, or name another one in spec.llm.providerRef", name, c.Namespace)
+	case keyHeader(c.Provider) == "":
+		return problem(isFalse, reasonProviderOpen, "LlmProvider %q does not demand an API key for every call, so teams may be able to call it directly, without a budget; "+
+			"add the policy %s to its globalPolicies, with a header's name in params.key and without an executionCondition", name, keyPolicy)
+	case drifted:
+		return problem(isFalse, reasonNotReady, "LlmProvider %q differs from the gateway's, which may be open to everybody; see its condition Drifted", name)
+	case !ready || applied.Status == isFalse:
+		// The gateway may still have an earlier spec, without the key policy.
+		return problem(isFalse, reasonNotReady, "LlmProvider %q: %s: %s", name, applied.Reason, applied.Message)
+	}
+	return nil
+}
+
+// modelCondition returns ModelReady by the provider's key and the proxies.
+func modelCondition(parts []part) condition {
+	parts = slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return p.ready && p.reason == "" })
+	if len(parts) == 0 {
+		return condition{Type: TypeModelReady, Status: isTrue, Reason: reasonReady}
+	}
+	c := condition{Type: TypeModelReady, Status: isFalse, Reason: reasonNotReady}
+	if !slices.ContainsFunc(parts, func(p part) bool { return !p.ready || p.reason != string(v1alpha1.ReasonGatewayUnavailable) }) {
+		c.Status, c.Reason, parts = isUnknown, string(v1alpha1.ReasonGatewayUnavailable), parts[:1]
+	}
+	var problems []string
+	for _, p := range parts[:min(len(parts), maxProblems)] {
+		problems = append(problems, fmt.Sprintf("%s: %s: %s", p.name, p.reason, p.message))
+	}
+	if c.Message = strings.Join(problems, "; "); len(parts) > maxProblems {
+		c.Message += "; and more"
+	}
+	return c
+}

@@ -1,0 +1,152 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+)
+
+// Each change of a product's status reconciles all of its accesses. So new counts wait until no
+// access has arrived for censusQuiet, and are at least censusEvery apart.
+const (
+	censusQuiet = 10 * time.Second
+	censusEvery = 30 * time.Second
+)
+
+// maxUnmatched bounds status.unmatchedApprovals.
+const maxUnmatched = 20
+
+// Reasons of the condition ApprovalsMatched.
+const (
+	reasonMatched   = "Matched"
+	reasonUnmatched = "Unmatched"
+)
+
+// A census is what a product's status says about its accesses.
+type census struct {
+	// total, apis and plans count the accesses that the product does not suspend.
+	total       int
+	apis, plans map[string]int
+	// unmatched are the first approvals for which there is neither an access nor a request.
+	unmatched []planRequest
+}
+
+func (a census) equal(b census) bool {
+	return a.total == b.total && maps.Equal(a.apis, b.apis) && maps.Equal(a.plans, b.plans) && slices.Equal(a.unmatched, b.unmatched)
+}
+
+// takeCensus counts the Usages. listed has the APIs and plans that the status will show.
+func (c productFacts) takeCensus(listed map[string]any) census {
+	apis, plans, total, known := map[string]int{}, map[string]int{}, 0, map[planRequest]bool{}
+	for _, usage := range c.Requests {
+		known[requestIn(usage)] = true
+	}
+	for _, usage := range c.Usages {
+		if usage.GetDeletionTimestamp() != nil {
+			continue
+		}
+		known[requestIn(usage)] = true
+		if a := usage.GetAnnotations(); a[AnnotationWithheld] == "" {
+			total++
+			apis[a[AnnotationAPI]]++
+			plans[a[AnnotationPlan]]++
+		}
+	}
+	n := census{total: total, apis: onlyListed(apis, objects(listed, "apis")), plans: onlyListed(plans, objects(listed, "plans"))}
+	for _, a := range c.Spec.Approvals {
+		if (!known[a.planRequest] || c.Spec.isSuperseded(a.planRequest)) && len(n.unmatched) < maxUnmatched {
+			n.unmatched = append(n.unmatched, a.planRequest)
+		}
+	}
+	return n
+}
+
+func onlyListed(counts map[string]int, parts []map[string]any) map[string]int {
+	maps.DeleteFunc(counts, func(name string, _ int) bool {
+		return !slices.ContainsFunc(parts, func(p map[string]any) bool { return p["name"] == name })
+	})
+	return counts
+}
+
+// publishedCensus reads the status back.
+func (c productFacts) publishedCensus() census {
+	counts := func(parts []partStatus) map[string]int {
+		all := map[string]int{}
+		for _, p := range parts {
+			if p.Accesses > 0 {
+				all[p.Name] = p.Accesses
+			}
+		}
+		return all
+	}
+	return census{total: c.Status.AccessCount, apis: counts(c.Status.APIs), plans: counts(c.Status.Plans), unmatched: c.Status.UnmatchedApprovals}
+}
+
+// censusDue returns when the status may show a new census. An access may be about to follow a new
+// composed resource, so that counts as an arrival too.
+func (c productFacts) censusDue() instant {
+	due, arrivals := parseInstant(c.Status.CountedAt).time().Add(censusEvery), slices.Concat(c.Usages, c.Requests)
+	for _, r := range c.Observed {
+		arrivals = append(arrivals, r.Object)
+	}
+	for _, o := range arrivals {
+		if quiet := o.GetCreationTimestamp().Add(censusQuiet); quiet.After(due) {
+			due = quiet
+		}
+	}
+	return instantOf(due)
+}
+
+// showCensus adds the counts and the unmatched approvals to a product's status.
+func (c productFacts) showCensus(v *decision) {
+	n, countedAt := c.publishedCensus(), parseInstant(c.Status.CountedAt)
+	if fresh := c.takeCensus(v.Status); c.UsagesLookedUp && !fresh.equal(n) {
+		if v.Until = c.censusDue(); v.Until.hasPassed(c.Now) {
+			n, countedAt = fresh, instantOf(c.Now)
+		}
+	}
+
+	v.Status["accessCount"] = n.total
+	if countedAt != "" {
+		v.Status["countedAt"] = string(countedAt)
+	}
+	for field, counts := range map[string]map[string]int{"apis": n.apis, "plans": n.plans} {
+		parts, _ := v.Status[field].([]any)
+		for _, p := range parts {
+			if entry, ok := p.(map[string]any); ok {
+				entry["accesses"] = counts[text(entry, "name")]
+			}
+		}
+	}
+
+	var entries []any
+	var names []string
+	for _, r := range n.unmatched {
+		entries, names = append(entries, r.fields()), append(names, r.String())
+	}
+	switch {
+	case len(entries) > 0:
+		v.Status["unmatchedApprovals"] = entries
+		v.Conditions = append(v.Conditions, condition{Type: TypeApprovalsMatched, Status: isFalse, Reason: reasonUnmatched, Message: fmt.Sprintf(
+			"no access has or awaits these approvals: %s; correct a typing mistake by status.waiting, or remove the entries, since they admit any later access of that name", list(names))})
+	case len(c.Spec.Approvals) > 0 || c.Status.Conditions.has(TypeApprovalsMatched):
+		v.Conditions = append(v.Conditions, condition{Type: TypeApprovalsMatched, Status: isTrue, Reason: reasonMatched})
+	}
+}
