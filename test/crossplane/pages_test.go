@@ -154,6 +154,15 @@ func TestGettingStarted(t *testing.T) {
 	w.has(ready, product...)
 	w.play("docs/getting-started.md")
 	w.has(ready, w.example("access/teams/4-claim.yaml")...)
+	w.play("docs/self-service.md#see-who-has-access")
+	t.Run("Further", func(t *testing.T) {
+		for name, story := range map[string]func(*world){"Owner": ownerDecides, "Models": teamsGetModels} {
+			t.Run(name, func(t *testing.T) {
+				t.Parallel()
+				story(&world{t: t, core: w.core, kube: kube, gw: w.gw, kubeconfig: w.kubeconfig})
+			})
+		}
+	})
 
 	// A real gateway must not keep any of this.
 	ctx, cancel := context.WithTimeout(t.Context(), patience)

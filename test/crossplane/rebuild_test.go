@@ -20,6 +20,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -72,6 +73,7 @@ func TestRebuild(t *testing.T) {
 		{name: "backup-with-status", secrets: true, resources: true, status: true},
 	}
 
+	var lostChat emulator.Call
 	w, lose := newCluster(t, gw)
 	w.then("Deploy", func(w *world) {
 		for _, n := range tenants {
@@ -83,6 +85,7 @@ func TestRebuild(t *testing.T) {
 			w.has(ready, n.asks...)
 			n.tokens, n.backup = w.tokens(n), w.backUp(n)
 		}
+		lostChat = w.chatFromGit()
 	})
 	stopCalling := w.keepCalling(tenants)
 	lose()
@@ -112,6 +115,12 @@ func TestRebuild(t *testing.T) {
 		}
 	})
 	stopCalling()
+	w.then("Model", func(w *world) {
+		if chat := w.chatFromGit(); os.Getenv(realGateway) == "" {
+			w.answers(chat, http.StatusOK)
+			w.answers(lostChat, http.StatusUnauthorized)
+		}
+	})
 
 	w.then("Suspend", func(w *world) {
 		for _, n := range tenants {
