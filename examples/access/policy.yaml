@@ -98,17 +98,6 @@ spec:
       request.options.?propagationPolicy.orValue('orphan' in variables.finalizers ? 'Orphan' : '') != 'Orphan'
     message: "teams cannot orphan the subscription of an access, whose token would stay valid: delete with --cascade=background"
     reason: Forbidden
-  # In a deletion in the foreground, the Subscription waits for its dependents, so that a team's
-  # finalizer on the Secret keeps the token valid. An owner or a claim can start such a deletion too.
-  - expression: "request.operation != 'DELETE' || variables.isClaim || request.options.?propagationPolicy.orValue('') != 'Foreground'"
-    message: "teams cannot delete an access in the foreground, which can keep its token valid: delete with --cascade=background, or in Argo CD with the sync option PrunePropagationPolicy=background"
-    reason: Forbidden
-  - expression: "variables.isClaim || variables.new.metadata.?ownerReferences.orValue([]).all(o, o in variables.old.metadata.?ownerReferences.orValue([]))"
-    message: "owners are not for teams to add, since the deletion of an owner can keep the token valid: remove metadata.ownerReferences from your manifest"
-    reason: Forbidden
-  - expression: "variables.fields.?compositeDeletePolicy.orValue('') != 'Foreground' || variables.oldFields.?compositeDeletePolicy.orValue('') == 'Foreground'"
-    message: "spec.compositeDeletePolicy Foreground is not for teams, since it can keep the token of a deleted claim valid: remove it from your manifest"
-    reason: Forbidden
   # The Subscription gets a copy. If that does not fit, it gets no suspension either.
   - expression: "variables.changedAnnotations.all(k, k != 'gateway.apiplatform.crossplane.io/rotate-token' || size(variables.annotations[k]) <= 1024)"
     message: "the annotation gateway.apiplatform.crossplane.io/rotate-token has more than 1024 characters: use a shorter value, such as the date"

@@ -47,10 +47,7 @@ func (w *world) judged(what string, err error, message string) {
 func (w *world) policyAdmits(ask *unstructured.Unstructured) {
 	team, ctx := w.as(ask.GetNamespace()), w.t.Context()
 	field, composition, references := `{"spec":{"crossplane":{%s}}}`, "apiaccesses.access", `"resourceRefs":[{"apiVersion":"v1","kind":"ConfigMap","name":"other"}]`
-	// Each of these would delete the composite resource in the foreground.
-	foreground, indirectly := "in the foreground", `{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap","name":"owner","uid":"1"}]}}`
 	if strings.HasPrefix(ask.GetAPIVersion(), "legacy.") {
-		foreground, indirectly = "", `{"spec":{"compositeDeletePolicy":"Foreground"}}`
 		field, composition, references = `{"spec":{%s}}`, "xapiaccesses.legacy", `"resourceRef":{"apiVersion":"legacy.apiplatform.crossplane.io/v1alpha1","kind":"XAPIAccess","name":"other"}`
 	}
 	annotation := func(key, value string) string { return fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, key, value) }
@@ -63,7 +60,6 @@ func (w *world) policyAdmits(ask *unstructured.Unstructured) {
 		annotation("crossplane.io/reconcile-requested-at", "now"):       "",
 		fmt.Sprintf(field, `"compositionUpdatePolicy":"Automatic","compositionRef":{"name":"`+composition+`.apiplatform.crossplane.io"}`): "",
 
-		indirectly: "can keep the token",
 		annotation("crossplane.io/paused", "true"):                                    "annotation crossplane.io/paused",
 		annotation("crossplane.io/poll-interval", "24h"):                              "annotation crossplane.io/poll-interval",
 		annotation(rotate, strings.Repeat("x", 1025)):                                 "more than 1024",
@@ -100,7 +96,7 @@ func (w *world) policyAdmits(ask *unstructured.Unstructured) {
 		message string
 	}{
 		"by default":            {&client.DeleteOptions{}, ""},
-		"in the foreground":     {client.PropagationPolicy(metav1.DeletePropagationForeground), foreground},
+		"in the foreground":     {client.PropagationPolicy(metav1.DeletePropagationForeground), ""},
 		"with --cascade=orphan": {orphan, "cannot orphan"},
 		"with orphanDependents": {&client.DeleteOptions{Raw: &metav1.DeleteOptions{OrphanDependents: new(true)}}, "cannot orphan"}, //nolint:staticcheck // The API server still obeys it.
 	} {
@@ -184,7 +180,9 @@ func (w *world) heldSecretKeepsNoToken(ask *unstructured.Unstructured) {
 	secret := team.granted(ask, "bronze", "ACTIVE")
 	held := w.object(fmt.Sprintf("apiVersion: v1\nkind: Secret\nmetadata: {namespace: %s, name: %s}", ask.GetNamespace(), ask.GetName()))
 	team.edit(held, `{"immutable":true,"metadata":{"finalizers":["example.org/hold"]}}`)
-	team.delete(ask)
+	if err := team.kube.Delete(w.t.Context(), ask.DeepCopy(), client.PropagationPolicy(metav1.DeletePropagationForeground)); err != nil {
+		w.t.Fatal(err)
+	}
 	w.revoked(secret)
 	team.edit(held, `{"metadata":{"finalizers":null}}`)
 	w.gone(ask, held)

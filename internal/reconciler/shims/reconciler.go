@@ -73,7 +73,7 @@ func NewReconciler[T resource.ModernManaged](mgr manager.Manager, kind schema.Gr
 		managed.WithFinalizer(&finalizer{client: kube}),
 		managed.WithReconcilerSupportedManagementPolicies(supportedPolicies()),
 	}, options...)
-	wrapped := runtimeManager{Manager: mgr, client: secretlessClient{ConfirmCreates(patchingClient{kube}, confirm)}}
+	wrapped := runtimeManager{Manager: mgr, client: secretlessClient{ConfirmCreates(patchingClient{backgroundClient{kube}}, confirm)}}
 	return finishDeletions(managed.NewReconciler(wrapped, resource.ManagedKind(kind), options...))
 }
 
