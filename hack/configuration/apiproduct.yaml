@@ -171,7 +171,7 @@ spec:
                   providerRef:
                     description: >-
                       LlmProvider in the same namespace. Its globalPolicies must have api-key-auth, or
-                      teams could call it without a budget. Changing it refuses calls for some seconds.
+                      teams could call it without a budget.
                     type: object
                     required: [name]
                     properties:

@@ -140,7 +140,7 @@ func (c accessFacts) hasProductOf(t target) bool {
 func decideAccess(c accessFacts) decision {
 	sub, key, target := c.Observed[nameSubscription], c.Observed[nameKey], c.target
 	decide := accessFacts.decideSubscription
-	if c.isToModel() {
+	if c.isModelAccess() {
 		target, decide = c.modelTarget, accessFacts.decideKey
 	}
 	granted := cmp.Or(sub, key)

@@ -126,7 +126,7 @@ func (a answer) explain(ref productRef, s productSpec) string {
 
 func (a answer) howToApprove(ref productRef, s productSpec) string {
 	if other, ok := s.modelApproval(a.Request.Namespace, a.Request.Name); ok {
-		return fmt.Sprintf("the owner of APIProduct %s has to change %s in its spec.approvals to plan %s", ref, other.planRequest, a.Request.Plan)
+		return fmt.Sprintf("the owner of APIProduct %s has to change %s in its spec.approvals to plan %s, or this access has to set spec.plan to %s", ref, other.planRequest, a.Request.Plan, other.Plan)
 	}
 	return fmt.Sprintf("the owner of APIProduct %s has to add %s to its spec.approvals", ref, a.Request)
 }

@@ -72,7 +72,7 @@ func (c accessFacts) checkDeprecation(t target, current *target) *condition {
 	if api.Deprecation == nil || current == nil && c.Status.API == t.API || current != nil && current.Product == t.Product && current.API == t.API {
 		return nil
 	}
-	return refusal(reasonAPIDeprecated, "APIProduct %s gives no new access: %s. To get an access back after a rebuild from Git, the product's owner has to remove the deprecation until this access is Ready",
+	return refusal(reasonAPIDeprecated, "APIProduct %s gives no new access: %s. If this access is being rebuilt from Git, its former token stays valid, even after the sunset: the product's owner has to remove the deprecation until this access is Ready",
 		t.Product, retirement(t.API, c.Product.Spec, api.Deprecation.sunset(), c.Now))
 }
 

@@ -166,7 +166,7 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 			return c, err
 		}
 	}
-	if c.isToModel() {
+	if c.isModelAccess() {
 		return l.withModel(c)
 	}
 	sub := c.Observed[nameSubscription]

@@ -160,6 +160,19 @@ func TestModelProduct(t *testing.T) {
 	}
 }
 
+// A mistyped providerRef must not delete the key that the gateway's proxies still send.
+func TestFormerProviderKey(t *testing.T) {
+	observed := settledProduct(t)
+	rsp := runArgs(t, testArgs{XR: "modelProduct", Change: patch(t, `spec: {llm: {providerRef: {name: gtp}}}`), Observed: observed, Required: map[string][]testObject{requireProvider: nil}})
+	if diff := cmp.Diff(observed[prefixProviderKey+"gpt"].Change["spec"], composedIn(rsp, prefixProviderKey+"gpt")["spec"]); diff != "" {
+		t.Errorf("-before, +after:\n%s", diff)
+	}
+	observed[prefixProviderKey+"gtp"] = observed[prefixProviderKey+"gpt"]
+	if left := composedIn(modelProduct(t, observed, nil), prefixProviderKey+"gtp"); len(left) > 0 {
+		t.Error("the other key stays after the proxies have moved")
+	}
+}
+
 // contract: R9
 func TestModelAccess(t *testing.T) {
 	type outcome struct {

@@ -35,8 +35,8 @@ var inModelsTerms = strings.NewReplacer(
 	"spec.forProvider.expiresAt", "spec.expiresAt",
 )
 
-// isToModel reports whether an access has, or is to get, an ApiKey in place of a Subscription.
-func (c accessFacts) isToModel() bool {
+// isModelAccess reports whether an access has, or is to get, an ApiKey in place of a Subscription.
+func (c accessFacts) isModelAccess() bool {
 	return c.Observed[nameKey] != nil || c.Observed[nameSubscription] == nil && c.Product != nil && !c.Product.Excluded && c.Product.Spec.LLM != nil
 }
 
@@ -68,7 +68,7 @@ func (c accessFacts) modelTarget(key *resource) (*target, condition) {
 	}
 	if refused := c.checkModel(t); refused != nil {
 		if t != nil {
-			refused.Message += fmt.Sprintf("; until then, this access keeps its key and plan %q", t.Plan)
+			refused.Message += fmt.Sprintf("; until then, this access keeps its key and plan %q", c.budgetedPlan(*t))
 		}
 		return t, *refused
 	}
@@ -78,9 +78,17 @@ func (c accessFacts) modelTarget(key *resource) (*target, condition) {
 	}
 	if _, offered := c.Product.Spec.plan(t.Plan); !offered {
 		return t, condition{Type: TypeAccepted, Status: isTrue, Reason: reasonWithdrawn, Message: fmt.Sprintf(
-			"the APIProduct %s no longer has plan %q (it offers %s); this access keeps its budget until its owner chooses another plan", ref, t.Plan, list(planNames(c.Product.Spec)))}
+			"the APIProduct %s no longer has plan %q (it offers %s); this access keeps its budget until the product's owner approves another plan", ref, t.Plan, list(planNames(c.Product.Spec)))}
 	}
 	return t, condition{Type: TypeAccepted, Status: isTrue, Reason: reasonAccepted}
+}
+
+// budgetedPlan returns the plan whose budget the proxy has, which is not that of a mistyped approval.
+func (c accessFacts) budgetedPlan(t target) string {
+	if c.Proxy == nil {
+		return t.Plan
+	}
+	return cmp.Or(c.Proxy.Object.GetAnnotations()[AnnotationPlan], t.Plan)
 }
 
 // checkModel refuses a spec that the product cannot grant. current is nil if there is no ApiKey.
@@ -144,10 +152,7 @@ func (c accessFacts) decideKey(t *target, key *resource, accepted condition) dec
 		Until:      p.ends(),
 		Status:     c.keyStatus(key, applied),
 	}
-	plan := t.Plan
-	if c.Proxy != nil {
-		plan = cmp.Or(c.Proxy.Object.GetAnnotations()[AnnotationPlan], plan)
-	}
+	plan := c.budgetedPlan(*t)
 	v.Status["plan"], v.Status["secret"] = plan, map[string]any{"name": secret, "token": tokenGenerated}
 	v.Status["summary"] = fmt.Sprintf("%s on %s, %s", plan, t.Product.Name, cmp.Or(text(v.Status, "state"), applied.Reason))
 	if at := c.expiry(p); at != "" {

@@ -48,13 +48,10 @@ const maxProblems = 3
 // because the gateway allows ten.
 func (c productFacts) decideModel() decision {
 	v := decision{Composed: map[string]desiredResource{}}
-	provider, name := c.Spec.LLM.ProviderRef.Name, prefixProviderKey+c.Spec.LLM.ProviderRef.Name
-	key := keyObjectName(c.Name+"-provider", c.Namespace, c.Name, provider)
-	spec := c.managed("")
-	spec["forProvider"] = map[string]any{"parent": map[string]any{"kind": v1alpha1.LlmProviderKind, "idRef": map[string]any{"name": provider}}}
-	// With rotation, the old value works until all proxies have the new one.
-	spec["rotation"], spec["writeConnectionSecretToRef"] = map[string]any{"overlap": "0s"}, map[string]any{"name": key}
-	parts := []part{v.compose(name, c.Observed[name], c.object(v1alpha1.ApiKeyKind, key, spec), part{name: fmt.Sprintf("ApiKey %q", key)})}
+	provider := c.Spec.LLM.ProviderRef.Name
+	providerKey := c.providerKey(provider)
+	key := text(providerKey, "metadata", "name")
+	parts := []part{v.compose(prefixProviderKey+provider, c.Observed[prefixProviderKey+provider], providerKey, part{name: fmt.Sprintf("ApiKey %q", key)})}
 
 	approvals := map[string]planRequest{}
 	for _, a := range c.Spec.Approvals {
@@ -76,6 +73,12 @@ func (c productFacts) decideModel() decision {
 		offers = append(offers, fmt.Sprintf("%s (%s, needs approval)", name, plan.Budget))
 	}
 	model := cmp.Or(c.checkProvider(), new(modelCondition(parts)))
+	for name := range c.Observed {
+		// The gateway's proxies send a former LlmProvider's key until they have moved.
+		if former, ok := strings.CutPrefix(name, prefixProviderKey); ok && former != provider && model.Status != isTrue {
+			v.Composed[name] = desiredResource{Object: c.providerKey(former), Ready: true}
+		}
+	}
 	v.Conditions = []condition{*model, summary(TypePlansReady, "plan", plans)}
 	v.Status = map[string]any{
 		"plans":     statusOf(plans, "subscriptionPlan", planDetails),
@@ -84,6 +87,15 @@ func (c productFacts) decideModel() decision {
 	}
 	v.NotReady, v.Waiting = model.Status == isFalse, model.Status != isTrue
 	return v
+}
+
+// providerKey returns the ApiKey with which the proxies call an LlmProvider.
+func (c productFacts) providerKey(provider string) map[string]any {
+	name, spec := keyObjectName(c.Name+"-provider", c.Namespace, c.Name, provider), c.managed("")
+	spec["forProvider"] = map[string]any{"parent": map[string]any{"kind": v1alpha1.LlmProviderKind, "idRef": map[string]any{"name": provider}}}
+	// With rotation, the old value works until all proxies have the new one.
+	spec["rotation"], spec["writeConnectionSecretToRef"] = map[string]any{"overlap": "0s"}, map[string]any{"name": name}
+	return c.object(v1alpha1.ApiKeyKind, name, spec)
 }
 
 // canBeAccess is false for a mistyped name, which must not become part of a path or a template.

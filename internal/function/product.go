@@ -106,7 +106,7 @@ func decideProduct(c productFacts) decision {
 		waiting := c.waiting()
 		v.Status["waiting"], v.Status["waitingCount"] = waiting, len(waiting)
 	}
-	c.showCensus(&v)
+	c.showCounts(&v)
 	avoidInvalidNames(c.Name, v.Composed)
 	return v
 }

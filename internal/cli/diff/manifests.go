@@ -87,7 +87,11 @@ func (t *tree) readManifests(ctx context.Context, env *command.Env, paths []stri
 	files := input.Reader{Stdin: env.Stdin, Concerns: concernsDiff, Kustomize: true, Warn: func(e *input.Error) { env.Log.Warnf("%s", e) }}
 	for doc, err := range files.Read(paths) {
 		if err == nil {
-			err = l.add(ctx, doc)
+			if err = l.add(ctx, doc); err != nil && t.isBase {
+				// The change may be the one that corrects this object.
+				env.Log.Warnf("in the base: %s", err)
+				continue
+			}
 		}
 		if err != nil && !(t.mayBeEmpty && errors.Is(err, input.ErrEmptyFolder)) {
 			env.Log.Errorf("%s", err)

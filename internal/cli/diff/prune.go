@@ -239,7 +239,7 @@ func (p *preview) reportAbsent(name fullName, onlyNamespace string) {
 	r := name.result()
 	switch {
 	case name.hasPlaceholder():
-		r.Action = Unknown
+		r.Action = Delete
 		r.note("it is removed from the files, but its name " + notReplaced)
 	case onlyNamespace != "" && onlyNamespace != r.Namespace:
 		r.Action, r.failed = Unknown, true

@@ -113,7 +113,7 @@ func majorOf(version string) string {
 
 var (
 	// versionNumbers matches up to three numbers, also as a date has them, and after a word such as release.
-	versionNumbers   = regexp.MustCompile(`^(?:[a-z]+[^a-z0-9]+)?(v?\d+(?:[-._/, ]\d+){0,2})`)
+	versionNumbers   = regexp.MustCompile(`^(?:[a-z]+[^a-z0-9]+)?(v?(?:\d{4}(?:-\d\d){1,2}|\d+(?:[._/, ]\d+){0,2}))`)
 	versionSeparator = regexp.MustCompile(`[-_/, ]`)
 )
 

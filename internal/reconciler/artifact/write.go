@@ -102,7 +102,7 @@ func (a Adapter[M, P, S]) update(ctx context.Context, mg M, desired gateway.Arti
 	if err != nil {
 		return nil, err
 	}
-	if err := a.checkKept(mg, desired, trial, ", so the "+a.Noun+" has no credential and cannot be called"); err != nil {
+	if err := a.checkKept(mg, desired, trial, ", so callers cannot reach the "+a.Noun); err != nil {
 		return nil, err
 	}
 	return a.replaceTrial(connection.ForRestore(ctx), desired, trial)

@@ -24,10 +24,10 @@ import (
 )
 
 // Each change of a product's status reconciles all of its accesses. So new counts wait until no
-// access has arrived for censusQuiet, and are at least censusEvery apart.
+// access has arrived for countsQuiet, and are at least countsEvery apart.
 const (
-	censusQuiet = 10 * time.Second
-	censusEvery = 30 * time.Second
+	countsQuiet = 10 * time.Second
+	countsEvery = 30 * time.Second
 )
 
 // maxUnmatched bounds status.unmatchedApprovals.
@@ -39,8 +39,8 @@ const (
 	reasonUnmatched = "Unmatched"
 )
 
-// A census is what a product's status says about its accesses.
-type census struct {
+// An accessCounts is what a product's status says about its accesses.
+type accessCounts struct {
 	// total, apis and plans count the accesses that the product does not suspend.
 	total       int
 	apis, plans map[string]int
@@ -48,12 +48,12 @@ type census struct {
 	unmatched []planRequest
 }
 
-func (a census) equal(b census) bool {
+func (a accessCounts) equal(b accessCounts) bool {
 	return a.total == b.total && maps.Equal(a.apis, b.apis) && maps.Equal(a.plans, b.plans) && slices.Equal(a.unmatched, b.unmatched)
 }
 
-// takeCensus counts the Usages. listed has the APIs and plans that the status will show.
-func (c productFacts) takeCensus(listed map[string]any) census {
+// countAccesses counts the Usages. listed has the APIs and plans that the status will show.
+func (c productFacts) countAccesses(listed map[string]any) accessCounts {
 	apis, plans, total, known := map[string]int{}, map[string]int{}, 0, map[planRequest]bool{}
 	for _, usage := range c.Requests {
 		known[requestIn(usage)] = true
@@ -69,9 +69,11 @@ func (c productFacts) takeCensus(listed map[string]any) census {
 			plans[a[AnnotationPlan]]++
 		}
 	}
-	n := census{total: total, apis: onlyListed(apis, objects(listed, "apis")), plans: onlyListed(plans, objects(listed, "plans"))}
+	n := accessCounts{total: total, apis: onlyListed(apis, objects(listed, "apis")), plans: onlyListed(plans, objects(listed, "plans"))}
 	for _, a := range c.Spec.Approvals {
-		if (!known[a.planRequest] || c.Spec.isSuperseded(a.planRequest)) && len(n.unmatched) < maxUnmatched {
+		// An access to a model takes its plan from the approval, even a mistyped one.
+		_, offered := c.Spec.plan(a.Plan)
+		if (!known[a.planRequest] || c.Spec.LLM != nil && (!offered || c.Spec.isSuperseded(a.planRequest))) && len(n.unmatched) < maxUnmatched {
 			n.unmatched = append(n.unmatched, a.planRequest)
 		}
 	}
@@ -85,8 +87,8 @@ func onlyListed(counts map[string]int, parts []map[string]any) map[string]int {
 	return counts
 }
 
-// publishedCensus reads the status back.
-func (c productFacts) publishedCensus() census {
+// publishedCounts reads the status back.
+func (c productFacts) publishedCounts() accessCounts {
 	counts := func(parts []partStatus) map[string]int {
 		all := map[string]int{}
 		for _, p := range parts {
@@ -96,29 +98,29 @@ func (c productFacts) publishedCensus() census {
 		}
 		return all
 	}
-	return census{total: c.Status.AccessCount, apis: counts(c.Status.APIs), plans: counts(c.Status.Plans), unmatched: c.Status.UnmatchedApprovals}
+	return accessCounts{total: c.Status.AccessCount, apis: counts(c.Status.APIs), plans: counts(c.Status.Plans), unmatched: c.Status.UnmatchedApprovals}
 }
 
-// censusDue returns when the status may show a new census. An access may be about to follow a new
+// countsDue returns when the status may show new counts. An access may be about to follow a new
 // composed resource, so that counts as an arrival too.
-func (c productFacts) censusDue() instant {
-	due, arrivals := parseInstant(c.Status.CountedAt).time().Add(censusEvery), slices.Concat(c.Usages, c.Requests)
+func (c productFacts) countsDue() instant {
+	due, arrivals := parseInstant(c.Status.CountedAt).time().Add(countsEvery), slices.Concat(c.Usages, c.Requests)
 	for _, r := range c.Observed {
 		arrivals = append(arrivals, r.Object)
 	}
 	for _, o := range arrivals {
-		if quiet := o.GetCreationTimestamp().Add(censusQuiet); quiet.After(due) {
+		if quiet := o.GetCreationTimestamp().Add(countsQuiet); quiet.After(due) {
 			due = quiet
 		}
 	}
 	return instantOf(due)
 }
 
-// showCensus adds the counts and the unmatched approvals to a product's status.
-func (c productFacts) showCensus(v *decision) {
-	n, countedAt := c.publishedCensus(), parseInstant(c.Status.CountedAt)
-	if fresh := c.takeCensus(v.Status); c.UsagesLookedUp && !fresh.equal(n) {
-		if v.Until = c.censusDue(); v.Until.hasPassed(c.Now) {
+// showCounts adds the counts and the unmatched approvals to a product's status.
+func (c productFacts) showCounts(v *decision) {
+	n, countedAt := c.publishedCounts(), parseInstant(c.Status.CountedAt)
+	if fresh := c.countAccesses(v.Status); c.UsagesLookedUp && !fresh.equal(n) {
+		if v.Until = c.countsDue(); v.Until.hasPassed(c.Now) {
 			n, countedAt = fresh, instantOf(c.Now)
 		}
 	}
@@ -145,7 +147,7 @@ func (c productFacts) showCensus(v *decision) {
 	case len(entries) > 0:
 		v.Status["unmatchedApprovals"] = entries
 		v.Conditions = append(v.Conditions, condition{Type: TypeApprovalsMatched, Status: isFalse, Reason: reasonUnmatched, Message: fmt.Sprintf(
-			"no access has or awaits these approvals: %s; correct a typing mistake by status.waiting, or remove the entries, since they admit any later access of that name", list(names))})
+			"no access uses or awaits these approvals: %s; compare them with status.waiting and spec.plans, and check whether the access is refused for another reason; remove an entry that is not needed, since it admits any later access of that name", list(names))})
 	case len(c.Spec.Approvals) > 0 || c.Status.Conditions.has(TypeApprovalsMatched):
 		v.Conditions = append(v.Conditions, condition{Type: TypeApprovalsMatched, Status: isTrue, Reason: reasonMatched})
 	}

@@ -25,7 +25,7 @@ import (
 )
 
 // contract: R8
-func TestCensus(t *testing.T) {
+func TestCounts(t *testing.T) {
 	// usageOf returns the Usage that an access composes, as the product finds it.
 	usageOf := func(tc teamCase, name string, more ...string) testObject {
 		return testObject{Is: "usage", Change: joined(composedIn(tc.run(t, "access"), name), patched(t, "", more...).Change)}
