@@ -36,7 +36,7 @@ jobs:
         export KUBECONFIG="$RUNNER_TEMP/kubeconfig"
         (umask 077 && printenv KUBECONFIG_READER >"$KUBECONFIG")
         kubectl-apiplatform diff -f apis --base "$base/apis" \
-          --fail-on refused,conflict,delete,suspend -o markdown >"$RUNNER_TEMP/comment.md"
+          --fail-on refused,conflict,delete,suspend,open -o markdown >"$RUNNER_TEMP/comment.md"
     - name: Comment
       if: ${{ !cancelled() }}
       env:

@@ -105,8 +105,29 @@ schema:
             minLength: 1
             maxLength: 253
             pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+          # Stricter than the Subscription's field: a Secret that cannot be written gets no new token.
           secretMetadata:
-            $schemaOf: {kind: Subscription, path: [spec, connectionSecretMetadata], merge: {description: "Labels and annotations for the Secret."}}
+            description: Labels and annotations for the Secret.
+            type: object
+            properties:
+              labels:
+                description: Labels of the Secret.
+                type: object
+                maxProperties: 64
+                additionalProperties: {type: string, maxLength: 63, pattern: "^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$"}
+                x-kubernetes-validations:
+                - &key
+                  rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                  message: a key must be a name such as team or example.org/team, of letters, digits, hyphens, underscores and dots
+              annotations:
+                description: Annotations of the Secret. The prefix gateway.apiplatform.crossplane.io/ is reserved for the provider.
+                type: object
+                maxProperties: 64
+                additionalProperties: {type: string, maxLength: 2048}
+                x-kubernetes-validations:
+                - *key
+                - rule: self.all(k, !k.startsWith('gateway.apiplatform.crossplane.io/'))
+                  message: annotations with the prefix gateway.apiplatform.crossplane.io/ are set by the provider
           suspended:
             description: >-
               If true, the gateway rejects calls under this subscription until you set the

@@ -108,6 +108,14 @@ func anyAuthenticates(policies []gateway.Policy) bool {
 // allRoutes stands for every request.
 var allRoutes = []gateway.LLMRoute{{Path: "/*", Methods: []string{"*"}}}
 
+// RestAPIIsOpen reports whether anybody can call some operation of an API.
+func RestAPIIsOpen(s gateway.RestAPISpec) bool {
+	guard := func(policies []gateway.Policy) bool {
+		return anyAuthenticates(policies) || slices.ContainsFunc(policies, func(p gateway.Policy) bool { return p.Name == subscriptionPolicy && p.ExecutionCondition == "" })
+	}
+	return s.DeploymentState != gateway.StateUndeployed && !guard(s.Policies) && slices.ContainsFunc(s.Operations, func(o gateway.Operation) bool { return !guard(o.Policies) })
+}
+
 // MCPIsOpen reports whether anybody can call an MCP proxy that sends a credential.
 func MCPIsOpen(s gateway.MCPSpec) bool {
 	return s.DeploymentState != gateway.StateUndeployed && MCPAuth(s) != nil && !anyAuthenticates(s.Policies)

@@ -163,6 +163,8 @@ func (c productFacts) checkProvider() *condition {
 		return problem(isUnknown, reasonLookingUp, "LlmProvider %q is being looked up", name)
 	case c.Provider == nil:
 		return problem(isFalse, reasonProviderMissing, "there is no LlmProvider %q in namespace %q; create it, or name another one in spec.llm.providerRef", name, c.Namespace)
+	case c.Provider.Object.GetDeletionTimestamp() != nil:
+		return problem(isFalse, reasonProviderMissing, "LlmProvider %q is being deleted, and waits for this product's proxies; name another one in spec.llm.providerRef", name)
 	case keyHeader(c.Provider) == "":
 		return problem(isFalse, reasonProviderOpen, "LlmProvider %q does not demand an API key for every call, so teams may be able to call it directly, without a budget; "+
 			"add the policy %s to its globalPolicies, with a header's name in params.key and without an executionCondition", name, keyPolicy)

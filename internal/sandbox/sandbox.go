@@ -79,6 +79,8 @@ type Options struct {
 	Gateway Gateway
 	// Generation of the emulated gateway. Default: InPlace.
 	Generation emulator.Generation
+	// Version of the emulated gateway. Default: 1.2.0.
+	Version emulator.Version
 	// RouterPoll is how often the emulated gateway's router learns of changes. Default: 3s,
 	// as on a real gateway.
 	RouterPoll time.Duration
@@ -174,7 +176,7 @@ func (s *Sandbox) start(ctx context.Context, o Options) (err error) {
 		if err := s.startEmulator(ctx, o); err != nil {
 			return err
 		}
-		_, _ = fmt.Fprintf(o.Log, "gateway (emulated) ready at %s; it behaves like %s\n", s.Gateway.URL, describe(o.Generation))
+		_, _ = fmt.Fprintf(o.Log, "gateway (emulated) ready at %s; it behaves like %s\n", s.Gateway.URL, describe(o))
 	}
 	if o.Packages != "" {
 		return s.startCrossplane(ctx, o)
@@ -203,9 +205,9 @@ func (s *Sandbox) startCrossplane(ctx context.Context, o Options) (err error) {
 	return s.Crossplane.Install(ctx, crossplane.Configuration(packageVersion))
 }
 
-func describe(g emulator.Generation) string {
-	if g == emulator.Legacy {
-		return "the released gateway 1.2.0"
+func describe(o Options) string {
+	if o.Generation == emulator.Legacy {
+		return "the released gateway " + cmp.Or(string(o.Version), "1.2.0")
 	}
 	return "an unreleased in-place gateway"
 }
@@ -236,6 +238,7 @@ func (s *Sandbox) startEmulator(ctx context.Context, o Options) (err error) {
 	// Like the other components, the emulator runs until Stop, not until the context ends.
 	s.Emulator, err = emulator.Start(context.WithoutCancel(ctx), emulator.Options{
 		Generation: cmp.Or(o.Generation, emulator.InPlace),
+		Version:    o.Version,
 		RouterPoll: cmp.Or(o.RouterPoll, defaultRouterPoll),
 		Users:      []emulator.User{{Name: s.Gateway.Username, Password: s.Gateway.Password, Roles: []emulator.Role{emulator.RoleAdmin}}},
 	})

@@ -55,6 +55,17 @@ func (w *world) answers(call emulator.Call, status int) (got emulator.Answer) {
 	return got
 }
 
+// counts waits until a product has counted its accesses.
+func (w *world) counts(product *unstructured.Unstructured, want int) {
+	w.t.Helper()
+	w.eventually("the product counts its accesses", func() error {
+		if n, _, _ := unstructured.NestedInt64(w.get(product).Object, "status", "accessCount"); n != int64(want) {
+			return fmt.Errorf("it counts %d, not %d", n, want)
+		}
+		return nil
+	})
+}
+
 // refusesEdits checks that the API server refuses each merge patch with a message.
 func (w *world) refusesEdits(o *unstructured.Unstructured, messages map[string]string) {
 	w.t.Helper()
@@ -91,6 +102,10 @@ func ownerDecides(w *world) {
 		apis(`{"link":"https://a.org/{{ env }}"}`): "percent-encode",
 	})
 	shop.apply(ask)
+	shop.refusesEdits(ask, map[string]string{
+		`{"spec":{"secretMetadata":{"labels":{"owner":"Team Shop"}}}}`: "should match",
+		`{"spec":{"secretMetadata":{"annotations":{"a b":"c"}}}}`:      "a key must be a name",
+	})
 	shop.tells(ask, "Accepted", "Denied", `"Not for you"`)
 	w.tells(product, "ApprovalsMatched", "Unmatched", "name: cinnema")
 
@@ -118,12 +133,7 @@ func ownerDecides(w *world) {
 	late := w.variant(ask, "late", "plan: bronze")
 	shop.apply(late)
 	shop.shows(late, "reason", "ApiDeprecated")
-	w.eventually("the product counts the access", func() error {
-		if n, _, _ := unstructured.NestedInt64(w.get(product).Object, "status", "accessCount"); n != 1 {
-			return fmt.Errorf("it counts %d", n)
-		}
-		return nil
-	})
+	w.counts(product, 1)
 	w.has("ApprovalsMatched", product)
 
 	w.edit(product, apis(`{"sunset":"`+in5Seconds()+`"}`))

@@ -131,6 +131,7 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 	m.calm()
 
 	m.measure("ready", func() { m.applyUntilReady(asks, clients) })
+	m.counted(product, n)
 	if used := m.measure("idle", func() { time.Sleep(idle) }); len(used.writes) > 0 {
 		m.t.Errorf("idle accesses are written: %s", used.writes)
 	}

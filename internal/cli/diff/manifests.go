@@ -150,7 +150,7 @@ func (l *loader) add(ctx context.Context, doc *input.Document) error {
 		// Other applications in a repository may each have one, and get their namespaces elsewhere.
 		l.all[i].twice = doc.Place()
 	case twice && m.key.Name != "":
-		return doc.Errorf("metadata.name", "%s %s is also at %s; remove or rename one of the two", m.kind, m.key, l.all[i].doc.Place())
+		return doc.Errorf("metadata.name", "%s %s is also at %s; remove or rename one of the two, or compare each overlay in a run of its own, with -k", m.kind, m.key, l.all[i].doc.Place())
 	default:
 		l.all, l.first[m.objectName] = append(l.all, m), len(l.all)
 	}

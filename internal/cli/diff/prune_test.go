@@ -242,6 +242,9 @@ func TestWhatGoesWithAPrunedObject(t *testing.T) {
 			}
 		}
 	}
+	// The change may be the one that corrects its base.
+	run(books+books, books, 0, "in the base: ")
+	run(books+resourceYAML("RestApi", "'b-${TEAM}'", "", apiSpec("b", "")), books, 1, "RestApi default/b-${TEAM}: delete")
 	run(books, "", 1, "RestApi default/books: delete", `also deleted: Subscription default/shop, of application "shop"`, "also deleted: ApiKey default/partner",
 		fmt.Sprintf("also deleted: the subscription %q without a resource", stranger.ID), "Subscription default/shop: refused", "depends on a resource that is pruned")
 	run(books, books+"  broken: [", 2, "deletions are not shown")

@@ -45,6 +45,9 @@ const (
 	Unchanged Action = "unchanged"
 )
 
+// open is a value of --fail-on for the updates that have Opens.
+const open Action = "open"
+
 func (a Action) words() string {
 	if a == Unknown {
 		return "cannot be compared"
@@ -62,6 +65,8 @@ type Result struct {
 	Reason  string   `json:"reason,omitempty"`
 	Changes []Change `json:"changes,omitempty"`
 	Notes   []string `json:"notes,omitempty"`
+	// Opens is true for an update after which anybody can call an object that was closed.
+	Opens bool `json:"opens,omitempty"`
 	// Pruned is true for a resource that leaves the cluster, whatever happens at the gateway.
 	Pruned bool `json:"pruned,omitempty"`
 	// Dependents are deleted by the gateway together with the resource's object.
@@ -169,7 +174,8 @@ func (r Report) has(outcomes []Action) bool {
 	if len(outcomes) == 0 {
 		return r.Summary[Unchanged] < len(r.Resources)
 	}
-	return slices.ContainsFunc(outcomes, func(a Action) bool { return r.Summary[a] > 0 })
+	return slices.ContainsFunc(outcomes, func(a Action) bool { return r.Summary[a] > 0 }) ||
+		slices.Contains(outcomes, open) && slices.ContainsFunc(r.Resources, func(r Result) bool { return r.Opens })
 }
 
 // The text shows only the beginning of long values and lists. JSON has them in full.

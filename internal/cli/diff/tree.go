@@ -97,7 +97,7 @@ func (t *tree) record(m manifest, onlyNamespace string) (isComposite bool, err e
 	case onlyNamespace != "" && name.key.Namespace != "" && name.key.Namespace != onlyNamespace && !name.hasPlaceholder():
 		return true, m.doc.Errorf("metadata.namespace", "the namespace is %q, but -n is %q; remove either", m.key.Namespace, onlyNamespace)
 	case earlier != nil:
-		return true, m.doc.Errorf("metadata.name", "%s is also at %s; remove or rename one of the two", name, earlier.Place())
+		return true, m.doc.Errorf("metadata.name", "%s is also at %s; remove or rename one of the two, or compare each overlay in a run of its own, with -k", name, earlier.Place())
 	}
 	t.objects[name], t.composites = m.doc, append(t.composites, m)
 	return true, nil

@@ -161,22 +161,31 @@ spec:
                 properties:
                   annotations:
                     additionalProperties:
+                      maxLength: 2048
                       type: string
-                    description: |-
-                      Annotations of the Secret. The prefix gateway.apiplatform.crossplane.io/ is reserved
-                      for the provider.
+                    description: Annotations of the Secret. The prefix gateway.apiplatform.crossplane.io/
+                      is reserved for the provider.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
+                    - message: a key must be a name such as team or example.org/team,
+                        of letters, digits, hyphens, underscores and dots
+                      rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                     - message: annotations with the prefix gateway.apiplatform.crossplane.io/
                         are set by the provider
                       rule: self.all(k, !k.startsWith('gateway.apiplatform.crossplane.io/'))
                   labels:
                     additionalProperties:
+                      maxLength: 63
+                      pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                       type: string
                     description: Labels of the Secret.
                     maxProperties: 64
                     type: object
+                    x-kubernetes-validations:
+                    - message: a key must be a name such as team or example.org/team,
+                        of letters, digits, hyphens, underscores and dots
+                      rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
                 type: object
               secretName:
                 description: Name of the Secret, in the same namespace, that receives

@@ -797,7 +797,6 @@ spec:
                   providerRef:
                     description: LlmProvider in the same namespace. Its globalPolicies
                       must have api-key-auth, or teams could call it without a budget.
-                      Changing it refuses calls for some seconds.
                     properties:
                       name:
                         description: Name of the LlmProvider.
