@@ -222,6 +222,8 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 		}
 	case gateway.ReasonUnsafeID, gateway.ReasonSkipped:
 		// No request was sent.
+	case gateway.ReasonKindUnsupported:
+		// An older gateway is healthy without the kind.
 	}
 }
 

@@ -32,7 +32,7 @@ import (
 const (
 	policyBasicLimit    = "basic-ratelimit"
 	policyAdvancedLimit = "advanced-ratelimit"
-	policyTokenLimit    = "token-based-ratelimit" //nolint:gosec // A name, not a token.
+	policyTokenLimit    = "token-based-ratelimit"
 	policyCostLimit     = "llm-cost-based-ratelimit"
 	policyLLMCost       = "llm-cost"
 )

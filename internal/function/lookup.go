@@ -21,6 +21,8 @@ import (
 	"time"
 
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
+	"github.com/crossplane/function-sdk-go/response"
+	"google.golang.org/protobuf/types/known/structpb"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -233,4 +235,18 @@ func (l lookup) product(requirement string, ref productRef, namespace string) (*
 	}
 	p.Excluded = !allows(p.Spec.AllowedNamespaces, labels)
 	return p, true, nil
+}
+
+// contextUnwatched is a key of the pipeline's context, which lasts for one reconcile.
+const contextUnwatched = Group + "/unwatched"
+
+// unwatched reports whether Crossplane may miss a change of the required resources, such as a
+// product's withdrawal. Crossplane watches them from 2.4 on, but tells a function neither that nor
+// its version. It does send the resources that it watches with the first call of a reconcile, so
+// a first call without them leaves a mark for the calls that follow.
+func unwatched(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) bool {
+	if len(req.GetRequiredResources()) == 0 && len(rsp.GetRequirements().GetResources()) > 0 {
+		response.SetContextKey(rsp, contextUnwatched, structpb.NewBoolValue(true))
+	}
+	return rsp.GetContext().GetFields()[contextUnwatched].GetBoolValue()
 }

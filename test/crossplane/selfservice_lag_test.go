@@ -62,7 +62,7 @@ func newLateBody(body io.ReadCloser) *lateBody {
 	}()
 	r, w := io.Pipe()
 	go func() {
-		defer w.Close()
+		defer func() { _ = w.Close() }()
 		for p := range parts {
 			time.Sleep(time.Until(p.due))
 			_, _ = w.Write(p.data) // It fails once the reader is closed, which also ends the parts.

@@ -250,7 +250,7 @@ func (c *composite) fail(err error) {
 func ownSpec(object fields) fields {
 	spec := maps.Clone(fieldsAt(object, "spec"))
 	maps.DeleteFunc(spec, func(key string, _ any) bool {
-		return key == "crossplane" || key == "claimRef" || strings.HasPrefix(key, "composit") || strings.HasPrefix(key, "resourceRef")
+		return key == "crossplane" || key == "claimRef" || key == "compositeDeletePolicy" || strings.HasPrefix(key, "composition") || strings.HasPrefix(key, "resourceRef")
 	})
 	return spec
 }

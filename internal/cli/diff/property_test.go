@@ -194,7 +194,8 @@ type choices []*choice
 func newChoices() (all choices) {
 	rest := strings.NewReplacer("FIRST_CA", strconv.Quote(certtest.CA("first")), "SECOND_CA", strconv.Quote(certtest.CA("second")), "#new", "«#new¦»").Replace(estate)
 	for rest != "" {
-		c, alternatives := &choice{}, ""
+		var alternatives string
+		c := &choice{}
 		c.before, rest, _ = strings.Cut(rest, "«")
 		alternatives, rest, _ = strings.Cut(rest, "»")
 		c.alternatives = strings.Split(alternatives, "¦")

@@ -110,7 +110,7 @@ func ReadCluster(ctx context.Context, env *command.Env, gw *connect.Gateway) (*C
 }
 
 func hasNone(ctx context.Context, gw *connect.Gateway, kind gateway.Kind) bool {
-	listed, err := gw.Client.ListRouted(ctx, kind)
+	listed, err := gw.ListRouted(ctx, kind)
 	return err == nil && len(listed) == 0 || gateway.LacksKind(err)
 }
 

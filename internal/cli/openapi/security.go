@@ -32,7 +32,7 @@ import (
 
 const (
 	policySubscription = "subscription-validation"
-	policyAPIKey       = "api-key-auth"
+	policyAPIKey       = "api-key-auth" //nolint:gosec // The name of a policy.
 	inHeader           = "header"
 )
 
