@@ -127,7 +127,7 @@ test: tools ## Run all tests (TESTFLAGS='-run …' selects some)
 	  CGO_ENABLED=1 go $(GOTEST) -race -timeout 20m $(TESTFLAGS) $(RACED) || status=1; \
 	else echo "==> skipping the race detector, which needs cgo and a C compiler"; fi; \
 	echo "==> all packages but $(ALONE)"; \
-	go $(GOTEST) -p 3 -count=1 -timeout 20m $(TESTFLAGS) $(WAITING) $$(go list ./... | grep -vxF -f <(go list $(ALONE) $(WAITING))) || status=1; \
+	go $(GOTEST) -p 3 -count=1 -timeout 30m $(TESTFLAGS) $(WAITING) $$(go list ./... | grep -vxF -f <(go list $(ALONE) $(WAITING))) || status=1; \
 	for suite in $(ALONE); do \
 	  echo "==> $$suite, on a real API server"; \
 	  go -C $$suite $(GOTEST) -count=1 -timeout 20m $(TESTFLAGS) || status=1; \

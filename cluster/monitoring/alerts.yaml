@@ -173,7 +173,7 @@ spec:
           `kubectl get gwsub -A --sort-by=.spec.expiresAt
           -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,EXPIRES:.spec.expiresAt,STATUS:.status.atProvider.status
           | grep -v -e '<none>' -e INACTIVE -e REVOKED`.
-          To keep an access, set a later spec.expiresAt on the Subscription, or on its APIAccess.
+          To keep an access, set a later spec.expiresAt on the Subscription, or on its APIAccess, whose product's approval or sunset can end it too.
 
     - alert: ApiPlatformSubscriptionsUnowned
       # On a gateway that other clients share, remove this rule, or set the chart's

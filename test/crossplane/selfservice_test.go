@@ -208,7 +208,7 @@ func TestSelfService(t *testing.T) {
 	w.then("TooMuchAtOnce", func(w *world) {
 		w.apply(busy)
 		w.has(ready, busy)
-		edits := 0
+		edits, rounds := 0, -1
 		w.eventually("Crossplane no longer listens", func() error {
 			conditions, err := w.conditions(busy)
 			if err != nil {
@@ -217,8 +217,13 @@ func TestSelfService(t *testing.T) {
 			if conditions.GetCondition("Responsive").Status == corev1.ConditionFalse {
 				return nil
 			}
-			edits++
-			w.edit(busy, fmt.Sprintf(`{"metadata":{"annotations":{"example.org/edit":"%d"}}}`, edits))
+			// Crossplane can write the condition only in a reconcile that no edit overtakes.
+			if rounds++; rounds%40 == 0 {
+				for range 30 {
+					edits++
+					w.edit(busy, fmt.Sprintf(`{"metadata":{"annotations":{"example.org/edit":"%d"}}}`, edits))
+				}
+			}
 			return errors.New("it does")
 		})
 		version, since := "", time.Now()

@@ -103,8 +103,13 @@ apiVersion: protection.crossplane.io/v1beta1
 kind: Usage
 metadata:
   annotations:
+    access.apiplatform.crossplane.io/access: web-shop
+    access.apiplatform.crossplane.io/api: v1
+    access.apiplatform.crossplane.io/plan: bronze
     crossplane.io/composition-resource-name: usage-of-books
   labels:
+    access.apiplatform.crossplane.io/product: books
+    access.apiplatform.crossplane.io/product-namespace: default
     crossplane.io/composite: web-shop
   name: apiaccess-web-shop-6e317bcd
   namespace: default

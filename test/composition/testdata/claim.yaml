@@ -118,8 +118,13 @@ apiVersion: protection.crossplane.io/v1beta1
 kind: Usage
 metadata:
   annotations:
+    access.apiplatform.crossplane.io/access: reports
+    access.apiplatform.crossplane.io/api: v1
+    access.apiplatform.crossplane.io/plan: gold
     crossplane.io/composition-resource-name: usage-of-books
   labels:
+    access.apiplatform.crossplane.io/product: books
+    access.apiplatform.crossplane.io/product-namespace: default
     crossplane.io/claim-name: reports
     crossplane.io/claim-namespace: default
     crossplane.io/composite: reports-x7f3k

@@ -59,6 +59,7 @@ spec:
     - apiVersion: protection.crossplane.io/v1beta1
       kind: Usage
       name: books-42b13554869f
+  denials: []
   ownTokens: Deny
   plans:
   - forProvider:
@@ -75,12 +76,15 @@ spec:
     name: default
   replacementPolicy: AllowDowntime
 status:
+  accessCount: 0
   apis:
-  - message: the managed resource is being created
+  - accesses: 0
+    message: the managed resource is being created
     name: v1
     ready: false
     restApi: books.v1
-  - message: the managed resource is being created
+  - accesses: 0
+    message: the managed resource is being created
     name: v2
     ready: false
     restApi: books.v2
@@ -123,11 +127,13 @@ status:
     status: "False"
     type: Ready
   plans:
-  - message: the managed resource is being created
+  - accesses: 0
+    message: the managed resource is being created
     name: bronze
     ready: false
     subscriptionPlan: books.bronze
-  - message: the managed resource is being created
+  - accesses: 0
+    message: the managed resource is being created
     name: gold
     ready: false
     subscriptionPlan: books.gold
