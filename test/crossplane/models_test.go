@@ -65,9 +65,12 @@ func teamsGetModels(w *world) {
 	secret := mobile.secretOf(claim, "apiKey")
 	// The page's router is gone.
 	_, context, _ := strings.Cut(string(secret.Data["apiUrl"]), "/llm/")
-	if got := openai.Chat(w.t, router.URL+"/llm/"+context, string(secret.Data["apiKey"])); got.Status != http.StatusOK || got.Tokens == 0 {
-		w.t.Errorf("OpenAI's client gets %+v, although only the other team has spent its budget", got)
-	}
+	w.eventually("OpenAI's client gets an answer, since only the other team has spent its budget", func() error {
+		if got := openai.Chat(w.t, router.URL+"/llm/"+context, string(secret.Data["apiKey"])); got.Status != http.StatusOK || got.Tokens == 0 {
+			return fmt.Errorf("it gets %+v", got)
+		}
+		return nil
+	})
 	for _, others := range []string{"/llm/mobile/helper", "/gpt"} {
 		w.answers(emulator.Chat(others, key), http.StatusUnauthorized)
 	}
