@@ -259,6 +259,7 @@ func (w *world) revocationReaches(callers []caller) {
 		"    applicationId:", "    status: REVOKED\n    applicationId:",
 		"{name: team}", "{name: team}\n  suspended: true",
 		"key: apiKey}", "key: apiKey}\n  suspended: true",
+		"key: agentKey}", "key: agentKey}\n  suspended: true",
 	).Replace(estate))...)
 	w.eventually("no credential is accepted", func() error {
 		if i := slices.IndexFunc(callers, func(c caller) bool { return c.value != "" && c.call(w.gw) == nil }); i >= 0 {
