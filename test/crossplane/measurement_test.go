@@ -117,13 +117,19 @@ func (m *measurement) costs() costs {
 	return c
 }
 
-func (m *measurement) apiServerCosts() costs {
+// adminClient returns an HTTP client for the API server.
+func (m *measurement) adminClient() *http.Client {
 	m.t.Helper()
 	c, err := rest.HTTPClientFor(m.plane.RESTConfig())
 	if err != nil {
 		m.t.Fatal(err)
 	}
-	metrics := m.fetch(c, m.plane.RESTConfig().Host+"/metrics")
+	return c
+}
+
+func (m *measurement) apiServerCosts() costs {
+	m.t.Helper()
+	metrics := m.fetch(m.adminClient(), m.plane.RESTConfig().Host+"/metrics")
 	used := costs{
 		writes:   sum(metrics, "etcd_requests_total", `operation="(?:create|update|delete)",(?:resource|type)="([^"]+)`),
 		requests: sum(metrics, "apiserver_request_total", `resource="([^"]+).*verb="(?:APPLY|DELETE|PATCH|POST|PUT)"`),
@@ -197,8 +203,9 @@ func (m *measurement) cpu() counts {
 	return seconds
 }
 
-// profile writes Crossplane's CPU profile to the folder PROFILES until it is stopped. It does so in
-// parts, since a profile's length is fixed at its start. go tool pprof merges them.
+// profile writes the CPU profiles of Crossplane and the API server to the folder PROFILES until it
+// is stopped. It does so in parts, since a profile's length is fixed at its start. go tool pprof
+// merges them.
 func (m *measurement) profile(step string) (stop func()) {
 	dir := os.Getenv("PROFILES")
 	if dir == "" {
@@ -206,12 +213,12 @@ func (m *measurement) profile(step string) (stop func()) {
 	}
 	var profiling sync.WaitGroup
 	stopped := make(chan struct{})
-	profiling.Go(func() {
+	record := func(process string, c *http.Client, url string) {
 		for part := 0; ; part++ {
-			profile, err := m.download(http.DefaultClient, m.core.ProfileURL()+"?seconds=5")
-			file := filepath.Join(dir, fmt.Sprintf("%s-%s-%03d.pprof", path.Base(m.t.Name()), step, part))
+			profile, err := m.download(c, url+"?seconds=5")
+			file := filepath.Join(dir, fmt.Sprintf("%s-%s-%s-%03d.pprof", path.Base(m.t.Name()), step, process, part))
 			if err := errors.Join(err, os.MkdirAll(dir, 0o750), os.WriteFile(file, profile, 0o600)); err != nil {
-				m.t.Errorf("cannot take a profile: %v", err)
+				m.t.Errorf("cannot take a profile of %s: %v", process, err)
 				return
 			}
 			select {
@@ -220,7 +227,10 @@ func (m *measurement) profile(step string) (stop func()) {
 			default:
 			}
 		}
-	})
+	}
+	admin := m.adminClient()
+	profiling.Go(func() { record("crossplane", http.DefaultClient, m.core.ProfileURL()) })
+	profiling.Go(func() { record("apiserver", admin, m.plane.RESTConfig().Host+"/debug/pprof/profile") })
 	return func() {
 		close(stopped)
 		profiling.Wait()

@@ -117,7 +117,6 @@ func (c *ControlPlane) apiServerArgs(port int) []string {
 		"--enable-priority-and-fairness=false",
 		"--max-requests-inflight=0",
 		"--max-mutating-requests-inflight=0",
-		"--profiling=false",
 		"--shutdown-delay-duration=0s",
 	}
 }
