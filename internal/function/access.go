@@ -116,6 +116,8 @@ type accessFacts struct {
 // A product is the part of an APIProduct that an APIAccess needs.
 type product struct {
 	Deleting bool
+	// InUse is true if the product has labelInUse.
+	InUse bool
 	// Excluded is true if the product does not allow the namespace of the access.
 	Excluded bool
 	Spec     productSpec
@@ -201,7 +203,7 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	v := decision{
 		Composed: map[string]desiredResource{
 			nameSubscription: {Object: desired, Ready: ready && published.Status == isTrue},
-			usage:            {Object: c.usage(*t, p, v1alpha1.SubscriptionKind), Ready: isReady(c.Observed[usage])},
+			usage:            {Object: c.usage(*t, p, v1alpha1.SubscriptionKind), Ready: c.protects(c.Observed[usage], *t)},
 		},
 		Conditions: []condition{accepted, c.explainApplied(applied, *t, p, sub), published, tokenInForce(sub)},
 		Until:      p.ends(),

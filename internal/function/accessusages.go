@@ -24,6 +24,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
+// labelInUse is Crossplane's label on a resource that has a Usage.
+const labelInUse = "crossplane.io/in-use"
+
 // usage blocks the product's deletion while the Subscription exists, because the gateway
 // deletes subscriptions together with their API. The using resource is the Subscription, or the
 // ApiKey: in a foreground deletion, the APIAccess and its Usage would wait for each other.
@@ -49,6 +52,14 @@ func (c accessFacts) usage(t target, p permission, usingKind string) map[string]
 			"reason": fmt.Sprintf("APIAccess %q is an access to it; have that deleted first", c.Name),
 		},
 	}
+}
+
+// protects reports whether a Usage blocks the deletion of the target's product. Once the product
+// has labelInUse, Crossplane's webhook honours a Usage that is not Ready yet. Waiting for Ready
+// would cost each access in a burst another status, which takes three writes.
+func (c accessFacts) protects(usage *resource, t target) bool {
+	p := c.productOf(t)
+	return isReady(usage) || usage != nil && usage.Object.GetDeletionTimestamp() == nil && p != nil && p.InUse
 }
 
 // usedProduct returns the spec.of of a Usage.

@@ -220,7 +220,7 @@ func (l lookup) product(requirement string, ref productRef, namespace string) (*
 	if err := decode(found.Object, xr); err != nil {
 		return nil, false, err
 	}
-	p := &product{Deleting: xr.Metadata.DeletionTimestamp != nil, Spec: xr.Spec, Status: xr.Status}
+	p := &product{Deleting: xr.Metadata.DeletionTimestamp != nil, InUse: found.GetLabels()[labelInUse] == "true", Spec: xr.Spec, Status: xr.Status}
 	if ref.Namespace == "" {
 		return p, true, nil
 	}

@@ -102,15 +102,19 @@ func (c productFacts) publishedCounts() accessCounts {
 }
 
 // countsDue returns when the status may show new counts. An access may be about to follow a new
-// composed resource, so that counts as an arrival too.
+// composed resource, so that counts as an arrival too. An arrival lasts until Ready, which in a
+// large burst is long after the creation.
 func (c productFacts) countsDue() instant {
 	due, arrivals := parseInstant(c.Status.CountedAt).time().Add(countsEvery), slices.Concat(c.Usages, c.Requests)
 	for _, r := range c.Observed {
 		arrivals = append(arrivals, r.Object)
 	}
 	for _, o := range arrivals {
-		if quiet := o.GetCreationTimestamp().Add(countsQuiet); quiet.After(due) {
-			due = quiet
+		ready, _ := conditionOf(o, typeReady)
+		for _, at := range []time.Time{o.GetCreationTimestamp().Time, parseInstant(ready.Since).time()} {
+			if quiet := at.Add(countsQuiet); quiet.After(due) {
+				due = quiet
+			}
 		}
 	}
 	return instantOf(due)

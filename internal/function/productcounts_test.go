@@ -49,6 +49,8 @@ func TestCounts(t *testing.T) {
 			[]testObject{usageOf(teamCase{access: []string{wantsGold}}, prefixRequest+"platform/books")}, "0: v1 0, v2 0, bronze 0, gold 0, Matched"},
 		"Burst": {"A new status would reconcile all accesses while more arrive.", []string{published},
 			[]testObject{usageOf(bronze, access, `metadata: {creationTimestamp: "`+now+`"}`)}, nil, "7: v1 7, v2 0, bronze 0, gold 7, "},
+		"BurstGoesOn": {"In a large burst, Crossplane sets up the Usages long after their creation.", []string{published},
+			[]testObject{usageOf(bronze, access, `status: {conditions: [{type: Ready, status: "True", lastTransitionTime: "`+now+`"}]}`)}, nil, "7: v1 7, v2 0, bronze 0, gold 7, "},
 		"JustCounted": {"Counts are some time apart.", []string{published, `status: {countedAt: "` + now + `"}`}, []testObject{}, nil, "7: v1 7, v2 0, bronze 0, gold 7, "},
 	}
 	for name, tc := range cases {

@@ -122,13 +122,14 @@ type decision struct {
 // conditionOf returns an object's condition, unless it is from an older generation.
 func conditionOf(o *unstructured.Unstructured, t string) (condition, bool) {
 	all, _, _ := unstructured.NestedSlice(o.Object, "status", "conditions")
+	generation, _, _ := unstructured.NestedFieldNoCopy(o.Object, "metadata", "generation")
 	for _, one := range all {
 		c, ok := one.(map[string]any)
 		if !ok || c["type"] != t {
 			continue
 		}
 		if g, ok := number(c["observedGeneration"]); ok {
-			if observed, ok := number(fields(o.Object, "metadata")["generation"]); ok && g < observed {
+			if observed, ok := number(generation); ok && g < observed {
 				return condition{}, false
 			}
 		}
