@@ -47,9 +47,10 @@ import (
 
 // TestManyAccesses measures accesses that are applied at once to one product, for docs/performance.md.
 //
-//	ACCESSES  the runs, each as accesses x clients: 200x1,200x16,1000x16
-//	IDLE      how long nothing may be written (default: 5m)
-//	PROFILES  a folder for Crossplane's CPU profiles (default: none are taken)
+//	ACCESSES   the runs, each as accesses x clients: 200x1,200x16,1000x16
+//	IDLE       how long nothing may be written (default: 5m)
+//	CORE_ARGS  flags for Crossplane (default: none)
+//	PROFILES   a folder for CPU profiles of Crossplane and the API server (default: none are taken)
 //
 // Run it alone: it stops the shared cluster, whose CPU time would count.
 func TestManyAccesses(t *testing.T) {
@@ -74,11 +75,11 @@ func TestManyAccesses(t *testing.T) {
 	}
 }
 
-// approved is how many of the accesses have a plan that needs approval. Crossplane reconciles a
-// product's accesses in random order, so the last of ten is close to the worst case.
+// approved is how many of the accesses have a plan that needs approval.
 const approved = 10
 
-// startAsInProduction starts a cluster in which Crossplane and the provider have their default flags.
+// startAsInProduction starts a cluster in which Crossplane and the provider have their default flags,
+// apart from CORE_ARGS.
 func startAsInProduction(t *testing.T) *measurement {
 	ctx, dir := t.Context(), t.TempDir()
 	must := func(err error) {
@@ -93,7 +94,9 @@ func startAsInProduction(t *testing.T) *measurement {
 	must(err)
 	t.Cleanup(plane.Stop)
 	w := &world{t: t, kubeconfig: plane.Kubeconfig()}
-	w.core, err = crossplane.Start(ctx, crossplane.Options{ControlPlane: plane, Dir: filepath.Join(dir, "crossplane"), LogDir: os.Getenv("LOG_DIR"), Quiet: true})
+	w.core, err = crossplane.Start(ctx, crossplane.Options{
+		ControlPlane: plane, Dir: filepath.Join(dir, "crossplane"), LogDir: os.Getenv("LOG_DIR"), Quiet: true, CoreArgs: strings.Fields(os.Getenv("CORE_ARGS")),
+	})
 	must(err)
 	t.Cleanup(w.core.Stop)
 	w.gw, err = emulator.Start(ctx, emulator.Options{Generation: emulator.InPlace, Users: []emulator.User{{Name: "admin", Password: "admin", Roles: []emulator.Role{emulator.RoleAdmin}}}})
@@ -145,6 +148,12 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 		name, patch string
 		open        bool
 	}{{"withdrawal", `{"spec":{"approvals":null}}`, false}, {"approval", approvals, true}} {
+		// Measure the worst case. Crossplane's queue has a product's accesses in the order of
+		// their last reconciles.
+		for _, ask := range asks[:approved] {
+			m.edit(ask, fmt.Sprintf(`{"metadata":{"annotations":{"example.org/step":%q}}}`, step.name))
+		}
+		m.calm()
 		m.measure(step.name, func() {
 			m.edit(product, step.patch)
 			m.eventually("the router follows the "+step.name, func() error {
@@ -155,6 +164,15 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 			})
 		})
 	}
+	m.measure("suspension", func() {
+		m.edit(asks[0], `{"spec":{"suspended":true}}`)
+		m.eventually("the router follows the suspension", func() error {
+			if m.gw.LetThrough("music.v1", tokens[0]) {
+				return errors.New("the token passes")
+			}
+			return nil
+		})
+	})
 	var rewritten []string
 	for name, version := range m.versionsOfOthers(asks[:approved]) {
 		if others[name] != version {

@@ -134,24 +134,26 @@ func (c *Crossplane) RestartCore(ctx context.Context, server *rest.Config) error
 
 // startManager starts the process that runs core's controllers, and waits until it is ready.
 func (c *Crossplane) startManager(ctx context.Context, server *rest.Config) (err error) {
-	c.manager, err = c.startProcess(ctx, server, serviceAccountCore, "crossplane", []string{
+	env := []string{
 		"HTTPS_PROXY=" + c.services.url,
 		"NO_PROXY=127.0.0.1,localhost",
 		"POD_NAMESPACE=" + Namespace,
 		"POD_SERVICE_ACCOUNT=" + serviceAccountCore,
-	},
+	}
+	args := []string{
 		"core", "start",
 		"--package-runtime=Deployment",
-		"--cache-dir="+c.path("packages"),
-		"--webhook-port="+strconv.Itoa(c.ports.webhooks),
-		"--metrics-port="+strconv.Itoa(c.ports.metrics),
-		"--health-probe-port="+strconv.Itoa(c.ports.health),
-		"--profile="+localAddress(c.ports.profile),
-		"--tls-server-secret-name="+secretTLSServer,
-		"--tls-server-certs-dir="+c.path(secretTLSServer),
-		"--tls-client-secret-name="+secretTLSClient,
-		"--tls-client-certs-dir="+c.path(secretTLSClient),
-	)
+		"--cache-dir=" + c.path("packages"),
+		"--webhook-port=" + strconv.Itoa(c.ports.webhooks),
+		"--metrics-port=" + strconv.Itoa(c.ports.metrics),
+		"--health-probe-port=" + strconv.Itoa(c.ports.health),
+		"--profile=" + localAddress(c.ports.profile),
+		"--tls-server-secret-name=" + secretTLSServer,
+		"--tls-server-certs-dir=" + c.path(secretTLSServer),
+		"--tls-client-secret-name=" + secretTLSClient,
+		"--tls-client-certs-dir=" + c.path(secretTLSClient),
+	}
+	c.manager, err = c.startProcess(ctx, server, serviceAccountCore, "crossplane", env, append(args, c.coreArgs...)...)
 	if err != nil {
 		return err
 	}

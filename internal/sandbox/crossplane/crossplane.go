@@ -108,6 +108,8 @@ type Options struct {
 	// The kubelet adds them: an ImageConfig would overrule the DeploymentRuntimeConfig that a
 	// user names in the Provider. Default: none.
 	ProviderArgs []string
+	// CoreArgs are further flags for core. Default: none.
+	CoreArgs []string
 	// Quiet turns off core's debug log, which costs CPU time.
 	Quiet bool
 	// Log receives progress lines. Default: discarded.
@@ -116,14 +118,15 @@ type Options struct {
 
 // A Crossplane is a running core with its registry, kubelet and Service proxy.
 type Crossplane struct {
-	plane *controlplane.ControlPlane
-	dir   string
-	logs  string
-	log   io.Writer
-	quiet bool
-	core  string
-	crane string
-	xpkg  string
+	plane    *controlplane.ControlPlane
+	dir      string
+	logs     string
+	log      io.Writer
+	coreArgs []string
+	quiet    bool
+	core     string
+	crane    string
+	xpkg     string
 
 	kube     client.Client
 	clients  kubernetes.Interface
@@ -140,7 +143,7 @@ type Crossplane struct {
 // Stop. On failure nothing is left running, and the error has the last lines of the
 // process that failed.
 func Start(ctx context.Context, o Options) (*Crossplane, error) {
-	c := &Crossplane{plane: o.ControlPlane, dir: o.Dir, logs: o.LogDir, log: o.Log, quiet: o.Quiet}
+	c := &Crossplane{plane: o.ControlPlane, dir: o.Dir, logs: o.LogDir, log: o.Log, quiet: o.Quiet, coreArgs: o.CoreArgs}
 	if c.log == nil {
 		c.log = io.Discard
 	}
