@@ -198,16 +198,13 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	desired := c.subscription(*t, p, settings, spec, secret)
 	ready, applied := managedState(desired, sub)
 	published := published(secret, token != nil, sub)
-	usage := prefixUsage + t.Product.Name
 
 	v := decision{
-		Composed: map[string]desiredResource{
-			nameSubscription: {Object: desired, Ready: ready && published.Status == isTrue},
-			usage:            {Object: c.usage(*t, p, v1alpha1.SubscriptionKind), Ready: c.protects(c.Observed[usage], *t)},
-		},
+		Composed:   map[string]desiredResource{nameSubscription: {Object: desired, Ready: ready && published.Status == isTrue}},
 		Conditions: []condition{accepted, c.explainApplied(applied, *t, p, sub), published, tokenInForce(sub)},
 		Until:      p.ends(),
 	}
+	c.protect(&v, *t, p, nameSubscription)
 	// An access is not ready while any part of its spec is refused or still to be applied.
 	v.NotReady = refused != nil || len(unchanged) > 0 || cleared || p.Withheld != "" || !c.asksFor(*t)
 	v.Waiting = accepted.Status != isTrue || !ready || cleared

@@ -24,8 +24,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// labelInUse is Crossplane's label on a resource that has a Usage.
-const labelInUse = "crossplane.io/in-use"
+const (
+	// labelInUse is Crossplane's label on a resource that has a Usage.
+	labelInUse = "crossplane.io/in-use"
+	// annotationDetails has a Usage's reason. Crossplane would add it with a write of its own,
+	// which reconciles the access once more.
+	annotationDetails = "crossplane.io/usage-details"
+)
 
 // usage blocks the product's deletion while the Subscription exists, because the gateway
 // deletes subscriptions together with their API. The using resource is the Subscription, or the
@@ -33,6 +38,7 @@ const labelInUse = "crossplane.io/in-use"
 //
 // The product counts its accesses by these Usages, which change far less often than Subscriptions.
 func (c accessFacts) usage(t target, p permission, usingKind string) map[string]any {
+	reason := fmt.Sprintf("APIAccess %q is an access to it; have that deleted first", c.Name)
 	return map[string]any{
 		"apiVersion": usageAPIVersion,
 		"kind":       usageKind,
@@ -40,7 +46,7 @@ func (c accessFacts) usage(t target, p permission, usingKind string) map[string]
 			"name":        usageName(c.CompositeName, t.Product.Name),
 			"namespace":   c.Namespace,
 			"labels":      map[string]any{LabelProduct: t.Product.Name, LabelProductNamespace: cmp.Or(t.Product.Namespace, c.Namespace)},
-			"annotations": nonEmpty(map[string]string{AnnotationAccess: c.Name, AnnotationAPI: t.API, AnnotationPlan: t.Plan, AnnotationWithheld: p.Withheld}),
+			"annotations": nonEmpty(map[string]string{AnnotationAccess: c.Name, AnnotationAPI: t.API, AnnotationPlan: t.Plan, AnnotationWithheld: p.Withheld, annotationDetails: reason}),
 		},
 		"spec": map[string]any{
 			"of": usedProduct(t.Product),
@@ -49,17 +55,24 @@ func (c accessFacts) usage(t target, p permission, usingKind string) map[string]
 				"kind":             usingKind,
 				"resourceSelector": map[string]any{"matchControllerRef": true},
 			},
-			"reason": fmt.Sprintf("APIAccess %q is an access to it; have that deleted first", c.Name),
+			"reason": reason,
 		},
 	}
 }
 
-// protects reports whether a Usage blocks the deletion of the target's product. Once the product
-// has labelInUse, Crossplane's webhook honours a Usage that is not Ready yet. Waiting for Ready
-// would cost each access in a burst another status, which takes three writes.
-func (c accessFacts) protects(usage *resource, t target) bool {
-	p := c.productOf(t)
-	return isReady(usage) || usage != nil && usage.Object.GetDeletionTimestamp() == nil && p != nil && p.InUse
+// protect composes the Usage that goes with the Subscription or ApiKey of this composition name.
+//
+// Each change of the access's condition Ready takes three writes, and its message lists the unready
+// resources. So a new Usage counts as unready only while nothing else is, and only until the product
+// has labelInUse: from then on, Crossplane's webhook honours the Usage.
+func (c accessFacts) protect(v *decision, t target, p permission, using string) {
+	name, product := prefixUsage+t.Product.Name, c.productOf(t)
+	observed, user := c.Observed[name], v.Composed[using]
+	exists := observed != nil && observed.Object.GetDeletionTimestamp() == nil
+	v.Composed[name] = desiredResource{
+		Object: c.usage(t, p, text(user.Object, "kind")),
+		Ready:  isReady(observed) || exists && (!user.Ready || product != nil && product.InUse),
+	}
 }
 
 // usedProduct returns the spec.of of a Usage.

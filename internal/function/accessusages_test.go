@@ -24,25 +24,26 @@ import (
 
 // An access is not ready before its product's deletion is blocked, and waits no longer than that.
 func TestUsageReadiness(t *testing.T) {
-	const inUse, unready = `metadata: {labels: {crossplane.io/in-use: "true"}}`, `status: null`
+	const inUse, unready = `metadata: {labels: {crossplane.io/in-use: "true"}}`, `status: {conditions: []}`
 	cases := map[string]struct {
-		reason         string
-		product, usage []string
-		want           bool
+		reason                       string
+		product, subscription, usage string
+		want                         bool
 	}{
-		"Ready":    {"A ready Usage protects the product.", nil, []string{asIs}, true},
-		"First":    {"Crossplane's webhook sees only products with the label.", nil, []string{unready}, false},
-		"Further":  {"With the label, the webhook honours every Usage that exists.", []string{inUse}, []string{unready}, true},
-		"Missing":  {"The other Usages may go.", []string{inUse}, nil, false},
-		"Deleting": {"So does this one.", []string{inUse}, []string{`metadata: {deletionTimestamp: "` + past + `"}`}, false},
+		"Ready":    {"A ready Usage protects the product.", asIs, asIs, asIs, true},
+		"First":    {"Crossplane's webhook sees only products with the label.", asIs, asIs, unready, false},
+		"Further":  {"With the label, the webhook honours every Usage that exists.", inUse, asIs, unready, true},
+		"Creating": {"The Subscription keeps the access unready, with one message.", asIs, unready, unready, true},
+		"Missing":  {"The other Usages may go.", inUse, asIs, "", false},
+		"Deleting": {"So does this one.", inUse, asIs, `metadata: {deletionTimestamp: "` + past + `"}`, false},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			const usage = prefixUsage + "books"
-			args := teamCase{product: tc.product, subscription: []string{asIs}}.args(t, "access")
+			args := teamCase{product: []string{tc.product}, subscription: []string{tc.subscription}}.args(t, "access")
 			delete(args.Observed, usage)
-			if tc.usage != nil {
-				args.Observed[usage] = testObserved{testObject: patched(t, "usage", tc.usage...)}
+			if tc.usage != "" {
+				args.Observed[usage] = testObserved{testObject: patched(t, "usage", tc.usage)}
 			}
 			if got := runArgs(t, args).GetDesired().GetResources()[usage].GetReady() == fnv1.Ready_READY_TRUE; got != tc.want {
 				t.Errorf("%s\nready: want %t, got %t", tc.reason, tc.want, got)

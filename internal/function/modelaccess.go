@@ -138,12 +138,10 @@ func (c accessFacts) decideKey(t *target, key *resource, accepted condition) dec
 		}
 	}
 
-	usage := prefixUsage + t.Product.Name
 	v := decision{
 		Composed: map[string]desiredResource{
 			// A key that is suspended on request is as the spec asks, and may never have had a Secret.
 			nameKey: {Object: desired, Ready: ready && (published.Status == isTrue || applied.Reason != string(v1alpha1.ReasonApplied))},
-			usage:   {Object: c.usage(*t, p, v1alpha1.ApiKeyKind), Ready: c.protects(c.Observed[usage], *t)},
 		},
 		Conditions: []condition{accepted, applied, published, {Type: TypeTokenInForce, Status: isUnknown, Reason: reasonUnknown, Message: "an access to a model has a key in place of a token; see the condition " + TypeApplied}},
 		NotReady:   accepted.Status != isTrue && accepted.Reason != reasonProductMissing || p.Withheld != "",
@@ -152,6 +150,7 @@ func (c accessFacts) decideKey(t *target, key *resource, accepted condition) dec
 		Until:      p.ends(),
 		Status:     c.keyStatus(key, applied),
 	}
+	c.protect(&v, *t, p, nameKey)
 	plan := c.budgetedPlan(*t)
 	v.Status["plan"], v.Status["secret"] = plan, map[string]any{"name": secret, "token": tokenGenerated}
 	v.Status["summary"] = fmt.Sprintf("%s on %s, %s", plan, t.Product.Name, cmp.Or(text(v.Status, "state"), applied.Reason))

@@ -107,6 +107,8 @@ metadata:
     access.apiplatform.crossplane.io/api: v1
     access.apiplatform.crossplane.io/plan: bronze
     crossplane.io/composition-resource-name: usage-of-books
+    crossplane.io/usage-details: APIAccess "web-shop" is an access to it; have that
+      deleted first
   labels:
     access.apiplatform.crossplane.io/product: books
     access.apiplatform.crossplane.io/product-namespace: default

@@ -122,6 +122,8 @@ metadata:
     access.apiplatform.crossplane.io/api: v1
     access.apiplatform.crossplane.io/plan: gold
     crossplane.io/composition-resource-name: usage-of-books
+    crossplane.io/usage-details: APIAccess "reports" is an access to it; have that
+      deleted first
   labels:
     access.apiplatform.crossplane.io/product: books
     access.apiplatform.crossplane.io/product-namespace: default

@@ -94,6 +94,7 @@ want:
               access.apiplatform.crossplane.io/access: web-shop
               access.apiplatform.crossplane.io/api: v1
               access.apiplatform.crossplane.io/plan: bronze
+              crossplane.io/usage-details: APIAccess "web-shop" is an access to it; have that deleted first
             labels:
               access.apiplatform.crossplane.io/product: books
               access.apiplatform.crossplane.io/product-namespace: shop

@@ -146,6 +146,7 @@ want:
               access.apiplatform.crossplane.io/access: web-shop
               access.apiplatform.crossplane.io/api: v2
               access.apiplatform.crossplane.io/plan: gold
+              crossplane.io/usage-details: APIAccess "web-shop" is an access to it; have that deleted first
             labels:
               access.apiplatform.crossplane.io/product: films
               access.apiplatform.crossplane.io/product-namespace: shop
