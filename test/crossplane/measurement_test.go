@@ -69,7 +69,8 @@ func (c counts) String() string {
 }
 
 // costs are CPU seconds by process, stored writes and write requests by resource, Crossplane's
-// reconciles by resource, and its function calls.
+// reconciles by resource, and its function calls. Stored writes include the API server's attempts
+// that etcd refuses as outdated.
 type costs struct{ cpu, writes, requests, reconciles, calls counts }
 
 // measure logs how long a step takes, and what it costs until the cluster has calmed down.
