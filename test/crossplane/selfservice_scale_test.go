@@ -52,7 +52,8 @@ import (
 //	CORE_ARGS  flags for Crossplane (default: none)
 //	PROFILES   a folder for CPU profiles of Crossplane and the API server (default: none are taken)
 //
-// Run it alone: it stops the shared cluster, whose CPU time would count.
+// Run it alone, with -timeout 90m: it stops the shared cluster, whose CPU time would count. 1,000
+// accesses take about 20 minutes.
 func TestManyAccesses(t *testing.T) {
 	if os.Getenv("ACCESSES") == "" {
 		t.Skip("ACCESSES gives no number of accesses")
