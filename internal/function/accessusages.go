@@ -62,9 +62,9 @@ func (c accessFacts) usage(t target, p permission, usingKind string) map[string]
 
 // protect composes the Usage that goes with the Subscription or ApiKey of this composition name.
 //
-// Each change of the access's condition Ready takes three writes, and its message lists the unready
-// resources. So a new Usage counts as unready only while nothing else is, and only until the product
-// has labelInUse: from then on, Crossplane's webhook honours the Usage.
+// The message of the access's condition Ready lists the unready resources, and each new message takes
+// up to three writes. So a Usage that exists counts as ready while the Subscription or ApiKey keeps the
+// access unready. It also does once the product has labelInUse, since Crossplane's webhook then honours it.
 func (c accessFacts) protect(v *decision, t target, p permission, using string) {
 	name, product := prefixUsage+t.Product.Name, c.productOf(t)
 	observed, user := c.Observed[name], v.Composed[using]
