@@ -45,7 +45,7 @@ spec:
               kind: ClusterProviderConfig
               name: default
             # Keeps a requester from adopting another team's subscription.
-            adoptionPolicy: Never
+            adoptionPolicy: IfExclusive
             forProvider:
               status: ACTIVE
         patches:

@@ -195,6 +195,7 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	if invocation := c.invocation(*t, sub); invocation != nil {
 		settings["invocation"] = invocation
 	}
+	settings["adoptionPolicy"] = string(adoptionPolicy(sub))
 	desired := c.subscription(*t, p, settings, spec, secret)
 	ready, applied := managedState(desired, sub)
 	published := published(secret, token != nil, sub)

@@ -51,3 +51,15 @@ func TestAnAccessPassesOnUnownedSubscriptions(t *testing.T) {
 		})
 	}
 }
+
+func TestADeployedSubscriptionKeepsNeverUntilThatStopsIt(t *testing.T) {
+	for reason, want := range map[string]string{"Applied": "Never", "AdoptionRefused": "IfExclusive"} {
+		sub := &resource{Object: &unstructured.Unstructured{Object: map[string]any{
+			"spec":   map[string]any{"adoptionPolicy": "Never"},
+			"status": map[string]any{"deployed": true, "conditions": []any{map[string]any{"type": "Applied", "reason": reason}}},
+		}}}
+		if got := adoptionPolicy(sub); string(got) != want {
+			t.Errorf("with the reason %s: got %s, want %s", reason, got, want)
+		}
+	}
+}

@@ -170,9 +170,6 @@ func (c accessFacts) subscription(t target, p permission, settings, forProvider 
 	spec := map[string]any{
 		"forProvider":                forProvider,
 		"writeConnectionSecretToRef": map[string]any{"name": secret},
-		// Requesting an access must not take over another team's subscription: IDs are not
-		// secret, and adoption replaces the token.
-		"adoptionPolicy": string(v1alpha1.SubscriptionAdoptNever),
 	}
 	maps.Copy(spec, settings)
 	if len(c.Spec.SecretMetadata) > 0 {
@@ -187,6 +184,18 @@ func (c accessFacts) subscription(t target, p permission, settings, forProvider 
 		"metadata":   metadata,
 		"spec":       spec,
 	}
+}
+
+// adoptionPolicy keeps a request for access from taking over another team's subscription: IDs are not
+// secret, and adoption replaces the token. A Subscription that an earlier release deployed keeps Never
+// until that stops it, so that an upgrade rewrites no access.
+func adoptionPolicy(sub *resource) v1alpha1.SubscriptionAdoptionPolicy {
+	if deployed(sub) && text(sub.Object.Object, "spec", "adoptionPolicy") == string(v1alpha1.SubscriptionAdoptNever) {
+		if applied, _ := conditionOf(sub.Object, string(v1alpha1.TypeApplied)); applied.Reason != string(v1alpha1.ReasonAdoptionRefused) {
+			return v1alpha1.SubscriptionAdoptNever
+		}
+	}
+	return v1alpha1.SubscriptionAdoptIfExclusive
 }
 
 // metadata returns that of a Subscription or ApiKey.

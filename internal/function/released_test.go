@@ -79,6 +79,10 @@ func TestReleasedComposites(t *testing.T) {
 			if err := json.Unmarshal(line, &run); err != nil {
 				t.Fatal(err)
 			}
+			// A Subscription that is not deployed yet gets the policy that means what Never meant then.
+			if spec, ok := run.Specs["subscription"]; ok && !bytes.Contains(run.Request, []byte(`"deployed":true`)) {
+				run.Specs["subscription"] = bytes.Replace(spec, []byte(`"adoptionPolicy":"Never"`), []byte(`"adoptionPolicy":"IfExclusive"`), 1)
+			}
 			if diff := cmp.Diff(run.Specs, composedSpecs(t, run.Request)); diff != "" {
 				t.Errorf("%s: -released, +now:\n%s", run.Case, diff)
 			}

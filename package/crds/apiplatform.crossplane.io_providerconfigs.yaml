@@ -298,10 +298,10 @@ spec:
               ownership:
                 description: |-
                   Whether this cluster alone manages the gateway's plans and subscriptions.
-                  Defaults to Shared. With Exclusive, a cluster that is rebuilt from Git needs no
-                  step by hand: whatever its adoptionPolicy, a SubscriptionPlan takes over the
-                  unowned plan of its name, and a Subscription takes over the unowned
-                  subscription of its application and API.
+                  Defaults to Shared. Exclusive lets a cluster be rebuilt from Git. Whatever its
+                  adoptionPolicy, a SubscriptionPlan takes over the unowned plan of its name. Unless
+                  its adoptionPolicy is Never, a Subscription takes over the unowned subscription of
+                  its application and API, if there is exactly one of each.
                 enum:
                 - Shared
                 - Exclusive

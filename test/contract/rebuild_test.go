@@ -95,6 +95,9 @@ func TestRebuild(t *testing.T) {
 				w.restore(restored, saved.status)
 				w.sync(e.git...)
 				w.start(w.ns)
+				if !saved.secrets {
+					w.endOverlapByHand(e)
+				}
 
 				w.available(e.git...)
 				now := w.allCallsPass(estateCallers())
@@ -115,6 +118,20 @@ func TestRebuild(t *testing.T) {
 			})
 		})
 	}
+}
+
+// endOverlapByHand does what the condition advises. Git alone does not show that two subscriptions of
+// an application are an overlap.
+func (w *world) endOverlapByHand(e overlappingEstate) {
+	w.t.Helper()
+	var ids []string
+	for _, c := range slices.Concat(e.previous, e.callers) {
+		if c.secret == "shop" {
+			ids = append(ids, w.subscriptionWith(c.value))
+		}
+	}
+	w.says(&gatewayv1alpha1.Subscription{ObjectMeta: w.named("the-shop")}, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, ids...)
+	w.gw.DeleteSubscription(ids[0])
 }
 
 // A gateway that has lost its database gets everything back, with the same credentials. The old

@@ -18,6 +18,7 @@ package crash
 
 import (
 	"net/http"
+	"strings"
 	"sync"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -30,6 +31,9 @@ type audit struct {
 	mu        sync.Mutex
 	invariant func() error
 	violation error
+
+	// afterStatus is checked in every test, after each status that the API server stored.
+	afterStatus func(*http.Request) error
 }
 
 func (a *audit) begin(invariant func() error) {
@@ -51,6 +55,15 @@ func (a *audit) err() error {
 	return a.violation
 }
 
+// note keeps the first violation.
+func (a *audit) note(violation error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.violation == nil {
+		a.violation = violation
+	}
+}
+
 // around returns a transport whose writes are audited.
 func (a *audit) around(next http.RoundTripper) http.RoundTripper {
 	return auditedTransport{audit: a, next: next}
@@ -65,6 +78,14 @@ func (t auditedTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	if !changesCluster(req) {
 		return t.next.RoundTrip(req)
 	}
+	rsp, err := t.write(req)
+	if err == nil && rsp.StatusCode == http.StatusOK && strings.HasSuffix(req.URL.Path, "/status") {
+		t.audit.note(errors.Wrapf(t.audit.afterStatus(req), "after %s %s", req.Method, req.URL.Path))
+	}
+	return rsp, err
+}
+
+func (t auditedTransport) write(req *http.Request) (*http.Response, error) {
 	a := t.audit
 	a.mu.Lock()
 	if a.invariant == nil || a.violation != nil {

@@ -25,6 +25,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -125,6 +126,8 @@ type scene struct {
 	oldToken, oldID string
 
 	firstKill firstKill
+	// straggling is firstKill.late, for the relays.
+	straggling atomic.Bool
 }
 
 // A firstKill is the state when the provider was first killed, which is when a journey makes its
@@ -162,6 +165,7 @@ func newScene(t *testing.T, g emulator.Generation) *scene {
 	}
 	c := &scene{t: t, kube: shared.kube, gw: gw, inPlace: g == emulator.InPlace, dir: t.TempDir(), trap: &trap{}, audit: &audit{}, tokens: map[string]string{}}
 
+	c.audit.afterStatus = c.readyCredentialPasses
 	target, err := url.Parse(gw.URL())
 	if err != nil {
 		t.Fatal(err)
@@ -310,6 +314,7 @@ func (c *scene) waitForKill(p point, settled func() error) {
 	first := !c.firstKill.happened
 	c.firstKill.happened = true
 	c.firstKill.late = c.firstKill.late || p.moment == late
+	c.straggling.Store(c.firstKill.late)
 	if inFlight || !first || c.tokenVersionLost() {
 		c.firstKill.tokenUnknown = !c.inPlace
 	}

@@ -61,6 +61,16 @@ var mutants = []mutant{
 		test: "TestExclusiveReplacesALostGeneratedTokenWithTheOverlap",
 	},
 	{
+		name: "takeover-ignores-rivals", promise: "S45",
+		pkg: subscription, fn: "external.hasRival", edit: returns("false", "nil"),
+		test: "TestExclusiveTakesAndCreatesNothingWithoutCertainty",
+	},
+	{
+		name: "publication-is-decided-again", promise: "S47",
+		pkg: subscription, fn: "external.publishedToken", edit: returns("token{}", "false", "nil"),
+		test: "TestNoChangeUndoesAPublishedTokenThatStatusMissed",
+	},
+	{
 		name: "token-is-not-checked", promise: "S45",
 		pkg: subscription, fn: "external.observeTokenCheck", edit: returns("nil", "nil"),
 		test: "TestABackupFromBeforeARotationDoesNotReviveTheOldToken",

@@ -25,7 +25,7 @@ import (
 
 // A SubscriptionAdoptionPolicy decides when the provider adopts an existing
 // subscription instead of reporting a conflict.
-// +kubebuilder:validation:Enum=IfUnique;IfProven;Never
+// +kubebuilder:validation:Enum=IfUnique;IfProven;IfExclusive;Never
 type SubscriptionAdoptionPolicy string
 
 // Adoption policies of a Subscription.
@@ -37,6 +37,9 @@ const (
 	// subscription that has the desired token, or on a legacy gateway the API's only
 	// subscription.
 	SubscriptionAdoptIfProven SubscriptionAdoptionPolicy = "IfProven"
+	// SubscriptionAdoptIfExclusive adopts nothing unless the provider config's
+	// spec.ownership is Exclusive.
+	SubscriptionAdoptIfExclusive SubscriptionAdoptionPolicy = "IfExclusive"
 	// SubscriptionAdoptNever adopts nothing.
 	SubscriptionAdoptNever SubscriptionAdoptionPolicy = "Never"
 )
@@ -333,10 +336,12 @@ type SubscriptionSpec struct {
 	// for that subscription. Gateways 1.1.0 and 1.2.0 cannot verify the token, so on
 	// them IfProven limits the second case to an API with exactly one subscription;
 	// otherwise IfProven equals IfUnique. Never adopts nothing. Use Never if several
-	// clusters share a gateway. No policy adopts a subscription that another
-	// Subscription in this cluster owns. Under every policy, a Subscription recovers a
-	// subscription that it created itself. The field has no effect once
-	// status.deployed is true.
+	// clusters share a gateway. If the provider config's spec.ownership is Exclusive,
+	// every policy but Never takes over a subscription that is certain to be this
+	// Subscription's. IfExclusive does only that, and otherwise equals Never. No policy
+	// adopts a subscription that another Subscription in this cluster owns. Under every
+	// policy, a Subscription recovers a subscription that it created itself. The field
+	// has no effect while the Subscription owns a subscription.
 	// +optional
 	// +kubebuilder:default=IfUnique
 	AdoptionPolicy SubscriptionAdoptionPolicy `json:"adoptionPolicy,omitempty"`

@@ -94,7 +94,7 @@ spec:
           apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
           kind: Subscription
           spec:
-            adoptionPolicy: Never
+            adoptionPolicy: IfExclusive
             forProvider:
               applicationId: web
               # matchControllerRef leaves out the APIs and plans of other bundles.
@@ -114,7 +114,7 @@ spec:
           apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
           kind: Subscription
           spec:
-            adoptionPolicy: Never
+            adoptionPolicy: IfExclusive
             forProvider:
               applicationId: mobile
               apiIdSelector:

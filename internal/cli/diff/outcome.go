@@ -302,8 +302,9 @@ func (p *preview) newSubscriptionOutcome(ctx context.Context, it *item, s *v1alp
 	it.unique = []uniqueValue{{it.Kind, "ID", a.RequestedID}}
 	p.claimCredential(ctx, it, a.APIID)
 	unowned := slices.IndexFunc(a.Known, func(id string) bool { return !p.ownsSubscription(it.site, id) })
+	never := s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever || s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptIfExclusive && !it.connection.Exclusive()
 	switch {
-	case !a.AbsentBefore && (p.ownsSubscription(it.site, a.RequestedID) || s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever):
+	case !a.AbsentBefore && (p.ownsSubscription(it.site, a.RequestedID) || never):
 		return rules.Problemf(v1alpha1.ReasonConflict, "the ID %q is taken at the gateway; choose another spec.forProvider.externalRefId", a.RequestedID)
 	case !a.AbsentBefore:
 		it.Action = Unknown

@@ -107,7 +107,7 @@ func takenProblem(it *item, u uniqueValue, holder string) *rules.Problem {
 		return rules.Problemf(v1alpha1.ReasonConflict, "%s has the %s %q too; change one of the two", holder, u.field, u.value)
 	}
 	var reason xpv2.ConditionReason
-	if s, ok := it.mg.(*v1alpha1.Subscription); ok && it.Action == Create && s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
+	if s, ok := it.mg.(*v1alpha1.Subscription); ok && it.Action == Create && (s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever || s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptIfExclusive) {
 		reason = v1alpha1.ReasonAdoptionRefused
 	}
 	return rules.Problemf(cmp.Or(reason, v1alpha1.ReasonConflict), "%s has the same %s; put another value into the Secret", holder, u.field)

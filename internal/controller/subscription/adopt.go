@@ -62,46 +62,58 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription, o obser
 		return scheduling.RetryAfter(errors.Errorf("a read missed subscription %q, but the gateway still has it; reading it again", b.ID), lockPause)
 	}
 	e.memory.refusals.obstacles = there.key()
-	candidate, needsProof := decideAdoption(adoptionFacts{
-		Policy: e.adoptionPolicy(cr), Desired: o.desired, RequestedID: o.attempt.RequestedID,
+	candidates, needsProof := decideAdoption(adoptionFacts{
+		Policy: e.adoptionPolicy(cr), Exclusive: e.Gateway.Exclusive(), Desired: o.desired, RequestedID: o.attempt.RequestedID,
 		Generation: e.Gateway.Generation(), RequestedExists: there.exists, Listed: there.listed, Taken: there.taken.Has,
 	})
-	// The proof is an update, which the management policies may forbid.
-	if candidate == nil || needsProof && !e.Policies.ShouldUpdate() || !e.reservations.Reserve(cr.GetUID(), e.identify(candidate), e.now()) {
-		e.memory.refusals.fingerprint = e.conflictFingerprint(cr, t, there)
-		if !o.create.earlierInFlight {
-			// Recorded, so that a restart does not repeat the create.
-			a := *o.attempt
-			a.Conflict = e.memory.refusals.fingerprint
-			record.WriteAttempt(cr, a)
+	for _, s := range candidates {
+		// The proof is an update, which the management policies may forbid.
+		if needsProof && !e.Policies.ShouldUpdate() || !e.reservations.Reserve(cr.GetUID(), e.identify(&s), e.now()) {
+			continue
 		}
-		e.closeAttempt(cr, o)
-		return conflict(cr, o.attempt)
-	}
-	var applied *token
-	if needsProof {
-		if err := e.prove(ctx, cr, o, t, candidate); err != nil {
-			return err
+		var applied *token
+		if needsProof {
+			if proven, err := e.prove(ctx, cr, o, t, &s); err != nil {
+				return err
+			} else if !proven {
+				continue
+			}
+			applied = &t
 		}
-		applied = &t
+		e.Options.Metrics.Adopted(gateway.KindSubscription)
+		e.Recorder.Event(cr, events.Adopted(fmt.Sprintf("subscription %q", s.ID)))
+		e.recordCreated(cr, o, &s, o.desired.fields(), v1alpha1.OriginAdopted, applied)
+		return nil
 	}
-	e.Options.Metrics.Adopted(gateway.KindSubscription)
-	e.Recorder.Event(cr, events.Adopted(fmt.Sprintf("subscription %q", candidate.ID)))
-	e.recordCreated(cr, o, candidate, o.desired.fields(), v1alpha1.OriginAdopted, applied)
-	return nil
+
+	e.memory.refusals.fingerprint = e.conflictFingerprint(cr, t, there)
+	if !o.create.earlierInFlight {
+		// Recorded, so that a restart does not repeat the create.
+		a := *o.attempt
+		a.Conflict = e.memory.refusals.fingerprint
+		record.WriteAttempt(cr, a)
+	}
+	e.closeAttempt(cr, o)
+	return e.conflictWith(cr, o, there)
 }
 
-// adoptionPolicy is the spec's policy, unless this cluster alone manages the gateway.
+// adoptionPolicy returns the policy that applies under the provider config's ownership, which is never
+// IfExclusive. Exclusive takes only what is certain, and IfUnique accepts a token that may be another's.
 func (e *external) adoptionPolicy(cr *v1alpha1.Subscription) v1alpha1.SubscriptionAdoptionPolicy {
-	if e.Gateway.Exclusive() {
-		return v1alpha1.SubscriptionAdoptIfUnique
+	switch p := cr.Spec.AdoptionPolicy; {
+	case p != v1alpha1.SubscriptionAdoptNever && e.Gateway.Exclusive():
+		return v1alpha1.SubscriptionAdoptIfProven
+	case p == v1alpha1.SubscriptionAdoptIfExclusive:
+		return v1alpha1.SubscriptionAdoptNever
+	default:
+		return p
 	}
-	return cr.Spec.AdoptionPolicy
 }
 
 // adoptionFacts are known after a create got a 409.
 type adoptionFacts struct {
 	Policy      v1alpha1.SubscriptionAdoptionPolicy
+	Exclusive   bool
 	Desired     desiredState
 	RequestedID string
 	Generation  connection.Generation
@@ -114,46 +126,67 @@ type adoptionFacts struct {
 	Taken  func(id string) bool
 }
 
-// decideAdoption returns the subscription to adopt, or nil, and whether the token has yet to prove
-// that it is this resource's.
-func decideAdoption(f adoptionFacts) (candidate *gateway.Subscription, needsProof bool) {
+// maxProofs limits the updates that look for the token among an application's subscriptions.
+const maxProofs = 5
+
+// decideAdoption returns the subscriptions that may be adopted, and whether the token has yet to prove
+// which is this resource's. There are several only in that case.
+func decideAdoption(f adoptionFacts) (candidates []gateway.Subscription, needsProof bool) {
 	if f.Policy == v1alpha1.SubscriptionAdoptNever {
 		return nil, false
 	}
 	own := ofApplication(f.Listed, f.Desired.ApplicationID)
-	fits := func(s gateway.Subscription) bool { return describes(f.Desired, s) && !f.Taken(s.ID) }
-	if i := slices.IndexFunc(own, hasID(f.RequestedID)); i >= 0 && fits(own[i]) {
-		return &own[i], false
+	candidates = unownedCandidates(f.Desired, own, f.Taken)
+
+	if i := slices.IndexFunc(candidates, hasID(f.RequestedID)); i >= 0 {
+		return candidates[i : i+1], false
 	}
-	switch {
-	case len(own) != 1 || !fits(own[0]):
-	case f.Generation == connection.GenerationLegacy && (f.Policy != v1alpha1.SubscriptionAdoptIfProven || len(f.Listed) == 1):
-		return &own[0], false
-	case f.Generation == connection.GenerationInPlace && f.Desired.ExternalRefID == "" && !f.RequestedExists:
+	switch only := len(own) == 1; {
+	case len(candidates) == 0:
+	case f.Generation == connection.GenerationLegacy && only && (f.Policy != v1alpha1.SubscriptionAdoptIfProven || len(f.Listed) == 1):
+		return candidates, false
+	case f.Generation == connection.GenerationInPlace && (only || f.Exclusive && len(candidates) <= maxProofs) && f.Desired.ExternalRefID == "" && !f.RequestedExists:
 		// The token proves ownership only if the token, and not the ID, collided.
-		return &own[0], true
+		return candidates, true
 	}
 	return nil, false
 }
 
+func unownedCandidates(d desiredState, listed []gateway.Subscription, taken func(id string) bool) []gateway.Subscription {
+	return slices.DeleteFunc(candidatesFor(d, listed), func(s gateway.Subscription) bool { return taken(s.ID) })
+}
+
 // prove sends an update with the token, which the gateway accepts only for the subscription that
-// has this token already. After any refusal nothing is adopted.
-func (e *external) prove(ctx context.Context, cr *v1alpha1.Subscription, o observation, t token, candidate *gateway.Subscription) error {
+// has this token already. A refused update changes nothing.
+func (e *external) prove(ctx context.Context, cr *v1alpha1.Subscription, o observation, t token, candidate *gateway.Subscription) (bool, error) {
 	_, err := e.Gateway.UpdateSubscription(ctx, candidate.ID, fullUpdate(o.desired, t))
 	if rejected(err) || gateway.IsNotFound(err) {
 		e.reservations.Release(cr.GetUID(), e.identify(candidate))
-		e.closeAttempt(cr, o)
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// conflictWith reports a 409 that led to no adoption. It names candidates only under ownership
+// Exclusive, which trusts every user of the provider config.
+func (e *external) conflictWith(cr *v1alpha1.Subscription, o observation, there obstacles) *rules.Problem {
+	candidates := unownedCandidates(o.desired, there.listed, there.taken.Has)
+	if !e.Gateway.Exclusive() || len(candidates) == 0 || o.baseline != nil {
 		return conflict(cr, o.attempt)
 	}
-	return err
+	doubt := "the gateway refuses the ID or the token as taken, and does not show by which subscription"
+	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
+		doubt = doubtNever
+	}
+	return refuseCandidates(cr, o.desired, candidates, doubt)
 }
 
 // conflict says that the ID or the token is taken. It does not say which, nor by whom: the
 // gateway's response is unreliable there, and the owner may be another tenant.
 func conflict(cr *v1alpha1.Subscription, a *record.Attempt) *rules.Problem {
-	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
+	if p := cr.Spec.AdoptionPolicy; p == v1alpha1.SubscriptionAdoptNever || p == v1alpha1.SubscriptionAdoptIfExclusive {
 		return rules.Problemf(v1alpha1.ReasonAdoptionRefused,
-			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is Never; choose another spec.forProvider.externalRefId or another token, or allow adoption", a.RequestedID)
+			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is %s; choose another spec.forProvider.externalRefId or another token, or allow adoption", a.RequestedID, p)
 	}
 	return rules.Problemf(v1alpha1.ReasonConflict,
 		"the ID %q or the token is taken at the gateway by a subscription that this Subscription cannot adopt; choose another spec.forProvider.externalRefId or another token, or import your own subscription by setting the annotation crossplane.io/external-name to its ID. "+
@@ -221,7 +254,7 @@ func (e *external) checkKnownConflict(ctx context.Context, cr *v1alpha1.Subscrip
 	if fingerprint := e.conflictFingerprint(cr, t, there); fingerprint != e.memory.refusals.fingerprint {
 		return fingerprint, nil
 	}
-	return "", conflict(cr, o.attempt)
+	return "", e.conflictWith(cr, o, there)
 }
 
 // conflictFingerprint covers everything that could cure a 409. It is a hash, since it is recorded

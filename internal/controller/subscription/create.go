@@ -34,7 +34,7 @@ import (
 // Create a Subscription: record a recovered subscription, or send a create, or adopt the
 // subscription that the create conflicts with.
 func (e *external) Create(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalCreation, error) {
-	return managed.ExternalCreation{}, reportError(cr, e.create(ctx, cr, e.observation), true)
+	return managed.ExternalCreation{}, e.reportError(cr, e.create(ctx, cr, e.observation), true)
 }
 
 func (e *external) create(ctx context.Context, cr *v1alpha1.Subscription, o observation) error {

@@ -189,7 +189,18 @@ func TestDecideAdoptionInvariants(t *testing.T) {
 			RequestedExists: rapid.Bool().Draw(t, "exists"),
 			Listed:          listed, Taken: drawTaken(t),
 		}
-		s, proof := decideAdoption(c)
+		// Without Exclusive there is one candidate at most.
+		decide := func(f adoptionFacts) (*gateway.Subscription, bool) {
+			all, proof := decideAdoption(f)
+			if len(all) > 1 {
+				t.Fatalf("%+v gives %+v", f, all)
+			}
+			if len(all) == 0 {
+				return nil, proof
+			}
+			return &all[0], proof
+		}
+		s, proof := decide(c)
 		check := func(ok bool, rule string) {
 			t.Helper()
 			if !ok {
@@ -199,7 +210,7 @@ func TestDecideAdoptionInvariants(t *testing.T) {
 		check(s != nil || !proof, "there is nothing to prove without a candidate")
 		again := c
 		again.Listed = rapid.Permutation(listed).Draw(t, "other order")
-		other, otherProof := decideAdoption(again)
+		other, otherProof := decide(again)
 		check((s == nil) == (other == nil) && (s == nil || s.ID == other.ID) && proof == otherProof, "the order of a list means nothing")
 		if s == nil {
 			return

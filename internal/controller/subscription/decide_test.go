@@ -362,8 +362,8 @@ func TestDecideAdoption(t *testing.T) {
 						Desired: desiredState{ApplicationID: "app", ExternalRefID: tc.ref, BillingCustomerID: "customer"},
 					})
 					got := want{Proof: proof}
-					if c != nil {
-						got.ID = c.ID
+					for _, s := range c {
+						got.ID += s.ID
 					}
 					if diff := cmp.Diff(tc.want[g][p], got); diff != "" {
 						t.Errorf("%s decideAdoption(...): -want, +got:\n%s", tc.reason, diff)

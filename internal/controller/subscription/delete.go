@@ -213,7 +213,7 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	}
 	if err != nil {
 		if err := e.confirmGone(ctx, o.baseline); err != nil {
-			return managed.ExternalDelete{}, reportError(cr, err, false)
+			return managed.ExternalDelete{}, e.reportError(cr, err, false)
 		}
 	}
 	scheduling.Deleted(ctx)

@@ -44,7 +44,7 @@ func retryWithin(d time.Duration, p *rules.Problem) *rules.Problem {
 
 // reportError sets the conditions Applied and Ready from the error of Observe, Create or Update,
 // and returns the error for the runtime.
-func reportError(cr *v1alpha1.Subscription, err error, creating bool) error {
+func (e *external) reportError(cr *v1alpha1.Subscription, err error, creating bool) error {
 	var p *rules.Problem
 	switch {
 	case err == nil:
@@ -60,7 +60,7 @@ func reportError(cr *v1alpha1.Subscription, err error, creating bool) error {
 		return err
 	}
 	reported := *p
-	reported.Creating, reported.Message = creating, withUnowned(cr, p.Message)
+	reported.Creating, reported.Message = creating, e.withUnowned(cr, p.Message)
 	switch {
 	case p.Reason == v1alpha1.ReasonGatewayUnavailable, obs.IsShared(err):
 		// Nothing was read of this subscription, so Ready keeps its value.

@@ -76,7 +76,7 @@ func (e *external) Observe(ctx context.Context, cr *v1alpha1.Subscription) (mana
 	o, err := e.observe(ctx, cr)
 	e.memory.refusals.cause = rules.CauseOf(err)
 	if err != nil {
-		return managed.ExternalObservation{}, reportError(cr, err, false)
+		return managed.ExternalObservation{}, e.reportError(cr, err, false)
 	}
 	e.observation = *o
 	return o.result, nil

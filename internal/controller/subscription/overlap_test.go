@@ -285,3 +285,17 @@ func TestNotReadyWhileTokenMoves(t *testing.T) {
 	w.reconcileThrice("s")
 	w.wantFinished()
 }
+
+// contract: S40
+func TestANewPlanReachesBothTokensOfASecondOverlap(t *testing.T) {
+	k := tokenKinds()["Generated"]
+	w, _ := overlapping(t, emulator.InPlace, k)
+	k.rotate(w, thirdToken)
+	w.propagate()
+	limited := w.addPlan("limited").ID
+	w.edit("s", planID(limited))
+	wantApplied(t, w.reconcileThrice("s"))
+	if all := w.Subscriptions(); len(all) != 2 || all[0].SubscriptionPlanID != limited || all[1].SubscriptionPlanID != limited {
+		t.Errorf("want two subscriptions with plan %s, got %+v", limited, all)
+	}
+}

@@ -127,7 +127,7 @@ func (e *external) tokenToPublish(ctx context.Context, cr *v1alpha1.Subscription
 }
 
 // publish writes the connection Secret, and records in status that this resource is its writer.
-// issuedAt is zero unless details has a newly generated token.
+// issuedAt is zero unless details has a newly generated token, or a replacement's token.
 func (e *external) publish(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
 	if i := cr.Spec.Invocation; i != nil {
 		details[keyAPIURL], details[keyHeader] = []byte(connectionsecret.APIURL(e.Gateway.InvocationURL(), i.Path)), []byte(i.Header)
@@ -136,7 +136,7 @@ func (e *external) publish(ctx context.Context, cr *v1alpha1.Subscription, detai
 		return nil, nil, err
 	}
 	cr.Status.ConnectionSecretName = connectionSecretName(cr)
-	if !issuedAt.IsZero() {
+	if !issuedAt.IsZero() && generatesToken(cr) {
 		cr.Status.AtProvider.TokenIssuedAt, e.memory.rotation.turn = conditions.Seconds(issuedAt), time.Time{}
 	}
 	return before, after, nil

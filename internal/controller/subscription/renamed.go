@@ -17,11 +17,21 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
 	"maps"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -42,4 +52,38 @@ func (e *external) followRenamedAPI(ctx context.Context, cr *v1alpha1.Subscripti
 	maps.Copy(moved.Fields, b.Fields)
 	moved.Fields[fieldAPIID] = spec.APIID
 	return &moved, nil
+}
+
+// passSecretOn gives the connection Secret of a deleted Subscription to the Subscription that it was
+// renamed to, which then sends the same token. Otherwise the garbage collector would delete the only
+// copy of a generated token.
+func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription) error {
+	if !generatesToken(cr) {
+		return nil
+	}
+	l, name := &v1alpha1.SubscriptionList{}, connectionSecretName(cr)
+	if err := kube.List(ctx, l, client.MatchingFields{scheduling.IndexSecret: cr.GetNamespace() + "/" + name}); err != nil {
+		return errors.Wrapf(err, "cannot list the other Subscriptions that name connection Secret %q", name)
+	}
+	heirs := slices.DeleteFunc(l.Items, func(o v1alpha1.Subscription) bool { return !renamedTo(cr, &o) })
+	if len(heirs) != 1 {
+		return nil
+	}
+	s, err := connectionsecret.Read(ctx, kube, cr)
+	if s == nil || !metav1.IsControlledBy(s, cr) {
+		return err
+	}
+	return giveSecret(ctx, kube, s, &heirs[0])
+}
+
+// renamedTo reports whether a Subscription that owns nothing yet asks for the same access, in the same
+// connection Secret, as a deleted Subscription of its namespace.
+func renamedTo(deleted, o *v1alpha1.Subscription) bool {
+	access := func(cr *v1alpha1.Subscription) v1alpha1.SubscriptionParameters {
+		p := cr.Spec.ForProvider
+		return v1alpha1.SubscriptionParameters{APIID: p.APIID, APIIDRef: p.APIIDRef, APIIDSelector: p.APIIDSelector, ApplicationID: p.ApplicationID}
+	}
+	return !meta.WasDeleted(o) && !mayOwn(o) && generatesToken(o) && connectionSecretName(o) == connectionSecretName(deleted) &&
+		scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted) && equality.Semantic.DeepEqual(access(o), access(deleted)) &&
+		!revives(cmp.Or(value(deleted.Spec.ForProvider.Status), deleted.Status.AtProvider.Status), value(o.Spec.ForProvider.Status))
 }

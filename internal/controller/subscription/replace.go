@@ -43,6 +43,9 @@ import (
 //	in-place, overlap:   create -> Propagating -> publish -> Bridging -> delete the new, update the old
 //	  and a new token:   Bridging -> update the old -> Rotating -> publish -> Retiring -> delete the new
 //
+// The write of the connection Secret commits a replacement. From then on consumers have the new token,
+// so the step that publishes is only ever finished, whatever status or the spec says.
+//
 // Each reconcile takes one step. This file gathers the facts, replace_decide.go chooses the step,
 // replace_create.go and replace_steps.go take it, and replace_records.go stores the state.
 //
@@ -155,8 +158,8 @@ func (e *external) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 	}
 	if f.MustRevoke || f.SecondStatusDiffers && d.revokes() {
 		// A revocation must not wait for a list or a Secret, nor fail with them. The sent token is
-		// assumed to be known, or the second subscription would be deleted for lack of it.
-		f.HasSentToken = true
+		// assumed to be published, so that the second subscription is not deleted unseen.
+		f.HasSentToken, f.Published = true, unpublished(f.Phase)
 		return o, f, nil
 	}
 	if pending != nil {
@@ -164,7 +167,9 @@ func (e *external) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 			return o, f, err
 		}
 	}
-	r.sent, err = e.sentToken(ctx, cr, pending)
+	if r.sent, f.Published, err = e.publishedToken(ctx, cr); !f.Published && err == nil {
+		r.sent, err = e.sentToken(ctx, cr, pending)
+	}
 	f.HasSentToken = r.sent.value != ""
 	return o, f, err
 }
@@ -225,8 +230,8 @@ func (e *external) findCreate(ctx context.Context, cr *v1alpha1.Subscription, in
 	return createUnanswered, nil, nil
 }
 
-// sentToken returns the token that the replacement sent and still needs. The value is empty if the
-// spec names another token now, or a restart lost a generated token before it was published.
+// sentToken returns the token that the replacement sent and has yet to publish. The value is empty
+// if the spec names another token now, or a restart lost a generated token.
 func (e *external) sentToken(ctx context.Context, cr *v1alpha1.Subscription, pending *record.Replaces) (token, error) {
 	var version *v1alpha1.TokenVersion
 	state := cr.Status.Replacement
@@ -247,26 +252,24 @@ func (e *external) sentToken(ctx context.Context, cr *v1alpha1.Subscription, pen
 	case version != nil && (sameVersion(version, t.version) || t.value == e.memory.tokens.unpublished):
 		return t, nil
 	case version != nil || !generatesToken(cr):
-		return e.publishedSecond(ctx, cr, version)
-	case t.issuedAt.Equal(state.Since.Time):
-		// The token was published, and status was not written after it.
-		return t, nil
+		return token{}, nil
 	}
 	return token{value: e.memory.tokens.unpublished, rotate: true}, nil
 }
 
-// publishedSecond returns the token in a connection Secret that names the second subscription already.
-// Consumers have that token, even if status does not say so yet and the spec names another by now.
-func (e *external) publishedSecond(ctx context.Context, cr *v1alpha1.Subscription, version *v1alpha1.TokenVersion) (token, error) {
+// publishedToken returns the replacement's token if the connection Secret has it already, although
+// status does not say so yet.
+func (e *external) publishedToken(ctx context.Context, cr *v1alpha1.Subscription) (t token, published bool, err error) {
 	state := cr.Status.Replacement
-	if state == nil || state.Phase != v1alpha1.ReplacementPropagating || connectionSecretName(cr) == "" {
-		return token{}, nil
+	if state == nil || !unpublished(state.Phase) || connectionSecretName(cr) == "" {
+		return token{}, false, nil
 	}
 	s, err := connectionsecret.Read(ctx, e.Kube, cr)
-	if s == nil || string(s.Data[keySubscriptionID]) != state.SecondID {
-		return token{}, err
+	// Earlier releases gave only a generated token its time, but on a legacy gateway the ID tells too.
+	if s == nil || len(s.Data[keyToken]) == 0 || !issuedAtOf(s).Equal(state.Since.Time) && string(s.Data[keySubscriptionID]) != state.SecondID {
+		return token{}, false, err
 	}
-	return token{value: gateway.Secret(s.Data[keyToken]), version: version}, nil
+	return token{value: gateway.Secret(s.Data[keyToken]), version: state.Token}, true, nil
 }
 
 // rememberToken learns the MAC of an applied token after a restart. Without the MAC, the next edit

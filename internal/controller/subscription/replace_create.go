@@ -203,6 +203,7 @@ func (e *external) deleteAndCreate(ctx context.Context, cr *v1alpha1.Subscriptio
 	}
 	if err := e.Gateway.DeleteSubscription(ctx, o.baseline.ID); err != nil && !gateway.IsNotFound(err) {
 		if gateway.MayHaveBeenApplied(err) {
+			reportTokenInDoubt(cr, err)
 			return err
 		}
 		return cmp.Or(e.forgetCreate(ctx, cr, o.baseline), err)

@@ -107,6 +107,8 @@ type replacementFacts struct {
 
 	// HasSentToken is true if the token that the replacement sent is still known, and still desired.
 	HasSentToken bool
+	// Published is true if the connection Secret has that token, and Phase does not show it yet.
+	Published bool
 }
 
 // decideReplacement returns the next step. Statuses go first, so that no replacement delays a
@@ -121,12 +123,14 @@ func decideReplacement(f replacementFacts) step {
 		return stepStatus
 	case f.Create != createNone:
 		return decidePendingCreate(f)
-	case f.propagating() && f.Due:
+	case f.propagating() && (f.Due || f.Published):
 		return stepPublish
 	case f.propagating():
 		return stepAwaitRouter
 	case f.bridging():
 		return decideBridging(f)
+	case f.retiresOnOldPlan():
+		return stepPlan
 	}
 	return decideStart(f)
 }
@@ -146,7 +150,7 @@ func unpublished(p v1alpha1.ReplacementPhase) bool {
 
 func (f replacementFacts) secondIsObsolete() bool {
 	switch {
-	case f.Phase == "":
+	case f.Phase == "", f.Published && !f.SecondGone:
 		return false
 	case f.Gone:
 		// The owned subscription is then recreated with the spec's token.
@@ -156,6 +160,12 @@ func (f replacementFacts) secondIsObsolete() bool {
 		return f.SecondGone || !f.HasSentToken || f.Legacy && f.SecondPlanDiffers
 	}
 	return f.Phase == v1alpha1.ReplacementRetiring && (f.SecondGone || f.Due)
+}
+
+// retiresOnOldPlan reports whether the old token of an overlap can get the spec's plan, and lacks it. A
+// new token or status goes first, by a normal update.
+func (f replacementFacts) retiresOnOldPlan() bool {
+	return !f.Legacy && f.SecondPlanDiffers && !f.Blocked && !f.StatusDiffers && !f.newToken()
 }
 
 // newToken reports whether the spec's token is, or may be, new to the gateway.

@@ -40,6 +40,7 @@ func drawReplacementFacts(t *rapid.T) replacementFacts {
 		f.MustRevoke = f.StatusDiffers && flag("revoke")
 	}
 	if f.Phase != "" {
+		f.Published = unpublished(f.Phase) && f.HasSentToken && flag("published")
 		f.Due, f.SecondGone = flag("due"), flag("secondGone")
 		f.SecondStatusDiffers, f.SecondPlanDiffers = !f.SecondGone && flag("secondStatus"), !f.SecondGone && flag("secondPlan")
 	}
@@ -63,7 +64,8 @@ func TestDecideReplacement(t *testing.T) {
 				"only AllowDowntime keeps the token":        got == stepCreate && f.Token == tokenApplied && !f.AllowDowntime,
 				"a blocked spec is not sent":                f.Blocked && (got == stepCreate || got == stepPlan),
 				"one create is pending at a time":           got == stepCreate && f.Create != createNone,
-				"the router gets its time":                  got == stepPublish && (!f.Due || !f.HasSentToken),
+				"the router gets its time":                  got == stepPublish && (!f.Due && !f.Published || !f.HasSentToken),
+				"a publication is finished":                 f.Published && !f.SecondGone && f.Create == createNone && got != stepPublish && got != stepStatus,
 				"the published token is not deleted":        got == stepDeleteSecond && f.bridging() && !f.Gone,
 				"an overlap is not cut short":               got == stepDeleteSecond && f.Phase == v1alpha1.ReplacementRetiring && !f.Due && !f.Gone && !f.SecondGone,
 				"only a known token moves":                  got == stepMoveToken && !f.SecondGone && f.Token != tokenApplied,

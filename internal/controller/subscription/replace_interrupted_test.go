@@ -17,10 +17,15 @@ limitations under the License.
 package subscription
 
 import (
+	"net/http"
 	"sync/atomic"
 	"testing"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
@@ -151,22 +156,120 @@ func TestAStaleCacheDoesNotUndoAPublishedToken(t *testing.T) {
 	})
 }
 
-// contract: S37
-func TestAnEditDoesNotUndoAPublishedTokenThatStatusMissed(t *testing.T) {
-	w, _ := settled(t, emulator.Legacy, zeroDowntime, overlap(time.Hour))
-	w.setToken("tok", otherToken)
+// The write of the connection Secret commits a replacement. No change between that write and the
+// write of status may take the published token away.
+//
+// contract: S37, S40, S47
+func TestNoChangeUndoesAPublishedTokenThatStatusMissed(t *testing.T) {
+	for name, meanwhile := range sorted(map[string]func(w *world, k tokenKind){
+		"NewPlan":  func(w *world, _ tokenKind) { w.edit("s", planName(w.addPlan("gold").PlanName)) },
+		"NewToken": func(w *world, k tokenKind) { k.rotate(w, thirdToken+"-and-a-half") },
+		"PlanLookupFails": func(w *world, _ tokenKind) {
+			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet, Kind: emulator.SubscriptionPlans}, emulator.Fault{Status: http.StatusServiceUnavailable}))
+		},
+		"NewPlanWhileSuspended": func(w *world, _ tokenKind) {
+			w.edit("s", status(v1alpha1.SubscriptionInactive), planName(w.addPlan("gold").PlanName))
+			w.reconcileThrice("s")
+			w.edit("s", status(v1alpha1.SubscriptionActive))
+		},
+	}) {
+		// A second rotation during an in-place overlap publishes from another phase.
+		for phase, tc := range sorted(map[string]struct {
+			g      emulator.Generation
+			tokens []string
+		}{"Legacy": {emulator.Legacy, []string{otherToken}}, "InPlace": {emulator.InPlace, []string{otherToken}}, "InPlaceAgain": {emulator.InPlace, []string{otherToken, thirdToken}}}) {
+			for kind, k := range sorted(tokenKinds()) {
+				t.Run(name+"/"+phase+"/"+kind, func(t *testing.T) {
+					t.Parallel()
+					g, tokens := tc.g, tc.tokens
+					w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: g}, Unrecorded: true}, tokenSecret("tok", secretToken))
+					w.add(subscription("s", k.spec, allowDowntime, overlap(time.Hour), planName(w.addPlan("bronze").PlanName)))
+					w.settle("s")
+					for _, token := range tokens[:len(tokens)-1] {
+						k.rotate(w, token)
+						w.propagate()
+					}
+					old := w.published()
+					k.rotate(w, tokens[len(tokens)-1])
+					w.publishWithoutStatus()
+					published := w.published()
+					if published == old {
+						t.Fatal("no new token was published")
+					}
+
+					meanwhile(w, k)
+					w.restart()
+					w.reconcileThrice("s")
+					w.wantCalls(true, published)
+					w.finish()
+					w.wantFinished()
+					w.wantCalls(false, old)
+				})
+			}
+		}
+	}
+}
+
+// publishWithoutStatus takes a replacement as far as the write of the connection Secret.
+func (w *world) publishWithoutStatus() {
+	w.t.Helper()
 	w.reconcileThrice("s")
 	w.wait(routerWait)
 	w.h.RefuseWrites(func() bool { return true })
 	_, _ = w.reconcile("s")
 	w.h.RefuseWrites(nil)
+}
 
-	w.setToken("tok", thirdToken)
-	w.reconcileThrice("s")
-	if w.wantWorking(true, otherToken); w.published() != otherToken {
-		t.Error("the Secret does not have the token that was published")
-	}
-	w.finish()
+// contract: S37, S47
+func TestAPublishedTokenOutlivesTheSubscriptionThatItReplaces(t *testing.T) {
+	w, _ := settled(t, emulator.Legacy, generated, zeroDowntime, overlap(time.Hour))
+	old := w.only().ID
+	tokenKinds()["Generated"].rotate(w, otherToken)
+	w.publishWithoutStatus()
+	published := w.published()
+	w.deleteByHand(old)
+	w.wantUnchanged(func() { w.finish() })
 	w.wantFinished()
-	w.wantCalls(true, thirdToken)
+	w.wantCalls(true, published)
+}
+
+// Three changes withdraw the published token before they restore access. If the response to that
+// first request is lost, the Subscription must not stay Ready.
+//
+// contract: S47
+func TestALostResponseThatMayHaveEndedTheTokenIsNotReady(t *testing.T) {
+	own := tokenKinds()["Own"]
+	for name, tc := range sorted(map[string]struct {
+		method  string
+		prepare func(t *testing.T) *world
+	}{
+		"RotationInPlace": {http.MethodPut, func(t *testing.T) *world {
+			t.Helper()
+			w, _ := settled(t, emulator.InPlace, generated)
+			tokenKinds()["Generated"].rotate(w, otherToken)
+			return w
+		}},
+		"EndOfOverlap": {http.MethodDelete, func(t *testing.T) *world {
+			t.Helper()
+			w, _ := overlapping(t, emulator.InPlace, own)
+			w.wait(2 * time.Hour)
+			return w
+		}},
+		"PlanWithDowntime": {http.MethodDelete, func(t *testing.T) *world {
+			t.Helper()
+			w, _ := settled(t, emulator.Legacy, allowDowntime)
+			w.edit("s", planID(w.addPlan("gold").ID))
+			return w
+		}},
+	}) {
+		t.Run(name, func(t *testing.T) {
+			w := tc.prepare(t)
+			w.Inject(emulator.FailOnce(emulator.Match{Method: tc.method}, emulator.Cut().After()))
+			if cr, err := w.reconcile("s"); err == nil || cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
+				t.Errorf("want an error, and not Ready; got %v and %+v", err, cr.GetCondition(xpv2.TypeReady))
+			}
+			w.finish()
+			w.wantFinished()
+		})
+	}
 }

@@ -109,24 +109,23 @@ func (e *external) putPlans(ctx context.Context, cr *v1alpha1.Subscription, o ob
 func (e *external) publishSent(ctx context.Context, cr *v1alpha1.Subscription, o observation) error {
 	state, second, t := cr.Status.Replacement, o.replacement.second, o.replacement.sent
 	next := &v1alpha1.Replacement{SecondID: state.SecondID, SecondCreationStamp: state.SecondCreationStamp, Phase: v1alpha1.ReplacementRetiring, Since: *conditions.Microseconds(e.now())}
-	owned := &o.live
+	b, ownedID := o.baseline, o.baseline.ID
 	switch {
 	case state.Phase == v1alpha1.ReplacementRotating:
 	case e.inPlace() && second.ExternalRefID != "":
 		// A provider config can declare a generation that the gateway does not have.
 		next.Phase = v1alpha1.ReplacementBridging
 	default:
-		owned, next.SecondID, next.SecondCreationStamp = second, o.live.ID, conditions.Microseconds(o.live.CreatedAt)
+		ownedID, next.SecondID, next.SecondCreationStamp = second.ID, b.ID, cr.Status.AtProvider.CreationStamp
 	}
 
-	version, err := e.publishRotated(ctx, cr, e.details(o.baseline.Fields[fieldAPIID], owned.ID), t, state.Since.Time)
+	version, err := e.publishRotated(ctx, cr, e.details(b.Fields[fieldAPIID], ownedID), t, state.Since.Time)
 	if err != nil {
 		return err
 	}
-	b := o.baseline
-	if owned.ID != b.ID {
-		e.Recorder.Event(cr, replacedEvent(b.ID, owned.ID))
-		b = e.own(ctx, cr, o.inputs, owned)
+	if ownedID != b.ID {
+		e.Recorder.Event(cr, replacedEvent(b.ID, ownedID))
+		b = e.own(ctx, cr, o.inputs, second)
 		setCreateToken(cr, version)
 	}
 	e.memory.tokens.applied, e.memory.tokens.unpublished, cr.Status.AtProvider.Token = e.mac(t.value), "", version
@@ -139,7 +138,7 @@ func (e *external) publishSent(ctx context.Context, cr *v1alpha1.Subscription, o
 }
 
 // publishRotated writes a new token to the connection Secret, if there is one, and returns the
-// version of the token's Secret.
+// version of the token's Secret. The time marks the token as this replacement's; see publishedToken.
 func (e *external) publishRotated(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte, t token, issuedAt time.Time) (*v1alpha1.TokenVersion, error) {
 	if cr.GetWriteConnectionSecretToReference() == nil {
 		return t.version, nil
@@ -154,7 +153,7 @@ func (e *external) publishRotated(ctx context.Context, cr *v1alpha1.Subscription
 			details[keyPreviousToken] = []byte(previous.value.Reveal())
 		}
 	}
-	_, after, err := e.publish(ctx, cr, details, t.issued(issuedAt))
+	_, after, err := e.publish(ctx, cr, details, issuedAt)
 	if generatesToken(cr) {
 		return after, err
 	}
@@ -247,6 +246,7 @@ func (e *external) moveTokenToOwned(ctx context.Context, cr *v1alpha1.Subscripti
 		}
 	}
 	if err := e.deleteSecond(ctx, cr, o); err != nil {
+		reportTokenInDoubt(cr, err)
 		return err
 	}
 	// A plan that the gateway refuses must not take the token with it.

@@ -51,7 +51,7 @@ func (e *external) restoreHandledRotation(ctx context.Context, cr *v1alpha1.Subs
 	return rotationRequested(cr), nil
 }
 
-// issueAnnotations describe a newly generated token, on its connection Secret.
+// issueAnnotations describe a new token, on its connection Secret.
 func issueAnnotations(cr *v1alpha1.Subscription, issuedAt time.Time) map[string]string {
 	request := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	if r := cr.Status.Replacement; r != nil && r.Since.Time.Equal(issuedAt) {

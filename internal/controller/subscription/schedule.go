@@ -79,7 +79,7 @@ func (e *external) reportApplied(cr *v1alpha1.Subscription) {
 	case cr.Spec.Rotation != nil && e.legacy() && !replaceable(cr):
 		applied.Message = "spec.rotation cannot work on this legacy gateway unless spec.replacementPolicy is ZeroDowntime or AllowDowntime"
 	}
-	applied.Message = withUnowned(cr, applied.Message)
+	applied.Message = e.withUnowned(cr, applied.Message)
 	conditions.Set(cr, applied, xpv2.Available())
 }
 

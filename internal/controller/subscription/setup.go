@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -45,8 +46,8 @@ const (
 	// indexConfirmed finds Subscriptions with a create in status: by the requested ID, and by the
 	// application if the gateway may choose the ID.
 	indexConfirmed = "subscription.confirmed"
-	// indexUnattached finds the Subscriptions that own nothing, by their application and any external-name.
-	indexUnattached = "subscription.unattached"
+	// indexApplication finds the Subscriptions that have an application, unless they are being deleted.
+	indexApplication = "subscription.application"
 	// indexPlanID finds SubscriptionPlans by their ID on the gateway.
 	indexPlanID = "subscription.planID"
 )
@@ -75,6 +76,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string { return fingerprint(ctx, kube, cr) },
 		ShouldRetry:      c.shouldRetry,
 		Due:              dueTimes,
+		BeforeRemoval:    passSecretOn,
 		Forget:           c.forget,
 		Index:            addIndexes,
 	}
@@ -170,7 +172,12 @@ func addIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 				return []string{idKey(v.ID), applicationKey(v.ApplicationID)}
 			}
 		}),
-		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexUnattached, unattached),
+		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexApplication, func(cr *v1alpha1.Subscription) []string {
+			if name := strings.TrimSpace(value(cr.Spec.ForProvider.ApplicationID)); name != "" && !meta.WasDeleted(cr) {
+				return []string{name}
+			}
+			return nil
+		}),
 		addIndex(ctx, indexer, &v1alpha1.SubscriptionPlan{}, indexPlanID, func(p *v1alpha1.SubscriptionPlan) []string {
 			if id := p.Status.AtProvider.ID; id != "" {
 				return []string{id}

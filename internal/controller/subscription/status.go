@@ -122,6 +122,14 @@ func (e *external) reportDrift(cr *v1alpha1.Subscription, o observation) *observ
 	return &observation{result: managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}}
 }
 
+// reportTokenInDoubt follows a failed request that ends the published token. Other failed requests
+// leave Ready as it is.
+func reportTokenInDoubt(cr *v1alpha1.Subscription, err error) {
+	if gateway.MayHaveBeenApplied(err) {
+		conditions.Set(cr, xpv2.Unavailable().WithMessage("the gateway may have carried out a failed request, and may refuse the published token until the provider has repeated that request"))
+	}
+}
+
 // reportContested sets the condition Contested, with an event when it becomes true.
 func (e *external) reportContested(cr *v1alpha1.Subscription, c xpv2.Condition) {
 	if cr.GetCondition(c.Type).Status != c.Status {

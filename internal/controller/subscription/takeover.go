@@ -24,9 +24,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/utils/ptr"
-
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -70,59 +67,43 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	if err != nil {
 		return in, nil, err
 	}
-	// A search for rivals is seldom needed, and is slow if thousands share an application.
-	var searchErr error
-	f.HasRival = func(s gateway.Subscription) (has bool) {
-		has, searchErr = e.hasRival(ctx, cr, in.desired, s)
-		return has || searchErr != nil
-	}
 	t, named := decideTakeover(f), meta.GetExternalName(cr)
 	bySecret := t.owned != nil && t.owned.ID == secret.ID
 	namesExisting := in.baseline == nil && slices.ContainsFunc(listed, hasID(named))
 	switch {
-	case searchErr != nil:
-		return in, nil, searchErr
 	case namesExisting && (!bySecret || !t.has(named)):
 		// The user has chosen, and the Secret adds nothing to that import.
 		return in, nil, nil
-	case bySecret && !f.Exclusive && named != secret.ID && !e.mayReattach(cr):
+	case bySecret && named != secret.ID && !e.mayReattach(cr):
 		return in, nil, reattachRefused(cr, secret.ID)
 	case t.owned != nil:
 		o, err := e.takeOver(ctx, cr, in, t, secret)
 		return in, o, err
-	case t.undecided != nil:
-		return in, nil, e.refuseUndecided(cr, in.desired, t)
+	case t.doubt != "" && in.baseline == nil && generatesToken(cr):
+		// A create would give the application another token. With a user's token it shows more, by a 409.
+		return in, nil, retryWithin(e.Options.PollInterval, refuseCandidates(cr, in.desired, candidatesFor(in.desired, f.Unowned), t.doubt))
 	}
 	in, err = e.claimForCreate(ctx, cr, in, f)
 	return in, nil, err
 }
 
 func (e *external) gatherTakeoverFacts(ctx context.Context, cr *v1alpha1.Subscription, in inputs, listed []gateway.Subscription, secret restoredSecret) (takeoverFacts, error) {
-	f := takeoverFacts{
-		Desired: in.desired, Exclusive: e.Gateway.Exclusive(), Secret: secret, Now: e.now(),
-		Replaces: e.wantsReplacements(cr) && e.Policies.ShouldUpdate() && e.Policies.ShouldDelete(),
-	}
-	if overlaps(cr) {
-		f.Overlap = cr.Spec.Rotation.Overlap.Duration
-	}
+	f := takeoverFacts{Desired: in.desired, Exclusive: e.Gateway.Exclusive(), Never: e.adoptionPolicy(cr) == v1alpha1.SubscriptionAdoptNever, Secret: secret}
 	for _, s := range listed {
 		if in.baseline != nil && !maySucceed(cr, in.baseline, s, secret) {
 			continue
 		}
-		importers, err := e.others(ctx, cr, indexUnattached, importKey(s.ID, in.desired.ApplicationID))
-		if err != nil {
-			return f, err
-		}
 		if taken, err := e.takenByOther(ctx, cr, in, &s); err != nil {
 			return f, err
-		} else if !taken && (len(importers) == 0 || s.ID == secret.ID) {
+		} else if !taken {
 			f.Unowned = append(f.Unowned, s)
 		}
 	}
-	slices.SortFunc(f.Unowned, func(a, b gateway.Subscription) int {
-		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), strings.Compare(a.ID, b.ID))
-	})
-	return f, nil
+	var err error
+	if candidates := candidatesFor(in.desired, f.Unowned); f.Exclusive && len(candidates) == 1 {
+		f.HasRival, err = e.hasRival(ctx, cr, in.desired, candidates[0])
+	}
+	return f, err
 }
 
 // maySucceed reports whether a subscription may have replaced the recorded one. An earlier subscription
@@ -138,9 +119,10 @@ func maySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscri
 	return s.ID == secret.ID || s.CreatedAt.After(created)
 }
 
-// hasRival reports whether another Subscription that owns nothing yet may want a subscription.
+// hasRival reports whether another Subscription at this gateway fits a subscription. One that owns a
+// subscription counts too, because the candidate may be left from its overlap.
 func (e *external) hasRival(ctx context.Context, cr *v1alpha1.Subscription, d desiredState, s gateway.Subscription) (bool, error) {
-	others, err := e.others(ctx, cr, indexUnattached, applicationKey(d.ApplicationID))
+	others, err := e.others(ctx, cr, indexApplication, d.ApplicationID)
 	if err != nil {
 		return false, err
 	}
@@ -150,13 +132,12 @@ func (e *external) hasRival(ctx context.Context, cr *v1alpha1.Subscription, d de
 			ApplicationID: d.ApplicationID, ExternalRefID: value(p.ExternalRefID),
 			BillingCustomerID: value(p.BillingCustomerID), BillingSubscriptionID: value(p.BillingSubscriptionID),
 		}
-		onlyMyPlan := d.Plan.Problem == nil && s.SubscriptionPlanID == d.Plan.ID && !namesSamePlan(p, cr.Spec.ForProvider)
-		if onlyMyPlan || billedAs(d, s) && !billedAs(theirs, s) || !describes(theirs, s) {
+		if !describes(theirs, s) {
 			continue
 		}
 		if api, _, err := e.resolveAPI(ctx, o, inputs{}); err != nil {
 			return false, err
-		} else if api != d.APIID {
+		} else if cmp.Or(o.Status.AtProvider.APIID, api) != d.APIID {
 			continue
 		}
 		if g, err := e.Options.Gateways.For(ctx, scheduling.ConfigOf(o), o.GetNamespace()); err == nil && g.Endpoint() == e.Gateway.Endpoint() {
@@ -166,57 +147,42 @@ func (e *external) hasRival(ctx context.Context, cr *v1alpha1.Subscription, d de
 	return false, nil
 }
 
-func namesSamePlan(a, b v1alpha1.SubscriptionParameters) bool {
-	return ptr.Equal(a.SubscriptionPlanID, b.SubscriptionPlanID) && ptr.Equal(a.SubscriptionPlanName, b.SubscriptionPlanName) &&
-		ptr.Equal(a.SubscriptionPlanIDRef, b.SubscriptionPlanIDRef) && equality.Semantic.DeepEqual(a.SubscriptionPlanIDSelector, b.SubscriptionPlanIDSelector)
-}
-
-// unattached returns a resource's key in indexUnattached.
-func unattached(cr *v1alpha1.Subscription) []string {
-	if cr.Status.AtProvider.ID != "" || meta.WasDeleted(cr) {
-		return nil
-	}
-	application := strings.TrimSpace(value(cr.Spec.ForProvider.ApplicationID))
-	if name := meta.GetExternalName(cr); name != "" {
-		return []string{importKey(name, application)}
-	}
-	return []string{applicationKey(application)}
-}
-
-func importKey(id, application string) string { return "import/" + id + "/" + application }
-
-// mayReattach reports whether the adoption policy accepts a connection Secret. Any tenant can write
-// a Secret, so that is no proof. But an in-place gateway lets IfProven adopt by ID anyway.
+// mayReattach reports whether the adoption policy accepts a connection Secret. Any tenant can write a
+// Secret, so that is no proof. But an in-place gateway lets IfProven adopt by ID anyway.
 func (e *external) mayReattach(cr *v1alpha1.Subscription) bool {
-	p := cr.Spec.AdoptionPolicy
-	return p != v1alpha1.SubscriptionAdoptNever && (p != v1alpha1.SubscriptionAdoptIfProven || e.inPlace())
+	p := e.adoptionPolicy(cr)
+	return p != v1alpha1.SubscriptionAdoptNever && (p != v1alpha1.SubscriptionAdoptIfProven || e.inPlace() || e.Gateway.Exclusive())
 }
 
 func reattachRefused(cr *v1alpha1.Subscription, id string) *rules.Problem {
+	allow := "the provider config's spec.ownership to Exclusive"
+	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
+		allow = "spec.adoptionPolicy to IfUnique"
+	}
 	return rules.Problemf(v1alpha1.ReasonAdoptionRefused, "connection Secret %q has the token of subscription %q, which no resource owns, but spec.adoptionPolicy is %s; "+
-		"to keep that token, leave the Secret as it is, and set the annotation crossplane.io/external-name to that ID, or the provider config's spec.ownership to Exclusive", connectionSecretName(cr), id, cr.Spec.AdoptionPolicy)
+		"to keep that token, leave the Secret as it is, and set the annotation crossplane.io/external-name to that ID, or %s", connectionSecretName(cr), id, cr.Spec.AdoptionPolicy, allow)
 }
 
-// refuseUndecided says how to choose among candidates. It returns nil if a create can tell instead,
-// because it cannot duplicate a subscription that has the user's token.
-func (e *external) refuseUndecided(cr *v1alpha1.Subscription, d desiredState, t takeover) error {
-	switch {
-	case d.Plan.Problem != nil:
-		return d.Plan.Problem
-	case !generatesToken(cr) && (t.contested || d.ApplicationID == ""):
-		return nil
+// refuseCandidates names the unowned subscriptions that may be this resource's, and says how to choose.
+func refuseCandidates(cr *v1alpha1.Subscription, d desiredState, candidates []gateway.Subscription, doubt string) *rules.Problem {
+	slices.SortFunc(candidates, func(a, b gateway.Subscription) int {
+		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), strings.Compare(a.ID, b.ID))
+	})
+	var named []string
+	for _, s := range candidates[:min(len(candidates), maxNamedIDs)] {
+		named = append(named, fmt.Sprintf("%s (%s, created %s)", s.ID, s.Status, s.CreatedAt.UTC().Format(time.RFC3339)))
 	}
-	var ids []string
-	for _, s := range t.undecided[:min(len(t.undecided), maxNamedIDs)] {
-		ids = append(ids, fmt.Sprintf("%s (%s, created %s)", s.ID, s.Status, s.CreatedAt.UTC().Format(time.RFC3339)))
+	if more := len(candidates) - len(named); more > 0 {
+		named = append(named, fmt.Sprintf("and %d more", more))
 	}
-	why := "they cannot be told apart by plan and billing IDs"
-	if t.contested {
-		why = "another Subscription fits as well"
+	reason := v1alpha1.ReasonConflict
+	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
+		reason = v1alpha1.ReasonAdoptionRefused
 	}
-	return retryWithin(e.Options.PollInterval, rules.Problemf(v1alpha1.ReasonConflict,
-		"API %q has unowned subscriptions for %s, and this Subscription takes none over and creates none, because %s: %s; choose by setting the annotation crossplane.io/external-name to an ID, or restore the connection Secret, or delete the unused subscriptions at the gateway",
-		d.APIID, describeApplication(d.ApplicationID), why, strings.Join(ids, ", ")))
+	return rules.Problemf(reason,
+		"API %q has unowned subscriptions for %s: %s. This Subscription takes none over and creates none, because %s. "+
+			"To choose one, set the annotation crossplane.io/external-name to its ID. To get a new subscription, first import the others with Subscriptions of their own, or delete them at the gateway",
+		d.APIID, describeApplication(d.ApplicationID), strings.Join(named, ", "), doubt)
 }
 
 // claimForCreate claims a restored Secret whose subscription the gateway has lost, so that the create sends
@@ -228,7 +194,7 @@ func (e *external) claimForCreate(ctx context.Context, cr *v1alpha1.Subscription
 	if exists, err := e.existsShared(ctx, e.Read, f.Secret.ID); exists || err != nil {
 		return in, err
 	}
-	if i := slices.IndexFunc(f.Unowned, func(s gateway.Subscription) bool { return s.CreatedAt.After(f.Secret.issuedAt()) }); i >= 0 && generatesToken(cr) {
+	if i := slices.IndexFunc(f.Unowned, func(s gateway.Subscription) bool { return s.CreatedAt.After(issuedAtOf(f.Secret.secret)) }); i >= 0 && generatesToken(cr) {
 		return in, retryWithin(e.Options.PollInterval, rules.Problemf(v1alpha1.ReasonAdoptionRefused, "connection Secret %q names subscription %q, which the unowned subscription %q seems to have replaced; "+
 			"restore a later copy of the Secret, or name another Secret in spec.writeConnectionSecretToRef, which gets a new token", connectionSecretName(cr), f.Secret.ID, f.Unowned[i].ID))
 	}
@@ -263,8 +229,7 @@ func (e *external) takeOver(ctx context.Context, cr *v1alpha1.Subscription, in i
 	meta.RemoveAnnotations(cr, v1alpha1.AnnotationTokenMemory)
 	e.memory.forgetSubscription()
 	e.memory.tokens.checked = tokenCheck{finished: true}
-	// A second subscription that the Secret does not show may have the user's next token already.
-	if secret.ID == t.owned.ID && (t.second == nil || secret.showsOverlapWith(t.second) || generatesToken(cr)) {
+	if secret.ID == t.owned.ID {
 		if err := e.inheritToken(ctx, cr, secret); err != nil {
 			return nil, err
 		}
@@ -303,18 +268,15 @@ func (e *external) claimWith(ctx context.Context, cr *v1alpha1.Subscription, in 
 	return e.claim(ctx, cr, in, secret)
 }
 
-// inheritedOverlap returns the state of the overlap that a takeover found, or nil. The overlap starts
-// anew unless the Secret shows that it had begun.
+// inheritedOverlap returns the state of the overlap that a restored Secret shows, or nil.
 func (e *external) inheritedOverlap(t takeover, secret restoredSecret) *v1alpha1.Replacement {
 	if t.second == nil {
 		return nil
 	}
-	since := e.now()
-	if secret.showsOverlapWith(t.second) {
-		sent := latest(latest(t.owned.CreatedAt, t.second.CreatedAt), secret.issuedAt())
-		if published := timing.AtRouter(sent, e.target.EventPoll(), 0); published.Before(since) {
-			since = published
-		}
+	sent := slices.MaxFunc([]time.Time{t.owned.CreatedAt, t.second.CreatedAt, issuedAtOf(secret.secret)}, time.Time.Compare)
+	since := timing.AtRouter(sent, e.target.EventPoll(), 0)
+	if since.After(e.now()) {
+		since = e.now()
 	}
 	state := &v1alpha1.Replacement{
 		SecondID: t.second.ID, SecondCreationStamp: conditions.Microseconds(t.second.CreatedAt),

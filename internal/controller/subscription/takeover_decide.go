@@ -18,7 +18,6 @@ package subscription
 
 import (
 	"slices"
-	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -27,117 +26,70 @@ import (
 // has unowned subscriptions on the API.
 type takeoverFacts struct {
 	Desired desiredState
-	// Unowned are those subscriptions, oldest first.
+	// Unowned are those subscriptions.
 	Unowned []gateway.Subscription
 	// Exclusive is true if this cluster alone manages the gateway.
 	Exclusive bool
+	// Never is true if the adoption policy accepts nothing.
+	Never bool
 	// Secret is the predecessor's connection Secret. It is empty if there is none.
 	Secret restoredSecret
-	// Replaces is true if this resource replaces subscriptions, and so may have left two.
-	Replaces bool
-	// Overlap is the spec's overlap, and Now the time.
-	Overlap time.Duration
-	Now     time.Time
-	// HasRival reports whether another Subscription that owns nothing yet may want a subscription.
-	HasRival func(gateway.Subscription) bool
+	// HasRival is true if another Subscription fits the only candidate as well.
+	HasRival bool
 }
 
-// A takeover is the decision. It is empty if nothing is to be taken over.
+// A takeover is the decision. It is empty if there is no candidate.
 type takeover struct {
 	// owned becomes the resource's subscription, and second the second subscription of its overlap.
 	owned, second *gateway.Subscription
-	// undecided are the candidates if none can be chosen, and contested is true if the cause is a rival.
-	undecided []gateway.Subscription
-	contested bool
+	// doubt says why no candidate is taken over.
+	doubt string
 }
+
+const doubtNever = "spec.adoptionPolicy is Never"
 
 func (t takeover) has(id string) bool {
 	return t.owned != nil && t.owned.ID == id || t.second != nil && t.second.ID == id
 }
 
-// longestOutage is how long after the end of an overlap two subscriptions still count as its remains.
-// Older twins are more likely to have been made by hand.
-const longestOutage = 7 * 24 * time.Hour
-
-// decideTakeover chooses by the connection Secret, or else by the billing IDs and the plan.
+// decideTakeover takes a subscription whose ID is recorded, or the only candidate of the only resource.
+// It never ranks candidates, because a wrong guess would end another consumer's access.
 func decideTakeover(f takeoverFacts) takeover {
-	if i := slices.IndexFunc(f.Unowned, hasID(f.Secret.ID)); i >= 0 && describes(f.Desired, f.Unowned[i]) {
-		return f.withSecond(&f.Unowned[i])
+	candidates := candidatesFor(f.Desired, f.Unowned)
+	withID := func(id string) *gateway.Subscription {
+		if i := slices.IndexFunc(candidates, hasID(id)); i >= 0 {
+			return &candidates[i]
+		}
+		return nil
 	}
-	if !f.Exclusive {
+	// A revoked token must not come back to life under a resource that never had it.
+	usable := func(s gateway.Subscription) bool { return !revives(s.Status, f.Desired.Status) }
+
+	switch requested := withID(f.Desired.ExternalRefID); {
+	case withID(f.Secret.ID) != nil:
+		return takeover{owned: withID(f.Secret.ID), second: withID(f.Secret.SecondID)}
+	case !f.Exclusive || !slices.ContainsFunc(candidates, usable):
 		return takeover{}
+	case f.Never:
+		return takeover{doubt: doubtNever}
+	case requested != nil && usable(*requested):
+		return takeover{owned: requested}
+	case f.Desired.ApplicationID == "":
+		return takeover{doubt: "they could be any caller's without spec.forProvider.applicationId"}
+	case len(candidates) > 1:
+		return takeover{doubt: "there is more than one"}
+	case f.HasRival:
+		return takeover{doubt: "another Subscription has the same application and API"}
 	}
-	candidates := slices.DeleteFunc(slices.Clone(f.Unowned), func(s gateway.Subscription) bool {
-		// A revoked token must not come back to life under a resource that never had it.
-		return !describes(f.Desired, s) || s.Status == gateway.SubscriptionRevoked && f.Desired.Status != gateway.SubscriptionRevoked
-	})
-	candidates = prefer(candidates, func(s gateway.Subscription) bool { return billedAs(f.Desired, s) })
-	if f.Desired.Plan.Problem == nil {
-		candidates = prefer(candidates, func(s gateway.Subscription) bool { return s.SubscriptionPlanID == f.Desired.Plan.ID })
-	}
-	switch n := len(candidates); {
-	case n == 0:
-		return takeover{}
-	case n <= 2 && f.HasRival(candidates[0]):
-		return takeover{undecided: candidates, contested: true}
-	case n == 1:
-		return f.withSecond(&candidates[0])
-	case n == 2:
-		// An in-place gateway keeps the first subscription, and on a legacy gateway the second replaces it.
-		owned := &candidates[1]
-		if candidates[0].ExternalRefID != "" {
-			owned = &candidates[0]
-		}
-		if t := f.withSecond(owned); t.second != nil {
-			return t
-		}
-	}
-	return takeover{undecided: candidates}
+	return takeover{owned: &candidates[0]}
 }
 
-// withSecond adds the other subscription of an overlap. That subscription will be deleted, so the
-// connection Secret has to name it, or everything has to speak for an overlap.
-func (f takeoverFacts) withSecond(owned *gateway.Subscription) takeover {
-	t := takeover{owned: owned}
-	var twins []*gateway.Subscription
-	for i := range f.Unowned {
-		switch s := &f.Unowned[i]; {
-		case s.ID == owned.ID, s.BillingCustomerID != owned.BillingCustomerID, s.BillingSubscriptionID != owned.BillingSubscriptionID:
-		case s.ID == f.Secret.SecondID && owned.ID == f.Secret.ID:
-			t.second = s
-			return t
-		case s.SubscriptionPlanID == owned.SubscriptionPlanID && s.Status == owned.Status:
-			twins = append(twins, s)
-		}
-	}
-	if !f.Replaces || len(twins) != 1 {
-		return t
-	}
-	// A release that did not name the second subscription shows an overlap by the previous token.
-	shown := f.Secret.HasPreviousToken && owned.ID == f.Secret.ID
-	likely := f.Exclusive && f.Desired.ApplicationID != "" && f.Now.Sub(latest(owned.CreatedAt, twins[0].CreatedAt)) < f.Overlap+longestOutage
-	if (shown || likely) && !f.HasRival(*twins[0]) {
-		t.second = twins[0]
-	}
-	return t
+// candidatesFor drops the subscriptions whose immutable fields contradict the spec.
+func candidatesFor(d desiredState, unowned []gateway.Subscription) []gateway.Subscription {
+	return slices.DeleteFunc(slices.Clone(unowned), func(s gateway.Subscription) bool { return !describes(d, s) })
 }
 
-// billedAs reports whether a subscription has exactly the spec's billing IDs.
-func billedAs(d desiredState, s gateway.Subscription) bool {
-	return s.BillingCustomerID == d.BillingCustomerID && s.BillingSubscriptionID == d.BillingSubscriptionID
-}
-
-// prefer returns the candidates that pass a test, or all of them if none does.
-func prefer(candidates []gateway.Subscription, test func(gateway.Subscription) bool) []gateway.Subscription {
-	if !slices.ContainsFunc(candidates, test) {
-		return candidates
-	}
-	return slices.DeleteFunc(candidates, func(s gateway.Subscription) bool { return !test(s) })
-}
-
-func latest(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
+// revives reports whether a desired status could let a revoked token pass again.
+func revives(observed, desired string) bool {
+	return observed == gateway.SubscriptionRevoked && desired != gateway.SubscriptionRevoked
 }

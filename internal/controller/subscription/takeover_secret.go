@@ -19,10 +19,10 @@ package subscription
 import (
 	"context"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
@@ -35,8 +35,7 @@ import (
 // lost. It is empty if there is no such Secret.
 type restoredSecret struct {
 	// ID is the subscription that the Secret names, and SecondID the other subscription of its last overlap.
-	ID, SecondID     string
-	HasPreviousToken bool
+	ID, SecondID string
 
 	secret *corev1.Secret
 }
@@ -59,10 +58,11 @@ func (e *external) readRestoredSecret(ctx context.Context, cr *v1alpha1.Subscrip
 		owner != nil && owner.Kind != v1alpha1.SubscriptionKind {
 		return restoredSecret{}, nil
 	}
-	return restoredSecret{
-		ID: id, SecondID: s.GetAnnotations()[v1alpha1.AnnotationSecondSubscription],
-		HasPreviousToken: len(s.Data[keyPreviousToken]) > 0, secret: s,
-	}, nil
+	r := restoredSecret{ID: id, secret: s}
+	if second := s.GetAnnotations()[v1alpha1.AnnotationSecondSubscription]; second != id {
+		r.SecondID = second
+	}
+	return r, nil
 }
 
 // abandoned reports whether the Secret has no owner, as after a restore.
@@ -70,31 +70,27 @@ func (r restoredSecret) abandoned() bool {
 	return r.secret != nil && metav1.GetControllerOf(r.secret) == nil
 }
 
-func (r restoredSecret) showsOverlapWith(second *gateway.Subscription) bool {
-	return second.ID == r.SecondID || r.HasPreviousToken
-}
-
 func (r restoredSecret) token() gateway.Secret { return gateway.Secret(r.secret.Data[keyToken]) }
-
-// issuedAt is zero unless the Secret has a generated token.
-func (r restoredSecret) issuedAt() time.Time {
-	t, _ := time.Parse(time.RFC3339Nano, r.secret.GetAnnotations()[v1alpha1.AnnotationTokenIssuedAt])
-	return t
-}
 
 // claim makes the resource the owner of its predecessor's Secret, and changes no key.
 func (e *external) claim(ctx context.Context, cr *v1alpha1.Subscription, in inputs, r restoredSecret) (inputs, error) {
 	if metav1.IsControlledBy(r.secret, cr) {
 		return in, nil
 	}
-	s := r.secret.DeepCopy()
-	s.OwnerReferences = slices.DeleteFunc(s.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Controller != nil && *o.Controller })
-	if _, err := connectionsecret.Write(ctx, e.Kube, cr, v1alpha1.SubscriptionGroupVersionKind, s, connectionsecret.Change{}); err != nil {
+	if err := giveSecret(ctx, e.Kube, r.secret, cr); err != nil {
 		return in, err
 	}
 	var err error
 	in.rotationOpen, err = e.restoreHandledRotation(ctx, cr)
 	return in, err
+}
+
+// giveSecret makes a Subscription the controller of a connection Secret.
+func giveSecret(ctx context.Context, kube client.Client, secret *corev1.Secret, to *v1alpha1.Subscription) error {
+	s := secret.DeepCopy()
+	s.OwnerReferences = slices.DeleteFunc(s.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Controller != nil && *o.Controller })
+	_, err := connectionsecret.Write(ctx, kube, to, v1alpha1.SubscriptionGroupVersionKind, s, connectionsecret.Change{})
+	return err
 }
 
 // inheritToken records the spec's token as the last applied token, if the Secret has that token. If the

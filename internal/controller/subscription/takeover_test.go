@@ -76,11 +76,14 @@ func TestARestoredSecretReattachesWithoutAWrite(t *testing.T) {
 
 // contract: S46
 func TestARestoredSecretThatThePolicyRefusesNamesARemedyThatKeepsTheToken(t *testing.T) {
-	for _, policy := range []v1alpha1.SubscriptionAdoptionPolicy{v1alpha1.SubscriptionAdoptNever, v1alpha1.SubscriptionAdoptIfProven} {
-		for name, remedy := range sorted(map[string]func(w *world, id string){
-			"Exclusive": func(w *world, _ string) { w.exclusive() },
-			"Import":    func(w *world, id string) { w.edit("s", externalName(id)) },
-		}) {
+	for _, policy := range []v1alpha1.SubscriptionAdoptionPolicy{v1alpha1.SubscriptionAdoptNever, v1alpha1.SubscriptionAdoptIfExclusive, v1alpha1.SubscriptionAdoptIfProven} {
+		remedies := map[string]func(w *world, id string){"Import": func(w *world, id string) { w.edit("s", externalName(id)) }}
+		if policy == v1alpha1.SubscriptionAdoptNever {
+			remedies["IfUnique"] = func(w *world, _ string) { w.edit("s", adopt(v1alpha1.SubscriptionAdoptIfUnique)) }
+		} else {
+			remedies["Exclusive"] = func(w *world, _ string) { w.exclusive() }
+		}
+		for name, remedy := range sorted(remedies) {
 			t.Run(string(policy)+"/"+name, func(t *testing.T) {
 				w, token := settled(t, emulator.Legacy, generated, adopt(policy))
 				id := w.only().ID
@@ -128,7 +131,7 @@ func TestASecretThatNamesAnotherResourcesSubscriptionIsLeftAlone(t *testing.T) {
 func TestExclusiveKeepsAnOwnToken(t *testing.T) {
 	for name, g := range sorted(generations()) {
 		t.Run(name, func(t *testing.T) {
-			w, token := settled(t, g, adopt(v1alpha1.SubscriptionAdoptNever), zeroDowntime)
+			w, token := settled(t, g, adopt(v1alpha1.SubscriptionAdoptIfExclusive), zeroDowntime)
 			w.exclusive()
 			w.rebuild(gitAlone)
 			posts := w.posts()
@@ -236,64 +239,29 @@ func TestALostGeneratedTokenThatCannotBeReplacedStaysValidAndRevocable(t *testin
 	w.wantRevocable(token)
 }
 
-// contract: S45, S46
-func TestAnOverlapGoesOnAfterARebuild(t *testing.T) {
-	for name, withSecret := range sorted(map[string]bool{"GitAlone": gitAlone, "GitAndSecret": gitAndSecret}) {
-		t.Run(name, func(t *testing.T) {
-			inEachOverlap(t, func(t *testing.T, g emulator.Generation, k tokenKind) {
-				rebuilt := func() (w *world, old, current string) {
-					w, old = overlapping(t, g, k)
-					if current = w.published(); !withSecret {
-						w.exclusive()
-					}
-					w.wait(30 * time.Minute)
-					w.rebuild(withSecret)
-					return w, old, current
-				}
-				w, old, current := rebuilt()
-				kept := withSecret || !generatesToken(w.stored("s"))
-				w.propagate()
-				w.wantCalls(true, current, w.published())
-				if kept {
-					w.wantWorking(true, old)
-				}
-				if withSecret {
-					w.wait(31 * time.Minute)
-					w.reconcileThrice("s")
-					w.wantCalls(false, old)
-				}
-				w.finish()
-				w.wantFinished()
-				w.wantCalls(false, old)
-				w.wantWorking(kept, current)
+// contract: S46
+func TestAnOverlapGoesOnWithARestoredSecret(t *testing.T) {
+	inEachOverlap(t, func(t *testing.T, g emulator.Generation, k tokenKind) {
+		rebuilt := func() (w *world, old, current string) {
+			w, old = overlapping(t, g, k)
+			current = w.published()
+			w.wait(30 * time.Minute)
+			w.rebuild(gitAndSecret)
+			return w, old, current
+		}
+		w, old, current := rebuilt()
+		w.propagate()
+		w.wantCalls(true, old, current)
+		w.wait(31 * time.Minute)
+		w.reconcileThrice("s")
+		w.wantCalls(false, old)
+		w.finish()
+		w.wantFinished()
+		w.wantCalls(true, current)
 
-				w, old, current = rebuilt()
-				w.wantRevocable(old, current)
-			})
-		})
-	}
-}
-
-// contract: S45
-func TestExclusiveEndsAnUnfinishedReplacement(t *testing.T) {
-	for name, withSecret := range sorted(map[string]bool{"GitAlone": gitAlone, "GitAndSecret": gitAndSecret}) {
-		t.Run(name, func(t *testing.T) {
-			inEachOverlap(t, func(t *testing.T, g emulator.Generation, k tokenKind) {
-				w, old := settled(t, g, k.spec, zeroDowntime, overlap(time.Hour))
-				w.exclusive()
-				k.rotate(w, otherToken)
-				w.reconcileThrice("s")
-				if len(w.Subscriptions()) != 2 {
-					t.Fatal("no replacement has begun")
-				}
-				w.rebuild(withSecret)
-				w.finish()
-				w.finish()
-				w.wantFinished()
-				w.wantCalls(false, old)
-			})
-		})
-	}
+		w, old, current = rebuilt()
+		w.wantRevocable(old, current)
+	})
 }
 
 // contract: S45
@@ -353,79 +321,6 @@ func TestABackupFromBeforeARotationDoesNotReviveTheOldToken(t *testing.T) {
 			cr, err := w.reconcile("s")
 			wantRefused(t, cr, err, v1alpha1.ReasonAdoptionRefused)
 		})
-	})
-}
-
-// contract: S45
-func TestExclusiveTellsCandidatesApart(t *testing.T) {
-	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), tokenSecret("tok2", otherToken), tokenSecret("tok3", thirdToken))
-	w.exclusive()
-	gold := w.addPlan("gold").ID
-	want := map[string]string{
-		"plain":  w.twin(secretToken),
-		"gold":   w.twin(otherToken, "subscriptionPlanId", gold),
-		"billed": w.twin(thirdToken, "billingCustomerId", "c1"),
-	}
-	w.add(
-		subscription("plain", application("app"), zeroDowntime),
-		subscription("gold", application("app"), zeroDowntime, tokenIn("tok2"), planID(gold)),
-		subscription("billed", application("app"), zeroDowntime, tokenIn("tok3"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingCustomerID = new("c1") }),
-	)
-	w.wantUnchanged(func() {
-		for name, id := range sorted(want) {
-			if cr := w.settle(name); meta.GetExternalName(cr) != id || cr.Status.Replacement != nil {
-				t.Errorf("%s has %s, want only %s", name, meta.GetExternalName(cr), id)
-			}
-		}
-	})
-}
-
-// contract: S45
-func TestExclusiveCreatesNothingWhereItCannotChoose(t *testing.T) {
-	for name, tc := range sorted(map[string]struct {
-		changes []change
-		rival   bool
-		age     time.Duration
-	}{
-		"OwnToken":        {},
-		"Generated":       {changes: []change{generated}},
-		"AnotherResource": {changes: []change{generated, zeroDowntime}, rival: true},
-		"OldTwins":        {changes: []change{generated, zeroDowntime}, age: 2 * longestOutage},
-	}) {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken))
-			w.exclusive()
-			first, second := w.twin(secretToken), w.twin(otherToken)
-			w.wait(tc.age)
-			w.add(subscription("s", append(tc.changes, application("app"))...))
-			if tc.rival {
-				w.add(subscription("team-b/s", generated, application("app")))
-			}
-			w.wantUnchanged(func() {
-				cr, err := w.reconcile("s")
-				wantRefused(t, cr, err, v1alpha1.ReasonConflict)
-				wantMessage(t, cr, first, second, meta.AnnotationKeyExternalName)
-
-				w.edit("s", externalName(first))
-				wantApplied(t, w.finish())
-			})
-			w.wantRevocable(secretToken)
-			w.wantWorking(true, otherToken)
-		})
-	}
-}
-
-// contract: S45
-func TestExclusiveLeavesASubscriptionThatAnotherResourceNames(t *testing.T) {
-	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), tokenSecret("tok2", otherToken))
-	w.exclusive()
-	first, second := w.twin(secretToken), w.twin(otherToken)
-	w.add(subscription("s", application("app"), zeroDowntime), subscription("named", application("app"), tokenIn("tok2"), externalName(second)))
-	w.wantUnchanged(func() {
-		if cr := w.finish(); meta.GetExternalName(cr) != first {
-			t.Errorf("took over %s, want %s", meta.GetExternalName(cr), first)
-		}
-		wantApplied(t, w.settle("named"))
 	})
 }
 

@@ -268,8 +268,13 @@ func readToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscriptio
 	case err != nil:
 		return missing(rules.Problemf(reason, "key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), err))
 	}
-	issuedAt, _ := time.Parse(time.RFC3339Nano, s.GetAnnotations()[v1alpha1.AnnotationTokenIssuedAt]) // Zero if absent.
-	return token{value: gateway.Secret(value), issuedAt: issuedAt, uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), version: versionOf(s, key)}, nil
+	return token{value: gateway.Secret(value), issuedAt: issuedAtOf(s), uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), version: versionOf(s, key)}, nil
+}
+
+// issuedAtOf returns the time that a connection Secret gives for its token, or zero.
+func issuedAtOf(s *corev1.Secret) time.Time {
+	t, _ := time.Parse(time.RFC3339Nano, s.GetAnnotations()[v1alpha1.AnnotationTokenIssuedAt])
+	return t
 }
 
 // cachedVersion returns the version of a Secret in the metadata cache, or nil.

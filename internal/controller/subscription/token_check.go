@@ -20,6 +20,7 @@ import (
 	"context"
 	"crypto/hmac"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
@@ -122,7 +123,7 @@ func (e *external) tryToken(ctx context.Context, o observation) error {
 	read := e.Read
 	if last := e.memory.tokens.checked; !last.finished {
 		// The late result of that check would cause a 409.
-		if wait := e.target.WriteDeadline(latest(last.sent, e.started)).Sub(e.now()); wait > 0 {
+		if wait := e.target.WriteDeadline(slices.MaxFunc([]time.Time{last.sent, e.started}, time.Time.Compare)).Sub(e.now()); wait > 0 {
 			return rules.WaitFor(wait, fmt.Sprintf("the check of the token of subscription %q waits until any earlier check has expired", o.live.ID))
 		}
 		read = read.Live()

@@ -161,10 +161,11 @@ func (e *external) reportLeftBehind(cr *v1alpha1.Subscription) {
 }
 
 // withUnowned adds to the message of the condition Applied that the application can still call the
-// API, if the owned subscription denies access.
-func withUnowned(cr *v1alpha1.Subscription, message string) string {
+// API, if the owned subscription denies access. Under ownership Exclusive no subscription should be
+// unowned, so the warning is always added.
+func (e *external) withUnowned(cr *v1alpha1.Subscription, message string) string {
 	at := &cr.Status.AtProvider
-	if len(cr.Status.UnownedIDs) == 0 || at.Status == "" || at.Status == gateway.SubscriptionActive {
+	if len(cr.Status.UnownedIDs) == 0 || at.Status == "" || at.Status == gateway.SubscriptionActive && !e.Gateway.Exclusive() {
 		return message
 	}
 	warning := describeUnowned(strings.TrimSpace(at.ApplicationID), cr.Status.UnownedIDs)

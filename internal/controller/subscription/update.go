@@ -43,7 +43,7 @@ func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	if o.checksToken {
 		next, err := e.checkToken(ctx, cr, o)
 		if err != nil || next.result.ResourceUpToDate {
-			return managed.ExternalUpdate{}, reportError(cr, err, false)
+			return managed.ExternalUpdate{}, e.reportError(cr, err, false)
 		}
 		o = *next
 	}
@@ -55,7 +55,7 @@ func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	if gateway.IsNotFound(err) {
 		err = scheduling.RetryAfter(errors.Errorf("the gateway did not find subscription %q to update; reading it again", o.baseline.ID), 0)
 	}
-	err = reportError(cr, err, false)
+	err = e.reportError(cr, err, false)
 	e.noteTokenRivals(ctx, cr, o.baseline)
 	return managed.ExternalUpdate{}, err
 }
@@ -104,6 +104,9 @@ func (e *external) putAll(ctx context.Context, cr *v1alpha1.Subscription, o obse
 	after, err := e.put(ctx, o.baseline.ID, fullUpdate(o.desired, t))
 	if err != nil {
 		e.expectUpdatedAt(cr, &o.live, err)
+		if !e.legacy() && (t.state == tokenChanged || t.state == tokenUnknown) {
+			reportTokenInDoubt(cr, err)
+		}
 		if retryStatusAlone(err, o.desired) {
 			return e.putStatus(ctx, cr, o, problemOf(err))
 		}

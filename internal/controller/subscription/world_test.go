@@ -82,6 +82,8 @@ type world struct {
 
 	// controller is the provider's memory, which a restart replaces.
 	controller *controller
+	// others are the gateways beside the first.
+	others []testGateway
 }
 
 // generations are both generations of gateways.
@@ -94,6 +96,7 @@ func (w *world) newGateway(g emulator.Generation, id string) testGateway {
 	w.t.Helper()
 	s := testGateway{Server: w.h.NewGateway(emulator.Options{Generation: g, GatewayID: id}), t: w.t}
 	s.addAPI("books")
+	w.others = append(w.others, s)
 	return s
 }
 
@@ -295,6 +298,10 @@ func planID(id string) change {
 	return func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanID = &id }
 }
 
+func planName(name string) change {
+	return func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = &name }
+}
+
 func status(s v1alpha1.SubscriptionStatusValue) change {
 	return func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.Status = &s }
 }
@@ -352,8 +359,31 @@ func (w *world) remove(name string) {
 // the error of the external client.
 func (w *world) reconcile(name string) (*v1alpha1.Subscription, error) {
 	w.t.Helper()
+	wasBroken := w.readyButRefused(w.stored(name))
 	r := w.h.Run(clientKey(name))
+	// A reconcile that cannot store status, or that fails, need not notice an external change.
+	if r.RuntimeErr == nil && (r.ExternalErr == nil || !wasBroken) && w.readyButRefused(r.Stored) {
+		w.t.Errorf("%s is Ready, but the router refuses the token in its connection Secret: %+v", name, r.Stored.Status)
+	}
 	return r.Stored, r.ExternalErr
+}
+
+// readyButRefused reports whether a Subscription is Ready and grants access, while no router lets its
+// published token through. Every reconcile of every scenario is checked for that.
+//
+// contract: S47
+func (w *world) readyButRefused(cr *v1alpha1.Subscription) bool {
+	w.t.Helper()
+	if cr == nil || cr.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue || connectionSecretName(cr) == "" {
+		return false
+	}
+	at, s := cr.Status.AtProvider, w.secret(cr.Namespace+"/"+connectionSecretName(cr))
+	if at.Status != string(v1alpha1.SubscriptionActive) || s == nil || !metav1.IsControlledBy(s, cr) || len(s.Data[keyToken]) == 0 {
+		return false
+	}
+	return !slices.ContainsFunc(append([]testGateway{w.testGateway}, w.others...), func(g testGateway) bool {
+		return g.RouterBehind() || g.LetThrough(at.APIID, string(s.Data[keyToken]))
+	})
 }
 
 // reconcileUnread is a reconcile that creates or adopts, and cannot observe the result. Status then

@@ -49,7 +49,7 @@ subscription:
     labels: {access.apiplatform.crossplane.io/product: books}
     annotations: {access.apiplatform.crossplane.io/api: v1, access.apiplatform.crossplane.io/plan: bronze}
   spec:
-    adoptionPolicy: Never
+    adoptionPolicy: IfExclusive
     providerConfigRef: {kind: ClusterProviderConfig, name: default}
     writeConnectionSecretToRef: {name: web-shop}
     forProvider:
@@ -170,7 +170,7 @@ teamSubscription:
       access.apiplatform.crossplane.io/plan: bronze
       access.apiplatform.crossplane.io/subscription-plan: books.bronze
   spec:
-    adoptionPolicy: Never
+    adoptionPolicy: IfExclusive
     providerConfigRef: {kind: ClusterProviderConfig, name: default}
     writeConnectionSecretToRef: {name: web-shop}
     invocation: {path: /books/v1, header: Subscription-Key}

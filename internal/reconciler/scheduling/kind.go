@@ -194,6 +194,10 @@ type Kind[T resource.ModernManaged] struct {
 	Occupies func(mg T) UniqueValues
 	Awaits   func(mg T) []string
 
+	// BeforeRemoval is called before a deleted managed resource loses its finalizer, also if its
+	// management policies keep the gateway's object. An error postpones the removal. Optional.
+	BeforeRemoval func(ctx context.Context, kube client.Client, mg T) error
+
 	// Forget is called when a managed resource is gone. Optional.
 	Forget func(uid types.UID)
 

@@ -59,6 +59,9 @@ func (k *Kind[T]) NewManagedReconciler(mgr ctrl.Manager, cache client.Reader, re
 		managed.WithLogger(log),
 		managed.WithRecorder(recorder),
 	}
+	if k.BeforeRemoval != nil {
+		ro = append(ro, shims.BeforeRemoval(mgr.GetClient(), k.BeforeRemoval))
+	}
 	if o.Features.Enabled(feature.EnableBetaManagementPolicies) {
 		ro = append(ro, managed.WithManagementPolicies())
 	}

@@ -59,6 +59,24 @@ func (f *finalizer) RemoveFinalizer(ctx context.Context, o resource.Object) erro
 	return errors.Wrap(resource.IgnoreNotFound(f.patch(ctx, o)), "cannot remove finalizer")
 }
 
+// BeforeRemoval calls a function before the finalizer is removed. The runtime calls no external client
+// for a resource whose management policies lack Delete, so the finalizer is the only place that every
+// deletion passes.
+func BeforeRemoval[T resource.Object](kube client.Client, call func(context.Context, client.Client, T) error) managed.ReconcilerOption {
+	f := &finalizer{client: kube}
+	return managed.WithFinalizer(resource.FinalizerFns{
+		AddFinalizerFn: f.AddFinalizer,
+		RemoveFinalizerFn: func(ctx context.Context, o resource.Object) error {
+			if mg, ok := o.(T); ok {
+				if err := call(ctx, kube, mg); err != nil {
+					return err
+				}
+			}
+			return f.RemoveFinalizer(ctx, o)
+		},
+	})
+}
+
 // patch writes the list of finalizers. The resource version prevents dropping a finalizer that
 // another controller added meanwhile.
 func (f *finalizer) patch(ctx context.Context, o resource.Object) error {

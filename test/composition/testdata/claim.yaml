@@ -99,7 +99,7 @@ metadata:
     name: reports-x7f3k
     uid: 8df4f644-fe58-560f-87d3-df5ff45c8be2
 spec:
-  adoptionPolicy: Never
+  adoptionPolicy: IfExclusive
   forProvider:
     apiIdRef:
       name: books.v1

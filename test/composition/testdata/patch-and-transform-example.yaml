@@ -9,7 +9,7 @@ metadata:
   labels:
     access.apiplatform.crossplane.io/product: books
 spec:
-  adoptionPolicy: Never
+  adoptionPolicy: IfExclusive
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default

@@ -120,7 +120,7 @@ want:
               access.apiplatform.crossplane.io/product: films
             namespace: shop
           spec:
-            adoptionPolicy: Never
+            adoptionPolicy: IfExclusive
             forProvider:
               apiIdRef:
                 name: films.v2

@@ -86,7 +86,7 @@ want:
               access.apiplatform.crossplane.io/product: books
             namespace: shop
           spec:
-            adoptionPolicy: Never
+            adoptionPolicy: IfExclusive
             forProvider:
               apiIdRef:
                 name: books.v1

@@ -123,7 +123,7 @@ want:
               access.apiplatform.crossplane.io/product: films
             namespace: shop
           spec:
-            adoptionPolicy: Never
+            adoptionPolicy: IfExclusive
             forProvider:
               apiIdRef:
                 name: films.v2
