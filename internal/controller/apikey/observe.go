@@ -252,7 +252,7 @@ func (e *external) compare(ctx context.Context, cr apiKey, s step) (step, error)
 	}
 	e.contests.Settled(cr.UID)
 	if e.awaitRouter(ctx, cr, s) {
-		return s, nil
+		return s, e.stage(ctx, cr, s)
 	}
 	v, err := e.publish(ctx, cr, s)
 	if err != nil {

@@ -181,18 +181,22 @@ func TestNewExpiryWithOwnValue(t *testing.T) {
 	w.wantOnly(k, old)
 }
 
+// The second rotation ends the oldest value, however soon it follows the first.
+//
 // contract: Y9
 func TestRotationDuringRotation(t *testing.T) {
 	for name, source := range sources() {
-		for _, after := range []time.Duration{time.Second, 2 * routerWait} {
+		for _, after := range []time.Duration{time.Second, routerWait - time.Second, 2 * routerWait} {
 			t.Run(fmt.Sprint(name, "/", after), func(t *testing.T) {
 				k := newKey(source, overlap(time.Hour))
 				w, oldest := startSlow(t, k)
 				w.requestRotation(k, second)
 				w.run(k, after, oldest)
-				old := w.published()
 				w.requestRotation(k, third)
-				w.run(k, 2*routerWait, old)
+				w.run(k, 3*routerWait)
+				old := string(w.secret("shop").Data["previousApiKey"])
+				w.wantCalls(false, oldest)
+				w.wantCalls(true, old)
 				w.wantKeys(2)
 				w.wantOnly(k, oldest, old)
 			})

@@ -34,11 +34,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
 // Keys of a connection Secret. They are permanent. A rotation's value waits under keyNext until the
-// gateway has it, so that a refused rotation leaves the Secret's readers a value that works.
+// router has it, so that a refused rotation leaves the Secret's readers a value that works.
 const (
 	keyValue, keyNext, keyPrevious       = v1alpha1.DefaultAPIKeyKey, "nextApiKey", "previousApiKey"
 	keyName, keyParentID                 = "name", "parentId"
@@ -51,6 +52,8 @@ type value struct {
 	secret           gateway.Secret
 	problem          *rules.Problem
 	generate, staged bool
+	// queued is true if another rotation waits for the publication of this value.
+	queued bool
 	// publishes is true if the resource writes a connection Secret. connection is nil until it exists.
 	publishes  bool
 	connection *corev1.Secret
@@ -94,7 +97,20 @@ func ownChecksum(cr apiKey, v value) string {
 	return convert.APIKeyChecksum(v.secret)
 }
 
-func (e *external) readValue(ctx context.Context, cr apiKey, l location) (v value, err error) {
+// readValue returns the desired value. A rotation that has reached the gateway ends before the next
+// begins. Otherwise the two would count as one, and the oldest value would get the whole overlap.
+func (e *external) readValue(ctx context.Context, cr apiKey, l location) (value, error) {
+	v, err := e.latestValue(ctx, cr, l)
+	next := v.stored(keyNext)
+	another := v.generate || v.secret != "" && v.secret != next && v.secret != v.stored(keyValue)
+	if another && withValue(l.keys, next) != nil {
+		v.secret, v.generate, v.staged, v.queued = next, false, true, true
+	}
+	return v, err
+}
+
+// latestValue returns the value that the spec and the annotation rotate-token ask for.
+func (e *external) latestValue(ctx context.Context, cr apiKey, l location) (v value, err error) {
 	const unusable = v1alpha1.ReasonTokenSecretMissing
 	if v.publishes = connectionsecret.Name(cr) != "" && l.action != watch; v.publishes {
 		if v.connection, err = connectionsecret.Read(ctx, e.Kube, cr); err != nil {
@@ -163,6 +179,15 @@ func (e *external) valueToSend(ctx context.Context, cr apiKey, s step) (gateway.
 	return secret, err
 }
 
+// stage stores an own value that waits for the router, since another may replace it in its own Secret.
+func (e *external) stage(ctx context.Context, cr apiKey, s step) error {
+	if s.value.stored(keyValue) == "" || s.value.stored(keyNext) == s.value.secret {
+		return nil
+	}
+	_, err := e.writeSecret(ctx, cr, s, s.keys.name, connectionsecret.Change{Data: map[string][]byte{keyNext: []byte(s.value.secret.Reveal())}})
+	return err
+}
+
 // publish makes a value that the gateway has the connection Secret's value, and returns the result.
 func (e *external) publish(ctx context.Context, cr apiKey, s step) (v value, err error) {
 	if v = s.value; s.action == watch || v.secret == "" {
@@ -173,6 +198,9 @@ func (e *external) publish(ctx context.Context, cr apiKey, s step) (v value, err
 			return v, err
 		}
 		v.staged = false
+	}
+	if v.queued {
+		scheduling.ReconcileAt(ctx, e.Now())
 	}
 	requested, at := cr.Annotations[v1alpha1.AnnotationRotateToken], &cr.Status.AtProvider
 	if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil && requested != "" && requested != at.HandledRotation {
