@@ -298,6 +298,52 @@ func TestSuspension(t *testing.T) {
 	w.wantEvents("Recreated", 0)
 }
 
+// contract: Y11
+func TestSuspensionDuringRotation(t *testing.T) {
+	for name, tc := range map[string]struct {
+		begin    func(world, key)
+		restores bool
+	}{
+		"Scheduled": {func(w world, _ key) { w.Advance(24 * time.Hour) }, true},
+		// The value may have leaked.
+		"Requested": {func(w world, k key) { w.Edit(k, rotate("2")) }, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := newKey(overlap(time.Hour), every(24*time.Hour), rotate("1"))
+			w, value := startSlow(t, k)
+			tc.begin(w, k)
+			w.run(k, time.Second, value)
+			w.Edit(k, suspended(true))
+			w.Settle(k)
+			w.Advance(time.Minute)
+			w.Edit(k, suspended(false))
+			w.Settle(k)
+			w.Advance(routerPoll)
+			w.wantCalls(tc.restores, value)
+			if restored := w.published() == value; restored != tc.restores {
+				t.Errorf("the Secret has the value from before the suspension: %t", restored)
+			}
+			w.wantOnly(k, value)
+		})
+	}
+}
+
+// contract: Y11
+func TestRotationFallsDueDuringSuspension(t *testing.T) {
+	k := newKey(overlap(time.Hour), every(24*time.Hour))
+	w, value := startSlow(t, k)
+	w.Edit(k, suspended(true))
+	w.Settle(k)
+	w.Advance(48 * time.Hour)
+	w.Edit(k, suspended(false))
+	w.Settle(k)
+	w.Advance(routerPoll)
+	w.run(k, 2*routerWait, value)
+	w.Advance(59 * time.Minute)
+	w.run(k, time.Second, value)
+	w.wantOnly(k, value)
+}
+
 // contract: Y9
 func TestRebuildFindsEveryKey(t *testing.T) {
 	for name, source := range sources() {

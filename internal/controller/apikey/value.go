@@ -26,7 +26,9 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -89,6 +91,16 @@ func (v value) isWithdrawn(cr apiKey, keys []gateway.APIKey) bool {
 	return !v.staged && withValue(keys, v.stored(keyValue)) == nil && (newer || !issued.IsZero() && last != nil && last.After(issued))
 }
 
+// comesBackFirst reports whether the published value is to be restored before the staged one. That is so
+// if both keys were deleted during a scheduled rotation, as by a suspension. A rotation on request may be
+// meant to end a leaked value, which must not come back.
+func (v value) comesBackFirst(cr apiKey, keys []gateway.APIKey, now time.Time) bool {
+	expiry := convert.APIKeyExpiry(cr.Spec.ForProvider, ptr.Deref(cr.Status.AtProvider.IssuedAt, metav1.Time{}).Time)
+	return v.stored(keyValue) != "" && withValue(keys, v.stored(keyValue)) == nil && withValue(keys, v.stored(keyNext)) == nil &&
+		v.connection.Annotations[v1alpha1.AnnotationRotateToken] == cr.Status.AtProvider.HandledRotation &&
+		!v.isWithdrawn(cr, keys) && (expiry == nil || expiry.After(now))
+}
+
 // ownChecksum is empty for a generated value, which never comes back.
 func ownChecksum(cr apiKey, v value) string {
 	if cr.Spec.ForProvider.APIKeySecretRef == nil {
@@ -133,7 +145,7 @@ func (e *external) latestValue(ctx context.Context, cr apiKey, l location) (v va
 	case !v.publishes:
 		return v, nil
 	default:
-		v.staged = len(s.Data[keyNext]) > 0
+		v.staged = len(s.Data[keyNext]) > 0 && !v.comesBackFirst(cr, l.keys, e.Now())
 		if v.staged {
 			key = keyNext
 		}
