@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -63,6 +64,9 @@ func (e *external) Observe(ctx context.Context, cr apiKey) (managed.ExternalObse
 	if err == nil {
 		e.next, err = e.plan(ctx, cr, l)
 	}
+	if err != nil {
+		e.withdrawReady(cr)
+	}
 	return managed.ExternalObservation{ResourceExists: e.next.exists, ResourceUpToDate: len(e.next.differences) == 0, Diff: strings.Join(e.next.differences, ", ")}, rules.Report(cr, err)
 }
 
@@ -93,7 +97,7 @@ func (e *external) plan(ctx context.Context, cr apiKey, l location) (step, error
 func (e *external) planFor(ctx context.Context, cr apiKey, l location, v value) (s step, err error) {
 	at := &cr.Status.AtProvider
 	s = step{location: l, value: v, keys: decideKeys(l, v, cmp.Or(at.ValueChecksum, l.baseline.Fields[fieldChecksum]))}
-	s.exists = s.keys.current() != nil
+	s.exists, e.refused = s.keys.current() != nil, v.isRefused(l.keys, e.Now())
 	e.trackStale(cr, s)
 	if err := e.show(ctx, cr, s); err != nil {
 		return s, err
@@ -236,7 +240,7 @@ func (e *external) compare(ctx context.Context, cr apiKey, s step) (step, error)
 	case s.value.problem != nil:
 		return e.settle(ctx, cr, s)
 	case !mayUpdate && len(differences) > 0:
-		conditions.Set(cr, xpv2.Available(), conditions.Drifted(differences))
+		conditions.Set(cr, e.availability(), conditions.Drifted(differences))
 		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeApplied)
 		return s, nil
 	case !mayUpdate:
@@ -283,6 +287,21 @@ func (e *external) settle(ctx context.Context, cr apiKey, s step) (step, error) 
 		conditions.Set(cr, conditions.Applied(cmp.Or(s.spec.note, note)), e.readiness(cr, *s.keys.current()))
 	}
 	return s, nil
+}
+
+// availability returns the condition Ready of a key that exists.
+func (e *external) availability() xpv2.Condition {
+	if e.refused {
+		return xpv2.Unavailable().WithMessage("the gateway does not accept the value in the connection Secret; see the conditions Applied and Synced")
+	}
+	return xpv2.Available()
+}
+
+// withdrawReady keeps a failed reconcile from leaving a resource ready whose published value has ended.
+func (e *external) withdrawReady(cr apiKey) {
+	if e.refused && cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
+		conditions.Set(cr, e.availability())
+	}
 }
 
 // prepareCreate records the create in an annotation. Crossplane stores that before it calls Create.

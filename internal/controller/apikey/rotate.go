@@ -23,7 +23,6 @@ import (
 	"slices"
 	"time"
 
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -120,7 +119,7 @@ func (e *external) prepareWrite(ctx context.Context, cr apiKey, s step) (_ step,
 			break
 		}
 		if held, why, err := e.awaitProxies(ctx, cr, s); held || err != nil {
-			conditions.Set(cr, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the rotation waits for the end of the last one"+why))
+			conditions.Set(cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the rotation waits for the end of the last one"+why))
 			return step{exists: true}, err
 		}
 	}
@@ -139,7 +138,7 @@ func (e *external) awaitRouter(ctx context.Context, cr apiKey, s step) bool {
 			at.Pending = secondKey(*key, e.atRouter())
 		}
 		if e.waitUntil(ctx, at.Pending.Until.Time) {
-			conditions.Set(cr, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new value waits for the gateway's router; the old value works meanwhile"))
+			conditions.Set(cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new value waits for the gateway's router; the old value works meanwhile"))
 			return true
 		}
 	}

@@ -344,6 +344,94 @@ func TestRotationFallsDueDuringSuspension(t *testing.T) {
 	w.wantOnly(k, value)
 }
 
+// The provider stops between the write of the Secret and the write of status, and the spec changes.
+//
+// contract: Y9
+func TestEditAfterPublication(t *testing.T) {
+	for name, source := range sources() {
+		for change, edit := range map[string]func(world, key){
+			"Rotate":     func(w world, k key) { w.requestRotation(k, third) },
+			"Revert":     func(w world, k key) { w.setOwn(first); w.Edit(k, rotate("")) },
+			"Unusable":   func(w world, _ key) { w.setOwn("short") },
+			"Expiry":     func(w world, k key) { w.Edit(k, expiresIn(1)) },
+			"NoOverlap":  func(w world, k key) { w.Edit(k, overlap(0)) },
+			"NoRotation": func(w world, k key) { w.Edit(k, func(k key) { k.Spec.Rotation = nil }) },
+		} {
+			t.Run(name+"/"+change, func(t *testing.T) {
+				k := newKey(source, overlap(time.Hour))
+				w, old := startSlow(t, k)
+				w.requestRotation(k, second)
+				w.RefuseWrites(func() bool { return w.published() != old })
+				for w.published() == old {
+					w.Run(client.ObjectKeyFromObject(k))
+					w.Advance(routerPoll)
+				}
+				w.RefuseWrites(nil)
+				w.Restart()
+				edit(w, k)
+				w.run(k, 2*routerWait)
+			})
+		}
+	}
+}
+
+// Without spec.rotation, the old value ends before the Secret has the new one.
+//
+// contract: Y3
+func TestNotReadyUntilPublished(t *testing.T) {
+	for name, fail := range map[string]func(world){
+		"Secret": func(w world) { w.RefuseSecretWrites(func() bool { return true }) },
+		"List": func(w world) {
+			w.Gateway.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {
+				if _, posted := w.Gateway.APIKeyWithValue(second); posted && r.IsList() {
+					return new(emulator.Status(http.StatusServiceUnavailable, "no"))
+				}
+				return nil
+			}))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := newKey(own)
+			w, _ := startSlow(t, k)
+			w.setOwn(second)
+			fail(w)
+			if got, _ := w.Reconcile(k); got.GetCondition(xpv2.TypeReady).Status != corev1.ConditionFalse || w.published() != first {
+				t.Errorf("status while the Secret has a deleted value: %+v", got.Status)
+			}
+		})
+	}
+}
+
+// The new ApiKey never takes the old one's value, in whichever order the two are reconciled.
+//
+// contract: Y2
+func TestRenamedKeyGetsNewValue(t *testing.T) {
+	for name, keyName := range map[string]string{"OtherKey": "store", "SameKey": "shop"} {
+		for steps := range 4 {
+			t.Run(fmt.Sprint(name, "/", steps), func(t *testing.T) {
+				k, renamed := newKey(), newKey(externalName(keyName), func(k key) { k.Name = "store" })
+				w, old := startSlow(t, k)
+				for i, step := range []func(){
+					func() { w.Delete(k) },
+					func() { w.ReconcileUntilGone(k) },
+					func() { w.must(w.Kube.Delete(t.Context(), w.secret("shop"))) }, // The garbage collector.
+					func() {},
+				} {
+					if i == steps {
+						w.Add(renamed)
+					}
+					if i >= steps {
+						w.ReconcileTimes(2, renamed)
+					}
+					step()
+				}
+				w.Advance(routerPoll)
+				w.wantOnly(renamed, old)
+			})
+		}
+	}
+}
+
 // contract: Y9
 func TestRebuildFindsEveryKey(t *testing.T) {
 	for name, source := range sources() {

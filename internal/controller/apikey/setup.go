@@ -71,6 +71,8 @@ type external struct {
 
 	// next is the result of Observe, which Crossplane has no way to pass on.
 	next step
+	// refused is true while the connection Secret has a value that the gateway does not accept.
+	refused bool
 }
 
 // Setup adds a controller for ApiKeys.

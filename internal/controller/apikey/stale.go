@@ -125,7 +125,7 @@ func (e *external) readiness(cr apiKey, key gateway.APIKey) xpv2.Condition {
 	if n != nil && n.RepairedAt != nil && cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionFalse && (!hasStamp(key, n.RepairedStamp) || e.Now().Before(n.RepairedAt.Time)) {
 		return xpv2.Unavailable().WithMessage("the gateway's router lacks the key's value; see the condition StaleAtRouter")
 	}
-	return xpv2.Available()
+	return e.availability()
 }
 
 func mayAcceptEarlierValues(cr apiKey) bool {

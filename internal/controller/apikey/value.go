@@ -83,6 +83,14 @@ func (v value) isReplacedIn(k gateway.APIKey) bool {
 	})
 }
 
+// isRefused reports whether the connection Secret has a value that none of the valid keys has.
+func (v value) isRefused(keys []gateway.APIKey, now time.Time) bool {
+	published := v.stored(keyValue)
+	return published != "" && !slices.ContainsFunc(keys, func(k gateway.APIKey) bool {
+		return worksAt(now)(k) && convert.EndsLikeAPIKey(published, &k) && (!hasRecord(k) || recordOf(k).IsOf(published))
+	})
+}
+
 // isWithdrawn reports whether the connection Secret is from before a rotation, as after a restore.
 // Status has the time of issue while the gateway has no key.
 func (v value) isWithdrawn(cr apiKey, keys []gateway.APIKey) bool {
@@ -209,7 +217,7 @@ func (e *external) publish(ctx context.Context, cr apiKey, s step) (v value, err
 		if v.connection, err = e.publishValue(ctx, cr, s); err != nil {
 			return v, err
 		}
-		v.staged = false
+		v.staged, e.refused = false, false
 	}
 	if v.queued {
 		scheduling.ReconcileAt(ctx, e.Now())

@@ -18,6 +18,7 @@ package apikey_test
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -27,6 +28,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -35,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -63,10 +66,52 @@ func start(t *testing.T, keys ...client.Object) world {
 func startWith(t *testing.T, o scenario.Options, keys ...client.Object) world {
 	t.Helper()
 	o.Populate = func(g *emulator.Gateway) { addAPI(t, g, "books") }
-	w := world{scenario.New(t, apikey.Kind, o, keys...), t}
+	w := world{t: t}
+	w.Harness = scenario.New(t, func(kube client.Client) *scheduling.Kind[key] {
+		kind := apikey.Kind(kube)
+		connect := kind.Client
+		kind.Client = func(ctx context.Context, k key, env scheduling.Environment) (managed.TypedExternalClient[key], error) {
+			c, err := connect(ctx, k, env)
+			return checkedClient{c, func() { w.wantPublishedValueWorks(k) }}, err
+		}
+		return kind
+	}, o, keys...)
 	w.Add(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "own"}, Data: map[string][]byte{"apiKey": []byte(first + "\r\n")}})
 	t.Cleanup(func() { w.wantNoLeak(w.Events.All(), fmt.Sprint(w.Errors)) })
 	return w
+}
+
+// A checkedClient runs a check at the end of every reconcile, after the write of status.
+type checkedClient struct {
+	managed.TypedExternalClient[key]
+
+	check func()
+}
+
+func (c checkedClient) Disconnect(ctx context.Context) error {
+	c.check()
+	return c.TypedExternalClient.Disconnect(ctx)
+}
+
+// wantPublishedValueWorks checks that the router accepts the value in the connection Secret of a ready
+// ApiKey. While the router is behind, the gateway must at least have a valid key with that value.
+func (w world) wantPublishedValueWorks(reconciled key) {
+	w.t.Helper()
+	k, exists := w.Find(client.ObjectKeyFromObject(reconciled))
+	// If the API server has refused the new status, the stored one says nothing about this reconcile.
+	if !exists || k.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue || reconciled.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue || k.Spec.WriteConnectionSecretToReference == nil {
+		return
+	}
+	s := &corev1.Secret{}
+	w.must(client.IgnoreNotFound(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: k.Namespace, Name: k.Spec.WriteConnectionSecretToReference.Name}, s)))
+	value := string(s.Data["apiKey"])
+	if value == "" {
+		return
+	}
+	at, stored := w.Gateway.APIKeyWithValue(value)
+	if !stored || at.ExpiresAt != nil && !at.ExpiresAt.After(w.Now()) || !w.Gateway.RouterBehind() && !w.passesAt(at.Parent, value) {
+		w.t.Errorf("at %s, %s is ready, but its published value is refused; status is %+v, and the keys are %+v", w.Now().Format(time.TimeOnly), k.Name, k.Status.Conditions, w.Gateway.APIKeys())
+	}
 }
 
 // addAPI adds an API that asks for a key.

@@ -111,6 +111,7 @@ func (e *external) send(ctx context.Context, cr apiKey, s step) (unknown bool, e
 		}
 	}
 	for _, name := range s.remove {
+		e.refused = e.refused || s.keys.published != nil && s.keys.published.Name == name
 		if err := resource.Ignore(gateway.IsNotFound, e.Gateway.DeleteAPIKey(ctx, s.id.Parent, name)); err != nil {
 			return false, e.explain(ctx, s, err)
 		}
@@ -123,6 +124,7 @@ func (e *external) send(ctx context.Context, cr apiKey, s step) (unknown bool, e
 	}
 	s.record.Stale = staleEntry(cr, s.name) != nil
 	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.name, cr.Spec.ForProvider, secret, s.record)); err == nil {
+		e.refused = e.refused && secret != s.value.stored(keyValue)
 		return false, nil
 	}
 	explained, p := e.explain(ctx, s, err), (*rules.Problem)(nil)
@@ -180,6 +182,7 @@ const maxSteps = 4
 // Update applies the spec to the keys, and observes each result, since no response shows it.
 func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdate, error) {
 	e.Read = e.Read.Live()
+	defer e.withdrawReady(cr)
 	for range maxSteps {
 		s := e.next
 		if unknown, err := e.send(ctx, cr, s); err != nil {
@@ -195,7 +198,7 @@ func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdat
 			case s.name == "":
 			case cr.Spec.Rotation == nil || !s.keys.isNew:
 				conditions.Set(cr, conditions.Differs(s.differences))
-			case errors.As(err, &p) && worksAt(e.Now())(*s.keys.current()):
+			case errors.As(err, &p) && !e.refused && worksAt(e.Now())(*s.keys.current()):
 				p.Message = "the key keeps its old value, which still works: " + p.Message
 			}
 			return managed.ExternalUpdate{}, rules.Report(cr, err)
