@@ -69,6 +69,28 @@ func (e *external) endAccess(ctx context.Context, cr apiKey, s step, expiry *tim
 	return s
 }
 
+// staysExpired reports whether a generated value was lost after its lifetime, as in a rebuild from Git.
+// A loss must not renew the lifetime, so only a rotation on request brings a new value then.
+func (e *external) staysExpired(cr apiKey, s step) bool {
+	at, p := &cr.Status.AtProvider, cr.Spec.ForProvider
+	issuedAt := e.issuedAt(cr, s, s.keys.current())
+	if !s.exists && at.IssuedAt != nil {
+		issuedAt = at.IssuedAt.Time // A restored Secret has the time of an earlier value.
+	}
+	if p.ExpiresIn == nil || p.APIKeySecretRef != nil || s.value.staged || convert.APIKeyExpiry(p, issuedAt).After(e.Now()) {
+		return false
+	}
+	// Without the Secret, only status knows the last request. Without both, the manifest's request may be
+	// long past, and only its next change counts.
+	requested := cr.Annotations[v1alpha1.AnnotationRotateToken]
+	if s.value.lost && !cr.Status.Deployed && !accessEnded(cr) {
+		at.HandledRotation = requested
+	} else if !s.value.lost && s.value.connection != nil {
+		at.HandledRotation = s.value.connection.Annotations[v1alpha1.AnnotationRotateToken]
+	}
+	return s.value.lost && (requested == "" || requested == at.HandledRotation)
+}
+
 func (e *external) mayEndAccess() bool { return e.Policies.ShouldDelete() && e.Policies.ShouldUpdate() }
 
 // suspends reports whether the keys are to be deleted, whatever else is wrong with the spec.

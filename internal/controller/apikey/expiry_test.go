@@ -138,3 +138,41 @@ func TestAdviceForExpiringOwnValue(t *testing.T) {
 	w.setOwn(second)
 	w.wantOnly(k, first)
 }
+
+// contract: Y5
+func TestLostValueRenewsNoExpiredKey(t *testing.T) {
+	manifest := func() key { return newKey(overlap(time.Hour), expiresIn(1), rotate("in Git")) }
+	for name, lose := range map[string]func(world, key){
+		"Rebuild":       func(w world, _ key) { w.rebuild(manifest(), false) },
+		"SecretDeleted": func(w world, _ key) { w.must(w.Kube.Delete(w.t.Context(), w.secret("shop"))) },
+		"RestoreThenSecretDeleted": func(w world, k key) {
+			w.rebuild(manifest(), true)
+			w.Settle(k)
+			w.must(w.Kube.Delete(w.t.Context(), w.secret("shop")))
+		},
+		"SuspendedThenRebuild": func(w world, k key) {
+			w.Edit(k, suspended(true))
+			w.Settle(k)
+			w.rebuild(manifest(), false)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := manifest()
+			w, old := startSlow(t, k)
+			w.Advance(48 * time.Hour)
+			w.Settle(k)
+			lose(w, k)
+			w.Settle(k)
+			w.rebuild(manifest(), false)
+			w.Settle(k)
+			w.refused(k, 0, v1alpha1.ReasonExpired, "rotate the key")
+			w.Advance(routerPoll)
+			w.wantCalls(false, old, w.published())
+
+			w.Edit(k, rotate("again"))
+			w.Settle(k)
+			w.Advance(routerPoll)
+			w.wantOnly(k, old)
+		})
+	}
+}

@@ -88,6 +88,13 @@ func (s keySet) current() *gateway.APIKey {
 	return s.desired
 }
 
+// withoutNewValue returns the set in which the key that consumers use is the desired one.
+func (s keySet) withoutNewValue() keySet {
+	key := s.current()
+	old := slices.DeleteFunc(slices.Clone(s.all()), func(k gateway.APIKey) bool { return k.Name == key.Name })
+	return keySet{desired: key, old: old, name: s.name}
+}
+
 // all returns the desired key and the old ones.
 func (s keySet) all() []gateway.APIKey {
 	if s.desired == nil {

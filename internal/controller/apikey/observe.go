@@ -98,6 +98,9 @@ func (e *external) planFor(ctx context.Context, cr apiKey, l location, v value) 
 	at := &cr.Status.AtProvider
 	s = step{location: l, value: v, keys: decideKeys(l, v, cmp.Or(at.ValueChecksum, l.baseline.Fields[fieldChecksum]))}
 	s.exists, e.refused = s.keys.current() != nil, v.isRefused(l.keys, e.Now())
+	if e.staysExpired(cr, s) {
+		s.value.generate, s.keys = false, s.keys.withoutNewValue()
+	}
 	e.trackStale(cr, s)
 	if err := e.show(ctx, cr, s); err != nil {
 		return s, err

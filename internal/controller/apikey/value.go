@@ -54,6 +54,8 @@ type value struct {
 	secret           gateway.Secret
 	problem          *rules.Problem
 	generate, staged bool
+	// lost is true if a generated value is not in the connection Secret any more.
+	lost bool
 	// queued is true if another rotation waits for the publication of this value.
 	queued bool
 	// publishes is true if the resource writes a connection Secret. connection is nil until it exists.
@@ -158,11 +160,12 @@ func (e *external) latestValue(ctx context.Context, cr apiKey, l location) (v va
 			key = keyNext
 		}
 		// The Secret records the rotate-token of its value, so that no crash repeats or loses a rotation.
-		lost, requested := len(s.Data[key]) == 0 || v.isWithdrawn(cr, l.keys), cr.Annotations[v1alpha1.AnnotationRotateToken]
-		v.generate = (lost || requested != "" && requested != s.Annotations[v1alpha1.AnnotationRotateToken]) && (len(l.keys) == 0 || e.Policies.ShouldUpdate())
+		requested := cr.Annotations[v1alpha1.AnnotationRotateToken]
+		v.lost = len(s.Data[key]) == 0 || v.isWithdrawn(cr, l.keys)
+		v.generate = (v.lost || requested != "" && requested != s.Annotations[v1alpha1.AnnotationRotateToken]) && (len(l.keys) == 0 || e.Policies.ShouldUpdate())
 		if v.generate {
 			return v, nil
-		} else if lost {
+		} else if v.lost {
 			v.problem = rules.Problemf(unusable, "connection Secret %q has lost the key's value; add Update to spec.managementPolicies to get a new value", connectionsecret.Name(cr))
 			return v, nil
 		}
