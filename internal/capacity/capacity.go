@@ -116,5 +116,8 @@ func OfAPIKey(k *gateway.APIKey) Size {
 	if k.ExpiresAt != nil {
 		n += expiryBytes
 	}
+	if k.Holder != "" {
+		n += keyBytes + len(k.Holder) + len(k.CreatedBy)
+	}
 	return Size{Keys: n}
 }

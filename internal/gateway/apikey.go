@@ -24,6 +24,7 @@ import (
 	"fmt"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 )
@@ -90,6 +91,66 @@ type APIKey struct {
 	CreatedBy     string     `json:"createdBy"`
 	CreatedAt     time.Time  `json:"createdAt"`
 	ExpiresAt     *time.Time `json:"expiresAt"`
+	// Holder is the name of the key that holds ExternalRefID for this key, if any.
+	Holder string `json:"-"`
+}
+
+// A PUT erases a key's externalRefId. So before a PUT, another key is created to hold that text, after
+// this prefix. The holder's name follows from the key's name and creation time. Both formats are permanent.
+const heldPrefix = "held:"
+
+func (k APIKey) holderName() string {
+	return APIKeySuccessor(k.Name, fmt.Sprintf("%s@%d", k.Name, k.CreatedAt.UnixMicro()))
+}
+
+// NewHolder returns the request for the key's holder, whose value nobody should know.
+func (k APIKey) NewHolder(value Secret) APIKeyWrite {
+	return APIKeyWrite{Name: k.holderName(), Value: value, ExternalRefID: heldPrefix + k.ExternalRefID}
+}
+
+// Held returns the externalRefId that the key holds for another key, or "" if it is no holder.
+func (k APIKey) Held() string {
+	if held, ok := strings.CutPrefix(k.ExternalRefID, heldPrefix); ok {
+		return held
+	}
+	return ""
+}
+
+// mergeHolders gives each key the externalRefId from its holder, and drops that holder from the list.
+func mergeHolders(keys []APIKey) []APIKey {
+	held, merged := map[string]string{}, map[string]bool{}
+	for _, k := range keys {
+		if id := k.Held(); id != "" {
+			held[k.Name] = id
+		}
+	}
+	if len(held) == 0 {
+		return keys
+	}
+	for i, k := range keys {
+		name := k.holderName()
+		if id, ok := held[name]; ok && (k.ExternalRefID == "" || k.ExternalRefID == id) {
+			keys[i].ExternalRefID, keys[i].Holder, merged[name] = id, name, true
+		}
+	}
+	return slices.DeleteFunc(keys, func(k APIKey) bool { return merged[k.Name] })
+}
+
+// quotaUsed returns how many keys each gateway user has, holders included.
+func quotaUsed(keys []APIKey) map[string]int {
+	used := map[string]int{}
+	for _, k := range keys {
+		if used[k.CreatedBy]++; k.Holder != "" {
+			used[k.CreatedBy]++
+		}
+	}
+	return used
+}
+
+// HasRoomForHolder reports whether a user has less than half of the default quota of a parent's keys.
+// The other half is left for the second keys of rotations.
+func HasRoomForHolder(keys []APIKey, user string) bool {
+	return quotaUsed(keys)[user] < defaultAPIKeyQuota/2
 }
 
 // APIKeyWrite creates a key, or overwrites the key with that name.
@@ -132,12 +193,14 @@ func apiKeysOf[T any](c *Client, p APIKeyParent, verb Verb, name func(*T) string
 
 // ListAPIKeys returns the keys of a parent, expired or not. A user without the role admin gets only
 // the keys that this user created. ReasonMissingDependency means that the parent does not exist.
+// A holder is listed as a key of its own only if the key that it was made for is gone.
 func (c *Client) ListAPIKeys(ctx context.Context, p APIKeyParent) ([]APIKey, error) {
 	r, err := apiKeysOf[APIKey](c, p, VerbList, nil)
 	if err != nil {
 		return nil, err
 	}
-	return listAll(ctx, c, r, nil)
+	keys, err := listAll(ctx, c, r, nil)
+	return mergeHolders(keys), err
 }
 
 // PostAPIKey creates a key. If the parent has a key with that name, whoever created it, the gateway
@@ -148,13 +211,8 @@ func (c *Client) ListAPIKeys(ctx context.Context, p APIKeyParent) ([]APIKey, err
 // A value that the router still has under one name must not be posted under another: the policy engine
 // then drops the rest of its keys, of all parents.
 // https://github.com/wso2/api-platform/blob/gateway/v1.2.0/gateway/gateway-runtime/policy-engine/internal/xdsclient/api_key_handler.go
-//
-// The client has no PUT for keys, because a PUT erases externalRefId.
 func (c *Client) PostAPIKey(ctx context.Context, p APIKeyParent, w APIKeyWrite) error {
-	type answer struct {
-		Key APIKey `json:"apiKey"`
-	}
-	r, err := apiKeysOf(c, p, VerbCreate, func(a *answer) string { return a.Key.Name })
+	r, err := apiKeysOf(c, p, VerbCreate, (*apiKeyAnswer).name)
 	if err != nil {
 		return err
 	}
@@ -162,12 +220,28 @@ func (c *Client) PostAPIKey(ctx context.Context, p APIKeyParent, w APIKeyWrite) 
 	return err
 }
 
+// PutAPIKey changes the value and expiry of a key, which the router follows without a gap. Only the user
+// who created the key may do so. The gateway erases externalRefId, so the key needs a holder first.
+func (c *Client) PutAPIKey(ctx context.Context, p APIKeyParent, w APIKeyWrite) error {
+	r, err := apiKeysOf(c, p, VerbUpdate, (*apiKeyAnswer).name)
+	if err != nil {
+		return err
+	}
+	_, err = updateOne(ctx, c, r, w.Name, w)
+	return err
+}
+
+type apiKeyAnswer struct {
+	Key APIKey `json:"apiKey"`
+}
+
+func (a *apiKeyAnswer) name() string { return a.Key.Name }
+
 // IsAPIKeyQuotaFull reports whether a 500 of PostAPIKey means a full quota, given the parent's keys.
 // The gateway says so only for an LLM provider. Otherwise some user must have the default quota of keys.
 func IsAPIKeyQuotaFull(failure *Error, keys []APIKey) bool {
-	counts := map[string]int{}
-	for _, k := range keys {
-		if counts[k.CreatedBy]++; counts[k.CreatedBy] == defaultAPIKeyQuota {
+	for _, used := range quotaUsed(keys) {
+		if used >= defaultAPIKeyQuota {
 			return true
 		}
 	}

@@ -17,6 +17,7 @@ limitations under the License.
 package conformance
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"testing"
@@ -142,6 +143,19 @@ func keyClientCheck(t *testing.T, g *gatewayUnderTest, p keyParent) {
 	wantEqual(t, "keys", []gateway.APIKey{{
 		Name: "one", Masked: "***12345", ExternalRefID: "mine", ExpiresAt: &expiry, CreatedBy: listed["createdBy"].(string), CreatedAt: moment(t, listed["createdAt"]),
 	}}, keys)
+
+	holder := keys[0].NewHolder(gateway.Secret(token()))
+	w.ExpiresAt = new(expiry.Add(time.Hour))
+	if err := errors.Join(c.PostAPIKey(t.Context(), p.APIKeyParent, holder), c.PutAPIKey(t.Context(), p.APIKeyParent, w)); err != nil {
+		t.Fatal(err)
+	}
+	keys[0].ExpiresAt, keys[0].Holder = w.ExpiresAt, holder.Name
+	changed, err := c.ListAPIKeys(t.Context(), p.APIKeyParent)
+	if err := errors.Join(err, c.DeleteAPIKey(t.Context(), p.APIKeyParent, holder.Name)); err != nil {
+		t.Fatal(err)
+	}
+	wantEqual(t, "keys after a PUT", keys, changed)
+
 	w.Name = "two"
 	failed(t, c.PostAPIKey(t.Context(), p.APIKeyParent, w), gateway.ReasonConflict, gateway.SubjectToken)
 	for range 2 {

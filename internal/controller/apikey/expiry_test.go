@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -173,6 +174,119 @@ func TestLostValueRenewsNoExpiredKey(t *testing.T) {
 			w.Settle(k)
 			w.Advance(routerPoll)
 			w.wantOnly(k, old)
+		})
+	}
+}
+
+// pollAtEachWrite has the router poll between any two writes. Calls with the values must pass each time.
+func (w world) pollAtEachWrite(values ...string) (stop func()) {
+	return w.Gateway.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {
+		if !r.IsWrite() {
+			return nil
+		}
+		w.Advance(routerPoll)
+		if slices.ContainsFunc(values, func(value string) bool { return !w.passesAt(books, value) }) {
+			w.t.Errorf("a call is refused before a %s", r.Method)
+		}
+		return nil
+	}))
+}
+
+// startRoomy is startSlow with the gateway's default quota.
+func startRoomy(t *testing.T, k key) (world, string) {
+	t.Helper()
+	w := startWith(t, scenario.Options{Gateway: emulator.Options{RouterPoll: routerPoll}, Unrecorded: true}, k)
+	w.Settle(k)
+	w.Advance(time.Minute)
+	return w, w.ready(k, 0)
+}
+
+// contract: Y3, Y5
+func TestNewExpiryRefusesNoCall(t *testing.T) {
+	for name, source := range sources() {
+		t.Run(name, func(t *testing.T) {
+			k := newKey(source, expiresIn(10))
+			w, value := startRoomy(t, k)
+			w.pollAtEachWrite(value)
+			for _, change := range []func(key){expiresIn(30), func(k key) { k.Spec.ForProvider.ExpiresIn = nil }, expiresIn(20)} {
+				w.Edit(k, change)
+				w.wantStale(k, "")
+			}
+			w.Advance(20*24*time.Hour - 2*time.Minute)
+			w.wantCalls(true, value)
+			w.Advance(2 * time.Minute)
+			w.wantCalls(false, value)
+		})
+	}
+}
+
+// A PUT erases the key's record, which another key then holds.
+//
+// contract: Y2, Y3
+func TestKeyWithNewExpiryStaysOwned(t *testing.T) {
+	for name, tc := range map[string]struct {
+		then  func(world, key)
+		works bool
+		keys  int
+	}{
+		"Rebuild": {func(w world, _ key) { w.rebuild(newKey(own, overlap(0), expiresIn(30)), false) }, true, 2},
+		"HolderDeleted": {func(w world, _ key) {
+			w.Gateway.Do(http.MethodDelete, books+"/api-keys/"+w.Gateway.APIKeys()[0].Name, nil)
+		}, true, 1},
+		"KeyDeleted":  {func(w world, _ key) { w.Gateway.Do(http.MethodDelete, books+"/api-keys/shop", nil) }, true, 1},
+		"Overwritten": {func(w world, _ key) { w.Gateway.AddAPIKey(books, "shop", theirs) }, true, 1},
+		"Rotate":      {func(w world, _ key) { w.setOwn(second) }, false, 1},
+		"Suspend":     {func(w world, k key) { w.Edit(k, suspended(true)) }, false, 0},
+		"Delete":      {func(w world, k key) { w.DeleteAndWait(k) }, false, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := newKey(own, overlap(0), expiresIn(10))
+			w, _ := startRoomy(t, k)
+			w.Edit(k, expiresIn(30))
+			w.Settle(k)
+			w.Advance(routerPoll)
+			tc.then(w, k)
+			for i := 0; i < 3 && w.Exists(k); i++ {
+				w.Settle(k)
+				w.Advance(routerWait)
+			}
+			w.wantCalls(tc.works, first)
+			w.wantCalls(false, theirs)
+			w.wantKeys(tc.keys)
+		})
+	}
+}
+
+// contract: Y3
+func TestNewExpiryMeetsFault(t *testing.T) {
+	failOnce := func(method string, f emulator.Fault) func(world) {
+		return func(w world) { w.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: method}, f)) }
+	}
+	for name, tc := range map[string]struct {
+		fault func(world)
+		keys  int
+	}{
+		"LostPost":    {failOnce(http.MethodPost, emulator.Cut().After()), 2},
+		"LostPut":     {failOnce(http.MethodPut, emulator.Cut().After()), 2},
+		"RefusedPost": {failOnce(http.MethodPost, emulator.Status(http.StatusInternalServerError, "no")), 1},
+		"RefusedPut":  {failOnce(http.MethodPut, emulator.Status(http.StatusInternalServerError, "no")), 1},
+		"Crowded": {func(w world) {
+			for _, name := range []string{"one", "two", "three", "four"} {
+				w.Gateway.AddAPIKey(books, name, "")
+			}
+		}, 5},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := newKey(expiresIn(30))
+			w, value := startRoomy(t, k)
+			tc.fault(w)
+			w.Edit(k, expiresIn(1))
+			w.wantStale(k, "")
+			w.wantKeys(tc.keys)
+			w.Advance(routerPoll)
+			w.wantCalls(true, value)
+			w.Advance(24 * time.Hour)
+			w.wantCalls(false, value)
 		})
 	}
 }

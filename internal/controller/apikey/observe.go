@@ -56,6 +56,8 @@ type step struct {
 	// The keys in remove are deleted. Then the value is posted under name, or a stale name is repaired.
 	remove       []string
 	name, repair string
+	// inPlace is the key under name if only its expiry changes, so that a PUT may replace those requests.
+	inPlace *gateway.APIKey
 }
 
 // Observe reads the gateway, and tells Crossplane whether to create, update or delete.

@@ -111,6 +111,9 @@ func (e *external) prepareWrite(ctx context.Context, cr apiKey, s step) (_ step,
 	case named(s.family, s.name) != nil && named(s.location.keys, s.name) == nil:
 		return s, e.recheck(v1alpha1.ReasonConflict, "another client has created the key %q, which is the name of this ApiKey's value; delete that key", s.name)
 	case s.keys.desired != nil:
+		if slices.Equal(s.differences, []string{convert.APIKeyFieldExpiry}) {
+			s.inPlace = s.keys.desired
+		}
 	case cr.Spec.Rotation == nil:
 		s.remove = names(s.keys.old)
 	case s.keys.isNew:

@@ -25,6 +25,7 @@ import (
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
@@ -76,7 +77,8 @@ func wasOverwritten(cr apiKey, k gateway.APIKey, v value) bool {
 		return k.ExternalRefID != ""
 	}
 	at := cr.Status.AtProvider
-	return v.isReplacedIn(k) || hasStamp(k, at.CreationStamp) && !accessEnded(cr) && !at.ExpiresAt.Equal(expiryOf(k))
+	ownPut := k.Holder != "" && expiryOf(k).Equal(conditions.Seconds(ptr.Deref(convert.APIKeyExpiry(cr.Spec.ForProvider, recordOf(k).IssuedAt), time.Time{})))
+	return v.isReplacedIn(k) || hasStamp(k, at.CreationStamp) && !accessEnded(cr) && !ownPut && !at.ExpiresAt.Equal(expiryOf(k))
 }
 
 // planRepair adds the next write of a repair to a step that has no other, and sets the condition. It
@@ -102,6 +104,12 @@ func (e *external) planRepair(ctx context.Context, cr apiKey, s step) (_ step, u
 	}
 	for _, k := range s.location.keys {
 		if recordOf(k).IsPlaceholder() && !slices.Contains(repairing, k.Name) && len(s.differences) == 0 {
+			s.remove, s.differences = []string{k.Name}, []string{convert.APIKeyRepair}
+		}
+	}
+	for _, k := range s.family {
+		// A holder is listed only once its key is gone.
+		if recordOf(gateway.APIKey{ExternalRefID: k.Held()}).Owner == e.owner(cr) && len(s.differences) == 0 {
 			s.remove, s.differences = []string{k.Name}, []string{convert.APIKeyRepair}
 		}
 	}

@@ -99,10 +99,13 @@ func (e *external) create(ctx context.Context, cr apiKey, s step) (unknown bool,
 // send makes the writes of a step. Unknown is true if a failed POST may still have had an effect.
 //
 // A key that exists is deleted first. Gateway 1.2.0 stores a POST over an existing name, but its router
-// keeps the old value and then misses the key's deletion too. A PUT would erase the owner's record.
+// keeps the old value and then misses the key's deletion too.
 func (e *external) send(ctx context.Context, cr apiKey, s step) (unknown bool, err error) {
 	if s.repair != "" {
 		return false, e.repair(ctx, cr, s)
+	}
+	if done, unknown, err := e.putExpiry(ctx, cr, s); done || err != nil {
+		return unknown, err
 	}
 	var secret gateway.Secret
 	if s.name != "" {
@@ -129,6 +132,31 @@ func (e *external) send(ctx context.Context, cr apiKey, s step) (unknown bool, e
 	}
 	explained, p := e.explain(ctx, s, err), (*rules.Problem)(nil)
 	return gateway.MayHaveBeenApplied(err) && (!errors.As(explained, &p) || p.Reason == v1alpha1.ReasonRefused), explained
+}
+
+// putExpiry changes an expiry by a PUT, because the router refuses calls if it polls between a DELETE and
+// a POST. Done is false if those two are needed all the same, as when the gateway refuses the PUT.
+func (e *external) putExpiry(ctx context.Context, cr apiKey, s step) (done, unknown bool, err error) {
+	key := s.inPlace
+	if key == nil || !worksAt(e.Now())(*key) || staleEntry(cr, key.Name) != nil {
+		return false, false, nil
+	}
+	if key.Holder == "" {
+		var keys []gateway.APIKey
+		if keys, err = e.Gateway.ListAPIKeys(ctx, s.id.Parent); err != nil || !gateway.HasRoomForHolder(keys, key.CreatedBy) {
+			return false, false, e.explain(ctx, s, err)
+		}
+		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, key.NewHolder(convert.NewAPIKeyValue()))
+		unknown = gateway.MayHaveBeenApplied(err)
+	}
+	if err == nil {
+		err = e.Gateway.PutAPIKey(ctx, s.id.Parent, convert.APIKey(key.Name, cr.Spec.ForProvider, s.value.secret, s.record))
+	}
+	explained := e.explain(ctx, s, err)
+	if p := (*rules.Problem)(nil); errors.As(explained, &p) {
+		return false, false, nil
+	}
+	return err == nil, unknown, explained
 }
 
 // repair has the router take the key under a stale name, and first posts a placeholder if there is none.
@@ -176,8 +204,9 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 	return rules.Unavailable(err)
 }
 
-// maxSteps is the longest chain of steps that need no wait: a write, and the two of a repair.
-const maxSteps = 4
+// maxSteps is the longest chain of steps that need no wait: a write, the two of a repair, and the
+// deletions of a placeholder and a holder.
+const maxSteps = 5
 
 // Update applies the spec to the keys, and observes each result, since no response shows it.
 func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdate, error) {
