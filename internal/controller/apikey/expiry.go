@@ -17,6 +17,7 @@ limitations under the License.
 package apikey
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -27,6 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -89,6 +91,42 @@ func (e *external) staysExpired(cr apiKey, s step) bool {
 		at.HandledRotation = s.value.connection.Annotations[v1alpha1.AnnotationRotateToken]
 	}
 	return s.value.lost && (requested == "" || requested == at.HandledRotation)
+}
+
+// shortenExpiry returns a step for a key that the gateway would accept for longer than the spec says, and
+// that no other write corrects: an old key, or the published key while the next value is unusable. The
+// gateway then enforces the expiry of both values, even while the provider is down.
+func (e *external) shortenExpiry(cr apiKey, s step) (_ step, needed bool) {
+	keys := s.keys.old
+	if s.value.problem != nil {
+		keys = s.keys.all()
+	} else if cr.Spec.Rotation == nil && s.keys.desired == nil {
+		return s, false // The new value replaces all keys at once.
+	}
+	for _, k := range keys {
+		expiry, outlives := e.outlivesSpec(cr, k)
+		switch secret := s.value.valueOf(k); {
+		case !outlives:
+			continue
+		case !expiry.After(e.Now()) && len(s.keys.all()) > 1:
+		case !expiry.After(e.Now()), secret == "":
+			continue // See prepareWrite for the only key, and retire for an unknown value.
+		default:
+			s.name, s.inPlace, s.record = k.Name, &k, recordOf(k)
+			s.value.secret, s.value.generate, s.keys.isNew = secret, false, false
+		}
+		if s.remove, s.shortens = []string{k.Name}, true; !slices.Contains(s.differences, convert.APIKeyFieldExpiry) {
+			s.differences = append(s.differences, convert.APIKeyFieldExpiry)
+		}
+		return s, true
+	}
+	return s, false
+}
+
+// outlivesSpec returns the expiry that the spec gives a key's value, and whether the key is valid beyond it.
+func (e *external) outlivesSpec(cr apiKey, k gateway.APIKey) (expiry *time.Time, outlives bool) {
+	expiry = convert.APIKeyExpiry(cr.Spec.ForProvider, cmp.Or(recordOf(k).IssuedAt, k.CreatedAt))
+	return expiry, expiry != nil && worksAt(e.Now())(k) && worksAt(*expiry)(k)
 }
 
 func (e *external) mayEndAccess() bool { return e.Policies.ShouldDelete() && e.Policies.ShouldUpdate() }

@@ -17,6 +17,7 @@ limitations under the License.
 package apikey_test
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -287,6 +288,65 @@ func TestNewExpiryMeetsFault(t *testing.T) {
 			w.wantCalls(true, value)
 			w.Advance(24 * time.Hour)
 			w.wantCalls(false, value)
+		})
+	}
+}
+
+// contract: Y9
+func TestEarlierExpiryReachesBothKeys(t *testing.T) {
+	inOverlap := func(w world, k key) { w.run(k, 2*routerWait) }
+	for phase, reach := range map[string]func(world, key){
+		"Pending": func(w world, k key) { w.run(k, routerPoll+time.Second) },
+		"Overlap": inOverlap,
+		"Refused": func(w world, _ key) { w.Gateway.AddAPIKey(books, "other", third); w.setOwn(third) },
+		"Unusable": func(w world, k key) {
+			inOverlap(w, k)
+			w.setOwn("short")
+		},
+		"Crowded": func(w world, k key) {
+			inOverlap(w, k)
+			for _, name := range []string{"one", "two", "three"} {
+				w.Gateway.AddAPIKey(books, name, "")
+			}
+		},
+	} {
+		for _, field := range []string{"expiresAt", "expiresIn"} {
+			t.Run(phase+"/"+field, func(t *testing.T) {
+				k := newKey(own, overlap(72*time.Hour))
+				w, _ := startRoomy(t, k)
+				w.setOwn(second)
+				reach(w, k)
+				w.Edit(k, map[string]func(key){"expiresAt": expiresAt(w.Now().Add(24 * time.Hour)), "expiresIn": expiresIn(1)}[field])
+				w.ReconcileTimes(1, k)
+				if c := w.Get(k).GetCondition(v1alpha1.TypeStaleAtRouter); c.Reason != "" {
+					t.Errorf("StaleAtRouter is %+v", c)
+				}
+
+				// From here on, the provider is down.
+				w.Advance(23 * time.Hour)
+				w.wantCalls(true, first)
+				w.wantCalls(phase != "Refused", second)
+				w.Advance(time.Hour)
+				w.wantCalls(false, first, second)
+			})
+		}
+	}
+}
+
+// The gateway changes an expiry only together with the value.
+//
+// contract: Y9
+func TestEarlierExpiryOfUnknownValue(t *testing.T) {
+	for days, staysInOverlap := range map[int64]bool{1: false, 30: true} {
+		t.Run(fmt.Sprint(days), func(t *testing.T) {
+			k := newKey(overlap(72 * time.Hour))
+			w, old := startRoomy(t, k)
+			w.rebuild(newKey(overlap(72*time.Hour)), false)
+			w.run(k, 2*routerWait, old)
+			w.Edit(k, expiresIn(days))
+			w.Settle(k)
+			w.Advance(24 * time.Hour)
+			w.wantCalls(staysInOverlap, old)
 		})
 	}
 }

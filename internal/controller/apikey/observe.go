@@ -58,6 +58,8 @@ type step struct {
 	name, repair string
 	// inPlace is the key under name if only its expiry changes, so that a PUT may replace those requests.
 	inPlace *gateway.APIKey
+	// shortens is true for a result of shortenExpiry, which other steps may follow.
+	shortens bool
 }
 
 // Observe reads the gateway, and tells Crossplane whether to create, update or delete.
@@ -241,6 +243,11 @@ func (e *external) compare(ctx context.Context, cr apiKey, s step) (step, error)
 		differences = slices.Insert(differences, 0, convert.APIKeyFieldValue)
 	}
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeContested)
+	first := s
+	first.differences = differences
+	if first, needed := e.shortenExpiry(cr, first); needed && mayUpdate {
+		return first, nil
+	}
 	switch {
 	case s.value.problem != nil:
 		return e.settle(ctx, cr, s)

@@ -119,6 +119,11 @@ func (e *external) prepareWrite(ctx context.Context, cr apiKey, s step) (_ step,
 	case s.keys.isNew:
 		s.remove = s.keys.superseded()
 		if len(s.remove) == 0 {
+			if len(s.keys.old) == 1 {
+				if expiry, outlives := e.outlivesSpec(cr, s.keys.old[0]); outlives && !expiry.After(e.Now()) {
+					s.remove = names(s.keys.old) // Its access ends even if the gateway refuses the new value.
+				}
+			}
 			break
 		}
 		if held, why, err := e.awaitProxies(ctx, cr, s); held || err != nil {
@@ -159,9 +164,10 @@ func (e *external) retire(ctx context.Context, cr apiKey, s step) (remove []stri
 	end := timing.OverlapEnd(since, ptr.Deref(cr.Spec.Rotation, v1alpha1.APIKeyRotation{}).Overlap, poll)
 	until := end
 	for _, k := range s.keys.old {
-		expiry := convert.APIKeyExpiry(cr.Spec.ForProvider, cmp.Or(recordOf(k).IssuedAt, k.CreatedAt))
+		// A key that still outlives the spec has an unknown value, without which its expiry cannot be changed.
+		expiry, outlives := e.outlivesSpec(cr, k)
 		neverPublished := k.CreatedAt.After(s.keys.desired.CreatedAt) && !recordOf(k).IsOf(s.value.stored(keyPrevious))
-		if neverPublished || s.value.isReplacedIn(k) || !worksAt(e.Now())(k) || expiry != nil && !e.waitUntil(ctx, *expiry) {
+		if neverPublished || s.value.isReplacedIn(k) || !worksAt(e.Now())(k) || outlives && expiry.Before(end) || expiry != nil && !e.waitUntil(ctx, *expiry) {
 			remove = append(remove, k.Name)
 		} else if expiry != nil && expiry.Before(until) {
 			until = *expiry

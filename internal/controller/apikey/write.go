@@ -204,9 +204,9 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 	return rules.Unavailable(err)
 }
 
-// maxSteps is the longest chain of steps that need no wait: a write, the two of a repair, and the
-// deletions of a placeholder and a holder.
-const maxSteps = 5
+// maxSteps is the longest chain of steps that need no wait: two earlier expiries, a write, the two of a
+// repair, and the deletions of a placeholder and a holder.
+const maxSteps = 7
 
 // Update applies the spec to the keys, and observes each result, since no response shows it.
 func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdate, error) {
@@ -236,7 +236,7 @@ func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdat
 		if _, err := e.Observe(ctx, cr); err != nil || e.next.exists && len(e.next.differences) == 0 {
 			return managed.ExternalUpdate{}, err
 		}
-		if !e.next.exists || s.name != "" && e.next.name != "" {
+		if !e.next.exists || s.name != "" && (e.next.name == s.name || e.next.name != "" && !s.shortens) {
 			break
 		}
 	}
@@ -245,6 +245,9 @@ func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdat
 
 // announce records a step of an update.
 func (e *external) announce(cr apiKey, s step) {
+	if s.shortens {
+		return
+	}
 	if s.name != "" {
 		e.contests.Wrote(cr.UID, cr.Generation, s.differences, e.Now())
 	}
