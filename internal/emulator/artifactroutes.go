@@ -43,7 +43,7 @@ func artifactRoutes(kind Kind, b build) (routes []route) {
 	case a == nil:
 	case a.PolicyParams != nil && a.Type != authNone:
 		auth = []step{a.policyStep()}
-	case a.Type == authAPIKey, !of.llm && !b.newer:
+	case a.Type == authAPIKey, !of.llm && !b.version.newer():
 		auth = []step{setHeader(a.Header, a.Value)}
 	}
 	for _, r := range of.operations(b) {
@@ -93,7 +93,8 @@ func mcpOperations(b build) []route {
 		operations = append(operations, route{method: http.MethodOptions, path: mcpPath, fixed: true}, route{method: http.MethodOptions, path: mcpMetadataPath})
 	}
 	for i := range operations {
-		operations[i].chain = chain
+		// Gateway 1.1.0 appends /mcp to the upstream's URL.
+		operations[i].chain, operations[i].fixed = chain, operations[i].fixed && !b.version.before120()
 	}
 	return operations
 }

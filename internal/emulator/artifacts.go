@@ -17,6 +17,7 @@ limitations under the License.
 package emulator
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -35,7 +36,7 @@ type artifactKind struct {
 
 	// adminOnly kinds need the role admin for writes. hasKeys kinds are parents of API keys.
 	adminOnly, hasKeys bool
-	// llm kinds are rendered twice, are listed from memory, and send only a credential of type api-key.
+	// llm kinds are listed from memory, and send only a credential of type api-key.
 	llm bool
 	// newer kinds came with gateway 2026.09.24. A create honours deploymentState, an update neither
 	// renames nor keeps an auth that it leaves out, and a failing database makes an object 404.
@@ -200,7 +201,9 @@ func (h artifactHandlers) prepare(r *http.Request, update bool) (row artifactRow
 		doc.Spec.inherit(row.doc.Spec)
 	}
 	row.doc = doc
-	if doc.Spec, err = g.store.renderArtifact(h.kind.collection, doc.Spec); err != nil {
+	if doc.Spec, err = g.store.renderArtifact(h.kind.collection, doc.Spec); errors.Is(err, errAuthParams) {
+		return row, &writeFailure{causeInvalid, err.Error()}
+	} else if err != nil {
 		return row, &writeFailure{causeRendering, err.Error()}
 	}
 	if why := h.kind.validate(g, doc); why != "" {

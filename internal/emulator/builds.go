@@ -22,6 +22,7 @@ import (
 	"maps"
 	"net/http"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 )
@@ -31,8 +32,8 @@ import (
 type build struct {
 	// spec has its expressions rendered.
 	spec artifactSpec
-	// newer is true if gateway 2026.09.24 made the build.
-	newer bool
+	// version is that of the gateway that made the build.
+	version Version
 	// template is the one of an LLM provider, or of an LLM proxy's default provider.
 	template templateSettings
 	// providers are those of an LLM proxy.
@@ -46,18 +47,53 @@ type templateSettings struct {
 
 type providerSettings struct{ context, vhost, valuePrefix string }
 
-// renderArtifact renders the LLM kinds twice, so that an expression in a secret's value is evaluated.
-func (s *store) renderArtifact(kind Kind, spec artifactSpec) (artifactSpec, error) {
-	spec, err := rendered(s, spec)
-	if err != nil || !artifactKindOf(kind).llm {
-		return spec, err
+// renderArtifact renders a spec, and changes its auths as the gateway does for the kind. The LLM kinds
+// are rendered twice, so that an expression in a secret's value is evaluated.
+func (s *store) renderArtifact(kind Kind, spec artifactSpec) (_ artifactSpec, err error) {
+	render := func(spec artifactSpec) (artifactSpec, error) { return rendered(s, spec) }
+	steps := []func(artifactSpec) (artifactSpec, error){render, render}
+	switch {
+	case kind == MCPProxies:
+		// A secret's value comes too late to be changed.
+		steps[0] = pasteAuths("%%")
+	case kind == Agents:
+		steps[1] = pasteAuths("%%")
+	case s.version.before120():
+		steps = slices.Insert(steps, 1, pasteAuths("%"))
 	}
-	return rendered(s, spec)
+	for _, step := range steps {
+		if spec, err = step(spec); err != nil {
+			break
+		}
+	}
+	return spec, err
+}
+
+var errAuthParams = errors.New("failed to build upstream auth params: yaml: did not find expected key")
+
+// pasteAuths returns what a gateway does that pastes each auth's header and value between single
+// quotes into YAML, with percent for each percent sign, and then parses the YAML.
+func pasteAuths(percent string) func(artifactSpec) (artifactSpec, error) {
+	parsed := strings.NewReplacer("%", percent, "''", "'")
+	return func(spec artifactSpec) (artifactSpec, error) {
+		spec = recast[artifactSpec](spec)
+		for _, slot := range spec.authSlots() {
+			a := *slot.auth
+			if a == nil {
+				continue
+			}
+			if strings.Contains(strings.ReplaceAll(a.Header+" "+a.Value, "''", ""), "'") {
+				return spec, errAuthParams
+			}
+			a.Header, a.Value = parsed.Replace(a.Header), parsed.Replace(a.Value)
+		}
+		return spec, nil
+	}
 }
 
 // build adds to a spec the settings that it copies from its template and providers.
 func (s *store) build(spec artifactSpec) (build, error) {
-	b, template := build{spec: spec, newer: s.version.newer()}, spec.Template
+	b, template := build{spec: spec, version: s.version}, spec.Template
 	for i, p := range spec.providers() {
 		row := s.artifacts[LLMProviders][p.ID]
 		if row == nil {
@@ -104,8 +140,8 @@ func (a *artifactRow) credentials() map[string]string {
 }
 
 // CanRestart returns why the gateway would fail at its next start, or nil: an artifact, deployed or
-// not, names a secret, a template or an LLM provider that does not exist. A start does not render
-// the names of templates and LLM providers.
+// not, names a secret, a template or an LLM provider that does not exist, or has an auth that cannot
+// be built. A start does not render the names of templates and LLM providers.
 func (g *Gateway) CanRestart() error {
 	g.store.lock()
 	defer g.store.mu.Unlock()
@@ -121,7 +157,7 @@ func (g *Gateway) CanRestart() error {
 	}
 	for kind, rows := range g.store.artifacts {
 		for handle, a := range rows {
-			_, err := rendered(g.store, a.doc.Spec)
+			_, err := g.store.renderArtifact(kind, a.doc.Spec)
 			note(kind, handle, err)
 			_, err = g.store.build(a.doc.Spec)
 			note(kind, handle, err)
@@ -180,7 +216,7 @@ func (g *Gateway) Artifacts(kind Kind) []Artifact {
 	for _, a := range newestArtifacts(g.store.artifacts[kind]) {
 		spec, renderErr := g.store.renderArtifact(kind, a.doc.Spec)
 		now, err := g.store.build(spec)
-		now.newer = a.built.newer
+		now.version = a.built.version
 		out = append(out, Artifact{
 			Handle: a.doc.Metadata.Name, Document: asObject(a.document(g.store.version)), Stored: asObject(a.doc.Spec), Rendered: asObject(a.built.spec),
 			Credentials: a.credentials(), CredentialWasLive: a.credentialWasLive,

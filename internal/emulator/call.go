@@ -61,8 +61,11 @@ type Answer struct {
 	// if the router answers itself.
 	UpstreamURL    string
 	UpstreamHeader http.Header
-	// Header has what policies add to the response.
+	// Header has what policies add to the response, and the vendor's Content-Encoding.
 	Header http.Header
+	// Corrupt is true if a policy has read a response in gzip. The router then compresses each chunk
+	// on its own, and a client that expects one gzip stream gets only the first chunk.
+	Corrupt bool
 
 	// completion is the emulated vendor's response, if the call is for a chat completion.
 	completion *completion
@@ -112,11 +115,13 @@ func (s *store) call(c Call, hops int) Answer {
 		to := matched.provider(c.Provider)
 		next := s.call(Call{Method: c.Method, Host: to.host, Path: strings.TrimSuffix(to.context, "/") + rest + rawQuery, Header: header, Body: c.Body}, hops-1)
 		a.Status, a.ProviderHandle, a.UpstreamURL, a.UpstreamHeader = next.Status, next.Handle, next.UpstreamURL, next.UpstreamHeader
-		a.completion = next.completion
+		a.completion, a.Corrupt = next.completion, next.Corrupt
 		maps.Copy(a.Header, next.Header)
 	}
 	if a.Kind == LLMProviders && c.Method == http.MethodPost && strings.HasSuffix(rest, chatPath) {
-		a.completion = complete(c.Body, p.now)
+		if a.completion = complete(header, c.Body, p.now); a.completion.encoding != "" {
+			a.Header.Set("Content-Encoding", a.completion.encoding)
+		}
 	}
 	for _, step := range slices.Backward(chain) {
 		p.respond(step)
@@ -212,7 +217,7 @@ func (g *Gateway) Router() http.Handler {
 		a := g.Call(Call{Method: r.Method, Host: r.Host, Path: r.URL.RequestURI(), Header: r.Header, Body: body})
 		maps.Copy(w.Header(), a.Header)
 		if a.completion != nil {
-			a.completion.write(w)
+			a.completion.write(w, a.Corrupt)
 			return
 		}
 		if a.Status >= http.StatusBadRequest {

@@ -139,6 +139,30 @@ func TestWhatBudgetsMiss(t *testing.T) {
 	}
 }
 
+func TestBudgetsAndCompression(t *testing.T) {
+	const identity = `{name: set-headers, version: v1, params: {request: {headers: [{name: Accept-Encoding, value: identity}]}}}`
+	for quota, limit := range map[string]string{"total_tokens": fiftyTokens, "llm_cost_quota": twoChatsCost + ", " + pricing} {
+		for name, tc := range map[string]struct {
+			policies, accepted, want string
+			corrupt                  bool
+		}{
+			"Gzip":     {limit, "gzip, deflate", "200 " + quota, true},
+			"Deflate":  {limit, "deflate", "200 200", false},
+			"Identity": {limit + ", " + identity, "deflate, gzip", "200 " + quota, false},
+		} {
+			t.Run(quota+"/"+name, func(t *testing.T) {
+				b, c := newBudgets(t), Chat("/red", "red-key")
+				b.give("red", tc.policies)
+				c.Header.Set("Accept-Encoding", tc.accepted)
+				if got := b.Call(c).Corrupt; got != tc.corrupt {
+					t.Errorf("the answer is corrupt: %t, want %t", got, tc.corrupt)
+				}
+				b.want("after the first call", c, tc.want)
+			})
+		}
+	}
+}
+
 func TestOneDisplayNameIsOneBudget(t *testing.T) {
 	b := newBudgets(t)
 	b.give("red", twoRequests)

@@ -109,6 +109,9 @@ func (p *passage) run(s step) int {
 
 // respond runs a policy on the upstream's response.
 func (p *passage) respond(s step) {
+	if (s.name == policyTokenLimit || s.name == policyLLMCost) && value(p.answer.completion).encoding == encodingGzip {
+		p.answer.Corrupt = true
+	}
 	switch s.name {
 	case policySetHeaders:
 		s.setHeaders("response", p.answer.Header)

@@ -352,5 +352,8 @@ func (g *Gateway) validatePolicies(r *report, field string, policies *[]policy) 
 		case !g.options.hasPolicy(p.Name, version):
 			r.add(at, "policy '%s' major version '%s' not found in loaded policy definitions", p.Name, version)
 		}
+		if _, has := value(p.Params)["mode"]; has && p.Name == policySetHeaders && g.store.version.before120() {
+			r.add(fmt.Sprintf("%s[%d].params", field, i), "Additional property mode is not allowed")
+		}
 	}
 }

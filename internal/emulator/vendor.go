@@ -17,9 +17,13 @@ limitations under the License.
 package emulator
 
 import (
+	"compress/gzip"
+	"compress/zlib"
 	"encoding/json"
 	"fmt"
+	"io"
 	"net/http"
+	"strings"
 	"time"
 )
 
@@ -70,10 +74,25 @@ type completion struct {
 	Usage   *tokenUsage  `json:"usage,omitempty"`
 
 	streamed bool
+	// encoding is the Content-Encoding, if any.
+	encoding string
+}
+
+// The vendor's content encodings. Deflate stands for all that the policy engine cannot read, such as zstd.
+const encodingGzip, encodingDeflate = "gzip", "deflate"
+
+// encodingFor returns the first of the vendor's encodings that a request accepts, or "".
+func encodingFor(request http.Header) string {
+	for accepted := range strings.SplitSeq(strings.Join(request.Values("Accept-Encoding"), ","), ",") {
+		if name, _, _ := strings.Cut(strings.TrimSpace(accepted), ";"); name == encodingGzip || name == encodingDeflate {
+			return name
+		}
+	}
+	return ""
 }
 
 // complete answers a chat. As at OpenAI, a stream reports its tokens only if the caller asks.
-func complete(body []byte, now time.Time) *completion {
+func complete(header http.Header, body []byte, now time.Time) *completion {
 	var request struct {
 		Model         string `json:"model"`
 		Stream        bool   `json:"stream"`
@@ -86,7 +105,7 @@ func complete(body []byte, now time.Time) *completion {
 	reply := &chatMessage{Role: "assistant", Content: ChatReply}
 	c := &completion{
 		ID: "chatcmpl-emulated", Object: "chat.completion", Created: now.Unix(), Model: request.Model,
-		Choices: []chatChoice{{Message: reply, FinishReason: "stop"}}, streamed: request.Stream,
+		Choices: []chatChoice{{Message: reply, FinishReason: "stop"}}, streamed: request.Stream, encoding: encodingFor(header),
 	}
 	if request.Stream {
 		c.Object, c.Choices = "chat.completion.chunk", []chatChoice{{Delta: reply, FinishReason: "stop"}}
@@ -99,7 +118,10 @@ func complete(body []byte, now time.Time) *completion {
 
 // reported returns the tokens that a policy can read in the response, which may be no completion.
 func (c *completion) reported() tokenUsage {
-	return value(value(c).Usage)
+	if c == nil || c.encoding == encodingDeflate {
+		return tokenUsage{}
+	}
+	return value(c.Usage)
 }
 
 func (c *completion) nanoDollars() int64 {
@@ -107,15 +129,33 @@ func (c *completion) nanoDollars() int64 {
 	return used.Prompt*price.prompt + used.Completion*price.completion
 }
 
-func (c *completion) write(w http.ResponseWriter) {
-	if !c.streamed {
-		writeJSON(w, http.StatusOK, c)
-		return
-	}
+// write sends the completion. If split, each half is a gzip stream of its own.
+func (c *completion) write(w http.ResponseWriter, split bool) {
 	// A completion has only strings and numbers.
-	chunk, _ := json.Marshal(c)
-	w.Header().Set("Content-Type", "text/event-stream")
-	fmt.Fprintf(w, "data: %s\n\ndata: [DONE]\n\n", chunk)
+	body, _ := json.Marshal(c)
+	w.Header().Set("Content-Type", "application/json")
+	if c.streamed {
+		body = fmt.Appendf(nil, "data: %s\n\ndata: [DONE]\n\n", body)
+		w.Header().Set("Content-Type", "text/event-stream")
+	} else {
+		body = append(body, '\n')
+	}
+	// An error means that the caller has left.
+	send := func(to io.WriteCloser, part []byte) {
+		_, _ = to.Write(part)
+		_ = to.Close()
+	}
+	switch {
+	case c.encoding == encodingDeflate:
+		send(zlib.NewWriter(w), body)
+	case c.encoding == encodingGzip && split:
+		send(gzip.NewWriter(w), body[:len(body)/2])
+		send(gzip.NewWriter(w), body[len(body)/2:])
+	case c.encoding == encodingGzip:
+		send(gzip.NewWriter(w), body)
+	default:
+		_, _ = w.Write(body)
+	}
 }
 
 // Chat returns the call with which an OpenAI client asks gpt-4o under a context for a completion.

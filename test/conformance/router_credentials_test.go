@@ -52,6 +52,14 @@ func tokenChecks() []check {
 			g.want(t, http.StatusNoContent, http.MethodDelete, path, nil)
 			g.wantCall(t, "deleted", http.StatusForbidden, c)
 		}, "RestApi")},
+		{fact: "a token and a key may hold any punctuation", run: forKinds(func(t *testing.T, g *gatewayUnderTest, r routed) {
+			handle, value := r.create(t, r.withPolicies(checksTokens(), checksKeys())), token()+`%'"\{{ x }}`
+			g.subscribe(t, obj{"apiId": handle, "subscriptionToken": value})
+			g.want(t, http.StatusCreated, http.MethodPost, r.path+"/"+handle+"/api-keys", obj{"name": "one", "apiKey": value})
+			c := r.getWith(handle, tokenHeader, value)
+			c.Header.Set(keyHeader, value)
+			g.wantCall(t, "the call", http.StatusOK, c)
+		}, "RestApi")},
 		{fact: "a token survives an edit of its API, and not a deletion", run: forKinds(func(t *testing.T, g *gatewayUnderTest, r routed) {
 			handle, value, _ := subscribed(t, r)
 			r.put(t, handle, r.withPolicies(checksTokens()))
@@ -172,6 +180,37 @@ func credentialChecks() []check {
 			r.put(t, handle, credential)
 			g.wantUpstream(t, "after the user's PUT", r.upstream(), "new", r.get(handle))
 		})},
+		{fact: "a secret's value reaches the upstream whole", run: forEachKind(func(t *testing.T, g *gatewayUnderTest, r routed) {
+			const value = `a%b%s'c''d"e\f\n: #${g}}}<&é`
+			secret, _ := g.secret(t, value)
+			handle := r.create(t, r.withCredential(secretExpression(secret)))
+			g.wantUpstream(t, "at first", r.upstream(), value, r.get(handle))
+			g.restart(t)
+			g.wantUpstream(t, "after a restart", r.upstream(), value, r.get(handle))
+		})},
+		{fact: "only an MCP proxy changes % and ' in the text of its auth", run: forEachKind(func(t *testing.T, g *gatewayUnderTest, r routed) {
+			const text = `a%b''c"d\e`
+			handle, want := r.create(t, r.withCredential(text)), text
+			if r.kind == "Mcp" {
+				want = `a%%b'c"d\e`
+				g.refused(t, http.StatusBadRequest, "failed to build upstream auth params", http.MethodPost, r.path, r.doc(g.name(), r.withCredential("a'b")))
+				g.refused(t, http.StatusNotFound, "not found", http.MethodPut, r.path+"/"+handle, r.doc(handle, r.withCredential("a'b")))
+			}
+			g.wantUpstream(t, "the call", r.upstream(), want, r.get(handle))
+		})},
+		{fact: "an MCP call goes to exactly the upstream's URL", run: forKinds(func(t *testing.T, g *gatewayUnderTest, r routed) {
+			for _, url := range []string{"http://backend.example.com/", "http://backend.example.com/mcp"} {
+				g.wantUpstream(t, "the call", url, "", r.get(r.create(t, with("upstream", obj{"url": url}))))
+			}
+		}, "Mcp")},
+		{fact: "a global set-headers of an LLM proxy reaches the vendor, beside both credentials", run: forKinds(func(t *testing.T, g *gatewayUnderTest, r routed) {
+			provider, key := g.providers().create(t, r.withPolicies(checksKeys()), r.withCredential("vendor")), token()
+			g.want(t, http.StatusCreated, http.MethodPost, providersPath+"/"+provider+"/api-keys", obj{"name": "proxy", "apiKey": key})
+			proxy := r.create(t, r.withPolicies(setsHeader("Accept-Encoding", "identity")),
+				with("provider", obj{"id": provider, "auth": obj{"type": "api-key", "header": keyHeader, "value": key}}))
+			sent := g.call(t, r.getWith(proxy, "Accept-Encoding", "gzip")).UpstreamHeader
+			wantEqual(t, "the vendor's headers", []string{"identity", "vendor"}, []string{sent.Get("Accept-Encoding"), sent.Get("X-Key")})
+		}, "LlmProxy")},
 		{fact: "a restart sends a secret's new value to the former upstream of a refused edit", run: forEachKind(func(t *testing.T, g *gatewayUnderTest, r routed) {
 			secret, path := g.secret(t, "former")
 			handle := r.create(t, r.withCredential(secretExpression(secret)))
