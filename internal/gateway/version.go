@@ -72,6 +72,23 @@ func (c *Client) Location() Endpoint { return *c.location.Load() }
 // http and https URLs. Gateway 1.1.0 does, since it uses only the first one.
 func (c *Client) ServesMixedSchemes() bool { return c.Location().is110() }
 
+// AlteredInAuth returns the characters that the gateway changes, or fails on, in an auth of a kind:
+// those in the auth's own text, and those in the value of a secret that the auth names. For these
+// kinds the gateway pastes the auth into YAML, between single quotes, and may double each %. See
+// GetParamsOfPolicy in https://github.com/wso2/api-platform/blob/gateway/v1.2.0/gateway/gateway-controller/pkg/utils/commonutils.go.
+func (c *Client) AlteredInAuth(kind Kind) (inText, inSecret string) {
+	switch {
+	case kind == KindMCP:
+		return "%'", ""
+	case kind == KindAgent:
+		return "%'", "%'"
+	case c.Location().is110():
+		return "'", "'"
+	default:
+		return "", ""
+	}
+}
+
 // isUnknownRoute reports whether a request got a 404 that is not about an object.
 func isUnknownRoute(e *Error) bool {
 	return e != nil && e.HTTPStatus == http.StatusNotFound && e.Reason == ReasonBadAnswer && !e.Envelope

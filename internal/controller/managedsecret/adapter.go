@@ -121,6 +121,9 @@ func (a *adapter) Create(ctx context.Context, desired body) (*object, error) {
 func (a *adapter) Update(ctx context.Context, mg managed, desired body, observed *object) (*object, error) {
 	if !observed.HasValue(desired.Value) {
 		a.value.Settle(ctx)
+		if err := gatewaysecrets.CheckUsers(ctx, a.Env, valueField, desired.Name, desired.Value); err != nil {
+			return nil, err
+		}
 		if err := a.awaitBackends(ctx, mg, desired.Name); err != nil {
 			return nil, err
 		}

@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 )
 
@@ -66,4 +67,34 @@ func TestValueWaitsForNewBackend(t *testing.T) {
 	}
 	s.SettleReady(mg)
 	wantValue(t, s, "key-of-b")
+}
+
+// The gateway would put the value into the agent at its next start, or fail to start.
+//
+// contract: K2
+func TestValueThatAUserCannotSend(t *testing.T) {
+	s, mg := start(t)
+	s.Gateway.SetVersion(emulator.Version20260924)
+	s.SettleReady(mg)
+	inputs := convert.Inputs{Secrets: map[string]string{handle: "1"}, Auth: []convert.AuthInput{{Secret: handle}}}
+	if code, answer := s.Gateway.Do(http.MethodPost, "/agents", fields{
+		"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "Agent", "metadata": fields{"name": "planner", "annotations": fields{v1alpha1.AnnotationInputs: inputs.String()}},
+		"spec": fields{
+			"displayName": "Planner", "version": "v1.0", "context": "/planner",
+			"upstream": fields{"url": "https://a.example.org", "auth": fields{"type": "api-key", "header": "X-Key", "value": convert.SecretExpression(handle)}},
+			"a2a":      fields{"protocolVersion": "1.0", "operationConfigs": fields{"transports": []fields{{"protocolBinding": "JSONRPC"}}}},
+		},
+	}); code != http.StatusCreated {
+		t.Fatal(code, answer)
+	}
+	for _, value := range []string{"a'b", "a%b", "two\nlines"} {
+		setValue(t, s, mg, value)
+		s.WantRefused(mg, v1alpha1.ReasonRefused, `Agent "planner"`)
+		wantValue(t, s, firstValue)
+	}
+
+	s.Gateway.Do(http.MethodDelete, "/agents/planner", nil)
+	setValue(t, s, mg, "a%b'c\nd")
+	s.SettleReady(mg)
+	wantValue(t, s, "a%b'c\nd")
 }

@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 // contract: L2, L6
@@ -67,4 +68,38 @@ func TestRefusedUpdateIsNotAbsence(t *testing.T) {
 	s.Edit(mg, func(mg proxy) { mg.Spec.ForProvider.SpecVersion, mg.Spec.ForProvider.DisplayName = nil, "taken" })
 	s.WantRefused(mg, v1alpha1.ReasonConflict, "displayName")
 	s.WantObjects("taken", fixture.Name)
+}
+
+// The gateway changes the text of an auth before it puts in a secret's value.
+//
+// contract: K2
+func TestCredentialArrivesWhole(t *testing.T) {
+	const token = `a%b'c''d"e\f`
+	mg := fixture.Resource(func(mg proxy) {
+		mg.Spec.ForProvider.Upstream.Auth = &v1alpha1.Auth{Header: "X-Key", ValuePrefix: `"\ `, ValueSecretRef: &v1alpha1.SecretKeyReference{Name: "server", Key: "token"}}
+	})
+	s := fixture.StartWith(t, scenario.Options{Unrecorded: true}, mg,
+		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: mg.Namespace, Name: "server"}, Data: map[string][]byte{"token": []byte(token)}})
+	s.SettleReady(mg)
+	for _, text := range [][2]string{{"X-Key", "key%3D"}, {"X-Key", "key='"}, {"X-Key", "''"}, {"X-%", ""}} {
+		s.Edit(mg, func(mg proxy) {
+			auth := mg.Spec.ForProvider.Upstream.Auth
+			auth.Header, auth.ValuePrefix = text[0], text[1]
+		})
+		s.WantRefused(mg, v1alpha1.ReasonRefused, "spec.forProvider.upstream.auth", "% or '")
+	}
+	if got := s.Gateway.CallWith(emulator.MCPProxies, fixture.Name, "").UpstreamHeader.Get("X-Key"); got != `"\ `+token {
+		t.Errorf("the server gets %q", got)
+	}
+}
+
+func TestUpstreamPath(t *testing.T) {
+	for version, url := range map[emulator.Version]string{emulator.Version110: "https://tools.example.org", emulator.Version120: "https://tools.example.org/mcp"} {
+		mg := fixture.Resource(func(mg proxy) { mg.Spec.ForProvider.Upstream.URL = &url })
+		s := fixture.StartWith(t, scenario.Options{Unrecorded: true, Gateway: emulator.Options{Version: version}}, mg)
+		s.SettleReady(mg)
+		if got := s.Gateway.CallWith(emulator.MCPProxies, fixture.Name, "").UpstreamURL; got != "https://tools.example.org/mcp" {
+			t.Errorf("gateway %s sends a call for %s to %s", version, url, got)
+		}
+	}
 }

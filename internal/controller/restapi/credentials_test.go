@@ -339,3 +339,18 @@ func TestSecretSubscriptionsEnd(t *testing.T) {
 	wantSubscriptions(0)
 	s.wantSecrets(otherValue)
 }
+
+// contract: K2
+func TestOnlyAHeaderMustBeOneLine(t *testing.T) {
+	const oneLine, twoLines = `a%b'c"d\e`, "two\nlines"
+	s := startKeyed(t, scenario.Options{})
+	s.rotate(oneLine)
+	s.SettleReady(s.mg)
+	s.rotate(twoLines)
+	s.WantRefused(s.mg, v1alpha1.ReasonRefused, "params.request.headers[0].value", "several lines")
+	s.wantServed(oneLine)
+
+	s.Edit(s.mg, withParams(`{"value":{"valueFrom":{"secretKeyRef":{"name":"keys","key":"a"}}}}`))
+	s.SettleReady(s.mg)
+	s.wantServed(twoLines)
+}

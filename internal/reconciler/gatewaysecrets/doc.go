@@ -54,6 +54,7 @@ limitations under the License.
 // # Files
 //
 //   - references.go finds the Secrets that a spec names, and value.go reads them.
+//   - whole.go refuses a credential that would not reach the upstream whole.
 //   - set.go compares the inputs with the gateway, and subscribe.go notices changes there.
 //   - stage.go chooses their handles, so that a new value and an edit take effect together.
 //   - write.go writes and prunes a resource's secrets.

@@ -171,7 +171,7 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 		desired.State = withInputs(body, s.recorded)
 		return desired, nil
 	}
-	if err := s.observe(ctx); err != nil {
+	if err := s.observe(ctx, gateway.Auths(body.Spec)); err != nil {
 		return desired, err
 	}
 	desired.Notes = s.notes()
@@ -198,7 +198,7 @@ func withInputs[S gateway.ArtifactSpec[S]](body gateway.ArtifactWrite[S], inputs
 func (s *Set) writes() bool { return s.env.Policies.ShouldCreate() || s.env.Policies.ShouldUpdate() }
 
 // observe reads all values before any secret, so that bad input causes no request for secrets.
-func (s *Set) observe(ctx context.Context) error {
+func (s *Set) observe(ctx context.Context, auths map[string]*gateway.Auth) error {
 	r := newReader(s.env.Kube, s.mg.GetNamespace())
 	for _, from := range s.sources {
 		value, err := r.read(ctx, from)
@@ -209,6 +209,9 @@ func (s *Set) observe(ctx context.Context) error {
 		if i := slices.IndexFunc(s.headers, func(h header) bool { return h.field == from.field }); i >= 0 {
 			s.headers[i].value = value.Secret
 		}
+	}
+	if err := s.checkAuths(auths); err != nil {
+		return err
 	}
 	slot := 0
 	for _, handle := range s.handles() {

@@ -90,6 +90,9 @@ func (r reader) read(ctx context.Context, from source) (Value, error) {
 	if err != nil {
 		return Value{}, rules.Problemf(v1alpha1.ReasonRefused, "%s: key %q of Secret %q has no usable value: %v", from.field, key, name, err)
 	}
+	if why := whyNotInHeader(value, ""); why != "" && headerParam.MatchString(from.field) {
+		return Value{}, rules.Problemf(v1alpha1.ReasonRefused, "%s: key %q of Secret %q has no usable value: %s", from.field, key, name, why)
+	}
 	return Value{Secret: value, Version: s.GetResourceVersion(), edited: editedAt(s)}, nil
 }
 
