@@ -19,6 +19,7 @@ package function
 import (
 	"fmt"
 	"maps"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -26,6 +27,8 @@ import (
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
 const theProxy = prefixProxy + "shop/web-shop"
@@ -98,6 +101,7 @@ globalPolicies:
 - {name: token-based-ratelimit, version: v1, params: {totalTokenLimits: [{count: 50000000, duration: 24h}]}}
 - {name: llm-cost-based-ratelimit, version: v1, params: {budgetLimits: [{amount: 2.5, duration: 720h}]}}
 - {name: llm-cost, version: v1}
+- {name: set-headers, version: v1, params: {request: {headers: [{name: Accept-Encoding, value: identity}]}}}
 `)
 	rsp := modelProduct(t, nil, nil)
 	if diff := cmp.Diff(want, fields(composedIn(rsp, theProxy), "spec", "forProvider")); diff != "" {
@@ -109,6 +113,58 @@ globalPolicies:
 	}
 	if got := conditionIn(rsp, TypePlansReady).GetMessage(); !strings.HasPrefix(got, `plan "large": a streamed answer`) {
 		t.Errorf("want a warning of the plan without requests, got %q", got)
+	}
+}
+
+// A proxy whose release did not ask for identity is updated in place, so its key stays.
+//
+// contract: R9
+func TestBudgetCountsCompressedAnswers(t *testing.T) {
+	const tokens, dollars = `tokens: [{count: 50, per: 8760h}]`, `tokens: [{count: 5000, per: 8760h}], usd: [{amount: 0.0004, per: 8760h}]`
+	plan := func(name, budget string) []string {
+		return []string{`spec: {plans: [{name: ` + name + `, approval: Manual, budget: {` + budget + `}}]}`}
+	}
+	cases := map[string]struct{ before, after []string }{
+		"Tokens":        {plan("small", tokens), plan("small", tokens)},
+		"Dollars":       {plan("small", dollars), plan("small", dollars)},
+		"PlanWithdrawn": {plan("small", tokens), plan("other", tokens)},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			g := emulator.New(emulator.Options{})
+			g.AddLLMProvider("gpt", "openai")
+			released := composedIn(modelProduct(t, nil, tc.before), theProxy)
+			spec, handle := fields(released, "spec", "forProvider"), text(released, "metadata", "name")
+			policies, _ := spec["globalPolicies"].([]any)
+			spec["globalPolicies"] = slices.DeleteFunc(policies, func(p any) bool { return p.(map[string]any)["name"] == "set-headers" })
+			send := func(method, path string, proxy map[string]any) {
+				t.Helper()
+				if status, answer := g.Do(method, path, map[string]any{
+					"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "LlmProxy", "metadata": map[string]any{"name": text(proxy, "metadata", "name")},
+					"spec": with(fields(proxy, "spec", "forProvider"), "provider", map[string]any{"id": "gpt"}),
+				}); status >= http.StatusMultipleChoices {
+					t.Fatal(status, answer)
+				}
+			}
+			send(http.MethodPost, "/llm-proxies", released)
+			g.AddAPIKey("/llm-proxies/"+handle, "team", "team-key")
+
+			next := func(proxy map[string]any) map[string]any {
+				return composedIn(modelProduct(t, map[string]testObserved{theProxy: {testObject: settled(t, proxy)}}, tc.after), theProxy)
+			}
+			upgraded := next(released)
+			if diff := cmp.Diff(upgraded, next(upgraded)); diff != "" {
+				t.Errorf("the proxy keeps changing:\n%s", diff)
+			}
+			send(http.MethodPut, "/llm-proxies/"+handle, upgraded)
+			for i, accepted := range []string{"deflate", "gzip", "deflate"} {
+				chat := emulator.Chat("/llm/shop/web-shop", "team-key")
+				chat.Header.Set("Accept-Encoding", accepted)
+				if a, want := g.Call(chat), []int{http.StatusOK, http.StatusOK, http.StatusTooManyRequests}[i]; a.Status != want || a.Corrupt {
+					t.Errorf("chat %d in %s: status %d, want %d; corrupt: %t", i+1, accepted, a.Status, want, a.Corrupt)
+				}
+			}
+		})
 	}
 }
 

@@ -19,11 +19,17 @@ package function
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 )
 
-// keyPolicy checks API keys.
-const keyPolicy = "api-key-auth"
+// Policies that are named in several places.
+const (
+	keyPolicy     = "api-key-auth"
+	headersPolicy = "set-headers"
+	tokensPolicy  = "token-based-ratelimit"
+	dollarsPolicy = "llm-cost-based-ratelimit"
+)
 
 // policies returns the globalPolicies of a proxy with this budget. The key is checked first, so that
 // strangers spend nothing.
@@ -49,13 +55,28 @@ func (b budget) policies() []any {
 		}))
 	}
 	if len(b.Tokens) > 0 {
-		all = append(all, policy("token-based-ratelimit", map[string]any{"totalTokenLimits": limits(b.Tokens, "count")}))
+		all = append(all, policy(tokensPolicy, map[string]any{"totalTokenLimits": limits(b.Tokens, "count")}))
 	}
 	if len(b.USD) > 0 {
 		// Responses pass the policies in reverse, so llm-cost has priced a call before the limit counts it.
-		all = append(all, policy("llm-cost-based-ratelimit", map[string]any{"budgetLimits": limits(b.USD, "amount")}), policy("llm-cost", nil))
+		all = append(all, policy(dollarsPolicy, map[string]any{"budgetLimits": limits(b.USD, "amount")}), policy("llm-cost", nil))
 	}
 	return all
+}
+
+// uncompressed makes a proxy with a limit on tokens or dollars ask for answers without compression.
+// These limits do not count an answer in deflate or zstd, and can corrupt one in gzip.
+func uncompressed(policies []any) []any {
+	has := func(name string) bool {
+		return slices.ContainsFunc(policies, func(p any) bool {
+			entry, _ := p.(map[string]any)
+			return text(entry, "name") == name
+		})
+	}
+	if has(headersPolicy) || !has(tokensPolicy) && !has(dollarsPolicy) {
+		return policies
+	}
+	return append(slices.Clip(policies), policy(headersPolicy, map[string]any{"request": map[string]any{"headers": []any{header("Accept-Encoding", "identity")}}}))
 }
 
 // String describes a budget for the catalogue.

@@ -130,7 +130,7 @@ func (c productFacts) proxy(r planRequest, key string, observed *resource) map[s
 			"idRef": map[string]any{"name": c.Spec.LLM.ProviderRef.Name},
 			"auth":  map[string]any{"header": cmp.Or(keyHeader(c.Provider), text(had, "provider", "auth", "header"), "X-API-Key"), "apiKeyRef": map[string]any{"name": key}},
 		},
-		"globalPolicies": policies,
+		"globalPolicies": uncompressed(policies),
 	}
 	proxy := c.object(v1alpha1.LlmProxyKind, name, spec)
 	annotate(proxy, AnnotationPlan, r.Plan)

@@ -113,7 +113,7 @@ func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle st
 	return a.Gateway.ObserveLLMProvider(ctx, read, handle)
 }
 
-// Assess reports a shared route, and notes an LLM provider that everybody can call.
+// Assess reports a shared route, and notes an LLM provider that everybody can call, or whose budget can be evaded.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
 	if p := a.Overlap(ctx, observed); p != nil {
 		return "", p
@@ -121,7 +121,7 @@ func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *
 	if convert.LLMProviderIsOpen(desired.Spec) {
 		return "anybody who reaches the gateway can call the LLM provider, and spend its vendor's key; add a policy such as api-key-auth for all of its paths", nil
 	}
-	return "", nil
+	return convert.BudgetNote(desired.Spec.LLMPolicies), nil
 }
 
 // CheckDelete keeps an LLM provider that a proxy names. The gateway would delete its keys before it

@@ -259,3 +259,36 @@ func TestOneUpdateForEachRevision(t *testing.T) {
 	s.SettleReady(mg)
 	s.WantWrites(5)
 }
+
+// contract: K2
+func TestKeyArrivesWhole(t *testing.T) {
+	const plain, quoted = `a%b"c\d`, "a'b"
+	for version, want := range map[emulator.Version]string{emulator.Version110: plain, emulator.Version120: quoted} {
+		mg := fixture.Resource(withKey)
+		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: mg.Namespace, Name: "vendor"}, Data: map[string][]byte{"key": []byte(plain)}}
+		s := fixture.StartWith(t, scenario.Options{Unrecorded: true, Gateway: emulator.Options{Version: version}}, mg, secret)
+		s.SettleReady(mg)
+		secret.Data["key"] = []byte(quoted)
+		if err := s.Kube.Update(t.Context(), secret); err != nil {
+			t.Fatal(err)
+		}
+		if want == quoted {
+			s.SettleReady(mg)
+		} else {
+			s.WantRefused(mg, v1alpha1.ReasonRefused, "spec.forProvider.upstream.auth.valueSecretRef", "contains '")
+		}
+		if got, err := s.Gateway.CallWith(emulator.LLMProviders, fixture.Name, "").UpstreamHeader.Get("Authorization"), s.Gateway.CanRestart(); got != "Bearer "+want || err != nil {
+			t.Errorf("gateway %s sends %q; restart: %v", version, got, err)
+		}
+	}
+}
+
+// contract: L6
+func TestBudgetOfCompressedAnswers(t *testing.T) {
+	mg := fixture.Resource(guarded, func(mg provider) {
+		chats := v1alpha1.PolicyPath{LlmRoute: v1alpha1.LlmRoute{Path: "/*", Methods: []v1alpha1.RouteMethod{"POST"}}}
+		mg.Spec.ForProvider.OperationPolicies = []v1alpha1.OperationPolicy{{PathPolicy: v1alpha1.PathPolicy{Name: "llm-cost-based-ratelimit", Paths: []v1alpha1.PolicyPath{chats}}}}
+	})
+	s := fixture.StartWith(t, scenario.Options{Unrecorded: true}, mg)
+	s.WantCondition(s.SettleReady(mg), v1alpha1.TypeApplied, corev1.ConditionTrue, "Accept-Encoding")
+}

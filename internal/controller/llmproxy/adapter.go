@@ -135,7 +135,7 @@ func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle st
 	return a.Gateway.ObserveLLMProxy(ctx, read, handle)
 }
 
-// Assess reports a shared route, and notes an LLM proxy that everybody can call.
+// Assess reports a shared route, and notes an LLM proxy that everybody can call, or whose budget can be evaded.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
 	if p := a.Overlap(ctx, observed); p != nil {
 		return "", p
@@ -143,5 +143,5 @@ func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *
 	if convert.LLMProxyIsOpen(desired.Spec) {
 		return "anybody who reaches the gateway can call the LLM proxy; add a policy such as api-key-auth for all of its paths", nil
 	}
-	return "", nil
+	return convert.BudgetNote(desired.Spec.LLMPolicies), nil
 }

@@ -18,14 +18,17 @@ package llmproxy_test
 
 import (
 	"maps"
+	"net/http"
 	"testing"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 func keyAuth(name string) *v1alpha1.ProviderAuth {
@@ -79,4 +82,34 @@ func TestUpdateToTakenName(t *testing.T) {
 	s.Gateway.AddLLMProxy("taken", "vendor")
 	s.Edit(mg, func(mg proxy) { mg.Spec.ForProvider.DisplayName = "taken" })
 	s.WantRefused(mg, v1alpha1.ReasonConflict, "displayName")
+}
+
+// contract: L6
+func TestBudgetOfCompressedAnswers(t *testing.T) {
+	policy := func(name, params string) v1alpha1.Policy {
+		return v1alpha1.Policy{Name: name, Params: &runtime.RawExtension{Raw: []byte(params)}}
+	}
+	mg := fixture.Resource(func(mg proxy) {
+		mg.Spec.ForProvider.GlobalPolicies = []v1alpha1.Policy{
+			policy("api-key-auth", `{"key": "Authorization", "in": "header", "valuePrefix": "Bearer "}`),
+			policy("token-based-ratelimit", `{"totalTokenLimits": [{"count": 20, "duration": "8760h"}]}`),
+		}
+	})
+	s := fixture.StartWith(t, scenario.Options{Unrecorded: true}, mg)
+	s.WantCondition(s.SettleReady(mg), v1alpha1.TypeApplied, corev1.ConditionTrue, "Accept-Encoding")
+	s.Gateway.AddAPIKey("/llm-proxies/"+fixture.Name, "team", "team-key")
+
+	// The note's remedy works, and the proxy keeps its key.
+	s.Edit(mg, func(mg proxy) {
+		p := &mg.Spec.ForProvider
+		p.GlobalPolicies = append(p.GlobalPolicies, policy("set-headers", `{"request": {"headers": [{"name": "accept-encoding", "value": "identity"}]}}`))
+	})
+	if note := s.SettleReady(mg).GetCondition(v1alpha1.TypeApplied).Message; note != "" {
+		t.Errorf("Applied says %q", note)
+	}
+	chat := emulator.Chat("/ai/v1.0", "team-key")
+	chat.Header.Set("Accept-Encoding", "deflate")
+	if first, second := s.Gateway.Call(chat).Status, s.Gateway.Call(chat).Status; first != http.StatusOK || second != http.StatusTooManyRequests {
+		t.Errorf("two chats get %d and %d, want 200 and 429", first, second)
+	}
 }
