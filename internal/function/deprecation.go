@@ -112,7 +112,7 @@ func (c productFacts) withDeprecationHeaders(a productAPI, since instant) map[st
 	if sunset != "" {
 		headers = append(headers, header("Sunset", sunset.time().Format(http.TimeFormat)))
 	}
-	policies := []any{policy("set-headers", map[string]any{"response": map[string]any{"headers": headers}})}
+	policies := []any{policy(headersPolicy, map[string]any{"response": map[string]any{"headers": headers}})}
 
 	var links []string
 	if a.Deprecation.Link != "" {
@@ -126,11 +126,21 @@ func (c productFacts) withDeprecationHeaders(a productAPI, since instant) map[st
 	}
 	if len(links) > 0 {
 		// The backend's own Link header stays, since callers may page by it.
-		policies = append(policies, policy("set-headers", map[string]any{"mode": "append", "response": map[string]any{"headers": []any{header("Link", list(links))}}}))
+		policies = append(policies, policy(headersPolicy, map[string]any{"mode": "append", "response": map[string]any{"headers": []any{header("Link", list(links))}}}))
 	}
 
 	own, _ := a.ForProvider["policies"].([]any)
 	return with(a.ForProvider, "policies", append(policies, own...))
+}
+
+// explainDeprecation gives the way out if the gateway refuses the policy for the header Link, whose
+// mode the set-headers of gateway 1.1.0 lacks. Without the mode, the backend's Link would be lost.
+func explainDeprecation(d *deprecation, p part) part {
+	if d != nil && d.Link+d.Successor != "" && strings.Contains(p.message, "Additional property mode is not allowed") {
+		p.message = "the gateway refuses the API, because its policy set-headers cannot append the header Link, as on gateway 1.1.0; " +
+			"remove deprecation.link and deprecation.successor, or upgrade the gateway to 1.2.0"
+	}
+	return p
 }
 
 func header(name, value string) map[string]any {

@@ -17,9 +17,14 @@ limitations under the License.
 package function
 
 import (
+	"fmt"
+	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
 // contract: R7
@@ -53,5 +58,36 @@ func TestDeprecationHeaders(t *testing.T) {
 				t.Errorf("the catalogue has %q", got)
 			}
 		})
+	}
+}
+
+// contract: R7
+func TestDeprecationOnGateway110(t *testing.T) {
+	g := emulator.New(emulator.Options{Version: emulator.Version110})
+	deprecate := func(deprecation string) (message string) {
+		t.Helper()
+		args := testArgs{XR: "product", Change: patch(t, `spec: {apis: [{name: v1, deprecation: `+deprecation+`, forProvider: {displayName: Books, version: v1.0, context: /books,
+			upstream: {main: {url: "http://books"}}, operations: [{method: GET, path: /all}]}}, {name: v2, forProvider: {context: /new}}]}`)}
+		api := composedIn(runArgs(t, args), "api-v1")
+		status, answer := g.Do(http.MethodPost, "/rest-apis", map[string]any{
+			"apiVersion": "gateway.api-platform.wso2.com/v1alpha1", "kind": "RestApi", "metadata": map[string]any{"name": "books"}, "spec": fields(api, "spec", "forProvider"),
+		})
+		if status == http.StatusCreated {
+			return ""
+		}
+		refused := fmt.Sprintf(`status: {conditions: [{type: Applied, status: "False", reason: Refused, message: %q}]}`, fmt.Sprint(answer))
+		args.Observed = map[string]testObserved{"api-v1": {testObject: settled(t, api, refused)}}
+		return conditionIn(runArgs(t, args), TypeAPIsReady).GetMessage()
+	}
+	for _, deprecation := range []string{`{link: "https://example.org"}`, `{successor: v2}`} {
+		if got := deprecate(deprecation); !strings.Contains(got, "remove deprecation.link and deprecation.successor") {
+			t.Errorf("for %s, ApisReady says %q", deprecation, got)
+		}
+	}
+	if got := deprecate(`{sunset: "` + future + `"}`); got != "" {
+		t.Fatalf("for a sunset alone, ApisReady says %q", got)
+	}
+	if got := g.Call(emulator.Call{Path: "/books/all"}).Header; got.Get("Deprecation") == "" || got.Get("Sunset") == "" {
+		t.Errorf("a response has the headers %v", got)
 	}
 }

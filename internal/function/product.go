@@ -146,7 +146,7 @@ func (c productFacts) decideAPIs() decision {
 	var apis, plans []part
 	for _, a := range c.Spec.APIs {
 		name, object := prefixAPI+a.Name, objectName(c.Name, a.Name)
-		apis = append(apis, v.compose(name, c.Observed[name], c.restAPI(a, refs), part{name: a.Name, object: object}))
+		apis = append(apis, explainDeprecation(a.Deprecation, v.compose(name, c.Observed[name], c.restAPI(a, refs), part{name: a.Name, object: object})))
 		c.protect(&v, prefixAPIUsage+a.Name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, object, apiReason(c.Name))
 	}
 	for _, p := range c.Spec.Plans {
