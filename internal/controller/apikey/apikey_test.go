@@ -405,22 +405,22 @@ func TestExpiresAt(t *testing.T) {
 func TestExpiresIn(t *testing.T) {
 	const day = 24 * time.Hour
 	k := newKey(expiresIn(30))
-	w := start(t, k)
-	wantLeft := func(want time.Duration) {
+	w := startWith(t, scenario.Options{Unrecorded: true}, k)
+	wantLeft := func(want time.Duration, writes int) {
 		t.Helper()
-		if at := w.holder(w.ready(k, 1)).ExpiresAt; at.Sub(w.Now()) != want || !w.Get(k).Status.AtProvider.ExpiresAt.Time.Equal(*at) {
+		if at := w.holder(w.ready(k, writes)).ExpiresAt; at.Sub(w.Now()) != want || !w.Get(k).Status.AtProvider.ExpiresAt.Time.Equal(*at) {
 			t.Errorf("the key expires at %s, want in %s", at, want)
 		}
 	}
-	wantLeft(30 * day)
+	wantLeft(30*day, 1)
 	w.Advance(10 * day)
 	w.Edit(k, expiresIn(20))
-	wantLeft(10 * day)
+	wantLeft(10*day, 2)
 	w.Advance(10 * day)
 	w.Gateway.Do(http.MethodDelete, books+"/api-keys/shop", nil)
-	w.refused(k, 0, v1alpha1.ReasonExpired, "expiresIn")
+	w.refused(k, 1, v1alpha1.ReasonExpired, "expiresIn") // The holder of its record is deleted.
 	w.Edit(k, rotate("1"))
-	wantLeft(20 * day)
+	wantLeft(20*day, 1)
 }
 
 // A POST over an existing name would not reach the gateway's router. If the POST after the DELETE

@@ -17,7 +17,6 @@ limitations under the License.
 package apikey
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -125,7 +124,7 @@ func (e *external) shortenExpiry(cr apiKey, s step) (_ step, needed bool) {
 
 // outlivesSpec returns the expiry that the spec gives a key's value, and whether the key is valid beyond it.
 func (e *external) outlivesSpec(cr apiKey, k gateway.APIKey) (expiry *time.Time, outlives bool) {
-	expiry = convert.APIKeyExpiry(cr.Spec.ForProvider, cmp.Or(recordOf(k).IssuedAt, k.CreatedAt))
+	expiry = convert.APIKeyExpiry(cr.Spec.ForProvider, issueOf(k))
 	return expiry, expiry != nil && worksAt(e.Now())(k) && worksAt(*expiry)(k)
 }
 

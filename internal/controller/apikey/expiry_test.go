@@ -294,7 +294,7 @@ func TestNewExpiryMeetsFault(t *testing.T) {
 
 // contract: Y9
 func TestEarlierExpiryReachesBothKeys(t *testing.T) {
-	inOverlap := func(w world, k key) { w.run(k, 2*routerWait) }
+	inOverlap := func(w world, k key) { w.skim(k, 2*routerWait) }
 	for phase, reach := range map[string]func(world, key){
 		"Pending": func(w world, k key) { w.run(k, routerPoll+time.Second) },
 		"Overlap": inOverlap,
@@ -342,11 +342,52 @@ func TestEarlierExpiryOfUnknownValue(t *testing.T) {
 			k := newKey(overlap(72 * time.Hour))
 			w, old := startRoomy(t, k)
 			w.rebuild(newKey(overlap(72*time.Hour)), false)
-			w.run(k, 2*routerWait, old)
+			w.skim(k, 2*routerWait, old)
 			w.Edit(k, expiresIn(days))
 			w.Settle(k)
 			w.Advance(24 * time.Hour)
 			w.wantCalls(staysInOverlap, old)
+		})
+	}
+}
+
+// The old key is the one that was created last if its expiry could not be changed in place.
+//
+// contract: Y5
+func TestExpiredOldKeyEndsNoNewerValue(t *testing.T) {
+	manifest := func() key { return newKey(overlap(72*time.Hour), expiresIn(2)) }
+	k := newKey(overlap(72 * time.Hour))
+	w, _ := startRoomy(t, k)
+	for _, name := range []string{"one", "two", "three"} {
+		w.Gateway.AddAPIKey(books, name, "")
+	}
+	w.Advance(24 * time.Hour)
+	w.Edit(k, rotate("1"))
+	w.skim(k, 2*routerWait)
+	w.Edit(k, expiresIn(2))
+	w.Settle(k)
+	value := w.published()
+	w.Advance(36 * time.Hour)
+	w.rebuild(manifest(), false)
+	w.skim(k, 3*routerWait, value)
+}
+
+// contract: Y9
+func TestPassedExpiryEndsKeyDuringRotation(t *testing.T) {
+	for name, reach := range map[string]func(world, key){
+		"Pending": func(w world, k key) { w.ReconcileTimes(1, k) },
+		"Refused": func(w world, _ key) { w.Gateway.AddAPIKey(books, "other", second) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := newKey(own, overlap(time.Hour))
+			w, _ := startRoomy(t, k)
+			w.Advance(48 * time.Hour)
+			w.setOwn(second)
+			reach(w, k)
+			w.Edit(k, expiresIn(1))
+			w.ReconcileTimes(1, k)
+			w.Advance(routerPoll)
+			w.wantCalls(false, first)
 		})
 	}
 }

@@ -44,7 +44,10 @@ type keySet struct {
 // decideKeys assigns keys to values. Checksum is that of the last value, if known.
 func decideKeys(l location, v value, checksum string) keySet {
 	keys := slices.DeleteFunc(slices.Clone(l.keys), func(k gateway.APIKey) bool { return recordOf(k).IsPlaceholder() })
-	slices.SortFunc(keys, func(a, b gateway.APIKey) int { return b.CreatedAt.Compare(a.CreatedAt) })
+	// A change of its expiry may have created an old key again, so the time of issue goes first.
+	slices.SortFunc(keys, func(a, b gateway.APIKey) int {
+		return cmp.Or(issueOf(b).Compare(issueOf(a)), b.CreatedAt.Compare(a.CreatedAt))
+	})
 	published := v.stored(keyValue)
 	s := keySet{desired: withValue(keys, v.secret), published: withValue(keys, published), name: cmp.Or(l.current, l.id.Name)}
 	if name := string(v.stored(keyName)); published != "" && l.id.Covers(name) {
@@ -113,6 +116,8 @@ func (s keySet) superseded() []string {
 }
 
 func recordOf(k gateway.APIKey) convert.APIKeyRecord { return convert.ReadAPIKeyRecord(&k) }
+
+func issueOf(k gateway.APIKey) time.Time { return cmp.Or(recordOf(k).IssuedAt, k.CreatedAt) }
 
 func hasRecord(k gateway.APIKey) bool { return recordOf(k).Owner != "" }
 
