@@ -331,6 +331,21 @@ var mutants = []mutant{
 		test: "TestRotationRefusesNoCall",
 	},
 	{
+		name: "rebuild-renews-expired-key", promise: "Y5",
+		pkg: apiKey, fn: "external.staysExpired", edit: returns("false"),
+		test: "TestLostValueRenewsNoExpiredKey",
+	},
+	{
+		name: "old-key-keeps-later-expiry", promise: "Y9",
+		pkg: apiKey, fn: "external.shortenExpiry", edit: returns("s", "false"),
+		test: "TestEarlierExpiryReachesBothKeys",
+	},
+	{
+		name: "new-expiry-refuses-calls", promise: "Y3",
+		pkg: apiKey, fn: "external.putExpiry", edit: returns("false", "false", "nil"),
+		test: "TestNewExpiryRefusesNoCall",
+	},
+	{
 		name: "ends-key-that-proxy-sends", promise: "Y10",
 		pkg: apiKey, fn: "external.awaitProxies", edit: returns("false", `""`, "nil"),
 		test: "TestOldKeyStaysForProxy", testPkg: contract,
