@@ -356,14 +356,16 @@ func TestEarlierExpiryOfUnknownValue(t *testing.T) {
 // contract: Y5
 func TestExpiredOldKeyEndsNoNewerValue(t *testing.T) {
 	manifest := func() key { return newKey(overlap(72*time.Hour), expiresIn(2)) }
-	k := newKey(overlap(72 * time.Hour))
+	k := newKey(overlap(72*time.Hour), expiresIn(10))
 	w, _ := startRoomy(t, k)
-	for _, name := range []string{"one", "two", "three"} {
+	for _, name := range []string{"one", "two"} {
 		w.Gateway.AddAPIKey(books, name, "")
 	}
 	w.Advance(24 * time.Hour)
 	w.Edit(k, rotate("1"))
 	w.skim(k, 2*routerWait)
+	w.Edit(k, expiresIn(20)) // The new key gets the last room for a holder.
+	w.Settle(k)
 	w.Edit(k, expiresIn(2))
 	w.Settle(k)
 	value := w.published()
