@@ -19,7 +19,7 @@ spec:
     version: v1.0
     context: /tickets
     upstream:
-      url: http://tickets.example.org:3001
+      url: http://tickets.example.org:3001/mcp  # The server's whole endpoint. For gateway 1.1.0, leave out /mcp.
       auth:
         header: Authorization
         valuePrefix: "Bearer "

@@ -138,8 +138,8 @@ spec:
                     deprecation:
                       description: >-
                         Retires the API. It takes no new access, its accesses get the condition Deprecated,
-                        and its responses get the headers Deprecation, Sunset and Link, which need gateway
-                        1.2.0. In a rebuild from Git every access is new, so remove this field until they are Ready.
+                        and its responses get the headers Deprecation, Sunset and Link. In a rebuild from Git
+                        every access is new, so remove this field until they are Ready.
                       type: object
                       properties:
                         sunset:
@@ -150,12 +150,12 @@ spec:
                           format: date-time
                           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                         successor:
-                          description: Name of the product's API that teams should move to.
+                          description: Name of the product's API that teams should move to. Needs gateway 1.2.0.
                           type: string
                           minLength: 1
                           maxLength: 63
                         link:
-                          description: URL of a page about the deprecation.
+                          description: URL of a page about the deprecation. Needs gateway 1.2.0.
                           type: string
                           maxLength: 1024
                           x-kubernetes-validations:

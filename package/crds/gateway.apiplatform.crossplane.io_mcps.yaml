@@ -350,8 +350,11 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   upstream:
-                    description: MCP server that the gateway forwards requests to.
-                      The gateway ignores hostRewrite.
+                    description: |-
+                      MCP server that the gateway forwards requests to. Give the server's whole endpoint, for
+                      example http://tickets:3001/mcp. Only gateway 1.1.0, or a gateway with the setting
+                      mcp.append_resource_path_to_backend, appends /mcp. The gateway ignores hostRewrite. The
+                      auth's header and valuePrefix cannot contain % or '.
                     properties:
                       auth:
                         description: Credential that the gateway sends to the backend.

@@ -174,7 +174,8 @@ type AgentParameters struct {
 	// +listMapKey=name
 	UpstreamDefinitions []UpstreamDefinition `json:"upstreamDefinitions,omitempty"`
 
-	// Agent that the gateway forwards requests to. Its auth takes a header and a value, and no policy.
+	// Agent that the gateway forwards requests to. The gateway appends a transport's pathPrefix
+	// to its URL. Its auth takes a header and a value, both without % or ', and no policy.
 	Upstream AuthenticatedUpstream `json:"upstream"`
 
 	// Settings for the Agent2Agent protocol.

@@ -163,7 +163,10 @@ type McpParameters struct {
 	// +listMapKey=name
 	UpstreamDefinitions []UpstreamDefinition `json:"upstreamDefinitions,omitempty"`
 
-	// MCP server that the gateway forwards requests to. The gateway ignores hostRewrite.
+	// MCP server that the gateway forwards requests to. Give the server's whole endpoint, for
+	// example http://tickets:3001/mcp. Only gateway 1.1.0, or a gateway with the setting
+	// mcp.append_resource_path_to_backend, appends /mcp. The gateway ignores hostRewrite. The
+	// auth's header and valuePrefix cannot contain % or '.
 	Upstream AuthenticatedUpstream `json:"upstream"`
 
 	// Policies for all requests, applied in list order, for example mcp-auth.

@@ -123,12 +123,12 @@ spec:
                     deprecation:
                       description: Retires the API. It takes no new access, its accesses
                         get the condition Deprecated, and its responses get the headers
-                        Deprecation, Sunset and Link, which need gateway 1.2.0. In
-                        a rebuild from Git every access is new, so remove this field
-                        until they are Ready.
+                        Deprecation, Sunset and Link. In a rebuild from Git every
+                        access is new, so remove this field until they are Ready.
                       properties:
                         link:
-                          description: URL of a page about the deprecation.
+                          description: URL of a page about the deprecation. Needs
+                            gateway 1.2.0.
                           maxLength: 1024
                           type: string
                           x-kubernetes-validations:
@@ -137,7 +137,7 @@ spec:
                             rule: self.matches("^https?://[-A-Za-z0-9._~:/?#@!$&'()*+,;=%]+$")
                         successor:
                           description: Name of the product's API that teams should
-                            move to.
+                            move to. Needs gateway 1.2.0.
                           maxLength: 63
                           minLength: 1
                           type: string

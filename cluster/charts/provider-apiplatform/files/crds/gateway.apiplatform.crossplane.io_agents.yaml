@@ -485,8 +485,9 @@ spec:
                         type: string
                     type: object
                   upstream:
-                    description: Agent that the gateway forwards requests to. Its
-                      auth takes a header and a value, and no policy.
+                    description: |-
+                      Agent that the gateway forwards requests to. The gateway appends a transport's pathPrefix
+                      to its URL. Its auth takes a header and a value, both without % or ', and no policy.
                     properties:
                       auth:
                         description: Credential that the gateway sends to the backend.
