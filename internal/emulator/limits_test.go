@@ -17,8 +17,13 @@ limitations under the License.
 package emulator
 
 import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
 	"fmt"
+	"io"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
@@ -159,6 +164,25 @@ func TestBudgetsAndCompression(t *testing.T) {
 				}
 				b.want("after the first call", c, tc.want)
 			})
+		}
+	}
+}
+
+func TestBudgetSplitsGzip(t *testing.T) {
+	for policies, whole := range map[string]bool{twoRequests: true, fiftyTokens: false} {
+		b, c, w := newBudgets(t), Chat("/red", "red-key"), httptest.NewRecorder()
+		b.give("red", policies)
+		r := httptest.NewRequestWithContext(t.Context(), c.Method, c.Path, bytes.NewReader(c.Body))
+		r.Header = c.Header
+		r.Header.Set("Accept-Encoding", "gzip")
+		b.Router().ServeHTTP(w, r)
+		first, err := gzip.NewReader(w.Body)
+		if err != nil {
+			t.Fatal(err)
+		}
+		first.Multistream(false)
+		if body, err := io.ReadAll(first); err != nil || json.Valid(body) != whole {
+			t.Errorf("behind %s, the first gzip stream has %s; error: %v", policies, body, err)
 		}
 	}
 }
