@@ -18,6 +18,7 @@ package conformance
 
 import (
 	"net/http"
+	"slices"
 	"testing"
 )
 
@@ -129,6 +130,14 @@ func routedKeyChecks() []check {
 			g.want(t, http.StatusOK, http.MethodDelete, k.url, nil)
 			k.wantCall(t, "deleted", http.StatusUnauthorized, second)
 			k.wantCall(t, "created again", http.StatusOK, k.write(t, http.StatusCreated, http.MethodPost, k.keys))
+		})},
+		{fact: "a PUT of the same value brings a new expiry to the router", run: forEachKeyParent(func(t *testing.T, g *gatewayUnderTest, k routedKey) {
+			const expiry = "2099-01-02T03:04:05Z"
+			g.want(t, http.StatusOK, http.MethodPut, k.url, obj{"name": "one", "apiKey": k.value, "expiresAt": expiry})
+			k.wantCall(t, "after the PUT", http.StatusOK, k.value)
+			if g.emulator == nil && !slices.ContainsFunc(g.settledSnapshots(t).Keys, func(s snapshotKey) bool { return s.APIKey == hashOf(k.value) && s.ExpiresAt == expiry }) {
+				t.Error("the router's key lacks the expiry")
+			}
 		})},
 		{fact: "a key survives an edit of its parent, and not a deletion", run: forEachKeyParent(func(t *testing.T, _ *gatewayUnderTest, k routedKey) {
 			k.put(t, k.parent, k.withPolicies(checksKeys()))

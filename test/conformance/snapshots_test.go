@@ -43,9 +43,11 @@ type snapshots struct {
 	}
 	Chains        map[string]policyChain
 	Subscriptions []struct{ APIID, SubscriptionToken, Status string }
-	Keys          []struct{ APIID, APIKey, Status string }
+	Keys          []snapshotKey
 	Bytes         map[string]int
 }
+
+type snapshotKey struct{ APIID, APIKey, Status, ExpiresAt string }
 
 type envoyRoute struct {
 	Name, Upstream, Rewrite, RewriteTo string
@@ -209,7 +211,9 @@ func (s *snapshots) run(p chainedPolicy, api string, header http.Header) int {
 			return http.StatusForbidden
 		}
 	case "api-key-auth":
-		if !slices.Contains(s.Keys, struct{ APIID, APIKey, Status string }{api, hashOf(header.Get(p.Parameters.Key)), "active"}) {
+		if !slices.ContainsFunc(s.Keys, func(k snapshotKey) bool {
+			return k.APIID == api && k.APIKey == hashOf(header.Get(p.Parameters.Key)) && k.Status == "active"
+		}) {
 			return http.StatusUnauthorized
 		}
 	case "set-headers":
