@@ -36,6 +36,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
+// kindsOfAPI are the kinds that are read with --api.
+var kindsOfAPI = []gateway.Kind{gateway.KindManagedSecret, gateway.KindSubscriptionPlan, gateway.KindRestAPI, gateway.KindSubscription, gateway.KindAPIKey}
+
 // Command is kubectl apiplatform export.
 type Command struct {
 	connect.Flags `embed:""`
@@ -48,7 +51,7 @@ type Command struct {
 
 // Help is the text of --help.
 func (*Command) Help() string {
-	return `The manifests have no secret values. Objects that already have an owner are skipped. A manifest that would be refused, or would differ from the gateway, is written as a comment with the reason, and the exit code is 1.
+	return `The manifests have no secret values. Objects that already have an owner are skipped. A manifest that would be refused, or would differ from the gateway, is written as a comment with the reason, and the exit code is 1. No file is ever deleted; a warning names each manifest in --output-dir whose object the gateway no longer has.
 
 Examples:
 
@@ -87,6 +90,9 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	if err != nil {
 		return err
 	}
+	if c.OutputDir != "" {
+		e.reportStale(env.Log, c.OutputDir, result.drafts)
+	}
 	report(env.Log, objects.Failed, result)
 	if env.Log.Errors() > 0 {
 		return command.ErrFindings
@@ -100,7 +106,7 @@ func (c *Command) read(ctx context.Context, env *command.Env, gw *connect.Gatewa
 	}
 	api := gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: c.API}
 	objects, err := inventory.Read(ctx, gw.Client, env.Log, inventory.Options{
-		Kinds:   []gateway.Kind{gateway.KindManagedSecret, gateway.KindSubscriptionPlan, gateway.KindRestAPI, gateway.KindSubscription, gateway.KindAPIKey},
+		Kinds:   kindsOfAPI,
 		Parents: func(p gateway.APIKeyParent) bool { return p == api },
 	})
 	switch {

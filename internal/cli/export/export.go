@@ -55,7 +55,7 @@ type options struct {
 	expressionsDenied, certificatesAllowed bool
 }
 
-// An exporter turns the objects of a gateway into manifests. It reads and writes nothing.
+// An exporter turns the objects of a gateway into manifests. It sends no request and writes nothing.
 type exporter struct {
 	objects  *inventory.Gateway
 	cluster  *inventory.Cluster
@@ -64,6 +64,8 @@ type exporter struct {
 
 	// names has the resource of each object that other manifests can refer to.
 	names map[objectID]string
+	// listed has every object that was read, with or without a manifest.
+	listed map[objectID]bool
 }
 
 type objectID struct {
@@ -120,12 +122,16 @@ type result struct {
 }
 
 func (e *exporter) run(ctx context.Context) (r result) {
-	e.names = map[objectID]string{}
+	e.names, e.listed = map[objectID]string{}, map[objectID]bool{}
 	candidatesOf := map[gateway.Kind]func() []candidate{
 		gateway.KindCertificate: e.certificates, gateway.KindManagedSecret: e.secrets,
 		gateway.KindSubscriptionPlan: e.plans, gateway.KindRestAPI: e.apis, gateway.KindSubscription: e.subscriptions,
 		gateway.KindMCP: e.mcps, gateway.KindLLMProviderTemplate: e.templates, gateway.KindLLMProvider: e.providers,
 		gateway.KindLLMProxy: e.proxies, gateway.KindAgent: e.agents, gateway.KindAPIKey: e.keys,
+	}
+	for _, t := range e.objects.Templates {
+		// Built-in templates are no candidates.
+		e.listed[objectID{gateway.KindLLMProviderTemplate, t.Metadata.Name}] = true
 	}
 	for _, kind := range gateway.ManagedKinds() {
 		candidates, first := candidatesOf[kind](), len(r.drafts)
@@ -133,6 +139,7 @@ func (e *exporter) run(ctx context.Context) (r result) {
 		for i, name := range e.chooseNames(kind, candidates) {
 			progress.Step()
 			c := candidates[i]
+			e.listed[objectID{kind, c.id}] = true
 			if c.unwanted {
 				continue
 			}
@@ -181,9 +188,13 @@ func (e *exporter) servesAnother(kind gateway.Kind, c candidate, name string) bo
 		return false
 	}
 	// The resource may come from an earlier export, and have no status yet.
+	return meta.GetExternalName(existing) != c.externalName || !e.usesConfig(existing.GetProviderConfigReference())
+}
+
+// usesConfig reports whether a reference, which may be nil, names the provider config of the export.
+func (e *exporter) usesConfig(ref *xpv2.ProviderConfigReference) bool {
 	byDefault := &xpv2.ProviderConfigReference{Kind: v1alpha1.ClusterProviderConfigKind, Name: connect.DefaultConfig}
-	return meta.GetExternalName(existing) != c.externalName ||
-		*cmp.Or(existing.GetProviderConfigReference(), byDefault) != *cmp.Or(e.options.config, byDefault)
+	return *cmp.Or(ref, byDefault) == *cmp.Or(e.options.config, byDefault)
 }
 
 // ownerOf describes the owner of an object, or returns "".

@@ -29,6 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/atomicfile"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 func (d *draft) render() ([]byte, error) {
@@ -80,8 +81,7 @@ func writeFolder(dir string, drafts []*draft, overwrite bool) error {
 		if err != nil {
 			return err
 		}
-		// A valid name has only lower-case letters, digits, hyphens and dots.
-		file := filepath.Join(dir, strings.ToLower(string(d.kind))+"-"+d.name+".yaml")
+		file := filepath.Join(dir, fileName(d.kind, d.name))
 		switch existing, err := os.ReadFile(file); { //nolint:gosec // The user names the folder.
 		case errors.Is(err, fs.ErrNotExist):
 		case err != nil:
@@ -102,6 +102,11 @@ func writeFolder(dir string, drafts []*draft, overwrite bool) error {
 		}
 	}
 	return nil
+}
+
+// fileName needs no escaping: a valid name has only lower-case letters, digits, hyphens and dots.
+func fileName(kind gateway.Kind, name string) string {
+	return strings.ToLower(string(kind)) + "-" + name + ".yaml"
 }
 
 // writeFile keeps the mode of an existing file, and its content if the write fails.
