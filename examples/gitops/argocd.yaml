@@ -2,8 +2,8 @@
 # See docs/operations.md#gitops.
 #
 # Argo CD's built-in check for *.crossplane.io reads only Ready and Synced. These checks
-# also wait until an edit is reconciled and a revocation reaches the gateway. They
-# distinguish errors that need your action from temporary errors.
+# also wait until an edit is reconciled, a revocation reaches the gateway, and a requested
+# token is published. They distinguish errors that need your action from temporary errors.
 #
 # If this cluster alone manages the gateway, set spec.ownership to Exclusive on the provider
 # config. A new cluster then takes over plans and subscriptions; see docs/backup.md.
@@ -89,6 +89,24 @@ data:
             return health
           end
         end
+        -- An annotation does not change the generation, so the conditions do not show an open rotation.
+        local rotates = false
+        if obj.kind == "Subscription" then
+          rotates = obj.spec.writeConnectionSecretToRef ~= nil and obj.spec.forProvider.subscriptionTokenSecretRef == nil
+        elseif obj.kind == "ApiKey" and obj.spec.forProvider.apiKeySecretRef == nil then
+          for _, policy in ipairs(obj.spec.managementPolicies or {"*"}) do
+            rotates = rotates or policy == "*" or policy == "Update"
+          end
+        end
+        local requested = (obj.metadata.annotations or {})["gateway.apiplatform.crossplane.io/rotate-token"] or ""
+        if rotates and ready ~= nil and requested ~= "" and requested ~= (obj.status.atProvider or {}).handledRotation then
+          health.message = "the annotation rotate-token requests a new value, which is not published yet"
+          local drifted = conditions["Drifted"]
+          if current(drifted) and drifted.status == "True" then
+            health.status, health.message = "Degraded", "the annotation rotate-token requests a new value; add Update to spec.managementPolicies"
+          end
+          return health
+        end
         if current(ready) and ready.status == "True" then
           health.status, health.message = "Healthy", "is in force at the gateway"
           if applied ~= nil and applied.reason == "Expired" then
@@ -157,6 +175,10 @@ kind: Application
 metadata:
   namespace: argocd
   name: apis
+  annotations:
+    # Needs Argo CD 2.10. With ServerSideApply alone, the comparison does not know the defaults
+    # of CRDs, and can report resources as OutOfSync that are not.
+    argocd.argoproj.io/compare-options: ServerSideDiff=true
 spec:
   project: default
   source:

@@ -168,6 +168,10 @@ func TestHealth(t *testing.T) {
 	meta["generation"] = meta["generation"].(int64) + 1 //nolint:forcetypeassert // It is a number in every object.
 	all = append(all, want{"An edit that was not looked at yet", edited, "Progressing", "InProgress", ""})
 
+	annotated := &unstructured.Unstructured{Object: must(w.until(ctx, subscription, ready))}
+	annotated.SetAnnotations(map[string]string{group + "/rotate-token": "1"})
+	all = append(all, want{"A rotation that was not looked at yet", annotated.Object, "Progressing", "InProgress", "rotate-token"})
+
 	all = append(all, want{"A plan that is not there", patched(subscription, `{"spec":{"forProvider":{"subscriptionPlanIdRef":{"name":"silver"}}}}`, says("Applied", "False", "PlanMissing")), "Progressing", "InProgress", "silver"})
 	all = append(all, want{"Mended", patched(subscription, `{"spec":{"forProvider":{"subscriptionPlanIdRef":{"name":"gold"}}}}`, func(c map[string]map[string]any) bool { return ready(c) && says("Applied", "True", "Applied")(c) }), "Healthy", "Current", ""})
 	all = append(all, want{"A mistake of a person", patched(subscription, `{"metadata":{"annotations":{"crossplane.io/external-name":"another"}}}`, says("Applied", "False", "ImmutableField")), "Degraded", "Failed", "external-name"})
@@ -276,7 +280,7 @@ func TestHealth(t *testing.T) {
 func TestOtherTools(t *testing.T) {
 	for file, want := range map[string][]string{
 		"gitops/argocd.yaml": {"v1 ConfigMap argocd/argocd-cm", "argoproj.io/v1alpha1 Application argocd/apis"},
-		"gitops/flux.yaml":   {"kustomize.toolkit.fluxcd.io/v1 Kustomization flux-system/apis"},
+		"gitops/flux.yaml":   {"kustomize.toolkit.fluxcd.io/v1 Kustomization flux-system/apis", "kustomize.toolkit.fluxcd.io/v1 Kustomization flux-system/subscriptions"},
 		"backup/velero.yaml": {"velero.io/v1 Schedule velero/apis", "velero.io/v1 Restore velero/apis"},
 	} {
 		content, err := os.ReadFile(filepath.Join(root(t), "examples", filepath.FromSlash(file)))

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Gitops says what Argo CD and Flux would say of the health of objects, given a file with
-// Argo CD's ConfigMap argocd-cm, or with a Kustomization of Flux. It evaluates their
+// Argo CD's ConfigMap argocd-cm, or with Kustomizations of Flux. It evaluates their
 // scripts and expressions as they do: Lua with gopher-lua and the few libraries that Argo
 // CD lets a script have, CEL with Flux's own package.
 //
@@ -99,6 +99,7 @@ func run(ctx context.Context, file string, in io.Reader, out io.Writer) error {
 
 // judgeIn the documents of a file.
 func judgeIn(content string) (judge, error) {
+	var kustomizations []kustomizev1.Kustomization
 	for _, document := range strings.Split(content, "\n---\n") {
 		var t metav1.TypeMeta
 		if err := yaml.Unmarshal([]byte(document), &t); err != nil {
@@ -112,14 +113,17 @@ func judgeIn(content string) (judge, error) {
 			}
 			return newArgo(m)
 		case kustomizev1.KustomizationKind:
-			k := &kustomizev1.Kustomization{}
-			if err := yaml.UnmarshalStrict([]byte(document), k); err != nil {
+			var k kustomizev1.Kustomization
+			if err := yaml.UnmarshalStrict([]byte(document), &k); err != nil {
 				return nil, err
 			}
-			return newFlux(k)
+			kustomizations = append(kustomizations, k)
 		}
 	}
-	return nil, errors.New("it has neither a ConfigMap nor a Kustomization")
+	if len(kustomizations) == 0 {
+		return nil, errors.New("it has neither a ConfigMap nor a Kustomization")
+	}
+	return newFlux(kustomizations)
 }
 
 // argo judges with the scripts in resource.customizations of argocd-cm.
@@ -216,19 +220,25 @@ func luaValue(l *lua.LState, value any) lua.LValue {
 	}
 }
 
-// flux judges with the expressions of a Kustomization.
+// flux judges with the expressions of the Kustomization that checks an object's kind.
 type flux struct {
 	of map[metav1.TypeMeta]*cel.StatusEvaluator
 }
 
-func newFlux(k *kustomizev1.Kustomization) (*flux, error) {
+func newFlux(kustomizations []kustomizev1.Kustomization) (*flux, error) {
 	f := &flux{of: map[metav1.TypeMeta]*cel.StatusEvaluator{}}
-	for _, check := range k.Spec.HealthCheckExprs {
-		e, err := cel.NewStatusEvaluator(&check.HealthCheckExpressions)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", check.Kind, err)
+	for _, k := range kustomizations {
+		for _, check := range k.Spec.HealthCheckExprs {
+			kind := metav1.TypeMeta{APIVersion: check.APIVersion, Kind: check.Kind}
+			if f.of[kind] != nil {
+				return nil, fmt.Errorf("%s has two health checks, and only one would be tested; remove one", check.Kind)
+			}
+			e, err := cel.NewStatusEvaluator(&check.HealthCheckExpressions)
+			if err != nil {
+				return nil, fmt.Errorf("%s: %w", check.Kind, err)
+			}
+			f.of[kind] = e
 		}
-		f.of[metav1.TypeMeta{APIVersion: check.APIVersion, Kind: check.Kind}] = e
 	}
 	return f, nil
 }
