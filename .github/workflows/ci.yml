@@ -19,18 +19,18 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@v7
       with:
         # Versions are named after tags.
         fetch-depth: 0
         persist-credentials: false
-    - uses: actions/setup-go@v5
+    - uses: actions/setup-go@v7
       with:
         # The newest patch; go.mod names the oldest.
         go-version: "1.26"
         check-latest: true
         cache-dependency-path: "**/go.sum"
-    - uses: actions/cache@v4
+    - uses: actions/cache@v5
       with:
         path: ~/.cache/provider-apiplatform/tools
         key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('hack/tools/**', 'internal/sandbox/binaries/**') }}

@@ -28,18 +28,18 @@ jobs:
             ARCHITECTURES=amd64 make -C "$RUNNER_TEMP/old" xpkg VERSION=v0.1.0
             UPGRADE_FROM="$RUNNER_TEMP/old/_output/xpkg" go test ./test/crossplane -run TestUpgradeFromRelease -timeout 30m
     steps:
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@v7
       with:
         # The upgrade starts from an earlier commit.
         fetch-depth: 0
         persist-credentials: false
-    - uses: actions/setup-go@v5
+    - uses: actions/setup-go@v7
       with:
         # The newest patch; go.mod names the oldest.
         go-version: "1.26"
         check-latest: true
         cache-dependency-path: "**/go.sum"
-    - uses: actions/cache@v4
+    - uses: actions/cache@v5
       with:
         path: ~/.cache/provider-apiplatform/tools
         key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('hack/tools/**', 'internal/sandbox/binaries/**') }}

@@ -22,10 +22,10 @@ jobs:
     env:
       VERSION: ${{ github.ref_name }}
     steps:
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@v7
       with:
         persist-credentials: false
-    - uses: actions/setup-go@v5
+    - uses: actions/setup-go@v7
       with:
         # The newest patch; go.mod names the oldest.
         go-version: "1.26"

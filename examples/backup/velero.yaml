@@ -8,7 +8,11 @@ metadata:
 spec:
   schedule: 0 3 * * *
   template:
-    includedNamespaces: [default, crossplane-system]
+    # Self-service keeps products in the platform's namespace, and accesses and their tokens in
+    # the namespace of each team. The backup thus holds every Secret of the cluster: protect its
+    # storage, and list the namespaces that it does not need under excludedNamespaces.
+    includedNamespaces: ["*"]
+    excludedNamespaces: [kube-system, kube-public, kube-node-lease, velero]
     # Needed for the cluster-scoped kinds in the list below.
     includeClusterResources: true
     includedResources:

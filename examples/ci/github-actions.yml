@@ -2,6 +2,7 @@
 # if that is harmful. See docs/plugin.md#check-a-pull-request.
 #
 # The runner must reach the cluster and the gateway, and have kubectl-apiplatform and gh on its PATH.
+# It must be version 2.327.1 or later, because the checkout action runs on Node 24.
 # The secret KUBECONFIG_READER is for a user who may read the managed resources, products, accesses,
 # provider configs, namespaces, and the Secrets that those name. Whoever can push a branch can use it.
 name: API gateway
@@ -21,7 +22,7 @@ jobs:
     runs-on: self-hosted
     steps:
     # This is the pull request merged into its base, which is the first parent.
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@v7
       with:
         fetch-depth: 2
         persist-credentials: false

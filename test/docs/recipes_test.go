@@ -1,0 +1,232 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package docs
+
+import (
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+)
+
+// ofKind decodes the documents of a kind in a YAML text.
+func ofKind[T any](t *testing.T, text, kind string) (all []T) {
+	t.Helper()
+	for document := range strings.SplitSeq(text, "\n---\n") {
+		if !slices.Contains(groups(document, `(?m)^kind: (\w+)$`), kind) {
+			continue
+		}
+		var o T
+		if err := yaml.Unmarshal([]byte(document), &o); err != nil {
+			t.Fatalf("%s: %v", kind, err)
+		}
+		all = append(all, o)
+	}
+	if len(all) == 0 {
+		t.Fatalf("no document has the kind %s", kind)
+	}
+	return all
+}
+
+func exampleText(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(root(t), "examples", filepath.FromSlash(name)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// Flux applies no further commit of a Kustomization while it waits for a health check.
+func TestFluxDoesNotDelayRevocations(t *testing.T) {
+	type kustomization struct {
+		Metadata metav1.ObjectMeta `json:"metadata"`
+		Spec     struct {
+			Path          string              `json:"path"`
+			Force         bool                `json:"force"`
+			Timeout       metav1.Duration     `json:"timeout"`
+			RetryInterval metav1.Duration     `json:"retryInterval"`
+			DependsOn     []metav1.ObjectMeta `json:"dependsOn"`
+			Checks        []metav1.TypeMeta   `json:"healthCheckExprs"`
+		} `json:"spec"`
+	}
+	all := ofKind[kustomization](t, exampleText(t, "gitops/flux.yaml"), "Kustomization")
+	for i, k := range all {
+		name, longest := k.Metadata.Name, time.Minute
+		var kinds []string
+		for _, check := range k.Spec.Checks {
+			kinds = append(kinds, check.Kind)
+		}
+		if slices.Contains(kinds, "Subscription") {
+			// Flux allows no shorter timeout.
+			longest = 30 * time.Second
+			if want := []string{"Subscription", "ApiKey", "APIAccess"}; !slices.Equal(kinds, want) {
+				t.Errorf("%s waits for %v, want only %v", name, kinds, want)
+			}
+		}
+		for field, d := range map[string]time.Duration{"timeout": k.Spec.Timeout.Duration, "retryInterval": k.Spec.RetryInterval.Duration} {
+			if d == 0 || d > longest {
+				t.Errorf("%s has the %s %s, want one of at most %s", name, field, d, longest)
+			}
+		}
+		if k.Spec.Force || len(k.Spec.DependsOn) > 0 {
+			t.Errorf("%s has force or dependsOn", name)
+		}
+		for j, other := range all {
+			if i != j && strings.HasPrefix(path.Clean(other.Spec.Path)+"/", path.Clean(k.Spec.Path)+"/") {
+				t.Errorf("%s also applies the folder of %s", name, other.Metadata.Name)
+			}
+		}
+	}
+	matches(t, "docs/operations.md", "(Never set `force: true`)")
+}
+
+// An annotation does not change metadata.generation, so the conditions look current while a rotation is open.
+func TestHealthAwaitsRotation(t *testing.T) {
+	var (
+		healthy = health{"Healthy", "Current"}
+		waits   = health{"Progressing", "InProgress"}
+		failed  = health{"Degraded", "Failed"}
+		both    = []string{"Subscription", "ApiKey"}
+	)
+	cases := []struct {
+		reason             string
+		kinds              []string
+		requested, handled string
+		// spec replaces that of a resource with a generated credential.
+		spec      string
+		condition report
+		want      health
+	}{
+		{reason: "The first request is open.", kinds: both, requested: "1", want: waits},
+		{reason: "A further request is open.", kinds: both, requested: "2", handled: "1", want: waits},
+		{reason: "The request is handled.", kinds: both, requested: "2", handled: "2", want: healthy},
+		{reason: "An empty annotation is no request.", kinds: both, handled: "2", want: healthy},
+		{reason: "A list of policies with Update rotates.", kinds: both, requested: "1", spec: `{forProvider: {}, writeConnectionSecretToRef: {name: out}, managementPolicies: [Observe, Create, Update]}`, want: waits},
+		{reason: "A user's token ignores the annotation.", kinds: both[:1], requested: "1", spec: `{forProvider: {subscriptionTokenSecretRef: {name: own}}, writeConnectionSecretToRef: {name: out}}`, want: healthy},
+		{reason: "A user's key ignores the annotation.", kinds: both[1:], requested: "1", spec: `{forProvider: {apiKeySecretRef: {name: own}}, writeConnectionSecretToRef: {name: out}}`, want: healthy},
+		{reason: "An import without a Secret has no token to rotate.", kinds: both[:1], requested: "1", spec: `{forProvider: {}}`, want: healthy},
+		{reason: "The policies forbid the rotation of a token.", kinds: both[:1], requested: "1", condition: report{"Drifted", "True", "Drifted"}, want: failed},
+		{reason: "An observed key never reports a handled value.", kinds: both[1:], requested: "1", spec: `{forProvider: {}, writeConnectionSecretToRef: {name: out}, managementPolicies: [Observe]}`, want: healthy},
+		{reason: "A suspended key has no value to rotate.", kinds: both[1:], requested: "1", condition: applied("ApiKey", "Suspended"), want: healthy},
+		{reason: "An expired key has no value to rotate.", kinds: both[1:], requested: "1", condition: applied("ApiKey", "Expired"), want: healthy},
+	}
+	var objects []map[string]any
+	var names []string
+	var want []health
+	for _, c := range cases {
+		for _, kind := range c.kinds {
+			o := unstructured.Unstructured{Object: reporting(group, kind, applied(kind, "Applied"), nil)}
+			if c.condition != (report{}) {
+				o.Object = reporting(group, kind, c.condition, nil)
+			}
+			if c.handled != "" {
+				if err := unstructured.SetNestedField(o.Object, c.handled, "status", "atProvider", "handledRotation"); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if c.spec == "" {
+				c.spec = `{forProvider: {}, writeConnectionSecretToRef: {name: out}}`
+			}
+			var spec map[string]any
+			if err := yaml.Unmarshal([]byte(c.spec), &spec); err != nil {
+				t.Fatal(err)
+			}
+			o.Object["spec"] = spec
+			o.SetAnnotations(map[string]string{group + "/rotate-token": c.requested})
+			objects, names, want = append(objects, o.Object), append(names, kind+": "+c.reason), append(want, c.want)
+		}
+	}
+	argo, flux := verdicts(t, "argocd.yaml", objects), verdicts(t, "flux.yaml", objects)
+	for i, name := range names {
+		if got := (health{argo[i].Status, flux[i].Status}); got != want[i] {
+			t.Errorf("%s Got %v (%s), want %v", name, got, flux[i].Message, want[i])
+		}
+	}
+}
+
+// With ServerSideApply alone, Argo CD's comparison does not know the defaults of CRDs:
+// https://github.com/argoproj/argo-cd/blob/master/docs/user-guide/diff-strategies.md
+func TestArgoCDComparesOnTheServer(t *testing.T) {
+	for _, app := range ofKind[metav1.PartialObjectMetadata](t, exampleText(t, "gitops/argocd.yaml"), "Application") {
+		if options := app.Annotations["argocd.argoproj.io/compare-options"]; !slices.Contains(strings.Split(options, ","), "ServerSideDiff=true") {
+			t.Errorf("Application %s has the compare options %q, want ServerSideDiff=true", app.Name, options)
+		}
+	}
+}
+
+// Without a property, External Secrets pushes only a JSON object to Vault, and a token is none:
+// https://github.com/external-secrets/external-secrets/blob/main/docs/provider/hashicorp-vault.md#pushsecret
+func TestPushSecretNamesAProperty(t *testing.T) {
+	type pushSecret struct {
+		Spec struct {
+			Data []struct {
+				Match struct {
+					RemoteRef map[string]string `json:"remoteRef"`
+				} `json:"match"`
+			} `json:"data"`
+		} `json:"spec"`
+	}
+	blocks := matches(t, "docs/*.md", "(?s)```yaml\n(.*?)```")
+	for _, push := range ofKind[pushSecret](t, strings.Join(blocks, "\n---\n"), "PushSecret") {
+		for _, data := range push.Spec.Data {
+			if data.Match.RemoteRef["property"] == "" {
+				t.Errorf("the remoteRef %v has no property", data.Match.RemoteRef)
+			}
+		}
+	}
+}
+
+// Any team can get a namespace for its accesses, so no list of namespaces stays complete.
+func TestBackupHasAllNamespaces(t *testing.T) {
+	type schedule struct {
+		Spec struct {
+			Template struct {
+				Included []string `json:"includedNamespaces"`
+			} `json:"template"`
+		} `json:"spec"`
+	}
+	for _, s := range ofKind[schedule](t, exampleText(t, "backup/velero.yaml"), "Schedule") {
+		if got := s.Spec.Template.Included; !slices.Equal(got, []string{"*"}) {
+			t.Errorf("the backup has the namespaces %v, want all", got)
+		}
+	}
+}
+
+func TestActionsRunOnNode24(t *testing.T) {
+	// These are the first major versions whose action.yml has "using: node24".
+	since := map[string]int{"actions/checkout": 5, "actions/setup-go": 6, "actions/cache": 5}
+	for _, pattern := range []string{".github/workflows/*.yml", "examples/ci/*.yml"} {
+		for _, uses := range matches(t, pattern, `uses: (\S+@\S+)`) {
+			action, tag, _ := strings.Cut(uses, "@v")
+			major, _, _ := strings.Cut(tag, ".")
+			if got, _ := strconv.Atoi(major); since[action] == 0 {
+				t.Errorf("%s uses %s; look up its first version on Node 24, and add that to this test", pattern, uses)
+			} else if got < since[action] {
+				t.Errorf("%s uses %s, want v%d or later", pattern, uses, since[action])
+			}
+		}
+	}
+}
