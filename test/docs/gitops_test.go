@@ -168,10 +168,6 @@ func TestHealth(t *testing.T) {
 	meta["generation"] = meta["generation"].(int64) + 1 //nolint:forcetypeassert // It is a number in every object.
 	all = append(all, want{"An edit that was not looked at yet", edited, "Progressing", "InProgress", ""})
 
-	annotated := &unstructured.Unstructured{Object: must(w.until(ctx, subscription, ready))}
-	annotated.SetAnnotations(map[string]string{group + "/rotate-token": "1"})
-	all = append(all, want{"A rotation that was not looked at yet", annotated.Object, "Progressing", "InProgress", "rotate-token"})
-
 	all = append(all, want{"A plan that is not there", patched(subscription, `{"spec":{"forProvider":{"subscriptionPlanIdRef":{"name":"silver"}}}}`, says("Applied", "False", "PlanMissing")), "Progressing", "InProgress", "silver"})
 	all = append(all, want{"Mended", patched(subscription, `{"spec":{"forProvider":{"subscriptionPlanIdRef":{"name":"gold"}}}}`, func(c map[string]map[string]any) bool { return ready(c) && says("Applied", "True", "Applied")(c) }), "Healthy", "Current", ""})
 	all = append(all, want{"A mistake of a person", patched(subscription, `{"metadata":{"annotations":{"crossplane.io/external-name":"another"}}}`, says("Applied", "False", "ImmutableField")), "Degraded", "Failed", "external-name"})
@@ -189,7 +185,15 @@ func TestHealth(t *testing.T) {
 	if err := w.kube.Create(ctx, partner.DeepCopy()); err != nil {
 		t.Fatal(err)
 	}
+	// annotated is a Ready object whose new annotation the provider has not seen yet.
+	annotated := func(o *unstructured.Unstructured) map[string]any {
+		got := &unstructured.Unstructured{Object: must(w.until(ctx, o, ready))}
+		got.SetAnnotations(map[string]string{group + "/rotate-token": "1"})
+		return got.Object
+	}
 	all = append(all,
+		want{"A rotation that was not looked at yet", annotated(partner), "Progressing", "InProgress", "rotate-token"},
+		want{"A rotation of a user's token", annotated(subscription), "Healthy", "Current", ""},
 		want{"With a schedule and an expiry", must(w.until(ctx, partner, ready)), "Healthy", "Current", ""},
 		want{"Expired", patched(partner, `{"spec":{"expiresAt":"2020-01-01T00:00:00Z"}}`, says("Applied", "True", "Expired")), "Healthy", "Current", "expired"},
 		want{"Extended", patched(partner, `{"spec":{"expiresAt":null}}`, says("Applied", "True", "Applied")), "Healthy", "Current", ""},
