@@ -21,7 +21,7 @@ import "github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 // OfAgent returns the size of an agent, as if each operation had a route and a chain in each
 // transport. The gateway shares some of those, so this errs on the large side. It was not measured.
 func OfAgent(a *gateway.Agent) Size {
-	s, calls := a.Spec, a.Spec.Calls()
+	s, calls := a.Spec, a.Spec.Served()
 	operations := make([]operation, len(calls))
 	for i, c := range calls {
 		operations[i] = operation{c.Method, c.Path, policiesBytes(c.Policies)}

@@ -43,5 +43,7 @@ func AgentParameters(agent *gateway.Agent) (v1alpha1.AgentParameters, error) {
 // AgentIsOpen reports whether anybody can call some operation of an agent that sends a credential.
 func AgentIsOpen(s gateway.AgentSpec) bool {
 	return s.DeploymentState != gateway.StateUndeployed && s.Upstream.Auth != nil && s.Upstream.Auth.Header != "" &&
-		slices.ContainsFunc(s.OperationCalls(), func(c gateway.AgentCall) bool { return !anyAuthenticates(c.Policies) })
+		slices.ContainsFunc(s.Served(), func(o gateway.ServedOperation) bool {
+			return o.Name != gateway.PublicCardOperation && !anyAuthenticates(o.Policies)
+		})
 }

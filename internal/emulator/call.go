@@ -82,6 +82,7 @@ func (g *Gateway) Call(c Call) Answer {
 func (s *store) call(c Call, hops int) Answer {
 	path, _, _ := strings.Cut(c.Path, "?")
 	rawQuery := c.Path[len(path):]
+	path = slashes.ReplaceAllString(path, "/") // The router's listener merges slashes.
 	header := http.Header{}
 	for name, values := range c.Header {
 		header[http.CanonicalHeaderKey(name)] = slices.Clone(values)

@@ -92,7 +92,21 @@ func apiRoutes(spec apiSpec) (routes []route) {
 			routes = append(routes, r)
 		}
 	}
-	return routes
+	return lastOfEach(routes)
+}
+
+// lastOfEach lets the last of an API's routes with one key replace the others.
+func lastOfEach(routes []route) (kept []route) {
+	at := map[string]int{}
+	for _, r := range routes {
+		key := r.key()
+		if i, seen := at[key]; seen {
+			kept[i] = r
+			continue
+		}
+		at[key], kept = len(kept), append(kept, r)
+	}
+	return kept
 }
 
 // under returns the route for each host of a list that semicolons separate.
@@ -110,7 +124,10 @@ func (r route) under(hosts string) (routes []route) {
 }
 
 func routeContext(context, version string) string {
-	return strings.TrimSuffix(strings.ReplaceAll(context, "$version", version), "/")
+	if context == "/" {
+		return ""
+	}
+	return strings.ReplaceAll(context, "$version", version)
 }
 
 // upstreamURL takes the first URL of a definition, regardless of weights, as gateways do.
@@ -133,31 +150,44 @@ func (r *route) key() string {
 	return strings.Join(append([]string{r.method, r.context + r.path, r.vhost}, headers...), "|")
 }
 
-var pathParameter = regexp.MustCompile(`\{[^}]*\}`)
+var (
+	pathParameter = regexp.MustCompile(`\{[^}]*\}`)
+	slashes       = regexp.MustCompile(`//+`)
+)
 
 // literal reports whether Envoy compares the path as it is, which goes before all patterns.
 func (r *route) literal() bool {
 	return r.exact && r.path != "/" && !strings.HasSuffix(r.path, "/*") && !pathParameter.MatchString(r.path)
 }
 
+// matchesPath takes braces for text in a path with a wildcard, and in the context of a path without any.
 func (r *route) matchesPath(path string) bool {
-	rest, ok := strings.CutPrefix(path, r.context)
-	prefix, wildcard := strings.CutSuffix(r.path, "/*")
+	full := r.context + r.path
 	switch {
-	case !ok:
-		return false
-	case wildcard:
-		return rest == prefix || strings.HasPrefix(rest, prefix+"/")
+	case strings.HasSuffix(r.path, "/*"):
+		return strings.HasPrefix(path+"/", strings.TrimSuffix(full, "*"))
 	case r.path == "/":
-		return rest == "" || rest == "/"
-	case !pathParameter.MatchString(r.path):
-		return rest == r.path || !r.exact && rest == r.path+"/"
+		return path == r.context || path == full
+	case !strings.Contains(r.path, "{"):
+		return path == full || !r.exact && path == full+"/"
 	}
-	parts := pathParameter.Split(r.path, -1)
+	parts := pathParameter.Split(full, -1)
+	if !strings.HasPrefix(path, parts[0]) {
+		return false
+	}
 	for i := range parts {
 		parts[i] = regexp.QuoteMeta(parts[i])
 	}
-	return matchesWhole(strings.Join(parts, "[^/]+"), rest)
+	return matchesWhole(strings.Join(parts, "[^/]+"), path)
+}
+
+// envoyHost is the virtual host that gets the route. A gateway reads it from the route's key, so a |
+// in the path moves the route.
+func (r *route) envoyHost() string {
+	if !strings.Contains(r.context, "|") && !strings.Contains(r.path, "|") {
+		return r.vhost
+	}
+	return strings.Split(r.key(), "|")[2]
 }
 
 func (r *route) matchesHeaders(header http.Header) bool {
@@ -178,9 +208,9 @@ func matchesWhole(pattern, s string) bool {
 const (
 	rankWildcard = iota
 	rankEnd
+	// rankParameter grows with the length of the segment's other text.
 	rankParameter
-	rankMixed
-	rankLiteral
+	rankLiteral = 1 << 30
 )
 
 // rank orders the routes that match one call: the greatest gets it.
@@ -189,19 +219,18 @@ func (r *route) rank() []int {
 	if r.literal() {
 		rank[0] = 1
 	}
-	for segment := range strings.SplitSeq(strings.Trim(r.context+r.path, "/"), "/") {
-		switch parameter := pathParameter.FindString(segment); {
+	for segment := range strings.SplitSeq(r.context+r.path, "/") {
+		switch text := pathParameter.ReplaceAllString(segment, ""); {
 		case segment == "*":
 			rank = append(rank, rankWildcard)
-		case parameter == "":
+		case text == segment:
 			rank = append(rank, rankLiteral)
-		case parameter == segment:
-			rank = append(rank, rankParameter)
 		default:
-			rank = append(rank, rankMixed)
+			rank = append(rank, rankParameter+len(text))
 		}
 	}
-	return append(rank, rankEnd, len(r.headers))
+	exactHeaders := slices.DeleteFunc(slices.Clone(r.headers), func(h headerMatch) bool { return value(h.Type) == "RegularExpression" })
+	return append(rank, rankEnd, len(r.headers), len(exactHeaders))
 }
 
 // hostRank orders virtual hosts as Envoy does: the host itself, the longest *.suffix, the longest
@@ -251,16 +280,16 @@ func (r *router) routesWhere(keep func(ownedRoute) bool) (routes []ownedRoute) {
 func (r *router) match(method, host, path string, header http.Header) (ownedRoute, bool) {
 	var bestHost []int
 	routes := r.routesWhere(func(o ownedRoute) bool {
-		rank := hostRank(o.vhost, host)
+		rank := hostRank(o.envoyHost(), host)
 		if !o.owner.deployed || rank == nil {
 			return false
 		}
 		if slices.Compare(rank, bestHost) > 0 {
 			bestHost = rank
 		}
-		return strings.EqualFold(o.method, method) && o.matchesPath(path) && o.matchesHeaders(header)
+		return o.method == method && o.matchesPath(path) && o.matchesHeaders(header)
 	})
-	routes = slices.DeleteFunc(routes, func(o ownedRoute) bool { return !slices.Equal(hostRank(o.vhost, host), bestHost) })
+	routes = slices.DeleteFunc(routes, func(o ownedRoute) bool { return !slices.Equal(hostRank(o.envoyHost(), host), bestHost) })
 	if len(routes) == 0 {
 		return ownedRoute{}, false
 	}

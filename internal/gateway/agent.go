@@ -112,12 +112,6 @@ func (AgentSpec) route() artifactRoute { return artifactRoute{KindAgent, "agents
 
 func (AgentSpec) droppedBy110() []FieldError { return nil }
 
-// An AgentCall is a method and a path below the context, with the policies that its calls pass.
-type AgentCall struct {
-	Method, Path string
-	Policies     []Policy
-}
-
 // a2aOperations are those of A2A 1.0, with their routes in the binding HTTP+JSON.
 var a2aOperations = []struct{ name, method, path string }{
 	{"SendMessage", "POST", "/message:send"},
@@ -133,43 +127,40 @@ var a2aOperations = []struct{ name, method, path string }{
 	{"GetExtendedAgentCard", "GET", "/extendedAgentCard"},
 }
 
-// OperationCalls returns each operation in each transport. Those of JSONRPC share one path.
-func (s AgentSpec) OperationCalls() (calls []AgentCall) {
+// PublicCardOperation is the Name of the operation that serves an agent's public card.
+const PublicCardOperation = "the public card"
+
+// Served returns each operation in each transport, and then the public card. The operations of
+// JSONRPC share one path.
+func (s AgentSpec) Served() (all []ServedOperation) {
 	configs := s.A2A.OperationConfigs
 	for _, t := range configs.Transports {
 		for _, o := range a2aOperations {
-			c := AgentCall{Method: "POST", Path: strings.TrimSuffix(t.PathPrefix, "/"), Policies: configs.Policies}
+			c := ServedOperation{Name: o.name, Method: "POST", Path: strings.TrimSuffix(t.PathPrefix, "/"), Policies: configs.Policies}
 			if t.ProtocolBinding != "JSONRPC" {
 				c.Method, c.Path = o.method, c.Path+o.path
 			}
 			if i := slices.IndexFunc(configs.Operations, func(own A2AOperation) bool { return own.Name == o.name }); i >= 0 {
 				c.Policies = slices.Concat(c.Policies, configs.Operations[i].Policies)
 			}
-			calls = append(calls, c)
+			all = append(all, c)
 		}
 	}
-	return calls
-}
-
-// Calls returns the OperationCalls, and the call for the public card.
-func (s AgentSpec) Calls() []AgentCall {
 	card := cmp.Or(cmp.Or(s.A2A.AgentCard, &AgentCards{}).Public, &PublicAgentCard{})
-	return append(s.OperationCalls(), AgentCall{Method: "GET", Path: cmp.Or(card.Path, "/.well-known/agent-card.json"), Policies: card.Policies})
+	return append(all, ServedOperation{Name: PublicCardOperation, Method: "GET", Path: cmp.Or(card.Path, "/.well-known/agent-card.json"), Policies: card.Policies})
 }
 
 func (s AgentSpec) routes() []Route {
-	calls := s.Calls()
-	paths := make([]LLMRoute, len(calls))
-	for i, c := range calls {
-		paths[i] = LLMRoute{Path: c.Path, Methods: []string{c.Method}}
-		if c.Path == "" && strings.Trim(s.Context, "/") == "" {
-			paths[i].Path = "/"
+	var operations []ServedOperation
+	for _, o := range s.Served() {
+		if o.Path == "" && strings.Trim(s.Context, "/") == "" {
+			o.Path = "/"
 		}
-		if slices.ContainsFunc(c.Policies, func(p Policy) bool { return strings.EqualFold(p.Name, "cors") }) {
-			paths[i].Methods = append(paths[i].Methods, "OPTIONS")
+		if operations = append(operations, o); hasCORS(o.Policies) {
+			operations = append(operations, ServedOperation{Method: "OPTIONS", Path: o.Path})
 		}
 	}
-	all := routesFor(s.Summary(), paths)
+	all := mainRoutes(s.Summary(), operations)
 	slices.SortFunc(all, Route.Compare)
 	return slices.Compact(all)
 }

@@ -50,6 +50,9 @@ type ArtifactSpec[S any] interface {
 	// WithVhost returns a copy that is served under one host name.
 	WithVhost(host string) S
 
+	// Served returns the operations that the gateway derives from the spec.
+	Served() []ServedOperation
+
 	versionedPayload
 	route() artifactRoute
 	routes() []Route

@@ -19,12 +19,13 @@ package gateway
 import (
 	"cmp"
 	"context"
-	"slices"
+	"regexp"
 	"strings"
 )
 
-// A Route is a set of calls. The gateway accepts any number of artifacts with one route, deployed or
-// not, and then picks the backend and the policies for those calls independently and at random.
+// A Route is a set of calls, in one spelling for all that the router treats alike. The gateway accepts
+// any number of artifacts with one route, deployed or not. Those calls can then get the backend of one
+// and the policies of another.
 type Route struct {
 	Method, Path, Host string
 	// Headers are the header matches, in a canonical form.
@@ -116,24 +117,56 @@ func (w ArtifactWrite[S]) Routed() Routed {
 	return (&Artifact[S]{Metadata: Metadata{Name: w.Name, Annotations: w.Annotations}, Spec: w.Spec}).Routed()
 }
 
-func newRoute(s Summary, method, path, host string) Route {
-	if path = strings.TrimSuffix(s.ResolvedContext(), "/") + path; strings.Contains(path, "{") {
-		// /books/{id} and /books/{isbn} match the same calls. A template expression is compared as text.
-		segments := strings.Split(path, "/")
-		for i, segment := range segments {
-			if strings.HasPrefix(segment, "{") && strings.HasSuffix(segment, "}") && !strings.HasPrefix(segment, "{{") {
-				segments[i] = "{param}"
-			}
-		}
-		path = strings.Join(segments, "/")
+// parameters matches a run of path parameters, or a template expression.
+var parameters = regexp.MustCompile(`\{\{.*?\}\}|(\{[^{}]+\})+`)
+
+// PathParameter stands for the parameters in a path, whose names the router ignores.
+const PathParameter = "{param}"
+
+// WithoutParameterNames spells /books/{id}.json and /books/{isbn}.json alike. A template expression
+// stays as it is.
+func WithoutParameterNames(path string) string {
+	if !strings.Contains(path, "{") {
+		return path
 	}
-	return Route{Method: strings.ToUpper(method), Path: path, Host: host}
+	return parameters.ReplaceAllStringFunc(path, func(found string) string {
+		if strings.HasPrefix(found, "{{") {
+			return found
+		}
+		return PathParameter
+	})
 }
 
+// routesOf returns the routes of an artifact's operations under each of its hosts.
+func routesOf(s Summary, hosts []string, operations []ServedOperation) (all []Route) {
+	context := s.ResolvedContext()
+	if context == "/" {
+		context = ""
+	}
+	for _, o := range operations {
+		path, under := context+o.Path, hosts
+		// The gateway names a route method|path|host, and reads the host back from that name.
+		if _, rest, ok := strings.Cut(path, "|"); ok && !strings.Contains(path, "{{") {
+			host, _, _ := strings.Cut(rest, "|")
+			under = hostsIn(host, "")
+		}
+		r := Route{Method: o.Method, Path: WithoutParameterNames(path), Headers: o.HeaderKey()}
+		for _, r.Host = range under {
+			all = append(all, r)
+			// The path / takes the context without a slash too. A * in a context is no wildcard.
+			if o.Path == "/" && context != "" && !strings.HasSuffix(context, "/*") {
+				all = append(all, Route{Method: r.Method, Path: WithoutParameterNames(context), Host: r.Host, Headers: r.Headers})
+			}
+		}
+	}
+	return all
+}
+
+// hostsIn drops the port *, because a host without a port stands for all ports.
 func hostsIn(list, fallback string) (hosts []string) {
 	for host := range strings.SplitSeq(list, ";") {
 		if host = strings.ToLower(strings.TrimSpace(host)); host != "" {
-			hosts = append(hosts, host)
+			hosts = append(hosts, strings.TrimSuffix(host, ":*"))
 		}
 	}
 	if len(hosts) == 0 {
@@ -142,94 +175,21 @@ func hostsIn(list, fallback string) (hosts []string) {
 	return hosts
 }
 
-func (s RestAPISpec) routes() (all []Route) {
+func mainRoutes(s Summary, operations []ServedOperation) []Route {
+	return routesOf(s, hostsIn(s.Vhost, anyHost), operations)
+}
+
+func (s RestAPISpec) routes() []Route {
 	summary := s.Summary()
 	hosts := hostsIn(summary.Vhost, anyHost)
 	if s.Upstream.Sandbox != nil {
 		hosts = append(hosts, hostsIn(cmp.Or(s.Vhosts, &Vhosts{}).Sandbox, "sandbox-*")...)
 	}
-	for _, o := range s.Operations {
-		var headers []string
-		if m := o.Match; m != nil {
-			o.Method, o.Path = m.Method, m.Path.Value
-			for _, h := range m.Headers {
-				headers = append(headers, strings.ToLower(strings.TrimSpace(h.Name))+" "+cmp.Or(h.Type, "Exact")+" "+h.Value)
-			}
-			slices.Sort(headers)
-		}
-		for _, host := range hosts {
-			r := newRoute(summary, o.Method, o.Path, host)
-			r.Headers = strings.Join(headers, "\n")
-			all = append(all, r)
-		}
-	}
-	return all
+	return routesOf(summary, hosts, s.Served())
 }
 
-func (s MCPSpec) routes() []Route {
-	paths := []LLMRoute{{Path: "/mcp", Methods: []string{"GET", "POST", "DELETE"}}}
-	if s.SpecVersion == "" || s.SpecVersion >= "2025-06-18" {
-		paths = append(paths, LLMRoute{Path: "/.well-known/oauth-protected-resource", Methods: []string{"GET"}})
-	}
-	if slices.ContainsFunc(s.Policies, func(p Policy) bool { return strings.EqualFold(p.Name, "cors") }) {
-		for i := range paths {
-			paths[i].Methods = append(paths[i].Methods, "OPTIONS")
-		}
-	}
-	return routesFor(s.Summary(), paths)
-}
+func (s MCPSpec) routes() []Route { return mainRoutes(s.Summary(), s.Served()) }
 
-func (s LLMProviderSpec) routes() []Route {
-	allowAll, exceptions := s.AccessControl.Mode != DenyAll, s.AccessControl.Exceptions
-	paths := slices.Clone(exceptions)
-	if allowAll {
-		paths = append(paths, everyPath())
-	}
-	// A policy's path has a route of its own, unless access to the path is denied.
-	for _, p := range s.policyPaths() {
-		for _, method := range p.methods() {
-			if slices.ContainsFunc(exceptions, func(e LLMRoute) bool { return e.covers(method, p.Path) }) != allowAll {
-				paths = append(paths, LLMRoute{Path: p.Path, Methods: []string{method}})
-			}
-		}
-	}
-	return routesFor(s.Summary(), paths)
-}
+func (s LLMProviderSpec) routes() []Route { return mainRoutes(s.Summary(), s.Served()) }
 
-func (s LLMProxySpec) routes() []Route {
-	return routesFor(s.Summary(), append(s.policyPaths(), everyPath()))
-}
-
-func everyPath() LLMRoute { return LLMRoute{Path: "/*", Methods: []string{"*"}} }
-
-func routesFor(s Summary, paths []LLMRoute) (all []Route) {
-	for _, host := range hostsIn(s.Vhost, anyHost) {
-		for _, p := range paths {
-			for _, method := range p.methods() {
-				all = append(all, newRoute(s, method, p.Path, host))
-			}
-		}
-	}
-	return all
-}
-
-func (p LLMPolicies) policyPaths() (paths []LLMRoute) {
-	for _, policy := range slices.Concat(p.OperationPolicies, p.Policies) {
-		for _, path := range policy.Paths {
-			paths = append(paths, path.LLMRoute)
-		}
-	}
-	return paths
-}
-
-func (r LLMRoute) methods() []string {
-	if slices.Contains(r.Methods, "*") {
-		return []string{"GET", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}
-	}
-	return r.Methods
-}
-
-func (r LLMRoute) covers(method, path string) bool {
-	star := strings.LastIndex(r.Path, "*")
-	return slices.Contains(r.methods(), method) && (r.Path == path || star >= 0 && strings.HasPrefix(path, r.Path[:star]))
-}
+func (s LLMProxySpec) routes() []Route { return mainRoutes(s.Summary(), s.Served()) }

@@ -175,7 +175,8 @@ type check struct {
 	router bool
 }
 
-func run(t *testing.T, to target) {
+func newGatewayUnderTest(t *testing.T, to target) *gatewayUnderTest {
+	t.Helper()
 	g := &gatewayUnderTest{
 		target:  to,
 		prefix:  "conformance-" + random() + "-",
@@ -187,6 +188,11 @@ func run(t *testing.T, to target) {
 	if g.do(t, request{method: http.MethodGet, url: "/rest-apis"}).status == http.StatusNotFound {
 		g.basePath = pathOf110
 	}
+	return g
+}
+
+func run(t *testing.T, to target) {
+	g := newGatewayUnderTest(t, to)
 	before := g.inventory(t)
 	// Subtests are not parallel among each other: some count, some list.
 	for _, group := range []struct {

@@ -118,12 +118,16 @@ func (g *gatewayUnderTest) settledSnapshots(t *testing.T) *snapshots {
 	}
 }
 
+var slashes = regexp.MustCompile(`//+`)
+
 // call sets the Status, ChainHandle, UpstreamURL and UpstreamHeader of the answer.
 func (s *snapshots) call(c emulator.Call) emulator.Answer {
 	header := http.Header{}
 	for name := range c.Header {
 		header.Set(name, c.Header.Get(name))
 	}
+	// The router's listener merges slashes.
+	c.Path = slashes.ReplaceAllString(c.Path, "/")
 	route, ok := s.route(c)
 	if !ok {
 		return emulator.Answer{Status: http.StatusNotFound}
@@ -159,13 +163,13 @@ func (s *snapshots) call(c emulator.Call) emulator.Answer {
 }
 
 // route chooses the virtual host with the longest domain that matches, and then its first route
-// that matches. Envoy tries no second host.
+// that matches. Envoy ignores the case of a host, and tries no second one.
 func (s *snapshots) route(c emulator.Call) (envoyRoute, bool) {
 	var routes []envoyRoute
 	longest := 0
 	for _, h := range s.Hosts {
 		for _, domain := range h.Domains {
-			pattern := matcher{Regex: strings.ReplaceAll(regexp.QuoteMeta(domain), `\*`, ".+")}
+			pattern := matcher{Regex: "(?i)" + strings.ReplaceAll(regexp.QuoteMeta(domain), `\*`, ".+")}
 			if len(domain) > longest && pattern.matches(cmp.Or(c.Host, "localhost")) {
 				routes, longest = h.Routes, len(domain)
 			}

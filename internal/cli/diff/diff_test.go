@@ -106,7 +106,7 @@ func TestWithoutCluster(t *testing.T) {
 		},
 		"RouteTaken": {
 			manifests: resourceYAML("RestApi", "a", "", strings.Replace(apiSpec("a", ""), "/a", "/books", 1)),
-			code:      1, stdout: []string{"RestApi default/a: conflict", `  RestApi "books" has the route GET /books/;`},
+			code:      1, stdout: []string{"RestApi default/a: conflict", `  RestApi "books" has the route GET /books;`},
 		},
 		"RouteFreed": {
 			manifests: resourceYAML("RestApi", "a", "", strings.Replace(apiSpec("a", ""), "/a", "/books", 1)) + resourceYAML("RestApi", "b", "books", apiSpec("books", ", deploymentState: undeployed")),
@@ -114,7 +114,7 @@ func TestWithoutCluster(t *testing.T) {
 		},
 		"SameRouteTwice": {
 			manifests: resourceYAML("RestApi", "a", "", apiSpec("a", "")) + resourceYAML("RestApi", "b", "", strings.Replace(apiSpec("b", ""), "/b,", "/a,", 1)),
-			code:      1, stdout: []string{"RestApi default/a: create", "RestApi default/b: conflict", `  RestApi "a" has the route GET /a/;`},
+			code:      1, stdout: []string{"RestApi default/a: create", "RestApi default/b: conflict", `  RestApi "a" has the route GET /a;`},
 		},
 		"SameHandleTwice": {
 			manifests: resourceYAML("RestApi", "a", "new", apiSpec("a", "")) + resourceYAML("RestApi", "b", "new", apiSpec("b", "")),

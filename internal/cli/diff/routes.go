@@ -183,7 +183,7 @@ func (p *preview) reportSharedRoutes(ctx context.Context) {
 		for _, it := range items {
 			id := routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle}
 			if found := after.conflicts(id, after.artifacts[id].Routes); len(found) > 0 && (it.Action == Unchanged || it.Action == Update) {
-				problem := rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls get the backend and the policies of either at random; %s",
+				problem := rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls can get the backend and the policies of either; %s",
 					routing.IDOf(found[0].With), found[0].Route, found[0].Remedy())
 				if it.Action == Update {
 					it.note(problem.Message) // An existing overlap blocks no edit.

@@ -94,7 +94,7 @@ func (g Guard[S]) Assess(ctx context.Context, observed *gateway.Artifact[S]) *ru
 		return nil
 	}
 	other, remedy := g.describe(*c)
-	return rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls get the backend and the policies of either at random; %s", other, c.Route, remedy)
+	return rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls can get the backend and the policies of either; %s", other, c.Route, remedy)
 }
 
 // Changed reports whether another artifact has gained or lost one of the routes since the last check.
