@@ -18,7 +18,6 @@ package convert
 
 import (
 	"maps"
-	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -41,9 +40,8 @@ func AgentParameters(agent *gateway.Agent) (v1alpha1.AgentParameters, error) {
 }
 
 // AgentIsOpen reports whether anybody can call some operation of an agent that sends a credential.
-func AgentIsOpen(s gateway.AgentSpec) bool {
-	return s.DeploymentState != gateway.StateUndeployed && s.Upstream.Auth != nil && s.Upstream.Auth.Header != "" &&
-		slices.ContainsFunc(s.Served(), func(o gateway.ServedOperation) bool {
-			return o.Name != gateway.PublicCardOperation && !anyAuthenticates(o.Policies)
-		})
+func AgentIsOpen(s gateway.AgentSpec) bool { return agentSendsCredential(s) && isOpen(s) }
+
+func agentSendsCredential(s gateway.AgentSpec) bool {
+	return s.Upstream.Auth != nil && s.Upstream.Auth.Header != ""
 }

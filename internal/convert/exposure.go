@@ -95,79 +95,44 @@ func walkFields[S gateway.ArtifactSpec[S]](spec S, visit func(path, name string)
 	walk("", decoded)
 }
 
-// authenticates reports whether a policy turns away unknown callers, whatever the request. The
-// gateway's own policies of that kind are api-key-auth, jwt-auth, basic-auth and the like.
-func authenticates(name, executionCondition string) bool {
-	return strings.HasSuffix(name, "-auth") && executionCondition == ""
-}
+// A guard has the execution conditions of the policies that turn away an operation's unknown callers.
+// Without any, everybody gets in.
+type guard []string
 
-func anyAuthenticates(policies []gateway.Policy) bool {
-	return slices.ContainsFunc(policies, func(p gateway.Policy) bool { return authenticates(p.Name, p.ExecutionCondition) })
-}
+// always is the condition of a policy that has none.
+const always = ""
 
-// allRoutes stands for every request.
-var allRoutes = []gateway.LLMRoute{{Path: "/*", Methods: []string{"*"}}}
-
-// RestAPIIsOpen reports whether anybody can call some operation of an API.
-func RestAPIIsOpen(s gateway.RestAPISpec) bool {
-	guard := func(policies []gateway.Policy) bool {
-		return anyAuthenticates(policies) || slices.ContainsFunc(policies, func(p gateway.Policy) bool { return p.Name == subscriptionPolicy && p.ExecutionCondition == "" })
+// guardOf knows the gateway's own policies: api-key-auth, jwt-auth, basic-auth and the like, and
+// subscription-validation.
+func guardOf(o gateway.ServedOperation) (g guard) {
+	if o.Denied {
+		return guard{always}
 	}
-	return s.DeploymentState != gateway.StateUndeployed && !guard(s.Policies) && slices.ContainsFunc(s.Operations, func(o gateway.Operation) bool { return !guard(o.Policies) })
+	for _, p := range o.Policies {
+		if strings.HasSuffix(p.Name, "-auth") || p.Name == subscriptionPolicy {
+			g = append(g, p.ExecutionCondition)
+		}
+	}
+	return g
+}
+
+// keeps reports whether a guard checks every call that another checks. Conditions are compared as text.
+func (g guard) keeps(former guard) bool {
+	return slices.Contains(g, always) || !slices.ContainsFunc(former, func(condition string) bool { return !slices.Contains(g, condition) })
+}
+
+// isOpen reports whether some operation has no unconditional guard. An agent's card is meant to be public.
+func isOpen[S gateway.ArtifactSpec[S]](s S) bool {
+	return s.Summary().DeploymentState != gateway.StateUndeployed && slices.ContainsFunc(s.Served(), func(o gateway.ServedOperation) bool {
+		return o.Name != gateway.PublicCardOperation && !slices.Contains(guardOf(o), always)
+	})
 }
 
 // MCPIsOpen reports whether anybody can call an MCP proxy that sends a credential.
-func MCPIsOpen(s gateway.MCPSpec) bool {
-	return s.DeploymentState != gateway.StateUndeployed && MCPAuth(s) != nil && !anyAuthenticates(s.Policies)
-}
+func MCPIsOpen(s gateway.MCPSpec) bool { return MCPAuth(s) != nil && isOpen(s) }
 
 // LLMProviderIsOpen reports whether anybody can call some path of an LLM provider.
-func LLMProviderIsOpen(s gateway.LLMProviderSpec) bool {
-	return s.DeploymentState != gateway.StateUndeployed && someRouteIsOpen(servedRoutes(s), s.LLMPolicies)
-}
-
-func servedRoutes(s gateway.LLMProviderSpec) []gateway.LLMRoute {
-	if s.AccessControl.Mode == gateway.DenyAll {
-		return s.AccessControl.Exceptions
-	}
-	return allRoutes
-}
+func LLMProviderIsOpen(s gateway.LLMProviderSpec) bool { return isOpen(s) }
 
 // LLMProxyIsOpen reports whether anybody can call some path of an LLM proxy.
-func LLMProxyIsOpen(s gateway.LLMProxySpec) bool {
-	return s.DeploymentState != gateway.StateUndeployed && someRouteIsOpen(allRoutes, s.LLMPolicies)
-}
-
-func someRouteIsOpen(served []gateway.LLMRoute, policies gateway.LLMPolicies) bool {
-	if anyAuthenticates(policies.GlobalPolicies) {
-		return false
-	}
-	var guarded []gateway.PolicyPath
-	for _, p := range slices.Concat(policies.OperationPolicies, policies.Policies) {
-		if authenticates(p.Name, p.ExecutionCondition) {
-			guarded = append(guarded, p.Paths...)
-		}
-	}
-	for _, route := range served {
-		for _, method := range methodsOf(route) {
-			if !slices.ContainsFunc(guarded, func(g gateway.PolicyPath) bool { return covers(g.LLMRoute, route.Path, method) }) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-func methodsOf(r gateway.LLMRoute) []string {
-	if slices.Equal(r.Methods, []string{"*"}) {
-		return []string{"GET", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}
-	}
-	return r.Methods
-}
-
-// covers matches as the gateway does: the text before a path's last * is a prefix.
-func covers(policy gateway.LLMRoute, path, method string) bool {
-	star := strings.LastIndex(policy.Path, "*")
-	return slices.Contains(methodsOf(policy), method) &&
-		(policy.Path == "/*" || policy.Path == path || star >= 0 && strings.HasPrefix(path, policy.Path[:star]))
-}
+func LLMProxyIsOpen(s gateway.LLMProxySpec) bool { return isOpen(s) }

@@ -51,7 +51,11 @@ func TestLLMProviderIsOpen(t *testing.T) {
 		"AllPaths":        {access: all, policies: on("api-key-auth", route("/*", "*"))},
 		"OnePathOfAll":    {access: all, policies: on("api-key-auth", route("/chat/*", "*")), want: true},
 		"TheOnlyPath":     {access: chat, policies: on("api-key-auth", route("/chat/*", "*"))},
-		"OneMethodOfTwo":  {access: chat, policies: on("api-key-auth", route("/chat/completions", "POST")), want: true},
+		"AllDenied":       {access: gateway.AccessControl{Mode: gateway.AllowAll, Exceptions: []gateway.LLMRoute{route("/*", "*")}}},
+		"RouteOfAnotherPolicy": {access: all, want: true, policies: gateway.LLMPolicies{
+			Policies: on("api-key-auth", route("/*", "*")).Policies, OperationPolicies: on("set-headers", route("/models", "HEAD")).Policies,
+		}},
+		"OneMethodOfTwo": {access: chat, policies: on("api-key-auth", route("/chat/completions", "POST")), want: true},
 	} {
 		spec := gateway.LLMProviderSpec{Common: gateway.Common{DeploymentState: tc.state}, AccessControl: tc.access, LLMPolicies: tc.policies}
 		if got := LLMProviderIsOpen(spec); got != tc.want {

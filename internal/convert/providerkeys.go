@@ -82,7 +82,8 @@ func MissingKey(s gateway.LLMProviderSpec, headers []string) (place KeyPlace, mi
 			return place, true
 		}
 	}
-	return place, missing && !someRouteIsOpen(servedRoutes(s), refusing)
+	s.LLMPolicies, s.DeploymentState = refusing, gateway.StateDeployed
+	return place, missing && !isOpen(s)
 }
 
 // HeadersSetBy returns the request headers that the policy set-headers sets on some path.

@@ -52,12 +52,18 @@ func UnknownSubscriptionPolicy(s gateway.RestAPISpec) string {
 }
 
 // ChecksSubscriptions reports whether every operation of an API has the policy
-// subscription-validation, without which the gateway checks neither tokens nor limits.
-func ChecksSubscriptions(s gateway.RestAPISpec) bool {
-	checks := func(all []gateway.Policy) bool {
-		return slices.ContainsFunc(all, func(p gateway.Policy) bool { return p.Name == subscriptionPolicy })
+// subscription-validation, without which the gateway checks neither tokens nor limits, and whether
+// every operation has it without an execution condition.
+func ChecksSubscriptions(s gateway.RestAPISpec) (everyOperation, everyCall bool) {
+	everyCall = true
+	for _, o := range s.Served() {
+		o.Policies = slices.DeleteFunc(slices.Clone(o.Policies), func(p gateway.Policy) bool { return p.Name != subscriptionPolicy })
+		if len(o.Policies) == 0 {
+			return false, false
+		}
+		everyCall = everyCall && slices.Contains(guardOf(o), always)
 	}
-	return checks(s.Policies) || !slices.ContainsFunc(s.Operations, func(o gateway.Operation) bool { return !checks(o.Policies) })
+	return true, everyCall
 }
 
 // gatewayDefault stands for the gateway's default host.

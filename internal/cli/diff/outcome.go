@@ -120,17 +120,17 @@ func (p *preview) lifecycleOutcome(ctx context.Context, it *item, o observed) er
 		if read := e.ObservedObject(); read != nil {
 			api, listed = &read.RestAPI, read.Listed
 		}
-		return artifactOutcome(ctx, p, it, e.DesiredState(), api, convert.RestAPIIsOpen, func(w gateway.RestAPIWrite, api *gateway.RestAPI) ([]convert.Change, error) {
+		return artifactOutcome(ctx, p, it, e.DesiredState(), api, func(w gateway.RestAPIWrite, api *gateway.RestAPI) ([]convert.Change, error) {
 			return convert.RestAPIChanges(w, api, listed)
 		})
 	case lifecycleClient[gateway.MCPWrite, gateway.MCP]:
-		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.MCPIsOpen, convert.MCPChanges)
+		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.MCPChanges)
 	case lifecycleClient[gateway.LLMProviderWrite, gateway.LLMProvider]:
-		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.LLMProviderIsOpen, convert.ArtifactChanges)
+		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.ArtifactChanges)
 	case lifecycleClient[gateway.LLMProxyWrite, gateway.LLMProxy]:
-		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.LLMProxyIsOpen, convert.ArtifactChanges)
+		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.ArtifactChanges)
 	case lifecycleClient[gateway.AgentWrite, gateway.Agent]:
-		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.AgentIsOpen, convert.ArtifactChanges)
+		return artifactOutcome(ctx, p, it, e.DesiredState(), e.ObservedObject(), convert.ArtifactChanges)
 	case lifecycleClient[gateway.LLMProviderTemplateWrite, gateway.LLMProviderTemplate]:
 		if p.planTemplate(it, e.DesiredState()); exists {
 			changes, err := convert.LLMProviderTemplateChanges(e.DesiredState(), e.ObservedObject())
@@ -157,7 +157,7 @@ func (p *preview) lifecycleOutcome(ctx context.Context, it *item, o observed) er
 }
 
 func artifactOutcome[S gateway.ArtifactSpec[S]](ctx context.Context, p *preview, it *item, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S],
-	isOpen func(S) bool, compare func(gateway.ArtifactWrite[S], *gateway.Artifact[S]) ([]convert.Change, error),
+	compare func(gateway.ArtifactWrite[S], *gateway.Artifact[S]) ([]convert.Change, error),
 ) error {
 	if it.Action == Update {
 		changes, err := compare(desired, observed)
@@ -165,8 +165,9 @@ func artifactOutcome[S gateway.ArtifactSpec[S]](ctx context.Context, p *preview,
 			return err
 		}
 		it.addArtifactChanges(withoutPrivateHosts(it, changes, desired.Spec.Summary().Vhost, observed.Spec.Summary().Vhost))
-		if it.Opens = isOpen(desired.Spec) && !isOpen(observed.Spec); it.Opens {
-			it.note("OPEN TO EVERYBODY: after this update, some calls need no token or key")
+		if opened := convert.Opened(observed.Spec, desired.Spec); len(opened) > 0 {
+			it.Opens = true
+			it.note("OPEN TO EVERYBODY: after this update, some or all calls of these operations need no token or key: " + firstOf(opened))
 		}
 	}
 	if it.Action != Unchanged {

@@ -65,7 +65,7 @@ type Result struct {
 	Reason  string   `json:"reason,omitempty"`
 	Changes []Change `json:"changes,omitempty"`
 	Notes   []string `json:"notes,omitempty"`
-	// Opens is true for an update after which anybody can call an object that was closed.
+	// Opens is true for an update after which anybody can make a call that was refused.
 	Opens bool `json:"opens,omitempty"`
 	// Pruned is true for a resource that leaves the cluster, whatever happens at the gateway.
 	Pruned bool `json:"pruned,omitempty"`

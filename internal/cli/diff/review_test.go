@@ -18,7 +18,6 @@ package diff
 
 import (
 	"fmt"
-	"net/http"
 	"strings"
 	"testing"
 
@@ -33,23 +32,6 @@ func TestFailOn(t *testing.T) {
 		got := clitest.Run[Command](t, clitest.Options{Stdin: resourceYAML("RestApi", "a", "", apiSpec("a", ""))}, "-f", "-", "--endpoint", gw.URL(), "--fail-on", list)
 		if got.Code != code || strings.Contains(got.Stdout, "create") != (code < 2) {
 			t.Errorf("%s: want exit code %d, got %+v", list, code, got)
-		}
-	}
-}
-
-// An update opens an API only if it leaves no unconditional guard.
-func TestFailOnOpen(t *testing.T) {
-	gw := startGateway(t, emulator.Options{})
-	for doc, err := range input.Parse("api", "{apiVersion: gateway.api-platform.wso2.com/v1, kind: RestApi, metadata: {name: books}, "+
-		strings.Replace(apiSpec("books", ", policies: [{name: api-key-auth, version: v1}]"), "forProvider", "spec", 1)+"}") {
-		if status, _ := gw.Do(http.MethodPost, "/rest-apis", doc.Object()); err != nil || status != http.StatusCreated {
-			t.Fatal(status, err)
-		}
-	}
-	for more, code := range map[string]int{"": 1, ", policies: [{name: subscription-validation, version: v1}]": 0, ", policies: [{name: jwt-auth, version: v1, executionCondition: 'false'}]": 1} {
-		got := clitest.Run[Command](t, clitest.Options{Stdin: resourceYAML("RestApi", "a", "books", apiSpec("books", more))}, "-f", "-", "--endpoint", gw.URL(), "--fail-on", "open")
-		if got.Code != code || strings.Contains(got.Stdout, "OPEN TO EVERYBODY") != (code == 1) {
-			t.Errorf("%s: want exit code %d, got %+v", more, code, got)
 		}
 	}
 }

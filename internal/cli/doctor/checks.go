@@ -145,22 +145,30 @@ func checkPolicies(out findings, f *facts) {
 	for _, s := range f.Subscriptions {
 		subscriptions[s.API]++
 	}
-	var open, unlimited []Object
+	var open, conditional, unlimited []Object
 	for _, api := range f.APIs {
 		if version := convert.UnknownSubscriptionPolicy(api.Spec); version != "" && isDeployed(api) {
 			unlimited = append(unlimited, Object{Kind: gateway.KindRestAPI, Name: api.Metadata.Name, Detail: version})
 		}
 		n := subscriptions[api.Metadata.Name]
-		if (n > 0 || len(api.Spec.SubscriptionPlans) > 0) && isDeployed(api) && !convert.ChecksSubscriptions(api.Spec) {
-			detail := "offers plans"
-			if n > 0 {
-				detail = fmt.Sprintf("subscriptions: %d", n)
-			}
-			open = append(open, Object{Kind: gateway.KindRestAPI, Name: api.Metadata.Name, Detail: detail})
+		if n == 0 && len(api.Spec.SubscriptionPlans) == 0 || !isDeployed(api) {
+			continue
+		}
+		o := Object{Kind: gateway.KindRestAPI, Name: api.Metadata.Name, Detail: "offers plans"}
+		if n > 0 {
+			o.Detail = fmt.Sprintf("subscriptions: %d", n)
+		}
+		switch everyOperation, everyCall := convert.ChecksSubscriptions(api.Spec); {
+		case !everyOperation:
+			open = append(open, o)
+		case !everyCall:
+			conditional = append(conditional, o)
 		}
 	}
 	out.group(Error, "APIs that have subscriptions or plans, and check no token or limit on some or all operations",
 		"Add {name: subscription-validation, version: v1} to the policies of each API. Calls without a valid token then fail.", open)
+	out.group(Warning, "APIs that have subscriptions or plans, and check tokens and limits only under a condition",
+		"Remove the executionCondition of subscription-validation, unless the calls that do not meet it are meant to be public.", conditional)
 	out.group(Warning, "APIs with a version of subscription-validation that is not known to enforce the limits of plans",
 		"Use version v1, or check that a call over the limit fails.", unlimited)
 }

@@ -165,6 +165,15 @@ func TestPoliciesAndContexts(t *testing.T) {
 	}
 }
 
+func TestConditionalSubscriptionPolicy(t *testing.T) {
+	f := newFixture(t, emulator.Options{})
+	f.addAPI("sometimes", "/sometimes", fields{
+		"subscriptionPlans": []any{"Gold"}, "policies": []any{fields{"name": "subscription-validation", "version": "v1", "executionCondition": "false"}},
+	})
+	_, lines := f.check(1)
+	f.want(lines, "policies warning sometimes")
+}
+
 func TestOwnersAndExpiry(t *testing.T) {
 	f := newFixture(t, emulator.Options{Generation: emulator.InPlace})
 	f.addAPI("books", "/books", validated)

@@ -127,9 +127,12 @@ func (a adapter) notServed(s gateway.RestAPISpec) *rules.Problem {
 // openToAll returns a note for an API that offers plans but lacks the only policy that makes the
 // gateway check tokens and limits, or that has a version of that policy which may not.
 func openToAll(s gateway.RestAPISpec) string {
+	everyOperation, everyCall := convert.ChecksSubscriptions(s)
 	switch version := convert.UnknownSubscriptionPolicy(s); {
-	case len(s.SubscriptionPlans) > 0 && !convert.ChecksSubscriptions(s):
+	case len(s.SubscriptionPlans) > 0 && !everyOperation:
 		return "the gateway lets everybody call it, or some of its operations, with or without a subscription: the policy subscription-validation is missing"
+	case len(s.SubscriptionPlans) > 0 && !everyCall:
+		return "calls that do not meet the executionCondition of the policy subscription-validation need no subscription; remove the condition to check every call"
 	case version != "":
 		return "the policy subscription-validation " + version + " is not known to enforce the limits of plans; use v1, or check that a call over the limit fails"
 	}

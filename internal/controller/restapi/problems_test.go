@@ -33,6 +33,7 @@ func TestOpenToAll(t *testing.T) {
 		"Open":       {reason: "Plans alone have nothing checked.", s: gateway.RestAPISpec{SubscriptionPlans: []string{"Gold"}, Policies: other, Operations: []gateway.Operation{{}}}, want: true},
 		"Checked":    {reason: "The policy does.", s: gateway.RestAPISpec{SubscriptionPlans: []string{"Gold"}, Policies: checks, Operations: []gateway.Operation{{}}}},
 		"Everywhere": {reason: "Also on each operation.", s: gateway.RestAPISpec{SubscriptionPlans: []string{"Gold"}, Operations: []gateway.Operation{{Policies: checks}, {Policies: checks}}}},
+		"Sometimes":  {reason: "A condition lets some calls pass unchecked.", s: gateway.RestAPISpec{SubscriptionPlans: []string{"Gold"}, Policies: []gateway.Policy{{Name: "subscription-validation", ExecutionCondition: "false"}}, Operations: []gateway.Operation{{}}}, want: true},
 		"Somewhere":  {reason: "One that lacks it is open.", s: gateway.RestAPISpec{SubscriptionPlans: []string{"Gold"}, Operations: []gateway.Operation{{Policies: checks}, {}}}, want: true},
 	}
 	for name, tc := range cases {
