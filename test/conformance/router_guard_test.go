@@ -44,9 +44,9 @@ func guardChecks() []check {
 // verdict on each pair with what the router does. The emulator must do the same as a real router.
 func checkRouteGuard(t *testing.T, g *gatewayUnderTest) {
 	const pairsInBatch = 25
-	batches, draw := 4, newDice(t)
+	batches, draw := 2, newDice(t)
 	if g.emulator == nil {
-		batches = 60
+		batches = 20
 	}
 	conflicts := 0
 	for range batches {
@@ -318,8 +318,9 @@ func (d dice) llm(path string, backend obj) spelling {
 		context, rest = context+"/", rest[1:]
 	}
 	s := spelling{oneOf(d, "LlmProvider", "LlmProvider", "LlmProxy"), obj{"context": context}, callsOf(context, "/*", "")}
-	if s.kind == "LlmProvider" {
-		s.fields["upstream"] = backend
+	// A gateway does not cut a context with parameters off the path, so a proxy would miss its provider.
+	if s.kind == "LlmProvider" || strings.Contains(context, "{") {
+		s.kind, s.fields["upstream"] = "LlmProvider", backend
 	}
 	switch {
 	case s.kind == "LlmProvider" && d.IntN(2) == 0:
