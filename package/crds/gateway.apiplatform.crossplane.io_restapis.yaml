@@ -222,7 +222,8 @@ spec:
                               properties:
                                 type:
                                   description: |-
-                                    Exact matches only the path itself. PathPrefix also matches every path below it.
+                                    Exact matches only the path itself. PathPrefix is meant to match every path
+                                    below it too, but gateway 1.2.0 treats it like Exact; end the path with /* there.
                                     If unset, the gateway uses Exact.
                                   enum:
                                   - Exact
