@@ -48,7 +48,18 @@ func TestReleasedComposites(t *testing.T) {
 		for _, xr := range []string{"access", "legacyAccess"} {
 			cases[xr+"/approved"] = teamCase{access: []string{wantsGold}, product: []string{approved}, subscription: []string{specGold, hasGold}}.args(t, xr)
 			cases[xr+"/approval-pending"] = teamCase{access: []string{wantsGold}}.args(t, xr)
+			onGold := func(product string, subscription ...string) testArgs {
+				return teamCase{access: []string{wantsGold}, product: []string{product}, subscription: append([]string{specGold, hasGold}, subscription...)}.args(t, xr)
+			}
+			cases[xr+"/denied"] = teamCase{access: []string{wantsGold}, product: []string{denied("gold")}}.args(t, xr)
+			cases[xr+"/denied-in-use"] = onGold(denied("gold"))
+			cases[xr+"/approval-expires"] = onGold(approvedUntil(future), recorded(AnnotationApprovedUntil, future))
+			cases[xr+"/approval-expired"] = onGold(approvedUntil(past), recorded(AnnotationApprovedUntil, past))
+			cases[xr+"/deprecated"] = teamCase{product: []string{deprecatedV1(distantSunset)}, subscription: []string{recorded(AnnotationSunset, future)}}.args(t, xr)
+			cases[xr+"/model"] = settledModelAccess(t, xr)
 		}
+		cases["product/denial-expiry-deprecation"] = productWithDecisions(t)
+		cases["product/model"] = testArgs{XR: "modelProduct", Observed: settledProduct(t), Required: map[string][]testObject{requireProvider: {{Is: "llmProvider"}}}}
 		for _, name := range []string{"access/in-force", "access/own-token", "access/suspended", "access/legacy", "product/ready", "product/protected", "product/plan-shared"} {
 			content, err := os.ReadFile(filepath.Join("testdata", name+".yaml"))
 			if err != nil {
@@ -88,6 +99,53 @@ func TestReleasedComposites(t *testing.T) {
 			}
 		}
 	})
+}
+
+// distantSunset is a deprecation whose sunset no test run reaches, because the function reads the real clock.
+const distantSunset = `{sunset: "` + future + `", successor: v2, link: "https://example.org/books/v1"}`
+
+// productWithDecisions returns a settled product with a denial, an expiring approval and a deprecated API.
+func productWithDecisions(t *testing.T) testArgs {
+	t.Helper()
+	args := testArgs{
+		XR: "product",
+		Change: patched(t, "", approvedUntil(future), `spec: {denials: [{namespace: shop, name: kiosk, plan: gold, reason: Ask for bronze.}]}`, `
+spec:
+  apis:
+  - name: v1
+    deprecation: `+distantSunset+`
+    forProvider: {displayName: Books, version: v1.0, context: /books/v1, upstream: {main: {url: http://books}}, operations: [{method: GET, path: /}]}
+  - name: v2
+    forProvider: {displayName: Books, version: v2.0, context: /books/v2, upstream: {main: {url: http://books}}, operations: [{method: GET, path: /}]}
+  plans:
+  - {name: gold, approval: Manual, forProvider: {throttleLimitCount: 10000, throttleLimitUnit: Hour}}
+  - {name: bronze, forProvider: {planName: Bronze, throttleLimitCount: 100, throttleLimitUnit: Hour}}
+`).Change,
+		// Without this record, the header Deprecation would have the time of the test run.
+		Observed: map[string]testObserved{"api-v1": {testObject: patched(t, "apiV1", recorded(AnnotationDeprecatedAt, past))}},
+	}
+	for name, r := range runArgs(t, args).GetDesired().GetResources() {
+		args.Observed[name] = testObserved{testObject: settled(t, r.GetResource().AsMap())}
+	}
+	return args
+}
+
+// settledModelAccess returns an approved access to the model product, whose key is in force.
+func settledModelAccess(t *testing.T, xr string) testArgs {
+	t.Helper()
+	handle := proxyName("platform", "chat", planRequest{Namespace: "shop", Name: "web-shop"})
+	product, proxy := []testObject{{Is: "modelProduct"}}, settled(t, settledProduct(t)[theProxy].Change, `status: {atProvider: {id: `+handle+`}}`)
+	args := testArgs{
+		XR:       xr,
+		Change:   patch(t, `spec: {productRef: {namespace: platform, name: chat}, api: null, plan: small}`),
+		Required: map[string][]testObject{requireProduct: product, requireCurrentProduct: product, requireProxy: {proxy}},
+	}
+	key := composedIn(runArgs(t, args), nameKey)
+	args.Observed = map[string]testObserved{
+		nameKey:              {testObject: settled(t, key), Keys: []string{keyAPIKey}, Details: map[string]string{keyName: text(key, "metadata", "name"), keyParentID: handle}},
+		prefixUsage + "chat": {testObject: testObject{Is: "usage"}},
+	}
+	return args
 }
 
 // composedSpecs runs the function, and returns the specs of the desired resources by name.

@@ -38,11 +38,14 @@ import (
 
 // A recording is what a gateway has, beside what is stored in a cluster.
 type recording struct {
+	// Version of the gateway, unless it is the emulator's default.
+	Version emulator.Version `json:",omitempty"`
+
 	APIs          []emulator.API
 	Plans         []emulator.Plan
 	Subscriptions []emulator.Subscription
 	Templates     []emulator.Template
-	// Documents are the secrets, MCP proxies, LLM providers and LLM proxies.
+	// Documents are the secrets, MCP proxies, LLM providers, LLM proxies and agents.
 	Documents    []recordedDocument
 	Keys         []recordedKey
 	Certificates []recordedCertificate
@@ -78,7 +81,7 @@ func recordingOf(gw *emulator.Server, tokens map[string]string) recording {
 	for _, s := range gw.Secrets() {
 		r.Documents = append(r.Documents, recordedDocument{emulator.Secrets, s.Handle, s.Document, s.CreatedAt, s.UpdatedAt})
 	}
-	for _, kind := range aiCollections {
+	for _, kind := range slices.Concat(aiCollections, []emulator.Kind{emulator.Agents}) {
 		for _, a := range gw.Artifacts(kind) {
 			a.Document["spec"] = a.Stored
 			r.Documents = append(r.Documents, recordedDocument{kind, a.Handle, a.Document, a.CreatedAt, a.UpdatedAt})
@@ -244,7 +247,7 @@ func (w *world) fill(want recording, r *replay) {
 		}
 	}
 	r.set("", time.Time{})
-	if diff := cmp.Diff(want, recordingOf(w.gw, want.Tokens), cmpopts.EquateEmpty(), cmpopts.IgnoreFields(recording{}, "At", "Namespace", "KeyValues")); diff != "" {
+	if diff := cmp.Diff(want, recordingOf(w.gw, want.Tokens), cmpopts.EquateEmpty(), cmpopts.IgnoreFields(recording{}, "Version", "At", "Namespace", "KeyValues")); diff != "" {
 		w.t.Fatalf("the gateway has not what it had: -recorded, +filled:\n%s", diff)
 	}
 	w.gw.ResetJournal()

@@ -23,6 +23,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -99,6 +100,46 @@ func (w *world) keysToRecord() []resource.Managed {
 	return []resource.Managed{rotated, own, team}
 }
 
+// keyRotationsToRecord returns ApiKeys with spec.rotation: in an overlap, after one, and suspended.
+func (w *world) keyRotationsToRecord() []resource.Managed {
+	w.t.Helper()
+	add := func(name string, overlap time.Duration) *gatewayv1alpha1.ApiKey {
+		k := w.rotatingKey(name, gatewayv1alpha1.RestApiKind, "with-keys")
+		k.Spec.Rotation.Overlap, k.Spec.Rotation.Every = &metav1.Duration{Duration: overlap}, &metav1.Duration{Duration: 720 * time.Hour}
+		w.createReady(k)
+		first := w.workingValue(name, "")
+		w.rotateKey(k, "once")
+		w.workingValue(name, first)
+		return k
+	}
+	overlapping, overlapped, suspended := add("overlapping-key", time.Hour), add("overlap-ended-key", time.Second), add("suspended-key", time.Second)
+	w.eventually("status records the overlap of "+overlapping.Name, func() error {
+		err := w.get(overlapping)
+		if at := overlapping.Status.AtProvider; err == nil && (at.Retiring == nil || at.HandledRotation != "once") {
+			return errNotYet
+		}
+		return err
+	})
+	w.keyRotated(overlapped, "once")
+	// After a rotation, the value has to return under another name than the ApiKey's.
+	w.keyRotated(suspended, "once")
+	edit(w, suspended, func(k *gatewayv1alpha1.ApiKey) { k.Spec.Suspended = true })
+	return []resource.Managed{overlapping, overlapped, suspended}
+}
+
+// agentToRecord returns an Agent that has a credential for its backend, and a key for that Agent.
+func (w *world) agentToRecord() []resource.Managed {
+	w.t.Helper()
+	agent := &gatewayv1alpha1.Agent{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(w.parse(planner)[0].Object, agent); err != nil {
+		w.t.Fatal(err)
+	}
+	agent.Spec.ForProvider.Upstream = backendWith(vendorSecret)
+	key := w.apiKey("key-of-agent", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.AgentKind, IDRef: &gatewayv1alpha1.Reference{Name: agent.Name}})
+	w.createReady(agent, key)
+	return []resource.Managed{agent, key}
+}
+
 // keyValues returns the values that Secrets have of the gateway's keys, by the keys' names.
 func (w *world) keyValues() map[string]string {
 	w.t.Helper()
@@ -107,8 +148,10 @@ func (w *world) keyValues() map[string]string {
 		w.t.Fatal(err)
 	}
 	for _, s := range secrets.Items {
-		if key, ok := w.gw.APIKeyWithValue(string(s.Data["apiKey"])); ok {
-			values[key.Name] = string(s.Data["apiKey"])
+		for _, entry := range []string{"apiKey", "previousApiKey"} {
+			if key, ok := w.gw.APIKeyWithValue(string(s.Data[entry])); ok {
+				values[key.Name] = string(s.Data[entry])
+			}
 		}
 	}
 	return values

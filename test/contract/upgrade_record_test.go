@@ -56,6 +56,7 @@ var storedKinds = []schema.GroupVersionKind{
 	gatewayv1alpha1.McpGroupVersionKind,
 	gatewayv1alpha1.LlmProviderGroupVersionKind,
 	gatewayv1alpha1.LlmProxyGroupVersionKind,
+	gatewayv1alpha1.AgentGroupVersionKind,
 	gatewayv1alpha1.ApiKeyGroupVersionKind,
 	gatewayv1alpha1.CertificateGroupVersionKind,
 	corev1.SchemeGroupVersion.WithKind("ConfigMap"),
@@ -67,7 +68,11 @@ var storedKinds = []schema.GroupVersionKind{
 // stored and what the gateway has into dir.
 func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	namespace := strings.ReplaceAll("release-"+filepath.Base(filepath.Dir(dir))+"-"+filepath.Base(dir), ".", "-")
-	w := newWorldIn(t, shared.plane, shared.kube, namespace, emulator.Options{Generation: g, GatewayID: recordedGateway})
+	var version emulator.Version
+	if g == emulator.Legacy {
+		version = emulator.Version20260924 // The only gateway that has agents.
+	}
+	w := newWorldIn(t, shared.plane, shared.kube, namespace, emulator.Options{Generation: g, Version: version, GatewayID: recordedGateway})
 	defer w.empty()
 	w.reconfigure(inCluster)
 	w.setEventPoll(shortestEventPoll)
@@ -83,8 +88,14 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	all = append(all, template)
 	all = append(all, w.artifactsToRecord()...)
 	all = append(all, w.keysToRecord()...)
+	all = append(all, w.keyRotationsToRecord()...)
+	if !w.inPlace {
+		all = append(all, w.agentToRecord()...)
+	}
 	all = append(all, w.certificatesToRecord()...)
-	subscriptions := w.subscriptionsToRecord()
+	plan, subscription := w.takeoversToRecord()
+	all = append(all, plan)
+	subscriptions := append(w.subscriptionsToRecord(), subscription)
 	for _, s := range subscriptions {
 		w.polled(externalName(s), 3)
 		all = append(all, s)
@@ -115,7 +126,7 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 		}
 	}
 	r := recordingOf(w.gw, tokens)
-	r.At, r.Namespace, r.KeyValues = time.Now(), w.ns, w.keyValues()
+	r.Version, r.At, r.Namespace, r.KeyValues = version, time.Now(), w.ns, w.keyValues()
 	w.write(dir, r)
 }
 
@@ -308,6 +319,37 @@ func (w *world) subscriptionsToRecord() []*gatewayv1alpha1.Subscription {
 	return all
 }
 
+// takeoversToRecord returns a plan and a Subscription that took over what a lost cluster left at the
+// gateway. They have their own provider config, so that the other resources stay under ownership Shared.
+func (w *world) takeoversToRecord() (*gatewayv1alpha1.SubscriptionPlan, *gatewayv1alpha1.Subscription) {
+	w.t.Helper()
+	const name = recordedExclusive
+	config := w.itsConfig()
+	if err := w.get(config); err != nil {
+		w.t.Fatal(err)
+	}
+	config.ObjectMeta, config.Spec.Ownership = w.named(name), v1alpha1.OwnershipExclusive
+	w.create(config)
+
+	leftPlan, hasPlan := w.gw.AddPlan("Exclusive")
+	left, hasSubscription := w.gw.AddSubscription(emulator.Subscription{APIHandle: "taken-over", ApplicationID: "app-" + name, SubscriptionPlanID: leftPlan.ID}, "token-of-"+name)
+	if !hasPlan || !hasSubscription {
+		w.t.Fatal("cannot add the plan and the subscription to take over")
+	}
+	s := w.subscription(name, "taken-over", through(name), withConnectionSecret)
+	// No adoption policy must explain the takeover.
+	s.Spec.AdoptionPolicy, s.Spec.ForProvider.SubscriptionPlanIDRef = gatewayv1alpha1.SubscriptionAdoptNever, &gatewayv1alpha1.Reference{Name: name}
+	plan := w.plan(name, "Exclusive")
+	plan.SetProviderConfigReference(s.GetProviderConfigReference().DeepCopy())
+	w.create(w.secret(name, map[string]string{"token": "token-of-" + name}))
+	w.createReady(plan, s)
+	w.says(s, gatewayv1alpha1.TypeTokenInForce, corev1.ConditionTrue)
+	if externalName(plan) != leftPlan.ID || externalName(s) != left.ID {
+		w.t.Fatalf("want plan %s and subscription %s taken over, got %s and %s", leftPlan.ID, left.ID, externalName(plan), externalName(s))
+	}
+	return plan, s
+}
+
 // replacedToken is the token that the recorded replacement is about to end.
 const replacedToken = "token-of-replacing"
 
@@ -351,7 +393,7 @@ func (w *world) write(dir string, r recording) {
 			o.SetResourceVersion("")
 			objects = append(objects, o)
 		}
-		if len(objects) == n {
+		if len(objects) == n && (gvk.Kind != gatewayv1alpha1.AgentKind || !w.inPlace) {
 			w.t.Errorf("nothing of kind %s is stored", gvk.Kind)
 		}
 	}

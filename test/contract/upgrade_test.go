@@ -17,6 +17,7 @@ limitations under the License.
 package contract
 
 import (
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -32,6 +33,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -55,6 +57,8 @@ const (
 	recordedNamespace, recordedURL, recordedGateway = "the-namespace", "http://gateway.example.org:9090", "the-gateway"
 	// recordedCluster is the same each time: marks at the gateway bear its name.
 	recordedCluster = "the-cluster"
+	// recordedExclusive names the ProviderConfig that has ownership Exclusive.
+	recordedExclusive = "exclusive"
 
 	// Annotations whose names are as permanent as the recordings.
 	recordedTokenMemory = "gateway.apiplatform.crossplane.io/token-memory"
@@ -76,7 +80,8 @@ func corrections() map[string][]correction {
 
 // Today's build takes over what every release stored: all objects become ready, no spec
 // changes, and nothing but the corrections is written at the gateway. A replacement in
-// progress finishes. Deleting the objects then leaves nothing that they owned.
+// progress finishes, and a suspended key resumes with its value. Deleting the objects then
+// leaves nothing that they owned.
 //
 // One write is allowed, which changes nothing at the gateway: a Subscription is sent once if
 // nothing that was kept says which token the gateway has (see mayPut). In a recording that
@@ -123,7 +128,8 @@ func onlyObserved(o *unstructured.Unstructured) bool {
 	return slices.Equal(policies, []string{string(xpv2.ManagementActionObserve)})
 }
 
-// well waits until managed resources are ready, and nothing is said against it.
+// well waits until managed resources are ready, and nothing is said against it. A suspended ApiKey
+// is never ready, and has to report its suspension instead.
 func (w *world) well(objects ...resource.Managed) {
 	w.t.Helper()
 	for _, o := range objects {
@@ -131,7 +137,14 @@ func (w *world) well(objects ...resource.Managed) {
 			if err := w.get(o); err != nil {
 				return err
 			}
-			for _, t := range []xpv2.ConditionType{xpv2.TypeReady, xpv2.TypeSynced, gatewayv1alpha1.TypeApplied} {
+			wanted := []xpv2.ConditionType{xpv2.TypeReady, xpv2.TypeSynced, gatewayv1alpha1.TypeApplied}
+			if k, ok := o.(*gatewayv1alpha1.ApiKey); ok && k.Spec.Suspended {
+				if k.GetCondition(gatewayv1alpha1.TypeApplied).Reason != gatewayv1alpha1.ReasonSuspended || k.Status.AtProvider.CreationStamp != nil {
+					return fmt.Errorf("conditions: %s", conditionsOf(o))
+				}
+				wanted = []xpv2.ConditionType{xpv2.TypeSynced}
+			}
+			for _, t := range wanted {
 				if o.GetCondition(t).Status != corev1.ConditionTrue {
 					return fmt.Errorf("conditions: %s", conditionsOf(o))
 				}
@@ -155,13 +168,13 @@ func placeholder(what string, o unstructured.Unstructured) string {
 
 // upgrade to this build from what an earlier one stored.
 func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
-	r, namespace := &replay{}, readRecording(t, dir, strings.NewReplacer()).Namespace
-	if namespace == "" {
+	r, raw := &replay{}, readRecording(t, dir, strings.NewReplacer())
+	if raw.Namespace == "" {
 		t.Parallel() // Otherwise the variants take turns in the recording's namespace.
 	}
 	// Nobody else's objects are about the same gateway.
-	w := newWorldIn(t, shared.plane, shared.kube, namespace,
-		emulator.Options{Generation: g, GatewayID: "gateway-" + string(uuid.NewUUID()), Now: r.now, NewID: r.newID})
+	w := newWorldIn(t, shared.plane, shared.kube, raw.Namespace,
+		emulator.Options{Generation: g, Version: raw.Version, GatewayID: "gateway-" + string(uuid.NewUUID()), Now: r.now, NewID: r.newID})
 	defer w.empty()
 	w.stop()
 	objects, texts := w.unpacked(dir, keepStatus)
@@ -183,11 +196,19 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 			t.Errorf("subscription %q has another token", id)
 		}
 	}
+	if diff := cmp.Diff(recorded.KeyValues, w.keyValues(), cmpopts.EquateEmpty()); diff != "" {
+		t.Errorf("the Secrets have other values of keys: -before, +after:\n%s", diff)
+	}
 	if diff := cmp.Diff(before, recordingOf(w.gw, nil).without(corrected, mayPut)); diff != "" {
 		t.Errorf("the gateway has something else: -before, +after:\n%s", diff)
 	}
 	for _, s := range replacing {
 		w.finishReplacement(s)
+	}
+	for _, mg := range all {
+		if k, ok := mg.(*gatewayv1alpha1.ApiKey); ok && k.Spec.Suspended {
+			w.resumeKey(k, objects)
+		}
 	}
 
 	for _, mg := range all {
@@ -284,6 +305,7 @@ func (w *world) readsOf(kind, id string) emulator.Match {
 		gatewayv1alpha1.McpKind:                 emulator.MCPProxies,
 		gatewayv1alpha1.LlmProviderKind:         emulator.LLMProviders,
 		gatewayv1alpha1.LlmProxyKind:            emulator.LLMProxies,
+		gatewayv1alpha1.AgentKind:               emulator.Agents,
 		gatewayv1alpha1.ApiKeyKind:              emulator.APIKeys,
 		gatewayv1alpha1.CertificateKind:         emulator.Certificates,
 	}[kind]; ok {
@@ -341,6 +363,21 @@ func (w *world) finishReplacement(s *gatewayv1alpha1.Subscription) {
 	}
 }
 
+// resumeKey ends a recorded suspension. The gateway must then get the value that the release published.
+func (w *world) resumeKey(k *gatewayv1alpha1.ApiKey, stored []unstructured.Unstructured) {
+	w.t.Helper()
+	edit(w, k, func(k *gatewayv1alpha1.ApiKey) { k.Spec.Suspended = false })
+	w.ready(k)
+	name := k.GetWriteConnectionSecretToReference().Name
+	value := base64.StdEncoding.EncodeToString([]byte(w.workingValue(name, "")))
+	if !slices.ContainsFunc(stored, func(o unstructured.Unstructured) bool {
+		published, _, _ := unstructured.NestedString(o.Object, "data", "apiKey")
+		return o.GetName() == name && published == value
+	}) {
+		w.t.Errorf("ApiKey %s has resumed with another value", k.Name)
+	}
+}
+
 // has reports whether an object is the world's own, and not one that every namespace gets.
 func (w *world) has(o client.Object) bool {
 	return (o.GetNamespace() == w.ns || o.GetName() == w.ns) && o.GetName() != "kube-root-ca.crt"
@@ -372,10 +409,13 @@ func (w *world) empty() {
 }
 
 // mayProbe returns how many creates may get a 409. Without status, a Subscription that has an
-// overlap sends such a create to find out whether its token is new.
+// overlap, or was taken over under ownership Exclusive, sends such a create to find out whether its
+// token is new.
 func mayProbe(objects []unstructured.Unstructured, keepStatus bool) (n int) {
 	for _, o := range objects {
-		if _, overlaps, _ := unstructured.NestedString(o.Object, "spec", "rotation", "overlap"); overlaps && !keepStatus {
+		_, overlaps, _ := unstructured.NestedString(o.Object, "spec", "rotation", "overlap")
+		config, _, _ := unstructured.NestedString(o.Object, "spec", "providerConfigRef", "name")
+		if o.GetKind() == gatewayv1alpha1.SubscriptionKind && !keepStatus && (overlaps || config == recordedExclusive) {
 			n++
 		}
 	}
