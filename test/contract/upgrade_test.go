@@ -188,6 +188,9 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	mayPut, corrected := w.mayPut(objects, keepStatus), corrections()[filepath.Base(filepath.Dir(dir))]
 	before := recordingOf(w.gw, nil).without(corrected, mayPut)
 	w.start(w.ns)
+	if !keepStatus {
+		w.hastenTokenCheck(clock)
+	}
 
 	all, replacing, observed := w.takenOver(objects)
 	w.onlyWrote(corrected, maps.Clone(mayPut), mayProbe(objects, keepStatus))
@@ -220,6 +223,25 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	if diff := cmp.Diff(observed, recordingOf(w.gw, nil).ids()); diff != "" {
 		t.Errorf("deletion must leave exactly what was only observed: -want, +got:\n%s", diff)
 	}
+}
+
+// hastenTokenCheck skips the time for which a new provider puts off the check of a token, if the
+// recording has a Subscription under ownership Exclusive. That time begins at the first reconcile.
+func (w *world) hastenTokenCheck(clock *steppedClock) {
+	w.t.Helper()
+	s := &gatewayv1alpha1.Subscription{ObjectMeta: w.named(recordedExclusive)}
+	if kerrors.IsNotFound(w.get(s)) {
+		return
+	}
+	w.eventually(s.Name+" has been reconciled", func() error {
+		err := w.get(s)
+		if err == nil && len(s.Status.Conditions) == 0 {
+			return errNotYet
+		}
+		return err
+	})
+	clock.step(32 * time.Second) // The config's timeout, and the 30 seconds that a write may be late.
+	w.prodded(s)
 }
 
 // takenOver waits until the stored managed resources are well, also after some polls, and checks that
