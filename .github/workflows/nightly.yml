@@ -21,10 +21,16 @@ jobs:
           run: make test-long
         - name: mutants
           run: make tools mutants
-        - name: upgrade
+        - name: upgrade-from-42fa501
           run: |
             make tools
             git worktree add "$RUNNER_TEMP/old" 42fa501
+            ARCHITECTURES=amd64 make -C "$RUNNER_TEMP/old" xpkg VERSION=v0.1.0
+            UPGRADE_FROM="$RUNNER_TEMP/old/_output/xpkg" go test ./test/crossplane -run TestUpgradeFromRelease -timeout 30m
+        - name: upgrade-from-04827a0
+          run: |
+            make tools
+            git worktree add "$RUNNER_TEMP/old" 04827a0
             ARCHITECTURES=amd64 make -C "$RUNNER_TEMP/old" xpkg VERSION=v0.1.0
             UPGRADE_FROM="$RUNNER_TEMP/old/_output/xpkg" go test ./test/crossplane -run TestUpgradeFromRelease -timeout 30m
     steps:
