@@ -45,7 +45,7 @@ spec:
   # Subscription defaults to IfUnique, which on gateways 1.1.0 and 1.2.0 adopts without
   # verifying the token.
   - expression: "!has(object.spec.adoptionPolicy) || object.spec.adoptionPolicy in ['Never', 'IfExclusive', 'IfProven']"
-    messageExpression: "'spec.adoptionPolicy ' + object.spec.adoptionPolicy + ' is not for tenants, since it can take over what others made at the gateway: set IfProven or Never'"
+    messageExpression: "'spec.adoptionPolicy ' + object.spec.adoptionPolicy + ' is not for tenants, since it can take over what others made at the gateway: set IfProven, IfExclusive or Never'"
   - expression: "variables.written.size() == 0"
     messageExpression: "'the annotation ' + variables.written[0] + ' is not for tenants: it can import what others made at the gateway'"
   # A subscription that outlives its Subscription is access that nobody tracks.

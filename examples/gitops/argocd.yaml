@@ -196,4 +196,6 @@ spec:
       # Removing a manifest from Git deletes neither the resource nor its gateway object.
       prune: false
     syncOptions:
+    # In the foreground, a pruned Subscription loses its token before its new name inherits it.
+    - PrunePropagationPolicy=background
     - ServerSideApply=true

@@ -42,6 +42,9 @@ func (e *external) endAccess(ctx context.Context, cr apiKey, s step, expiry *tim
 		if cr.Spec.ForProvider.ExpiresIn == nil {
 			remedy = "rotate the key and then set a later spec.forProvider.expiresAt; a later time alone revives the old value"
 		}
+		if s.value.lost && cr.Spec.ForProvider.ExpiresIn != nil {
+			remedy = "change the annotation " + v1alpha1.AnnotationRotateToken + ", which generates a new value"
+		}
 		if !s.exists {
 			cr.Status.AtProvider.ExpiresAt = conditions.Seconds(*expiry)
 		}
@@ -71,7 +74,8 @@ func (e *external) endAccess(ctx context.Context, cr apiKey, s step, expiry *tim
 }
 
 // staysExpired reports whether a generated value was lost after its lifetime, as in a rebuild from Git.
-// A loss must not renew the lifetime, so only a rotation on request brings a new value then.
+// A loss must not renew the lifetime, so only a rotation on request brings a new value then. To notice
+// that request, it keeps status.atProvider.handledRotation up to date, which no publication does meanwhile.
 func (e *external) staysExpired(cr apiKey, s step) bool {
 	at, p := &cr.Status.AtProvider, cr.Spec.ForProvider
 	issuedAt := e.issuedAt(cr, s, s.keys.current())
@@ -104,17 +108,21 @@ func (e *external) shortenExpiry(cr apiKey, s step) (_ step, needed bool) {
 	}
 	for _, k := range keys {
 		expiry, outlives := e.outlivesSpec(cr, k)
-		switch secret := s.value.valueOf(k); {
+		secret, passed := s.value.valueOf(k), outlives && !expiry.After(e.Now())
+		switch {
 		case !outlives:
 			continue
-		case !expiry.After(e.Now()) && len(s.keys.all()) > 1:
-		case !expiry.After(e.Now()), secret == "":
-			continue // See prepareWrite for the only key, and retire for an unknown value.
-		default:
+		case passed && len(s.keys.all()) == 1:
+			continue // prepareWrite ends the only key.
+		case !passed && secret == "":
+			continue // retire deletes a key whose value is unknown.
+		case !passed:
 			s.name, s.inPlace, s.record = k.Name, &k, recordOf(k)
 			s.value.secret, s.value.generate, s.keys.isNew = secret, false, false
 		}
-		if s.remove, s.shortens = []string{k.Name}, true; !slices.Contains(s.differences, convert.APIKeyFieldExpiry) {
+		// Without a name to write it under again, the key is only deleted.
+		s.remove, s.shortens = []string{k.Name}, true
+		if !slices.Contains(s.differences, convert.APIKeyFieldExpiry) {
 			s.differences = append(s.differences, convert.APIKeyFieldExpiry)
 		}
 		return s, true

@@ -197,7 +197,7 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 		}
 		if gateway.IsAPIKeyQuotaFull(failure, keys) {
 			return e.recheck(v1alpha1.ReasonQuotaExceeded, "the gateway user's quota of keys for %s is full, so the gateway creates none; "+
-				"delete a key, such as an expired one, or raise the gateway's api_key.api_keys_per_user_per_api", s.id.Parent)
+				"delete a key, such as an expired one, or raise the gateway's api_key.api_keys_per_user_per_api (a key whose expiry was changed counts twice)", s.id.Parent)
 		}
 		return e.recheck(v1alpha1.ReasonRefused, "%s; the gateway also answers so if its api_key.api_keys_per_user_per_api is reached, or if the expiry has passed on its clock; see the gateway's log", failure.Refusal(noun))
 	}

@@ -97,8 +97,8 @@ func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription, o obser
 	return e.conflictWith(cr, o, there)
 }
 
-// adoptionPolicy returns the policy that applies under the provider config's ownership, which is never
-// IfExclusive. Exclusive takes only what is certain, and IfUnique accepts a token that may be another's.
+// adoptionPolicy resolves IfExclusive. Under ownership Exclusive every policy but Never acts as IfProven,
+// because IfUnique accepts a 409 that another application's token may have caused.
 func (e *external) adoptionPolicy(cr *v1alpha1.Subscription) v1alpha1.SubscriptionAdoptionPolicy {
 	switch p := cr.Spec.AdoptionPolicy; {
 	case p != v1alpha1.SubscriptionAdoptNever && e.Gateway.Exclusive():
@@ -141,11 +141,13 @@ func decideAdoption(f adoptionFacts) (candidates []gateway.Subscription, needsPr
 	if i := slices.IndexFunc(candidates, hasID(f.RequestedID)); i >= 0 {
 		return candidates[i : i+1], false
 	}
-	switch only := len(own) == 1; {
+	only := len(own) == 1
+	mayTryToken := only || f.Exclusive && len(candidates) <= maxProofs
+	switch {
 	case len(candidates) == 0:
 	case f.Generation == connection.GenerationLegacy && only && (f.Policy != v1alpha1.SubscriptionAdoptIfProven || len(f.Listed) == 1):
 		return candidates, false
-	case f.Generation == connection.GenerationInPlace && (only || f.Exclusive && len(candidates) <= maxProofs) && f.Desired.ExternalRefID == "" && !f.RequestedExists:
+	case f.Generation == connection.GenerationInPlace && mayTryToken && f.Desired.ExternalRefID == "" && !f.RequestedExists:
 		// The token proves ownership only if the token, and not the ID, collided.
 		return candidates, true
 	}
@@ -172,25 +174,31 @@ func (e *external) prove(ctx context.Context, cr *v1alpha1.Subscription, o obser
 func (e *external) conflictWith(cr *v1alpha1.Subscription, o observation, there obstacles) *rules.Problem {
 	candidates := unownedCandidates(o.desired, there.listed, there.taken.Has)
 	if !e.Gateway.Exclusive() || len(candidates) == 0 || o.baseline != nil {
-		return conflict(cr, o.attempt)
+		return e.conflict(cr, o.attempt)
 	}
-	doubt := "the gateway refuses the ID or the token as taken, and does not show by which subscription"
+	why := &doubt{
+		"the gateway refuses the ID or the token as taken, and does not show that one of these has it",
+		"If none is this Subscription's, choose another token or spec.forProvider.externalRefId",
+	}
 	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
-		doubt = doubtNever
+		why = doubtOfPolicy()
 	}
-	return refuseCandidates(cr, o.desired, candidates, doubt)
+	return e.refuseCandidates(cr, o.desired, candidates, why)
 }
 
 // conflict says that the ID or the token is taken. It does not say which, nor by whom: the
 // gateway's response is unreliable there, and the owner may be another tenant.
-func conflict(cr *v1alpha1.Subscription, a *record.Attempt) *rules.Problem {
-	if p := cr.Spec.AdoptionPolicy; p == v1alpha1.SubscriptionAdoptNever || p == v1alpha1.SubscriptionAdoptIfExclusive {
+func (e *external) conflict(cr *v1alpha1.Subscription, a *record.Attempt) *rules.Problem {
+	var afterRebuild string
+	if !e.Gateway.Exclusive() && cr.Spec.AdoptionPolicy != v1alpha1.SubscriptionAdoptNever {
+		afterRebuild = ". After a rebuild of the gateway's only cluster, set the provider config's spec.ownership to Exclusive instead"
+	}
+	if e.adoptionPolicy(cr) == v1alpha1.SubscriptionAdoptNever {
 		return rules.Problemf(v1alpha1.ReasonAdoptionRefused,
-			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is %s; choose another spec.forProvider.externalRefId or another token, or allow adoption", a.RequestedID, p)
+			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is %s; choose another spec.forProvider.externalRefId or another token, or allow adoption%s", a.RequestedID, cr.Spec.AdoptionPolicy, afterRebuild)
 	}
 	return rules.Problemf(v1alpha1.ReasonConflict,
-		"the ID %q or the token is taken at the gateway by a subscription that this Subscription cannot adopt; choose another spec.forProvider.externalRefId or another token, or import your own subscription by setting the annotation crossplane.io/external-name to its ID. "+
-			"After a rebuild of the gateway's only cluster, set the provider config's spec.ownership to Exclusive instead", a.RequestedID)
+		"the ID %q or the token is taken at the gateway by a subscription that this Subscription cannot adopt; choose another spec.forProvider.externalRefId or another token, or import your own subscription by setting the annotation crossplane.io/external-name to its ID%s", a.RequestedID, afterRebuild)
 }
 
 // obstacles are the subscriptions that a create could conflict with.

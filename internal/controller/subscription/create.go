@@ -56,7 +56,7 @@ func (e *external) beforePost(ctx context.Context, cr *v1alpha1.Subscription, o 
 	if taken, err := e.idTaken(ctx, cr, o.attempt); err != nil {
 		return t, "", err
 	} else if taken || !e.reserveID(cr, o.attempt) {
-		return t, "", conflict(cr, o.attempt)
+		return t, "", e.conflict(cr, o.attempt)
 	}
 	if t, err = e.loadToken(ctx, cr, o.token); err != nil {
 		return t, "", err
@@ -86,7 +86,7 @@ func (e *external) reserveID(cr *v1alpha1.Subscription, a *record.Attempt) bool 
 
 func (e *external) reserveAndLock(cr *v1alpha1.Subscription, o observation) error {
 	if !e.reserveID(cr, o.attempt) {
-		return conflict(cr, o.attempt)
+		return e.conflict(cr, o.attempt)
 	}
 	if name := lockOf(o.attempt); !e.inPlace() && !e.locks.take(cr.GetUID(), name, o.create.lockFreeAt, e.target.WriteDeadline(e.now())) {
 		return lockHeld(name)
@@ -157,7 +157,7 @@ func (e *external) recordRecovered(cr *v1alpha1.Subscription, o observation, s *
 		return e.refuseGateway(cr, o.inputs, s.GatewayID)
 	}
 	if !e.reservations.Reserve(cr.GetUID(), e.identify(s), e.now()) {
-		return conflict(cr, a)
+		return e.conflict(cr, a)
 	}
 	sent := desiredState{APIID: a.APIID, ApplicationID: a.ApplicationID, BillingCustomerID: a.BillingCustomerID, BillingSubscriptionID: a.BillingSubscriptionID}
 	if o.baseline != nil {

@@ -45,8 +45,8 @@ limitations under the License.
 // maps. schedule.go has the work that the clock triggers: scheduled rotation and expiry.
 //
 // The files that are no phase serve several: owners.go ranks the resources that want the same
-// subscription, token.go reads the token, publish.go writes the connection Secret, status.go
-// writes status, parent.go follows the API, rotation_request.go knows which rotate-token is
-// handled, memory.go keeps what outlives a reconcile, retry.go ends a blocked back-off early, and
-// preview.go serves the plugin's diff.
+// subscription, token.go reads the token, publish.go writes the connection Secret, status.go writes
+// status, parent.go follows the API, renamed.go a renamed RestApi or Subscription,
+// rotation_request.go knows which rotate-token is handled, memory.go keeps what outlives a
+// reconcile, retry.go ends a blocked back-off early, and preview.go serves the plugin's diff.
 package subscription

@@ -163,6 +163,9 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 		if in, o, err = e.observeTakeover(ctx, cr, in); o != nil || err != nil {
 			return o, err
 		}
+		if renamed := checkExternalName(in.baseline, cr); renamed != nil {
+			return nil, renamed
+		}
 	}
 
 	// 8. Recover the result of a create whose response was lost (recover.go).

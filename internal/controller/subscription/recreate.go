@@ -41,7 +41,10 @@ func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription,
 		if o, err := e.recoverNamed(ctx, cr, in); o != nil || err != nil {
 			return false, o, err
 		}
-		return false, nil, renamed
+		if !e.Gateway.Exclusive() || !replaceable(cr) {
+			// Otherwise the name may choose a successor, which the takeover checks.
+			return false, nil, renamed
+		}
 	}
 	if !e.Policies.ShouldCreate() && !e.confirmedByStatus(cr, b) {
 		return false, nil, unproven()

@@ -252,7 +252,7 @@ func beingCreatedAgain(b *record.Baseline) string {
 func (e *external) recordCreate(ctx context.Context, cr *v1alpha1.Subscription, o observation, s *gateway.Subscription, refusal error) error {
 	replaces := o.attempt.Replaces
 	if !e.reservations.Reserve(cr.GetUID(), e.identify(s), e.now()) {
-		return conflict(cr, o.attempt)
+		return e.conflict(cr, o.attempt)
 	}
 	if !replaces.DeletesFirst {
 		// The new token is accepted, so an earlier overlap ends.

@@ -72,16 +72,20 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	namesExisting := in.baseline == nil && slices.ContainsFunc(listed, hasID(named))
 	switch {
 	case namesExisting && (!bySecret || !t.has(named)):
-		// The user has chosen, and the Secret adds nothing to that import.
-		return in, nil, nil
+		// The user has chosen an import. The Secret adds nothing, but may be from an older backup.
+		if i := slices.IndexFunc(f.Unowned, hasID(named)); i >= 0 && f.Exclusive {
+			in, err = e.claimWith(ctx, cr, in, &f.Unowned[i], secret)
+		}
+		return in, nil, err
 	case bySecret && named != secret.ID && !e.mayReattach(cr):
 		return in, nil, reattachRefused(cr, secret.ID)
 	case t.owned != nil:
 		o, err := e.takeOver(ctx, cr, in, t, secret)
 		return in, o, err
-	case t.doubt != "" && in.baseline == nil && generatesToken(cr):
-		// A create would give the application another token. With a user's token it shows more, by a 409.
-		return in, nil, retryWithin(e.Options.PollInterval, refuseCandidates(cr, in.desired, candidatesFor(in.desired, f.Unowned), t.doubt))
+	case t.doubt != nil && (in.baseline != nil || generatesToken(cr)):
+		// A create would add a token, or bring back one that a replacement withdrew. Only a first create
+		// with a user's token goes ahead, because its 409 says more.
+		return in, nil, e.refuseCandidates(cr, in.desired, candidatesFor(in.desired, f.Unowned), t.doubt)
 	}
 	in, err = e.claimForCreate(ctx, cr, in, f)
 	return in, nil, err
@@ -89,6 +93,9 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 
 func (e *external) gatherTakeoverFacts(ctx context.Context, cr *v1alpha1.Subscription, in inputs, listed []gateway.Subscription, secret restoredSecret) (takeoverFacts, error) {
 	f := takeoverFacts{Desired: in.desired, Exclusive: e.Gateway.Exclusive(), Never: e.adoptionPolicy(cr) == v1alpha1.SubscriptionAdoptNever, Secret: secret}
+	if in.baseline != nil {
+		f.Chosen = meta.GetExternalName(cr)
+	}
 	for _, s := range listed {
 		if in.baseline != nil && !maySucceed(cr, in.baseline, s, secret) {
 			continue
@@ -119,7 +126,7 @@ func maySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscri
 	return s.ID == secret.ID || s.CreatedAt.After(created)
 }
 
-// hasRival reports whether another Subscription at this gateway fits a subscription. One that owns a
+// hasRival reports whether another Subscription may fit a subscription. One that owns a
 // subscription counts too, because the candidate may be left from its overlap.
 func (e *external) hasRival(ctx context.Context, cr *v1alpha1.Subscription, d desiredState, s gateway.Subscription) (bool, error) {
 	others, err := e.others(ctx, cr, indexApplication, d.ApplicationID)
@@ -135,13 +142,17 @@ func (e *external) hasRival(ctx context.Context, cr *v1alpha1.Subscription, d de
 		if !describes(theirs, s) {
 			continue
 		}
-		if api, _, err := e.resolveAPI(ctx, o, inputs{}); err != nil {
+		api, _, err := e.resolveAPI(ctx, o, inputs{})
+		if err != nil {
 			return false, err
-		} else if cmp.Or(o.Status.AtProvider.APIID, api) != d.APIID {
+		}
+		// A RestApi that is not deployed yet may have any handle but that of this resource's own RestApi.
+		api = cmp.Or(o.Status.AtProvider.APIID, api)
+		if api != d.APIID && (api != "" || cr.Spec.ForProvider.APIID == nil) && meta.GetExternalName(o) != s.ID {
 			continue
 		}
-		if g, err := e.Options.Gateways.For(ctx, scheduling.ConfigOf(o), o.GetNamespace()); err == nil && g.Endpoint() == e.Gateway.Endpoint() {
-			return true, nil
+		if g, err := e.Options.Gateways.For(ctx, scheduling.ConfigOf(o), o.GetNamespace()); err != nil || g.Endpoint() == e.Gateway.Endpoint() {
+			return true, nil //nolint:nilerr // A provider config that does not work yet may lead to this gateway.
 		}
 	}
 	return false, nil
@@ -164,7 +175,7 @@ func reattachRefused(cr *v1alpha1.Subscription, id string) *rules.Problem {
 }
 
 // refuseCandidates names the unowned subscriptions that may be this resource's, and says how to choose.
-func refuseCandidates(cr *v1alpha1.Subscription, d desiredState, candidates []gateway.Subscription, doubt string) *rules.Problem {
+func (e *external) refuseCandidates(cr *v1alpha1.Subscription, d desiredState, candidates []gateway.Subscription, why *doubt) *rules.Problem {
 	slices.SortFunc(candidates, func(a, b gateway.Subscription) int {
 		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), strings.Compare(a.ID, b.ID))
 	})
@@ -179,10 +190,9 @@ func refuseCandidates(cr *v1alpha1.Subscription, d desiredState, candidates []ga
 	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
 		reason = v1alpha1.ReasonAdoptionRefused
 	}
-	return rules.Problemf(reason,
-		"API %q has unowned subscriptions for %s: %s. This Subscription takes none over and creates none, because %s. "+
-			"To choose one, set the annotation crossplane.io/external-name to its ID. To get a new subscription, first import the others with Subscriptions of their own, or delete them at the gateway",
-		d.APIID, describeApplication(d.ApplicationID), strings.Join(named, ", "), doubt)
+	return retryWithin(e.Options.PollInterval, rules.Problemf(reason,
+		"API %q has unowned subscriptions for %s: %s. This Subscription takes none over and creates none, because %s. To choose one, set the annotation crossplane.io/external-name to its ID. %s",
+		d.APIID, describeApplication(d.ApplicationID), strings.Join(named, ", "), why.cause, why.remedy))
 }
 
 // claimForCreate claims a restored Secret whose subscription the gateway has lost, so that the create sends

@@ -68,6 +68,12 @@ func TestExclusiveTakesAndCreatesNothingWithoutCertainty(t *testing.T) {
 			w.settle("team-b/s")
 			return []string{w.twin(secretToken)}
 		}},
+		"OtherResourceAwaitsItsAPI": {[]change{app, generated}, func(w *world) []string {
+			w.add(subscription("team-b/s", generated, app, func(cr *v1alpha1.Subscription) {
+				cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = nil, &v1alpha1.Reference{Name: "books"}
+			}))
+			return []string{w.twin(secretToken)}
+		}},
 		"NoApplication": {[]change{generated}, func(w *world) []string { return []string{w.twin(secretToken, "applicationId", "")} }},
 		"NoApplicationAndTakenToken": {nil, func(w *world) []string {
 			w.twin(otherToken)
@@ -181,4 +187,50 @@ func TestARestoredSecretDoesNotEndATwinThatItDoesNotName(t *testing.T) {
 	w.twin(thirdToken)
 	wantApplied(t, w.finish())
 	w.wantCalls(true, w.published(), thirdToken)
+}
+
+// restoredFromBeforeARotation returns a world whose Subscription s and Secrets come from a backup that
+// was taken before a replacement, and the IDs of the replacement's subscription and of a twin.
+func restoredFromBeforeARotation(t *testing.T, k tokenKind) (w *world, old string, ids []string) {
+	t.Helper()
+	w, old = settled(t, emulator.Legacy, k.spec, zeroDowntime)
+	cr, secret := w.stored("s"), w.secret("conn")
+	k.rotate(w, otherToken)
+	w.finish()
+	ids = []string{w.only().ID, w.twin(thirdToken)}
+	w.lose("s")
+	w.deleteSecret("conn")
+	w.setToken("tok", secretToken)
+	cr.UID, cr.ResourceVersion, cr.Status = "restored", "", v1alpha1.SubscriptionStatus{}
+	secret.UID, secret.ResourceVersion, secret.OwnerReferences = "", "", nil
+	w.exclusive()
+	w.add(secret, cr)
+	return w, old, ids
+}
+
+// contract: S45
+func TestAnOldBackupRevivesNoTokenWhileItsSuccessorIsInDoubt(t *testing.T) {
+	for name, k := range sorted(tokenKinds()) {
+		t.Run(name, func(t *testing.T) {
+			w, old, ids := restoredFromBeforeARotation(t, k)
+			w.wantUndecided("s", ids...)
+			w.wantCalls(false, old)
+
+			w.setToken("tok", otherToken)
+			w.edit("s", externalName(ids[0]))
+			wantApplied(t, w.finish())
+			w.wantCalls(true, w.published(), thirdToken)
+			w.wantWorking(false, old)
+		})
+	}
+}
+
+// contract: S45
+func TestAChosenSubscriptionGetsTheSecretOfAnOldBackup(t *testing.T) {
+	w, old, ids := restoredFromBeforeARotation(t, tokenKinds()["Generated"])
+	w.add(w.lose("s")[0])
+	w.wantUndecided("s", ids...)
+	w.edit("s", externalName(ids[0]))
+	wantApplied(t, w.finish())
+	w.wantCalls(false, old)
 }

@@ -34,6 +34,9 @@ type takeoverFacts struct {
 	Never bool
 	// Secret is the predecessor's connection Secret. It is empty if there is none.
 	Secret restoredSecret
+	// Chosen is the external-name of a resource whose recorded subscription is gone. Any other resource
+	// imports its external-name.
+	Chosen string
 	// HasRival is true if another Subscription fits the only candidate as well.
 	HasRival bool
 }
@@ -42,11 +45,16 @@ type takeoverFacts struct {
 type takeover struct {
 	// owned becomes the resource's subscription, and second the second subscription of its overlap.
 	owned, second *gateway.Subscription
-	// doubt says why no candidate is taken over.
-	doubt string
+	// doubt is set if there are candidates, and none is taken over.
+	doubt *doubt
 }
 
-const doubtNever = "spec.adoptionPolicy is Never"
+// A doubt says why no candidate is taken over, and what a user can do apart from choosing one.
+type doubt struct{ cause, remedy string }
+
+func doubtOfPolicy() *doubt {
+	return &doubt{"spec.adoptionPolicy is Never", "Or set spec.adoptionPolicy to IfExclusive, which takes over a subscription if that is certain"}
+}
 
 func (t takeover) has(id string) bool {
 	return t.owned != nil && t.owned.ID == id || t.second != nil && t.second.ID == id
@@ -64,22 +72,25 @@ func decideTakeover(f takeoverFacts) takeover {
 	}
 	// A revoked token must not come back to life under a resource that never had it.
 	usable := func(s gateway.Subscription) bool { return !revives(s.Status, f.Desired.Status) }
+	const assignOthers = "To get a new subscription, first set that annotation on the Subscriptions that they belong to, and delete at the gateway any that nobody uses"
 
 	switch requested := withID(f.Desired.ExternalRefID); {
 	case withID(f.Secret.ID) != nil:
 		return takeover{owned: withID(f.Secret.ID), second: withID(f.Secret.SecondID)}
+	case f.Exclusive && withID(f.Chosen) != nil:
+		return takeover{owned: withID(f.Chosen)}
 	case !f.Exclusive || !slices.ContainsFunc(candidates, usable):
 		return takeover{}
 	case f.Never:
-		return takeover{doubt: doubtNever}
+		return takeover{doubt: doubtOfPolicy()}
 	case requested != nil && usable(*requested):
 		return takeover{owned: requested}
 	case f.Desired.ApplicationID == "":
-		return takeover{doubt: "they could be any caller's without spec.forProvider.applicationId"}
+		return takeover{doubt: &doubt{"they could be any caller's", "To get a new subscription, use a Subscription with spec.forProvider.applicationId"}}
 	case len(candidates) > 1:
-		return takeover{doubt: "there is more than one"}
+		return takeover{doubt: &doubt{"there is more than one", assignOthers}}
 	case f.HasRival:
-		return takeover{doubt: "another Subscription has the same application and API"}
+		return takeover{doubt: &doubt{"another Subscription of this application fits as well", assignOthers}}
 	}
 	return takeover{owned: &candidates[0]}
 }
