@@ -167,7 +167,7 @@ func TestLostValueRenewsNoExpiredKey(t *testing.T) {
 			w.Settle(k)
 			w.rebuild(manifest(), false)
 			w.Settle(k)
-			w.refused(k, 0, v1alpha1.ReasonExpired, "rotate the key")
+			w.refused(k, 0, v1alpha1.ReasonExpired, v1alpha1.AnnotationRotateToken)
 			w.Advance(routerPoll)
 			w.wantCalls(false, old, w.published())
 

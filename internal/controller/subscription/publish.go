@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -204,7 +205,11 @@ func isConnectionSecretOf(s *corev1.Secret, cr *v1alpha1.Subscription) bool {
 // foreignSecret records and reports that the connection Secret is not this resource's.
 func foreignSecret(cr *v1alpha1.Subscription, name string) *rules.Problem {
 	cr.Status.ConnectionSecretName = ""
-	return connectionsecret.Foreign(name)
+	p := connectionsecret.Foreign(name)
+	if !cr.Status.Deployed && metav1.GetControllerOf(cr) == nil {
+		p.Message += ". If you have renamed a Subscription, delete the old one, which then passes the Secret on"
+	}
+	return p
 }
 
 // forgetUnnamedSecret gives up a connection Secret that the spec no longer names. It may be another

@@ -178,7 +178,7 @@ func (e *external) tokenCondition(cr *v1alpha1.Subscription, o observation, acce
 	case e.legacy() && !replaceable(cr):
 		return tokenUnsure("the token was set outside the provider; it stays valid, and this legacy gateway cannot replace it unless spec.replacementPolicy allows that")
 	}
-	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef and request a new token with the annotation " + v1alpha1.AnnotationRotateToken)
+	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef and give the annotation " + v1alpha1.AnnotationRotateToken + " a new value (its value at the import requests nothing)")
 }
 
 func tokenIsApplied() xpv2.Condition {

@@ -181,7 +181,7 @@ func describeUnowned(application string, ids []string) string {
 		listed += "; the gateway lists whole IDs at /subscriptions?applicationId=" + url.QueryEscape(application)
 	}
 	return fmt.Sprintf("the API stays open to %s through an ACTIVE subscription that no resource owns and no revocation reaches (%s); "+
-		"delete that subscription at the gateway, or import it with another Subscription by the annotation crossplane.io/external-name",
+		"import that subscription with another Subscription by the annotation crossplane.io/external-name, or delete it at the gateway if nobody should use it",
 		describeApplication(application), listed)
 }
 
