@@ -40,6 +40,20 @@ type releasedRun struct {
 	Specs   map[string]json.RawMessage `json:"specs"`
 }
 
+// correct applies the intended differences from the releases. The changelog must name each.
+func (r releasedRun) correct() {
+	for name, spec := range r.Specs {
+		// A Subscription that is not deployed yet gets the policy that means what Never meant then.
+		if name == "subscription" && !bytes.Contains(r.Request, []byte(`"deployed":true`)) {
+			spec = bytes.Replace(spec, []byte(`"adoptionPolicy":"Never"`), []byte(`"adoptionPolicy":"IfExclusive"`), 1)
+		}
+		// A budget asks for uncompressed answers.
+		const cost = `{"name":"llm-cost","version":"v1"}`
+		const identity = `{"name":"set-headers","params":{"request":{"headers":[{"name":"Accept-Encoding","value":"identity"}]}},"version":"v1"}`
+		r.Specs[name] = bytes.Replace(spec, []byte(cost+"]"), []byte(cost+","+identity+"]"), 1)
+	}
+}
+
 // For settled products and accesses, today's function composes the resources that every
 // release did, with the same specs. Any difference would be a write at the gateway.
 func TestReleasedComposites(t *testing.T) {
@@ -90,10 +104,7 @@ func TestReleasedComposites(t *testing.T) {
 			if err := json.Unmarshal(line, &run); err != nil {
 				t.Fatal(err)
 			}
-			// A Subscription that is not deployed yet gets the policy that means what Never meant then.
-			if spec, ok := run.Specs["subscription"]; ok && !bytes.Contains(run.Request, []byte(`"deployed":true`)) {
-				run.Specs["subscription"] = bytes.Replace(spec, []byte(`"adoptionPolicy":"Never"`), []byte(`"adoptionPolicy":"IfExclusive"`), 1)
-			}
+			run.correct()
 			if diff := cmp.Diff(run.Specs, composedSpecs(t, run.Request)); diff != "" {
 				t.Errorf("%s: -released, +now:\n%s", run.Case, diff)
 			}

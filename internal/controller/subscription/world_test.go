@@ -370,8 +370,6 @@ func (w *world) reconcile(name string) (*v1alpha1.Subscription, error) {
 
 // readyButRefused reports whether a Subscription is Ready and grants access, while no router lets its
 // published token through. Every reconcile of every scenario is checked for that.
-//
-// contract: S47
 func (w *world) readyButRefused(cr *v1alpha1.Subscription) bool {
 	w.t.Helper()
 	if cr == nil || cr.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue || connectionSecretName(cr) == "" {
