@@ -79,7 +79,8 @@ func (t auditedTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 		return t.next.RoundTrip(req)
 	}
 	rsp, err := t.write(req)
-	if err == nil && rsp.StatusCode == http.StatusOK && strings.HasSuffix(req.URL.Path, "/status") {
+	// A PATCH of status records a create, and leaves the conditions as they are.
+	if err == nil && rsp.StatusCode == http.StatusOK && req.Method == http.MethodPut && strings.HasSuffix(req.URL.Path, "/status") {
 		t.audit.note(errors.Wrapf(t.audit.afterStatus(req), "after %s %s", req.Method, req.URL.Path))
 	}
 	return rsp, err

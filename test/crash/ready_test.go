@@ -63,7 +63,7 @@ func (c *scene) readyCredentialPasses(status *http.Request) error {
 
 // readyCredential reads a resource, and returns its published credential if the resource is Ready.
 func (c *scene) readyCredential(mg resource.ModernManaged, key string) (string, error) {
-	if err := c.get(mg); err != nil || mg.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue || mg.GetWriteConnectionSecretToReference() == nil {
+	if err := c.get(mg); err != nil || mg.GetDeletionTimestamp() != nil || mg.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue || mg.GetWriteConnectionSecretToReference() == nil {
 		return "", client.IgnoreNotFound(err)
 	}
 	s := &corev1.Secret{ObjectMeta: c.named(mg.GetWriteConnectionSecretToReference().Name)}

@@ -182,7 +182,7 @@ var mutants = []mutant{
 	// Adoption and import need proof.
 	{
 		name: "adoption-without-token", promise: "S8",
-		pkg: subscription, fn: "external.prove", edit: returns("nil"),
+		pkg: subscription, fn: "external.prove", edit: returns("true", "nil"),
 		test: "TestAdopt",
 	},
 	{

@@ -273,3 +273,16 @@ func TestALostResponseThatMayHaveEndedTheTokenIsNotReady(t *testing.T) {
 		})
 	}
 }
+
+// contract: S47
+func TestAnOwnTokenThatCannotBePublishedIsNotReady(t *testing.T) {
+	w, _ := settled(t, emulator.InPlace)
+	w.setToken("tok", otherToken)
+	w.h.RefuseSecretWrites(func() bool { return true })
+	if cr := w.reconcileThrice("s"); cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
+		t.Error("Ready, although the connection Secret has the old token")
+	}
+	w.h.RefuseSecretWrites(nil)
+	w.settle("s")
+	w.wantFinished()
+}

@@ -199,6 +199,8 @@ func (e *external) recordToken(ctx context.Context, cr *v1alpha1.Subscription, b
 	}
 	_, version, err := e.publish(ctx, cr, e.detailsWithToken(b, t), t.issued(e.now()))
 	switch {
+	case !generatesToken(cr) && err != nil && t.state != tokenApplied:
+		conditions.Set(cr, xpv2.Unavailable().WithMessage("the gateway has the spec's token, but that token could not be written to the connection Secret; see the condition Synced"))
 	case !generatesToken(cr):
 	case err != nil:
 		const why = "the gateway accepted a generated token that could not be written to the connection Secret; another token is generated once the Secret is writable"
