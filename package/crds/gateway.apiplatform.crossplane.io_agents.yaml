@@ -137,7 +137,7 @@ spec:
                               rule: has(self.mode)
                             - message: the mode managed needs content and takes no
                                 rewriteUrls; the mode passthrough takes neither content
-                                nor signing
+                                nor signing, not even signing.enabled
                               rule: 'has(self.mode) && self.mode == ''managed'' ?
                                 has(self.content) && !has(self.rewriteUrls) : !has(self.content)
                                 && !has(self.signing)'
@@ -227,7 +227,7 @@ spec:
                             x-kubernetes-validations:
                             - message: the mode managed needs content and takes no
                                 rewriteUrls; the mode passthrough takes neither content
-                                nor signing
+                                nor signing, not even signing.enabled
                               rule: 'has(self.mode) && self.mode == ''managed'' ?
                                 has(self.content) && !has(self.rewriteUrls) : !has(self.content)
                                 && !has(self.signing)'

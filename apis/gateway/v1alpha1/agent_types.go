@@ -89,7 +89,7 @@ type AgentCardSigning struct {
 }
 
 // An AgentCard is a document that describes an agent to its clients.
-// +kubebuilder:validation:XValidation:rule="has(self.mode) && self.mode == 'managed' ? has(self.content) && !has(self.rewriteUrls) : !has(self.content) && !has(self.signing)",message="the mode managed needs content and takes no rewriteUrls; the mode passthrough takes neither content nor signing"
+// +kubebuilder:validation:XValidation:rule="has(self.mode) && self.mode == 'managed' ? has(self.content) && !has(self.rewriteUrls) : !has(self.content) && !has(self.signing)",message="the mode managed needs content and takes no rewriteUrls; the mode passthrough takes neither content nor signing, not even signing.enabled"
 type AgentCard struct {
 	// With passthrough, the gateway forwards the backend's card. With managed, it serves
 	// content. If unset, the public card is passed through.
