@@ -203,7 +203,7 @@ linters:
               desc: imports go down only
         the-function-knows-the-apis-alone:
           list-mode: lax
-          files: ["**/internal/function/**", "**/cmd/function-apiplatform/**"]
+          files: ["**/internal/function/**", "**/cmd/function-apiplatform/**", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform
               desc: the function sees what users see, and shares nothing with the provider but the types

@@ -130,11 +130,11 @@ func hasCORS(policies []Policy) bool {
 }
 
 // Served returns the operations of an LLM provider, without those for its template's resourceMappings.
-func (s LLMProviderSpec) Served() []ServedOperation { return s.LLMPolicies.served(s.AccessControl) }
+func (s LLMProviderSpec) Served() []ServedOperation { return s.served(s.AccessControl) }
 
 // Served returns the operations of an LLM proxy, without those for its template's resourceMappings.
 func (s LLMProxySpec) Served() []ServedOperation {
-	return s.LLMPolicies.served(AccessControl{Mode: AllowAll})
+	return s.served(AccessControl{Mode: AllowAll})
 }
 
 func (p LLMPolicies) served(access AccessControl) (all []ServedOperation) {
