@@ -117,7 +117,7 @@ metadata:
     name: web-shop
     uid: a1a6e92a-4880-5f34-95e8-7f887c526a1c
 spec:
-  adoptionPolicy: Never
+  adoptionPolicy: IfExclusive
   forProvider:
     apiIdRef:
       name: books.v1
