@@ -258,3 +258,19 @@ spec:
           14 days, or has expired. The gateway then cannot verify the upstreams that depend on that certificate. Run
           `kubectl -n {{ $labels.certificate_namespace }} describe gwcert {{ $labels.certificate_name }}`, and renew the
           certificate in its source. If the source is already renewed, read the Synced and Applied conditions.
+
+    - alert: ApiPlatformAccessRequestWaiting
+      expr: time() - min by (product_namespace, product_name) (apiplatform_access_request_oldest_timestamp_seconds) > 86400
+      for: 15m
+      labels:
+        severity: info
+      annotations:
+        summary: A request for APIProduct {{ $labels.product_namespace }}/{{ $labels.product_name }} has waited more than a day.
+        description: >-
+          A team has waited {{ $value | humanizeDuration }} for the owner of APIProduct
+          {{ $labels.product_namespace }}/{{ $labels.product_name }} to approve its request. List the requests, oldest first, with
+          `kubectl -n {{ $labels.product_namespace }} get apiproduct {{ $labels.product_name }} -o jsonpath='{.status.waiting}'`.
+          To approve one, add it to spec.approvals, in Git or with
+          `kubectl -n {{ $labels.product_namespace }} patch apiproduct {{ $labels.product_name }} --type json
+          -p '[{"op":"add","path":"/spec/approvals/-","value":{"namespace":"NAMESPACE","name":"NAME","plan":"PLAN"}}]'`.
+          To refuse one, add it to spec.denials.

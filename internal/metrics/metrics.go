@@ -17,8 +17,8 @@ limitations under the License.
 // Package metrics defines the provider's own Prometheus metrics, which docs/operations.md lists.
 // crossplane-runtime and controller-runtime add theirs.
 //
-// Users choose no label values except the names of provider configs, which are few and whose series
-// are removed with them. No label names a managed resource or a gateway object.
+// Users choose no label values except the names of provider configs, Certificates and APIProducts,
+// which are few and whose series are removed with them. No label names a gateway object.
 package metrics
 
 import (
@@ -68,6 +68,7 @@ type Metrics struct {
 	keyDeadlines *deadlines
 
 	certificates *certificates
+	requests     *requests
 }
 
 // New returns the metrics of a version of the provider.
@@ -104,6 +105,7 @@ func New(version string) *Metrics {
 		keyDeadlines: newKeyDeadlines(),
 
 		certificates: newCertificates(),
+		requests:     newRequests(),
 	}
 	m.build.WithLabelValues(version).Set(1)
 	for _, kind := range gateway.ManagedKinds() {
@@ -119,7 +121,7 @@ func New(version string) *Metrics {
 
 func (m *Metrics) collectors() []prometheus.Collector {
 	return []prometheus.Collector{
-		m.build, m.calls, m.durations, m.wakeUps, m.holdOffs, m.adoptions, m.conflicts, m.statusOnly, m.rotations, m.connections, m.deadlines, m.keyDeadlines, m.certificates,
+		m.build, m.calls, m.durations, m.wakeUps, m.holdOffs, m.adoptions, m.conflicts, m.statusOnly, m.rotations, m.connections, m.deadlines, m.keyDeadlines, m.certificates, m.requests,
 	}
 }
 

@@ -136,6 +136,7 @@ func ours(t *testing.T) catalog {
 	certificate := &gatewayv1alpha1.Certificate{}
 	certificate.Status.AtProvider.NotAfter = new(metav1.Now())
 	m.ExportCertificates(slices.Values([]*gatewayv1alpha1.Certificate{certificate}))
+	m.ExportWaitingRequests(slices.Values([]metrics.WaitingRequests{{Namespace: "platform", Product: "music", Count: 1, Oldest: time.Now()}}))
 	m.Called(gateway.Call{Kind: gateway.KindSubscription, Verb: gateway.VerbGet}, nil, time.Second)
 	described, used := describe(t, m), gather(t, r)
 	for name, d := range described {
