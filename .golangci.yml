@@ -148,6 +148,12 @@ linters:
               desc: apis holds what a user writes, and imports nothing of ours
           allow:
             - github.com/crossplane-contrib/provider-apiplatform/apis
+        grant-is-pure:
+          list-mode: lax
+          files: ["**/internal/grant/**"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform
+              desc: the function and the provider share it, so it imports nothing of ours
         ownership-is-below:
           list-mode: lax
           files: ["**/internal/ownership/**", "!$test"]
@@ -206,9 +212,10 @@ linters:
           files: ["**/internal/function/**", "**/cmd/function-apiplatform/**", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform
-              desc: the function sees what users see, and shares nothing with the provider but the types
+              desc: the function sees what users see, and shares nothing with the provider but the types and the rules of a grant
           allow:
             - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/grant
             - github.com/crossplane-contrib/provider-apiplatform/internal/function
             - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
             - github.com/crossplane-contrib/provider-apiplatform/test/release

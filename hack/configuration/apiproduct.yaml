@@ -436,6 +436,13 @@ spec:
                 type: string
                 enum: [Deny, Allow]
                 default: Deny
+              removalPolicy:
+                description: >-
+                  What happens to the accesses that use an API or plan when it is removed from
+                  the product. With Keep, they go on working. With Suspend, they are suspended,
+                  and return with the same token if it is put back. Defaults to Keep.
+                type: string
+                enum: [Keep, Suspend]
               replacementPolicy:
                 $schemaOf: {kind: Subscription, path: [spec, replacementPolicy], without: [default], merge: {description: "Lets accesses change their token or plan on gateways 1.1.0 and 1.2.0, which have to replace the subscription for that. ZeroDowntime allows a new token, with or without a new plan, and refuses no call. AllowDowntime also allows a new plan with the same token, and can refuse calls for a few seconds. Defaults to Never, which allows neither."}}
               rotation:
@@ -466,8 +473,12 @@ spec:
                     description: Names of the plans, each with its limit on the gateway or its budget, and whether it needs approval.
                     type: string
               waitingCount:
-                description: Number of accesses that wait for approval, counted up to 20. Unset if no plan needs approval.
+                description: Number of accesses that wait for approval. Above 20, it follows a change as accessCount does. Unset if no plan needs approval.
                 type: integer
+              waitingSince:
+                description: Time when the oldest waiting request was made.
+                type: string
+                format: date-time
               waiting:
                 description: The 20 accesses that have waited longest for approval.
                 type: array
@@ -527,6 +538,9 @@ spec:
                       type: boolean
                     accesses:
                       description: Number of accesses that have the API, counted as for accessCount.
+                      type: integer
+                    unownedSubscriptions:
+                      description: Number of ACTIVE subscriptions to the API that no Subscription owns. No decision of the product reaches them.
                       type: integer
                     restApi:
                       description: Name of the composed RestApi, which is also the API's handle on the gateway.

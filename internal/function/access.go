@@ -24,49 +24,42 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// Composition names of an APIAccess's resources. The Usage's name includes the product: a
-// Usage is never repointed at another product, because only deleting it lifts the protection.
+// Composition names of an APIAccess's resources.
 const (
 	nameSubscription = "subscription"
 	nameKey          = "key"
-	prefixUsage      = "usage-of-"
 	prefixRequest    = "request-for-"
 )
 
 // Reasons of an APIAccess's conditions.
 const (
-	reasonAccepted            = "Accepted"
-	reasonLookingUp           = "LookingUp"
-	reasonClaimMissing        = "ClaimMissing"
-	reasonProductMissing      = "ProductMissing"
-	reasonProductDeleting     = "ProductDeleting"
-	reasonAPIUnknown          = "ApiUnknown"
-	reasonAPINotNamed         = "ApiNotNamed"
-	reasonPlanUnknown         = "PlanUnknown"
-	reasonWithdrawn           = "Withdrawn"
-	reasonGatewayKept         = "GatewayKept"
-	reasonSecretNameTaken     = "SecretNameTaken"
-	reasonOwnTokenDenied      = "OwnTokenDenied"
-	reasonNamespaceNotAllowed = "NamespaceNotAllowed"
-	reasonApprovalPending     = "ApprovalPending"
-	reasonApprovalWithdrawn   = "ApprovalWithdrawn"
-	reasonApprovalExpired     = "ApprovalExpired"
-	reasonDenied              = "Denied"
-	reasonAPIDeprecated       = "ApiDeprecated"
-	reasonSunset              = "Sunset"
-	reasonNotForModels        = "NotForModels"
-	reasonConfigNotShared     = "ProviderConfigNotShared"
-	reasonProductNotReady     = "ProductNotReady"
-	reasonNotAccepted         = "NotAccepted"
-	reasonSuspended           = "Suspended"
-	reasonPublished           = "Published"
-	reasonNotPublished        = "NotPublished"
-	reasonUnknown             = "Unknown"
-	reasonImmutable           = string(v1alpha1.ReasonImmutableField)
-	reasonExpired             = string(v1alpha1.ReasonExpired)
-	reasonReplacing           = string(v1alpha1.ReasonReplacing)
+	reasonAccepted        = "Accepted"
+	reasonLookingUp       = "LookingUp"
+	reasonClaimMissing    = "ClaimMissing"
+	reasonProductMissing  = "ProductMissing"
+	reasonProductDeleting = "ProductDeleting"
+	reasonAPIUnknown      = "ApiUnknown"
+	reasonAPINotNamed     = "ApiNotNamed"
+	reasonPlanUnknown     = "PlanUnknown"
+	reasonWithdrawn       = "Withdrawn"
+	reasonGatewayKept     = "GatewayKept"
+	reasonSecretNameTaken = "SecretNameTaken"
+	reasonOwnTokenDenied  = "OwnTokenDenied"
+	reasonAPIDeprecated   = "ApiDeprecated"
+	reasonNotForModels    = "NotForModels"
+	reasonConfigNotShared = "ProviderConfigNotShared"
+	reasonProductNotReady = "ProductNotReady"
+	reasonNotAccepted     = "NotAccepted"
+	reasonSuspended       = "Suspended"
+	reasonPublished       = "Published"
+	reasonNotPublished    = "NotPublished"
+	reasonUnknown         = "Unknown"
+	reasonImmutable       = string(v1alpha1.ReasonImmutableField)
+	reasonExpired         = string(v1alpha1.ReasonExpired)
+	reasonReplacing       = string(v1alpha1.ReasonReplacing)
 )
 
 // Keys of a team's Secret.
@@ -110,14 +103,14 @@ type accessFacts struct {
 	Proxy *resource
 	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
-	Now      time.Time
+	// TakesOver is true if the access has a resource of takeOverFormer. That is not in Observed.
+	TakesOver bool
+	Now       time.Time
 }
 
 // A product is the part of an APIProduct that an APIAccess needs.
 type product struct {
 	Deleting bool
-	// InUse is true if the product has labelInUse.
-	InUse bool
 	// Excluded is true if the product does not allow the namespace of the access.
 	Excluded bool
 	Spec     productSpec
@@ -156,6 +149,11 @@ func decideAccess(c accessFacts) decision {
 		name, request := c.request()
 		v.Composed[name] = desiredResource{Object: request, Ready: true}
 	}
+	if granted == nil {
+		c.takeOverFormer(&v, accepted)
+	}
+	c.nameAccess(&v)
+	c.retireUsages(&v)
 	c.showCause(&v)
 	avoidInvalidNames(c.CompositeName, v.Composed)
 	return v
@@ -163,10 +161,10 @@ func decideAccess(c accessFacts) decision {
 
 // waits reports whether nothing but the owner's approval is missing for the requested plan.
 func (c accessFacts) waits(accepted condition) bool {
-	return answer{Refusal: accepted.Reason}.waits() || accepted.Status == isTrue && c.Product.Spec.answer(c.requestFor(c.Spec.Plan), c.Now).waits()
+	return grant.Answer{Refusal: accepted.Reason}.Waits() || accepted.Status == isTrue && c.answer().Waits()
 }
 
-// decideSubscription decides about the Subscription, and the Usage that goes with it.
+// decideSubscription decides about the Subscription.
 func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condition) decision {
 	secret, token, refused := c.secrets(sub, t)
 	if refused != nil && accepted.Status == isTrue {
@@ -177,7 +175,7 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	}
 
 	// The gateway keeps the earlier plan until a change is applied, which a legacy gateway may refuse.
-	p := c.decidePermission(*t, recordedPermission(sub), t.Plan, cmp.Or(c.appliedPlan(sub).Name, t.Plan))
+	p := c.decidePermission(*t, sub, t.Plan, cmp.Or(c.appliedPlan(sub).Name, t.Plan))
 	accepted = c.withPermission(accepted, *t, p)
 	spec, unchanged, cleared := c.forProvider(*t, p, sub)
 	if len(unchanged) > 0 && accepted.Status == isTrue {
@@ -203,12 +201,11 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	v := decision{
 		Composed:   map[string]desiredResource{nameSubscription: {Object: desired, Ready: ready && published.Status == isTrue}},
 		Conditions: []condition{accepted, c.explainApplied(applied, *t, p, sub), published, tokenInForce(sub)},
-		Until:      p.ends(),
+		Until:      p.Ends(),
 	}
-	c.protect(&v, *t, p, nameSubscription)
 	// An access is not ready while any part of its spec is refused or still to be applied.
-	v.NotReady = refused != nil || len(unchanged) > 0 || cleared || p.Withheld != "" || !c.asksFor(*t)
-	v.Waiting = accepted.Status != isTrue || !ready || cleared
+	v.NotReady = refused != nil || len(unchanged) > 0 || cleared || p.Withheld != "" || isVetoed(sub) || !c.asksFor(*t)
+	v.Waiting = accepted.Status != isTrue && p.Withheld == "" || !ready || cleared
 	v.Soon = ready && published.Status != isTrue
 	c.setStatus(&v, *t, secret, token != nil, sub, accepted, applied)
 	if at := c.expiry(p); at != "" {
@@ -216,6 +213,21 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	}
 	c.showDeprecation(&v, *t, p)
 	return v
+}
+
+// isVetoed reports whether the provider keeps a Subscription or ApiKey suspended, whatever its spec says.
+func isVetoed(r *resource) bool {
+	return r != nil && text(r.Object.Object, "status", "grant", "withdrawn") != ""
+}
+
+// nameAccess tells the provider which access a Subscription or ApiKey is for. It comes after the
+// comparison with the observed resource, so that adding it to an earlier release's makes no access unready.
+func (c accessFacts) nameAccess(v *decision) {
+	for _, name := range []string{nameSubscription, nameKey} {
+		if r, ok := v.Composed[name]; ok && c.Name != "" {
+			annotate(r.Object, grant.AnnotationAccess, c.Name)
+		}
+	}
 }
 
 // asksFor reports whether the spec names this target.

@@ -18,8 +18,7 @@ package function
 
 import "slices"
 
-// prefixCause starts the name of the ConfigMap of showCause. examples/access/policy.yaml reserves
-// it: a team's own ConfigMap under that name could make Crossplane fail before it calls the function.
+// prefixCause starts the name of the ConfigMap of showCause, which no team's own ConfigMap is likely to have.
 const prefixCause = "apiplatform-access-"
 
 // showCause puts an access's first problem where people look: into status.reason, which is a

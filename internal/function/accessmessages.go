@@ -26,6 +26,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // inOurTerms translates a Subscription's field paths to those of an APIAccess.
@@ -46,11 +47,15 @@ var inOurTerms = strings.NewReplacer(
 
 // explainApplied rewrites the Subscription's Applied condition to say which team must act, and
 // how.
-func (c accessFacts) explainApplied(applied condition, t target, p permission, sub *resource) condition {
+func (c accessFacts) explainApplied(applied condition, t target, p grant.Permission, sub *resource) condition {
 	detail := inOurTerms.Replace(applied.Message)
 	object := "the Subscription"
 	if sub != nil {
 		object = fmt.Sprintf("Subscription %q", sub.Object.GetName())
+	}
+	if applied.Reason == string(v1alpha1.ReasonWithdrawn) && applied.Status == isTrue && p.Withheld != "" {
+		// The provider and the function agree, and the condition Accepted has the cause.
+		applied.Reason, detail = string(v1alpha1.ReasonApplied), ""
 	}
 	switch xpv2.ConditionReason(applied.Reason) {
 	case v1alpha1.ReasonApplied:
@@ -66,6 +71,10 @@ func (c accessFacts) explainApplied(applied condition, t target, p permission, s
 			applied.Message += open
 		} else if detail != "" {
 			applied.Message += "; " + detail
+		}
+	case v1alpha1.ReasonWithdrawn:
+		if applied.Status == isTrue {
+			applied.Status, applied.Reason = isFalse, reasonSuspended
 		}
 	case v1alpha1.ReasonExpired:
 		applied.Message = "expired: the gateway refuses calls with its token; " + c.howToRenew(p) + c.productWarning(t) + stillOpen(sub)
@@ -106,8 +115,8 @@ func (c accessFacts) explainApplied(applied condition, t target, p permission, s
 }
 
 // howToRenew names the way out of an expiry.
-func (c accessFacts) howToRenew(p permission) string {
-	if p.ends().hasPassed(c.Now) || p.ends() == c.expiry(p) && p.ends() != "" {
+func (c accessFacts) howToRenew(p grant.Permission) string {
+	if p.Ends().HasPassed(c.Now) || p.Ends() == c.expiry(p) && p.Ends() != "" {
 		return "the product has ended this access, and the condition " + TypeAccepted + " says why"
 	}
 	return "set a later spec.expiresAt, or remove the field, to let them through again"

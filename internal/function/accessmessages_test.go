@@ -25,6 +25,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 func TestAnAccessPassesOnUnownedSubscriptions(t *testing.T) {
@@ -44,7 +45,7 @@ func TestAnAccessPassesOnUnownedSubscriptions(t *testing.T) {
 			sub := &resource{Object: &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{
 				"unownedIds": []any{id}, "atProvider": map[string]any{"status": tc.status},
 			}}}}
-			got := accessFacts{}.explainApplied(condition{Reason: string(tc.reason), Message: tc.message}, target{}, permission{}, sub)
+			got := accessFacts{}.explainApplied(condition{Reason: string(tc.reason), Message: tc.message}, target{}, grant.Permission{}, sub)
 			if strings.Contains(got.Message, id) != tc.want {
 				t.Errorf("names the subscription: want %t, got %q", tc.want, got.Message)
 			}

@@ -17,147 +17,72 @@ limitations under the License.
 package function
 
 import (
-	"fmt"
-	"slices"
-	"strings"
-
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// needsLabels reports whether a selector needs more than a namespace's name. Only then must
-// Crossplane read Namespaces, which it may not do by default.
-func needsLabels(s *metav1.LabelSelector) bool {
-	if s == nil {
-		return false
-	}
-	for key := range s.MatchLabels {
-		if key != corev1.LabelMetadataName {
-			return true
-		}
-	}
-	return slices.ContainsFunc(s.MatchExpressions, func(r metav1.LabelSelectorRequirement) bool { return r.Key != corev1.LabelMetadataName })
+// requestFor returns this access's request for a plan.
+func (c accessFacts) requestFor(plan string) grant.Request {
+	return grant.Request{Namespace: c.Namespace, Name: c.Name, Plan: plan}
 }
 
-// allows reports whether a product's selector matches a namespace's labels. Unlike Kubernetes'
-// selectors it cannot fail, so that one misspelt value does not suspend every namespace.
-func allows(s *metav1.LabelSelector, labels map[string]string) bool {
-	if s == nil {
-		return false
-	}
-	for key, want := range s.MatchLabels {
-		if got, ok := labels[key]; !ok || got != want {
-			return false
-		}
-	}
-	for _, r := range s.MatchExpressions {
-		value, exists := labels[r.Key]
-		in := exists && slices.Contains(r.Values, value)
-		if !map[metav1.LabelSelectorOperator]bool{
-			metav1.LabelSelectorOpIn: in, metav1.LabelSelectorOpNotIn: !in,
-			metav1.LabelSelectorOpExists: exists, metav1.LabelSelectorOpDoesNotExist: !exists,
-		}[r.Operator] {
-			return false
-		}
-	}
-	return true
+// answer returns the requested product's answer to the plan in the spec.
+func (c accessFacts) answer() grant.Answer {
+	return c.Product.Spec.rules().Answer(c.requestFor(c.Spec.Plan), c.Now)
 }
 
-// A permission is a product's decision about an existing Subscription or ApiKey.
-type permission struct {
-	// Withheld is the reason why the product suspends the access, or empty.
-	Withheld string
-	// Message explains Withheld. It is empty if the decision is an earlier one that stands.
-	Message string
-	// ManualPlans are the access's plans that need approval.
-	ManualPlans []string
-	// ApprovedUntil and Sunset end the access. The provider enforces them by its own clock.
-	ApprovedUntil, Sunset instant
-}
-
-// recordedPermission returns the permission in the annotations of a Subscription or ApiKey.
-func recordedPermission(r *resource) permission {
-	if r == nil {
-		return permission{}
+// decidePermission decides whether, and until when, the target's product grants an access that has these
+// plans. Without the product, the permission that the Subscription or ApiKey records stands.
+func (c accessFacts) decidePermission(t target, granted *resource, plans ...string) grant.Permission {
+	var earlier grant.Permission
+	if granted != nil {
+		earlier = grant.Recorded(granted.Object.GetAnnotations())
 	}
-	a := r.Object.GetAnnotations()
-	return permission{
-		Withheld: a[AnnotationWithheld], ManualPlans: strings.Fields(a[AnnotationManualPlans]),
-		ApprovedUntil: parseInstant(a[AnnotationApprovedUntil]), Sunset: parseInstant(a[AnnotationSunset]),
-	}
-}
-
-// annotations record a permission, because removing the product, an API, or a plan that needed
-// approval must not end a suspension.
-func (p permission) annotations() map[string]string {
-	return map[string]string{
-		AnnotationWithheld: p.Withheld, AnnotationManualPlans: strings.Join(p.ManualPlans, " "),
-		AnnotationApprovedUntil: string(p.ApprovedUntil), AnnotationSunset: string(p.Sunset),
-	}
-}
-
-func (p permission) ends() instant { return earliest(p.ApprovedUntil, p.Sunset) }
-
-// withhold suspends an access, unless there already is a reason.
-func (p *permission) withhold(reason, why string) {
-	if p.Withheld == "" {
-		p.Withheld, p.Message = reason, "this access is suspended, because "+why
-	}
-}
-
-// decidePermission decides whether, and until when, the target's product admits an access that has
-// these plans.
-func (c accessFacts) decidePermission(t target, earlier permission, plans ...string) permission {
 	of := c.productOf(t)
-	switch {
-	case of == nil:
-		return earlier
-	case of.Excluded:
-		earlier.Withheld = ""
-		earlier.withhold(reasonNamespaceNotAllowed, fmt.Sprintf(
-			"APIProduct %s no longer allows namespace %q; it comes back with the same token once the product's owner allows the namespace in spec.allowedNamespaces", t.Product, c.Namespace))
+	if of == nil {
 		return earlier
 	}
+	access := grant.Access{Product: t.Product, Namespace: c.Namespace, Name: c.Name, API: t.API, Excluded: of.Excluded}
+	return of.Spec.rules().Permit(access, earlier, c.Now, plans...)
+}
 
-	p := permission{Sunset: earlier.Sunset}
-	if api, offered := of.Spec.api(t.API); offered {
-		p.Sunset = api.Deprecation.sunset()
+// undoRefusedMove takes back a change of plan that the gateway does not have yet, if the product now refuses
+// the new plan and still grants the old one. Otherwise it returns the target as it is.
+func (c accessFacts) undoRefusedMove(t *target, sub *resource, accepted condition) (*target, condition) {
+	applied := c.appliedPlan(sub)
+	if t == nil || applied.Object == "" || applied.Name == t.Plan {
+		return t, accepted
 	}
-	if p.Sunset.hasPassed(c.Now) {
-		p.withhold(reasonSunset, retirement(t.API, of.Spec, p.Sunset, c.Now))
+	asked := c.decidePermission(*t, sub, t.Plan)
+	if asked.Cause == "" || c.decidePermission(*t, sub, applied.Name).Withheld != "" {
+		return t, accepted
 	}
-	for _, name := range slices.Compact(plans) {
-		plan, offered := of.Spec.plan(name)
-		manual := plan.Approval == approvalManual || !offered && slices.Contains(earlier.ManualPlans, name)
-		if manual {
-			p.ManualPlans = append(p.ManualPlans, name)
-		}
-		a := of.Spec.answerTo(c.requestFor(name), manual, c.Now)
-		p.ApprovedUntil = earliest(p.ApprovedUntil, a.Until)
-		switch a.Refusal {
-		case reasonApprovalPending:
-			p.withhold(reasonApprovalWithdrawn, fmt.Sprintf("it has no approval for plan %q; %s, or the access has to move to another plan", name, a.howToApprove(t.Product, of.Spec)))
-		case reasonApprovalExpired, reasonDenied:
-			p.withhold(a.Refusal, a.explain(t.Product, of.Spec))
-		}
+	back := *t
+	back.Plan, back.PlanObject = applied.Name, applied.Object
+	if back.PlanID != "" {
+		back.PlanID = text(sub.Object.Object, "status", "atProvider", "subscriptionPlanId")
 	}
-	return p
+	refused := notAccepted(asked.Withheld, asked.Cause)
+	if accepted.Status != isTrue {
+		refused = accepted
+	}
+	return &back, refused
 }
 
 // withPermission returns the condition Accepted of an access, which a suspension by its product
 // overrides.
-func (c accessFacts) withPermission(accepted condition, t target, p permission) condition {
-	if p.Message == "" {
+func (c accessFacts) withPermission(accepted condition, t target, p grant.Permission) condition {
+	if p.Cause == "" {
 		return accepted
 	}
-	if isAboutPlan := p.Withheld != reasonNamespaceNotAllowed && p.Withheld != reasonSunset; isAboutPlan && accepted.Status != isTrue && c.Spec.Plan != t.Plan {
+	message := "this access is suspended, because " + p.Cause
+	if isAboutPlan := p.Withheld != grant.ReasonNamespaceNotAllowed && p.Withheld != grant.ReasonSunset; isAboutPlan && accepted.Status != isTrue && c.Spec.Plan != t.Plan {
 		// The team has tried to move to another plan, and needs to know why that failed.
-		p.Message += "; the move has not happened: " + accepted.Message
+		message += "; the move has not happened: " + accepted.Message
 	}
-	return notAccepted(p.Withheld, p.Message)
+	return notAccepted(p.Withheld, message)
 }
 
 // expiry returns when an access ends, by its own spec or by its product's.
-func (c accessFacts) expiry(p permission) instant {
-	return earliest(parseInstant(c.Spec.ExpiresAt), p.ends())
+func (c accessFacts) expiry(p grant.Permission) grant.Instant {
+	return grant.Earliest(grant.ParseInstant(c.Spec.ExpiresAt), p.Ends())
 }

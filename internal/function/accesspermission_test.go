@@ -26,9 +26,8 @@ import (
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"github.com/google/go-cmp/cmp"
 	"google.golang.org/protobuf/testing/protocmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
-	"pgregory.net/rapid"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // A teamCase has merge patches for an access to a product in another namespace. Several patches
@@ -42,15 +41,16 @@ type teamCase struct {
 
 // Patches of a teamCase.
 const (
-	asIs       = `{}`
-	wantsGold  = `spec: {plan: gold}`
-	approved   = `spec: {approvals: [{namespace: shop, name: web-shop, plan: gold}]}`
-	unlabelled = `metadata: {labels: {team: other}}`
-	specGold   = `{metadata: {annotations: {` + AnnotationPlan + `: gold, ` + AnnotationPlanObject + `: books.gold, ` + AnnotationManualPlans + `: gold}}, spec: {forProvider: {subscriptionPlanId: plan-id-2}}}`
-	hasGold    = `status: {atProvider: {subscriptionPlanId: plan-id-2}}`
-	unapplied  = `status: {conditions: [{type: Applied, status: "False", reason: LegacyGateway}]}`
-	withheld   = `{metadata: {annotations: {` + AnnotationWithheld + `: ApprovalWithdrawn}}, spec: {forProvider: {status: INACTIVE}}}`
-	onlyBronze = `spec: {plans: [{name: bronze}]}`
+	asIs            = `{}`
+	wantsGold       = `spec: {plan: gold}`
+	approved        = `spec: {approvals: [{namespace: shop, name: web-shop, plan: gold}]}`
+	unlabelled      = `metadata: {labels: {team: other}}`
+	specGold        = `{metadata: {annotations: {` + grant.AnnotationPlan + `: gold, ` + AnnotationPlanObject + `: books.gold, ` + grant.AnnotationManualPlans + `: gold}}, spec: {forProvider: {subscriptionPlanId: plan-id-2}}}`
+	hasGold         = `status: {atProvider: {subscriptionPlanId: plan-id-2}}`
+	unapplied       = `status: {conditions: [{type: Applied, status: "False", reason: LegacyGateway}]}`
+	withheld        = `{metadata: {annotations: {` + grant.AnnotationWithheld + `: ApprovalWithdrawn}}, spec: {forProvider: {status: INACTIVE}}}`
+	suspendsRemoved = `spec: {removalPolicy: Suspend}`
+	onlyBronze      = `spec: {plans: [{name: bronze}]}`
 )
 
 func (tc teamCase) run(t *testing.T, xr string) *fnv1.RunFunctionResponse {
@@ -71,8 +71,7 @@ func (tc teamCase) args(t *testing.T, xr string) testArgs {
 	args := testArgs{XR: xr, Change: object(xr, append([]string{`spec: {productRef: {namespace: platform}}`}, tc.access...)...).Change}
 	if tc.subscription != nil {
 		args.Observed = map[string]testObserved{
-			nameSubscription:      {testObject: object("teamSubscription", tc.subscription...), Keys: []string{keyToken, keySubscriptionID, keyAPIID}},
-			prefixUsage + "books": {testObject: object("usage")},
+			nameSubscription: {testObject: object("teamSubscription", tc.subscription...), Keys: []string{keyToken, keySubscriptionID, keyAPIID}},
 		}
 	}
 	cluster := map[string][]testObject{
@@ -116,35 +115,45 @@ func TestAcrossNamespaces(t *testing.T) {
 		"NotAllowed": {"A product that is closed to a namespace does not exist for it.",
 			teamCase{namespace: []string{unlabelled}, access: []string{wantsGold}}, outcome{Accepted: reasonProductMissing}},
 		"NoLongerAllowed": {"The subscription is suspended, not deleted.",
-			teamCase{namespace: []string{unlabelled}, subscription: existing}, outcome{Accepted: reasonNamespaceNotAllowed, Gets: suspendedBronze}},
+			teamCase{namespace: []string{unlabelled}, subscription: existing}, outcome{Accepted: grant.ReasonNamespaceNotAllowed, Gets: suspendedBronze}},
 		"AllowedAgain": {"The suspension ends.", teamCase{subscription: []string{withheld}}, outcome{Accepted: reasonAccepted, Gets: bronze}},
 		"OwnSuspensionStays": {"The team's own suspension does not end with the product's.",
 			teamCase{subscription: []string{withheld}, access: []string{`spec: {suspended: true}`}}, outcome{Accepted: reasonAccepted, Gets: suspendedBronze, Ready: true}},
 		"NamesAnotherProduct": {"The Subscription's product decides, whichever product the spec names.",
 			teamCase{namespace: []string{unlabelled}, subscription: existing, access: []string{`spec: {productRef: {name: films}}`}},
-			outcome{Accepted: reasonNamespaceNotAllowed, Gets: suspendedBronze}},
+			outcome{Accepted: grant.ReasonNamespaceNotAllowed, Gets: suspendedBronze}},
 		"NamesMissingProduct": {"The same goes for a product that does not exist.",
-			teamCase{subscription: onGold, access: []string{`spec: {productRef: {name: nothing}}`}}, outcome{Accepted: reasonApprovalWithdrawn, Gets: suspendedGold}},
+			teamCase{subscription: onGold, access: []string{`spec: {productRef: {name: nothing}}`}}, outcome{Accepted: grant.ReasonApprovalWithdrawn, Gets: suspendedGold}},
 		"ProductMissing": {"A working access outlasts its product.",
 			teamCase{subscription: existing, productMissing: true}, outcome{Accepted: reasonProductMissing, Gets: bronze, Ready: true}},
 		"ProductMissingWhileWithheld": {"So does a suspension.",
 			teamCase{subscription: []string{withheld}, productMissing: true}, outcome{Accepted: reasonProductMissing, Gets: suspendedBronze}},
 
-		"ApprovalPending": {"A plan that needs approval gives nothing without it.", teamCase{access: []string{wantsGold}}, outcome{Accepted: reasonApprovalPending, Waits: true}},
+		"ApprovalPending": {"A plan that needs approval gives nothing without it.", teamCase{access: []string{wantsGold}}, outcome{Accepted: grant.ReasonApprovalPending, Waits: true}},
 		"Approved":        {"An approval gives the plan.", teamCase{access: []string{wantsGold}, product: []string{approved}}, outcome{Accepted: reasonAccepted, Gets: gold}},
 		"OthersApproved": {"An approval is for one namespace, name and plan.",
 			teamCase{access: []string{wantsGold}, product: []string{
 				`spec: {approvals: [{namespace: mobile, name: web-shop, plan: gold}, {namespace: shop, name: other, plan: gold}, {namespace: shop, name: web-shop, plan: bronze}]}`}},
-			outcome{Accepted: reasonApprovalPending, Waits: true}},
+			outcome{Accepted: grant.ReasonApprovalPending, Waits: true}},
 		"MovePending": {"An access keeps its plan while it waits.",
-			teamCase{access: []string{wantsGold}, subscription: existing}, outcome{Accepted: reasonApprovalPending, Gets: bronze, Waits: true}},
+			teamCase{access: []string{wantsGold}, subscription: existing}, outcome{Accepted: grant.ReasonApprovalPending, Gets: bronze, Waits: true}},
 		"MoveApproved": {"Then it moves.", teamCase{access: []string{wantsGold}, product: []string{approved}, subscription: existing}, outcome{Accepted: reasonAccepted, Gets: gold}},
 		"ApprovalWithdrawn": {"Without its approval an access is suspended, and waits again.",
-			teamCase{access: []string{wantsGold}, subscription: onGold}, outcome{Accepted: reasonApprovalWithdrawn, Gets: suspendedGold, Waits: true}},
+			teamCase{access: []string{wantsGold}, subscription: onGold}, outcome{Accepted: grant.ReasonApprovalWithdrawn, Gets: suspendedGold, Waits: true}},
 		"LeavingUnapprovedPlan": {"The suspension lasts as long as the gateway has the plan.",
-			teamCase{subscription: []string{hasGold, unapplied}}, outcome{Accepted: reasonApprovalWithdrawn, Gets: suspendedBronze}},
+			teamCase{subscription: []string{hasGold, unapplied}}, outcome{Accepted: grant.ReasonApprovalWithdrawn, Gets: suspendedBronze}},
+		"UnappliedMoveDenied": {"A plan that the gateway never got does not suspend the old plan.",
+			teamCase{access: []string{wantsGold}, product: []string{denied("gold")}, subscription: []string{specGold, unapplied}}, outcome{Accepted: grant.ReasonDenied, Gets: bronze}},
+		"UnappliedMoveUnapproved": {"Nor does the loss of its approval.",
+			teamCase{access: []string{wantsGold}, subscription: []string{specGold, unapplied}}, outcome{Accepted: grant.ReasonApprovalWithdrawn, Gets: bronze}},
+		"RemovedPlanSuspends": {"The product can end the accesses of a removed plan.",
+			teamCase{access: []string{wantsGold}, product: []string{onlyBronze, approved, suspendsRemoved}, subscription: onGold}, outcome{Accepted: grant.ReasonRemoved, Gets: suspendedGold}},
+		"RemovedAPISuspends": {"And those of a removed API.",
+			teamCase{product: []string{`spec: {apis: [{name: v2, forProvider: {}}]}`, suspendsRemoved}, subscription: existing}, outcome{Accepted: grant.ReasonRemoved, Gets: suspendedBronze}},
+		"Vetoed": {"An access is not ready while the provider keeps it closed.",
+			teamCase{subscription: []string{`status: {grant: {withdrawn: closed}}`}}, outcome{Accepted: reasonAccepted, Gets: bronze}},
 		"RemovedPlanUnapproved": {"Removing a plan does not lift its need for approval.",
-			teamCase{access: []string{wantsGold}, product: []string{onlyBronze}, subscription: onGold}, outcome{Accepted: reasonApprovalWithdrawn, Gets: suspendedGold}},
+			teamCase{access: []string{wantsGold}, product: []string{onlyBronze}, subscription: onGold}, outcome{Accepted: grant.ReasonApprovalWithdrawn, Gets: suspendedGold}},
 		"RemovedPlanApproved": {"An approved access keeps a removed plan.",
 			teamCase{access: []string{wantsGold}, product: []string{onlyBronze, approved}, subscription: onGold}, outcome{Accepted: reasonWithdrawn, Gets: gold, Ready: true}},
 		"PlanNowAutomatic": {"The product's spec outranks the Subscription's record.",
@@ -176,9 +185,6 @@ func TestAcrossNamespaces(t *testing.T) {
 					got.Gets = text(spec, "forProvider", "apiId") + " " + text(spec, "forProvider", "subscriptionPlanId") + " " + text(spec, "forProvider", "status")
 					if path := text(spec, "invocation", "path"); path != "/books/v1" {
 						t.Errorf("the API's path is %q", path)
-					}
-					if of := fields(composed[prefixUsage+"books"].GetResource().AsMap(), "spec", "of", "resourceRef"); of["namespace"] != "platform" {
-						t.Errorf("the Usage protects %v", of)
 					}
 				}
 				if diff := cmp.Diff(tc.want, got); diff != "" {
@@ -237,29 +243,6 @@ func TestNamespaceIsRequiredOnlyForLabels(t *testing.T) {
 	}
 }
 
-// allows agrees with Kubernetes on every valid selector.
-func TestAllows(t *testing.T) {
-	word := rapid.SampledFrom([]string{"a", "b", "c"})
-	rapid.Check(t, func(t *rapid.T) {
-		s := &metav1.LabelSelector{MatchLabels: rapid.MapOfN(word, word, 0, 1).Draw(t, "matchLabels")}
-		for range rapid.IntRange(0, 2).Draw(t, "expressions") {
-			r := metav1.LabelSelectorRequirement{Key: word.Draw(t, "key"), Operator: rapid.SampledFrom([]metav1.LabelSelectorOperator{"In", "NotIn", "Exists", "DoesNotExist"}).Draw(t, "operator")}
-			if strings.HasSuffix(string(r.Operator), "In") {
-				r.Values = rapid.SliceOfN(word, 1, 2).Draw(t, "values")
-			}
-			s.MatchExpressions = append(s.MatchExpressions, r)
-		}
-		selector, err := metav1.LabelSelectorAsSelector(s)
-		if err != nil {
-			t.Fatal(err)
-		}
-		has := rapid.MapOf(word, word).Draw(t, "labels")
-		if want := selector.Matches(labels.Set(has)); allows(s, has) != want {
-			t.Errorf("want %t", want)
-		}
-	})
-}
-
 func TestDecideTTL(t *testing.T) {
 	now := time.Date(2027, 1, 1, 12, 0, 0, 0, time.UTC)
 	for since, want := range map[string]time.Duration{"2027-01-01T11:56:00Z": ttlUnresponsive, "": ttlUnresponsive, "2027-01-01T11:50:00Z": ttlWaiting} {
@@ -272,7 +255,7 @@ func TestDecideTTL(t *testing.T) {
 // A suspended team that moves to another plan learns why the move fails.
 func TestSuspensionShowsRefusedMove(t *testing.T) {
 	rsp := teamCase{access: []string{`spec: {plan: platinum}`}, subscription: []string{specGold, hasGold}}.run(t, "access")
-	if c := conditionIn(rsp, TypeAccepted); c.GetReason() != reasonApprovalWithdrawn || !strings.Contains(c.GetMessage(), `"platinum"`) {
+	if c := conditionIn(rsp, TypeAccepted); c.GetReason() != grant.ReasonApprovalWithdrawn || !strings.Contains(c.GetMessage(), `"platinum"`) {
 		t.Errorf("the access says %s: %s", c.GetReason(), c.GetMessage())
 	}
 }

@@ -22,11 +22,12 @@ import (
 	"maps"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // forProvider returns the Subscription's spec.forProvider, a description of each field whose
 // requested value is refused, and whether a field was cleared to be set by the next reconcile.
-func (c accessFacts) forProvider(t target, p permission, sub *resource) (spec map[string]any, unchanged []string, cleared bool) {
+func (c accessFacts) forProvider(t target, p grant.Permission, sub *resource) (spec map[string]any, unchanged []string, cleared bool) {
 	status := v1alpha1.SubscriptionActive
 	if c.Spec.Suspended || p.Withheld != "" {
 		status = v1alpha1.SubscriptionInactive
@@ -162,7 +163,7 @@ func (c accessFacts) invocation(t target, sub *resource) map[string]any {
 
 // subscription returns the desired Subscription. Crossplane generates its name, so that it
 // never takes over an existing Subscription.
-func (c accessFacts) subscription(t target, p permission, settings, forProvider map[string]any, secret string) map[string]any {
+func (c accessFacts) subscription(t target, p grant.Permission, settings, forProvider map[string]any, secret string) map[string]any {
 	metadata := c.metadata(t, p)
 	if t.Product.Namespace != "" {
 		metadata["annotations"] = with(fields(metadata, "annotations"), AnnotationPlanObject, t.PlanObject)
@@ -199,12 +200,12 @@ func adoptionPolicy(sub *resource) v1alpha1.SubscriptionAdoptionPolicy {
 }
 
 // metadata returns that of a Subscription or ApiKey.
-func (c accessFacts) metadata(t target, p permission) map[string]any {
-	annotations := p.annotations()
-	annotations[AnnotationAPI], annotations[AnnotationPlan], annotations[v1alpha1.AnnotationRotateToken] = t.API, t.Plan, c.RotateToken
+func (c accessFacts) metadata(t target, p grant.Permission) map[string]any {
+	annotations := p.Annotations()
+	annotations[grant.AnnotationAPI], annotations[grant.AnnotationPlan], annotations[v1alpha1.AnnotationRotateToken] = t.API, t.Plan, c.RotateToken
 	return map[string]any{
 		"namespace":   c.Namespace,
-		"labels":      nonEmpty(map[string]string{LabelProduct: t.Product.Name, LabelProductNamespace: t.Product.Namespace}),
+		"labels":      nonEmpty(map[string]string{grant.LabelProduct: t.Product.Name, grant.LabelProductNamespace: t.Product.Namespace}),
 		"annotations": nonEmpty(annotations),
 	}
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package function
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"slices"
 	"time"
@@ -108,4 +109,16 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 	default:
 		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access sets spec.plan back to %q", plan)
 	}
+}
+
+// maxRotateToken is the longest value of the annotation rotate-token that is copied as it is.
+const maxRotateToken = 1024
+
+// boundedRotateToken replaces a longer value by its hash. The product receives the Subscriptions of all its
+// accesses, so one team's annotations must not make that request too large.
+func boundedRotateToken(value string) string {
+	if len(value) <= maxRotateToken {
+		return value
+	}
+	return fmt.Sprintf("%x", sha256.Sum256([]byte(value)))
 }

@@ -48,7 +48,7 @@ func (tc accessCase) run(t *testing.T) *fnv1.RunFunctionResponse {
 	}
 	return runArgs(t, testArgs{
 		XR: "access", Change: patch(t, tc.access), Required: required,
-		Observed: map[string]testObserved{nameSubscription: sub, prefixUsage + "books": {testObject: testObject{Is: "usage"}}},
+		Observed: map[string]testObserved{nameSubscription: sub},
 	})
 }
 
@@ -236,5 +236,13 @@ func TestExplainLegacy(t *testing.T) {
 				t.Errorf("want a message that ends with %q, got %q", tc.want, got)
 			}
 		})
+	}
+}
+
+// A long request for a rotation still counts, and does not make the Subscription large.
+func TestLongRotateToken(t *testing.T) {
+	short, long := strings.Repeat("x", maxRotateToken), strings.Repeat("x", 200_000)
+	if got := boundedRotateToken(long); boundedRotateToken(short) != short || len(got) > maxRotateToken || got == boundedRotateToken(long+"y") {
+		t.Errorf("the long value becomes %.100q", got)
 	}
 }

@@ -22,6 +22,8 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // Values of an APIAccess's status.secret.token.
@@ -100,7 +102,7 @@ func (c accessFacts) planName(asked target, plan *unstructured.Unstructured) str
 			}
 		}
 	}
-	if plan.GetLabels()[LabelProduct] == asked.Product.Name {
+	if plan.GetLabels()[grant.LabelProduct] == asked.Product.Name {
 		return afterLastDot(object)
 	}
 	return object
@@ -179,7 +181,7 @@ func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedO
 		summary += ": " + applied.Reason
 	}
 	switch {
-	case accepted.Reason == text(v.Composed[nameSubscription].Object, "metadata", "annotations", AnnotationWithheld):
+	case accepted.Reason == text(v.Composed[nameSubscription].Object, "metadata", "annotations", grant.AnnotationWithheld):
 		summary += " (" + accepted.Reason + ")"
 	case accepted.Status != isTrue:
 		summary += " (asked for something else: " + accepted.Reason + ")"

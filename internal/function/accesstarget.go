@@ -21,12 +21,14 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // A target is a Subscription's product, API and plan, both by their names in the product and
 // by the names of their managed resources.
 type target struct {
-	Product               productRef
+	Product               grant.Ref
 	API, Plan             string
 	APIObject, PlanObject string
 	// APIID and PlanID are set if the product is in another namespace, which references cannot
@@ -43,13 +45,11 @@ func (c accessFacts) target(sub *resource) (*target, condition) {
 		return current, lookingUp()
 	}
 	t, accepted := c.requestedTarget(sub)
-	if t != nil {
-		return t, accepted
+	t, accepted = c.undoRefusedMove(cmp.Or(t, current), sub, accepted)
+	if t != nil && accepted.Status != isTrue {
+		accepted.Message += fmt.Sprintf("; until then, this access keeps API %q and plan %q", t.API, cmp.Or(c.appliedPlan(sub).Name, t.Plan))
 	}
-	if current != nil {
-		accepted.Message += fmt.Sprintf("; until then, this access keeps API %q and plan %q", current.API, cmp.Or(c.appliedPlan(sub).Name, current.Plan))
-	}
-	return current, accepted
+	return t, accepted
 }
 
 func lookingUp() condition {
@@ -105,7 +105,7 @@ func (c accessFacts) checkProduct(current *target, atGateway bool) *condition {
 	ref := c.Spec.ProductRef
 	switch {
 	case c.Namespace == "":
-		return refusal(reasonClaimMissing, "this object belongs to no claim, so there is no namespace to compose in; create a claim, an APIAccess of the group %s, instead", LegacyGroup)
+		return refusal(reasonClaimMissing, "this object belongs to no claim, so there is no namespace to compose in; create a claim, an APIAccess of the group %s, instead", legacyGroup)
 	case c.Product == nil && ref.Namespace == "":
 		return refusal(reasonProductMissing, "there is no APIProduct %q in namespace %q; name an existing product and its namespace in spec.productRef, or ask the platform team to create it", ref.Name, c.Namespace)
 	case c.Product == nil || c.Product.Excluded:
@@ -179,11 +179,11 @@ func checkConfig(t target) *condition {
 
 // checkApproval refuses a new plan that is not approved. decidePermission handles the current plan.
 func (c accessFacts) checkApproval(current *target) *condition {
-	a := c.Product.Spec.answer(c.requestFor(c.Spec.Plan), c.Now)
+	a := c.answer()
 	if a.Refusal == "" || current != nil && current.Product == c.Spec.ProductRef && current.Plan == c.Spec.Plan {
 		return nil
 	}
-	return new(notAccepted(a.Refusal, a.explain(c.Spec.ProductRef, c.Product.Spec)))
+	return new(notAccepted(a.Refusal, a.Explain(c.Spec.ProductRef, c.Product.Spec.rules())))
 }
 
 // resolveIDs sets the IDs for a product in another namespace. They come from the product's status
@@ -231,20 +231,20 @@ func (c accessFacts) currentTarget(sub *resource) (*target, bool) {
 	}
 	o := sub.Object
 	t := &target{
-		Product:           productRef{Name: o.GetLabels()[LabelProduct]},
-		API:               o.GetAnnotations()[AnnotationAPI],
-		Plan:              o.GetAnnotations()[AnnotationPlan],
+		Product:           grant.Ref{Name: o.GetLabels()[grant.LabelProduct]},
+		API:               o.GetAnnotations()[grant.AnnotationAPI],
+		Plan:              o.GetAnnotations()[grant.AnnotationPlan],
 		APIObject:         text(o.Object, "spec", "forProvider", "apiIdRef", "name"),
 		PlanObject:        text(o.Object, "spec", "forProvider", "subscriptionPlanIdRef", "name"),
 		ProviderConfigRef: fields(o.Object, "spec", "providerConfigRef"),
 	}
 	if t.APIID = text(o.Object, "spec", "forProvider", "apiId"); t.APIID != "" {
-		t.Product = productRef{Name: cmp.Or(t.Product.Name, beforeLastDot(t.APIID)), Namespace: cmp.Or(o.GetLabels()[LabelProductNamespace], c.Spec.ProductRef.Namespace)}
+		t.Product = grant.Ref{Name: cmp.Or(t.Product.Name, beforeLastDot(t.APIID)), Namespace: cmp.Or(o.GetLabels()[grant.LabelProductNamespace], c.Spec.ProductRef.Namespace)}
 		t.APIObject = objectName(t.Product.Name, cmp.Or(t.API, afterLastDot(t.APIID)))
 		t.PlanObject, t.PlanID = o.GetAnnotations()[AnnotationPlanObject], text(o.Object, "spec", "forProvider", "subscriptionPlanId")
 	}
 	if c.DeployedAPI != nil {
-		t.Product.Name, t.API, t.APIObject = c.DeployedAPI.GetLabels()[LabelProduct], "", c.DeployedAPI.GetName()
+		t.Product.Name, t.API, t.APIObject = c.DeployedAPI.GetLabels()[grant.LabelProduct], "", c.DeployedAPI.GetName()
 	}
 	// If the label or annotations were removed, derive the names from the referenced objects.
 	t.Product.Name = cmp.Or(t.Product.Name, beforeLastDot(t.APIObject))

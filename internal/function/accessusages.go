@@ -18,78 +18,42 @@ package function
 
 import (
 	"cmp"
-	"crypto/sha256"
 	"fmt"
+	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-const (
-	// labelInUse is Crossplane's label on a resource that has a Usage.
-	labelInUse = "crossplane.io/in-use"
-	// annotationDetails has a Usage's reason. Crossplane would add it with a write of its own,
-	// which reconciles the access once more.
-	annotationDetails = "crossplane.io/usage-details"
-)
+// prefixUsage starts the composition name of the Usage with which, in earlier releases, each access
+// protected its product.
+const prefixUsage = "usage-of-"
 
-// usage blocks the product's deletion while the Subscription exists, because the gateway
-// deletes subscriptions together with their API. The using resource is the Subscription, or the
-// ApiKey: in a foreground deletion, the APIAccess and its Usage would wait for each other.
-//
-// The product counts its accesses by these Usages, which change far less often than Subscriptions.
-func (c accessFacts) usage(t target, p permission, usingKind string) map[string]any {
-	reason := fmt.Sprintf("APIAccess %q is an access to it; have that deleted first", c.Name)
-	return map[string]any{
-		"apiVersion": usageAPIVersion,
-		"kind":       usageKind,
-		"metadata": map[string]any{
-			"name":        usageName(c.CompositeName, t.Product.Name),
-			"namespace":   c.Namespace,
-			"labels":      map[string]any{LabelProduct: t.Product.Name, LabelProductNamespace: cmp.Or(t.Product.Namespace, c.Namespace)},
-			"annotations": nonEmpty(map[string]string{AnnotationAccess: c.Name, AnnotationAPI: t.API, AnnotationPlan: t.Plan, AnnotationWithheld: p.Withheld, annotationDetails: reason}),
-		},
-		"spec": map[string]any{
-			"of": usedProduct(t.Product),
-			"by": map[string]any{
-				"apiVersion":       v1alpha1.SchemeGroupVersion.String(),
-				"kind":             usingKind,
-				"resourceSelector": map[string]any{"matchControllerRef": true},
-			},
-			"reason": reason,
-		},
-	}
-}
-
-// protect composes the Usage that goes with the Subscription or ApiKey of this composition name.
-//
-// The message of the access's condition Ready lists the unready resources, and each new message takes
-// up to three writes. So a Usage that exists counts as ready while the Subscription or ApiKey keeps the
-// access unready. It also does once the product has labelInUse, since Crossplane's webhook then honours it.
-func (c accessFacts) protect(v *decision, t target, p permission, using string) {
-	name, product := prefixUsage+t.Product.Name, c.productOf(t)
-	observed, user := c.Observed[name], v.Composed[using]
-	exists := observed != nil && observed.Object.GetDeletionTimestamp() == nil
-	v.Composed[name] = desiredResource{
-		Object: c.usage(t, p, text(user.Object, "kind")),
-		Ready:  isReady(observed) || exists && (!user.Ready || product != nil && product.InUse),
+// retireUsages removes those Usages. Crossplane keeps a deleted Usage, and polls it, for as long as its
+// using resource exists. So a Usage is first pointed at a resource that does not exist, and then dropped.
+func (c accessFacts) retireUsages(v *decision) {
+	for name, usage := range c.Observed {
+		o, nothing := usage.Object, usage.Object.GetName()
+		if !strings.HasPrefix(name, prefixUsage) || text(o.Object, "spec", "by", "resourceRef", "name") == nothing {
+			continue
+		}
+		spec := fields(o.Object, "spec")
+		by := with(fields(spec, "by"), "resourceRef", map[string]any{"name": nothing})
+		v.Composed[name] = desiredResource{Ready: true, Object: map[string]any{
+			"apiVersion": usageAPIVersion,
+			"kind":       usageKind,
+			"metadata":   map[string]any{"name": o.GetName(), "namespace": o.GetNamespace()},
+			"spec":       with(spec, "by", by),
+		}}
 	}
 }
 
 // usedProduct returns the spec.of of a Usage.
-func usedProduct(ref productRef) map[string]any {
+func usedProduct(ref grant.Ref) map[string]any {
 	resourceRef := map[string]any{"name": ref.Name}
 	if ref.Namespace != "" {
 		resourceRef["namespace"] = ref.Namespace
 	}
-	return map[string]any{"apiVersion": Group + "/" + Version, "kind": kindProduct, "resourceRef": resourceRef}
-}
-
-// usageName names the access, because Crossplane shows the name when it refuses to delete the
-// product. The name differs by product: a deleted Usage lingers, and a new Usage applied under
-// its name would be deleted with it.
-func usageName(composite, product string) string {
-	sum := sha256.Sum256([]byte(product))
-	return fmt.Sprintf("apiaccess-%s-%x", composite, sum[:4])
+	return map[string]any{"apiVersion": compositeAPIVersion, "kind": grant.KindProduct, "resourceRef": resourceRef}
 }
 
 // request tells the product about an access that waits for approval. It is a Usage, because
@@ -103,8 +67,8 @@ func (c accessFacts) request() (name string, object map[string]any) {
 		"kind":       usageKind,
 		"metadata": map[string]any{
 			"namespace":   c.Namespace,
-			"labels":      map[string]any{LabelRequestedProduct: ref.Name, LabelProductNamespace: namespace},
-			"annotations": nonEmpty(map[string]string{AnnotationAccess: c.Name, AnnotationPlan: c.Spec.Plan, AnnotationPurpose: c.Spec.Purpose}),
+			"labels":      map[string]any{LabelRequestedProduct: ref.Name, grant.LabelProductNamespace: namespace},
+			"annotations": nonEmpty(map[string]string{grant.AnnotationAccess: c.Name, grant.AnnotationPlan: c.Spec.Plan, AnnotationPurpose: c.Spec.Purpose}),
 		},
 		"spec": map[string]any{
 			"of": usedProduct(ref),

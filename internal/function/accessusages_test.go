@@ -19,35 +19,59 @@ package function
 import (
 	"testing"
 
-	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// An access is not ready before its product's deletion is blocked, and waits no longer than that.
-func TestUsageReadiness(t *testing.T) {
-	const inUse, unready = `metadata: {labels: {crossplane.io/in-use: "true"}}`, `status: {conditions: []}`
+// One Usage protects a product for as long as it has an access.
+//
+// contract: R8
+func TestProductInUse(t *testing.T) {
+	const otherProduct, deleting = `metadata: {labels: {` + grant.LabelProductNamespace + `: other}}`, `metadata: {deletionTimestamp: "` + past + `"}`
 	cases := map[string]struct {
-		reason                       string
-		product, subscription, usage string
-		want                         bool
+		reason string
+		// subscription is nil if there is none.
+		subscription   []string
+		lookedUp, want bool
 	}{
-		"Ready":    {"A ready Usage protects the product.", asIs, asIs, asIs, true},
-		"First":    {"Crossplane's webhook sees only products with the label.", asIs, asIs, unready, false},
-		"Further":  {"With the label, the webhook honours every Usage that exists.", inUse, asIs, unready, true},
-		"Creating": {"The Subscription keeps the access unready, with one message.", asIs, unready, unready, true},
-		"Missing":  {"The other Usages may go.", inUse, asIs, "", false},
-		"Deleting": {"So does this one.", inUse, asIs, `metadata: {deletionTimestamp: "` + past + `"}`, false},
+		"Access":       {"An access needs its API.", []string{asIs}, true, true},
+		"Suspended":    {"So does a suspended access, whose token may return.", []string{withheld}, true, true},
+		"Deleting":     {"The subscription is deleted before its API.", []string{deleting}, true, true},
+		"None":         {"The Usage goes with the last access.", nil, true, false},
+		"LookingUp":    {"It stays while that is not known.", nil, false, true},
+		"OtherProduct": {"A product of the same name in another namespace does not count.", []string{otherProduct}, true, false},
+		"TakesOver":    {"Nor does a refused access.", []string{takesOver}, true, false},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			const usage = prefixUsage + "books"
-			args := teamCase{product: []string{tc.product}, subscription: []string{tc.subscription}}.args(t, "access")
-			delete(args.Observed, usage)
-			if tc.usage != "" {
-				args.Observed[usage] = testObserved{testObject: patched(t, "usage", tc.usage)}
+			args := testArgs{XR: "openProduct", Observed: map[string]testObserved{nameInUse: {testObject: testObject{Is: "usage"}}}, Required: map[string][]testObject{}}
+			if tc.lookedUp {
+				args.Required[requireOwn] = nil
 			}
-			if got := runArgs(t, args).GetDesired().GetResources()[usage].GetReady() == fnv1.Ready_READY_TRUE; got != tc.want {
-				t.Errorf("%s\nready: want %t, got %t", tc.reason, tc.want, got)
+			if tc.subscription != nil {
+				args.Required[requireOwnElsewhere] = []testObject{composedBy(t, teamCase{}, tc.subscription...)}
+			}
+			if got := text(composedIn(runArgs(t, args), nameInUse), "spec", "of", "resourceRef", "name") == "books"; got != tc.want {
+				t.Errorf("%s\nprotected: want %t, got %t", tc.reason, tc.want, got)
 			}
 		})
+	}
+}
+
+// The Usage of an earlier release's access stops naming its Subscription, and then goes.
+func TestReleasedUsageGoes(t *testing.T) {
+	const name = prefixUsage + "books"
+	args := teamCase{subscription: []string{asIs}}.args(t, "access")
+	args.Observed[name] = testObserved{testObject: patched(t, "usage", `spec: {of: {kind: APIProduct}, by: {kind: Subscription, resourceRef: {name: web-shop-1a2b3c}}}`)}
+	rsp := runArgs(t, args)
+	usage := composedIn(rsp, name)
+	want := patch(t, `{of: {kind: APIProduct}, by: {kind: Subscription, resourceRef: {name: apiaccess-web-shop-6e317bcd}}}`)
+	if diff := cmp.Diff(want, fields(usage, "spec")); diff != "" || !readyIn(rsp) {
+		t.Errorf("ready: %t; -want, +got:\n%s", readyIn(rsp), diff)
+	}
+	args.Observed[name] = testObserved{testObject: testObject{Is: "usage", Change: usage}}
+	if left := composedIn(runArgs(t, args), name); len(left) > 0 {
+		t.Errorf("the Usage stays: %v", left)
 	}
 }

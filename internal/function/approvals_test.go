@@ -24,6 +24,8 @@ import (
 
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 const past, future, farFuture = "2020-01-01T00:00:00Z", "2200-01-01T00:00:00Z", "2300-01-01T00:00:00Z"
@@ -65,12 +67,12 @@ func TestOwnerEndsAccess(t *testing.T) {
 		args   teamCase
 		want   outcome
 	}{
-		"Denied":     {"A denied request gets nothing, and waits no longer.", teamCase{access: gold, product: []string{denied("gold")}}, outcome{Accepted: reasonDenied}},
-		"DeniedMove": {"The old plan stays.", teamCase{access: gold, product: []string{denied("gold")}, subscription: existing}, outcome{Accepted: reasonDenied, Gets: "plan-id-1 ACTIVE"}},
+		"Denied":     {"A denied request gets nothing, and waits no longer.", teamCase{access: gold, product: []string{denied("gold")}}, outcome{Accepted: grant.ReasonDenied}},
+		"DeniedMove": {"The old plan stays.", teamCase{access: gold, product: []string{denied("gold")}, subscription: existing}, outcome{Accepted: grant.ReasonDenied, Gets: "plan-id-1 ACTIVE"}},
 		"DeniedAutomaticPlan": {"A denial also suspends a plan that needs no approval.",
-			teamCase{product: []string{denied("bronze")}, subscription: existing}, outcome{Accepted: reasonDenied, Gets: "plan-id-1 INACTIVE"}},
+			teamCase{product: []string{denied("bronze")}, subscription: existing}, outcome{Accepted: grant.ReasonDenied, Gets: "plan-id-1 INACTIVE"}},
 		"DeniedAndFleeing": {"Asking for another plan does not end the suspension before the move.",
-			teamCase{access: []string{`spec: {plan: platinum}`}, product: []string{denied("gold")}, subscription: onGold}, outcome{Accepted: reasonDenied, Gets: "plan-id-2 INACTIVE"}},
+			teamCase{access: []string{`spec: {plan: platinum}`}, product: []string{denied("gold")}, subscription: onGold}, outcome{Accepted: grant.ReasonDenied, Gets: "plan-id-2 INACTIVE"}},
 		"Expires": {"The provider gets the time, and so needs no reconcile of the access.",
 			teamCase{access: gold, product: []string{approvedUntil("2200-01-01T02:00:00+02:00")}}, outcome{Accepted: reasonAccepted, Gets: "plan-id-2 ACTIVE " + future}},
 		"TeamCannotExtend": {"The earlier time counts.",
@@ -78,13 +80,13 @@ func TestOwnerEndsAccess(t *testing.T) {
 		"TeamCanShorten": {"Also if it is the team's.",
 			teamCase{access: []string{wantsGold, `spec: {expiresAt: "` + future + `"}`}, product: []string{approvedUntil(farFuture)}}, outcome{Accepted: reasonAccepted, Gets: "plan-id-2 ACTIVE " + future}},
 		"Expired": {"The request waits again.",
-			teamCase{access: gold, product: []string{approvedUntil(past)}, subscription: onGold}, outcome{Accepted: reasonApprovalExpired, Gets: "plan-id-2 INACTIVE " + past, Waits: true}},
+			teamCase{access: gold, product: []string{approvedUntil(past)}, subscription: onGold}, outcome{Accepted: grant.ReasonApprovalExpired, Gets: "plan-id-2 INACTIVE " + past, Waits: true}},
 		"ExpiredInYearOne": {"No time is too early for the Subscription's CRD.",
-			teamCase{access: gold, product: []string{approvedUntil("0001-01-01T00:00:00Z")}, subscription: onGold}, outcome{Accepted: reasonApprovalExpired, Gets: "plan-id-2 INACTIVE 1970-01-01T00:00:00Z", Waits: true}},
+			teamCase{access: gold, product: []string{approvedUntil("0001-01-01T00:00:00Z")}, subscription: onGold}, outcome{Accepted: grant.ReasonApprovalExpired, Gets: "plan-id-2 INACTIVE 1970-01-01T00:00:00Z", Waits: true}},
 		"ExpiredMove": {"An expired approval does not end the plan that the access has.",
-			teamCase{access: gold, product: []string{approvedUntil(past)}, subscription: existing}, outcome{Accepted: reasonApprovalExpired, Gets: "plan-id-1 ACTIVE", Waits: true}},
+			teamCase{access: gold, product: []string{approvedUntil(past)}, subscription: existing}, outcome{Accepted: grant.ReasonApprovalExpired, Gets: "plan-id-1 ACTIVE", Waits: true}},
 		"ExpiryOutlastsProduct": {"Losing the product lifts no expiry.",
-			teamCase{access: gold, productMissing: true, subscription: append(onGold, recorded(AnnotationApprovedUntil, future))}, outcome{Accepted: reasonProductMissing, Gets: "plan-id-2 ACTIVE " + future}},
+			teamCase{access: gold, productMissing: true, subscription: append(onGold, recorded(grant.AnnotationApprovedUntil, future))}, outcome{Accepted: reasonProductMissing, Gets: "plan-id-2 ACTIVE " + future}},
 		"NewToDeprecated":       {"A deprecated API takes no new access.", teamCase{product: sunset(future)}, outcome{Accepted: reasonAPIDeprecated}},
 		"ApprovedForDeprecated": {"Nor an approved one.", teamCase{access: gold, product: append(sunset(future), approved)}, outcome{Accepted: reasonAPIDeprecated}},
 		"SubscriptionLost": {"An access that lost its Subscription is not new.",
@@ -93,11 +95,11 @@ func TestOwnerEndsAccess(t *testing.T) {
 			teamCase{product: sunset(future), subscription: existing}, outcome{Accepted: reasonAccepted, Deprecated: reasonAPIDeprecated, Gets: "plan-id-1 ACTIVE " + future}},
 		"WithoutSunset": {"Without a sunset it goes on.",
 			teamCase{product: []string{deprecatedV1(`{}`)}, subscription: existing}, outcome{Accepted: reasonAccepted, Deprecated: reasonAPIDeprecated, Gets: "plan-id-1 ACTIVE"}},
-		"Sunset": {"Then it ends.", teamCase{product: sunset(past), subscription: existing}, outcome{Accepted: reasonSunset, Deprecated: reasonSunset, Gets: "plan-id-1 INACTIVE " + past}},
+		"Sunset": {"Then it ends.", teamCase{product: sunset(past), subscription: existing}, outcome{Accepted: grant.ReasonSunset, Deprecated: grant.ReasonSunset, Gets: "plan-id-1 INACTIVE " + past}},
 		"RemovedAfterSunset": {"Cleaning up the product revives no access.",
-			teamCase{product: []string{onlyV2}, subscription: []string{recorded(AnnotationSunset, past)}}, outcome{Accepted: reasonSunset, Deprecated: reasonSunset, Gets: "plan-id-1 INACTIVE " + past}},
+			teamCase{product: []string{onlyV2}, subscription: []string{recorded(grant.AnnotationSunset, past)}}, outcome{Accepted: grant.ReasonSunset, Deprecated: grant.ReasonSunset, Gets: "plan-id-1 INACTIVE " + past}},
 		"TakenBack": {"Removing the deprecation does.",
-			teamCase{access: []string{`status: {conditions: [{type: Deprecated}]}`}, subscription: []string{recorded(AnnotationSunset, past)}},
+			teamCase{access: []string{`status: {conditions: [{type: Deprecated}]}`}, subscription: []string{recorded(grant.AnnotationSunset, past)}},
 			outcome{Accepted: reasonAccepted, Deprecated: reasonCurrent, Gets: "plan-id-1 ACTIVE"}},
 	}
 	for name, tc := range cases {
@@ -134,8 +136,8 @@ func TestTextStaysText(t *testing.T) {
 
 func TestShorten(t *testing.T) {
 	now := time.Date(2027, 1, 1, 12, 0, 0, 0, time.UTC)
-	for at, want := range map[instant]time.Duration{"": time.Minute, past: time.Minute, "9999-01-01T00:00:00Z": time.Minute, "2027-01-01T12:00:20Z": 21 * time.Second} {
-		if got := at.shorten(time.Minute, now); got != want {
+	for at, want := range map[grant.Instant]time.Duration{"": time.Minute, past: time.Minute, "9999-01-01T00:00:00Z": time.Minute, "2027-01-01T12:00:20Z": 21 * time.Second} {
+		if got := shorten(time.Minute, at, now); got != want {
 			t.Errorf("until %q: want %s, got %s", at, want, got)
 		}
 	}

@@ -21,49 +21,13 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
-	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // reasonCurrent is the reason of the condition Deprecated after a deprecation is taken back.
 const reasonCurrent = "Current"
-
-// api returns the API of this name, if the product offers it.
-func (s productSpec) api(name string) (productAPI, bool) {
-	if i := slices.IndexFunc(s.APIs, func(a productAPI) bool { return a.Name == name }); i >= 0 {
-		return s.APIs[i], true
-	}
-	return productAPI{}, false
-}
-
-func (d *deprecation) sunset() instant {
-	if d == nil {
-		return ""
-	}
-	return parseInstant(d.Sunset)
-}
-
-// retirement tells a team when an API ends, and where to go.
-func retirement(name string, s productSpec, sunset instant, now time.Time) string {
-	message := fmt.Sprintf("API %q is deprecated", name)
-	if sunset.hasPassed(now) {
-		message = fmt.Sprintf("API %q reached its sunset at %s", name, sunset)
-	} else if sunset != "" {
-		message += fmt.Sprintf(", and access ends at %s", sunset)
-	}
-	api, _ := s.api(name)
-	d := cmp.Or(api.Deprecation, &deprecation{})
-	if d.Successor != "" {
-		message += fmt.Sprintf("; create an access to its successor, API %q", d.Successor)
-	} else {
-		message += "; ask the product's owner which API to use"
-	}
-	if d.Link != "" {
-		message += "; see " + d.Link
-	}
-	return message
-}
 
 // checkDeprecation refuses a new access to a deprecated API. An access whose Subscription was
 // deleted is not new.
@@ -72,12 +36,12 @@ func (c accessFacts) checkDeprecation(t target, current *target) *condition {
 	if api.Deprecation == nil || current == nil && c.Status.API == t.API || current != nil && current.Product == t.Product && current.API == t.API {
 		return nil
 	}
-	return refusal(reasonAPIDeprecated, "APIProduct %s gives no new access: %s. If this access is being rebuilt from Git, its former token stays valid, even after the sunset: the product's owner has to remove the deprecation until this access is Ready",
-		t.Product, retirement(t.API, c.Product.Spec, api.Deprecation.sunset(), c.Now))
+	return refusal(reasonAPIDeprecated, "APIProduct %s gives no new access: %s",
+		t.Product, c.Product.Spec.rules().Retirement(t.API, api.Deprecation.End(), c.Now))
 }
 
 // showDeprecation sets the condition Deprecated of an access.
-func (c accessFacts) showDeprecation(v *decision, t target, p permission) {
+func (c accessFacts) showDeprecation(v *decision, t target, p grant.Permission) {
 	var spec productSpec
 	if of := c.productOf(t); of != nil && !of.Excluded {
 		spec = of.Spec
@@ -85,32 +49,32 @@ func (c accessFacts) showDeprecation(v *decision, t target, p permission) {
 	switch api, _ := spec.api(t.API); {
 	case api.Deprecation != nil || p.Sunset != "":
 		reason := reasonAPIDeprecated
-		if p.Sunset.hasPassed(c.Now) {
-			reason = reasonSunset
+		if p.Sunset.HasPassed(c.Now) {
+			reason = grant.ReasonSunset
 		} else {
 			v.Status["summary"] = text(v.Status, "summary") + " (deprecated)"
 		}
-		v.Conditions = append(v.Conditions, condition{Type: TypeDeprecated, Status: isTrue, Reason: reason, Message: retirement(t.API, spec, p.Sunset, c.Now)})
+		v.Conditions = append(v.Conditions, condition{Type: TypeDeprecated, Status: isTrue, Reason: reason, Message: spec.rules().Retirement(t.API, p.Sunset, c.Now)})
 	case c.Status.Conditions.has(TypeDeprecated):
 		v.Conditions = append(v.Conditions, condition{Type: TypeDeprecated, Status: isFalse, Reason: reasonCurrent})
 	}
 }
 
 // deprecatedAt returns when an API was deprecated. The spec does not say, so the RestApi records it.
-func (c productFacts) deprecatedAt(observed *resource) instant {
+func (c productFacts) deprecatedAt(observed *resource) grant.Instant {
 	if observed == nil {
-		return instantOf(c.Now)
+		return grant.InstantOf(c.Now)
 	}
-	return cmp.Or(parseInstant(observed.Object.GetAnnotations()[AnnotationDeprecatedAt]), instantOf(c.Now))
+	return cmp.Or(grant.ParseInstant(observed.Object.GetAnnotations()[AnnotationDeprecatedAt]), grant.InstantOf(c.Now))
 }
 
 // withDeprecationHeaders returns the forProvider of a deprecated API, whose responses get the headers
 // of RFC 9745 and RFC 8594. Responses pass the policies in reverse, so the first policy has the last word.
-func (c productFacts) withDeprecationHeaders(a productAPI, since instant) map[string]any {
-	sunset := a.Deprecation.sunset()
-	headers := []any{header("Deprecation", fmt.Sprintf("@%d", earliest(since, sunset).time().Unix()))}
+func (c productFacts) withDeprecationHeaders(a productAPI, since grant.Instant) map[string]any {
+	sunset := a.Deprecation.End()
+	headers := []any{header("Deprecation", fmt.Sprintf("@%d", grant.Earliest(since, sunset).Time().Unix()))}
 	if sunset != "" {
-		headers = append(headers, header("Sunset", sunset.time().Format(http.TimeFormat)))
+		headers = append(headers, header("Sunset", sunset.Time().Format(http.TimeFormat)))
 	}
 	policies := []any{policy(headersPolicy, map[string]any{"response": map[string]any{"headers": headers}})}
 
@@ -135,7 +99,7 @@ func (c productFacts) withDeprecationHeaders(a productAPI, since instant) map[st
 
 // explainDeprecation gives the way out if the gateway refuses the policy for the header Link, whose
 // mode the set-headers of gateway 1.1.0 lacks. Without the mode, the backend's Link would be lost.
-func explainDeprecation(d *deprecation, p part) part {
+func explainDeprecation(d *grant.Deprecation, p part) part {
 	if d != nil && d.Link+d.Successor != "" && strings.Contains(p.message, "Additional property mode is not allowed") {
 		p.message = "the gateway refuses the API, because its policy set-headers cannot append the header Link, as on gateway 1.1.0; " +
 			"remove deprecation.link and deprecation.successor, or upgrade the gateway to 1.2.0"

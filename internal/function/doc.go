@@ -19,13 +19,14 @@ limitations under the License.
 //
 // An APIProduct composes a RestApi for each API and a SubscriptionPlan for each plan that it
 // defines. They are named after the product and the API or plan, so their order does not
-// matter. A Usage protects each RestApi from manual deletion. An APIAccess composes a
-// Subscription, whose connection Secret is the only Secret that a team gets, and a Usage that
-// protects the product. Both are in the namespace of the access; for a product in another
-// namespace, the Subscription has the IDs from the product's status in place of references.
+// matter. A Usage protects each RestApi from manual deletion. Another protects the product
+// while it has accesses. An APIAccess composes a Subscription in its own namespace, whose connection
+// Secret is the only Secret that a team gets. For a product in another namespace, the Subscription has
+// the IDs from the product's status in place of references.
 //
-// The access applies its product's allowedNamespaces, approvals, denials and sunsets itself (accesspermission.go),
-// so they take effect without a reconcile of the product.
+// The access applies its product's allowedNamespaces, approvals, denials and sunsets itself, by the
+// rules of package grant, so they take effect without a reconcile of the product. The provider applies
+// the same rules, and closes an access without waiting for this function.
 //
 // A product with spec.llm composes an LlmProxy for each approval instead, and an access to it
 // composes an ApiKey for that proxy (model*.go).

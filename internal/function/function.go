@@ -28,13 +28,16 @@ import (
 	"google.golang.org/protobuf/types/known/durationpb"
 	"google.golang.org/protobuf/types/known/structpb"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // How long a response stays valid. If Crossplane watches the required resources, it calls the
 // function as soon as one changes; otherwise it calls after this time.
 const (
-	ttlSettled = 10 * time.Minute
-	// ttlWaiting also bounds how long a withdrawal takes if Crossplane does not watch the product.
+	// ttlSettled can be long, because the provider ends an access by its own clock.
+	ttlSettled = time.Hour
+	// ttlWaiting also bounds how long an approval takes if Crossplane does not watch the product.
 	ttlWaiting = time.Minute
 	// ttlUnresponsive applies while Crossplane drops a composite's events, including a
 	// suspension. A few quick edits make it do so for five minutes.
@@ -66,14 +69,14 @@ func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
 	xr := req.GetObserved().GetComposite().GetResource().AsMap()
 	apiVersion, kind := text(xr, "apiVersion"), text(xr, "kind")
 	switch {
-	case apiVersion == Group+"/"+Version && kind == kindProduct:
+	case apiVersion == compositeAPIVersion && kind == grant.KindProduct:
 		facts, err := lookup{req, rsp}.productFacts(xr)
 		if err != nil {
 			return err
 		}
 		return respond(req, rsp, decideProduct(facts))
-	case apiVersion == Group+"/"+Version && kind == kindAccess,
-		apiVersion == LegacyGroup+"/"+Version && kind == kindLegacyAccess:
+	case apiVersion == compositeAPIVersion && kind == grant.KindAccess,
+		apiVersion == legacyGroup+"/"+grant.Version && kind == kindLegacyAccess:
 		facts, err := lookup{req, rsp}.accessFacts(xr)
 		if err != nil {
 			return err
@@ -81,7 +84,7 @@ func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
 		return respond(req, rsp, decideAccess(facts))
 	default:
 		return errors.Errorf("function-apiplatform does not know %s %s; it composes %s and %s of %s/%s, and %s of %s/%s; name another function in the Composition's pipeline, or the right type in its compositeTypeRef",
-			apiVersion, kind, kindProduct, kindAccess, Group, Version, kindLegacyAccess, LegacyGroup, Version)
+			apiVersion, kind, grant.KindProduct, grant.KindAccess, grant.Group, grant.Version, kindLegacyAccess, legacyGroup, grant.Version)
 	}
 }
 
@@ -150,7 +153,7 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v deci
 	}
 	responsive, _ := conditionOf(composite, typeResponsive)
 	now := time.Now()
-	rsp.Meta.Ttl = durationpb.New(v.Until.shorten(decideTTL(v, responsive, now), now))
+	rsp.Meta.Ttl = durationpb.New(shorten(decideTTL(v, responsive, now), v.Until, now))
 	return nil
 }
 
@@ -200,4 +203,12 @@ func decideTTL(v decision, responsive condition, now time.Time) time.Duration {
 	default:
 		return ttlSettled
 	}
+}
+
+// shorten returns a TTL that ends no later than a second after an instant that is still to come.
+func shorten(ttl time.Duration, until grant.Instant, now time.Time) time.Duration {
+	if left := until.Time().Sub(now); until != "" && left > 0 && left < ttl {
+		return left.Truncate(time.Second) + time.Second
+	}
+	return ttl
 }

@@ -33,6 +33,8 @@ import (
 	"google.golang.org/protobuf/types/known/structpb"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // theToken is in every connection Secret that a test hands to the function.
@@ -207,7 +209,7 @@ func TestOtherProductSaysNothing(t *testing.T) {
 	c.Product.Status.APIs = []partStatus{{Name: "v1", Ready: true, Message: "open to all"}}
 	c.Product.Status.Plans = []partStatus{{Name: "gold", Message: "refused"}}
 	for name, told := range map[string]bool{"asked": true, "kept": false} {
-		at := target{Product: productRef{Name: name}, API: "v1", Plan: "gold"}
+		at := target{Product: grant.Ref{Name: name}, API: "v1", Plan: "gold"}
 		if says, warns := c.productProblems(at), c.productWarning(at); says != "" != told || warns != "" != told {
 			t.Errorf("an access to %q is told %q and %q", name, says, warns)
 		}
@@ -226,7 +228,7 @@ func TestOutage(t *testing.T) {
 
 	for state, warns := range map[string]bool{"ACTIVE": true, "INACTIVE": false} {
 		sub := &resource{Object: &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"atProvider": map[string]any{"status": state}}}}}
-		got := accessFacts{Spec: accessSpec{Suspended: true}}.explainApplied(condition{Status: isUnknown, Reason: down.reason}, target{}, permission{}, sub)
+		got := accessFacts{Spec: accessSpec{Suspended: true}}.explainApplied(condition{Status: isUnknown, Reason: down.reason}, target{}, grant.Permission{}, sub)
 		if strings.HasPrefix(got.Message, "not suspended yet") != warns {
 			t.Errorf("last seen %s: %s", state, got.Message)
 		}

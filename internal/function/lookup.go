@@ -18,6 +18,7 @@ package function
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
@@ -27,6 +28,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // Names of requirements.
@@ -36,7 +38,8 @@ const (
 	requireNamespace      = "namespace"
 	requireAccesses       = "accesses"
 	requireOtherAccesses  = "accesses-elsewhere"
-	requireUsages         = "usages"
+	requireOwn            = "own-accesses"
+	requireOwnElsewhere   = "own-accesses-elsewhere"
 	requireProvider       = "llm-provider"
 	requireProxy          = "llm-proxy"
 	requireRequests       = "requests"
@@ -99,8 +102,7 @@ func (l lookup) require(requirement, namespace string, s *fnv1.ResourceSelector)
 	return all, known
 }
 
-// productFacts gathers the input of decideProduct. At rest it looks up no Subscription, so that
-// a rotation or an outage does not reconcile the product.
+// productFacts gathers the input of decideProduct.
 func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 	p := &compositeResource[productSpec, productStatus]{}
 	if err := decode(xr, p); err != nil {
@@ -116,17 +118,24 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 		Plans:         map[string]*resource{},
 		PlansLookedUp: map[string]bool{},
 	}
+	kind := v1alpha1.SubscriptionKind
+	if c.Spec.LLM != nil {
+		kind = v1alpha1.ApiKeyKind
+	}
+	// Crossplane answers all requirements together.
+	var elsewhere []*unstructured.Unstructured
 	if c.needsAccessLookup() {
 		// Require all Subscriptions of the namespace: one that uses an API or plan may not be
-		// composed, may belong to another product, or may have lost its label. Crossplane
-		// answers both requirements together.
-		c.Accesses, c.LookedUp = l.byLabels(requireAccesses, gatewayAPIVersion, v1alpha1.SubscriptionKind, c.Namespace, nil)
-		elsewhere, _ := l.byLabels(requireOtherAccesses, gatewayAPIVersion, v1alpha1.SubscriptionKind, "", map[string]string{LabelProductNamespace: c.Namespace})
-		c.Accesses = append(c.Accesses, elsewhere...)
+		// composed, may belong to another product, or may have lost its label.
+		c.Accesses, c.LookedUp = l.byLabels(requireAccesses, gatewayAPIVersion, kind, c.Namespace, nil)
+		elsewhere, _ = l.byLabels(requireOtherAccesses, gatewayAPIVersion, kind, "", map[string]string{grant.LabelProductNamespace: c.Namespace})
+	} else {
+		c.Accesses, c.LookedUp = l.byLabels(requireOwn, gatewayAPIVersion, kind, c.Namespace, map[string]string{grant.LabelProduct: c.Name})
+		elsewhere, _ = l.byLabels(requireOwnElsewhere, gatewayAPIVersion, kind, "", map[string]string{grant.LabelProduct: c.Name, grant.LabelProductNamespace: c.Namespace})
 	}
-	c.Usages, c.UsagesLookedUp = l.byLabels(requireUsages, usageAPIVersion, usageKind, "", map[string]string{LabelProduct: c.Name, LabelProductNamespace: c.Namespace})
-	if c.Spec.hasManualPlan() {
-		c.Requests, _ = l.byLabels(requireRequests, usageAPIVersion, usageKind, "", map[string]string{LabelRequestedProduct: c.Name, LabelProductNamespace: c.Namespace})
+	c.Accesses = slices.DeleteFunc(append(c.Accesses, elsewhere...), onlyTakesOver)
+	if c.Spec.rules().HasManualPlan() {
+		c.Requests, _ = l.byLabels(requireRequests, usageAPIVersion, usageKind, "", map[string]string{LabelRequestedProduct: c.Name, grant.LabelProductNamespace: c.Namespace})
 	}
 	if llm := c.Spec.LLM; llm != nil {
 		c.Provider, c.ProviderLookedUp = l.managed(requireProvider, v1alpha1.LlmProviderKind, c.Namespace, llm.ProviderRef.Name)
@@ -153,8 +162,14 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 		Spec:          a.Spec,
 		Status:        a.Status,
 		Now:           time.Now(),
-		RotateToken:   a.Metadata.Annotations[v1alpha1.AnnotationRotateToken],
+		RotateToken:   boundedRotateToken(a.Metadata.Annotations[v1alpha1.AnnotationRotateToken]),
 		Observed:      observed(l.req),
+	}
+	for _, name := range []string{nameSubscription, nameKey} {
+		if r := c.Observed[name]; r != nil && onlyTakesOver(r.Object) {
+			c.TakesOver = true
+			delete(c.Observed, name)
+		}
 	}
 	if text(xr, "kind") == kindLegacyAccess {
 		// The team knows the access by the claim's name and namespace.
@@ -211,8 +226,8 @@ func (l lookup) withModel(c accessFacts) (_ accessFacts, err error) {
 
 // product returns a product as an access in this namespace sees it, or nil, and whether the
 // lookup is complete.
-func (l lookup) product(requirement string, ref productRef, namespace string) (*product, bool, error) {
-	found, known := l.byName(requirement, Group+"/"+Version, kindProduct, cmp.Or(ref.Namespace, namespace), ref.Name)
+func (l lookup) product(requirement string, ref grant.Ref, namespace string) (*product, bool, error) {
+	found, known := l.byName(requirement, compositeAPIVersion, grant.KindProduct, cmp.Or(ref.Namespace, namespace), ref.Name)
 	if found == nil {
 		return nil, known, nil
 	}
@@ -220,12 +235,12 @@ func (l lookup) product(requirement string, ref productRef, namespace string) (*
 	if err := decode(found.Object, xr); err != nil {
 		return nil, false, err
 	}
-	p := &product{Deleting: xr.Metadata.DeletionTimestamp != nil, InUse: found.GetLabels()[labelInUse] == "true", Spec: xr.Spec, Status: xr.Status}
+	p := &product{Deleting: xr.Metadata.DeletionTimestamp != nil, Spec: xr.Spec, Status: xr.Status}
 	if ref.Namespace == "" {
 		return p, true, nil
 	}
 	labels := map[string]string{corev1.LabelMetadataName: namespace}
-	if needsLabels(p.Spec.AllowedNamespaces) {
+	if p.Spec.rules().NeedsLabels() {
 		found, known := l.byName(requireNamespace, "v1", "Namespace", "", namespace)
 		if found == nil {
 			// A namespace exists as long as an access is in it, so Crossplane's cache is behind.
@@ -233,12 +248,12 @@ func (l lookup) product(requirement string, ref productRef, namespace string) (*
 		}
 		labels = found.GetLabels()
 	}
-	p.Excluded = !allows(p.Spec.AllowedNamespaces, labels)
+	p.Excluded = !p.Spec.rules().Allows(labels)
 	return p, true, nil
 }
 
 // contextUnwatched is a key of the pipeline's context, which lasts for one reconcile.
-const contextUnwatched = Group + "/unwatched"
+const contextUnwatched = grant.Group + "/unwatched"
 
 // unwatched reports whether Crossplane may miss a change of the required resources, such as a
 // product's withdrawal. Crossplane watches them from 2.4 on, but tells a function neither that nor

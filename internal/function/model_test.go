@@ -29,6 +29,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 const theProxy = prefixProxy + "shop/web-shop"
@@ -207,7 +208,7 @@ func TestModelProduct(t *testing.T) {
 			rsp := modelProduct(t, observed, tc.product, tc.provider...)
 			got := outcome{Reason: conditionIn(rsp, TypeModelReady).GetReason(), Ready: readyIn(rsp)}
 			for _, name := range slices.Sorted(maps.Keys(rsp.GetDesired().GetResources())) {
-				got.Proxies += text(composedIn(rsp, name), "metadata", "annotations", AnnotationPlan)
+				got.Proxies += text(composedIn(rsp, name), "metadata", "annotations", grant.AnnotationPlan)
 			}
 			if diff := cmp.Diff(tc.want, got); diff != "" {
 				t.Errorf("%s\n-want, +got:\n%s", tc.reason, diff)
@@ -249,24 +250,26 @@ func TestModelAccess(t *testing.T) {
 		access, product, key, proxy []string
 		want                        outcome
 	}{
-		"Pending":      {reason: "Every plan needs approval.", product: []string{unapproved}, want: outcome{Accepted: reasonApprovalPending, Applied: reasonNotAccepted, Waits: true}},
-		"OtherPlan":    {reason: "An approval is for one plan.", access: []string{wantsLarge}, proxy: has, want: outcome{Accepted: reasonApprovalPending, Applied: reasonNotAccepted, Waits: true}},
-		"ProxyForeign": {reason: "Another client has the handle.", proxy: []string{`status: {deployed: false}`}, want: outcome{Accepted: reasonProductNotReady, Applied: reasonNotAccepted}},
-		"ForAPIs":      {reason: "No field is ignored.", access: []string{`spec: {tokenSecretRef: {name: a}}`}, proxy: has, want: outcome{Accepted: reasonNotForModels, Applied: reasonNotAccepted}},
-		"New":          {reason: "The key follows the proxy.", proxy: has, want: outcome{Accepted: reasonAccepted, Applied: reasonCreating, Key: "on"}},
-		"Settled":      {reason: "Nothing changes at rest.", key: has, proxy: has, want: outcome{reasonAccepted, "Applied", "on", true, false}},
+		"Pending":             {reason: "Every plan needs approval. A suspended ApiKey ends a key from before a rebuild.", product: []string{unapproved}, want: outcome{Accepted: grant.ReasonApprovalPending, Applied: reasonNotAccepted, Key: "off", Waits: true}},
+		"OtherPlan":           {reason: "An approval is for one plan.", access: []string{wantsLarge}, proxy: has, want: outcome{Accepted: grant.ReasonApprovalPending, Applied: reasonNotAccepted, Key: "off", Waits: true}},
+		"ProxyForeign":        {reason: "Another client has the handle.", proxy: []string{`status: {deployed: false}`}, want: outcome{Accepted: reasonProductNotReady, Applied: reasonNotAccepted}},
+		"ApprovedBeforeProxy": {reason: "The suspended ApiKey stays off until the proxy owns its handle.", key: []string{takesOver}, want: outcome{Accepted: reasonProductNotReady, Applied: reasonNotAccepted, Key: "off"}},
+		"ApprovedWithProxy":   {reason: "Then it is the access's key.", key: []string{takesOver}, proxy: has, want: outcome{Accepted: reasonAccepted, Applied: reasonCreating, Key: "on"}},
+		"ForAPIs":             {reason: "No field is ignored.", access: []string{`spec: {tokenSecretRef: {name: a}}`}, proxy: has, want: outcome{Accepted: reasonNotForModels, Applied: reasonNotAccepted}},
+		"New":                 {reason: "The key follows the proxy.", proxy: has, want: outcome{Accepted: reasonAccepted, Applied: reasonCreating, Key: "on"}},
+		"Settled":             {reason: "Nothing changes at rest.", key: has, proxy: has, want: outcome{reasonAccepted, "Applied", "on", true, false}},
 		"ProxyBroken": {reason: "A key is of no use without its proxy.", key: has, proxy: []string{`status: {conditions: [{type: Applied, status: "False", reason: KeyMissing}]}`},
 			want: outcome{Accepted: reasonAccepted, Applied: reasonProductNotReady, Key: "on"}},
-		"MovePending": {reason: "The key stays.", access: []string{wantsLarge}, key: has, proxy: has, want: outcome{Accepted: reasonApprovalPending, Applied: "Applied", Key: "on", Waits: true}},
-		"MoveDenied":  {reason: "Also after a denial.", access: []string{wantsLarge}, product: []string{largeDenied}, key: has, proxy: has, want: outcome{Accepted: reasonDenied, Applied: "Applied", Key: "on"}},
+		"MovePending": {reason: "The key stays.", access: []string{wantsLarge}, key: has, proxy: has, want: outcome{Accepted: grant.ReasonApprovalPending, Applied: "Applied", Key: "on", Waits: true}},
+		"MoveDenied":  {reason: "Also after a denial.", access: []string{wantsLarge}, product: []string{largeDenied}, key: has, proxy: has, want: outcome{Accepted: grant.ReasonDenied, Applied: "Applied", Key: "on"}},
 		"OwnerMovesFirst": {reason: "The approval's plan counts, so no call is refused.", product: []string{`spec: {approvals: [{namespace: shop, name: web-shop, plan: large}]}`}, key: has, proxy: has,
-			want: outcome{Accepted: reasonApprovalPending, Applied: reasonPending, Key: "on", Waits: true}},
+			want: outcome{Accepted: grant.ReasonApprovalPending, Applied: reasonPending, Key: "on", Waits: true}},
 		"Withdrawn": {reason: "The ApiKey stays, and with it the value.", product: []string{unapproved}, key: has,
-			want: outcome{Accepted: reasonApprovalWithdrawn, Applied: reasonPending, Key: "off", Waits: true}},
+			want: outcome{Accepted: grant.ReasonApprovalWithdrawn, Applied: reasonPending, Key: "off", Waits: true}},
 		"Fleeing": {reason: "The key's product decides, whichever product the spec names.", access: []string{`spec: {productRef: {name: other}}`}, product: []string{unapproved}, key: has,
-			want: outcome{Accepted: reasonApprovalWithdrawn, Applied: reasonPending, Key: "off"}},
+			want: outcome{Accepted: grant.ReasonApprovalWithdrawn, Applied: reasonPending, Key: "off"}},
 		"Closed": {reason: "So does its selector.", product: []string{`spec: {allowedNamespaces: null}`}, key: has, proxy: has,
-			want: outcome{Accepted: reasonNamespaceNotAllowed, Applied: reasonPending, Key: "off"}},
+			want: outcome{Accepted: grant.ReasonNamespaceNotAllowed, Applied: reasonPending, Key: "off"}},
 		"Expires": {reason: "The gateway gets the time.", product: []string{`spec: {approvals: [{namespace: shop, name: web-shop, plan: small, expiresAt: "` + future + `"}]}`}, proxy: has,
 			want: outcome{Accepted: reasonAccepted, Applied: reasonCreating, Key: "on" + future}},
 		"Suspended": {reason: "The team's own suspension is as the spec asks.", access: []string{`spec: {suspended: true}`}, key: []string{suspended}, proxy: has,
@@ -275,7 +278,7 @@ func TestModelAccess(t *testing.T) {
 		"StillAccepted": {reason: "A suspension is not done while the gateway has the key.", access: []string{`spec: {suspended: true}`},
 			key: []string{suspended, `status: {atProvider: {creationStamp: "` + past + `"}}`}, proxy: has, want: outcome{Accepted: reasonAccepted, Applied: reasonPending, Key: "off"}},
 	}
-	handle := proxyName("platform", "chat", planRequest{Namespace: "shop", Name: "web-shop"})
+	handle := proxyName("platform", "chat", grant.Request{Namespace: "shop", Name: "web-shop"})
 	proxy := func(patches ...string) []testObject {
 		return []testObject{settled(t, settledProduct(t)[theProxy].Change, append([]string{`status: {atProvider: {id: ` + handle + `}}`}, patches...)...)}
 	}
@@ -287,8 +290,7 @@ func TestModelAccess(t *testing.T) {
 				if tc.key != nil {
 					key := composedIn(runArgs(t, args), nameKey)
 					args.Observed = map[string]testObserved{
-						nameKey:              {testObject: settled(t, key, tc.key...), Keys: []string{keyAPIKey}, Details: map[string]string{keyName: text(key, "metadata", "name"), keyParentID: handle}},
-						prefixUsage + "chat": {testObject: testObject{Is: "usage"}},
+						nameKey: {testObject: settled(t, key, tc.key...), Keys: []string{keyAPIKey}, Details: map[string]string{keyName: text(key, "metadata", "name"), keyParentID: handle}},
 					}
 				}
 				for _, p := range tc.access {
@@ -326,7 +328,7 @@ func TestProxyNames(t *testing.T) {
 	word := rapid.StringMatching(`[ab]([-.]?[ab]){0,30}`)
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := rapid.SliceOfN(word, 4, 4).Draw(t, "a"), rapid.SliceOfN(word, 4, 4).Draw(t, "b")
-		name := func(w []string) string { return proxyName(w[0], w[1], planRequest{Namespace: w[2], Name: w[3]}) }
+		name := func(w []string) string { return proxyName(w[0], w[1], grant.Request{Namespace: w[2], Name: w[3]}) }
 		if (name(a) == name(b)) != slices.Equal(a, b) || len(name(a)) > 53 || strings.Contains(name(a), "--") || strings.Contains(name(a), ".") {
 			t.Errorf("the names are %q and %q", name(a), name(b))
 		}

@@ -26,6 +26,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // inModelsTerms translates an ApiKey's field paths to those of an APIAccess.
@@ -47,8 +48,8 @@ func keyTarget(key *resource) *target {
 	}
 	o := key.Object
 	return &target{
-		Product:           productRef{Name: o.GetLabels()[LabelProduct], Namespace: o.GetLabels()[LabelProductNamespace]},
-		Plan:              o.GetAnnotations()[AnnotationPlan],
+		Product:           grant.Ref{Name: o.GetLabels()[grant.LabelProduct], Namespace: o.GetLabels()[grant.LabelProductNamespace]},
+		Plan:              o.GetAnnotations()[grant.AnnotationPlan],
 		APIID:             text(o.Object, "spec", "forProvider", "parent", "id"),
 		ProviderConfigRef: fields(o.Object, "spec", "providerConfigRef"),
 	}
@@ -59,7 +60,7 @@ func keyTarget(key *resource) *target {
 func (c accessFacts) modelTarget(key *resource) (*target, condition) {
 	t, ref := keyTarget(key), c.Spec.ProductRef
 	if t != nil && c.productOf(*t) != nil {
-		if a, ok := c.productOf(*t).Spec.modelApproval(c.Namespace, c.Name); ok {
+		if a, ok := c.productOf(*t).Spec.rules().ModelApproval(c.Namespace, c.Name); ok {
 			t.Plan = a.Plan
 		}
 	}
@@ -88,7 +89,7 @@ func (c accessFacts) budgetedPlan(t target) string {
 	if c.Proxy == nil {
 		return t.Plan
 	}
-	return cmp.Or(c.Proxy.Object.GetAnnotations()[AnnotationPlan], t.Plan)
+	return cmp.Or(c.Proxy.Object.GetAnnotations()[grant.AnnotationPlan], t.Plan)
 }
 
 // checkModel refuses a spec that the product cannot grant. current is nil if there is no ApiKey.
@@ -119,12 +120,12 @@ func (c accessFacts) checkModel(current *target) *condition {
 	return nil
 }
 
-// decideKey decides about the ApiKey of an access to a model, and the Usage that goes with it.
+// decideKey decides about the ApiKey of an access to a model.
 func (c accessFacts) decideKey(t *target, key *resource, accepted condition) decision {
 	if t == nil {
 		return noAccess(accepted)
 	}
-	p := c.decidePermission(*t, recordedPermission(key), t.Plan)
+	p := c.decidePermission(*t, key, t.Plan)
 	accepted = c.withPermission(accepted, *t, p)
 	desired := c.apiKey(*t, p, key)
 	secret := text(desired, "spec", "writeConnectionSecretToRef", "name")
@@ -145,12 +146,11 @@ func (c accessFacts) decideKey(t *target, key *resource, accepted condition) dec
 		},
 		Conditions: []condition{accepted, applied, published, {Type: TypeTokenInForce, Status: isUnknown, Reason: reasonUnknown, Message: "an access to a model has a key in place of a token; see the condition " + TypeApplied}},
 		NotReady:   accepted.Status != isTrue && accepted.Reason != reasonProductMissing || p.Withheld != "",
-		Waiting:    accepted.Status != isTrue || !ready,
+		Waiting:    p.Withheld == "" && (accepted.Status != isTrue || !ready),
 		Soon:       applied.Reason == string(v1alpha1.ReasonApplied) && published.Status != isTrue,
-		Until:      p.ends(),
+		Until:      p.Ends(),
 		Status:     c.keyStatus(key, applied),
 	}
-	c.protect(&v, *t, p, nameKey)
 	plan := c.budgetedPlan(*t)
 	v.Status["plan"], v.Status["secret"] = plan, map[string]any{"name": secret, "token": tokenGenerated}
 	v.Status["summary"] = fmt.Sprintf("%s on %s, %s", plan, t.Product.Name, cmp.Or(text(v.Status, "state"), applied.Reason))
@@ -161,7 +161,7 @@ func (c accessFacts) decideKey(t *target, key *resource, accepted condition) dec
 }
 
 // apiKey returns the desired ApiKey.
-func (c accessFacts) apiKey(t target, p permission, key *resource) map[string]any {
+func (c accessFacts) apiKey(t target, p grant.Permission, key *resource) map[string]any {
 	// A claim and an APIAccess of one name share the approval, and so the proxy, but not the key.
 	name, had := keyObjectName(c.Name, t.APIID, strconv.FormatBool(c.Name != c.CompositeName)), map[string]any(nil)
 	if key != nil {
@@ -189,9 +189,15 @@ func (c accessFacts) apiKey(t target, p permission, key *resource) map[string]an
 }
 
 // keyState returns whether the ApiKey and its proxy are as the spec asks, and the condition Applied.
-func (c accessFacts) keyState(desired map[string]any, t target, p permission, key *resource) (bool, condition) {
+func (c accessFacts) keyState(desired map[string]any, t target, p grant.Permission, key *resource) (bool, condition) {
 	ready, applied := managedState(desired, key)
 	applied.Message = inModelsTerms.Replace(applied.Message)
+	if applied.Reason == string(v1alpha1.ReasonWithdrawn) {
+		if applied.Reason = reasonSuspended; p.Withheld == "" {
+			// Only the provider knows the cause, or it has yet to see that the product grants the access again.
+			return false, applied
+		}
+	}
 	if key != nil && flag(key.Object.Object, "spec", "suspended") && !flag(desired, "spec", "suspended") {
 		return false, condition{Type: TypeApplied, Status: isUnknown, Reason: reasonPending, Message: "the key is about to be restored"}
 	}
@@ -223,7 +229,7 @@ func keyWorks(key *resource, now time.Time) bool {
 		return false
 	}
 	at := fields(key.Object.Object, "status", "atProvider")
-	return text(at, "creationStamp") != "" && !parseInstant(text(at, "expiresAt")).hasPassed(now)
+	return text(at, "creationStamp") != "" && !grant.ParseInstant(text(at, "expiresAt")).HasPassed(now)
 }
 
 // keyStatus returns the fields of an access's status that come from its ApiKey.

@@ -26,6 +26,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // Composition names of the resources of a product with spec.llm.
@@ -53,10 +54,10 @@ func (c productFacts) decideModel() decision {
 	key := text(providerKey, "metadata", "name")
 	parts := []part{v.compose(prefixProviderKey+provider, c.Observed[prefixProviderKey+provider], providerKey, part{name: fmt.Sprintf("ApiKey %q", key)})}
 
-	approvals := map[string]planRequest{}
+	approvals := map[string]grant.Request{}
 	for _, a := range c.Spec.Approvals {
-		if a.canBeAccess() {
-			approvals[prefixProxy+a.Namespace+"/"+a.Name] = a.planRequest
+		if canBeAccess(a.Request) {
+			approvals[prefixProxy+a.Namespace+"/"+a.Name] = a.Request
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(approvals)) {
@@ -99,13 +100,13 @@ func (c productFacts) providerKey(provider string) map[string]any {
 }
 
 // canBeAccess is false for a mistyped name, which must not become part of a path or a template.
-func (r planRequest) canBeAccess() bool {
+func canBeAccess(r grant.Request) bool {
 	return len(validation.IsDNS1123Label(r.Namespace)) == 0 && len(validation.IsDNS1123Subdomain(r.Name)) == 0 && len(r.Name) <= validation.LabelValueMaxLength
 }
 
 // proxy returns the LlmProxy for an approval. If the product does not offer its plan, a proxy keeps
 // the budget that it has, and there is no new one.
-func (c productFacts) proxy(r planRequest, key string, observed *resource) map[string]any {
+func (c productFacts) proxy(r grant.Request, key string, observed *resource) map[string]any {
 	plan, offered := c.Spec.plan(r.Plan)
 	if !offered && observed == nil {
 		return nil
@@ -117,7 +118,7 @@ func (c productFacts) proxy(r planRequest, key string, observed *resource) map[s
 	}
 	if !offered {
 		policies, _ = had["globalPolicies"].([]any)
-		r.Plan = observed.Object.GetAnnotations()[AnnotationPlan]
+		r.Plan = observed.Object.GetAnnotations()[grant.AnnotationPlan]
 	}
 
 	name, spec := proxyName(c.Namespace, c.Name, r), c.managed("")
@@ -133,7 +134,7 @@ func (c productFacts) proxy(r planRequest, key string, observed *resource) map[s
 		"globalPolicies": uncompressed(policies),
 	}
 	proxy := c.object(v1alpha1.LlmProxyKind, name, spec)
-	annotate(proxy, AnnotationPlan, r.Plan)
+	annotate(proxy, grant.AnnotationPlan, r.Plan)
 	return proxy
 }
 

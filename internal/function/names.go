@@ -21,6 +21,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // keptPrefixLength is how much of a composite resource's name Crossplane keeps in a name that it
@@ -56,6 +58,6 @@ func keyObjectName(readable string, unique ...string) string {
 }
 
 // proxyName returns the name, handle and display name of the LlmProxy for an access, under any plan.
-func proxyName(namespace, product string, r planRequest) string {
+func proxyName(namespace, product string, r grant.Request) string {
 	return keyObjectName(product+"-"+r.Namespace+"-"+r.Name, namespace, product, r.Namespace, r.Name)
 }

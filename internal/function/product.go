@@ -28,6 +28,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // Composition names of an APIProduct's resources.
@@ -36,6 +37,7 @@ const (
 	prefixAPIUsage = "usage-of-api-"
 	prefixPlan     = "plan-"
 	nameProtection = "protection"
+	nameInUse      = "in-use"
 )
 
 // A Usage is Crossplane's protection from deletion.
@@ -63,8 +65,9 @@ type productFacts struct {
 	Now             time.Time
 	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
-	// Accesses are all Subscriptions of the namespace, and those elsewhere to its products. They
-	// are looked up only while an API or plan is withdrawn.
+	// Accesses are the Subscriptions or ApiKeys with the product's label. While an API or plan is
+	// withdrawn, they are all Subscriptions of the namespace, and those elsewhere to its products.
+	// LookedUp covers Requests too.
 	Accesses []*unstructured.Unstructured
 	LookedUp bool
 	// Plans holds the referenced SubscriptionPlans that exist, by their names in the product.
@@ -76,10 +79,6 @@ type productFacts struct {
 	ProviderLookedUp bool
 	// Requests are the Usages of the accesses that wait for approval.
 	Requests []*unstructured.Unstructured
-	// Usages are those of the accesses that have a Subscription or ApiKey. UsagesLookedUp covers
-	// Requests too.
-	Usages         []*unstructured.Unstructured
-	UsagesLookedUp bool
 }
 
 // A part of a product: an API or a plan.
@@ -102,10 +101,8 @@ func decideProduct(c productFacts) decision {
 	}
 	v := decide()
 	v.Conditions = append(v.Conditions, c.decideProtection(&v))
-	if c.Spec.hasManualPlan() {
-		waiting := c.waiting()
-		v.Status["waiting"], v.Status["waitingCount"] = waiting, len(waiting)
-	}
+	c.protectWhileInUse(&v)
+	c.showWaiting(&v)
 	c.showCounts(&v)
 	avoidInvalidNames(c.Name, v.Composed)
 	return v
@@ -116,12 +113,25 @@ func (c productFacts) decideProtection(v *decision) condition {
 	protected := condition{Type: TypeProtected, Status: isFalse, Reason: reasonUnprotected, Message: "this product can be deleted once no access is left"}
 	if c.Spec.Protected {
 		protected = condition{Type: TypeProtected, Status: isTrue, Reason: reasonAsked, Message: "spec.protected is true; set it to false to be able to delete this product"}
-		c.protect(v, nameProtection, Group+"/"+Version, kindProduct, c.Name, protected.Message)
+		c.protect(v, nameProtection, compositeAPIVersion, grant.KindProduct, c.Name, protected.Message)
 		if !isReady(c.Observed[nameProtection]) {
 			protected = condition{Type: TypeProtected, Status: isUnknown, Reason: reasonPending, Message: "spec.protected is true, but the Usage that blocks the deletion of this product is not ready yet"}
 		}
 	}
 	return protected
+}
+
+// protectWhileInUse blocks the product's deletion while it has an access, because the gateway deletes
+// subscriptions together with their API. One Usage serves all accesses: Crossplane updates the product for
+// each Usage at every poll.
+func (c productFacts) protectWhileInUse(v *decision) {
+	if len(c.granted()) == 0 && (c.LookedUp || c.Observed[nameInUse] == nil) {
+		return
+	}
+	c.protect(v, nameInUse, compositeAPIVersion, grant.KindProduct, c.Name, fmt.Sprintf(
+		"It has APIAccesses, which have to be deleted first; find them with: kubectl get gwsub,gwkey -A -l %s=%s", grant.LabelProduct, c.Name))
+	// The first access does not make the product unready.
+	v.Composed[nameInUse] = desiredResource{Object: v.Composed[nameInUse].Object, Ready: true}
 }
 
 // restAPI returns the desired RestApi for an API in the spec.
@@ -253,7 +263,7 @@ func (c productFacts) object(kind, name string, spec map[string]any) map[string]
 		"metadata": map[string]any{
 			"name":      name,
 			"namespace": c.Namespace,
-			"labels":    map[string]any{LabelProduct: c.Name},
+			"labels":    map[string]any{grant.LabelProduct: c.Name},
 		},
 		"spec": spec,
 	}

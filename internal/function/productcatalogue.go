@@ -21,11 +21,9 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
-
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // The policy that checks tokens, its parameter for the header, and that parameter's default.
@@ -34,10 +32,6 @@ const (
 	headerParameter = "subscriptionKeyHeader"
 	defaultHeader   = "Subscription-Key"
 )
-
-// maxWaiting bounds status.waiting and its count. Every access receives the whole product, and is
-// reconciled when the product's status changes.
-const maxWaiting = 20
 
 // validHeader matches the names that a Subscription's spec.invocation.header admits.
 var validHeader = regexp.MustCompile(`^[-A-Za-z0-9_.]{1,255}$`)
@@ -80,7 +74,7 @@ func (c productFacts) catalogue(parts []part) map[string]any {
 		plan, _ := c.Spec.plan(name)
 		i := slices.IndexFunc(parts, func(p part) bool { return p.name == name && p.withdrawn == "" })
 		terms := limit(parts[i].observed)
-		if plan.Approval == approvalManual {
+		if plan.Approval == grant.ApprovalManual {
 			terms += ", needs approval"
 		}
 		plans = append(plans, fmt.Sprintf("%s (%s)", name, terms))
@@ -109,32 +103,4 @@ func limit(plan *resource) string {
 	default:
 		return fmt.Sprintf("%.0f/%s", n, text(at, "throttleLimitUnit"))
 	}
-}
-
-// waiting returns the oldest requests for approval.
-func (c productFacts) waiting() []any {
-	requests := slices.SortedFunc(slices.Values(c.Requests), func(a, b *unstructured.Unstructured) int {
-		return cmp.Or(a.GetCreationTimestamp().Compare(b.GetCreationTimestamp().Time),
-			strings.Compare(a.GetNamespace(), b.GetNamespace()), strings.Compare(a.GetName(), b.GetName()))
-	})
-	oldest, seen := []any{}, map[planRequest]bool{}
-	for _, usage := range requests {
-		r := requestIn(usage)
-		if len(oldest) == maxWaiting || seen[r] || usage.GetDeletionTimestamp() != nil || !c.Spec.answer(r, c.Now).waits() {
-			continue
-		}
-		seen[r] = true
-		entry := r.fields()
-		if purpose := usage.GetAnnotations()[AnnotationPurpose]; purpose != "" {
-			entry["purpose"] = purpose
-		}
-		oldest = append(oldest, entry)
-	}
-	return oldest
-}
-
-// requestIn returns the access and plan that a Usage is for.
-func requestIn(usage *unstructured.Unstructured) planRequest {
-	a := usage.GetAnnotations()
-	return planRequest{Namespace: usage.GetNamespace(), Name: a[AnnotationAccess], Plan: a[AnnotationPlan]}
 }

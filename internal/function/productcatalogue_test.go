@@ -22,6 +22,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 func TestCatalogue(t *testing.T) {
@@ -70,20 +72,24 @@ func TestTokenHeader(t *testing.T) {
 // The status lists the oldest requests that still wait, and counts all of them.
 func TestWaiting(t *testing.T) {
 	request := func(name, plan string, second int) testObject {
-		return testObject{Is: "usage", Change: patch(t, fmt.Sprintf(`metadata: {creationTimestamp: "2027-01-01T00:00:%02dZ", annotations: {%s: %s, %s: %s}}`,
-			second, AnnotationAccess, name, AnnotationPlan, plan))}
+		return testObject{Is: "usage", Change: patch(t, fmt.Sprintf(`metadata: {creationTimestamp: "2020-01-01T00:00:%02dZ", annotations: {%s: %s, %s: %s}}`,
+			second, grant.AnnotationAccess, name, grant.AnnotationPlan, plan))}
 	}
 	requests := []testObject{request("web-shop", "gold", 0), request("automatic", "bronze", 0), request("app-1", "gold", 59)}
 	for i := 30; i > 0; i-- {
 		requests = append(requests, request(fmt.Sprintf("app-%d", i), "gold", i))
 	}
-	rsp := runArgs(t, testArgs{XR: "openProduct", Change: patch(t, approved), Required: map[string][]testObject{requireRequests: requests}})
+	rsp := runArgs(t, testArgs{XR: "openProduct", Change: patch(t, approved), Required: map[string][]testObject{requireRequests: requests, requireOwn: nil}})
 	waiting := objects(statusIn(rsp), "waiting")
-	if total := statusIn(rsp)["waitingCount"]; len(waiting) != maxWaiting || total != float64(maxWaiting) {
+	if total := statusIn(rsp)["waitingCount"]; len(waiting) != maxWaiting || total != 30.0 {
 		t.Fatalf("%d of %v requests are listed", len(waiting), total)
 	}
 	if diff := cmp.Diff(map[string]any{"namespace": "shop", "name": "app-1", "plan": "gold"}, waiting[0]); diff != "" {
 		t.Errorf("the oldest request: -want, +got:\n%s", diff)
+	}
+
+	if since := statusIn(rsp)["waitingSince"]; since != "2020-01-01T00:00:01Z" {
+		t.Errorf("the oldest request was made at %v", since)
 	}
 
 	// The product's selector matches the Usage of a waiting access.

@@ -17,10 +17,16 @@ limitations under the License.
 package function
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // Each change of a product's status reconciles all of its accesses. So new counts wait until no
@@ -33,10 +39,12 @@ const (
 // maxUnmatched bounds status.unmatchedApprovals.
 const maxUnmatched = 20
 
-// Reasons of the condition ApprovalsMatched.
+// Reasons of the conditions ApprovalsMatched and SubscriptionsOwned.
 const (
 	reasonMatched   = "Matched"
 	reasonUnmatched = "Unmatched"
+	reasonOwned     = "Owned"
+	reasonUnowned   = "Unowned"
 )
 
 // An accessCounts is what a product's status says about its accesses.
@@ -45,39 +53,68 @@ type accessCounts struct {
 	total       int
 	apis, plans map[string]int
 	// unmatched are the first approvals for which there is neither an access nor a request.
-	unmatched []planRequest
+	unmatched []grant.Request
+	// unowned counts, by API, the ACTIVE subscriptions that no Subscription owns.
+	unowned map[string]int
+	// unlisted counts the requests that do not fit into status.waiting.
+	unlisted int
 }
 
 func (a accessCounts) equal(b accessCounts) bool {
-	return a.total == b.total && maps.Equal(a.apis, b.apis) && maps.Equal(a.plans, b.plans) && slices.Equal(a.unmatched, b.unmatched)
+	return a.total == b.total && maps.Equal(a.apis, b.apis) && maps.Equal(a.plans, b.plans) && slices.Equal(a.unmatched, b.unmatched) &&
+		maps.Equal(a.unowned, b.unowned) && a.unlisted == b.unlisted
 }
 
-// countAccesses counts the Usages. listed has the APIs and plans that the status will show.
+// granted returns the Subscriptions or ApiKeys of the product's accesses.
+func (c productFacts) granted() []*unstructured.Unstructured {
+	return slices.DeleteFunc(slices.Clone(c.Accesses), func(o *unstructured.Unstructured) bool {
+		a, _, composed := grant.AccessOf(o)
+		return !composed || a.Product.Name != c.Name || cmp.Or(a.Product.Namespace, a.Namespace) != c.Namespace
+	})
+}
+
+// countAccesses counts the accesses. listed has the APIs and plans that the status will show.
 func (c productFacts) countAccesses(listed map[string]any) accessCounts {
-	apis, plans, total, known := map[string]int{}, map[string]int{}, 0, map[planRequest]bool{}
+	apis, plans, total, known := map[string]int{}, map[string]int{}, 0, map[grant.Request]bool{}
 	for _, usage := range c.Requests {
 		known[requestIn(usage)] = true
 	}
-	for _, usage := range c.Usages {
-		if usage.GetDeletionTimestamp() != nil {
+	for _, o := range c.granted() {
+		if o.GetDeletionTimestamp() != nil {
 			continue
 		}
-		known[requestIn(usage)] = true
-		if a := usage.GetAnnotations(); a[AnnotationWithheld] == "" {
+		a, plan, _ := grant.AccessOf(o)
+		known[grant.Request{Namespace: a.Namespace, Name: a.Name, Plan: plan}] = true
+		if o.GetAnnotations()[grant.AnnotationWithheld] == "" && !isVetoed(&resource{Object: o}) {
 			total++
-			apis[a[AnnotationAPI]]++
-			plans[a[AnnotationPlan]]++
+			apis[a.API]++
+			plans[plan]++
 		}
 	}
-	n := accessCounts{total: total, apis: onlyListed(apis, objects(listed, "apis")), plans: onlyListed(plans, objects(listed, "plans"))}
+	n := accessCounts{
+		total: total, apis: onlyListed(apis, objects(listed, "apis")), plans: onlyListed(plans, objects(listed, "plans")),
+		unowned: onlyListed(c.countUnowned(), objects(listed, "apis")), unlisted: max(len(c.waiting())-maxWaiting, 0),
+	}
+	rules := c.Spec.rules()
 	for _, a := range c.Spec.Approvals {
 		// An access to a model takes its plan from the approval, even a mistyped one.
 		_, offered := c.Spec.plan(a.Plan)
-		if (!known[a.planRequest] || c.Spec.LLM != nil && (!offered || c.Spec.isSuperseded(a.planRequest))) && len(n.unmatched) < maxUnmatched {
-			n.unmatched = append(n.unmatched, a.planRequest)
+		if (!known[a.Request] || c.Spec.LLM != nil && (!offered || rules.IsSuperseded(a.Request))) && len(n.unmatched) < maxUnmatched {
+			n.unmatched = append(n.unmatched, a.Request)
 		}
 	}
 	return n
+}
+
+func (c productFacts) countUnowned() map[string]int {
+	unowned := map[string]int{}
+	for name, r := range c.Observed {
+		n, _ := number(fields(r.Object.Object, "status", "atProvider")["unownedSubscriptions"])
+		if api, ok := strings.CutPrefix(name, prefixAPI); ok && n > 0 {
+			unowned[api] = int(n)
+		}
+	}
+	return unowned
 }
 
 func onlyListed(counts map[string]int, parts []map[string]any) map[string]int {
@@ -89,43 +126,47 @@ func onlyListed(counts map[string]int, parts []map[string]any) map[string]int {
 
 // publishedCounts reads the status back.
 func (c productFacts) publishedCounts() accessCounts {
-	counts := func(parts []partStatus) map[string]int {
+	counts := func(parts []partStatus, of func(partStatus) int) map[string]int {
 		all := map[string]int{}
 		for _, p := range parts {
-			if p.Accesses > 0 {
-				all[p.Name] = p.Accesses
+			if of(p) > 0 {
+				all[p.Name] = of(p)
 			}
 		}
 		return all
 	}
-	return accessCounts{total: c.Status.AccessCount, apis: counts(c.Status.APIs), plans: counts(c.Status.Plans), unmatched: c.Status.UnmatchedApprovals}
+	accesses := func(p partStatus) int { return p.Accesses }
+	return accessCounts{
+		total: c.Status.AccessCount, apis: counts(c.Status.APIs, accesses), plans: counts(c.Status.Plans, accesses), unmatched: c.Status.UnmatchedApprovals,
+		unowned: counts(c.Status.APIs, func(p partStatus) int { return p.UnownedSubscriptions }), unlisted: max(c.Status.WaitingCount-maxWaiting, 0),
+	}
 }
 
 // countsDue returns when the status may show new counts. An access may be about to follow a new
 // composed resource, so that counts as an arrival too. An arrival lasts until Ready, which in a
 // large burst is long after the creation.
-func (c productFacts) countsDue() instant {
-	due, arrivals := parseInstant(c.Status.CountedAt).time().Add(countsEvery), slices.Concat(c.Usages, c.Requests)
+func (c productFacts) countsDue() grant.Instant {
+	due, arrivals := grant.ParseInstant(c.Status.CountedAt).Time().Add(countsEvery), slices.Concat(c.granted(), c.Requests)
 	for _, r := range c.Observed {
 		arrivals = append(arrivals, r.Object)
 	}
 	for _, o := range arrivals {
 		ready, _ := conditionOf(o, typeReady)
-		for _, at := range []time.Time{o.GetCreationTimestamp().Time, parseInstant(ready.Since).time()} {
+		for _, at := range []time.Time{o.GetCreationTimestamp().Time, grant.ParseInstant(ready.Since).Time()} {
 			if quiet := at.Add(countsQuiet); quiet.After(due) {
 				due = quiet
 			}
 		}
 	}
-	return instantOf(due)
+	return grant.InstantOf(due)
 }
 
 // showCounts adds the counts and the unmatched approvals to a product's status.
 func (c productFacts) showCounts(v *decision) {
-	n, countedAt := c.publishedCounts(), parseInstant(c.Status.CountedAt)
-	if fresh := c.countAccesses(v.Status); c.UsagesLookedUp && !fresh.equal(n) {
-		if v.Until = c.countsDue(); v.Until.hasPassed(c.Now) {
-			n, countedAt = fresh, instantOf(c.Now)
+	n, countedAt := c.publishedCounts(), grant.ParseInstant(c.Status.CountedAt)
+	if fresh := c.countAccesses(v.Status); c.LookedUp && !fresh.equal(n) {
+		if v.Until = c.countsDue(); v.Until.HasPassed(c.Now) {
+			n, countedAt = fresh, grant.InstantOf(c.Now)
 		}
 	}
 
@@ -138,14 +179,41 @@ func (c productFacts) showCounts(v *decision) {
 		for _, p := range parts {
 			if entry, ok := p.(map[string]any); ok {
 				entry["accesses"] = counts[text(entry, "name")]
+				if unowned := n.unowned[text(entry, "name")]; field == "apis" && unowned > 0 {
+					entry["unownedSubscriptions"] = unowned
+				}
 			}
 		}
 	}
+	if v.Status["waitingCount"] == maxWaiting {
+		v.Status["waitingCount"] = maxWaiting + n.unlisted
+	}
+	c.showUnmatched(v, n)
+	c.showUnowned(v, n)
+}
 
+// showUnowned warns of the tokens that no decision of the product reaches.
+func (c productFacts) showUnowned(v *decision, n accessCounts) {
+	var apis []string
+	for _, name := range slices.Sorted(maps.Keys(n.unowned)) {
+		apis = append(apis, fmt.Sprintf("API %q has %d", name, n.unowned[name]))
+	}
+	switch {
+	case len(apis) > 0:
+		v.Conditions = append(v.Conditions, condition{Type: TypeSubscriptionsOwned, Status: isFalse, Reason: reasonUnowned, Message: fmt.Sprintf(
+			"the gateway has ACTIVE subscriptions that no resource owns, so no withdrawal or sunset ends their tokens: %s; after a rebuild from Git they can belong to accesses that are now refused; "+
+				"once all of Git is applied, import each with a Subscription, or delete it at the gateway; kubectl apiplatform doctor lists them", list(apis))})
+	case c.Status.Conditions.has(TypeSubscriptionsOwned):
+		v.Conditions = append(v.Conditions, condition{Type: TypeSubscriptionsOwned, Status: isTrue, Reason: reasonOwned})
+	}
+}
+
+// showUnmatched names the approvals that match no access.
+func (c productFacts) showUnmatched(v *decision, n accessCounts) {
 	var entries []any
 	var names []string
 	for _, r := range n.unmatched {
-		entries, names = append(entries, r.fields()), append(names, r.String())
+		entries, names = append(entries, requestFields(r)), append(names, r.String())
 	}
 	switch {
 	case len(entries) > 0:

@@ -18,44 +18,47 @@ package function
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 )
 
+// composedBy returns the Subscription that an access composes, as the product finds it.
+func composedBy(t *testing.T, tc teamCase, patches ...string) testObject {
+	t.Helper()
+	return testObject{Is: "teamSubscription", Change: joined(composedIn(tc.run(t, "access"), nameSubscription), patched(t, "", patches...).Change)}
+}
+
 // contract: R8
 func TestCounts(t *testing.T) {
-	// usageOf returns the Usage that an access composes, as the product finds it.
-	usageOf := func(tc teamCase, name string, more ...string) testObject {
-		return testObject{Is: "usage", Change: joined(composedIn(tc.run(t, "access"), name), patched(t, "", more...).Change)}
-	}
-	const access = prefixUsage + "books"
+	request := testObject{Is: "usage", Change: composedIn(teamCase{access: []string{wantsGold}}.run(t, "access"), prefixRequest+"platform/books")}
 	now := time.Now().Add(time.Hour).UTC().Format(time.RFC3339) // However slow the test, this is recent.
 	bronze, onGold := teamCase{}, teamCase{access: []string{wantsGold}, product: []string{approved}}
 	withdrawn := teamCase{access: []string{wantsGold}, subscription: []string{specGold, hasGold}}
 	const published = `status: {accessCount: 7, apis: [{name: v1, accesses: 7}], plans: [{name: gold, accesses: 7}]}`
 	cases := map[string]struct {
-		reason           string
-		product          []string
-		usages, requests []testObject
-		want             string
+		reason             string
+		product            []string
+		accesses, requests []testObject
+		want               string
 	}{
-		"Counts": {"Each API and plan has its count.", []string{approved}, []testObject{usageOf(bronze, access), usageOf(onGold, access)}, nil, "2: v1 2, v2 0, bronze 1, gold 1, Matched"},
+		"Counts": {"Each API and plan has its count.", []string{approved}, []testObject{composedBy(t, bronze), composedBy(t, onGold)}, nil, "2: v1 2, v2 0, bronze 1, gold 1, Matched"},
 		"Gone": {"Neither a suspended nor a deleted access counts.", []string{published},
-			[]testObject{usageOf(withdrawn, access), usageOf(bronze, access, `metadata: {deletionTimestamp: "`+past+`"}`)}, nil, "0: v1 0, v2 0, bronze 0, gold 0, "},
-		"Typo": {"An approval for another plan, or name, matches nothing.", []string{approved}, []testObject{usageOf(bronze, access)}, nil, "1: v1 1, v2 0, bronze 1, gold 0, Unmatched"},
+			[]testObject{composedBy(t, withdrawn), composedBy(t, bronze, `status: {grant: {withdrawn: closed}}`), composedBy(t, bronze, `metadata: {deletionTimestamp: "`+past+`"}`)}, nil, "0: v1 0, v2 0, bronze 0, gold 0, "},
+		"Typo": {"An approval for another plan, or name, matches nothing.", []string{approved}, []testObject{composedBy(t, bronze)}, nil, "1: v1 1, v2 0, bronze 1, gold 0, Unmatched"},
 		"JustApproved": {"The request matches until the access follows.", []string{approved}, nil,
-			[]testObject{usageOf(teamCase{access: []string{wantsGold}}, prefixRequest+"platform/books")}, "0: v1 0, v2 0, bronze 0, gold 0, Matched"},
+			[]testObject{request}, "0: v1 0, v2 0, bronze 0, gold 0, Matched"},
 		"Burst": {"A new status would reconcile all accesses while more arrive.", []string{published},
-			[]testObject{usageOf(bronze, access, `metadata: {creationTimestamp: "`+now+`"}`)}, nil, "7: v1 7, v2 0, bronze 0, gold 7, "},
-		"BurstGoesOn": {"In a large burst, Crossplane sets up the Usages long after their creation.", []string{published},
-			[]testObject{usageOf(bronze, access, `status: {conditions: [{type: Ready, status: "True", lastTransitionTime: "`+now+`"}]}`)}, nil, "7: v1 7, v2 0, bronze 0, gold 7, "},
+			[]testObject{composedBy(t, bronze, `metadata: {creationTimestamp: "`+now+`"}`)}, nil, "7: v1 7, v2 0, bronze 0, gold 7, "},
+		"BurstGoesOn": {"In a large burst, Subscriptions are Ready long after their creation.", []string{published},
+			[]testObject{composedBy(t, bronze, `status: {conditions: [{type: Ready, status: "True", lastTransitionTime: "`+now+`"}]}`)}, nil, "7: v1 7, v2 0, bronze 0, gold 7, "},
 		"JustCounted": {"Counts are some time apart.", []string{published, `status: {countedAt: "` + now + `"}`}, []testObject{}, nil, "7: v1 7, v2 0, bronze 0, gold 7, "},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			args := testArgs{XR: "openProduct", Change: patched(t, "", tc.product...).Change, Required: map[string][]testObject{requireUsages: tc.usages, requireRequests: tc.requests}}
+			args := testArgs{XR: "openProduct", Change: patched(t, "", tc.product...).Change, Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: tc.accesses, requireRequests: tc.requests}}
 			rsp := runArgs(t, args)
 			status := statusIn(rsp)
 			got := fmt.Sprint(status["accessCount"], ": ")
@@ -66,12 +69,12 @@ func TestCounts(t *testing.T) {
 				t.Errorf("%s\nwant %q, got %q", tc.reason, tc.want, got)
 			}
 
-			for key, want := range rsp.GetRequirements().GetResources()[requireUsages].GetMatchLabels().GetLabels() {
-				if got := text(usageOf(bronze, access).Change, "metadata", "labels", key); got != want {
-					t.Errorf("the product selects %s=%s, and the Usage has %q", key, want, got)
+			for key, want := range rsp.GetRequirements().GetResources()[requireOwnElsewhere].GetMatchLabels().GetLabels() {
+				if got := text(composedBy(t, bronze).Change, "metadata", "labels", key); got != want {
+					t.Errorf("the product selects %s=%s, and the Subscription has %q", key, want, got)
 				}
 			}
-			// Crossplane's first call has no Usages, and must not change the status either.
+			// Crossplane's first call has no Subscriptions, and must not change the status either.
 			args.Change["status"] = status
 			for _, required := range []map[string][]testObject{args.Required, nil} {
 				args.Required = required
@@ -80,5 +83,22 @@ func TestCounts(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// A product reports the tokens that none of its decisions reaches.
+//
+// contract: R11
+func TestUnownedAreReported(t *testing.T) {
+	args := testArgs{XR: "openProduct", Required: map[string][]testObject{requireOwn: nil}, Observed: map[string]testObserved{
+		"api-v1": {testObject: patched(t, "apiV1", `status: {atProvider: {unownedSubscriptions: 2}}`)},
+	}}
+	rsp := runArgs(t, args)
+	if c, api := conditionIn(rsp, TypeSubscriptionsOwned), objects(statusIn(rsp), "apis")[0]; c.GetReason() != reasonUnowned || !strings.Contains(c.GetMessage(), `API "v1" has 2`) || api["unownedSubscriptions"] != 2.0 {
+		t.Errorf("the product says %v, and of its API %v", c, api)
+	}
+	args.Change, args.Observed = patch(t, `status: {apis: [{name: v1, unownedSubscriptions: 2}], conditions: [{type: SubscriptionsOwned}]}`), nil
+	if c := conditionIn(runArgs(t, args), TypeSubscriptionsOwned); c.GetReason() != reasonOwned {
+		t.Errorf("once they are gone, the product says %v", c)
 	}
 }

@@ -21,6 +21,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // withdrawals are the APIs and plans that are kept after their removal from the spec, with the
@@ -132,7 +134,7 @@ func usesAPI(object string) func(s map[string]any) bool {
 	return func(s map[string]any) bool {
 		return text(s, "spec", "forProvider", "apiIdRef", "name") == object ||
 			text(s, "spec", "forProvider", "apiId") == object ||
-			text(s, "metadata", "labels", LabelProductNamespace) != "" && objectName(text(s, "metadata", "labels", LabelProduct), text(s, "metadata", "annotations", AnnotationAPI)) == object ||
+			text(s, "metadata", "labels", grant.LabelProductNamespace) != "" && objectName(text(s, "metadata", "labels", grant.LabelProduct), text(s, "metadata", "annotations", grant.AnnotationAPI)) == object ||
 			text(s, "status", "atProvider", "apiId") == object ||
 			text(s, "status", "createAttempt", "apiId") == object
 	}

@@ -17,7 +17,6 @@ limitations under the License.
 package function
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -29,6 +28,8 @@ import (
 	"google.golang.org/protobuf/testing/protocmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"pgregory.net/rapid"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // run the function on a request, which it must not change.
@@ -137,7 +138,7 @@ func someAccess(t *rapid.T, existing bool) *fnv1.RunFunctionRequest {
 		a.Required["held-api"] = nil
 		if handle == "books.v1" || handle == "films.a" {
 			a.Required["held-api"] = []testObject{{Is: "apiV1", Change: map[string]any{
-				"metadata": map[string]any{"name": handle, "labels": map[string]any{LabelProduct: beforeLastDot(handle.(string))}}}}}
+				"metadata": map[string]any{"name": handle, "labels": map[string]any{grant.LabelProduct: beforeLastDot(handle.(string))}}}}}
 		}
 	}
 	if existing {
@@ -166,7 +167,7 @@ func someAccess(t *rapid.T, existing bool) *fnv1.RunFunctionRequest {
 }
 
 // Whatever is asked for, and whatever became of the product: a Subscription that is there
-// stays desired, and once it is at the gateway on the same API, protected by a Usage. A
+// stays desired, and once it is at the gateway on the same API. A
 // suspension is never held up.
 func TestSubscriptionIsNeverLost(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
@@ -204,10 +205,8 @@ func TestSubscriptionIsNeverLost(t *testing.T) {
 				t.Errorf("its %s changes from %q to %q at once, which the API server refuses", f, was, will)
 			}
 		}
-		product := text(shall, "metadata", "labels", LabelProduct)
-		usage, ok := rsp.GetDesired().GetResources()["usage-of-"+product]
-		if !ok || text(usage.GetResource().AsMap(), "spec", "of", "resourceRef", "name") != product {
-			t.Errorf("its product %q is not protected", product)
+		if text(shall, "metadata", "labels", grant.LabelProduct) == "" {
+			t.Errorf("its product cannot find it: %v", shall["metadata"])
 		}
 		xr := req.GetObserved().GetComposite().GetResource().AsMap()
 		want := "ACTIVE"
@@ -233,16 +232,14 @@ func TestReadyOnlyWhenSpecIsApplied(t *testing.T) {
 		rsp := runFunction(t, req)
 		spec := fields(req.GetObserved().GetComposite().GetResource().AsMap(), "spec")
 		sub := rsp.GetDesired().GetResources()["subscription"]
-		// Whether the Usage is ready is beside the point.
-		maps.DeleteFunc(rsp.GetDesired().GetResources(), func(name string, _ *fnv1.Resource) bool { return strings.HasPrefix(name, prefixUsage) })
 		if !readyIn(rsp) {
 			return
 		}
 		shall := sub.GetResource().AsMap()
 		for _, of := range []struct{ asked, has string }{
-			{text(spec, "plan"), text(shall, "metadata", "annotations", AnnotationPlan)},
-			{text(spec, "api"), text(shall, "metadata", "annotations", AnnotationAPI)},
-			{text(spec, "productRef", "name"), text(shall, "metadata", "labels", LabelProduct)},
+			{text(spec, "plan"), text(shall, "metadata", "annotations", grant.AnnotationPlan)},
+			{text(spec, "api"), text(shall, "metadata", "annotations", grant.AnnotationAPI)},
+			{text(spec, "productRef", "name"), text(shall, "metadata", "labels", grant.LabelProduct)},
 			{text(spec, "application"), text(shall, "spec", "forProvider", "applicationId")},
 			{text(spec, "externalRefId"), text(shall, "spec", "forProvider", "externalRefId")},
 			{text(spec, "secretName"), text(shall, "spec", "writeConnectionSecretToRef", "name")},

@@ -23,6 +23,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
@@ -30,6 +31,7 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"sigs.k8s.io/yaml"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/test/release"
 )
 
@@ -42,6 +44,7 @@ type releasedRun struct {
 
 // correct applies the intended differences from the releases. The changelog must name each.
 func (r releasedRun) correct() {
+	maps.DeleteFunc(r.Specs, isUsageOfAccess)
 	for name, spec := range r.Specs {
 		// A Subscription that is not deployed yet gets the policy that means what Never meant then.
 		if name == "subscription" && !bytes.Contains(r.Request, []byte(`"deployed":true`)) {
@@ -52,6 +55,11 @@ func (r releasedRun) correct() {
 		const identity = `{"name":"set-headers","params":{"request":{"headers":[{"name":"Accept-Encoding","value":"identity"}]}},"version":"v1"}`
 		r.Specs[name] = bytes.Replace(spec, []byte(cost+"]"), []byte(cost+","+identity+"]"), 1)
 	}
+}
+
+// isUsageOfAccess matches the Usage that each access had. The product has one for all now.
+func isUsageOfAccess(name string, _ json.RawMessage) bool {
+	return strings.HasPrefix(name, prefixUsage) && !strings.HasPrefix(name, prefixAPIUsage)
 }
 
 // For settled products and accesses, today's function composes the resources that every
@@ -67,9 +75,9 @@ func TestReleasedComposites(t *testing.T) {
 			}
 			cases[xr+"/denied"] = teamCase{access: []string{wantsGold}, product: []string{denied("gold")}}.args(t, xr)
 			cases[xr+"/denied-in-use"] = onGold(denied("gold"))
-			cases[xr+"/approval-expires"] = onGold(approvedUntil(future), recorded(AnnotationApprovedUntil, future))
-			cases[xr+"/approval-expired"] = onGold(approvedUntil(past), recorded(AnnotationApprovedUntil, past))
-			cases[xr+"/deprecated"] = teamCase{product: []string{deprecatedV1(distantSunset)}, subscription: []string{recorded(AnnotationSunset, future)}}.args(t, xr)
+			cases[xr+"/approval-expires"] = onGold(approvedUntil(future), recorded(grant.AnnotationApprovedUntil, future))
+			cases[xr+"/approval-expired"] = onGold(approvedUntil(past), recorded(grant.AnnotationApprovedUntil, past))
+			cases[xr+"/deprecated"] = teamCase{product: []string{deprecatedV1(distantSunset)}, subscription: []string{recorded(grant.AnnotationSunset, future)}}.args(t, xr)
 			cases[xr+"/model"] = settledModelAccess(t, xr)
 		}
 		cases["product/denial-expiry-deprecation"] = productWithDecisions(t)
@@ -144,7 +152,7 @@ spec:
 // settledModelAccess returns an approved access to the model product, whose key is in force.
 func settledModelAccess(t *testing.T, xr string) testArgs {
 	t.Helper()
-	handle := proxyName("platform", "chat", planRequest{Namespace: "shop", Name: "web-shop"})
+	handle := proxyName("platform", "chat", grant.Request{Namespace: "shop", Name: "web-shop"})
 	product, proxy := []testObject{{Is: "modelProduct"}}, settled(t, settledProduct(t)[theProxy].Change, `status: {atProvider: {id: `+handle+`}}`)
 	args := testArgs{
 		XR:       xr,
@@ -153,8 +161,7 @@ func settledModelAccess(t *testing.T, xr string) testArgs {
 	}
 	key := composedIn(runArgs(t, args), nameKey)
 	args.Observed = map[string]testObserved{
-		nameKey:              {testObject: settled(t, key), Keys: []string{keyAPIKey}, Details: map[string]string{keyName: text(key, "metadata", "name"), keyParentID: handle}},
-		prefixUsage + "chat": {testObject: testObject{Is: "usage"}},
+		nameKey: {testObject: settled(t, key), Keys: []string{keyAPIKey}, Details: map[string]string{keyName: text(key, "metadata", "name"), keyParentID: handle}},
 	}
 	return args
 }
@@ -176,5 +183,6 @@ func composedSpecs(t *testing.T, requestJSON []byte) map[string]json.RawMessage 
 			t.Fatal(err)
 		}
 	}
+	maps.DeleteFunc(specs, isUsageOfAccess)
 	return specs
 }

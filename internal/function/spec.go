@@ -19,75 +19,42 @@ package function
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// Groups and kinds of the composite resources, as package/configuration defines them.
+// The legacy form of APIAccess, as package/configuration defines it.
 const (
-	Group       = "access.apiplatform.crossplane.io"
-	LegacyGroup = "legacy.apiplatform.crossplane.io"
-	Version     = "v1alpha1"
-
-	kindProduct = "APIProduct"
-	kindAccess  = "APIAccess"
+	legacyGroup = "legacy.apiplatform.crossplane.io"
 	// kindLegacyAccess is the cluster-scoped composite resource behind a claim.
 	kindLegacyAccess = "XAPIAccess"
 )
 
-// Labels and annotations of composed resources.
-const (
-	// LabelProduct names the product that a resource was composed for.
-	LabelProduct = Group + "/product"
-	// AnnotationAPI and AnnotationPlan record a Subscription's API and plan, by their names in
-	// the product.
-	AnnotationAPI  = Group + "/api"
-	AnnotationPlan = Group + "/plan"
+// compositeAPIVersion is that of APIProduct and APIAccess.
+const compositeAPIVersion = grant.Group + "/" + grant.Version
 
-	// LabelProductNamespace is on a Subscription whose product is in another namespace, and on
-	// the Usages of accesses.
-	LabelProductNamespace = Group + "/product-namespace"
+// Labels and annotations of composed resources. Package grant has those that the provider reads.
+const (
 	// AnnotationPlanObject names the SubscriptionPlan of a Subscription that cannot refer to it,
 	// because it is in another namespace.
-	AnnotationPlanObject = Group + "/subscription-plan"
-	// AnnotationWithheld records why a product has suspended a Subscription, and
-	// AnnotationManualPlans which of its plans need approval. Both outlast the product or plan.
-	AnnotationWithheld    = Group + "/withheld"
-	AnnotationManualPlans = Group + "/manual-plans"
-
-	// AnnotationApprovedUntil and AnnotationSunset record when a product ends an access. They
-	// outlast the product or API too.
-	AnnotationApprovedUntil = Group + "/approved-until"
-	AnnotationSunset        = Group + "/sunset"
+	AnnotationPlanObject = grant.Group + "/subscription-plan"
+	// AnnotationTakeoverOnly marks a Subscription or ApiKey of a refused access; see takeOverFormer.
+	AnnotationTakeoverOnly = grant.Group + "/takeover-only"
 	// AnnotationDeprecatedAt records on a RestApi when its product first deprecated the API.
-	AnnotationDeprecatedAt = Group + "/deprecated-at"
+	AnnotationDeprecatedAt = grant.Group + "/deprecated-at"
 
-	// AnnotationAccess is on the Usages of an access. LabelRequestedProduct and AnnotationPurpose
-	// are on the Usage of a request for approval.
-	AnnotationAccess      = Group + "/access"
-	LabelRequestedProduct = Group + "/requested-product"
-	AnnotationPurpose     = Group + "/purpose"
+	// LabelRequestedProduct and AnnotationPurpose are on the Usage of a request for approval.
+	LabelRequestedProduct = grant.Group + "/requested-product"
+	AnnotationPurpose     = grant.Group + "/purpose"
 )
 
 // named refers to an object in the same namespace.
 type named struct {
 	Name string `json:"name"`
-}
-
-// A productRef names an APIProduct. Namespace is empty for the namespace of the access.
-type productRef struct {
-	Name      string `json:"name"`
-	Namespace string `json:"namespace,omitempty"`
-}
-
-// String formats the reference for a message.
-func (r productRef) String() string {
-	if r.Namespace == "" {
-		return fmt.Sprintf("%q", r.Name)
-	}
-	return fmt.Sprintf("%q in namespace %q", r.Name, r.Namespace)
 }
 
 // A productSpec is the spec of an APIProduct.
@@ -102,29 +69,40 @@ type productSpec struct {
 	Rotation          rotation       `json:"rotation"`
 
 	AllowedNamespaces *metav1.LabelSelector `json:"allowedNamespaces,omitempty"`
-	Approvals         []approval            `json:"approvals,omitempty"`
-	Denials           []denial              `json:"denials,omitempty"`
+	Approvals         []grant.Approval      `json:"approvals,omitempty"`
+	Denials           []grant.Denial        `json:"denials,omitempty"`
+	RemovalPolicy     string                `json:"removalPolicy,omitempty"`
 }
 
-// An approval grants a request, for ever or until a time.
-type approval struct {
-	planRequest
-
-	ExpiresAt string `json:"expiresAt,omitempty"`
+// rules returns the part of the spec that decides about access.
+func (s productSpec) rules() grant.Rules {
+	r := grant.Rules{AllowedNamespaces: s.AllowedNamespaces, Approvals: s.Approvals, Denials: s.Denials, RemovalPolicy: s.RemovalPolicy}
+	for _, a := range s.APIs {
+		r.APIs = append(r.APIs, grant.API{Name: a.Name, Deprecation: a.Deprecation})
+	}
+	for _, p := range s.Plans {
+		r.Plans = append(r.Plans, grant.Plan{Name: p.Name, Approval: p.Approval})
+	}
+	if s.LLM != nil {
+		r.LLM = &struct{}{}
+	}
+	return r
 }
 
-// A denial declines a request.
-type denial struct {
-	planRequest
-
-	Reason string `json:"reason,omitempty"`
+// api returns the API of this name, if the product offers it.
+func (s productSpec) api(name string) (productAPI, bool) {
+	if i := slices.IndexFunc(s.APIs, func(a productAPI) bool { return a.Name == name }); i >= 0 {
+		return s.APIs[i], true
+	}
+	return productAPI{}, false
 }
 
-// A planRequest names an access and a plan.
-type planRequest struct {
-	Namespace string `json:"namespace"`
-	Name      string `json:"name"`
-	Plan      string `json:"plan"`
+// plan returns the plan of this name, if the product offers it.
+func (s productSpec) plan(name string) (productPlan, bool) {
+	if i := slices.IndexFunc(s.Plans, func(p productPlan) bool { return p.Name == name }); i >= 0 {
+		return s.Plans[i], true
+	}
+	return productPlan{}, false
 }
 
 // A rotation has the durations of a Subscription's spec.rotation.
@@ -135,17 +113,10 @@ type rotation struct {
 
 // A productAPI is an API of a product. ForProvider is passed through to the RestApi.
 type productAPI struct {
-	Name           string         `json:"name"`
-	AdoptionPolicy string         `json:"adoptionPolicy,omitempty"`
-	ForProvider    map[string]any `json:"forProvider"`
-	Deprecation    *deprecation   `json:"deprecation,omitempty"`
-}
-
-// A deprecation retires an API. Successor names another API of the product.
-type deprecation struct {
-	Sunset    string `json:"sunset,omitempty"`
-	Successor string `json:"successor,omitempty"`
-	Link      string `json:"link,omitempty"`
+	Name           string             `json:"name"`
+	AdoptionPolicy string             `json:"adoptionPolicy,omitempty"`
+	ForProvider    map[string]any     `json:"forProvider"`
+	Deprecation    *grant.Deprecation `json:"deprecation,omitempty"`
 }
 
 // A productPlan is a plan that a product defines or refers to.
@@ -183,10 +154,11 @@ type productStatus struct {
 	APIs  []partStatus `json:"apis,omitempty"`
 	Plans []partStatus `json:"plans,omitempty"`
 
-	AccessCount        int           `json:"accessCount,omitempty"`
-	UnmatchedApprovals []planRequest `json:"unmatchedApprovals,omitempty"`
-	CountedAt          string        `json:"countedAt,omitempty"`
-	Conditions         conditionList `json:"conditions,omitempty"`
+	AccessCount        int             `json:"accessCount,omitempty"`
+	UnmatchedApprovals []grant.Request `json:"unmatchedApprovals,omitempty"`
+	WaitingCount       int             `json:"waitingCount,omitempty"`
+	CountedAt          string          `json:"countedAt,omitempty"`
+	Conditions         conditionList   `json:"conditions,omitempty"`
 }
 
 // A conditionList has the conditions of an observed composite resource.
@@ -212,6 +184,8 @@ type partStatus struct {
 	Message string `json:"message,omitempty"`
 	// Accesses is how many accesses have the API or plan.
 	Accesses int `json:"accesses,omitempty"`
+	// UnownedSubscriptions is how many ACTIVE subscriptions to an API no Subscription owns.
+	UnownedSubscriptions int `json:"unownedSubscriptions,omitempty"`
 	// RestAPI or SubscriptionPlan names the managed resource, and ID its object at the gateway.
 	RestAPI          string `json:"restApi,omitempty"`
 	SubscriptionPlan string `json:"subscriptionPlan,omitempty"`
@@ -233,7 +207,7 @@ func partOf(parts []partStatus, object string) partStatus {
 
 // An accessSpec is the spec of an APIAccess.
 type accessSpec struct {
-	ProductRef            productRef      `json:"productRef"`
+	ProductRef            grant.Ref       `json:"productRef"`
 	API                   string          `json:"api,omitempty"`
 	Plan                  string          `json:"plan"`
 	Application           string          `json:"application"`

@@ -23,6 +23,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // Status of a condition.
@@ -60,6 +61,9 @@ const (
 	TypeProtected = "Protected"
 	// TypeApprovalsMatched says whether each approval of an APIProduct is for an access that exists.
 	TypeApprovalsMatched = "ApprovalsMatched"
+	// TypeSubscriptionsOwned says whether a Subscription owns each ACTIVE subscription to the APIs of an
+	// APIProduct.
+	TypeSubscriptionsOwned = "SubscriptionsOwned"
 	// TypeModelReady says whether the LlmProvider of an APIProduct, and the proxies in front of
 	// it, are ready.
 	TypeModelReady = "ModelReady"
@@ -116,7 +120,7 @@ type decision struct {
 	// further, for a change that triggers no reconcile.
 	Waiting, Soon bool
 	// Until is when the decision changes by itself, or empty.
-	Until instant
+	Until grant.Instant
 }
 
 // conditionOf returns an object's condition, unless it is from an older generation.

@@ -27,7 +27,6 @@ func settledAccess() testArgs {
 		XR: "access",
 		Observed: map[string]testObserved{
 			nameSubscription: {testObject: testObject{Is: "subscription"}, Keys: []string{keyToken, keySubscriptionID, keyAPIID}},
-			"usage-of-books": {testObject: testObject{Is: "usage"}},
 		},
 		Required: map[string][]testObject{requireProduct: {{Is: "product"}}},
 	}

@@ -65,7 +65,6 @@ subscription:
     - {type: Synced, status: "True", reason: ReconcileSuccess, observedGeneration: 2}
     - {type: Applied, status: "True", reason: Applied, observedGeneration: 2}
     - {type: TokenInForce, status: "True", reason: InForce, observedGeneration: 2}
-# The one of an access to books; those of a product are named by Crossplane.
 usage:
   apiVersion: protection.crossplane.io/v1beta1
   kind: Usage

@@ -1119,6 +1119,15 @@ spec:
                 - kind
                 - name
                 type: object
+              removalPolicy:
+                description: What happens to the accesses that use an API or plan
+                  when it is removed from the product. With Keep, they go on working.
+                  With Suspend, they are suspended, and return with the same token
+                  if it is put back. Defaults to Keep.
+                enum:
+                - Keep
+                - Suspend
+                type: string
               replacementPolicy:
                 description: Lets accesses change their token or plan on gateways
                   1.1.0 and 1.2.0, which have to replace the subscription for that.
@@ -1253,6 +1262,10 @@ spec:
                       description: Name of the composed RestApi, which is also the
                         API's handle on the gateway.
                       type: string
+                    unownedSubscriptions:
+                      description: Number of ACTIVE subscriptions to the API that
+                        no Subscription owns. No decision of the product reaches them.
+                      type: integer
                     withdrawn:
                       description: True if the API was removed from spec.apis but
                         is kept because it may still be in use.
@@ -1351,9 +1364,14 @@ spec:
                 maxItems: 20
                 type: array
               waitingCount:
-                description: Number of accesses that wait for approval, counted up
-                  to 20. Unset if no plan needs approval.
+                description: Number of accesses that wait for approval. Above 20,
+                  it follows a change as accessCount does. Unset if no plan needs
+                  approval.
                 type: integer
+              waitingSince:
+                description: Time when the oldest waiting request was made.
+                format: date-time
+                type: string
             type: object
         required:
         - spec

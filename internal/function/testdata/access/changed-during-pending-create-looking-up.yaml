@@ -46,8 +46,6 @@ args:
       - subscriptionId
       - apiId
       - url
-    usage-of-films:
-      is: usage
   required:
     plans:
     - is: bronzeAtGateway
@@ -114,6 +112,7 @@ want:
           kind: Subscription
           metadata:
             annotations:
+              access.apiplatform.crossplane.io/access: web-shop
               access.apiplatform.crossplane.io/api: v2
               access.apiplatform.crossplane.io/plan: gold
             labels:
@@ -133,34 +132,6 @@ want:
               name: default
             writeConnectionSecretToRef:
               name: web-shop
-      usage-of-films:
-        ready: READY_TRUE
-        resource:
-          apiVersion: protection.crossplane.io/v1beta1
-          kind: Usage
-          metadata:
-            annotations:
-              access.apiplatform.crossplane.io/access: web-shop
-              access.apiplatform.crossplane.io/api: v2
-              access.apiplatform.crossplane.io/plan: gold
-              crossplane.io/usage-details: APIAccess "web-shop" is an access to it; have that deleted first
-            labels:
-              access.apiplatform.crossplane.io/product: films
-              access.apiplatform.crossplane.io/product-namespace: shop
-            name: apiaccess-web-shop-db944067
-            namespace: shop
-          spec:
-            by:
-              apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-              kind: Subscription
-              resourceSelector:
-                matchControllerRef: true
-            of:
-              apiVersion: access.apiplatform.crossplane.io/v1alpha1
-              kind: APIProduct
-              resourceRef:
-                name: films
-            reason: APIAccess "web-shop" is an access to it; have that deleted first
   meta:
     tag: a-tag
     ttl: 60s

@@ -28,8 +28,6 @@ args:
       - subscriptionId
       - apiId
       - url
-    usage-of-books:
-      is: usage
   required:
     plans:
     - is: bronzeAtGateway
@@ -94,6 +92,7 @@ want:
           kind: Subscription
           metadata:
             annotations:
+              access.apiplatform.crossplane.io/access: web-shop
               access.apiplatform.crossplane.io/api: v1
               access.apiplatform.crossplane.io/plan: bronze
             labels:
@@ -113,37 +112,9 @@ want:
               name: default
             writeConnectionSecretToRef:
               name: web-shop
-      usage-of-books:
-        ready: READY_TRUE
-        resource:
-          apiVersion: protection.crossplane.io/v1beta1
-          kind: Usage
-          metadata:
-            annotations:
-              access.apiplatform.crossplane.io/access: web-shop
-              access.apiplatform.crossplane.io/api: v1
-              access.apiplatform.crossplane.io/plan: bronze
-              crossplane.io/usage-details: APIAccess "web-shop" is an access to it; have that deleted first
-            labels:
-              access.apiplatform.crossplane.io/product: books
-              access.apiplatform.crossplane.io/product-namespace: shop
-            name: apiaccess-web-shop-6e317bcd
-            namespace: shop
-          spec:
-            by:
-              apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-              kind: Subscription
-              resourceSelector:
-                matchControllerRef: true
-            of:
-              apiVersion: access.apiplatform.crossplane.io/v1alpha1
-              kind: APIProduct
-              resourceRef:
-                name: books
-            reason: APIAccess "web-shop" is an access to it; have that deleted first
   meta:
     tag: a-tag
-    ttl: 600s
+    ttl: 3600s
   requirements:
     resources:
       plans:

@@ -47,8 +47,6 @@ args:
       - subscriptionId
       - apiId
       - url
-    usage-of-films:
-      is: usage
   required:
     plans:
     - is: bronzeAtGateway
@@ -117,6 +115,7 @@ want:
           kind: Subscription
           metadata:
             annotations:
+              access.apiplatform.crossplane.io/access: web-shop
               access.apiplatform.crossplane.io/api: v2
               access.apiplatform.crossplane.io/plan: gold
             labels:
@@ -136,37 +135,9 @@ want:
               name: default
             writeConnectionSecretToRef:
               name: web-shop
-      usage-of-films:
-        ready: READY_TRUE
-        resource:
-          apiVersion: protection.crossplane.io/v1beta1
-          kind: Usage
-          metadata:
-            annotations:
-              access.apiplatform.crossplane.io/access: web-shop
-              access.apiplatform.crossplane.io/api: v2
-              access.apiplatform.crossplane.io/plan: gold
-              crossplane.io/usage-details: APIAccess "web-shop" is an access to it; have that deleted first
-            labels:
-              access.apiplatform.crossplane.io/product: films
-              access.apiplatform.crossplane.io/product-namespace: shop
-            name: apiaccess-web-shop-db944067
-            namespace: shop
-          spec:
-            by:
-              apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-              kind: Subscription
-              resourceSelector:
-                matchControllerRef: true
-            of:
-              apiVersion: access.apiplatform.crossplane.io/v1alpha1
-              kind: APIProduct
-              resourceRef:
-                name: films
-            reason: APIAccess "web-shop" is an access to it; have that deleted first
   meta:
     tag: a-tag
-    ttl: 600s
+    ttl: 3600s
   requirements:
     resources:
       held-api:

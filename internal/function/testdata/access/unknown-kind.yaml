@@ -7,7 +7,7 @@ args:
 want:
   meta:
     tag: a-tag
-    ttl: 600s
+    ttl: 3600s
   results:
   - message: function-apiplatform does not know access.apiplatform.crossplane.io/v1alpha1
       Bucket; it composes APIProduct and APIAccess of access.apiplatform.crossplane.io/v1alpha1,

@@ -156,7 +156,7 @@ want:
               instead
   meta:
     tag: a-tag
-    ttl: 600s
+    ttl: 3600s
   requirements:
     resources:
       accesses:
@@ -169,11 +169,4 @@ want:
         kind: Subscription
         matchLabels:
           labels:
-            access.apiplatform.crossplane.io/product-namespace: shop
-      usages:
-        apiVersion: protection.crossplane.io/v1beta1
-        kind: Usage
-        matchLabels:
-          labels:
-            access.apiplatform.crossplane.io/product: books
             access.apiplatform.crossplane.io/product-namespace: shop

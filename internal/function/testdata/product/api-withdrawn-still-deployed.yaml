@@ -242,10 +242,3 @@ want:
         matchLabels:
           labels:
             access.apiplatform.crossplane.io/product-namespace: shop
-      usages:
-        apiVersion: protection.crossplane.io/v1beta1
-        kind: Usage
-        matchLabels:
-          labels:
-            access.apiplatform.crossplane.io/product: books
-            access.apiplatform.crossplane.io/product-namespace: shop

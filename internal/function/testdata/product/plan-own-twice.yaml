@@ -215,7 +215,7 @@ want:
               instead
   meta:
     tag: a-tag
-    ttl: 600s
+    ttl: 3600s
   requirements:
     resources:
       plan-best:
@@ -223,9 +223,16 @@ want:
         kind: SubscriptionPlan
         matchName: books.gold
         namespace: shop
-      usages:
-        apiVersion: protection.crossplane.io/v1beta1
-        kind: Usage
+      own-accesses:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: Subscription
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
+        namespace: shop
+      own-accesses-elsewhere:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: Subscription
         matchLabels:
           labels:
             access.apiplatform.crossplane.io/product: books

@@ -158,9 +158,16 @@ want:
         kind: SubscriptionPlan
         matchName: the-silver
         namespace: shop
-      usages:
-        apiVersion: protection.crossplane.io/v1beta1
-        kind: Usage
+      own-accesses:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: Subscription
+        matchLabels:
+          labels:
+            access.apiplatform.crossplane.io/product: books
+        namespace: shop
+      own-accesses-elsewhere:
+        apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+        kind: Subscription
         matchLabels:
           labels:
             access.apiplatform.crossplane.io/product: books

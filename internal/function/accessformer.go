@@ -1,0 +1,72 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+)
+
+// takeOverFormer looks after the credential that a refused access had before its cluster was rebuilt from
+// Git. It composes a Subscription or ApiKey that creates nothing, and takes over the former one if the
+// provider is certain of that. From then on the access is no longer new: the product suspends it, or lets it
+// use a deprecated API until the sunset.
+func (c accessFacts) takeOverFormer(v *decision, refusal condition) {
+	byOwner := slices.Contains([]string{grant.ReasonApprovalPending, grant.ReasonApprovalExpired, grant.ReasonDenied, reasonAPIDeprecated}, refusal.Reason)
+	// An ApiKey that is about to be used stays, because the next one has the same name.
+	if !byOwner && !(c.TakesOver && refusal.Reason == reasonProductNotReady && c.isModelAccess()) {
+		return
+	}
+	t := target{Product: c.Spec.ProductRef, Plan: c.Spec.Plan, ProviderConfigRef: c.Product.Spec.ProviderConfigRef}
+	name, former := nameSubscription, c.formerSubscription
+	if c.isModelAccess() {
+		name, former = nameKey, c.formerKey
+	}
+	if desired := former(t); desired != nil && checkConfig(t) == nil {
+		annotate(desired, AnnotationTakeoverOnly, "true")
+		v.Composed[name] = desiredResource{Object: desired, Ready: true}
+	}
+}
+
+// formerSubscription returns nil unless the API has a subscription to take over.
+func (c accessFacts) formerSubscription(t target) map[string]any {
+	if cmp.Or(c.chooseAPI(&t, nil), c.choosePlan(&t, nil), c.resolveIDs(&t, nil)) != nil || partOf(c.Product.Status.APIs, t.APIObject).UnownedSubscriptions == 0 {
+		return nil
+	}
+	desired := c.decideSubscription(&t, nil, condition{Type: TypeAccepted, Status: isTrue}).Composed[nameSubscription].Object
+	if desired == nil {
+		return nil
+	}
+	return with(desired, "spec", with(fields(desired, "spec"), "managementPolicies", []any{"Observe", "Update", "Delete", "LateInitialize"}))
+}
+
+// formerKey returns a suspended ApiKey, which deletes the keys that the gateway has under its name. Their
+// proxy has lost its approval, so nothing else shows whether there are any.
+func (c accessFacts) formerKey(t target) map[string]any {
+	t.APIID = proxyName(cmp.Or(t.Product.Namespace, c.Namespace), t.Product.Name, c.requestFor(""))
+	c.Spec.Suspended = true
+	return c.apiKey(t, c.decidePermission(t, nil, t.Plan), nil)
+}
+
+// onlyTakesOver reports whether a resource of takeOverFormer has found nothing so far, and so is no access.
+func onlyTakesOver(o *unstructured.Unstructured) bool {
+	return o.GetAnnotations()[AnnotationTakeoverOnly] != "" && !flag(o.Object, "status", "deployed")
+}
