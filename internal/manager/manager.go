@@ -370,6 +370,9 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *sched
 	if err != nil {
 		return ko, changes, err
 	}
+	if ko.Products, err = watchProducts(mgr, ko, gated, o.Logger); err != nil {
+		return ko, changes, errors.Wrap(err, "cannot watch APIProducts")
+	}
 	if !gated {
 		return ko, changes, requireCRDs(mgr.GetRESTMapper(), o.Packaged)
 	}

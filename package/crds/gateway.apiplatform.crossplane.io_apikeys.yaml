@@ -565,6 +565,28 @@ spec:
                 description: True once the key exists on the gateway and this resource
                   owns it.
                 type: boolean
+              grant:
+                description: Last answer of the APIProduct, if an APIAccess composed
+                  this resource.
+                properties:
+                  manualPlans:
+                    description: |-
+                      Plans of the access that need approval. They still need it after they are
+                      removed from the product.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  sunset:
+                    description: Sunset of the API. It still counts after the API
+                      is removed from the product.
+                    type: string
+                  withdrawn:
+                    description: |-
+                      Why the product does not grant the access. While it is set, the provider keeps
+                      the resource suspended, whatever its spec says.
+                    type: string
+                type: object
               lastHandledReconcileAt:
                 description: |-
                   LastHandledReconcileAt holds the value of the most recent

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 )
 
 const (
@@ -87,6 +88,9 @@ type Env struct {
 	// Pool has the provider's connections. A restart replaces it.
 	Pool *connection.Pool
 
+	// Products are the APIProducts that the provider has seen. A restart empties them.
+	Products *products.Products
+
 	// DriftInterval takes effect at the next restart.
 	DriftInterval time.Duration
 
@@ -128,6 +132,7 @@ func (e *Env) start(o Options, index func(client.FieldIndexer) error) {
 }
 
 func (e *Env) newPool() {
+	e.Products = products.New(e.provider, e.Clock)
 	e.Pool = connection.NewPool(connection.Options{
 		Live: e.provider, Cache: e.provider, Metadata: e.provider,
 		Now: e.Now, Random: func() float64 { return 0.5 }, DriftInterval: e.DriftInterval,

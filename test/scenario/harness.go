@@ -80,7 +80,7 @@ func (h *Harness[T]) Restart() {
 func (h *Harness[T]) reconciler() *scheduling.ManagedReconciler {
 	o := scheduling.Options{
 		Options:   controller.Options{PollInterval: h.PollInterval, Features: &feature.Flags{}},
-		ClusterID: ClusterID, Gateways: h.Pool, Clock: h.Clock, Metrics: h.Metrics,
+		ClusterID: ClusterID, Gateways: h.Pool, Clock: h.Clock, Metrics: h.Metrics, Products: h.Products,
 	}
 	o.Features.Enable(feature.EnableBetaManagementPolicies)
 	mgr := &fake.Manager{Client: h.provider, Scheme: h.Kube.Scheme()}

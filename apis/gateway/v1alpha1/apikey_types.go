@@ -310,6 +310,10 @@ type ApiKeyStatus struct { //nolint:revive // Named as the gateway names it.
 	// +optional
 	Deployed bool `json:"deployed,omitempty"`
 
+	// Last answer of the APIProduct, if an APIAccess composed this resource.
+	// +optional
+	Grant *ProductGrant `json:"grant,omitempty"`
+
 	// State of the key as last observed on the gateway.
 	// +optional
 	AtProvider ApiKeyObservation `json:"atProvider,omitempty"`

@@ -74,6 +74,7 @@ const (
 const (
 	ReasonApplied            xpv2.ConditionReason = "Applied"
 	ReasonExpired            xpv2.ConditionReason = "Expired"
+	ReasonWithdrawn          xpv2.ConditionReason = "Withdrawn"
 	ReasonReplacing          xpv2.ConditionReason = "Replacing"
 	ReasonConflict           xpv2.ConditionReason = "Conflict"
 	ReasonImmutableField     xpv2.ConditionReason = "ImmutableField"
@@ -180,3 +181,22 @@ const (
 	// UnknownFieldsErase allows the update.
 	UnknownFieldsErase UnknownFieldsPolicy = "Erase"
 )
+
+// A ProductGrant is the last answer of an APIProduct about the Subscription or ApiKey of
+// an access. It stands while the provider cannot read the product.
+type ProductGrant struct {
+	// Why the product does not grant the access. While it is set, the provider keeps
+	// the resource suspended, whatever its spec says.
+	// +optional
+	Withdrawn string `json:"withdrawn,omitempty"`
+
+	// Sunset of the API. It still counts after the API is removed from the product.
+	// +optional
+	Sunset string `json:"sunset,omitempty"`
+
+	// Plans of the access that need approval. They still need it after they are
+	// removed from the product.
+	// +optional
+	// +listType=atomic
+	ManualPlans []string `json:"manualPlans,omitempty"`
+}

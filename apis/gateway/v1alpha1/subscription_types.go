@@ -429,6 +429,10 @@ type SubscriptionStatus struct {
 	// +optional
 	ConnectionSecretName string `json:"connectionSecretName,omitempty"`
 
+	// Last answer of the APIProduct, if an APIAccess composed this resource.
+	// +optional
+	Grant *ProductGrant `json:"grant,omitempty"`
+
 	// State of the subscription as observed on the gateway.
 	// +optional
 	AtProvider SubscriptionObservation `json:"atProvider,omitempty"`

@@ -36,7 +36,9 @@ import (
 // in the past, so the keys that are still valid there have to be deleted.
 func (e *external) endAccess(ctx context.Context, cr apiKey, s step, expiry *time.Time) step {
 	p, field, remedy := rules.Problemf(v1alpha1.ReasonSuspended, "the key is suspended"), convert.APIKeySuspension, "remove spec.suspended"
-	if !cr.Spec.Suspended {
+	if e.Veto.Cause != "" {
+		p, remedy = rules.Problemf(v1alpha1.ReasonWithdrawn, "the key is suspended, because %s", e.Veto.Cause), ""
+	} else if !cr.Spec.Suspended {
 		p, field = rules.Problemf(v1alpha1.ReasonExpired, "the key expired at %s", expiry.UTC().Format(time.RFC3339)), convert.APIKeyFieldExpiry
 		remedy = "rotate the key, or else set a longer spec.forProvider.expiresIn, which revives the old value"
 		if cr.Spec.ForProvider.ExpiresIn == nil {
@@ -63,7 +65,9 @@ func (e *external) endAccess(ctx context.Context, cr apiKey, s step, expiry *tim
 	case mayAcceptEarlierValues(cr):
 		p.Message += ", but the router may still accept it; see the condition StaleAtRouter"
 	default:
-		p.Message += "; to restore access, " + remedy
+		if remedy != "" {
+			p.Message += "; to restore access, " + remedy
+		}
 		if cr.GetCondition(v1alpha1.TypeApplied).Message != p.Message {
 			e.Recorder.Event(cr, event.Normal(event.Reason(p.Reason), "Access has ended: "+p.Message))
 		}
@@ -138,12 +142,15 @@ func (e *external) outlivesSpec(cr apiKey, k gateway.APIKey) (expiry *time.Time,
 
 func (e *external) mayEndAccess() bool { return e.Policies.ShouldDelete() && e.Policies.ShouldUpdate() }
 
+// suspended reports whether the spec or the product suspends the key.
+func (e *external) suspended(cr apiKey) bool { return cr.Spec.Suspended || e.Veto.Cause != "" }
+
 // suspends reports whether the keys are to be deleted, whatever else is wrong with the spec.
-func (e *external) suspends(cr apiKey) bool { return cr.Spec.Suspended && e.mayEndAccess() }
+func (e *external) suspends(cr apiKey) bool { return e.suspended(cr) && e.mayEndAccess() }
 
 func accessEnded(cr apiKey) bool {
 	r := cr.GetCondition(v1alpha1.TypeApplied).Reason
-	return r == v1alpha1.ReasonExpired || r == v1alpha1.ReasonSuspended
+	return r == v1alpha1.ReasonExpired || r == v1alpha1.ReasonSuspended || r == v1alpha1.ReasonWithdrawn
 }
 
 // expiryNotices are the times before an expiry at which it is announced, shortest first.

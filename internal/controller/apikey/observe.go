@@ -122,7 +122,7 @@ func (e *external) planFor(ctx context.Context, cr apiKey, l location, v value) 
 		expiry = s.keys.current().ExpiresAt
 	}
 	switch {
-	case cr.Spec.Suspended, expiry != nil && !e.waitUntil(ctx, *expiry):
+	case e.suspended(cr), expiry != nil && !e.waitUntil(ctx, *expiry):
 		return e.endAccess(ctx, cr, s, expiry), nil
 	case !s.exists:
 		s.name = e.nameFor(cr, s)

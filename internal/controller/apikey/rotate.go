@@ -65,7 +65,7 @@ func dueTimes(cr apiKey) (due []time.Time) {
 func (e *external) schedule(ctx context.Context, cr apiKey, s step) bool {
 	at, p, r := &cr.Status.AtProvider, cr.Spec.ForProvider, cr.Spec.Rotation
 	at.NextRotationAt = nil
-	if r == nil || r.Every == nil || p.APIKeySecretRef != nil || cr.Spec.Suspended || !s.exists || !e.Policies.ShouldUpdate() {
+	if r == nil || r.Every == nil || p.APIKeySecretRef != nil || e.suspended(cr) || !s.exists || !e.Policies.ShouldUpdate() {
 		return false
 	}
 	// A schedule makes up for an outage, but does not renew a value that was meant to expire first.

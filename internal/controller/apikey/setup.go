@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
@@ -102,6 +103,10 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			m.announced.Delete(uid)
 		},
 		Due: dueTimes,
+		Composable: &scheduling.Composable[apiKey]{
+			Observed: func(cr apiKey) products.Observed { return products.Observed{Grant: cr.Status.Grant} },
+			SetGrant: func(cr apiKey, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },
+		},
 		Secrets: func(cr apiKey) []string {
 			if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
 				return []string{connectionsecret.Name(cr), ref.Name}

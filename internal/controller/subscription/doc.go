@@ -42,7 +42,8 @@ limitations under the License.
 // share lists (connection.ReadOptions).
 //
 // A new token or plan that needs a new subscription is a state machine of its own, which replace.go
-// maps. schedule.go has the work that the clock triggers: scheduled rotation and expiry.
+// maps. schedule.go has the work that the clock triggers: scheduled rotation and expiry. veto.go
+// connects a composed Subscription with its APIProduct, whose veto acts like an expiry.
 //
 // The files that are no phase serve several: owners.go ranks the resources that want the same
 // subscription, token.go reads the token, publish.go writes the connection Secret, status.go writes

@@ -86,6 +86,10 @@ func (e *external) Observe(ctx context.Context, cr *v1alpha1.Subscription) (mana
 // decides the reconcile.
 func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*observation, error) {
 	forgetUnnamedSecret(cr)
+	if e.Veto.Changed {
+		// The spec's generation stays the same, but nobody has undone the last update.
+		e.contests.Settled(cr.GetUID())
+	}
 
 	// 1. Load the baseline and the pending create (records.go).
 	in, err := e.loadRecords(ctx, cr)

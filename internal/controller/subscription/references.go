@@ -102,6 +102,10 @@ func (e *external) resolve(ctx context.Context, cr *v1alpha1.Subscription, in in
 	if d.APIID, d.APIProblem, err = e.resolveAPI(ctx, cr, in); err != nil {
 		return desiredState{}, err
 	}
+	if cause := e.Veto.PlanCause; cause != "" {
+		d.Plan.Problem = rules.Problemf(v1alpha1.ReasonWithdrawn, "the subscription does not get the plan in the spec, because %s", cause)
+		return d, nil
+	}
 	d.Plan, err = e.resolvePlan(ctx, cr, in.baseline, opts)
 	return d, err
 }

@@ -53,8 +53,9 @@ import (
 type replacement struct {
 	step step
 
-	// status is the status that both subscriptions should have.
-	status string
+	// status is the status that the owned subscription should have, and a new one. secondStatus differs
+	// only if the product refuses the second subscription's plan.
+	status, secondStatus string
 
 	// second is nil if there is no second subscription. If unreadable is set, only its ID is known.
 	second     *gateway.Subscription
@@ -148,7 +149,8 @@ func (e *external) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 			r.second = &gateway.Subscription{ID: state.SecondID}
 		}
 		f.Phase, f.Due, f.SecondGone = state.Phase, !e.now().Before(e.phaseEnd(cr)), r.second == nil
-		f.SecondStatusDiffers = r.second != nil && r.second.Status != r.status
+		r.secondStatus = e.statusForSecond(r.status, r.second, o.live)
+		f.SecondStatusDiffers = r.second != nil && r.second.Status != r.secondStatus
 		f.SecondPlanDiffers = r.second != nil && r.second.SubscriptionPlanID != d.Plan.ID
 	}
 
@@ -156,7 +158,7 @@ func (e *external) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 	if pending != nil {
 		f.Create, f.DeletesFirst = createUnanswered, pending.DeletesFirst
 	}
-	if f.MustRevoke || f.SecondStatusDiffers && d.revokes() {
+	if f.MustRevoke || f.SecondStatusDiffers && (d.revokes() || r.secondStatus != r.status) {
 		// A revocation must not wait for a list or a Secret, nor fail with them. The sent token is
 		// assumed to be published, so that the second subscription is not deleted unseen.
 		f.HasSentToken, f.Published = true, unpublished(f.Phase)

@@ -81,8 +81,8 @@ func (e *external) putStatuses(ctx context.Context, cr *v1alpha1.Subscription, o
 			e.reportMutable(ctx, cr, o.desired, after)
 		}
 	}
-	if r.second != nil && r.second.Status != r.status {
-		_, secondErr = e.put(ctx, r.second.ID, gateway.SubscriptionUpdate{Status: r.status})
+	if r.second != nil && r.second.Status != r.secondStatus {
+		_, secondErr = e.put(ctx, r.second.ID, gateway.SubscriptionUpdate{Status: r.secondStatus})
 	}
 	return cmp.Or(ownedErr, resource.Ignore(gateway.IsNotFound, secondErr), r.unreadable)
 }

@@ -110,7 +110,7 @@ func (e *external) ownedChanged(ctx context.Context, cr *v1alpha1.Subscription, 
 	case err != nil:
 		return false, err
 	}
-	if second, _ := e.readSecond(ctx, cr, b, false); cr.Status.Replacement != nil && e.Policies.ShouldUpdate() && (second == nil || second.Status != live.Status) {
+	if second, _ := e.readSecond(ctx, cr, b, false); cr.Status.Replacement != nil && e.Policies.ShouldUpdate() && (second == nil || second.Status != e.statusForSecond(live.Status, second, *live)) {
 		return true, nil
 	}
 	isCopy := e.isCopy(cr, b, live)

@@ -54,10 +54,11 @@ func expired(cr *v1alpha1.Subscription, now time.Time) bool {
 	return cr.Spec.ExpiresAt != nil && !now.Before(cr.Spec.ExpiresAt.Time)
 }
 
-// specStatus is the status that the spec asks for now, or "" if the spec sets none.
+// specStatus is the status that the spec asks for now, or "" if the spec sets none. An expiry and the
+// product's veto suspend like the spec itself.
 func (e *external) specStatus(cr *v1alpha1.Subscription) string {
 	status := value(cr.Spec.ForProvider.Status)
-	if expired(cr, e.now()) && status != gateway.SubscriptionRevoked {
+	if (expired(cr, e.now()) || e.Veto.Cause != "") && status != gateway.SubscriptionRevoked {
 		return gateway.SubscriptionInactive
 	}
 	return status
@@ -75,6 +76,11 @@ func (e *external) reportApplied(cr *v1alpha1.Subscription) {
 		}
 		if appliedReason(cr) != v1alpha1.ReasonExpired {
 			e.Recorder.Event(cr, event.Normal("Expired", "Suspended the subscription, because spec.expiresAt has passed"))
+		}
+	case e.Veto.Cause != "" && cr.Status.AtProvider.Status != gateway.SubscriptionActive:
+		applied.Reason, applied.Message = v1alpha1.ReasonWithdrawn, "the access is suspended, because "+e.Veto.Cause
+		if appliedReason(cr) != v1alpha1.ReasonWithdrawn {
+			e.Recorder.Event(cr, event.Normal("Withdrawn", "Suspended the subscription, because "+e.Veto.Cause))
 		}
 	case cr.Spec.Rotation != nil && e.legacy() && !replaceable(cr):
 		applied.Message = "spec.rotation cannot work on this legacy gateway unless spec.replacementPolicy is ZeroDowntime or AllowDowntime"

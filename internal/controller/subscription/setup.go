@@ -76,6 +76,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string { return fingerprint(ctx, kube, cr) },
 		ShouldRetry:      c.shouldRetry,
 		Due:              dueTimes,
+		Composable:       composable(),
 		BeforeRemoval:    passSecretOn,
 		Forget:           c.forget,
 		Index:            addIndexes,

@@ -39,6 +39,7 @@ func (c *Connector[T]) confirm(ctx context.Context, mg T) {
 	if err != nil {
 		return
 	}
+	c.kind.recordVeto(ctx, observed) // A create loses the status that Connect set.
 	env.Read, env.Confirming = env.Read.Live(), true
 	external, err := c.kind.Client(ctx, observed, env)
 	if err != nil {

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
@@ -52,6 +53,9 @@ type reconcileState struct {
 
 	// reconciled is the managed resource that the external client works on.
 	reconciled resource.Managed
+
+	// veto is the answer of the resource's APIProduct. It holds for the whole reconcile.
+	veto products.Veto
 
 	// due is the earliest time given to ReconcileAt, or zero.
 	due time.Time
@@ -109,6 +113,9 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 	if meta.WasDeleted(mg) && (stateFrom(ctx).Deleted || !c.kind.MayOwn(mg)) {
 		return noopClient[T]{}, nil
 	}
+	c.options.Products.AwaitList(ctx, mg)
+	stateFrom(ctx).veto = c.kind.judge(ctx, c.options, mg)
+	c.kind.recordVeto(ctx, mg)
 	external, policies, err := c.connect(ctx, mg)
 	if connection.ProblemOf(err) != "" {
 		err = Blocked(err)
@@ -170,7 +177,8 @@ func (e environmentBuilder) Environment(ctx context.Context, mg resource.ModernM
 	}
 	return Environment{
 		Gateway:  gw,
-		Read:     readOptionsFor(mg, e.options.MinPollInterval, stateFrom(ctx).since),
+		Read:     readOptionsFor(mg, e.options.MinPollInterval, stateFrom(ctx)),
+		Veto:     stateFrom(ctx).veto,
 		Kube:     e.kube,
 		Cache:    e.cache,
 		Recorder: e.recorder,

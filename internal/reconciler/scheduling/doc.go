@@ -28,7 +28,8 @@ limitations under the License.
 //     rarely (blocked.go).
 //
 // A resource is enqueued when its Secrets, provider config or references change (watch.go),
-// when its gateway object changes (enqueue.go), and at the times that it names (due.go).
+// when its gateway object changes (enqueue.go), when its APIProduct answers differently (veto.go),
+// and at the times that it names (due.go).
 //
 // An external client selects the retry by the error that it returns: Blocked if only a change can
 // fix the error, RetryAfter to retry at a given time, and any other error if it is transient.

@@ -43,7 +43,7 @@ func (k *Kind[T]) exporter(all store, o Options) manager.RunnableFunc {
 		}
 		if k.Export != nil {
 			// The cache also has the namespaces of other providers.
-			k.Export(in(o.reconciles), o.Clock.Now)
+			k.Export(in(o.Reconciles), o.Clock.Now)
 		}
 		if k.Survey != nil {
 			k.Survey(in(func(string) bool { return true }))
@@ -52,7 +52,7 @@ func (k *Kind[T]) exporter(all store, o Options) manager.RunnableFunc {
 	}
 }
 
-// reconciles reports whether this provider is responsible for a namespace.
-func (o Options) reconciles(namespace string) bool {
+// Reconciles reports whether this provider is responsible for a namespace.
+func (o Options) Reconciles(namespace string) bool {
 	return len(o.Namespaces) == 0 || slices.Contains(o.Namespaces, namespace)
 }

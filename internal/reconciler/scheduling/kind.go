@@ -40,6 +40,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
@@ -78,6 +79,9 @@ type Options struct {
 
 	// Gateways are the connections to gateways.
 	Gateways *connection.Pool
+
+	// Products are the APIProducts, which can veto the resources of their accesses. Optional.
+	Products *products.Products
 
 	// Enqueuer enqueues managed resources when their gateway objects change.
 	Enqueuer *Enqueuer
@@ -150,6 +154,9 @@ type Environment struct {
 	// Policies are the managed resource's management policies.
 	Policies managed.ManagementPoliciesChecker
 
+	// Veto is the answer of the resource's APIProduct, if an APIAccess composed the resource.
+	Veto products.Veto
+
 	// Options of the kind.
 	Options Options
 }
@@ -193,6 +200,9 @@ type Kind[T resource.ModernManaged] struct {
 	// returns the keys of the values that it is waiting for. Both are optional.
 	Occupies func(mg T) UniqueValues
 	Awaits   func(mg T) []string
+
+	// Composable is set if APIAccesses compose this kind. Its external client has to obey Environment.Veto.
+	Composable *Composable[T]
 
 	// BeforeRemoval is called before a deleted managed resource loses its finalizer, also if its
 	// management policies keep the gateway's object. An error postpones the removal. Optional.
@@ -294,6 +304,7 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		For(k.New(), builder.WithPredicates(desiredStateChanged()))
 	b.Watches(k.New(), r.enqueueWaiters())
 	k.watch(b, mgr.GetClient(), o, r.limiter.markUrgent)
+	k.watchProducts(b, mgr.GetClient(), o)
 	b.WatchesRawSource(o.Enqueuer.source(gateway.Kind(k.GroupVersionKind.Kind), r.limiter))
 	if k.Watch != nil {
 		k.Watch(Watches{builder: b, absent: o.InactiveKinds, scheme: mgr.GetScheme(), cache: mgr.GetCache()})

@@ -31,22 +31,22 @@ import (
 
 // readOptionsFor selects how a managed resource reads its gateway. A cached read is enough,
 // unless a user is waiting or the poll-interval annotation asks for fresher data.
-func readOptionsFor(mg resource.ModernManaged, floor time.Duration, since time.Time) connection.ReadOptions {
+func readOptionsFor(mg resource.ModernManaged, floor time.Duration, state *reconcileState) connection.ReadOptions {
 	read := connection.ReadOptions{Subscriber: client.ObjectKeyFromObject(mg)}
-	read.Since = since
+	read.Since = state.since
 	if own, ok := meta.GetPollInterval(mg); ok {
 		read.Urgent, read.MaxAge = true, max(own, floor)
 	}
-	if userIsWaiting(mg) {
+	if userIsWaiting(mg, state) {
 		return read.Fresh()
 	}
 	return read
 }
 
-// userIsWaiting reports whether a managed resource was edited or deleted, or a reconcile was
-// requested.
-func userIsWaiting(mg resource.ModernManaged) bool {
-	return meta.WasDeleted(mg) || reconcileRequested(mg) || mg.GetCondition(xpv2.TypeSynced).ObservedGeneration != mg.GetGeneration()
+// userIsWaiting reports whether a managed resource was edited or deleted, a reconcile was
+// requested, or its APIProduct has withdrawn or restored the access.
+func userIsWaiting(mg resource.ModernManaged, state *reconcileState) bool {
+	return state.veto.Changed || meta.WasDeleted(mg) || reconcileRequested(mg) || mg.GetCondition(xpv2.TypeSynced).ObservedGeneration != mg.GetGeneration()
 }
 
 // reconcileRequested reports whether the annotation crossplane.io/reconcile-requested-at has a

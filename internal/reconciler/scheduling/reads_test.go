@@ -74,7 +74,7 @@ func TestReadOptionsFor(t *testing.T) {
 				o.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(1))
 			}, tc.change)
 			want := connection.ReadOptions{Subscriber: types.NamespacedName{Namespace: "ns", Name: "s"}, Freshness: tc.want}
-			if diff := cmp.Diff(want, readOptionsFor(o, 10*time.Second, time.Time{}), cmpopts.EquateComparable(connection.ReadOptions{})); diff != "" {
+			if diff := cmp.Diff(want, readOptionsFor(o, 10*time.Second, &reconcileState{}), cmpopts.EquateComparable(connection.ReadOptions{})); diff != "" {
 				t.Errorf("%s\nlookOf(): -want, +got:\n%s", tc.reason, diff)
 			}
 		})

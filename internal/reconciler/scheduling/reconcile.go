@@ -77,7 +77,7 @@ func (r *reconciler[T]) Reconcile(ctx context.Context, req reconcile.Request) (r
 }
 
 func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
-	if !r.options.reconciles(req.Namespace) {
+	if !r.options.Reconciles(req.Namespace) {
 		r.limiter.forget(req)
 		return reconcile.Result{}, nil
 	}
@@ -101,8 +101,8 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 		return reconcile.Result{RequeueAfter: lag}, nil
 	}
 
-	state, began := &reconcileState{version: mg.GetResourceVersion()}, r.clock.Now()
-	if overdue, _ := r.splitDue(mg, began); overdue > 0 {
+	state, began := &reconcileState{version: mg.GetResourceVersion(), veto: r.kind.judge(ctx, r.options, mg)}, r.clock.Now()
+	if overdue, _ := r.splitDue(mg, began); overdue > 0 || state.veto.Outdated {
 		r.limiter.grant(toRepair, req)
 	}
 	res, err := r.reconcileUnlessDelayed(ctx, req, mg, state)
@@ -115,7 +115,7 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 // reconcileUnlessDelayed calls the runtime's reconciler, unless the rate limit, the fair queue, an
 // outage or the blocked back-off delays the resource.
 func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcile.Request, mg T, state *reconcileState) (reconcile.Result, error) {
-	to, d := r.limiter.begin(req, userIsWaiting(mg))
+	to, d := r.limiter.begin(req, userIsWaiting(mg, state))
 	if d > 0 {
 		return requeueLowPriority(d), nil
 	}
@@ -233,7 +233,7 @@ func (r *reconciler[T]) shouldRetry(ctx context.Context, mg T) bool {
 
 // inputFingerprint covers every input whose change could fix a blocking error.
 func (r *reconciler[T]) inputFingerprint(ctx context.Context, mg T) string {
-	a := mg.GetAnnotations()
+	a, veto := mg.GetAnnotations(), stateFrom(ctx).veto
 	overdue, _ := r.splitDue(mg, r.clock.Now())
 	fingerprint := []string{
 		fmt.Sprint(mg.GetGeneration(), overdue, r.options.Gateways.ParentChanges(r.subscriber(client.ObjectKeyFromObject(mg)))),
@@ -242,6 +242,7 @@ func (r *reconciler[T]) inputFingerprint(ctx context.Context, mg T) string {
 		a[meta.AnnotationKeyReconciliationPaused],
 		a[gatewayv1alpha1.AnnotationRotateToken],
 		a[gatewayv1alpha1.AnnotationBaseline],
+		fmt.Sprint(veto.Grant, veto.PlanCause),
 	}
 	if gw, err := gatewayFor(ctx, r.options.Gateways, mg); err != nil {
 		fingerprint = append(fingerprint, err.Error())

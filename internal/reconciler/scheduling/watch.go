@@ -174,6 +174,11 @@ func (k *Kind[T]) index(ctx context.Context, indexer client.FieldIndexer, of cli
 	if err := indexer.IndexField(ctx, of, indexAwaited, k.awaitedKeys); err != nil {
 		return errors.Wrap(err, "cannot index by awaited unique value")
 	}
+	if k.Composable != nil {
+		if err := indexer.IndexField(ctx, of, indexProduct, productKeys); err != nil {
+			return errors.Wrap(err, "cannot index by APIProduct")
+		}
+	}
 	return errors.Wrap(indexer.IndexField(ctx, of, IndexSecret, k.SecretKeys), "cannot index by Secret")
 }
 

@@ -1,0 +1,78 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package manager
+
+import (
+	"context"
+
+	"github.com/go-logr/logr"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/client-go/dynamic"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	ctrlmanager "sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
+)
+
+// watchProducts has every replica watch the APIProducts, once the cluster has their XRD and the provider
+// the permission. watchesCRDs is true if the cache has the CRDs.
+func watchProducts(mgr ctrl.Manager, o scheduling.Options, watchesCRDs bool, log logr.Logger) (*products.Products, error) {
+	c, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
+	if err != nil {
+		return nil, err
+	}
+	var namespaces client.Reader
+	if o.NamespaceLabels {
+		namespaces = mgr.GetCache()
+	}
+	all, resource := products.New(namespaces, o.Clock), products.Resource()
+
+	served := func(ctx context.Context) bool {
+		if !watchesCRDs {
+			_, err := o.Mapper.KindFor(resource)
+			return err == nil
+		}
+		crd := &apiextensionsv1.CustomResourceDefinition{}
+		return mgr.GetCache().Get(ctx, client.ObjectKey{Name: resource.GroupResource().String()}, crd) == nil && len(shims.Served(crd)) > 0
+	}
+	refused := false
+	possible := func(ctx context.Context) bool {
+		if !served(ctx) {
+			return false
+		}
+		allowed, err := may(ctx, mgr.GetClient(), resource.Group, resource.Resource, watchVerbs...)
+		if err != nil {
+			return false
+		}
+		if !allowed && !refused {
+			log.Info("No permission to watch APIProducts, so their withdrawals wait for Crossplane; to grant it, apply examples/access/roles.yaml")
+		}
+		refused = !allowed
+		return allowed
+	}
+	if err := mgr.Add(everyReplicaRunnable(all.Watch(c, possible, log))); err != nil {
+		return nil, err
+	}
+	// Only the leader reports the requests, or they would be counted twice.
+	return all, mgr.Add(ctrlmanager.RunnableFunc(func(context.Context) error {
+		o.Metrics.ExportWaitingRequests(all.Waiting(o.Reconciles))
+		return nil
+	}))
+}

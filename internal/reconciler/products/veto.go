@@ -1,0 +1,124 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package products
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+)
+
+// Observed is what the status of a Subscription or ApiKey says.
+type Observed struct {
+	// Grant is the product's last answer, or nil.
+	Grant *v1alpha1.ProductGrant
+	// PlanID is the plan that the gateway has, or empty.
+	PlanID string
+	// Replacing is true while there is a second subscription, whose plan status does not show.
+	Replacing bool
+}
+
+// A Veto is a product's answer about a Subscription or ApiKey. The zero value objects to nothing.
+type Veto struct {
+	// Cause says why the resource has to be suspended. It is empty if the product grants the plan that
+	// the gateway has.
+	Cause string
+	// PlanCause says why the spec's plan, which the gateway does not have yet, must not be applied.
+	PlanCause string
+
+	// Grant is the value for status.grant, and Outdated is true if status has another.
+	Grant    *v1alpha1.ProductGrant
+	Outdated bool
+	// Changed is true if the answer has just closed the resource, or stopped doing so.
+	Changed bool
+
+	// of is nil for a resource that no access composed.
+	of *facts
+}
+
+// facts are the input of decideVeto.
+type facts struct {
+	Observed
+
+	Access grant.Access
+	// Plan is the plan in the spec.
+	Plan string
+	// Recorded is the function's last permission.
+	Recorded grant.Permission
+	// Product is nil if the product, or the labels that it selects by, are unknown.
+	Product *product
+	Now     time.Time
+}
+
+// decideVeto judges an access by the plan that the gateway has: a change of plan that has not taken
+// effect neither ends a suspension nor causes one.
+func decideVeto(f facts) Veto {
+	last := cmp.Or(f.Grant, &v1alpha1.ProductGrant{})
+	if f.Product == nil {
+		return Veto{Cause: last.Withdrawn, Grant: f.Grant, of: &f}
+	}
+	if a, ok := f.Product.Spec.ModelApproval(f.Access.Namespace, f.Access.Name); ok {
+		// The proxy has the budget of the approved plan, whichever plan the access asks for.
+		f.Plan = a.Plan
+	}
+	// The function's record is out of date while Crossplane does not reconcile the access.
+	f.Recorded.Sunset = cmp.Or(grant.ParseInstant(last.Sunset), f.Recorded.Sunset)
+	f.Recorded.ManualPlans = slices.Compact(slices.Sorted(slices.Values(slices.Concat(last.ManualPlans, f.Recorded.ManualPlans))))
+
+	applied := f.planWithID(f.PlanID)
+	v, both := Veto{Cause: f.permit(applied).Cause, of: &f}, f.permit(applied, f.Plan)
+	if applied != f.Plan && !f.Access.Excluded {
+		if asked := f.permit(f.Plan); asked.Withheld != grant.ReasonSunset {
+			v.PlanCause = asked.Cause
+		}
+	}
+	if g := (v1alpha1.ProductGrant{Withdrawn: v.Cause, Sunset: string(both.Sunset), ManualPlans: both.ManualPlans}); !reflect.ValueOf(g).IsZero() {
+		v.Grant = &g
+	}
+	v.Outdated, v.Changed = !reflect.DeepEqual(v.Grant, f.Grant), (v.Cause == "") != (last.Withdrawn == "")
+	return v
+}
+
+func (f facts) permit(plans ...string) grant.Permission {
+	return f.Product.Spec.Permit(f.Access, f.Recorded, f.Now, plans...)
+}
+
+// planWithID returns the product's name for a plan at the gateway. That is the spec's plan if the ID is
+// unknown, or if the product offers one SubscriptionPlan under several names.
+func (f facts) planWithID(id string) string {
+	plans := f.Product.Status.Plans
+	i := slices.IndexFunc(plans, func(p planAtGateway) bool { return p.ID == id })
+	if id == "" || i < 0 || slices.Contains(plans, planAtGateway{Name: f.Plan, ID: id}) {
+		return f.Plan
+	}
+	return plans[i].Name
+}
+
+// RefusesPlan reports whether the product refuses the access a subscription on this plan, if that is known.
+func (v Veto) RefusesPlan(id string) (refused, known bool) {
+	switch {
+	case v.of == nil:
+		return false, true
+	case v.of.Product == nil:
+		return false, false
+	}
+	return v.of.permit(v.of.planWithID(id)).Withheld != "", true
+}
