@@ -164,6 +164,8 @@ func TestGettingStarted(t *testing.T) {
 		}
 	})
 
+	w.then("Withdrawals", func(w *world) { productsClose(w, box.ControlPlane.RESTConfig()) })
+
 	// A real gateway must not keep any of this.
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()

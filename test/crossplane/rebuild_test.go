@@ -59,7 +59,7 @@ func (n *tenant) api() string { return n.name + ".v1" }
 // A second cluster takes the place of a lost one while consumers call. Each tenant recovers from
 // something else. test/contract has the same test for the managed resources of every kind.
 //
-// contract: A15
+// contract: A15, R11
 func TestRebuild(t *testing.T) {
 	in(t).pushed()
 	gw, err := emulator.Start(t.Context(), emulator.Options{Generation: emulator.Legacy, Users: []emulator.User{{Name: "admin", Password: "admin", Roles: []emulator.Role{emulator.RoleAdmin}}}})
@@ -74,6 +74,7 @@ func TestRebuild(t *testing.T) {
 	}
 
 	var lostChat emulator.Call
+	refused := &refusedTenant{tenant: tenant{name: "refused"}}
 	w, lose := newCluster(t, gw)
 	w.then("Deploy", func(w *world) {
 		for _, n := range tenants {
@@ -86,12 +87,14 @@ func TestRebuild(t *testing.T) {
 			n.tokens, n.backup = w.tokens(n), w.backUp(n)
 		}
 		lostChat = w.chatFromGit()
+		refused.deploy(w)
 	})
 	stopCalling := w.keepCalling(tenants)
 	lose()
 
 	w, _ = newCluster(t, gw)
 	w.then("Rebuild", func(w *world) {
+		refused.rebuild(w)
 		for _, n := range tenants {
 			w.apply(w.namespace(n.name))
 			w.restore(n)
@@ -132,6 +135,7 @@ func TestRebuild(t *testing.T) {
 			w.subscribers(n, "INACTIVE", false)
 		}
 	})
+	w.then("Refused", refused.isClosed)
 	w.then("OneSubscriptionEach", func(w *world) {
 		for _, n := range tenants {
 			w.edit(n.product, `{"spec":{"rotation":{"overlap":"0s"}}}`)
@@ -148,6 +152,48 @@ func TestRebuild(t *testing.T) {
 			}
 		}
 	})
+}
+
+// A refusedTenant has accesses to an API and a model. By the time of the rebuild, Git denies one access to
+// the API, ends the API for the other, and has no approval for the model.
+type refusedTenant struct {
+	tenant
+
+	model, asker *unstructured.Unstructured
+	chat         emulator.Call
+}
+
+func (n *refusedTenant) deploy(w *world) {
+	w.describe(&n.tenant)
+	n.model = w.example("access/models/2-product.yaml")[0]
+	n.model.SetName(n.name)
+	n.model.Object["spec"].(map[string]any)["allowedNamespaces"] = map[string]any{}
+	n.asker = w.variant(w.example("access/models/3-access.yaml")[0], "asker", "productRef: {namespace: platform, name: refused}")
+	n.asker.SetNamespace(n.name)
+	w.apply(w.namespace(n.name), n.product, n.model, n.asker)
+	w.apply(n.asks...)
+	w.edit(n.model, `{"spec":{"approvals":[{"namespace":"refused","name":"asker","plan":"trial"}]}}`)
+	w.has(ready, append(n.asks, n.asker)...)
+	n.tokens, n.chat = w.tokens(&n.tenant), emulator.Chat("/llm/refused/asker", string(w.secretOf(n.asker, "apiKey").Data["apiKey"]))
+}
+
+func (n *refusedTenant) rebuild(w *world) {
+	spec := n.product.Object["spec"].(map[string]any)
+	spec["denials"] = []any{map[string]any{"namespace": n.name, "name": "access", "plan": "bronze"}}
+	spec["apis"].([]any)[0].(map[string]any)["deprecation"] = map[string]any{"sunset": "2020-01-01T00:00:00Z"}
+	w.apply(w.namespace(n.name), w.namespace("platform"), n.product, n.model, n.asker)
+	w.apply(n.asks...)
+}
+
+func (n *refusedTenant) isClosed(w *world) {
+	w.subscribers(&n.tenant, "INACTIVE", false)
+	if os.Getenv(realGateway) != "" {
+		return
+	}
+	w.answers(n.chat, http.StatusUnauthorized)
+	if slices.ContainsFunc(n.tokens, func(token string) bool { return w.gw.LetThrough(n.api(), token) }) {
+		w.t.Error("a former token passes")
+	}
 }
 
 // newCluster starts a cluster that alone manages a gateway, and returns how it is lost.

@@ -77,7 +77,9 @@ func (w *world) refusesEdits(o *unstructured.Unstructured, messages map[string]s
 	}
 }
 
-func in5Seconds() string { return time.Now().Add(5 * time.Second).UTC().Format(time.RFC3339) }
+func inSeconds(n time.Duration) string {
+	return time.Now().Add(n * time.Second).UTC().Format(time.RFC3339)
+}
 
 // ownerDecides follows a request from its denial to the API's sunset, on a product of its own.
 func ownerDecides(w *world) {
@@ -116,7 +118,7 @@ func ownerDecides(w *world) {
 	}
 	call := emulator.Call{Method: http.MethodGet, Path: "/films/v1.0/all", Header: http.Header{"Subscription-Key": {string(secret.Data["token"])}}}
 	w.answers(call, http.StatusOK)
-	w.edit(product, `{"spec":{"approvals":[`+entry+`,"expiresAt":"`+in5Seconds()+`"}]}}`)
+	w.edit(product, `{"spec":{"approvals":[`+entry+`,"expiresAt":"`+inSeconds(5)+`"}]}}`)
 	w.answers(call, http.StatusForbidden)
 	shop.tells(ask, "Accepted", "ApprovalExpired", "later expiresAt")
 
@@ -136,7 +138,7 @@ func ownerDecides(w *world) {
 	w.counts(product, 1)
 	w.has("ApprovalsMatched", product)
 
-	w.edit(product, apis(`{"sunset":"`+in5Seconds()+`"}`))
+	w.edit(product, apis(`{"sunset":"`+inSeconds(5)+`"}`))
 	w.answers(call, http.StatusForbidden)
 	shop.shows(ask, "reason", "Sunset")
 }

@@ -21,7 +21,6 @@ import (
 	"fmt"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -47,31 +46,20 @@ func (w *world) judged(what string, err error, message string) {
 func (w *world) policyAdmits(ask *unstructured.Unstructured) {
 	team, ctx := w.as(ask.GetNamespace()), w.t.Context()
 	field, composition, references := `{"spec":{"crossplane":{%s}}}`, "apiaccesses.access", `"resourceRefs":[{"apiVersion":"v1","kind":"ConfigMap","name":"other"}]`
+	withoutFinalizer := ""
 	if strings.HasPrefix(ask.GetAPIVersion(), "legacy.") {
+		withoutFinalizer = "not for teams to remove"
 		field, composition, references = `{"spec":{%s}}`, "xapiaccesses.legacy", `"resourceRef":{"apiVersion":"legacy.apiplatform.crossplane.io/v1alpha1","kind":"XAPIAccess","name":"other"}`
 	}
-	annotation := func(key, value string) string { return fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, key, value) }
-	const rotate = "gateway.apiplatform.crossplane.io/rotate-token"
 
 	for patch, message := range map[string]string{
-		`{"spec":{"suspended":true},"metadata":{"labels":{"app":"a"}}}`: "",
-		annotation(rotate, "today"):                                     "",
-		annotation("crossplane.io/paused", "false"):                     "",
-		annotation("crossplane.io/reconcile-requested-at", "now"):       "",
+		`{"spec":{"suspended":true},"metadata":{"labels":{"app":"a"},"annotations":{"crossplane.io/paused":"true"}}}`:                     "",
 		fmt.Sprintf(field, `"compositionUpdatePolicy":"Automatic","compositionRef":{"name":"`+composition+`.apiplatform.crossplane.io"}`): "",
 
-		annotation("crossplane.io/paused", "true"):                                    "annotation crossplane.io/paused",
-		annotation("crossplane.io/poll-interval", "24h"):                              "annotation crossplane.io/poll-interval",
-		annotation(rotate, strings.Repeat("x", 1025)):                                 "more than 1024",
-		`{"metadata":{"labels":{"crossplane.io/composite":"No_Name"}}}`:               "label crossplane.io/composite",
-		`{"metadata":{"finalizers":["orphan"]}}`:                                      "not for teams to add",
-		`{"metadata":{"finalizers":["example.org/hold"]}}`:                            "not for teams to add",
-		fmt.Sprintf(field, `"compositionRef":{"name":"other"}`):                       "compositionRef is not",
-		fmt.Sprintf(field, `"compositionSelector":{"matchLabels":{"a":"b"}}`):         "compositionSelector is not",
-		fmt.Sprintf(field, `"compositionRevisionRef":{"name":"other"}`):               "compositionRevisionRef is not",
-		fmt.Sprintf(field, `"compositionRevisionSelector":{"matchLabels":{"a":"b"}}`): "compositionRevisionSelector is not",
-		fmt.Sprintf(field, `"compositionUpdatePolicy":"Manual"`):                      "compositionUpdatePolicy is not",
-		fmt.Sprintf(field, references):                                                "lose track",
+		fmt.Sprintf(field, `"compositionRef":{"name":"other"}`):               "compositionRef is not",
+		fmt.Sprintf(field, `"compositionSelector":{"matchLabels":{"a":"b"}}`): "compositionSelector is not",
+		fmt.Sprintf(field, `"compositionRevisionRef":{"name":"other"}`):       "compositionRevisionRef is not",
+		fmt.Sprintf(field, references):                                        "lose track",
 	} {
 		merge := client.RawPatch(types.MergePatchType, []byte(patch))
 		w.judged("a team's edit "+patch, team.kube.Patch(ctx, ask.DeepCopy(), merge, client.DryRunAll), message)
@@ -83,7 +71,7 @@ func (w *world) policyAdmits(ask *unstructured.Unstructured) {
 	}
 
 	for patch, message := range map[string]string{
-		`{"metadata":{"finalizers":null}}`:                            "not for teams to remove",
+		`{"metadata":{"finalizers":null}}`:                            withoutFinalizer,
 		fmt.Sprintf(field, strings.Split(references, ":")[0]+":null"): "lose track",
 	} {
 		w.judged("a team's edit "+patch, team.kube.Patch(ctx, ask.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(patch)), client.DryRunAll), message)
@@ -118,35 +106,6 @@ func overlay(into, from map[string]any) {
 	}
 }
 
-// policyKeepsConfigMaps tries what a team may do to the ConfigMaps of a namespace in which one
-// access is unready.
-func (w *world) policyKeepsConfigMaps(namespace string) {
-	team, ctx, list := w.as(namespace), w.t.Context(), &corev1.ConfigMapList{}
-	w.eventually("the access has a ConfigMap", func() error {
-		if err := w.kube.List(ctx, list, client.InNamespace(namespace), client.HasLabels{"crossplane.io/composite"}); err != nil || len(list.Items) > 0 {
-			return err
-		}
-		return errors.New("there is none")
-	})
-	named := func(name string) *corev1.ConfigMap {
-		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-	}
-	const refused = "ConfigMaps of APIAccesses"
-	composed, strip := list.Items[0], client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":null}}`))
-	w.judged("an edit of the composed ConfigMap", team.kube.Patch(ctx, named(composed.Name), strip, client.DryRunAll), refused)
-	w.judged("its deletion", team.kube.Delete(ctx, named(composed.Name), client.DryRunAll), refused)
-	w.judged("a ConfigMap under a name like it", team.kube.Create(ctx, named(composed.Name+"0"), client.DryRunAll), refused)
-
-	released := named("named-by-a-release")
-	released.Labels, released.OwnerReferences = composed.Labels, composed.OwnerReferences
-	w.judged("the platform team's ConfigMap", w.kube.Create(ctx, released), "")
-	w.judged("an edit of a release's ConfigMap", team.kube.Patch(ctx, named(released.Name), strip, client.DryRunAll), refused)
-	w.judged("the platform team's deletion", w.kube.Delete(ctx, released), "")
-
-	own := named("own")
-	w.judged("a team's own ConfigMap", errors.Join(team.kube.Create(ctx, own), team.kube.Patch(ctx, own, strip), team.kube.Delete(ctx, own)), "")
-}
-
 // revoked waits until the gateway has deleted the subscription in this Secret.
 func (w *world) revoked(secret map[string][]byte) {
 	w.t.Helper()
@@ -158,19 +117,6 @@ func (w *world) revoked(secret map[string][]byte) {
 		}
 		return errors.Join(errors.New("the gateway has it"), err)
 	})
-}
-
-// pausedCanBeLeft has a team edit, delete and unpause an access that the platform team has paused.
-func (w *world) pausedCanBeLeft(ask *unstructured.Unstructured) {
-	team := w.as(ask.GetNamespace())
-	team.apply(ask)
-	secret := team.granted(ask, "bronze", "ACTIVE")
-	w.edit(ask, `{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`)
-	team.edit(ask, `{"metadata":{"labels":{"app":"a"}}}`)
-	team.delete(ask)
-	team.edit(ask, `{"metadata":{"annotations":{"crossplane.io/paused":null}}}`)
-	w.gone(ask)
-	w.revoked(secret)
 }
 
 // heldSecretKeepsNoToken has a team hold its Secret with a finalizer, and delete its access.

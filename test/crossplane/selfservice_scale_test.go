@@ -35,6 +35,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/tools/cache"
 	watchtools "k8s.io/client-go/tools/watch"
@@ -107,6 +108,8 @@ func startAsInProduction(t *testing.T) *measurement {
 	must(err)
 	w.kube = kube
 	must(w.core.PushAll(ctx, filepath.Join(shared.pages.reader.Dir, "_output", "xpkg"), "v0.2.0"))
+	// The provider would restart to use these permissions.
+	w.apply(w.example("access/roles.yaml")...)
 	must(w.core.Install(ctx, crossplane.Configuration("v0.2.0")))
 	return &measurement{world: w, plane: plane, watcher: kube}
 }
@@ -118,11 +121,16 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 	for i := range namespaces {
 		m.apply(m.object(fmt.Sprintf("apiVersion: v1\nkind: Namespace\nmetadata: {name: team-%d, labels: {api-consumer: 'true'}}", i)))
 	}
+	large := m.object("apiVersion: v1\nkind: Namespace\nmetadata: {name: team-large, labels: {api-consumer: 'true'}}")
+	m.apply(large)
 	asks, entries := make([]*unstructured.Unstructured, n), make([]string, approved)
 	example := m.example("access/teams/3-access.yaml")[0]
 	for i := range asks {
 		asks[i] = m.variant(example, fmt.Sprintf("app-%d", i), "plan: bronze")
 		asks[i].SetNamespace(fmt.Sprintf("team-%d", i%namespaces))
+		if i >= n-n/5 {
+			asks[i].SetNamespace(large.GetName())
+		}
 		if i < approved {
 			asks[i].Object["spec"].(map[string]any)["plan"] = "gold"
 			entries[i] = fmt.Sprintf(`{"namespace":%q,"name":%q,"plan":"gold"}`, asks[i].GetNamespace(), asks[i].GetName())
@@ -157,22 +165,23 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 		m.calm()
 		m.measure(step.name, func() {
 			m.edit(product, step.patch)
-			m.eventually("the router follows the "+step.name, func() error {
-				if slices.ContainsFunc(tokens, func(token string) bool { return m.gw.LetThrough("music.v1", token) != step.open }) {
-					return errors.New("not for every token")
-				}
-				return nil
-			})
+			m.routerFollows(tokens, step.open)
 		})
 	}
+	m.core.KillManager()
+	m.within(patience, "withdrawal without Crossplane", func() {
+		m.edit(product, `{"spec":{"approvals":null}}`)
+		m.routerFollows(tokens, false)
+	})
+	m.edit(product, approvals)
+	m.routerFollows(tokens, true)
+	if err := m.core.RestartCore(m.t.Context(), m.plane.RESTConfig()); err != nil {
+		m.t.Fatal(err)
+	}
+	m.calm()
 	m.measure("suspension", func() {
 		m.edit(asks[0], `{"spec":{"suspended":true}}`)
-		m.eventually("the router follows the suspension", func() error {
-			if m.gw.LetThrough("music.v1", tokens[0]) {
-				return errors.New("the token passes")
-			}
-			return nil
-		})
+		m.routerFollows(tokens[:1], false)
 	})
 	var rewritten []string
 	for name, version := range m.versionsOfOthers(asks[:approved]) {
@@ -183,6 +192,8 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 	if m.t.Logf("objects of the other accesses: %d of %d rewritten", len(rewritten), len(others)); len(rewritten) > 0 {
 		m.t.Errorf("an approval rewrites other accesses, such as %s", rewritten[0])
 	}
+
+	m.closeNamespace(large, asks[n-n/5:], clients)
 
 	for _, ask := range asks[approved:min(n, approved+25)] {
 		m.edit(ask, `{"spec":{"plan":"gold"}}`)
@@ -197,6 +208,56 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 	if m.t.Logf("the product's status: %d bytes", len(status)); err != nil || len(status) > 8<<10 {
 		m.t.Errorf("the status is not bounded: %v", err)
 	}
+}
+
+// routerFollows waits until the router lets all tokens through, or none.
+func (m *measurement) routerFollows(tokens []string, open bool) {
+	m.t.Helper()
+	m.eventually("the router follows", func() error {
+		if slices.ContainsFunc(tokens, func(token string) bool { return m.gw.LetThrough("music.v1", token) != open }) {
+			return errors.New("not for every token")
+		}
+		return nil
+	})
+}
+
+// closeNamespace compares the withdrawal of a namespace's accesses with the revocation of as many plain
+// Subscriptions, from several clients at once.
+func (m *measurement) closeNamespace(namespace *unstructured.Unstructured, asks []*unstructured.Unstructured, clients int) {
+	plain, tokens, plainTokens := make([]*unstructured.Unstructured, len(asks)), make([]string, len(asks)), make([]string, len(asks))
+	for i := range asks {
+		plain[i] = m.object(fmt.Sprintf(`
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: Subscription
+metadata: {namespace: platform, name: plain-%d}
+spec:
+  writeConnectionSecretToRef: {name: plain-%[1]d}
+  forProvider: {apiId: music.v1, applicationId: plain-%[1]d, subscriptionPlanName: music.bronze}`, i))
+		m.apply(plain[i])
+	}
+	for i := range asks {
+		tokens[i], plainTokens[i] = string(m.secretOf(asks[i], "token").Data["token"]), string(m.secretOf(plain[i], "token").Data["token"])
+	}
+	m.routerFollows(plainTokens, true)
+	m.calm()
+	m.measure("plain revocations", func() {
+		var revoking sync.WaitGroup
+		for first := range clients {
+			revoking.Go(func() {
+				for i := first; i < len(plain); i += clients {
+					if err := m.kube.Patch(m.t.Context(), plain[i], client.RawPatch(types.MergePatchType, []byte(`{"spec":{"forProvider":{"status":"REVOKED"}}}`))); err != nil {
+						m.t.Error(err)
+					}
+				}
+			})
+		}
+		revoking.Wait()
+		m.routerFollows(plainTokens, false)
+	})
+	m.measure("namespace", func() {
+		m.edit(namespace, `{"metadata":{"labels":{"api-consumer":null}}}`)
+		m.routerFollows(tokens, false)
+	})
 }
 
 // applyUntilReady applies accesses from several clients at once, and waits until all are Ready. It
@@ -243,14 +304,13 @@ func (m *measurement) applyUntilReady(asks []*unstructured.Unstructured, clients
 	}
 }
 
-// versionsOfOthers returns the resourceVersions of the teams' accesses, Subscriptions, Usages and
+// versionsOfOthers returns the resourceVersions of the teams' accesses, Subscriptions and
 // Secrets, except those of these accesses.
 func (m *measurement) versionsOfOthers(except []*unstructured.Unstructured) map[string]string {
 	versions := map[string]string{}
 	for _, kind := range []schema.GroupVersionKind{
 		except[0].GroupVersionKind(),
 		{Group: "gateway.apiplatform.crossplane.io", Version: "v1alpha1", Kind: "Subscription"},
-		{Group: "protection.crossplane.io", Version: "v1beta1", Kind: "Usage"},
 		{Version: "v1", Kind: "Secret"},
 	} {
 		list := &metav1.PartialObjectMetadataList{}

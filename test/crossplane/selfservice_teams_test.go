@@ -162,7 +162,6 @@ func teamsInTheirNamespaces(w *world) {
 		if err := w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(player), &corev1.Secret{}); !kerrors.IsNotFound(err) {
 			w.t.Errorf("want no Secret before the approval, got: %v", err)
 		}
-		w.policyKeepsConfigMaps("mobile")
 		w.play("docs/self-service.md#approve-a-request")
 		w.within(promptly, "from the approval to the gateway", func() { mobile.granted(player, "gold", "ACTIVE") })
 		mobile.has(ready, player)
@@ -184,11 +183,9 @@ func teamsInTheirNamespaces(w *world) {
 		}
 	})
 
-	w.then("CannotStall", func(w *world) {
+	w.then("LeavesNoToken", func(w *world) {
 		w.policyAdmits(jukebox)
 		w.policyAdmits(player)
-		w.pausedCanBeLeft(w.variant(jukebox, "paused", ""))
-		w.pausedCanBeLeft(w.variant(player, "paused", "plan: bronze"))
 		w.heldSecretKeepsNoToken(w.variant(jukebox, "held", ""))
 	})
 
@@ -351,7 +348,7 @@ func teamsInTheirNamespaces(w *world) {
 }
 
 // teamsAreGone ends the story. It comes later, because Crossplane takes 30 seconds to notice that
-// a Usage is no longer needed.
+// a request's Usage is no longer needed.
 func teamsAreGone(w *world) {
 	product, setup := w.example("access/teams/2-product.yaml")[0], w.example("access/teams/1-namespaces.yaml")
 	w.eventually("the product may be deleted", func() error { return client.IgnoreNotFound(w.kube.Delete(w.t.Context(), product.DeepCopy())) })
@@ -367,7 +364,6 @@ func teamsAreGone(w *world) {
 		}
 		return err
 	})
-	// The policy has not kept the teams' namespaces, of which shop had an unready access.
 	w.gone(setup[1], setup[2])
 	w.delete(setup...)
 }

@@ -84,7 +84,7 @@ func (w *world) gives(secret, what string, holds func(*access) error) *access {
 // subscriptionOf an APIAccess is the Subscription behind it.
 func (w *world) subscriptionOf(ask *unstructured.Unstructured) *unstructured.Unstructured {
 	w.t.Helper()
-	s := w.object("apiVersion: gateway.apiplatform.crossplane.io/v1alpha1\nkind: Subscription\nmetadata: {namespace: default}")
+	s := w.object("apiVersion: gateway.apiplatform.crossplane.io/v1alpha1\nkind: Subscription\nmetadata: {namespace: " + ask.GetNamespace() + "}")
 	names := w.names(s.GroupVersionKind(), client.InNamespace(ask.GetNamespace()), client.MatchingLabels{"crossplane.io/composite": ask.GetName()})
 	if len(names) != 1 {
 		w.t.Fatalf("%s has Subscriptions %v", ask.GetName(), names)
@@ -505,7 +505,7 @@ spec:
 	})
 
 	w.then("ProductIsProtected", func(w *world) {
-		if err := w.kube.Delete(w.t.Context(), product.DeepCopy()); err == nil || !strings.Contains(err.Error(), `*v1beta1.Usage "apiaccess-`) {
+		if err := w.kube.Delete(w.t.Context(), product.DeepCopy()); err == nil || !strings.Contains(err.Error(), "It has APIAccesses") {
 			w.t.Fatalf("deleting a product in use: want it refused, got: %v", err)
 		}
 	})

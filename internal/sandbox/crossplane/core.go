@@ -127,9 +127,14 @@ func (c *Crossplane) startCore(ctx context.Context) error {
 func (c *Crossplane) RestartCore(ctx context.Context, server *rest.Config) error {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
+	c.KillManager()
+	return errors.Wrap(c.startManager(ctx, server), "cannot restart Crossplane")
+}
+
+// KillManager ends the process that runs core's controllers, until RestartCore.
+func (c *Crossplane) KillManager() {
 	c.running = slices.DeleteFunc(c.running, func(p *process.Process) bool { return p == c.manager })
 	c.manager.Stop(0)
-	return errors.Wrap(c.startManager(ctx, server), "cannot restart Crossplane")
 }
 
 // startManager starts the process that runs core's controllers, and waits until it is ready.
