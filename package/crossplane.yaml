@@ -54,6 +54,9 @@ metadata:
       To use `allowedNamespaces` in a ClusterProviderConfig, the provider needs permission to read namespaces.
       Crossplane does not grant that permission, so apply
       [namespaces.yaml](https://github.com/crossplane-contrib/provider-apiplatform/blob/main/examples/cluster/namespaces.yaml).
+      For self-service, apply
+      [roles.yaml](https://github.com/crossplane-contrib/provider-apiplatform/blob/main/examples/access/roles.yaml),
+      which lets the provider read APIProducts too, so that it suspends a withdrawn access without waiting for Crossplane.
 spec:
   # The first Crossplane version with namespaced managed resources.
   crossplane:

@@ -1,4 +1,5 @@
 # For teams that share a namespace; roles.yaml is for teams with their own. Both need policy.yaml.
+# The provider needs the role provider-apiplatform-products and its binding from roles.yaml in either case.
 # Permissions for the team that owns the APIAccess web-shop, as a composite resource or a
 # claim. The team can list products, request access, edit its own APIAccess and read its
 # Secret. Create one Role per APIAccess, and replace web-shop with its name.

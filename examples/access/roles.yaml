@@ -54,3 +54,34 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list, watch]
+---
+# Lets a provider that Crossplane installed read products and the labels of namespaces, which a
+# package cannot ask for. The provider then suspends an access itself when its product no longer
+# grants it. Otherwise a withdrawal waits for Crossplane, which is slow and can be stalled.
+# A provider that could not read namespaces before restarts once. The Helm chart grants the same.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: provider-apiplatform-products
+rules:
+- apiGroups: [access.apiplatform.crossplane.io]
+  resources: [apiproducts]
+  verbs: [get, list, watch]
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [get, list, watch]
+---
+# The binding covers all ServiceAccounts in crossplane-system, because the name of the provider's
+# ServiceAccount changes with each version. If Crossplane runs in another namespace, name that.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: provider-apiplatform-products
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: provider-apiplatform-products
+subjects:
+- apiGroup: rbac.authorization.k8s.io
+  kind: Group
+  name: system:serviceaccounts:crossplane-system

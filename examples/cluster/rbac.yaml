@@ -76,6 +76,11 @@ rules:
 - apiGroups: [""]
   resources: [configmaps, namespaces]
   verbs: [get, list, watch]
+# With self-service, the provider itself suspends a Subscription or ApiKey that its APIProduct
+# no longer grants, so that a withdrawal does not wait for Crossplane. Unused without the XRDs.
+- apiGroups: [access.apiplatform.crossplane.io]
+  resources: [apiproducts]
+  verbs: [get, list, watch]
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]

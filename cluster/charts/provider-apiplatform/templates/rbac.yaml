@@ -36,6 +36,11 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list, watch]
+# With self-service, the provider itself suspends a Subscription or ApiKey that its APIProduct
+# no longer grants, so that a withdrawal does not wait for Crossplane. Unused without the XRDs.
+- apiGroups: [access.apiplatform.crossplane.io]
+  resources: [apiproducts]
+  verbs: [get, list, watch]
 # Each controller starts once its CRD exists.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
