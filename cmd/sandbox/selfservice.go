@@ -60,7 +60,7 @@ func newSelfService(box *sandbox.Sandbox) (*selfService, error) {
 		return nil, err
 	}
 	s.teams = slices.DeleteFunc(access, func(o *unstructured.Unstructured) bool {
-		return o.GetKind() != "ClusterRole" && !strings.HasPrefix(o.GetKind(), "ValidatingAdmissionPolicy")
+		return !strings.HasPrefix(o.GetKind(), "ClusterRole") && !strings.HasPrefix(o.GetKind(), "ValidatingAdmissionPolicy")
 	})
 	teams, err := readObjects(examples.Files, "access/teams")
 	if err != nil {

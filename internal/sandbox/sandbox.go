@@ -199,6 +199,9 @@ func (s *Sandbox) startCrossplane(ctx context.Context, o Options) (err error) {
 	if err != nil {
 		return err
 	}
+	if err := s.grantProducts(ctx); err != nil {
+		return err
+	}
 	if err := s.Crossplane.PushAll(ctx, o.Packages, packageVersion); err != nil {
 		return err
 	}
