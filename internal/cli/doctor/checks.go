@@ -40,7 +40,7 @@ type check struct {
 func checks() []check {
 	return []check{
 		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"contexts", checkContexts},
-		{"access", checkAccess}, {"expiry", checkExpiry}, {"fields", checkFields}, {"owners", checkOwners},
+		{"access", checkAccess}, {"permissions", checkPermissions}, {"expiry", checkExpiry}, {"fields", checkFields}, {"owners", checkOwners},
 	}
 }
 

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package doctor is the command that checks a gateway. command.go gathers the facts, report.go prints,
-// and the other files turn facts into findings without any I/O.
+// Package doctor is the command that checks a gateway. command.go and installations.go gather the facts,
+// report.go prints, and the other files turn facts into findings without any I/O.
 package doctor
 
 import (
@@ -38,7 +38,7 @@ type Command struct {
 
 	Output string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
 	Days   uint16   `default:"30" help:"Report what expires within this many days."`
-	Skip   []string `enum:"access,owners,policies,contexts,startup,capacity,expiry,fields" help:"Checks to leave out: access, owners, policies, contexts, startup, capacity, expiry or fields." placeholder:"CHECK"`
+	Skip   []string `enum:"access,owners,policies,contexts,startup,capacity,expiry,fields,permissions" help:"Checks to leave out: access, owners, policies, contexts, startup, capacity, expiry, fields or permissions." placeholder:"CHECK"`
 }
 
 // Help has the details for --help.
@@ -68,6 +68,10 @@ type facts struct {
 	// cluster is nil if clusterErr is set.
 	cluster    *inventory.Cluster
 	clusterErr error
+
+	// installations is incomplete if installationsErr is set.
+	installations    installations
+	installationsErr error
 
 	now, soon time.Time
 }
@@ -122,6 +126,9 @@ func (c *Command) gather(ctx context.Context, env *command.Env, gw *connect.Gate
 
 	if f.cluster, f.clusterErr = inventory.ReadCluster(ctx, env, gw); f.clusterErr == nil && f.cluster.OnlyNamespace != "" {
 		f.cluster, f.clusterErr = nil, errors.New("you may not list managed resources in all namespaces")
+	}
+	if !slices.Contains(c.Skip, "permissions") {
+		f.installations, f.installationsErr = readInstallations(ctx, env)
 	}
 	return f, ctx.Err()
 }

@@ -25,6 +25,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -202,7 +203,7 @@ func TestOwnersAndExpiry(t *testing.T) {
 	for _, name := range []string{"shop-r00000001", "shop-r00000002", "shop-r00000003"} {
 		f.gw.AddAPIKey("/rest-apis/books", name, "")
 	}
-	f.Cluster = cluster.WithObjects(rotated).Build()
+	f.Cluster = cluster.WithObjects(rotated).WithInterceptorFuncs(failing(map[string]error{"APIProduct": &meta.NoKindMatchError{}})).Build()
 
 	_, lines := f.check(1, "--provider-config", "default")
 	f.want(lines, "access warning", "expiry warning soon", "expiry warning old-key", "expiry warning Trial", "expiry warning team/owned", "owners warning observed stray", "owners warning old-key")
