@@ -12,9 +12,6 @@ spec:
     - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
       kind: Subscription
       name: web-shop-6f7dcb4727cc
-    - apiVersion: protection.crossplane.io/v1beta1
-      kind: Usage
-      name: apiaccess-web-shop-6e317bcd
   plan: bronze
   productRef:
     name: books
@@ -52,7 +49,7 @@ status:
     status: "True"
     type: Synced
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: 'Unready resources: subscription, usage-of-books'
+    message: 'Unready resources: subscription'
     reason: Creating
     status: "False"
     type: Ready
@@ -67,6 +64,7 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
+    access.apiplatform.crossplane.io/access: web-shop
     access.apiplatform.crossplane.io/api: v1
     access.apiplatform.crossplane.io/plan: bronze
     crossplane.io/composition-resource-name: subscription
@@ -98,39 +96,3 @@ spec:
   replacementPolicy: AllowDowntime
   writeConnectionSecretToRef:
     name: web-shop
----
-apiVersion: protection.crossplane.io/v1beta1
-kind: Usage
-metadata:
-  annotations:
-    access.apiplatform.crossplane.io/access: web-shop
-    access.apiplatform.crossplane.io/api: v1
-    access.apiplatform.crossplane.io/plan: bronze
-    crossplane.io/composition-resource-name: usage-of-books
-    crossplane.io/usage-details: APIAccess "web-shop" is an access to it; have that
-      deleted first
-  labels:
-    access.apiplatform.crossplane.io/product: books
-    access.apiplatform.crossplane.io/product-namespace: default
-    crossplane.io/composite: web-shop
-  name: apiaccess-web-shop-6e317bcd
-  namespace: default
-  ownerReferences:
-  - apiVersion: access.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: APIAccess
-    name: web-shop
-    uid: a1a6e92a-4880-5f34-95e8-7f887c526a1c
-spec:
-  by:
-    apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: Subscription
-    resourceSelector:
-      matchControllerRef: true
-  of:
-    apiVersion: access.apiplatform.crossplane.io/v1alpha1
-    kind: APIProduct
-    resourceRef:
-      name: books
-  reason: APIAccess "web-shop" is an access to it; have that deleted first

@@ -22,10 +22,6 @@ spec:
     kind: Subscription
     name: reports-x7f3k-1608ca308689
     namespace: default
-  - apiVersion: protection.crossplane.io/v1beta1
-    kind: Usage
-    name: apiaccess-reports-x7f3k-6e317bcd
-    namespace: default
 status:
   api: v1
   claimConditionTypes:
@@ -65,7 +61,7 @@ status:
     status: "True"
     type: Synced
   - lastTransitionTime: "2024-01-01T00:00:00Z"
-    message: 'Unready resources: subscription, usage-of-books'
+    message: 'Unready resources: subscription'
     reason: Creating
     status: "False"
     type: Ready
@@ -80,6 +76,7 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:
   annotations:
+    access.apiplatform.crossplane.io/access: reports
     access.apiplatform.crossplane.io/api: v1
     access.apiplatform.crossplane.io/plan: gold
     crossplane.io/composition-resource-name: subscription
@@ -113,41 +110,3 @@ spec:
   replacementPolicy: AllowDowntime
   writeConnectionSecretToRef:
     name: reports
----
-apiVersion: protection.crossplane.io/v1beta1
-kind: Usage
-metadata:
-  annotations:
-    access.apiplatform.crossplane.io/access: reports
-    access.apiplatform.crossplane.io/api: v1
-    access.apiplatform.crossplane.io/plan: gold
-    crossplane.io/composition-resource-name: usage-of-books
-    crossplane.io/usage-details: APIAccess "reports" is an access to it; have that
-      deleted first
-  labels:
-    access.apiplatform.crossplane.io/product: books
-    access.apiplatform.crossplane.io/product-namespace: default
-    crossplane.io/claim-name: reports
-    crossplane.io/claim-namespace: default
-    crossplane.io/composite: reports-x7f3k
-  name: apiaccess-reports-x7f3k-6e317bcd
-  namespace: default
-  ownerReferences:
-  - apiVersion: legacy.apiplatform.crossplane.io/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: XAPIAccess
-    name: reports-x7f3k
-    uid: 8df4f644-fe58-560f-87d3-df5ff45c8be2
-spec:
-  by:
-    apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: Subscription
-    resourceSelector:
-      matchControllerRef: true
-  of:
-    apiVersion: access.apiplatform.crossplane.io/v1alpha1
-    kind: APIProduct
-    resourceRef:
-      name: books
-  reason: APIAccess "reports" is an access to it; have that deleted first
