@@ -43,7 +43,7 @@ data:
         if current(applied) and applied.status == "False" then
           health.message = applied.message
           -- An ApiKey's access has ended once the gateway lacks the key, or has expired it.
-          if applied.reason == "Expired" or applied.reason == "Suspended" then
+          if applied.reason == "Expired" or applied.reason == "Suspended" or applied.reason == "Withdrawn" then
             local at, stale = obj.status.atProvider or {}, conditions["StaleAtRouter"]
             if synced ~= nil and synced.status == "False" then
               return {status = "Degraded", message = synced.message}

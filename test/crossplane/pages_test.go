@@ -155,6 +155,7 @@ func TestGettingStarted(t *testing.T) {
 	w.play("docs/getting-started.md")
 	w.has(ready, w.example("access/teams/4-claim.yaml")...)
 	w.play("docs/self-service.md#see-who-has-access")
+	w.play("docs/self-service.md#end-an-access")
 	t.Run("Further", func(t *testing.T) {
 		for name, story := range map[string]func(*world){"Owner": ownerDecides, "Models": teamsGetModels} {
 			t.Run(name, func(t *testing.T) {
