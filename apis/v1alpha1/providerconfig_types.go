@@ -441,7 +441,7 @@ type ProviderConfigStatus struct {
 
 	// Number of ACTIVE subscriptions at the gateway that no resource in this cluster
 	// owns, and that no revocation therefore reaches. Absent until a Subscription
-	// uses this provider config.
+	// or a RestApi uses this provider config.
 	// +optional
 	UnownedSubscriptions *int64 `json:"unownedSubscriptions,omitempty"`
 }

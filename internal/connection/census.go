@@ -65,6 +65,32 @@ type census struct {
 	// unowned has sorted IDs. It is nil before the first count.
 	unowned map[Consumer][]string
 	count   int64
+	// pausedUntil is when the census may list again, after the credentials lacked the role.
+	pausedUntil time.Time
+}
+
+// forbiddenPause keeps a gateway's log from getting a 403 in every poll.
+const forbiddenPause = time.Hour
+
+// censusKey marks the context of a list that no managed resource needs.
+type censusKey struct{}
+
+// refused reports whether a call is the census's own list, and lacked the role. That is no fault of the
+// provider config: the role developer is enough for APIs, but may not list subscriptions.
+func (c *census) refused(ctx context.Context, err error, now time.Time) bool {
+	if gateway.ReasonOf(err) != gateway.ReasonForbidden || ctx.Value(censusKey{}) == nil {
+		return false
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.pausedUntil = now.Add(forbiddenPause)
+	return true
+}
+
+func (c *census) paused(now time.Time) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return now.Before(c.pausedUntil)
 }
 
 // recording returns a list function that records its results, and calls changed if they are news.
@@ -119,12 +145,12 @@ func (c *census) drop(id string) {
 }
 
 // recount finds the unowned subscriptions. It returns false before the first list.
-func (c *census) recount(unownedOf func([]ActiveSubscription) []ActiveSubscription) (int64, bool) {
+func (c *census) recount(unownedOf func([]ActiveSubscription) []ActiveSubscription) ([]ActiveSubscription, bool) {
 	c.mu.Lock()
 	active, listed := slices.Collect(maps.Values(c.active)), c.active != nil
 	c.mu.Unlock()
 	if !listed {
-		return 0, false
+		return nil, false
 	}
 	unowned, byConsumer := unownedOf(active), map[Consumer][]string{}
 
@@ -137,7 +163,7 @@ func (c *census) recount(unownedOf func([]ActiveSubscription) []ActiveSubscripti
 		byConsumer[s.Consumer] = append(byConsumer[s.Consumer], s.ID)
 	}
 	c.unowned, c.count = byConsumer, int64(len(unowned))
-	return c.count, true
+	return unowned, true
 }
 
 // lastCount returns nil before the first count.
@@ -169,6 +195,19 @@ func (g *Gateway) UnownedSubscriptions(of Consumer) (ids []string, known bool) {
 	return c.unowned[of], c.unowned != nil
 }
 
+// MayHaveUnowned is false if the last count found no unowned subscription of an application, on any API.
+func (g *Gateway) MayHaveUnowned(application string) bool {
+	c := &g.gate.census
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for of := range c.unowned {
+		if of.ApplicationID == application {
+			return true
+		}
+	}
+	return c.unowned == nil
+}
+
 // SetSubscriptionOwners makes CountUnowned work.
 func (p *Pool) SetSubscriptionOwners(o SubscriptionOwners) {
 	p.mu.Lock()
@@ -177,14 +216,14 @@ func (p *Pool) SetSubscriptionOwners(o SubscriptionOwners) {
 }
 
 // CountUnowned counts the ACTIVE subscriptions without an owner at a provider config's gateway, and
-// enqueues the Subscriptions that have to report a change. It returns stored, the count in the provider
-// config's status, while nothing is known.
+// enqueues the Subscriptions and RestApis that have to report a change. It returns stored, the count in
+// the provider config's status, while nothing is known.
 //
-// It lists only if no Subscription causes lists any more and the count is above zero, which would
-// otherwise last for ever.
+// If no Subscription causes lists, it lists for the RestApis, or while the count is above zero, which
+// would otherwise last for ever.
 func (p *Pool) CountUnowned(ctx context.Context, ref Ref, stored *int64) *int64 {
 	p.mu.Lock()
-	e, owners := p.entries[ref], p.owners
+	e, owners, apiReports := p.entries[ref], p.owners, p.apiReports
 	var g *Gateway
 	if e != nil {
 		g = e.gateway
@@ -193,18 +232,28 @@ func (p *Pool) CountUnowned(ctx context.Context, ref Ref, stored *int64) *int64 
 	if g == nil || owners == nil || !g.CachesReads() {
 		return stored
 	}
+	var apis []APIReport
+	if apiReports != nil {
+		apis = apiReports(ref)
+	}
+	var unowned []ActiveSubscription
+	var known bool
 	recount := func() {
-		if n, ok := g.gate.census.recount(func(active []ActiveSubscription) []ActiveSubscription { return owners.Unowned(g, active) }); ok {
-			stored = &n
+		if unowned, known = g.gate.census.recount(func(active []ActiveSubscription) []ActiveSubscription { return owners.Unowned(g, active) }); known {
+			stored = new(int64(len(unowned)))
 		}
 	}
 	recount()
-	if shared := subscriptions.cacheAt(g); stored != nil && *stored > 0 && shared.Subscribers() == 0 {
-		shared.ListIfDue(ctx)
+	wanted := len(apis) > 0 || stored != nil && *stored > 0
+	if shared := subscriptions.cacheAt(g); wanted && shared.Subscribers() == 0 && !g.gate.census.paused(p.o.Now()) {
+		shared.ListIfDue(context.WithValue(ctx, censusKey{}, true))
 		recount()
 	}
 	if outdated := owners.Outdated(g); len(outdated) > 0 {
 		p.o.Enqueue(gateway.KindSubscription, gatewaycache.Changed, outdated)
+	}
+	if known {
+		g.countByAPI(ctx, apis, unowned)
 	}
 	return stored
 }

@@ -136,10 +136,11 @@ type gate struct {
 	// secretHint is added to a 401, if the password or bearer token looks damaged.
 	secretHint string
 	// caches is nil if caching is off.
-	caches *cacheSet
-	routes *routeReader
-	apiIDs apiIDs
-	census census
+	caches    *cacheSet
+	routes    *routeReader
+	apiIDs    apiIDs
+	census    census
+	apiCensus apiCensus
 	// listed has the lists of subscriptions by filter, if Options.Snapshot is true.
 	listed sync.Map
 	// succeeded is true once any call has succeeded.
@@ -191,7 +192,9 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 			l.extraAttempt.Store(v == noResponse)
 		}
 		done(v, message)
-		l.record(c, o, e)
+		if !l.census.refused(ctx, o.Err, l.pool.o.Now()) {
+			l.record(c, o, e)
+		}
 	}, nil
 }
 

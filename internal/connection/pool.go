@@ -84,6 +84,8 @@ type Pool struct {
 	endpoints map[gateway.Endpoint]*endpointState
 	// owners is nil until the controller of Subscriptions runs.
 	owners SubscriptionOwners
+	// apiReports is nil until the controller of RestApis runs.
+	apiReports APIReports
 
 	subscribers subscribers
 	families    families

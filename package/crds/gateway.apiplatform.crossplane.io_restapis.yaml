@@ -777,6 +777,13 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  unownedSubscriptions:
+                    description: |-
+                      Number of ACTIVE subscriptions to this API that no Subscription in this cluster
+                      owns, and that no revocation therefore reaches. Absent if there are none, or if
+                      the credentials may not list subscriptions. It follows a change within about a poll.
+                    format: int64
+                    type: integer
                   updatedAt:
                     description: Time when any client last updated the API on the
                       gateway.

@@ -86,6 +86,28 @@ func TestUnownedSubscriptionsAreNeverSilent(t *testing.T) {
 	})
 }
 
+// contract: S49
+func TestARestApiCountsUnownedSubscriptionsWithoutAnySubscription(t *testing.T) {
+	in(t, emulator.Legacy, func(t *testing.T, w *world) {
+		api := w.api("books")
+		w.create(api)
+		w.ready(api)
+		counted := func(want int64) {
+			t.Helper()
+			w.eventually(fmt.Sprintf("%d subscriptions count as unowned", want), func() error {
+				if err := w.get(api); err != nil || api.Status.AtProvider.UnownedSubscriptions != want {
+					return fmt.Errorf("status is %+v: %w", api.Status.AtProvider, errNotYet)
+				}
+				return nil
+			})
+		}
+		former, _ := w.gw.AddSubscription(emulator.Subscription{APIHandle: api.Status.AtProvider.ID, ApplicationID: "former"}, "the-forgotten-token")
+		counted(1)
+		w.gw.SetSubscriptionStatus(former.ID, "INACTIVE")
+		counted(0)
+	})
+}
+
 // unownedGauge returns -1 if there is no such series.
 func unownedGauge(t *testing.T, g prometheus.Gatherer) float64 {
 	t.Helper()

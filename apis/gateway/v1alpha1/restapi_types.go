@@ -471,6 +471,11 @@ type RestApiObservation struct { //nolint:revive // Named as the gateway names i
 	// +optional
 	// +listType=atomic
 	UnknownFields []string `json:"unknownFields,omitempty"`
+	// Number of ACTIVE subscriptions to this API that no Subscription in this cluster
+	// owns, and that no revocation therefore reaches. Absent if there are none, or if
+	// the credentials may not list subscriptions. It follows a change within about a poll.
+	// +optional
+	UnownedSubscriptions int64 `json:"unownedSubscriptions,omitempty"`
 }
 
 // A RestApiSpec is the desired state of a RestApi.

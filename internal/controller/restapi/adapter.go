@@ -87,7 +87,7 @@ func (adapter) Diff(desired gateway.RestAPIWrite, observed *connection.ObservedR
 	return convert.DiffRestAPI(desired, &observed.RestAPI, observed.Listed)
 }
 
-func (adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI, p lifecycle.Provenance) {
+func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI, p lifecycle.Provenance) {
 	if observed == nil {
 		mg.Status.AtProvider = v1alpha1.RestApiObservation{}
 		return
@@ -108,6 +108,7 @@ func (adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observed
 	if s := observed.Status; s != nil {
 		at.State, at.UpdatedAt, at.DeployedAt = s.State, conditions.Seconds(s.UpdatedAt), conditions.Seconds(s.DeployedAt)
 	}
+	at.UnownedSubscriptions = a.Gateway.UnownedOnAPI(at.ID, mg.Status.AtProvider.UnownedSubscriptions)
 	mg.Status.AtProvider = at
 }
 

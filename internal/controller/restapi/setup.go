@@ -20,6 +20,8 @@ limitations under the License.
 package restapi
 
 import (
+	"iter"
+
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -34,11 +36,15 @@ import (
 )
 
 // Setup adds a controller for RestApis.
-func Setup(mgr ctrl.Manager, o scheduling.Options) error { return Kind(mgr.GetClient()).Setup(mgr, o) }
+func Setup(mgr ctrl.Manager, o scheduling.Options) error {
+	k := Kind(mgr.GetClient())
+	k.Survey = func(all iter.Seq[*v1alpha1.RestApi]) { o.Gateways.SetAPIReports(Reports(all)) }
+	return k.Setup(mgr, o)
+}
 
 // Kind returns what the manager needs to run the RestApi controller.
 func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.RestApi] {
-	return lifecycle.ByHandle(kube, lifecycle.Definition[*v1alpha1.RestApi]{
+	k := lifecycle.ByHandle(kube, lifecycle.Definition[*v1alpha1.RestApi]{
 		GroupVersionKind: v1alpha1.RestApiGroupVersionKind,
 		New:              func() *v1alpha1.RestApi { return &v1alpha1.RestApi{} },
 		NewList:          func() resource.ManagedList { return &v1alpha1.RestApiList{} },
@@ -56,6 +62,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.RestApi] {
 	}, func(env lifecycle.Env) lifecycle.Adapter[*v1alpha1.RestApi, connection.ObservedRestAPI, gateway.RestAPIWrite] {
 		return adapter{env}
 	})
+	return retryOnNewCount(k)
 }
 
 func status(mg *v1alpha1.RestApi) lifecycle.Status {

@@ -495,7 +495,7 @@ spec:
                 description: |-
                   Number of ACTIVE subscriptions at the gateway that no resource in this cluster
                   owns, and that no revocation therefore reaches. Absent until a Subscription
-                  uses this provider config.
+                  or a RestApi uses this provider config.
                 format: int64
                 type: integer
               users:

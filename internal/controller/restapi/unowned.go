@@ -1,0 +1,52 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package restapi
+
+import (
+	"context"
+	"iter"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// Reports tells the count of unowned subscriptions which APIs to count for, and what they report now.
+func Reports(all iter.Seq[*v1alpha1.RestApi]) connection.APIReports {
+	return func(config connection.Ref) (reports []connection.APIReport) {
+		for mg := range all {
+			if at := &mg.Status.AtProvider; at.ID != "" && scheduling.ConfigOf(mg) == config {
+				reports = append(reports, connection.APIReport{Resource: client.ObjectKeyFromObject(mg), Handle: at.ID, Unowned: at.UnownedSubscriptions})
+			}
+		}
+		return reports
+	}
+}
+
+// retryOnNewCount lets a RestApi report a new count although its update is refused.
+func retryOnNewCount(k *scheduling.Kind[*v1alpha1.RestApi]) *scheduling.Kind[*v1alpha1.RestApi] {
+	otherwise := k.ShouldRetry
+	k.ShouldRetry = func(ctx context.Context, mg *v1alpha1.RestApi, env scheduling.Environment) (bool, error) {
+		if at := &mg.Status.AtProvider; env.Gateway.UnownedOnAPI(at.ID, at.UnownedSubscriptions) != at.UnownedSubscriptions {
+			return true, nil
+		}
+		return otherwise(ctx, mg, env)
+	}
+	return k
+}
