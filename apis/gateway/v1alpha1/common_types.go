@@ -91,6 +91,7 @@ const (
 	ReasonGatewayChanged     xpv2.ConditionReason = "GatewayChanged"
 	ReasonNewerBaseline      xpv2.ConditionReason = "NewerBaseline"
 	ReasonAdoptionRefused    xpv2.ConditionReason = "AdoptionRefused"
+	ReasonNothingToTakeOver  xpv2.ConditionReason = "NothingToTakeOver"
 	ReasonGatewayUnavailable xpv2.ConditionReason = "GatewayUnavailable"
 )
 

@@ -341,7 +341,10 @@ type SubscriptionSpec struct {
 	// Subscription's. IfExclusive does only that, and otherwise equals Never. No policy
 	// adopts a subscription that another Subscription in this cluster owns. Under every
 	// policy, a Subscription recovers a subscription that it created itself. The field
-	// has no effect while the Subscription owns a subscription.
+	// has no effect while the Subscription owns a subscription, except in this case:
+	// IfExclusive also takes over if spec.managementPolicies has Update and lacks Create,
+	// but then only a subscription on the spec's plan. That subscription gets the spec's
+	// status at once, and keeps its token until Create is added.
 	// +optional
 	// +kubebuilder:default=IfUnique
 	AdoptionPolicy SubscriptionAdoptionPolicy `json:"adoptionPolicy,omitempty"`

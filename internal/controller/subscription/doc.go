@@ -24,7 +24,8 @@ limitations under the License.
 // recover.go.
 //
 // After a cluster was rebuilt, takeover.go finds the predecessor's subscription before anything is
-// created, and token_check.go finds out whether that subscription has the spec's token. unowned.go
+// created, and token_check.go finds out whether that subscription has the spec's token.
+// takeover_only.go has the rules for a Subscription that may take over but not create. unowned.go
 // reports the subscriptions that no resource owns.
 //
 // The baseline, the annotation that says which subscription a resource owns, is recorded by

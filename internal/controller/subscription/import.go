@@ -47,9 +47,12 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 		return nil, nil
 	case in.desired.APIProblem != nil:
 		return nil, in.desired.APIProblem
+	case !e.namesImport(cr) && onlyTakesOver(cr, e.Policies):
+		cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
+		return reportAbsent(cr, v1alpha1.ReasonNothingToTakeOver, e.nothingToTakeOver(in.desired)), nil
 	case !e.namesImport(cr) && !mayCreate:
 		cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
-		return reportAbsent(cr, "this Subscription may not create a subscription, and names none to import; set the annotation crossplane.io/external-name to the ID of an existing subscription, or add Create to spec.managementPolicies"), nil
+		return reportAbsent(cr, v1alpha1.ReasonRefused, "this Subscription may not create a subscription, and names none to import; set the annotation crossplane.io/external-name to the ID of an existing subscription, or add Create to spec.managementPolicies"), nil
 	case !e.namesImport(cr):
 		return nil, nil
 	}

@@ -199,5 +199,8 @@ func (e *external) observeExisting(ctx context.Context, cr *v1alpha1.Subscriptio
 		return o, err
 	}
 	// 6d. Compare the subscription with the spec (compare.go).
+	if e.keepsInheritedToken(cr, in, live) {
+		in.refusal = inheritedTokenKept(live.ID)
+	}
 	return e.compare(ctx, cr, in, live)
 }

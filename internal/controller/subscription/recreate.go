@@ -66,7 +66,7 @@ func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription,
 	}
 	if !e.Policies.ShouldCreate() {
 		// atProvider stays, so that a later recreate grants no more access than there was.
-		return false, reportAbsent(cr, fmt.Sprintf("subscription %q was deleted on the gateway, and this Subscription may not create it again; add Create to spec.managementPolicies, or delete this Subscription", b.ID)), nil
+		return false, reportAbsent(cr, v1alpha1.ReasonRefused, fmt.Sprintf("subscription %q was deleted on the gateway, and this Subscription may not create it again; add Create to spec.managementPolicies, or delete this Subscription", b.ID)), nil
 	}
 	return at.MayHaveChanged(b) && !e.inPlace(), nil, nil
 }

@@ -97,9 +97,9 @@ func (e *external) planName(ctx context.Context, cr *v1alpha1.Subscription, d de
 }
 
 // reportAbsent reports a subscription that does not exist and may not be created.
-func reportAbsent(cr *v1alpha1.Subscription, message string) *observation {
+func reportAbsent(cr *v1alpha1.Subscription, reason xpv2.ConditionReason, message string) *observation {
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted, v1alpha1.TypeContested, v1alpha1.TypeTokenInForce)
-	conditions.Set(cr, conditions.NotApplied(v1alpha1.ReasonRefused, message), xpv2.Unavailable().WithMessage(message))
+	conditions.Set(cr, conditions.NotApplied(reason, message), xpv2.Unavailable().WithMessage(message))
 	return &observation{result: managed.ExternalObservation{ResourceUpToDate: true}}
 }
 

@@ -43,7 +43,11 @@ import (
 // rebuilt. It goes by a restored connection Secret or, under ownership Exclusive, by the application.
 // It returns no observation if an import or a create is next.
 func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (inputs, *observation, error) {
-	if !e.Policies.ShouldCreate() || in.desired.APIProblem != nil || e.pendingHere(in) || e.pendingElsewhere(cr) {
+	only := onlyTakesOver(cr, e.Policies)
+	if only && e.stillNothingToTakeOver(cr, in.desired) {
+		return in, nil, nil
+	}
+	if !e.Policies.ShouldCreate() && !only || in.desired.APIProblem != nil || e.pendingHere(in) || e.pendingElsewhere(cr) {
 		return in, nil, nil //nolint:nilerr // The next phases report an API that does not resolve.
 	}
 	if in.baseline != nil && !replaceable(cr) {
@@ -82,10 +86,14 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	case t.owned != nil:
 		o, err := e.takeOver(ctx, cr, in, t, secret)
 		return in, o, err
-	case t.doubt != nil && (in.baseline != nil || generatesToken(cr)):
+	case t.needsPlan:
+		return in, nil, in.desired.Plan.Problem
+	case t.doubt != nil && (in.baseline != nil || generatesToken(cr) || only):
 		// A create would add a token, or bring back one that a replacement withdrew. Only a first create
 		// with a user's token goes ahead, because its 409 says more.
 		return in, nil, e.refuseCandidates(cr, in.desired, candidatesFor(in.desired, f.Unowned), t.doubt)
+	case only:
+		return in, nil, nil
 	}
 	in, err = e.claimForCreate(ctx, cr, in, f)
 	return in, nil, err
@@ -93,6 +101,7 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 
 func (e *external) gatherTakeoverFacts(ctx context.Context, cr *v1alpha1.Subscription, in inputs, listed []gateway.Subscription, secret restoredSecret) (takeoverFacts, error) {
 	f := takeoverFacts{Desired: in.desired, Exclusive: e.Gateway.Exclusive(), Never: e.adoptionPolicy(cr) == v1alpha1.SubscriptionAdoptNever, Secret: secret}
+	f.OnlyTakesOver = onlyTakesOver(cr, e.Policies)
 	if in.baseline != nil {
 		f.Chosen = meta.GetExternalName(cr)
 	}
@@ -149,6 +158,11 @@ func (e *external) hasRival(ctx context.Context, cr *v1alpha1.Subscription, d de
 		// A RestApi that is not deployed yet may have any handle but that of this resource's own RestApi.
 		api = cmp.Or(o.Status.AtProvider.APIID, api)
 		if api != d.APIID && (api != "" || cr.Spec.ForProvider.APIID == nil) && meta.GetExternalName(o) != s.ID {
+			continue
+		}
+		if out, err := e.ruledOutByPlan(ctx, o, s); err != nil {
+			return false, err
+		} else if out && meta.GetExternalName(o) != s.ID {
 			continue
 		}
 		if g, err := e.Options.Gateways.For(ctx, scheduling.ConfigOf(o), o.GetNamespace()); err != nil || g.Endpoint() == e.Gateway.Endpoint() {

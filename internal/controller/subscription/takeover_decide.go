@@ -22,7 +22,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// takeoverFacts are known of a Subscription that would create a subscription, while its application
+// takeoverFacts are known of a Subscription that has no subscription, while its application
 // has unowned subscriptions on the API.
 type takeoverFacts struct {
 	Desired desiredState
@@ -39,6 +39,8 @@ type takeoverFacts struct {
 	Chosen string
 	// HasRival is true if another Subscription fits the only candidate as well.
 	HasRival bool
+	// OnlyTakesOver is true if the Subscription may not create, and so may never have had a subscription.
+	OnlyTakesOver bool
 }
 
 // A takeover is the decision. It is empty if there is no candidate.
@@ -47,6 +49,8 @@ type takeover struct {
 	owned, second *gateway.Subscription
 	// doubt is set if there are candidates, and none is taken over.
 	doubt *doubt
+	// needsPlan is true if the decision has to wait until the spec's plan resolves.
+	needsPlan bool
 }
 
 // A doubt says why no candidate is taken over, and what a user can do apart from choosing one.
@@ -60,9 +64,24 @@ func (t takeover) has(id string) bool {
 	return t.owned != nil && t.owned.ID == id || t.second != nil && t.second.ID == id
 }
 
-// decideTakeover takes a subscription whose ID is recorded, or the only candidate of the only resource.
-// It never ranks candidates, because a wrong guess would end another consumer's access.
+// decideTakeover asks for one more proof of a Subscription that only takes over: the plan. The plan
+// can rule a match out, but never chooses among candidates.
 func decideTakeover(f takeoverFacts) takeover {
+	t, plan := decideMatch(f), f.Desired.Plan
+	switch {
+	case !f.OnlyTakesOver, t.owned == nil && t.doubt == nil:
+		return t
+	case plan.Problem != nil:
+		return takeover{needsPlan: true}
+	case t.owned != nil && !plan.has(*t.owned), !slices.ContainsFunc(candidatesFor(f.Desired, f.Unowned), plan.has):
+		return takeover{}
+	}
+	return t
+}
+
+// decideMatch takes a subscription whose ID is recorded, or the only candidate of the only resource.
+// It never ranks candidates, because a wrong guess would end another consumer's access.
+func decideMatch(f takeoverFacts) takeover {
 	candidates := candidatesFor(f.Desired, f.Unowned)
 	withID := func(id string) *gateway.Subscription {
 		if i := slices.IndexFunc(candidates, hasID(id)); i >= 0 {

@@ -34,6 +34,11 @@ func (w *world) exclusive() {
 	w.config(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Ownership = configv1alpha1.OwnershipExclusive })
 }
 
+func (w *world) shared() {
+	w.t.Helper()
+	w.config(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Ownership = configv1alpha1.OwnershipShared })
+}
+
 // lose Subscriptions with their cluster: no finalizer runs. It returns their manifests.
 func (w *world) lose(names ...string) (manifests []*v1alpha1.Subscription) {
 	w.t.Helper()
