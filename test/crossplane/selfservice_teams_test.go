@@ -220,6 +220,8 @@ func teamsInTheirNamespaces(w *world) {
 			shop.granted(leaver, "gold", "INACTIVE")
 		})
 		shop.tells(leaver, "Accepted", "ApprovalWithdrawn", "spec.approvals")
+		// The provider started before the XRD and its permission were there.
+		w.tells(w.subscriptionOf(leaver), "Applied", "Withdrawn", "spec.approvals")
 		shop.edit(leaver, `{"spec":{"plan":"bronze"}}`)
 	})
 

@@ -27,6 +27,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
 )
@@ -71,7 +72,36 @@ func TestUpgradeFromRelease(t *testing.T) {
 		w.apply(o)
 	}
 	w.edit(gateway[1], fmt.Sprintf(`{"spec":{"gateway":{"invocationURL":%q}}}`, calledAt))
+
+	// The new function never sees this access.
+	paused := w.variant(ask, "paused", "secretName: paused")
+	w.apply(paused)
+	w.has(ready, paused)
+	before := w.gives(paused.GetName(), "gives access", w.letThrough)
+	w.edit(paused, `{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`)
+
 	w.upgradeSelfService(product, ask)
+
+	w.eventually("the product has the only Usage that "+ask.GetName()+" needs", func() error {
+		usages := schema.FromAPIVersionAndKind("protection.crossplane.io/v1beta1", "Usage")
+		if left := w.names(usages, client.MatchingLabels{"crossplane.io/composite": ask.GetName()}); len(left) > 0 {
+			return fmt.Errorf("the access has %v", left)
+		}
+		if err := w.kube.Delete(t.Context(), product.DeepCopy(), client.DryRunAll); err == nil {
+			return errors.New("the product can be deleted")
+		}
+		return nil
+	})
+	plan, _, _ := unstructured.NestedString(paused.Object, "spec", "plan")
+	for _, denials := range []string{`{"namespace":"default","name":"paused","plan":"` + plan + `"}`, ""} {
+		w.edit(product, `{"spec":{"denials":[`+denials+`]}}`)
+		w.eventually("the router follows the denials ["+denials+"]", func() error {
+			if passes := w.letThrough(before) == nil; passes != (denials == "") {
+				return fmt.Errorf("the token passes: %t", passes)
+			}
+			return nil
+		})
+	}
 }
 
 // upgradeSelfService follows the manual while an access is in use. The access keeps its

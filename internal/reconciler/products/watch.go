@@ -74,7 +74,7 @@ func (p *Products) Watch(c dynamic.Interface, possible func(context.Context) boo
 
 // follow runs an informer until the API server refuses it. The products are unknown afterwards.
 func (p *Products) follow(ctx context.Context, c dynamic.Interface, listed func(), log logr.Logger) error {
-	ctx, stop := context.WithCancel(ctx)
+	ctx, stop := context.WithCancel(logr.NewContext(ctx, log))
 	defer stop()
 	informer := dynamicinformer.NewFilteredDynamicInformer(c, Resource(), metav1.NamespaceAll, 0, nil, nil).Informer()
 	if err := informer.SetWatchErrorHandlerWithContext(func(ctx context.Context, r *cache.Reflector, err error) {
