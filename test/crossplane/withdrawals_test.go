@@ -19,6 +19,7 @@ package crossplane
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -59,9 +60,19 @@ func tricks() map[string]func(w, team *world, ask *unstructured.Unstructured) {
 				}
 				return nil
 			})
+			// A reconcile that is still running would give the Subscription its owner back.
+			team.edit(ask, `{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`)
+			w.tells(ask, synced, "ReconcilePaused", "")
 			if err := team.kube.Delete(team.t.Context(), ask.DeepCopy(), client.PropagationPolicy(metav1.DeletePropagationOrphan)); err != nil {
 				team.t.Fatal(err)
 			}
+			w.eventually("the Subscription is orphaned", func() error {
+				if got := w.get(ask).GetFinalizers(); slices.Contains(got, metav1.FinalizerOrphanDependents) {
+					return fmt.Errorf("the access has the finalizers %v", got)
+				}
+				return nil
+			})
+			team.edit(ask, `{"metadata":{"finalizers":null}}`)
 		},
 	}
 }

@@ -409,4 +409,26 @@ var mutants = []mutant{
 		pkg: subscription, fn: "external.restoreReplacement", edit: returns("nil"),
 		test: "TestDeletionReachesBoth",
 	},
+
+	// A product's withdrawal needs only the provider.
+	{
+		name: "veto-spares-key", promise: "R10",
+		pkg: "internal/controller/apikey", fn: "external.suspended", edit: returns("$1.Spec.Suspended"),
+		test: "TestProductWithdraws",
+	},
+	{
+		name: "veto-judges-requested-plan", promise: "R10",
+		pkg: "internal/reconciler/products", fn: "facts.planWithID", edit: returns("f.Plan"),
+		test: "TestRefusedMove", testPkg: subscription,
+	},
+	{
+		name: "veto-spares-old-token", promise: "R10",
+		pkg: subscription, fn: "external.statusForSecond", edit: returns("$1"),
+		test: "TestOldTokenOfRefusedPlan",
+	},
+	{
+		name: "veto-is-not-recorded", promise: "R10",
+		pkg: "internal/reconciler/scheduling", fn: "Kind.recordVeto", edit: forces("Outdated", false),
+		test: "TestProductOnlyCloses", testPkg: subscription,
+	},
 }
