@@ -30,6 +30,8 @@ spec:
     expression: "oldObject == null ? dyn({'metadata': {}, 'spec': {}}) : oldObject"
   - name: finalizers
     expression: "variables.new.metadata.?finalizers.orValue([])"
+  - name: oldFinalizers
+    expression: "variables.old.metadata.?finalizers.orValue([])"
   # A claim has Crossplane's fields in its spec, and an APIAccess in spec.crossplane.
   - name: isClaim
     expression: "request.resource.group == 'legacy.apiplatform.crossplane.io'"
@@ -63,8 +65,12 @@ spec:
   # Only this finalizer ties a claim to its composite resource.
   - expression: >-
       !variables.isClaim || 'finalizer.apiextensions.crossplane.io' in variables.finalizers ||
-      !('finalizer.apiextensions.crossplane.io' in variables.old.metadata.?finalizers.orValue([]))
+      !('finalizer.apiextensions.crossplane.io' in variables.oldFinalizers)
     message: "Crossplane's finalizer is not for teams to remove: use apply or patch instead of replace; if a deletion hangs, remove the annotation crossplane.io/paused"
+    reason: Forbidden
+  # The garbage collector, which is exempt, obeys this finalizer when it deletes an access.
+  - expression: "!('orphan' in variables.finalizers) || 'orphan' in variables.oldFinalizers"
+    message: "teams cannot orphan the subscription of an access, whose token would stay valid: remove the finalizer orphan"
     reason: Forbidden
   # Without a propagationPolicy, the finalizer orphan decides.
   - expression: >-

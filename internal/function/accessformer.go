@@ -51,6 +51,10 @@ func (c accessFacts) formerSubscription(t target) map[string]any {
 	if cmp.Or(c.chooseAPI(&t, nil), c.choosePlan(&t, nil), c.resolveIDs(&t, nil)) != nil || partOf(c.Product.Status.APIs, t.APIObject).UnownedSubscriptions == 0 {
 		return nil
 	}
+	// A request that waits may be a migration from a hand-made subscription, which must work meanwhile.
+	if c.decidePermission(t, nil, t.Plan).Withheld == grant.ReasonApprovalWithdrawn {
+		return nil
+	}
 	desired := c.decideSubscription(&t, nil, condition{Type: TypeAccepted, Status: isTrue}).Composed[nameSubscription].Object
 	if desired == nil {
 		return nil

@@ -41,12 +41,14 @@ func TestRefusedAfterRebuild(t *testing.T) {
 		args   teamCase
 		want   outcome
 	}{
-		"NothingUnowned": {"An ordinary request composes no Subscription.", teamCase{access: gold}, outcome{grant.ReasonApprovalPending, ""}},
-		"Unapproved":     {"The former token is suspended.", teamCase{access: gold, product: []string{unowned}}, outcome{grant.ReasonApprovalPending, "INACTIVE no create"}},
-		"Denied":         {"Also after a denial.", teamCase{product: []string{unowned, denied("bronze")}}, outcome{grant.ReasonDenied, "INACTIVE no create"}},
-		"PastSunset":     {"And after the sunset.", teamCase{product: []string{unowned, sunset(past)}}, outcome{reasonAPIDeprecated, "INACTIVE " + past + " no create"}},
-		"BeforeSunset":   {"Before it, a former access goes on.", teamCase{product: []string{unowned, sunset(future)}}, outcome{reasonAPIDeprecated, "ACTIVE " + future + " no create"}},
-		"Closed":         {"A closed namespace learns nothing.", teamCase{namespace: []string{unlabelled}, product: []string{unowned}}, outcome{reasonProductMissing, ""}},
+		"NothingUnowned":          {"An ordinary denial composes no Subscription.", teamCase{product: []string{denied("bronze")}}, outcome{grant.ReasonDenied, ""}},
+		"Unapproved":              {"A request may be a migration, and ends nothing.", teamCase{access: gold, product: []string{unowned}}, outcome{grant.ReasonApprovalPending, ""}},
+		"UnapprovedAndDeprecated": {"Nor does it for a deprecated API.", teamCase{access: gold, product: []string{unowned, sunset(future)}}, outcome{reasonAPIDeprecated, ""}},
+		"Expired":                 {"An expired approval ends the former token.", teamCase{access: gold, product: []string{unowned, approvedUntil(past)}}, outcome{grant.ReasonApprovalExpired, "INACTIVE " + past + " no create"}},
+		"Denied":                  {"So does a denial.", teamCase{product: []string{unowned, denied("bronze")}}, outcome{grant.ReasonDenied, "INACTIVE no create"}},
+		"PastSunset":              {"And the sunset.", teamCase{product: []string{unowned, sunset(past)}}, outcome{reasonAPIDeprecated, "INACTIVE " + past + " no create"}},
+		"BeforeSunset":            {"Before it, a former access goes on.", teamCase{product: []string{unowned, sunset(future)}}, outcome{reasonAPIDeprecated, "ACTIVE " + future + " no create"}},
+		"Closed":                  {"A closed namespace learns nothing.", teamCase{namespace: []string{unlabelled}, product: []string{unowned}}, outcome{reasonProductMissing, ""}},
 		"FoundNothing": {"The Subscription does not make a new access an old one.",
 			teamCase{product: []string{unowned, sunset(future)}, subscription: []string{takesOver}}, outcome{reasonAPIDeprecated, "ACTIVE " + future + " no create"}},
 		"NothingLeft": {"It goes with the last unowned subscription.", teamCase{access: gold, subscription: []string{specGold, takesOver}}, outcome{grant.ReasonApprovalPending, ""}},

@@ -53,7 +53,7 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 	if sub != nil {
 		object = fmt.Sprintf("Subscription %q", sub.Object.GetName())
 	}
-	if applied.Reason == string(v1alpha1.ReasonWithdrawn) && applied.Status == isTrue && p.Withheld != "" {
+	if applied.Reason == string(v1alpha1.ReasonWithdrawn) && p.Withheld != "" {
 		// The provider and the function agree, and the condition Accepted has the cause.
 		applied.Reason, detail = string(v1alpha1.ReasonApplied), ""
 	}
@@ -73,9 +73,8 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 			applied.Message += "; " + detail
 		}
 	case v1alpha1.ReasonWithdrawn:
-		if applied.Status == isTrue {
-			applied.Status, applied.Reason = isFalse, reasonSuspended
-		}
+		// Only the provider knows the cause, or it has yet to see that the product grants the access again.
+		applied.Status, applied.Reason = isFalse, reasonSuspended
 	case v1alpha1.ReasonExpired:
 		applied.Message = "expired: the gateway refuses calls with its token; " + c.howToRenew(p) + c.productWarning(t) + stillOpen(sub)
 	case v1alpha1.ReasonReplacing:

@@ -114,8 +114,8 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 // maxRotateToken is the longest value of the annotation rotate-token that is copied as it is.
 const maxRotateToken = 1024
 
-// boundedRotateToken replaces a longer value by its hash. The product receives the Subscriptions of all its
-// accesses, so one team's annotations must not make that request too large.
+// boundedRotateToken replaces a longer value by its hash. Otherwise the annotations of the Subscription
+// could exceed the API server's limit, and Crossplane could no longer update it.
 func boundedRotateToken(value string) string {
 	if len(value) <= maxRotateToken {
 		return value

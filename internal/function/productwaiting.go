@@ -27,7 +27,7 @@ import (
 )
 
 // maxWaiting bounds status.waiting. Every access receives the whole product, and is reconciled when the
-// product's status changes. So showCounts, which is in no hurry, counts the further requests.
+// product's status changes. So showCounts, which delays its updates, counts the further requests.
 const maxWaiting = 20
 
 // waiting returns the Usages of the requests that wait for approval, oldest first.

@@ -32,6 +32,11 @@ type Access struct {
 	Excluded bool
 }
 
+// Exclusion is the cause of a suspension for which Excluded is true.
+func (a Access) Exclusion() string {
+	return fmt.Sprintf("APIProduct %s no longer allows namespace %q; it comes back with the same token once the product's owner allows the namespace in spec.allowedNamespaces", a.Product, a.Namespace)
+}
+
 // A Permission is a product's decision about an access.
 type Permission struct {
 	// Withheld is the reason why the product suspends the access, or empty.
@@ -60,8 +65,7 @@ func (p *Permission) withhold(reason, cause string) {
 func (s Rules) Permit(a Access, earlier Permission, now time.Time, plans ...string) Permission {
 	if a.Excluded {
 		earlier.Withheld = ""
-		earlier.withhold(ReasonNamespaceNotAllowed, fmt.Sprintf(
-			"APIProduct %s no longer allows namespace %q; it comes back with the same token once the product's owner allows the namespace in spec.allowedNamespaces", a.Product, a.Namespace))
+		earlier.withhold(ReasonNamespaceNotAllowed, a.Exclusion())
 		return earlier
 	}
 

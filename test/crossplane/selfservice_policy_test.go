@@ -56,10 +56,11 @@ func (w *world) policyAdmits(ask *unstructured.Unstructured) {
 		`{"spec":{"suspended":true},"metadata":{"labels":{"app":"a"},"annotations":{"crossplane.io/paused":"true"}}}`:                     "",
 		fmt.Sprintf(field, `"compositionUpdatePolicy":"Automatic","compositionRef":{"name":"`+composition+`.apiplatform.crossplane.io"}`): "",
 
-		fmt.Sprintf(field, `"compositionRef":{"name":"other"}`):               "compositionRef is not",
-		fmt.Sprintf(field, `"compositionSelector":{"matchLabels":{"a":"b"}}`): "compositionSelector is not",
-		fmt.Sprintf(field, `"compositionRevisionRef":{"name":"other"}`):       "compositionRevisionRef is not",
-		fmt.Sprintf(field, references):                                        "lose track",
+		`{"metadata":{"finalizers":["orphan","finalizer.apiextensions.crossplane.io"]}}`: "cannot orphan",
+		fmt.Sprintf(field, `"compositionRef":{"name":"other"}`):                          "compositionRef is not",
+		fmt.Sprintf(field, `"compositionSelector":{"matchLabels":{"a":"b"}}`):            "compositionSelector is not",
+		fmt.Sprintf(field, `"compositionRevisionRef":{"name":"other"}`):                  "compositionRevisionRef is not",
+		fmt.Sprintf(field, references):                                                   "lose track",
 	} {
 		merge := client.RawPatch(types.MergePatchType, []byte(patch))
 		w.judged("a team's edit "+patch, team.kube.Patch(ctx, ask.DeepCopy(), merge, client.DryRunAll), message)

@@ -75,6 +75,7 @@ const (
 	ReasonApplied            xpv2.ConditionReason = "Applied"
 	ReasonExpired            xpv2.ConditionReason = "Expired"
 	ReasonWithdrawn          xpv2.ConditionReason = "Withdrawn"
+	ReasonPlanRefused        xpv2.ConditionReason = "PlanRefused"
 	ReasonReplacing          xpv2.ConditionReason = "Replacing"
 	ReasonConflict           xpv2.ConditionReason = "Conflict"
 	ReasonImmutableField     xpv2.ConditionReason = "ImmutableField"

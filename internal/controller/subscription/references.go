@@ -103,7 +103,7 @@ func (e *external) resolve(ctx context.Context, cr *v1alpha1.Subscription, in in
 		return desiredState{}, err
 	}
 	if cause := e.Veto.PlanCause; cause != "" {
-		d.Plan.Problem = rules.Problemf(v1alpha1.ReasonWithdrawn, "the subscription does not get the plan in the spec, because %s", cause)
+		d.Plan.Problem = rules.Problemf(v1alpha1.ReasonPlanRefused, "the subscription does not get the plan in the spec, because %s", cause)
 		return d, nil
 	}
 	d.Plan, err = e.resolvePlan(ctx, cr, in.baseline, opts)

@@ -17,6 +17,8 @@ limitations under the License.
 package subscription
 
 import (
+	"k8s.io/utils/ptr"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
@@ -28,7 +30,11 @@ import (
 func composable() *scheduling.Composable[*v1alpha1.Subscription] {
 	return &scheduling.Composable[*v1alpha1.Subscription]{
 		Observed: func(cr *v1alpha1.Subscription) products.Observed {
-			return products.Observed{Grant: cr.Status.Grant, PlanID: cr.Status.AtProvider.SubscriptionPlanID, Replacing: cr.Status.Replacement != nil}
+			p := &cr.Spec.ForProvider
+			return products.Observed{
+				Grant: cr.Status.Grant, PlanID: cr.Status.AtProvider.SubscriptionPlanID, Replacing: cr.Status.Replacement != nil,
+				SpecPlanID: value(p.SubscriptionPlanID), SpecPlanObject: ptr.Deref(p.SubscriptionPlanIDRef, v1alpha1.Reference{}).Name,
+			}
 		},
 		SetGrant: func(cr *v1alpha1.Subscription, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },
 	}

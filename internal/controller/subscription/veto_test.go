@@ -160,6 +160,27 @@ func TestProductOnlyCloses(t *testing.T) {
 			w.wantAfterReconcile(false)
 		}
 	})
+	t.Run("SharedPlanRenamed", func(t *testing.T) {
+		w := newProductWorld(t, emulator.Legacy, "gold")
+		renamed := fmt.Sprintf(`status: {plans: [{name: premium, id: %q}]}`, w.plans["gold"])
+		w.product(renamed, `plans: [{name: premium, approval: Manual}]`)
+		w.wantAfterReconcile(true)
+		w.product(renamed, `plans: [{name: premium}]`, deniesGold)
+		w.wantAfterReconcile(false)
+	})
+	t.Run("LabelsUnknown", func(t *testing.T) {
+		const closed = `allowedNamespaces: {matchLabels: {team: other}}`
+		for change, stays := range map[string]bool{closed: true, deniesGold: false} {
+			w := newProductWorld(t, emulator.Legacy, "gold")
+			w.product(change)
+			w.wantAfterReconcile(false)
+			if err := w.kube.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: clientKey("s").Namespace}}); err != nil {
+				t.Fatal(err)
+			}
+			w.product(closed)
+			w.wantAfterReconcile(!stays)
+		}
+	})
 	t.Run("SecretDeleted", func(t *testing.T) {
 		w := newProductWorld(t, emulator.Legacy, "gold", zeroDowntime)
 		w.deleteSecret("conn")
@@ -179,7 +200,7 @@ func TestRefusedMove(t *testing.T) {
 			w.product(deniesGold)
 			cr := w.finish()
 			w.wantWorking(true, w.token)
-			if c := cr.GetCondition(v1alpha1.TypeApplied); w.only().SubscriptionPlanID != w.plans["bronze"] || c.Reason != v1alpha1.ReasonWithdrawn || c.Status != corev1.ConditionFalse {
+			if c := cr.GetCondition(v1alpha1.TypeApplied); w.only().SubscriptionPlanID != w.plans["bronze"] || c.Reason != v1alpha1.ReasonPlanRefused {
 				t.Errorf("the gateway has plan %s, and Applied says %+v", w.only().SubscriptionPlanID, c)
 			}
 

@@ -59,7 +59,9 @@ type product struct {
 // A planAtGateway gives the ID of a plan that the product offers, or keeps for its accesses.
 type planAtGateway struct {
 	Name string `json:"name"`
-	ID   string `json:"id"`
+	// Object is the name of the SubscriptionPlan.
+	Object string `json:"subscriptionPlan"`
+	ID     string `json:"id"`
 }
 
 // Products has the APIProducts of the cluster. A nil *Products has none.
@@ -192,28 +194,25 @@ func (p *Products) Judge(ctx context.Context, o metav1.Object, at Observed) Veto
 	p.mu.RLock()
 	of, known := p.all[name]
 	p.mu.RUnlock()
-	if known && name.Namespace != access.Namespace {
-		f.Access.Excluded, known = p.excludes(ctx, of.Spec, access.Namespace)
-	}
 	if known {
 		f.Product = &of
+	}
+	if known && name.Namespace != access.Namespace {
+		labels, read := p.labelsOf(ctx, access.Namespace, of.Spec)
+		f.Access.Excluded, f.LabelsUnknown = read && !of.Spec.Allows(labels), !read
 	}
 	return decideVeto(f)
 }
 
-// excludes reports whether a product is closed to a namespace, if that is known.
-func (p *Products) excludes(ctx context.Context, rules grant.Rules, namespace string) (excluded, known bool) {
-	switch {
-	case !rules.NeedsLabels():
-		return !rules.Allows(map[string]string{corev1.LabelMetadataName: namespace}), true
-	case p.namespaces == nil:
-		// Only the function can apply this selector. The product's other rules still count.
-		return false, true
+// labelsOf returns the labels of a namespace that a product selects by, if the provider can read them.
+func (p *Products) labelsOf(ctx context.Context, namespace string, rules grant.Rules) (labels map[string]string, read bool) {
+	if !rules.NeedsLabels() {
+		return map[string]string{corev1.LabelMetadataName: namespace}, true
 	}
 	ns := &metav1.PartialObjectMetadata{}
 	ns.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
-	if err := p.namespaces.Get(ctx, client.ObjectKey{Name: namespace}, ns); err != nil {
-		return false, false
+	if p.namespaces == nil || p.namespaces.Get(ctx, client.ObjectKey{Name: namespace}, ns) != nil {
+		return nil, false
 	}
-	return !rules.Allows(ns.GetLabels()), true
+	return ns.GetLabels(), true
 }

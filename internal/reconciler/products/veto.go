@@ -26,12 +26,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// Observed is what the status of a Subscription or ApiKey says.
+// Observed is what a Subscription or ApiKey says, beyond its labels and annotations.
 type Observed struct {
 	// Grant is the product's last answer, or nil.
 	Grant *v1alpha1.ProductGrant
 	// PlanID is the plan that the gateway has, or empty.
 	PlanID string
+	// SpecPlanID or SpecPlanObject is the plan in the spec, by its ID or by the name of its SubscriptionPlan.
+	SpecPlanID, SpecPlanObject string
 	// Replacing is true while there is a second subscription, whose plan status does not show.
 	Replacing bool
 }
@@ -63,9 +65,10 @@ type facts struct {
 	Plan string
 	// Recorded is the function's last permission.
 	Recorded grant.Permission
-	// Product is nil if the product, or the labels that it selects by, are unknown.
-	Product *product
-	Now     time.Time
+	// Product is nil if the product is unknown. LabelsUnknown is true if the labels that it selects by are.
+	Product       *product
+	LabelsUnknown bool
+	Now           time.Time
 }
 
 // decideVeto judges an access by the plan that the gateway has: a change of plan that has not taken
@@ -74,6 +77,10 @@ func decideVeto(f facts) Veto {
 	last := cmp.Or(f.Grant, &v1alpha1.ProductGrant{})
 	if f.Product == nil {
 		return Veto{Cause: last.Withdrawn, Grant: f.Grant, of: &f}
+	}
+	if f.LabelsUnknown {
+		// A namespace that was closed stays closed, and the product's other rules still count.
+		f.Access.Excluded = last.Withdrawn == f.Access.Exclusion()
 	}
 	if a, ok := f.Product.Spec.ModelApproval(f.Access.Namespace, f.Access.Name); ok {
 		// The proxy has the budget of the approved plan, whichever plan the access asks for.
@@ -101,12 +108,12 @@ func (f facts) permit(plans ...string) grant.Permission {
 	return f.Product.Spec.Permit(f.Access, f.Recorded, f.Now, plans...)
 }
 
-// planWithID returns the product's name for a plan at the gateway. That is the spec's plan if the ID is
-// unknown, or if the product offers one SubscriptionPlan under several names.
+// planWithID returns the name under which the access has a plan at the gateway. A product can rename a
+// shared plan, or offer it under several names, so its names count only for another plan than the spec's.
 func (f facts) planWithID(id string) string {
 	plans := f.Product.Status.Plans
 	i := slices.IndexFunc(plans, func(p planAtGateway) bool { return p.ID == id })
-	if id == "" || i < 0 || slices.Contains(plans, planAtGateway{Name: f.Plan, ID: id}) {
+	if id == "" || id == f.SpecPlanID || i < 0 || f.SpecPlanObject != "" && plans[i].Object == f.SpecPlanObject {
 		return f.Plan
 	}
 	return plans[i].Name

@@ -41,7 +41,7 @@ const (
 	listPatience = 5 * time.Second
 )
 
-// Resource is that of APIProducts.
+// Resource returns the group, version and resource of APIProducts.
 func Resource() schema.GroupVersionResource {
 	return schema.GroupVersionResource{Group: grant.Group, Version: grant.Version, Resource: grant.Products}
 }

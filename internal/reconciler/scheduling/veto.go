@@ -20,7 +20,6 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -39,7 +38,7 @@ const indexProduct = "kind.product"
 
 // A Composable connects a kind that APIAccesses compose with the vetoes of their products.
 type Composable[T any] struct {
-	// Observed reads a resource's status.
+	// Observed reads a resource's plans and last answer.
 	Observed func(mg T) products.Observed
 	// SetGrant sets its status.grant.
 	SetGrant func(mg T, g *v1alpha1.ProductGrant)
@@ -99,7 +98,5 @@ func (k *Kind[T]) watchProducts(b *builder.Builder, c client.Reader, o Options) 
 // concerns reports whether a change of its product may give a resource work. Status does not record the
 // answer about a second subscription, nor about a plan that is held back.
 func (k *Kind[T]) concerns(veto products.Veto, mg T) bool {
-	applied := mg.GetCondition(v1alpha1.TypeApplied)
-	return veto.Outdated || k.Composable.Observed(mg).Replacing ||
-		veto.Cause == "" && applied.Reason == v1alpha1.ReasonWithdrawn && applied.Status == corev1.ConditionFalse
+	return veto.Outdated || k.Composable.Observed(mg).Replacing || mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonPlanRefused
 }

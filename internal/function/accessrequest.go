@@ -19,33 +19,9 @@ package function
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
-
-// prefixUsage starts the composition name of the Usage with which, in earlier releases, each access
-// protected its product.
-const prefixUsage = "usage-of-"
-
-// retireUsages removes those Usages. Crossplane keeps a deleted Usage, and polls it, for as long as its
-// using resource exists. So a Usage is first pointed at a resource that does not exist, and then dropped.
-func (c accessFacts) retireUsages(v *decision) {
-	for name, usage := range c.Observed {
-		o, nothing := usage.Object, usage.Object.GetName()
-		if !strings.HasPrefix(name, prefixUsage) || text(o.Object, "spec", "by", "resourceRef", "name") == nothing {
-			continue
-		}
-		spec := fields(o.Object, "spec")
-		by := with(fields(spec, "by"), "resourceRef", map[string]any{"name": nothing})
-		v.Composed[name] = desiredResource{Ready: true, Object: map[string]any{
-			"apiVersion": usageAPIVersion,
-			"kind":       usageKind,
-			"metadata":   map[string]any{"name": o.GetName(), "namespace": o.GetNamespace()},
-			"spec":       with(spec, "by", by),
-		}}
-	}
-}
 
 // usedProduct returns the spec.of of a Usage.
 func usedProduct(ref grant.Ref) map[string]any {
