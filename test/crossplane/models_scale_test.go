@@ -62,10 +62,12 @@ func TestManyApprovals(t *testing.T) {
 		m.edit(product, `{"spec":{"approvals":[`+strings.Join(entries, ",")+`]}}`)
 		return asks
 	}
+	var last emulator.Call
 	oneMore := func() {
 		ask := approve(1)[0]
 		m.apply(ask)
-		m.answers(emulator.Chat("/llm/shop/"+ask.GetName(), string(m.secretOf(ask, "apiKey").Data["apiKey"])), http.StatusOK)
+		last = emulator.Chat("/llm/shop/"+ask.GetName(), string(m.secretOf(ask, "apiKey").Data["apiKey"]))
+		m.answers(last, http.StatusOK)
 	}
 	m.measure("first approval", oneMore)
 	m.measure("ready", func() {
@@ -79,6 +81,12 @@ func TestManyApprovals(t *testing.T) {
 	before := m.writes()
 	m.measure("one more approval", oneMore)
 	t.Logf("writes at the gateway for one more approval: %d", m.writes()-before)
+	m.counted(product, n+1)
+	m.measure("withdrawal", func() {
+		entries = entries[:n]
+		approve(0)
+		m.answers(last, http.StatusUnauthorized)
+	})
 }
 
 // counted waits until a product has counted its accesses, which is its last write.
