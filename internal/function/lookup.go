@@ -18,6 +18,7 @@ package function
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -97,9 +98,25 @@ func (l lookup) require(requirement, namespace string, s *fnv1.ResourceSelector)
 	found, known := l.req.GetRequiredResources()[requirement]
 	var all []*unstructured.Unstructured
 	for _, r := range found.GetItems() {
-		all = append(all, &unstructured.Unstructured{Object: r.GetResource().AsMap()})
+		all = append(all, &unstructured.Unstructured{Object: withoutBookkeeping(r.GetResource())})
 	}
 	return all, known
+}
+
+// withoutBookkeeping converts a required resource, apart from the fields that are most of its size and that
+// nothing here reads. Each access receives its whole product, and a product all its Subscriptions.
+func withoutBookkeeping(s *structpb.Struct) map[string]any {
+	unread := map[string]string{"metadata": "managedFields", "spec": "crossplane"}
+	o := make(map[string]any, len(s.GetFields()))
+	for name, value := range s.GetFields() {
+		if part := value.GetStructValue(); part.GetFields()[unread[name]] != nil {
+			part = &structpb.Struct{Fields: maps.Clone(part.GetFields())}
+			delete(part.Fields, unread[name])
+			value = structpb.NewStructValue(part)
+		}
+		o[name] = value.AsInterface()
+	}
+	return o
 }
 
 // productFacts gathers the input of decideProduct.

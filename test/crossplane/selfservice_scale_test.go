@@ -144,6 +144,8 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 
 	m.measure("ready", func() { m.applyUntilReady(asks, clients) })
 	m.counted(product, n)
+	// After a burst Crossplane drops the product's events for five minutes, and the function polls meanwhile.
+	m.measure("settling", func() { time.Sleep(6 * time.Minute) })
 	if used := m.measure("idle", func() { time.Sleep(idle) }); len(used.writes) > 0 {
 		m.t.Errorf("idle accesses are written: %s", used.writes)
 	}
