@@ -121,6 +121,7 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 	for i := range namespaces {
 		m.apply(m.object(fmt.Sprintf("apiVersion: v1\nkind: Namespace\nmetadata: {name: team-%d, labels: {api-consumer: 'true'}}", i)))
 	}
+	inLarge := min(200, n-approved)
 	large := m.object("apiVersion: v1\nkind: Namespace\nmetadata: {name: team-large, labels: {api-consumer: 'true'}}")
 	m.apply(large)
 	asks, entries := make([]*unstructured.Unstructured, n), make([]string, approved)
@@ -128,7 +129,7 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 	for i := range asks {
 		asks[i] = m.variant(example, fmt.Sprintf("app-%d", i), "plan: bronze")
 		asks[i].SetNamespace(fmt.Sprintf("team-%d", i%namespaces))
-		if i >= n-n/5 {
+		if i >= n-inLarge {
 			asks[i].SetNamespace(large.GetName())
 		}
 		if i < approved {
@@ -145,7 +146,7 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 	m.measure("ready", func() { m.applyUntilReady(asks, clients) })
 	m.counted(product, n)
 	// After a burst Crossplane drops the product's events for five minutes, and the function polls meanwhile.
-	m.measure("settling", func() { time.Sleep(6 * time.Minute) })
+	m.measure("settling", func() { time.Sleep(min(2*idle, 6*time.Minute)) })
 	if used := m.measure("idle", func() { time.Sleep(idle) }); len(used.writes) > 0 {
 		m.t.Errorf("idle accesses are written: %s", used.writes)
 	}
@@ -195,8 +196,6 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 		m.t.Errorf("an approval rewrites other accesses, such as %s", rewritten[0])
 	}
 
-	m.closeNamespace(large, asks[n-n/5:], clients)
-
 	for _, ask := range asks[approved:min(n, approved+25)] {
 		m.edit(ask, `{"spec":{"plan":"gold"}}`)
 	}
@@ -206,6 +205,7 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 		}
 		return nil
 	})
+	m.closeNamespace(large, asks[n-inLarge:], clients)
 	status, err := json.Marshal(m.get(product).Object["status"])
 	if m.t.Logf("the product's status: %d bytes", len(status)); err != nil || len(status) > 8<<10 {
 		m.t.Errorf("the status is not bounded: %v", err)

@@ -17,6 +17,7 @@ limitations under the License.
 package scheduling
 
 import (
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -89,6 +90,8 @@ const (
 	// no gateway object yet.
 	toCreate
 	toChange
+	// toClose ends an access that its product has withdrawn.
+	toClose
 )
 
 func (p purpose) urgent() bool { return p >= toCreate }
@@ -134,7 +137,7 @@ func (fq *fairQueue) enter(name string, p *reconcileState, req reconcile.Request
 	if !waited || due.version != p.version {
 		due = queuedRequest{at: now, version: p.version}
 	}
-	if fq.freeSlots(part, now) > 0 || to == toChange && fq.mayPassCreates(part, now) {
+	if fq.freeSlots(part, now) > 0 || to >= toChange && fq.mayPassCreates(part, now) {
 		part.running[p] = to
 		fq.running++
 		delete(part.waiting, req)
@@ -168,8 +171,12 @@ func (fq *fairQueue) freeSlots(part *partition, now time.Time) int {
 			delete(part.admitted, req)
 		}
 	}
-	others := fq.running - len(part.running)
-	return max(1, min(fq.perPartition, (fq.workers-others)/2)) - len(part.running) - len(part.admitted)
+	share := (fq.workers - (fq.running - len(part.running))) / 2
+	// A withdrawal also makes Crossplane rewrite the accesses, so each reconcile waits long for the API server.
+	if !slices.Contains(slices.Collect(maps.Values(part.running)), toClose) {
+		share = min(share, fq.perPartition)
+	}
+	return max(1, share) - len(part.running) - len(part.admitted)
 }
 
 // mayPassCreates reports whether a partition that is full of creates starts a change all the same.
@@ -179,7 +186,7 @@ func (fq *fairQueue) mayPassCreates(part *partition, now time.Time) bool {
 	for _, to := range part.running {
 		running[to]++
 	}
-	return running[toCreate] > 0 && running[toChange] < max(1, fq.perPartition/4) && fq.running < fq.workers/2 && !fq.isSlow(part, now)
+	return running[toCreate] > 0 && running[toChange]+running[toClose] < max(1, fq.perPartition/4) && fq.running < fq.workers/2 && !fq.isSlow(part, now)
 }
 
 func (fq *fairQueue) isSlow(part *partition, now time.Time) bool {

@@ -119,6 +119,9 @@ func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcil
 	if d > 0 {
 		return requeueLowPriority(d), nil
 	}
+	if state.veto.Changed && state.veto.Cause != "" {
+		to = toClose
+	}
 	uid, part := mg.GetUID(), partitionOf(mg)
 	if !r.fairQueue.enter(part, state, req, to.refine(r.kind.MayOwn(mg)), r.clock.Now()) {
 		r.limiter.postpone(req, to)
