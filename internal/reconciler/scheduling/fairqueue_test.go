@@ -133,22 +133,6 @@ func TestFairQueueLetsAChangePassCreates(t *testing.T) {
 // However many gateways hang, there is a worker for who leads to another one.
 //
 // contract: A4
-// Withdrawals get half of the workers, and leave the other half to other gateways.
-func TestFairQueueWidensForWithdrawals(t *testing.T) {
-	const workers = 48
-	for to, want := range map[purpose]int{toChange: workers / 8, toClose: workers / 2} {
-		fq, running := newFairQueue(workers), 0
-		for range workers {
-			if fq.enter("a", &reconcileState{}, request("any"), to, time.Unix(1000, 0)) {
-				running++
-			}
-		}
-		if running != want {
-			t.Errorf("purpose %d: want %d reconciles, got %d", to, want, running)
-		}
-	}
-}
-
 func TestFairQueueWithManySlowGateways(t *testing.T) {
 	now := time.Unix(1000, 0)
 	const workers = 96
@@ -470,5 +454,21 @@ func TestBurstSince(t *testing.T) {
 	}
 	if state, ok := enter("edited", "2", 4*time.Second); !ok || !state.since.Equal(began.Add(4*time.Second)) {
 		t.Errorf("a request whose resource changed has been due since %s, want now", state.since)
+	}
+}
+
+// Withdrawals get half of the workers, and leave the other half to other gateways.
+func TestFairQueueWidensForWithdrawals(t *testing.T) {
+	const workers = 48
+	for to, want := range map[purpose]int{toChange: workers / 8, toClose: workers / 2} {
+		fq, running := newFairQueue(workers), 0
+		for range workers {
+			if fq.enter("a", &reconcileState{}, request("any"), to, time.Unix(1000, 0)) {
+				running++
+			}
+		}
+		if running != want {
+			t.Errorf("purpose %d: want %d reconciles, got %d", to, want, running)
+		}
 	}
 }
