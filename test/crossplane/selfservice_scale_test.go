@@ -171,17 +171,6 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 			m.routerFollows(tokens, step.open)
 		})
 	}
-	m.core.KillManager()
-	m.within(patience, "withdrawal without Crossplane", func() {
-		m.edit(product, `{"spec":{"approvals":null}}`)
-		m.routerFollows(tokens, false)
-	})
-	m.edit(product, approvals)
-	m.routerFollows(tokens, true)
-	if err := m.core.RestartCore(m.t.Context(), m.plane.RESTConfig()); err != nil {
-		m.t.Fatal(err)
-	}
-	m.calm()
 	m.measure("suspension", func() {
 		m.edit(asks[0], `{"spec":{"suspended":true}}`)
 		m.routerFollows(tokens[:1], false)
@@ -206,6 +195,10 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 		return nil
 	})
 	m.closeNamespace(large, asks[n-inLarge:], clients)
+	m.within(patience, "withdrawal without Crossplane", func() {
+		m.edit(product, `{"spec":{"approvals":null}}`)
+		m.routerFollows(tokens, false)
+	})
 	status, err := json.Marshal(m.get(product).Object["status"])
 	if m.t.Logf("the product's status: %d bytes", len(status)); err != nil || len(status) > 8<<10 {
 		m.t.Errorf("the status is not bounded: %v", err)
@@ -224,7 +217,7 @@ func (m *measurement) routerFollows(tokens []string, open bool) {
 }
 
 // closeNamespace compares the withdrawal of a namespace's accesses with the revocation of as many plain
-// Subscriptions, from several clients at once.
+// Subscriptions, from several clients at once. It leaves Crossplane stopped.
 func (m *measurement) closeNamespace(namespace *unstructured.Unstructured, asks []*unstructured.Unstructured, clients int) {
 	plain, tokens, plainTokens := make([]*unstructured.Unstructured, len(asks)), make([]string, len(asks)), make([]string, len(asks))
 	for i := range asks {
@@ -256,10 +249,16 @@ spec:
 		revoking.Wait()
 		m.routerFollows(plainTokens, false)
 	})
-	m.measure("namespace", func() {
+	withdraw := func() {
 		m.edit(namespace, `{"metadata":{"labels":{"api-consumer":null}}}`)
 		m.routerFollows(tokens, false)
-	})
+	}
+	m.measure("namespace", withdraw)
+	m.edit(namespace, `{"metadata":{"labels":{"api-consumer":"true"}}}`)
+	m.routerFollows(tokens, true)
+	m.calm()
+	m.core.KillManager()
+	m.within(patience, "namespace without Crossplane", withdraw)
 }
 
 // applyUntilReady applies accesses from several clients at once, and waits until all are Ready. It
