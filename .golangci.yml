@@ -212,10 +212,11 @@ linters:
           files: ["**/internal/function/**", "**/cmd/function-apiplatform/**", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform
-              desc: the function sees what users see, and shares nothing with the provider but the types and the rules of a grant
+              desc: the function sees what users see, and shares nothing with the provider but the types and pure rules
           allow:
             - github.com/crossplane-contrib/provider-apiplatform/apis
             - github.com/crossplane-contrib/provider-apiplatform/internal/grant
+            - github.com/crossplane-contrib/provider-apiplatform/internal/leak
             - github.com/crossplane-contrib/provider-apiplatform/internal/function
             - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
             - github.com/crossplane-contrib/provider-apiplatform/test/release

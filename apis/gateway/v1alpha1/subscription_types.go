@@ -432,6 +432,18 @@ type SubscriptionStatus struct {
 	// +optional
 	ConnectionSecretName string `json:"connectionSecretName,omitempty"`
 
+	// Leaked tokens, which the provider never sends to the gateway again. They stay
+	// here when the annotation that reported them is removed. The latest 100 are kept.
+	// +optional
+	// +listType=atomic
+	Leaks []Leak `json:"leaks,omitempty"`
+
+	// Last five values of the annotation rotate-token that caused a rotation. They
+	// cause none when they come back, as after a revert in Git.
+	// +optional
+	// +listType=atomic
+	PastRotations []string `json:"pastRotations,omitempty"`
+
 	// Last answer of the APIProduct, if an APIAccess composed this resource.
 	// +optional
 	Grant *ProductGrant `json:"grant,omitempty"`

@@ -39,7 +39,9 @@ func (c *Connector[T]) confirm(ctx context.Context, mg T) {
 	if err != nil {
 		return
 	}
-	c.kind.recordVeto(ctx, observed) // A create loses the status that Connect set.
+	// A create loses the status that Connect set.
+	c.kind.recordVeto(ctx, observed)
+	c.recordLeaks(ctx, observed)
 	env.Read, env.Confirming = env.Read.Live(), true
 	external, err := c.kind.Client(ctx, observed, env)
 	if err != nil {

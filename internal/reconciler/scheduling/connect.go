@@ -57,6 +57,9 @@ type reconcileState struct {
 	// veto is the answer of the resource's APIProduct. It holds for the whole reconcile.
 	veto products.Veto
 
+	// leaked is true if the annotation has reported a leak that status did not have.
+	leaked bool
+
 	// due is the earliest time given to ReconcileAt, or zero.
 	due time.Time
 	// settled is true if Observe found nothing to do.
@@ -116,6 +119,7 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 	c.options.Products.AwaitList(ctx, mg)
 	stateFrom(ctx).veto = c.kind.judge(ctx, c.options, mg)
 	c.kind.recordVeto(ctx, mg)
+	c.recordLeaks(ctx, mg)
 	external, policies, err := c.connect(ctx, mg)
 	if connection.ProblemOf(err) != "" {
 		err = Blocked(err)
@@ -178,6 +182,7 @@ func (e environmentBuilder) Environment(ctx context.Context, mg resource.ModernM
 	return Environment{
 		Gateway:  gw,
 		Read:     readOptionsFor(mg, e.options.MinPollInterval, stateFrom(ctx)),
+		NewLeak:  stateFrom(ctx).leaked,
 		Veto:     stateFrom(ctx).veto,
 		Kube:     e.kube,
 		Cache:    e.cache,

@@ -36,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -157,6 +158,9 @@ type Environment struct {
 	// Veto is the answer of the resource's APIProduct, if an APIAccess composed the resource.
 	Veto products.Veto
 
+	// NewLeak is true if this reconcile has added to status.leaks.
+	NewLeak bool
+
 	// Options of the kind.
 	Options Options
 }
@@ -200,6 +204,10 @@ type Kind[T resource.ModernManaged] struct {
 	// returns the keys of the values that it is waiting for. Both are optional.
 	Occupies func(mg T) UniqueValues
 	Awaits   func(mg T) []string
+
+	// Leaks returns a managed resource's status.leaks, and whether the resource is deployed. Connect adds the
+	// leaks that the annotation reports, and the external client ends them. Optional.
+	Leaks func(mg T) (recorded *[]gatewayv1alpha1.Leak, deployed bool)
 
 	// Composable is set if APIAccesses compose this kind. Its external client has to obey Environment.Veto.
 	Composable *Composable[T]

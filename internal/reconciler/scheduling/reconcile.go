@@ -102,6 +102,7 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 	}
 
 	state, began := &reconcileState{version: mg.GetResourceVersion(), veto: r.kind.judge(ctx, r.options, mg)}, r.clock.Now()
+	_, state.leaked = r.kind.reportedLeaks(mg)
 	if overdue, _ := r.splitDue(mg, began); overdue > 0 || state.veto.Outdated {
 		r.limiter.grant(toRepair, req)
 	}
@@ -244,6 +245,7 @@ func (r *reconciler[T]) inputFingerprint(ctx context.Context, mg T) string {
 		a[meta.AnnotationKeyReconcileRequestedAt],
 		a[meta.AnnotationKeyReconciliationPaused],
 		a[gatewayv1alpha1.AnnotationRotateToken],
+		a[gatewayv1alpha1.AnnotationLeaked],
 		a[gatewayv1alpha1.AnnotationBaseline],
 		fmt.Sprint(veto.Grant, veto.PlanCause),
 	}

@@ -784,6 +784,32 @@ spec:
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
+              leaks:
+                description: |-
+                  Leaked tokens, which the provider never sends to the gateway again. They stay
+                  here when the annotation that reported them is removed. The latest 100 are kept.
+                items:
+                  description: A Leak is a token or key that the annotation gateway.apiplatform.crossplane.io/leaked
+                    has reported.
+                  properties:
+                    sha256:
+                      description: SHA-256 of the value, in hex.
+                      type: string
+                    state:
+                      description: |-
+                        Reported while the gateway may still accept the value. Suspended while the
+                        gateway has the value, and refuses it. Removed once the gateway no longer has it.
+                      enum:
+                      - Reported
+                      - Suspended
+                      - Removed
+                      type: string
+                  required:
+                  - sha256
+                  - state
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               observedGeneration:
                 description: |-
                   ObservedGeneration is the latest metadata.generation
@@ -791,6 +817,14 @@ spec:
                   it can not recover from without human intervention.
                 format: int64
                 type: integer
+              pastRotations:
+                description: |-
+                  Last five values of the annotation rotate-token that caused a rotation. They
+                  cause none when they come back, as after a revert in Git.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               refusedId:
                 description: |-
                   ID of a subscription that this resource's annotations name but another

@@ -1,0 +1,48 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package v1alpha1
+
+import xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+// AnnotationLeaked reports leaked tokens or keys, on a Subscription, an ApiKey or an APIAccess. It has
+// the SHA-256 of each value, in hex, separated by commas.
+const AnnotationLeaked = Group + "/leaked"
+
+// ReasonCredentialLeaked comes with Applied False while a resource is closed because its token or key
+// has leaked.
+const ReasonCredentialLeaked xpv2.ConditionReason = "CredentialLeaked"
+
+// A LeakState says whether the gateway still has a leaked value.
+// +kubebuilder:validation:Enum=Reported;Suspended;Removed
+type LeakState string
+
+// The states of a leak.
+const (
+	LeakReported  LeakState = "Reported"
+	LeakSuspended LeakState = "Suspended"
+	LeakRemoved   LeakState = "Removed"
+)
+
+// A Leak is a token or key that the annotation gateway.apiplatform.crossplane.io/leaked has reported.
+type Leak struct {
+	// SHA-256 of the value, in hex.
+	SHA256 string `json:"sha256"`
+
+	// Reported while the gateway may still accept the value. Suspended while the
+	// gateway has the value, and refuses it. Removed once the gateway no longer has it.
+	State LeakState `json:"state"`
+}

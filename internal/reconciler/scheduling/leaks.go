@@ -1,0 +1,52 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduling
+
+import (
+	"context"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+)
+
+// reportedLeaks returns a resource's status.leaks together with those of its annotation, and whether the
+// annotation has news.
+func (k *Kind[T]) reportedLeaks(mg T) (_ leak.Record, added bool) {
+	annotation := mg.GetAnnotations()[v1alpha1.AnnotationLeaked]
+	if k.Leaks == nil || annotation == "" {
+		return nil, false
+	}
+	recorded, deployed := k.Leaks(mg)
+	return leak.Record(*recorded).With(annotation, deployed)
+}
+
+// recordLeaks puts new leaks into status. It needs no gateway, because a GitOps tool may remove the
+// annotation before an outage ends.
+func (c *Connector[T]) recordLeaks(ctx context.Context, mg T) {
+	all, added := c.kind.reportedLeaks(mg)
+	if added {
+		recorded, _ := c.kind.Leaks(mg)
+		*recorded, stateFrom(ctx).leaked = all, true
+	}
+	if _, invalid := leak.Parse(mg.GetAnnotations()[v1alpha1.AnnotationLeaked]); invalid > 0 && c.kind.Leaks != nil {
+		c.recorder.Event(mg, event.Warning("LeakIgnored", errors.Errorf(
+			"the annotation %s has an entry that is not a SHA-256 in hex, and that entry ends nothing; remove it, and use kubectl apiplatform leaked", v1alpha1.AnnotationLeaked)))
+	}
+}
