@@ -396,7 +396,7 @@ var mutants = []mutant{
 	// A replacement refuses no call, and leaves no token working that should not.
 	{
 		name: "replacement-outruns-router", promise: "S37",
-		pkg: subscription, fn: "external.phaseEnd", edit: forces("unpublished", false),
+		pkg: subscription, fn: "external.plannedPhaseEnd", edit: forces("unpublished", false),
 		test: "TestReplaceWithNewToken",
 	},
 	{
@@ -408,6 +408,13 @@ var mutants = []mutant{
 		name: "deletion-leaves-second", promise: "S40",
 		pkg: subscription, fn: "external.restoreReplacement", edit: returns("nil"),
 		test: "TestDeletionReachesBoth",
+	},
+
+	// A leaked token never becomes valid again.
+	{
+		name: "leaked-token-is-sent", promise: "S50",
+		pkg: subscription, fn: "readToken", edit: returns("readAnyToken($1, $2, $3)"),
+		test: "TestLeakedTokenNeverReturns",
 	},
 
 	// A product's withdrawal needs only the provider.

@@ -77,6 +77,9 @@ type external struct {
 	began   time.Time
 	parents []connection.Parent
 
+	// leak is set by observeLeak.
+	leak leakState
+
 	// observation is set by Observe, and only read afterwards.
 	observation observation
 }

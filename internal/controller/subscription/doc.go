@@ -43,7 +43,8 @@ limitations under the License.
 // share lists (connection.ReadOptions).
 //
 // A new token or plan that needs a new subscription is a state machine of its own, which replace.go
-// maps. schedule.go has the work that the clock triggers: scheduled rotation and expiry. veto.go
+// maps. schedule.go has the work that the clock triggers: scheduled rotation and expiry. leak.go
+// ends leaked tokens, as leak_decide.go decides. veto.go
 // connects a composed Subscription with its APIProduct, whose veto acts like an expiry.
 //
 // The files that are no phase serve several: owners.go ranks the resources that want the same

@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -73,6 +74,7 @@ type observation struct {
 
 // Observe a Subscription.
 func (e *external) Observe(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalObservation, error) {
+	defer e.reportLeak(cr)
 	o, err := e.observe(ctx, cr)
 	e.memory.refusals.cause = rules.CauseOf(err)
 	if err != nil {
@@ -86,6 +88,7 @@ func (e *external) Observe(ctx context.Context, cr *v1alpha1.Subscription) (mana
 // decides the reconcile.
 func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*observation, error) {
 	forgetUnnamedSecret(cr)
+	skipPastRotation(cr)
 	if e.Veto.Changed {
 		// The spec's generation stays the same, but nobody has undone the last update.
 		e.contests.Settled(cr.GetUID())
@@ -160,6 +163,7 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 		if keepToken, o, err = e.checkRecreate(ctx, cr, in); o != nil || err != nil {
 			return o, err
 		}
+		leak.Record(cr.Status.Leaks).SetOpen(v1alpha1.LeakRemoved)
 		if in.baseline, err = e.followRenamedAPI(ctx, cr, in); err != nil {
 			return nil, err
 		}
@@ -185,20 +189,27 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 func (e *external) observeExisting(ctx context.Context, cr *v1alpha1.Subscription, in inputs, live *gateway.Subscription) (o *observation, err error) {
 	e.reportUnowned(cr, live)
 
-	// 6a. Check the token of a subscription that was taken over (token_check.go).
+	// 6a. Close the tokens that may have leaked (leak.go).
+	if in, err = e.observeLeak(ctx, cr, in, live); err != nil {
+		return nil, err
+	}
+	defer e.noteLeaksSuspended(cr, live)
+
+	// 6b. Check the token of a subscription that was taken over (token_check.go).
 	if o, err = e.observeTokenCheck(ctx, cr, in, live); o != nil || err != nil {
 		return o, err
 	}
 
-	// 6b. Find out whether a rotation is due (schedule.go).
+	// 6c. Find out whether a rotation is due (schedule.go).
 	if in.rotationDue, err = e.scheduleRotation(ctx, cr, in, live); err != nil {
 		return nil, err
 	}
-	// 6c. Start or continue a replacement, if a change needs a new subscription (replace.go).
+	in.rotationDue = in.rotationDue || e.leak.Replaces
+	// 6d. Start or continue a replacement, if a change needs a new subscription (replace.go).
 	if in, o, err = e.observeReplacement(ctx, cr, in, live); o != nil || err != nil {
 		return o, err
 	}
-	// 6d. Compare the subscription with the spec (compare.go).
+	// 6e. Compare the subscription with the spec (compare.go).
 	if e.keepsInheritedToken(cr, in, live) {
 		in.refusal = inheritedTokenKept(live.ID)
 	}

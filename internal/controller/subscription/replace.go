@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
@@ -54,7 +55,7 @@ type replacement struct {
 	step step
 
 	// status is the status that the owned subscription should have, and a new one. secondStatus differs
-	// only if the product refuses the second subscription's plan.
+	// only if the product refuses the second subscription's plan, or one of the two tokens has leaked.
 	status, secondStatus string
 
 	// second is nil if there is no second subscription. If unreadable is set, only its ID is known.
@@ -108,7 +109,7 @@ func (e *external) observeReplacement(ctx context.Context, cr *v1alpha1.Subscrip
 }
 
 func (e *external) wantsReplacements(cr *v1alpha1.Subscription) bool {
-	return e.legacy() && replaceable(cr) || e.inPlace() && overlaps(cr)
+	return e.legacy() && (replaceable(cr) || e.leak.Replaces) || e.inPlace() && overlaps(cr) && !e.leak.ClosesCurrent
 }
 
 // gatherFacts reads the token, the second subscription and the result of a pending create.
@@ -119,6 +120,8 @@ func (e *external) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 		Legacy: e.legacy(), Gone: live == nil,
 		Wanted: e.wantsReplacements(cr), AllowDowntime: cr.Spec.ReplacementPolicy == v1alpha1.ReplaceAllowDowntime,
 		Allowed: e.Policies.ShouldCreate() && e.Policies.ShouldDelete(),
+
+		LeakSparesOldToken: generatesToken(cr) && e.leak.ClosesCurrent && !e.leak.ClosesOther,
 
 		PlanRestoredRecently: e.memory.plans.restoredRecently(cr.GetGeneration(), e.now()),
 	}
@@ -150,6 +153,7 @@ func (e *external) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 		}
 		f.Phase, f.Due, f.SecondGone = state.Phase, !e.now().Before(e.phaseEnd(cr)), r.second == nil
 		r.secondStatus = e.statusForSecond(r.status, r.second, o.live)
+		e.leak.secondRefuses = r.unreadable == nil && (r.second == nil || r.second.Status != gateway.SubscriptionActive)
 		f.SecondStatusDiffers = r.second != nil && r.second.Status != r.secondStatus
 		f.SecondPlanDiffers = r.second != nil && r.second.SubscriptionPlanID != d.Plan.ID
 	}
@@ -270,6 +274,10 @@ func (e *external) publishedToken(ctx context.Context, cr *v1alpha1.Subscription
 	// Earlier releases gave only a generated token its time, but on a legacy gateway the ID tells too.
 	if s == nil || len(s.Data[keyToken]) == 0 || !issuedAtOf(s).Equal(state.Since.Time) && string(s.Data[keySubscriptionID]) != state.SecondID {
 		return token{}, false, err
+	}
+	if leak.Record(cr.Status.Leaks).Has(string(s.Data[keyToken])) {
+		// Nobody may use that token, so there is nothing to finish.
+		return token{}, false, nil
 	}
 	return token{value: gateway.Secret(s.Data[keyToken]), version: state.Token}, true, nil
 }

@@ -50,6 +50,9 @@ const (
 	// stepRotateOwned gives the owned subscription a further token during an in-place overlap.
 	stepRotateOwned
 
+	// stepReplaceLeaked replaces the current token of an overlap, and keeps the old one.
+	stepReplaceLeaked
+
 	// stepDeleteSecond ends an overlap, or abandons a replacement. stepMoveToken also moves the second
 	// subscription's token to the owned subscription.
 	stepDeleteSecond
@@ -84,6 +87,9 @@ type replacementFacts struct {
 	Blocked bool
 
 	PlanRestoredRecently bool
+
+	// LeakSparesOldToken is true if the generated current token has leaked, and no other.
+	LeakSparesOldToken bool
 
 	// Token compares the spec's token with the published token.
 	Token tokenState
@@ -123,6 +129,9 @@ func decideReplacement(f replacementFacts) step {
 		return stepStatus
 	case f.Create != createNone:
 		return decidePendingCreate(f)
+	case f.LeakSparesOldToken && f.Phase != "" && !f.SecondGone && (f.bridging() || f.Legacy && f.Allowed):
+		// In the remaining kind of overlap, a normal update reaches the current token.
+		return stepReplaceLeaked
 	case f.propagating() && (f.Due || f.Published):
 		return stepPublish
 	case f.propagating():

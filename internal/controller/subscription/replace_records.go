@@ -52,8 +52,16 @@ func overlaps(cr *v1alpha1.Subscription) bool {
 	return r != nil && r.Overlap != nil && r.Overlap.Duration > 0
 }
 
-// phaseEnd returns when the phase of a replacement is over. It follows edits of the overlap.
+// phaseEnd returns when the phase of a replacement is over. A leak ends it at once.
 func (e *external) phaseEnd(cr *v1alpha1.Subscription) time.Time {
+	if e.leak.ClosesOther {
+		return cr.Status.Replacement.Since.Time
+	}
+	return e.plannedPhaseEnd(cr)
+}
+
+// plannedPhaseEnd follows edits of the overlap.
+func (e *external) plannedPhaseEnd(cr *v1alpha1.Subscription) time.Time {
 	state, r := cr.Status.Replacement, cr.Spec.Rotation
 	if unpublished(state.Phase) {
 		return timing.AtRouter(state.Since.Time, e.target.EventPoll(), ptr.Deref(state.RouterBacklog, metav1.Duration{}).Duration)

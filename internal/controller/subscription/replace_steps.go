@@ -59,6 +59,8 @@ func (e *external) replace(ctx context.Context, cr *v1alpha1.Subscription, o obs
 		err = e.publishSent(ctx, cr, o)
 	case stepRotateOwned:
 		err = e.rotateOwned(ctx, cr, o)
+	case stepReplaceLeaked:
+		err = e.replaceLeaked(ctx, cr, o)
 	case stepDeleteSecond:
 		err = e.endReplacement(ctx, cr, o)
 	case stepMoveToken:
@@ -251,6 +253,10 @@ func (e *external) moveTokenToOwned(ctx context.Context, cr *v1alpha1.Subscripti
 	}
 	// A plan that the gateway refuses must not take the token with it.
 	o.desired.Plan, o.desired.Status = desiredPlan{ID: o.live.SubscriptionPlanID}, o.replacement.status
+	if e.leak.closesOwned && !e.leak.closesSecond {
+		// The subscription was suspended for the token that it now loses.
+		o.desired.Status = o.replacement.secondStatus
+	}
 	if _, err := e.putAll(connection.ForRestore(ctx), cr, o); err != nil {
 		conditions.Set(cr, xpv2.Unavailable().WithMessage(fmt.Sprintf("the overlap has ended, and subscription %q does not have the new token yet", o.baseline.ID)))
 		return err

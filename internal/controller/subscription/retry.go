@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -43,7 +44,8 @@ func (c *controller) shouldRetry(ctx context.Context, cr *v1alpha1.Subscription,
 	if err != nil {
 		return false, err
 	}
-	if cr.Status.Deployed && unownedChanged(e.Gateway, cr) {
+	// A suspended leak is checked at every poll, since another client may activate its subscription.
+	if cr.Status.Deployed && (unownedChanged(e.Gateway, cr) || len(leak.Record(cr.Status.Leaks).Open()) > 0) {
 		return true, nil
 	}
 	// Plans come last: a list of plans that hangs must not delay a revocation.

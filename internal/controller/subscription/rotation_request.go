@@ -18,16 +18,31 @@ package subscription
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // rotationRequested reports whether the rotate-token annotation has a value that was not handled.
 func rotationRequested(cr *v1alpha1.Subscription) bool {
 	requested := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	return requested != "" && requested != cr.Status.AtProvider.HandledRotation
+}
+
+// skipPastRotation remembers the handled value of rotate-token once the annotation has another. If that is an
+// earlier value, as after a revert in Git, it counts as handled.
+func skipPastRotation(cr *v1alpha1.Subscription) {
+	at, requested := &cr.Status.AtProvider, cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	if requested == at.HandledRotation || at.ID == "" {
+		return
+	}
+	isPast := slices.Contains(cr.Status.PastRotations, requested)
+	if cr.Status.PastRotations = rules.WithPastRotation(cr.Status.PastRotations, at.HandledRotation); isPast {
+		at.HandledRotation = requested
+	}
 }
 
 // restoreHandledRotation stands in for a status that is not written yet, or was lost. The connection

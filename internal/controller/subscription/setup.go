@@ -76,6 +76,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string { return fingerprint(ctx, kube, cr) },
 		ShouldRetry:      c.shouldRetry,
 		Due:              dueTimes,
+		Leaks:            func(cr *v1alpha1.Subscription) (*[]v1alpha1.Leak, bool) { return &cr.Status.Leaks, cr.Status.Deployed },
 		Composable:       composable(),
 		BeforeRemoval:    passSecretOn,
 		Forget:           c.forget,

@@ -167,12 +167,12 @@ func (e *external) tokenCondition(cr *v1alpha1.Subscription, o observation, acce
 		return tokenWrittenOver()
 	case state == tokenApplied:
 		return tokenIsApplied()
-	case state == tokenChanged && e.legacy() && !replaceable(cr):
+	case state == tokenChanged && e.legacy() && !e.wantsReplacements(cr):
 		return notApplied(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change a token, and still accepts the token that the subscription was created with")
 	case state == tokenChanged:
 		return tokenNotApplied()
 	case state == tokenMissing:
-		return notApplied(v1alpha1.ReasonTokenSecretMissing, o.token.problem.Message)
+		return notApplied(o.token.problem.Reason, o.token.problem.Message)
 	case state == tokenUnknown:
 		return tokenUnsure("the gateway does not reveal tokens, and the provider does not know which token it applied last, so it does not publish the token; under the provider config's spec.ownership Exclusive it checks the token of an adopted or imported subscription")
 	case e.legacy() && !replaceable(cr):

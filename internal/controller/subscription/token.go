@@ -22,6 +22,7 @@ import (
 	"crypto/hmac"
 	"crypto/rand"
 	"encoding/json"
+	"slices"
 	"strings"
 	"time"
 
@@ -148,7 +149,7 @@ func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, 
 	if err != nil {
 		return token{}, err
 	}
-	if live != nil && !requested && !unsure && sameVersion(last, cached) {
+	if live != nil && !requested && !unsure && !e.leak.specLeaked && sameVersion(last, cached) {
 		return token{state: tokenApplied, version: last}, nil
 	}
 
@@ -238,9 +239,18 @@ func (e *external) loadToken(ctx context.Context, cr *v1alpha1.Subscription, t t
 	return read, err
 }
 
-// readToken reads the token from the API server. A missing or unusable token is a problem in the
+// readToken reads the token from the API server. A missing, unusable or leaked token is a problem in the
 // result and no error, so that it cannot block a revocation.
 func readToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) (token, error) {
+	t, err := readAnyToken(ctx, kube, cr)
+	if slices.ContainsFunc(cr.Status.Leaks, t.is) {
+		return token{state: tokenMissing, problem: leakProblem(cr)}, nil
+	}
+	return t, err
+}
+
+// readAnyToken also returns a leaked token.
+func readAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) (token, error) {
 	name, key := tokenSource(cr)
 	missing := func(p *rules.Problem) (token, error) { return token{state: tokenMissing, problem: p}, nil }
 	const reason = v1alpha1.ReasonTokenSecretMissing

@@ -39,6 +39,7 @@ import (
 
 // Update a Subscription as Observe decided.
 func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalUpdate, error) {
+	defer e.reportLeak(cr)
 	o := e.observation
 	if o.checksToken {
 		next, err := e.checkToken(ctx, cr, o)
@@ -52,6 +53,10 @@ func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		carryOut = e.replace
 	}
 	err := carryOut(ctx, cr, o)
+	if err == nil && e.leak.Replaces && o.replacement.step == stepNone {
+		// The next reconcile lets the new token through.
+		scheduling.ReconcileAt(ctx, e.now().Add(leakPause))
+	}
 	if gateway.IsNotFound(err) {
 		err = scheduling.RetryAfter(errors.Errorf("the gateway did not find subscription %q to update; reading it again", o.baseline.ID), 0)
 	}

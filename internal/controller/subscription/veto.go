@@ -17,6 +17,8 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
+
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -41,8 +43,15 @@ func composable() *scheduling.Composable[*v1alpha1.Subscription] {
 }
 
 // statusForSecond returns the status of the second subscription, given that of the owned one. On a legacy
-// gateway the old token of an overlap keeps its plan, which the product may refuse.
+// gateway the old token of an overlap keeps its plan, which the product may refuse. A leak closes one
+// token, and not the other.
 func (e *external) statusForSecond(status string, second *gateway.Subscription, owned gateway.Subscription) string {
+	if e.leak.closesSecond {
+		return suspended(status)
+	}
+	if e.leak.closesOwned && second != nil {
+		status = cmp.Or(e.leak.status, second.Status)
+	}
 	if status != gateway.SubscriptionActive || second == nil || second.SubscriptionPlanID == owned.SubscriptionPlanID {
 		return status
 	}
