@@ -22,12 +22,14 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
 const (
@@ -71,6 +73,13 @@ func replacementJourneys() []journey {
 		{
 			name: "OverlapSuspend", anyGeneration: !shared.all, shape: shapes(generated, policy(zeroDowntime), overlap(longOverlap)),
 			prepare: startOverlap, act: suspend, settled: bothSuspended, invariant: publishedTokenExists, finish: resumeAndEndOverlap,
+		},
+		{
+			name: "Leak", shape: generated, act: reportLeak, settled: leakEnded,
+		},
+		{
+			name: "LeakInOverlap", shape: shapes(generated, policy(zeroDowntime), overlap(longOverlap)),
+			prepare: startOverlap, act: reportLeak, settled: leakReplaced, finish: resumeAndEndOverlap,
 		},
 		{
 			name: "OverlapDelete", anyGeneration: !shared.all, shape: shapes(generated, policy(zeroDowntime), overlap(longOverlap)),
@@ -135,6 +144,28 @@ func deactivatePlanAtDelete(c *scene) {
 func startOverlap(c *scene) {
 	rotate(c)
 	c.eventually("the overlap has begun", func() error { return all(c.overlaps("ACTIVE"), c.ready(), c.handled()) })
+}
+
+// reportLeak reports the published token, which so becomes the old token of the journey.
+func reportLeak(c *scene) {
+	c.oldToken = c.published()
+	mustEdit(c, c.s, func(s *gatewayv1alpha1.Subscription) {
+		meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationLeaked: leak.Fingerprint(c.oldToken)})
+	})
+}
+
+func leakReplaced(c *scene) error {
+	if err := all(c.ready(), c.tokenApplied()); err != nil {
+		return err
+	}
+	if leaks := leak.Record(c.s.Status.Leaks); len(leaks) != 1 || len(leaks.Open()) > 0 || c.gw.LetThrough(c.s.Status.AtProvider.APIID, c.oldToken) {
+		return fmt.Errorf("the leaked token has not ended: %v", leaks)
+	}
+	return nil
+}
+
+func leakEnded(c *scene) error {
+	return all(c.single(c.published(), c.oldToken), c.hasPlan(c.gold), leakReplaced(c))
 }
 
 func suspend(c *scene) {

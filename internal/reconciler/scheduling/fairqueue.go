@@ -90,7 +90,7 @@ const (
 	// no gateway object yet.
 	toCreate
 	toChange
-	// toClose ends an access that its product has withdrawn.
+	// toClose ends an access that its product has withdrawn, or a credential that has leaked.
 	toClose
 )
 

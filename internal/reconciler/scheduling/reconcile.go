@@ -120,7 +120,7 @@ func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcil
 	if d > 0 {
 		return requeueLowPriority(d), nil
 	}
-	if state.veto.Changed && state.veto.Cause != "" {
+	if state.leaked || state.veto.Changed && state.veto.Cause != "" {
 		to = toClose
 	}
 	uid, part := mg.GetUID(), partitionOf(mg)
