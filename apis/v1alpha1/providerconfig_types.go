@@ -284,6 +284,15 @@ type ConnectionSettings struct {
 	// its application and API, if there is exactly one of each.
 	// +optional
 	Ownership OwnershipPolicy `json:"ownership,omitempty"`
+
+	// Text to put before each subscription token and API key that the provider
+	// generates, such as acme_gw_, so that secret scanners can find them. Up to 32
+	// letters, digits, underscores and hyphens, starting with a letter or digit.
+	// Defaults to no prefix. Existing values get the prefix at their next rotation.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:Pattern=`^([A-Za-z0-9][A-Za-z0-9_-]*)?$`
+	GeneratedCredentialPrefix string `json:"generatedCredentialPrefix,omitempty"`
 }
 
 // OAuth2Settings are the non-secret settings of an OAuth2 client.

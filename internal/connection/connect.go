@@ -122,6 +122,7 @@ func (p *Pool) storeResult(e *entry, s settings, version string, m clientConfig,
 		return nil, problem
 	}
 	g := &Gateway{ref: s.ref, version: version, invocationURL: s.invocationURL(), declared: s.declared(), exclusive: s.connection.Ownership == v1alpha1.OwnershipExclusive}
+	g.credentialPrefix = s.connection.GeneratedCredentialPrefix
 	if old != nil && e.clientConfig == m {
 		// The change does not affect the client, so keep the client and its caches.
 		g.Client, g.gate = old.Client, old.gate

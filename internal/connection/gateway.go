@@ -19,6 +19,7 @@ package connection
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"net/http"
 	"strings"
 	"sync"
@@ -42,6 +43,8 @@ type Gateway struct {
 	exclusive     bool
 	gate          *gate
 
+	credentialPrefix string
+
 	// The ID and generation that the provider config's status recorded before this process started.
 	// They are not shared with other provider configs, since anyone who may write a status could
 	// forge them.
@@ -58,6 +61,12 @@ func (g *Gateway) ConfigVersion() string { return g.version }
 
 // InvocationURL returns the base URL under which APIs are called, or "".
 func (g *Gateway) InvocationURL() string { return g.invocationURL }
+
+// NewCredential returns a subscription token or API key that cannot be guessed. Users' scanner rules
+// depend on its format: the provider config's prefix, and 52 characters of base32.
+func (g *Gateway) NewCredential() gateway.Secret {
+	return gateway.Secret(g.credentialPrefix + rand.Text() + rand.Text())
+}
 
 // Exclusive reports whether the provider config says that this cluster alone manages the gateway's
 // plans and subscriptions.

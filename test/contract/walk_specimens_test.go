@@ -227,6 +227,7 @@ var configs = []specimen{
 endpoint: HTTP-URL
 gateway: {generation: InPlace, eventPollInterval: 2s, invocationURL: "https://api.example.org/x"}
 timeout: 2s
+generatedCredentialPrefix: acme_gw_
 credentials: {source: Basic, basic: {username: admin, passwordSecretRef: {name: gateway, key: passwordIN}}}
 tls: {insecureSkipVerify: false}
 `},

@@ -196,7 +196,7 @@ func (e *external) valueToSend(ctx context.Context, cr apiKey, s step) (gateway.
 		change.Data[keyPrevious] = nil
 	}
 	if s.value.generate {
-		secret, change.Annotations = convert.NewAPIKeyValue(), map[string]string{v1alpha1.AnnotationRotateToken: cr.Annotations[v1alpha1.AnnotationRotateToken]}
+		secret, change.Annotations = e.Gateway.NewCredential(), map[string]string{v1alpha1.AnnotationRotateToken: cr.Annotations[v1alpha1.AnnotationRotateToken]}
 		if change.Data[keyNext] = []byte(secret.Reveal()); recordedIssue(cr, s).IsZero() {
 			change.Data[keyValue], change.Data[keyNext] = change.Data[keyNext], nil
 		}

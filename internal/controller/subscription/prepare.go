@@ -137,7 +137,7 @@ func (e *external) tokenForCreate(ctx context.Context, cr *v1alpha1.Subscription
 	}
 	details := e.details(in.desired.APIID, "")
 	if t.rotate {
-		t.value = generate()
+		t.value = e.Gateway.NewCredential()
 		details[keyToken] = []byte(t.value.Reveal())
 	}
 	_, after, err := e.publish(ctx, cr, details, t.issued(e.now()))

@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/hmac"
-	"crypto/rand"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -96,9 +95,6 @@ func tokenSource(cr *v1alpha1.Subscription) (name, key string) {
 func generatesToken(cr *v1alpha1.Subscription) bool {
 	return cr.Spec.ForProvider.SubscriptionTokenSecretRef == nil && cr.GetWriteConnectionSecretToReference() != nil
 }
-
-// generate returns a token that cannot be guessed.
-func generate() gateway.Secret { return gateway.Secret(rand.Text() + rand.Text()) }
 
 // createToken returns the version of the Secret whose token the last create sent, or nil.
 func createToken(cr *v1alpha1.Subscription) *v1alpha1.TokenVersion {
@@ -229,7 +225,7 @@ func (e *external) loadToken(ctx context.Context, cr *v1alpha1.Subscription, t t
 		return t, nil
 	}
 	if t.rotate {
-		t.value = generate()
+		t.value = e.Gateway.NewCredential()
 		return t, nil
 	}
 	read, err := readToken(ctx, e.Kube, cr)

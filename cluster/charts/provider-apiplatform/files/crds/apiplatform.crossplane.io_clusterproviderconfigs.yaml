@@ -354,6 +354,15 @@ spec:
                       reason: FieldValueForbidden
                       rule: self.matches('^[hH][tT][tT][pP][sS]?://[^@?#\\s]+$')
                 type: object
+              generatedCredentialPrefix:
+                description: |-
+                  Text to put before each subscription token and API key that the provider
+                  generates, such as acme_gw_, so that secret scanners can find them. Up to 32
+                  letters, digits, underscores and hyphens, starting with a letter or digit.
+                  Defaults to no prefix. Existing values get the prefix at their next rotation.
+                maxLength: 32
+                pattern: ^([A-Za-z0-9][A-Za-z0-9_-]*)?$
+                type: string
               maxConcurrentRequests:
                 description: |-
                   Limit on the requests that the provider has in flight through this provider
