@@ -46,6 +46,7 @@ const (
 	APIKeySuspension = "suspended"
 	APIKeyRetirement = "previousApiKey"
 	APIKeyRepair     = "router"
+	APIKeyLeak       = "leaked"
 )
 
 // An APIKeyRecord is what the provider stores in a key's externalRefId. It is written together with

@@ -27,6 +27,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
 // guardedLLMProvider returns an LLM provider that asks for a key.
@@ -113,4 +114,23 @@ func TestOldKeyStaysForProxy(t *testing.T) {
 	if stop(); refused > 0 || len(w.gw.APIKeys()) != 1 {
 		t.Errorf("%d calls were refused, and the keys are %+v", refused, w.gw.APIKeys())
 	}
+}
+
+// contract: Y13
+func TestProxyFollowsLeakedKey(t *testing.T) {
+	t.Parallel()
+	const routerPoll = 100 * time.Millisecond
+	w := newWorld(t, emulator.Options{RouterPoll: routerPoll})
+	w.setEventPoll(routerPoll)
+	key := w.rotatingKey("key", gatewayv1alpha1.LlmProviderKind, "vendor")
+	w.createReady(w.guardedLLMProvider("vendor"), key, w.proxyWithKey("proxy", "vendor", "key"))
+	old := w.workingValue("key", "")
+	w.answers(emulator.LLMProxies, "proxy", http.StatusOK, "")
+
+	edit(w, key, func(k *gatewayv1alpha1.ApiKey) {
+		k.Annotations[gatewayv1alpha1.AnnotationLeaked] = leak.Fingerprint(old)
+	})
+	w.answers(emulator.LLMProviders, "vendor", http.StatusUnauthorized, old)
+	w.workingValue("key", old)
+	w.answers(emulator.LLMProxies, "proxy", http.StatusOK, "")
 }

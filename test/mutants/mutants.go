@@ -346,6 +346,16 @@ var mutants = []mutant{
 		test: "TestNewExpiryRefusesNoCall",
 	},
 	{
+		name: "leaked-key-stays", promise: "Y13",
+		pkg: apiKey, fn: "external.planLeaks", edit: returns("step{}", "nil"),
+		test: "TestLeakOfOneValueSparesTheOther",
+	},
+	{
+		name: "leaked-key-comes-back", promise: "Y13",
+		pkg: apiKey, fn: "hasLeaked", edit: returns("false"),
+		test: "TestLeakedOwnValueStaysClosed",
+	},
+	{
 		name: "ends-key-that-proxy-sends", promise: "Y10",
 		pkg: apiKey, fn: "external.awaitProxies", edit: returns("false", `""`, "nil"),
 		test: "TestOldKeyStaysForProxy", testPkg: contract,

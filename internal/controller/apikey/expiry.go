@@ -86,7 +86,7 @@ func (e *external) staysExpired(cr apiKey, s step) bool {
 	if !s.exists && at.IssuedAt != nil {
 		issuedAt = at.IssuedAt.Time // A restored Secret has the time of an earlier value.
 	}
-	if p.ExpiresIn == nil || p.APIKeySecretRef != nil || s.value.staged || convert.APIKeyExpiry(p, issuedAt).After(e.Now()) {
+	if p.ExpiresIn == nil || p.APIKeySecretRef != nil || s.value.staged || s.keys.onlyPrevious || convert.APIKeyExpiry(p, issuedAt).After(e.Now()) {
 		return false
 	}
 	// Without the Secret, only status knows the last request. Without both, the manifest's request may be
@@ -150,7 +150,8 @@ func (e *external) suspends(cr apiKey) bool { return e.suspended(cr) && e.mayEnd
 
 func accessEnded(cr apiKey) bool {
 	r := cr.GetCondition(v1alpha1.TypeApplied).Reason
-	return r == v1alpha1.ReasonExpired || r == v1alpha1.ReasonSuspended || r == v1alpha1.ReasonWithdrawn
+	return r == v1alpha1.ReasonExpired || r == v1alpha1.ReasonSuspended || r == v1alpha1.ReasonWithdrawn ||
+		r == v1alpha1.ReasonCredentialLeaked && cr.Status.AtProvider.CreationStamp == nil
 }
 
 // expiryNotices are the times before an expiry at which it is announced, shortest first.

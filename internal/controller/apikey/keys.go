@@ -39,6 +39,9 @@ type keySet struct {
 	isNew bool
 	// unpublished is true if the connection Secret is yet to get the desired value.
 	unpublished bool
+	// onlyPrevious is true if a leak has ended the published value during an overlap. The one old key
+	// then has the previous value, whose overlap goes on unchanged.
+	onlyPrevious bool
 }
 
 // decideKeys assigns keys to values. Checksum is that of the last value, if known.
@@ -66,7 +69,11 @@ func decideKeys(l location, v value, checksum string) keySet {
 		s.isNew = checksum != "" && checksum != convert.APIKeyChecksum(v.secret) || s.desired == nil && slices.ContainsFunc(keys, hasRecord)
 	}
 
+	others := slices.DeleteFunc(slices.Clone(keys), func(k gateway.APIKey) bool { return s.desired != nil && k.Name == s.desired.Name })
+	s.onlyPrevious = published == "" && len(others) == 1 && withValue(others, v.stored(keyPrevious)) != nil
+
 	switch last := named(keys, s.name); {
+	case s.onlyPrevious:
 	case v.secret == "" && !v.generate:
 		s.desired = cmp.Or(s.published, last)
 	case s.desired != nil, last == nil, hasRecord(*last):

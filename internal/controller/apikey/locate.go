@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -114,8 +115,8 @@ func (e *external) locate(ctx context.Context, cr apiKey) (location, error) {
 // read adds the key, and the action that follows, to a location.
 func (e *external) read(ctx context.Context, cr apiKey, l location) (location, error) {
 	read, lagging := e.Read, e.lag.Pending(cr.UID, e.Now())
-	if lagging != nil || conditions.HasConflict(cr) || cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonParentMissing {
-		read = read.Live() // The cached list may be older than the reason for this retry.
+	if lagging != nil || conditions.HasConflict(cr) || cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonParentMissing || len(leak.Record(cr.Status.Leaks).Open()) > 0 {
+		read = read.Live() // The cached list may be older than the reason for this reconcile.
 	}
 	family, err := e.Gateway.ObserveAPIKeys(ctx, read, l.id.Parent, l.id.Name)
 	if l.family, l.parentMissing = family, gateway.ReasonOf(err) == gateway.ReasonMissingDependency; err != nil && !l.parentMissing {
@@ -155,8 +156,12 @@ func (e *external) owns(cr apiKey, k gateway.APIKey) bool {
 	if hasRecord(k) {
 		return recordOf(k).Owner == e.owner(cr)
 	}
+	return cr.Status.Deployed && isInStatus(cr, k)
+}
+
+func isInStatus(cr apiKey, k gateway.APIKey) bool {
 	at := cr.Status.AtProvider
-	return cr.Status.Deployed && (hasStamp(k, at.CreationStamp) || at.Pending != nil && hasStamp(k, at.Pending.CreationStamp) || at.Retiring != nil && hasStamp(k, at.Retiring.CreationStamp))
+	return hasStamp(k, at.CreationStamp) || at.Pending != nil && hasStamp(k, at.Pending.CreationStamp) || at.Retiring != nil && hasStamp(k, at.Retiring.CreationStamp)
 }
 
 type action string

@@ -60,12 +60,19 @@ type step struct {
 	inPlace *gateway.APIKey
 	// shortens is true for a result of shortenExpiry, which other steps may follow.
 	shortens bool
+	// endsLeak is true for a result of planLeaks, which a new value may follow.
+	endsLeak bool
 }
 
 // Observe reads the gateway, and tells Crossplane whether to create, update or delete.
 func (e *external) Observe(ctx context.Context, cr apiKey) (managed.ExternalObservation, error) {
+	if err := e.storeNewLeaks(ctx, cr); err != nil {
+		return managed.ExternalObservation{}, err
+	}
 	l, err := e.locate(ctx, cr)
-	if err == nil {
+	if len(cr.Status.Leaks) > 0 && l.action != elsewhere && !meta.WasDeleted(cr) {
+		e.next, err = e.planWithLeaks(ctx, cr, l, err)
+	} else if err == nil {
 		e.next, err = e.plan(ctx, cr, l)
 	}
 	if err != nil {
@@ -89,6 +96,9 @@ func (e *external) plan(ctx context.Context, cr apiKey, l location) (step, error
 		return step{}, nil
 	}
 	v, err := e.readValue(ctx, cr, l)
+	if err == nil {
+		v, err = e.dropLeaked(ctx, cr, l, v)
+	}
 	if err != nil {
 		return step{}, err
 	}

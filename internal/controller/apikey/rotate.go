@@ -98,7 +98,9 @@ func (e *external) nameFor(cr apiKey, s step) string {
 			return stale.ID
 		}
 	}
-	if s.keys.isNew && (cr.Spec.Rotation != nil && len(s.keys.old) > 0 || staleEntry(cr, s.keys.name) != nil) {
+	stale := staleEntry(cr, s.keys.name)
+	hadOther := stale != nil && stale.ValueChecksum != "" && stale.ValueChecksum != ownChecksum(cr, s.value)
+	if hadOther || s.keys.isNew && (cr.Spec.Rotation != nil && len(s.keys.old) > 0 || stale != nil) {
 		return gateway.APIKeySuccessor(s.id.Name, fmt.Sprint(s.record.Owner, e.Now().UnixNano(), s.keys.name, names(s.location.keys)))
 	}
 	return s.keys.name
@@ -141,7 +143,7 @@ func (e *external) prepareWrite(ctx context.Context, cr apiKey, s step) (_ step,
 // The wait begins when the key is first seen, so neither a lost response nor a lost status shortens it.
 func (e *external) awaitRouter(ctx context.Context, cr apiKey, s step) bool {
 	at := &cr.Status.AtProvider
-	if s.keys.unpublished && slices.ContainsFunc(s.keys.old, worksAt(e.Now())) {
+	if s.keys.unpublished && !s.keys.onlyPrevious && slices.ContainsFunc(s.keys.old, worksAt(e.Now())) {
 		if key := s.keys.desired; at.Pending == nil || !hasStamp(*key, at.Pending.CreationStamp) {
 			at.Pending = secondKey(*key, e.atRouter())
 		}
@@ -157,7 +159,7 @@ func (e *external) awaitRouter(ctx context.Context, cr apiKey, s step) bool {
 // retire returns the old keys that are to be deleted now, or else a note if one has to stay.
 func (e *external) retire(ctx context.Context, cr apiKey, s step) (remove []string, note string, err error) {
 	at, poll := &cr.Status.AtProvider, e.Target.EventPoll()
-	if len(s.keys.old) == 0 || s.keys.desired == nil {
+	if len(s.keys.old) == 0 || s.keys.desired == nil && !s.keys.onlyPrevious {
 		return nil, "", nil
 	}
 	since := cmp.Or(s.value.annotatedTime(v1alpha1.AnnotationOverlapSince), timing.AtRouter(s.record.IssuedAt, poll, 0))
@@ -166,7 +168,7 @@ func (e *external) retire(ctx context.Context, cr apiKey, s step) (remove []stri
 	for _, k := range s.keys.old {
 		// A key that still outlives the spec has an unknown value, without which its expiry cannot be changed.
 		expiry, outlives := e.outlivesSpec(cr, k)
-		neverPublished := k.CreatedAt.After(s.keys.desired.CreatedAt) && !recordOf(k).IsOf(s.value.stored(keyPrevious))
+		neverPublished := !s.keys.onlyPrevious && k.CreatedAt.After(s.keys.desired.CreatedAt) && !recordOf(k).IsOf(s.value.stored(keyPrevious))
 		if neverPublished || s.value.isReplacedIn(k) || !worksAt(e.Now())(k) || outlives && expiry.Before(end) || expiry != nil && !e.waitUntil(ctx, *expiry) {
 			remove = append(remove, k.Name)
 		} else if expiry != nil && expiry.Before(until) {

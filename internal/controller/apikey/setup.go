@@ -17,8 +17,8 @@ limitations under the License.
 // Package apikey reconciles ApiKeys. A key's name is unique only within its parent, and a POST
 // overwrites an existing key, so the kind has its own life cycle: locate.go finds the keys and decides
 // who owns them, keys.go says what each is for, observe.go compares, rotate.go times a rotation, expiry.go
-// ends access, stale.go tracks names that the router ignores, value.go handles the Secrets, and write.go
-// sends the requests.
+// ends access, leak.go ends leaked values, stale.go tracks names that the router ignores, value.go handles
+// the Secrets, and write.go sends the requests.
 package apikey
 
 import (
@@ -74,6 +74,8 @@ type external struct {
 	next step
 	// refused is true while the connection Secret has a value that the gateway does not accept.
 	refused bool
+	// leaksStored and deletesLeak are true once this client has stored new leaks, and found a leaked key.
+	leaksStored, deletesLeak bool
 }
 
 // Setup adds a controller for ApiKeys.
@@ -103,6 +105,10 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			m.announced.Delete(uid)
 		},
 		Due: dueTimes,
+		Leaks: func(cr apiKey) (*[]v1alpha1.Leak, bool) {
+			// A key that is only observed is at the gateway too.
+			return &cr.Status.Leaks, cr.Status.Deployed || cr.Status.AtProvider.CreationStamp != nil
+		},
 		Composable: &scheduling.Composable[apiKey]{
 			Observed: func(cr apiKey) products.Observed { return products.Observed{Grant: cr.Status.Grant} },
 			SetGrant: func(cr apiKey, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },

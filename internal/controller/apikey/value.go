@@ -54,6 +54,8 @@ type value struct {
 	secret           gateway.Secret
 	problem          *rules.Problem
 	generate, staged bool
+	// leaked is an own value that is unusable because it has leaked.
+	leaked gateway.Secret
 	// lost is true if a generated value is not in the connection Secret any more.
 	lost bool
 	// queued is true if another rotation waits for the publication of this value.
@@ -185,6 +187,10 @@ func (e *external) latestValue(ctx context.Context, cr apiKey, l location) (v va
 		v.problem = rules.Problemf(unusable, "key %q of Secret %q (spec.forProvider.apiKeySecretRef, or the connection Secret) holds no usable API key: %v", key, s.Name, err)
 		return v, nil
 	}
+	if cr.Spec.ForProvider.APIKeySecretRef != nil && hasLeaked(cr, gateway.Secret(text)) {
+		v.leaked, v.problem = gateway.Secret(text), e.ownValueLeaked(s.Name, l.keys)
+		return v, nil
+	}
 	v.secret = gateway.Secret(text)
 	return v, nil
 }
@@ -192,7 +198,7 @@ func (e *external) latestValue(ctx context.Context, cr apiKey, l location) (v va
 // valueToSend returns the desired value, which it first generates and stores if necessary.
 func (e *external) valueToSend(ctx context.Context, cr apiKey, s step) (gateway.Secret, error) {
 	secret, change := s.value.secret, connectionsecret.Change{Data: map[string][]byte{}}
-	if s.keys.isNew && s.value.stored(keyPrevious) != "" {
+	if s.keys.isNew && !s.keys.onlyPrevious && s.value.stored(keyPrevious) != "" {
 		change.Data[keyPrevious] = nil
 	}
 	if s.value.generate {
@@ -205,7 +211,7 @@ func (e *external) valueToSend(ctx context.Context, cr apiKey, s step) (gateway.
 		return secret, nil
 	}
 	_, err := e.writeSecret(ctx, cr, s, s.keys.name, change)
-	if err == nil && s.value.generate && s.value.stored(keyValue) == "" && !s.value.staged && len(s.keys.old) > 0 {
+	if err == nil && s.value.generate && s.value.stored(keyValue) == "" && !s.value.staged && len(s.keys.old) > 0 && !s.keys.onlyPrevious {
 		e.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated value, "+
 			"as after its deletion or a new name in spec.writeConnectionSecretToRef; a new value replaces it", connectionsecret.Name(cr))))
 	}
@@ -250,7 +256,7 @@ func (e *external) publishValue(ctx context.Context, cr apiKey, s step) (*corev1
 	c := connectionsecret.Change{Data: e.callDetails(ctx, s), Annotations: map[string]string{v1alpha1.AnnotationTokenIssuedAt: issuedAt}}
 	c.Data[keyValue], c.Data[keyNext], c.Data[keyPrevious] = []byte(s.value.secret.Reveal()), nil, nil
 	previous := s.value.stored(keyPrevious)
-	if s.keys.unpublished {
+	if s.keys.unpublished && !s.keys.onlyPrevious {
 		// If the Secret was lost in an overlap, the overlap counts from the key's record.
 		if previous = s.value.stored(keyValue); s.keys.isNew && len(s.keys.old) > 0 {
 			c.Annotations[v1alpha1.AnnotationOverlapSince] = e.Now().UTC().Format(time.RFC3339Nano)

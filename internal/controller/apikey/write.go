@@ -104,6 +104,9 @@ func (e *external) send(ctx context.Context, cr apiKey, s step) (unknown bool, e
 	if s.repair != "" {
 		return false, e.repair(ctx, cr, s)
 	}
+	if s.name != "" && hasLeaked(cr, s.value.secret) {
+		return false, errors.New("a leaked value has come back to the connection Secret; retrying")
+	}
 	if done, unknown, err := e.putExpiry(ctx, cr, s); done || err != nil {
 		return unknown, err
 	}
@@ -204,17 +207,20 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 	return rules.Unavailable(err)
 }
 
-// maxSteps is the longest chain of steps that need no wait: two earlier expiries, a write, the two of a
-// repair, and the deletions of a placeholder and a holder.
-const maxSteps = 7
+// maxSteps is the longest chain of steps that need no wait: a leak, two earlier expiries, a write, the two
+// of a repair, and the deletions of a placeholder and a holder.
+const maxSteps = 8
 
 // Update applies the spec to the keys, and observes each result, since no response shows it.
 func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdate, error) {
 	e.Read = e.Read.Live()
 	defer e.withdrawReady(cr)
 	for range maxSteps {
-		s := e.next
-		if unknown, err := e.send(ctx, cr, s); err != nil {
+		s, send := e.next, e.send
+		if !s.exists {
+			send = e.create // The only key had leaked.
+		}
+		if unknown, err := send(ctx, cr, s); err != nil {
 			if unknown {
 				e.lostPosts.Store(cr.UID, e.Target.WriteDeadline(e.Now()))
 			}
@@ -227,7 +233,7 @@ func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdat
 			case s.name == "":
 			case cr.Spec.Rotation == nil || !s.keys.isNew:
 				conditions.Set(cr, conditions.Differs(s.differences))
-			case errors.As(err, &p) && !e.refused && worksAt(e.Now())(*s.keys.current()):
+			case errors.As(err, &p) && s.exists && !s.keys.onlyPrevious && !e.refused && worksAt(e.Now())(*s.keys.current()):
 				p.Message = "the key keeps its old value, which still works: " + p.Message
 			}
 			return managed.ExternalUpdate{}, rules.Report(cr, err)
@@ -236,7 +242,10 @@ func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdat
 		if _, err := e.Observe(ctx, cr); err != nil || e.next.exists && len(e.next.differences) == 0 {
 			return managed.ExternalUpdate{}, err
 		}
-		if !e.next.exists || s.name != "" && (e.next.name == s.name || e.next.name != "" && !s.shortens) {
+		if s.endsLeak && !e.next.exists && e.next.name == "" {
+			return managed.ExternalUpdate{}, nil // The policies allow no create, as Applied says.
+		}
+		if !e.next.exists && !s.endsLeak || s.name != "" && (e.next.name == s.name || e.next.name != "" && !s.shortens) {
 			break
 		}
 	}

@@ -1,0 +1,242 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package apikey
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+)
+
+// A leak ends in this order, so that a crash between two writes neither forgets it nor loses the value
+// that tells which key it is about:
+//
+//	store it (storeNewLeaks) -> delete the key (planLeaks) -> store Removed (closeLeaks) -> dropLeaked
+//
+// A generated value is then missing from the connection Secret, and is replaced like any lost value.
+
+func hasLeaked(cr apiKey, v gateway.Secret) bool { return leak.Record(cr.Status.Leaks).Has(v.Reveal()) }
+
+// A leakFinding is what the gateway's keys say about a resource's leaks.
+type leakFinding struct {
+	// keys have, or may have, a leaked value.
+	keys []gateway.APIKey
+	// leaks is the record with the states that follow.
+	leaks leak.Record
+	// unexplained is true if a leak has become Removed without matching a known value.
+	unexplained bool
+}
+
+// decideLeaks finds the leaked keys. A fingerprint can be compared only with a value, so a key whose
+// value is not among the known ones counts as leaked unless a known value explains each open leak.
+// Regained reports whether a key has come back, as with a restored database, and so may be of any leak.
+func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Secret, regained func(gateway.APIKey) bool) leakFinding {
+	f := leakFinding{leaks: slices.Clone(recorded)}
+	for i, l := range recorded {
+		var value gateway.Secret
+		if at := slices.IndexFunc(known, func(v gateway.Secret) bool { return leak.Matches(l, v.Reveal()) }); at >= 0 {
+			value = known[at]
+		}
+		open, found := l.State != v1alpha1.LeakRemoved, false
+		for _, k := range keys {
+			isOther := func(v gateway.Secret) bool { return v != value && recordOf(k).IsOf(v) && convert.EndsLikeAPIKey(v, &k) }
+			switch {
+			case recordOf(k).IsPlaceholder(), slices.ContainsFunc(known, isOther):
+			case value != "" && (recordOf(k).IsOf(value) || convert.EndsLikeAPIKey(value, &k)), value == "" && (open || regained(k)):
+				if found = true; named(f.keys, k.Name) == nil {
+					f.keys = append(f.keys, k)
+				}
+			}
+		}
+		if !found {
+			f.leaks[i].State, f.unexplained = v1alpha1.LeakRemoved, f.unexplained || open && value == ""
+		} else if value != "" {
+			f.leaks[i].State = v1alpha1.LeakReported
+		}
+	}
+	return f
+}
+
+// storeNewLeaks stores a report before anything is done about it, since the annotation may go at any time.
+func (e *external) storeNewLeaks(ctx context.Context, cr apiKey) error {
+	if !e.NewLeak || e.Confirming || e.leaksStored {
+		return nil
+	}
+	e.leaksStored = true
+	return persist.StoreLeaks(ctx, e.Kube, cr, cr.Status.Leaks)
+}
+
+// planWithLeaks is plan for a resource that has leaks. Their keys are deleted, and the router is repaired,
+// whatever else is wrong. Located is the error of locate.
+func (e *external) planWithLeaks(ctx context.Context, cr apiKey, l location, located error) (step, error) {
+	var p *rules.Problem
+	if located != nil && (l.action == "" || !errors.As(located, &p)) {
+		return step{}, located // The keys are unknown.
+	}
+	s, err := e.planLeaks(ctx, cr, l)
+	if err != nil || s.endsLeak {
+		return s, err
+	}
+	if err = located; err == nil {
+		s, err = e.plan(ctx, cr, l)
+	}
+	if !errors.As(err, &p) || !cr.Status.Deployed {
+		return s, err
+	}
+	s, until := e.planRepair(ctx, cr, step{location: l, exists: true})
+	if p.Reason == v1alpha1.ReasonCredentialLeaked && mayAcceptEarlierValues(cr) {
+		p.Message += "; the router may still accept the leaked value, see the condition StaleAtRouter"
+	}
+	if len(s.differences) > 0 && e.Policies.ShouldUpdate() {
+		p.SetConditions(cr)
+		return s, nil
+	}
+	if !until.IsZero() {
+		p.RetryWithin = until.Sub(e.Now())
+	}
+	return s, err
+}
+
+// planLeaks returns a step that deletes the leaked keys, if there are any.
+func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, error) {
+	known, err := e.knownValues(ctx, cr)
+	if err != nil {
+		return step{}, err
+	}
+	importable := func(v gateway.Secret) bool {
+		return meta.GetExternalName(cr) != "" && convert.EndsLikeAPIKey(v, &l.keys[0])
+	}
+	if l.action == adopt && !slices.ContainsFunc(known, importable) {
+		l.keys = nil // The key is somebody else's.
+	}
+	f := decideLeaks(cr.Status.Leaks, l.keys, known, func(k gateway.APIKey) bool { return cr.Status.Deployed && !isInStatus(cr, k) })
+	if err := e.closeLeaks(ctx, cr, l, f); err != nil || len(f.keys) == 0 {
+		return step{}, err
+	}
+	v, err := e.readValue(ctx, cr, l)
+	if err != nil {
+		return step{}, err
+	}
+	s := step{location: l, value: v, keys: decideKeys(l, v, ""), exists: true, endsLeak: true, differences: []string{convert.APIKeyLeak}}
+	// Every rotation deletes a key under Update alone. Only one that nothing replaces needs Delete too.
+	closes := len(f.keys) == len(s.keys.all()) && (v.problem != nil || !e.Policies.ShouldCreate())
+	if !e.Policies.ShouldUpdate() || closes && !e.Policies.ShouldDelete() {
+		return step{}, e.recheck(v1alpha1.ReasonCredentialLeaked, "a leaked value may still be valid, because the provider may not delete the keys %q at the gateway; add Update and Delete to spec.managementPolicies", names(f.keys))
+	}
+	// The deletion erases the evidence of a stale name, which show stores.
+	e.trackStale(cr, s)
+	if err, p := e.show(ctx, cr, s), (*rules.Problem)(nil); err != nil && !errors.As(err, &p) {
+		return step{}, err
+	}
+	s.remove = names(f.keys)
+	for _, k := range f.keys {
+		if k.Holder != "" {
+			s.remove = append(s.remove, k.Holder)
+		}
+	}
+	e.deletesLeak, e.refused = true, v.isRefused(l.keys, e.Now()) || hasLeaked(cr, v.stored(keyValue))
+	conditions.Set(cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the provider is ending a leaked value"))
+	return s, nil
+}
+
+// closeLeaks stores the states of the leaks at once, because a create discards the status in memory.
+func (e *external) closeLeaks(ctx context.Context, cr apiKey, l location, f leakFinding) error {
+	if slices.Equal(cr.Status.Leaks, f.leaks) {
+		return nil
+	}
+	if err := persist.StoreLeaks(ctx, e.Kube, cr, f.leaks); err != nil {
+		return err
+	}
+	cr.Status.Leaks = f.leaks
+	if f.unexplained && e.NewLeak && !e.deletesLeak {
+		e.Recorder.Event(cr, event.Warning("LeakUnknown", errors.Errorf("the annotation %s reports a value that this ApiKey does not have, so it ends no key; "+
+			"find the value's owner with kubectl apiplatform whose", v1alpha1.AnnotationLeaked)))
+	}
+	if cr.Status.Deployed {
+		e.planRepair(ctx, cr, step{location: l}) // Sets StaleAtRouter, even if the replacement fails.
+	}
+	return nil
+}
+
+// knownValues returns the values in the resource's Secrets, whether or not it may use them.
+func (e *external) knownValues(ctx context.Context, cr apiKey) (known []gateway.Secret, err error) {
+	var v value
+	if connectionsecret.Name(cr) != "" {
+		if v.connection, err = connectionsecret.Read(ctx, e.Kube, cr); err != nil {
+			return nil, err
+		}
+	}
+	known = []gateway.Secret{v.stored(keyValue), v.stored(keyNext), v.stored(keyPrevious)}
+	if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
+		s := &corev1.Secret{}
+		if err := e.Kube.Get(ctx, client.ObjectKey{Namespace: cr.Namespace, Name: ref.Name}, s); client.IgnoreNotFound(err) != nil {
+			return nil, errors.Wrapf(err, "cannot read Secret %q", ref.Name)
+		}
+		text, _ := savedtext.Token(string(s.Data[cmp.Or(ref.Key, keyValue)])) // Empty if unusable.
+		known = append(known, gateway.Secret(text))
+	}
+	return known, nil
+}
+
+// dropLeaked removes leaked values from the connection Secret, and returns the desired value after that.
+func (e *external) dropLeaked(ctx context.Context, cr apiKey, l location, v value) (value, error) {
+	at, c := &cr.Status.AtProvider, connectionsecret.Change{Data: map[string][]byte{}}
+	for _, key := range []string{keyValue, keyNext, keyPrevious} {
+		if hasLeaked(cr, v.stored(key)) {
+			c.Data[key] = nil
+		}
+	}
+	if last := cmp.Or(v.stored(keyValue), v.leaked); hasLeaked(cr, last) && at.ValueChecksum == "" {
+		// With the key and the published value gone, only this shows that the next own value is a new one.
+		at.ValueChecksum = ownChecksum(cr, value{secret: last})
+	}
+	if len(c.Data) == 0 {
+		return v, nil
+	}
+	if _, ok := c.Data[keyNext]; ok && cr.Spec.ForProvider.APIKeySecretRef == nil {
+		c.Annotations = map[string]string{v1alpha1.AnnotationRotateToken: at.HandledRotation} // The rotation starts again.
+	}
+	if _, err := connectionsecret.Write(ctx, e.Kube, cr, v1alpha1.ApiKeyGroupVersionKind, v.connection, c); err != nil {
+		return v, err
+	}
+	return e.readValue(ctx, cr, l)
+}
+
+// ownValueLeaked is the problem of a Secret with a leaked value, given the keys that are left.
+func (e *external) ownValueLeaked(secret string, keys []gateway.APIKey) *rules.Problem {
+	effect := "so the key stays closed"
+	if slices.ContainsFunc(keys, func(k gateway.APIKey) bool { return !recordOf(k).IsPlaceholder() && worksAt(e.Now())(k) }) {
+		effect = "so the gateway does not get it, and an earlier value that has not leaked still works"
+	}
+	return rules.Problemf(v1alpha1.ReasonCredentialLeaked, "the value that spec.forProvider.apiKeySecretRef names has leaked, %s; put another value into Secret %q", effect, secret)
+}
