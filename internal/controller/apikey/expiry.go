@@ -97,7 +97,7 @@ func (e *external) staysExpired(cr apiKey, s step) bool {
 	} else if !s.value.lost && s.value.connection != nil {
 		at.HandledRotation = s.value.connection.Annotations[v1alpha1.AnnotationRotateToken]
 	}
-	return s.value.lost && (requested == "" || requested == at.HandledRotation)
+	return s.value.lost && (requested == "" || requested == at.HandledRotation || slices.Contains(cr.Status.PastRotations, requested))
 }
 
 // shortenExpiry returns a step for a key that the gateway would accept for longer than the spec says, and

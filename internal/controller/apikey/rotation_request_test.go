@@ -18,6 +18,9 @@ package apikey_test
 
 import (
 	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
@@ -41,4 +44,51 @@ func TestRotationRequestWithoutStatus(t *testing.T) {
 			}
 		})
 	}
+}
+
+// contract: Y14
+func TestOldRotationRequestDoesNotFire(t *testing.T) {
+	k := newKey(overlap(time.Hour), rotate("january"))
+	w, _ := startSlow(t, k)
+	w.EditStatus(k, func(k key) { k.Status.PastRotations = nil }) // As an earlier release left it.
+	request := func(value string, working ...string) string {
+		t.Helper()
+		w.Edit(k, rotate(value))
+		w.skim(k, 3*routerWait, working...)
+		if got := w.Get(k).Status.AtProvider.HandledRotation; got != value {
+			t.Errorf("handledRotation is %q, want %q", got, value)
+		}
+		return w.ready(k, 0)
+	}
+	previous := w.published()
+	current := request("february")
+	for _, value := range []string{"january", "february", "january"} {
+		w.Restart()
+		if request(value, previous) != current {
+			t.Fatalf("%s has rotated the key again", value)
+		}
+	}
+
+	// A revert in the middle of a rotation starts no further one.
+	w.Edit(k, rotate("march"))
+	w.run(k, routerPoll, current)
+	if request("january", current) == current {
+		t.Error("march has not rotated the key")
+	}
+	request("march", current)
+	w.wantEvents("TokenRotated", 2)
+}
+
+// A Secret from before the last request must not make the value that was to end the current one again.
+//
+// contract: Y14
+func TestRestoredSecretRepeatsLastRequest(t *testing.T) {
+	k := newKey(overlap(time.Hour))
+	w, old := startSlow(t, k)
+	backup := w.secret("shop")
+	w.Edit(k, rotate("1"))
+	w.skim(k, 3*routerWait, old)
+	w.editSecret("shop", func(s *corev1.Secret) { s.Data, s.Annotations = backup.Data, backup.Annotations })
+	w.skim(k, 3*routerWait)
+	w.wantOnly(k, old)
 }

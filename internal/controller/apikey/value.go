@@ -123,6 +123,19 @@ func (v value) comesBackFirst(cr apiKey, keys []gateway.APIKey, now time.Time) b
 		!v.isWithdrawn(cr, keys) && (expiry == nil || expiry.After(now))
 }
 
+// isRotationRequested reports whether rotate-token asks for a newer value than the connection Secret has.
+// The Secret records the rotate-token of its value, so that no crash repeats or loses a rotation. A past
+// request, as after a revert in Git, counts only if a restored Secret has undone it.
+func (v value) isRotationRequested(cr apiKey, keys []gateway.APIKey) bool {
+	requested := cr.Annotations[v1alpha1.AnnotationRotateToken]
+	if requested == "" || requested == v.connection.Annotations[v1alpha1.AnnotationRotateToken] {
+		return false
+	}
+	published := withValue(keys, v.stored(keyValue))
+	restored := !v.staged && published != nil && slices.ContainsFunc(keys, func(k gateway.APIKey) bool { return issueOf(k).After(issueOf(*published)) })
+	return restored || !slices.Contains(cr.Status.PastRotations, requested)
+}
+
 // ownChecksum is empty for a generated value, which never comes back.
 func ownChecksum(cr apiKey, v value) string {
 	if cr.Spec.ForProvider.APIKeySecretRef == nil {
@@ -171,10 +184,8 @@ func (e *external) latestValue(ctx context.Context, cr apiKey, l location) (v va
 		if v.staged {
 			key = keyNext
 		}
-		// The Secret records the rotate-token of its value, so that no crash repeats or loses a rotation.
-		requested := cr.Annotations[v1alpha1.AnnotationRotateToken]
 		v.lost = len(s.Data[key]) == 0 || v.isWithdrawn(cr, l.keys)
-		v.generate = (v.lost || requested != "" && requested != s.Annotations[v1alpha1.AnnotationRotateToken]) && (len(l.keys) == 0 || e.Policies.ShouldUpdate())
+		v.generate = (v.lost || v.isRotationRequested(cr, l.keys)) && (len(l.keys) == 0 || e.Policies.ShouldUpdate())
 		if v.generate {
 			return v, nil
 		} else if v.lost {
@@ -245,7 +256,13 @@ func (e *external) publish(ctx context.Context, cr apiKey, s step) (v value, err
 	if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil && requested != "" && requested != at.HandledRotation {
 		e.Recorder.Event(cr, event.Warning("RotationIgnored", errors.Errorf("the annotation rotate-token rotates only a generated key; edit Secret %q instead", ref.Name)))
 	} else if ref == nil {
-		requested = v.connection.Annotations[v1alpha1.AnnotationRotateToken]
+		published := v.connection.Annotations[v1alpha1.AnnotationRotateToken]
+		if published != at.HandledRotation {
+			cr.Status.PastRotations = rules.WithPastRotation(rules.WithPastRotation(cr.Status.PastRotations, at.HandledRotation), published)
+		}
+		if !slices.Contains(cr.Status.PastRotations, requested) {
+			requested = published
+		}
 	}
 	at.HandledRotation = requested
 	return v, nil
