@@ -17,6 +17,7 @@ limitations under the License.
 package crash
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"time"
