@@ -59,7 +59,7 @@ func TestLeakOutlastsGitOps(t *testing.T) {
 		}
 		s, k := &gatewayv1alpha1.Subscription{ObjectMeta: w.named("shop")}, &gatewayv1alpha1.ApiKey{ObjectMeta: w.named("shop")}
 		works := func(token, key string) (bool, bool) {
-			return w.gw.LetThrough("books", token), w.gw.CallWith(emulator.KindRestAPI, keyed.Status.AtProvider.ID, key).Status == http.StatusOK
+			return w.gw.LetThrough("books", token), w.gw.CallWith(emulator.RestAPIs, keyed.Status.AtProvider.ID, key).Status == http.StatusOK
 		}
 		await := func(want bool, token, key string) {
 			t.Helper()
