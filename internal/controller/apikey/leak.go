@@ -153,9 +153,7 @@ func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, 
 	if !e.Policies.ShouldUpdate() || closes && !e.Policies.ShouldDelete() {
 		return step{}, e.recheck(v1alpha1.ReasonCredentialLeaked, "a leaked value may still be valid, because the provider may not delete the keys %q at the gateway; add Update and Delete to spec.managementPolicies", names(f.keys))
 	}
-	// The deletion erases the evidence of a stale name, which show stores.
-	e.trackStale(cr, s)
-	if err, p := e.show(ctx, cr, s), (*rules.Problem)(nil); err != nil && !errors.As(err, &p) {
+	if err := e.storeStale(ctx, cr, s); err != nil {
 		return step{}, err
 	}
 	s.remove = names(f.keys)
@@ -167,6 +165,22 @@ func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, 
 	e.deletesLeak, e.refused = true, v.isRefused(l.keys, e.Now()) || hasLeaked(cr, v.stored(keyValue))
 	conditions.Set(cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the provider is ending a leaked value"))
 	return s, nil
+}
+
+// storeStale records the stale names before a deletion erases the evidence.
+func (e *external) storeStale(ctx context.Context, cr apiKey, s step) error {
+	if e.trackStale(cr, s); len(cr.Status.AtProvider.Stale) == 0 {
+		return nil
+	}
+	before, deployed := *cr.Status.AtProvider.DeepCopy(), cr.Status.Deployed
+	err := e.show(ctx, cr, s)
+	if deployed {
+		cr.Status.AtProvider = before // A regained key counts as leaked only while status does not know it.
+	}
+	if p := (*rules.Problem)(nil); errors.As(err, &p) {
+		return nil
+	}
+	return err
 }
 
 // closeLeaks stores the states of the leaks at once, because a create discards the status in memory.

@@ -235,11 +235,14 @@ func TestLeakedValueDoesNotComeBack(t *testing.T) {
 			w.Gateway.Do(http.MethodDelete, books+"/api-keys/"+key.Name, nil)
 			w.editSecret("shop", func(s *corev1.Secret) { s.Data, s.Annotations = backup.Data, nil })
 		},
-		"RestoredGateway": func(w world, _ key, backup *corev1.Secret, key emulator.APIKey) {
+		"RestoredGateway": func(w world, k key, backup *corev1.Secret, key emulator.APIKey) {
 			w.Gateway.Do(http.MethodDelete, books+"/api-keys/"+key.Name, nil)
 			w.Gateway.Do(http.MethodPost, books+"/api-keys", map[string]string{"name": "shop-r00000000", "apiKey": string(backup.Data["apiKey"]), "externalRefId": key.ExternalRefID})
 			w.Advance(routerPoll)
 			w.wantCalls(true, string(backup.Data["apiKey"]))
+			// A failed deletion must not make the key one that status knows.
+			w.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodDelete}, emulator.Status(http.StatusServiceUnavailable, "no").Before()))
+			w.ReconcileTimes(1, k)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
