@@ -69,10 +69,9 @@ func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Se
 		}
 		open, found := l.State != v1alpha1.LeakRemoved, false
 		for _, k := range keys {
-			isOther := func(v gateway.Secret) bool { return v != value && recordOf(k).IsOf(v) && convert.EndsLikeAPIKey(v, &k) }
 			switch {
-			case recordOf(k).IsPlaceholder(), slices.ContainsFunc(known, isOther):
-			case value != "" && (recordOf(k).IsOf(value) || convert.EndsLikeAPIKey(value, &k)), value == "" && (open || regained(k)):
+			case recordOf(k).IsPlaceholder():
+			case value != "" && mayHave(k, value, known), value == "" && !isKnown(k, known) && (open || regained(k)):
 				if found = true; named(f.keys, k.Name) == nil {
 					f.keys = append(f.keys, k)
 				}
@@ -85,6 +84,18 @@ func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Se
 		}
 	}
 	return f
+}
+
+// isKnown reports whether a key's record and last characters both are those of a known value.
+func isKnown(k gateway.APIKey, known []gateway.Secret) bool {
+	return slices.ContainsFunc(known, func(v gateway.Secret) bool { return recordOf(k).IsOf(v) && convert.EndsLikeAPIKey(v, &k) })
+}
+
+// mayHave reports whether a key may have a value. Users' values often end alike, so the last characters
+// count only if the key has no record, or if another client has overwritten the recorded value.
+func mayHave(k gateway.APIKey, v gateway.Secret, known []gateway.Secret) bool {
+	overwritten := slices.ContainsFunc(known, recordOf(k).IsOf) && !isKnown(k, known)
+	return recordOf(k).IsOf(v) || convert.EndsLikeAPIKey(v, &k) && (!hasRecord(k) || overwritten)
 }
 
 // storeNewLeaks stores a report before anything is done about it, since the annotation may go at any time.

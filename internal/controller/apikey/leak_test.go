@@ -424,3 +424,19 @@ func TestLeakWithFailingGateway(t *testing.T) {
 	w.Advance(routerPoll)
 	w.ready(k, 0)
 }
+
+// Only the key's record tells the two values apart: they end alike, and no Secret has the good one.
+//
+// contract: Y13
+func TestRevertToLeakedValueWithoutConnectionSecret(t *testing.T) {
+	k := newKey(own, func(k key) { k.Spec.WriteConnectionSecretToReference = nil })
+	w := startWith(t, scenario.Options{Unrecorded: true}, k)
+	w.Settle(k)
+	w.report(k, first)
+	w.setOwn(second)
+	w.Settle(k)
+	w.setOwn(first)
+	w.refused(k, 0, v1alpha1.ReasonCredentialLeaked, "still works")
+	w.wantCalls(true, second)
+	w.wantCalls(false, first)
+}
