@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -57,6 +58,11 @@ type leakState struct {
 func (e *external) observeLeak(ctx context.Context, cr *v1alpha1.Subscription, in inputs, live *gateway.Subscription) (inputs, error) {
 	if len(cr.Status.Leaks) == 0 {
 		return in, nil
+	}
+	if e.NewLeak {
+		// The edit that removes the annotation would also make this reconcile's last write of status fail. If
+		// this write fails instead, the token is closed all the same.
+		_ = persist.StoreLeaks(ctx, e.Kube, cr, cr.Status.Leaks)
 	}
 	f, err := e.gatherLeakFacts(ctx, cr, in, live)
 	if err != nil {
