@@ -40,6 +40,7 @@ limitations under the License.
 //	terminal   warnings, progress, colours, and text that is safe to print
 //	connect    read-only clients of the gateway and the cluster
 //	inventory  all objects of a gateway, and the cluster's managed resources
+//	credential a pasted token or key, and the resources that have it
 //	input      users' files, as people save them
 //	manifest   objects as YAML, and valid names
 //	schema     the API server's validation of a manifest, without a cluster

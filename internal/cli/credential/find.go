@@ -1,0 +1,228 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package credential
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"golang.org/x/sync/errgroup"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+)
+
+const (
+	pageSize = 1000
+	// parallelGets is for a user who may get Secrets, but not list them.
+	parallelGets = 16
+)
+
+// A Match is an owner of a credential. An own value can have several.
+type Match struct {
+	Owner
+
+	Value Value `json:"value"`
+}
+
+// A Result is the outcome of Find.
+type Result struct {
+	Matches []Match `json:"matches"`
+	// NotSearched names what the user may not read, such as "Secrets outside namespace shop".
+	NotSearched []string `json:"notSearched"`
+}
+
+type search struct {
+	reader    client.Reader
+	namespace string
+
+	mu          sync.Mutex
+	owners      []Owner
+	secrets     map[client.ObjectKey]secret
+	notSearched []string
+}
+
+// Find returns the owners of a credential. What the user may not list in all namespaces, it lists in
+// this namespace. A missing permission is no error.
+func Find(ctx context.Context, reader client.Reader, namespace string, p Pasted) (Result, error) {
+	s := &search{reader: reader, namespace: namespace, secrets: map[client.ObjectKey]secret{}, notSearched: []string{}}
+	var subscriptions, keys, secrets reach
+	g, listing := errgroup.WithContext(ctx)
+	g.Go(func() error { return s.list(listing, "Subscriptions", &v1alpha1.SubscriptionList{}, &subscriptions) })
+	g.Go(func() error { return s.list(listing, "ApiKeys", &v1alpha1.ApiKeyList{}, &keys) })
+	g.Go(func() error { return s.list(listing, "Secrets", &corev1.SecretList{}, &secrets) })
+	err := g.Wait()
+	if err == nil && min(subscriptions, keys) < everywhere {
+		err = s.listAccesses(ctx)
+	}
+	if err == nil && secrets == nowhere {
+		err = s.getSecrets(ctx)
+	}
+	if err != nil {
+		return Result{}, err
+	}
+
+	r := Result{Matches: []Match{}, NotSearched: s.notSearched}
+	for _, o := range s.owners {
+		if v, ok := p.Among(o, o.values(s.secrets)); ok {
+			r.Matches = append(r.Matches, Match{Owner: o, Value: v})
+		}
+	}
+	slices.SortFunc(r.Matches, func(a, b Match) int { return cmp.Compare(a.String(), b.String()) })
+	slices.Sort(r.NotSearched)
+	return r, nil
+}
+
+// Values returns the values in an owner's Secrets, and names the Secrets that the user may not read.
+func Values(ctx context.Context, reader client.Reader, o Owner) (values []Value, notSearched []string, err error) {
+	s := &search{reader: reader, namespace: o.Namespace, owners: []Owner{o}, secrets: map[client.ObjectKey]secret{}}
+	err = s.getSecrets(ctx)
+	return o.values(s.secrets), s.notSearched, err
+}
+
+// A reach says where the user may list a kind.
+type reach int
+
+const (
+	nowhere reach = iota
+	inNamespace
+	everywhere
+)
+
+func (s *search) list(ctx context.Context, what string, empty client.ObjectList, reached *reach) error {
+	*reached = everywhere
+	err := s.listIn(ctx, metav1.NamespaceAll, empty)
+	if kerrors.IsForbidden(err) {
+		*reached, err = inNamespace, s.listIn(ctx, s.namespace, empty)
+		_, canGet := empty.(*corev1.SecretList)
+		if kerrors.IsForbidden(err) {
+			*reached, err = nowhere, nil
+		}
+		if *reached == inNamespace || canGet {
+			what += " outside namespace " + s.namespace
+		}
+		s.skip(what)
+	}
+	if err != nil && !meta.IsNoMatchError(err) {
+		return fmt.Errorf("cannot list %s: %w", what, err)
+	}
+	return nil
+}
+
+func (s *search) listIn(ctx context.Context, namespace string, empty client.ObjectList) error {
+	options := &client.ListOptions{Namespace: namespace, Limit: pageSize}
+	if _, ok := empty.(*corev1.SecretList); ok {
+		// Helm's releases are most of the bytes in many clusters' Secrets.
+		options.Raw = &metav1.ListOptions{FieldSelector: "type!=helm.sh/release.v1"}
+	}
+	for {
+		page := empty.DeepCopyObject().(client.ObjectList) //nolint:forcetypeassert // A copy has the same type.
+		if err := s.reader.List(ctx, page, options); err != nil {
+			return err
+		}
+		err := meta.EachListItem(page, s.add)
+		if options.Continue = page.GetContinue(); err != nil || options.Continue == "" {
+			return err
+		}
+	}
+}
+
+// listAccesses adds the accesses whose Subscription or ApiKey the user may not read.
+func (s *search) listAccesses(ctx context.Context) error {
+	composed := map[Ref]bool{}
+	for _, o := range s.owners {
+		if o.Access != nil {
+			composed[*o.Access] = true
+		}
+	}
+	for what, kind := range map[string]schema.GroupVersionKind{"APIAccesses": AccessKind, "APIAccess claims": ClaimKind} {
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+		if err := s.list(ctx, what, list, new(reach)); err != nil {
+			return err
+		}
+	}
+	s.owners = slices.DeleteFunc(s.owners, func(o Owner) bool { return composed[o.Ref] })
+	return nil
+}
+
+// getSecrets gets the Secrets of the namespace's owners one by one.
+func (s *search) getSecrets(ctx context.Context) error {
+	names := map[string]bool{}
+	for _, o := range s.owners {
+		if o.Namespace == s.namespace {
+			names[o.ConnectionSecret], names[o.OwnSecret] = true, true
+		}
+	}
+	delete(names, "")
+	g, ctx := errgroup.WithContext(ctx)
+	g.SetLimit(parallelGets)
+	for name := range names {
+		g.Go(func() error {
+			got, key := &corev1.Secret{}, client.ObjectKey{Namespace: s.namespace, Name: name}
+			switch err := s.reader.Get(ctx, key, got); {
+			case err == nil:
+				return s.add(got)
+			case kerrors.IsForbidden(err):
+				s.skip("Secret " + key.String())
+			case !kerrors.IsNotFound(err):
+				return fmt.Errorf("cannot read Secret %s: %w", key, err)
+			}
+			return nil
+		})
+	}
+	return g.Wait()
+}
+
+func (s *search) add(object runtime.Object) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch o := object.(type) {
+	case *corev1.Secret:
+		sums := map[string]string{}
+		for key, raw := range o.Data {
+			// The provider reads a value in the same way, so the fingerprints agree.
+			if value, err := savedtext.Token(string(raw)); err == nil {
+				sums[key] = leak.Fingerprint(value)
+			}
+		}
+		s.secrets[client.ObjectKeyFromObject(o)] = secret{controller: metav1.GetControllerOf(o), connection: o.Type == resource.SecretTypeConnection, sums: sums}
+	case client.Object:
+		o.SetManagedFields(nil) // They are half of an object's memory.
+		s.owners = append(s.owners, Describe(o))
+	}
+	return nil
+}
+
+func (s *search) skip(what string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.notSearched = append(s.notSearched, what)
+}
