@@ -80,7 +80,7 @@ spec:
   description: |
     Exports a WSO2 API Platform gateway as manifests for its Crossplane provider,
     converts files and OpenAPI documents, previews changes and checks a gateway.
-    It never writes to a gateway or a cluster.
+    It never writes to a gateway, and to a cluster only to report a leaked token.
   platforms:
 END
   for platform in $PLATFORMS; do

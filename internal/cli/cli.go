@@ -24,7 +24,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/diff"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/doctor"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/export"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/leaked"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/openapi"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/whose"
 )
 
 // commands are listed by --help in this order.
@@ -34,6 +36,8 @@ type commands struct {
 	Diff    diff.Command    `cmd:"" help:"Show what applying manifests would do at the gateway."`
 	OpenAPI openapi.Command `cmd:"" help:"Make a RestApi from an OpenAPI document." name:"openapi"`
 	Doctor  doctor.Command  `cmd:"" help:"Check a gateway, and say how to fix each finding."`
+	Whose   whose.Command   `cmd:"" credential:"" help:"Name the owner of the token or key on standard input."`
+	Leaked  leaked.Command  `cmd:"" credential:"" help:"End a leaked token or key for good."`
 
 	Completion command.Completion `cmd:"" help:"Print a script for shell completion."`
 }

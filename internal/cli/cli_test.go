@@ -34,6 +34,8 @@ func TestArguments(t *testing.T) {
 		"Examples":         {args: []string{"export", "--help"}, stdout: "Examples:"},
 		"Typo":             {args: []string{"exprot"}, code: command.ExitFailure, stderr: `did you mean "export"`},
 		"NoPasswordFlag":   {args: []string{"export", "--password=x"}, code: command.ExitFailure, stderr: "unknown flag --password"},
+		"NoTokenArgument":  {args: []string{"whose", "s3cret"}, code: command.ExitFailure, stderr: "are not shown"},
+		"NoTokenAfterName": {args: []string{"leaked", "gwsub/a", "s3cret"}, code: command.ExitFailure, stderr: "are not shown"},
 		"CompleteCommand":  {args: []string{"__complete", "-n", "shop", "ex"}, stdout: "export\t"},
 		"CompleteFlag":     {args: []string{"__complete", "export", "--man"}, stdout: "--manage\t"},
 		"CompleteChoice":   {args: []string{"__complete", "completion", "z"}, stdout: "zsh\n"},

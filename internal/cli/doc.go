@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package cli is the kubectl plugin. It never writes to a gateway or a cluster: package connect makes
-// its only clients, and their transports refuse every method but GET.
+// Package cli is the kubectl plugin. Package connect makes its only clients, and their transports refuse
+// every method but GET. The one exception is the PATCH by which leaked annotates a resource.
 //
 // Each command is a package below this one, with a kong struct that is listed in cli.go:
 //

@@ -116,3 +116,12 @@ func (r Record) SetOpen(state v1alpha1.LeakState) {
 		}
 	}
 }
+
+// Annotation returns the annotation that reports the record's leaks.
+func (r Record) Annotation() string {
+	fingerprints := make([]string, len(r))
+	for i, l := range r {
+		fingerprints[i] = l.SHA256
+	}
+	return strings.Join(fingerprints, ",")
+}

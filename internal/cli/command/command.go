@@ -78,7 +78,13 @@ type globalFlags struct {
 	Version kong.VersionFlag `help:"Print the version."`
 }
 
-const description = `Export, convert and preview manifests for WSO2 API Platform gateways. No command writes to a gateway or a cluster.`
+const description = `Export, convert and preview manifests for WSO2 API Platform gateways. No command writes to a gateway, and only leaked writes to a cluster.`
+
+// readsCredential reports whether an error is about the arguments of a command with the tag credential.
+func readsCredential(err error) bool {
+	var parse *kong.ParseError
+	return errors.As(err, &parse) && parse.Context != nil && parse.Context.Selected() != nil && parse.Context.Selected().Tag.Has("credential")
+}
 
 // Run runs the command that the arguments select from a kong struct, and returns the exit code.
 func Run[Commands any](ctx context.Context, commands *Commands, p Process) int {
@@ -100,6 +106,9 @@ func Run[Commands any](ctx context.Context, commands *Commands, p Process) int {
 	switch {
 	case answered:
 		return ExitOK
+	case readsCredential(err):
+		log.Errorf("the arguments are not valid, and are not shown since one may be a token or key, which belongs on standard input; see --help")
+		return ExitFailure
 	case err != nil:
 		log.Errorf("%s; see --help", err)
 		return ExitFailure

@@ -14,7 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package connect makes the plugin's clients of a cluster and a gateway. They can only read.
+// Package connect makes the plugin's clients of a cluster and a gateway. They can only read, except
+// for that of Patcher.
 package connect
 
 import (
@@ -69,6 +70,18 @@ func Cluster(env *command.Env) (client.Reader, error) {
 	if env.Cluster != nil {
 		return env.Cluster, nil
 	}
+	return newClient(env, func(next http.RoundTripper) http.RoundTripper { return readOnly{next} })
+}
+
+// Patcher is like Cluster, but its client can also patch. Only the command leaked uses it.
+func Patcher(env *command.Env) (client.Client, error) {
+	if c, ok := env.Cluster.(client.Client); ok {
+		return c, nil
+	}
+	return newClient(env, func(next http.RoundTripper) http.RoundTripper { return readAndPatch{next} })
+}
+
+func newClient(env *command.Env, guard func(http.RoundTripper) http.RoundTripper) (client.Client, error) {
 	config, err := kubeconfig(env).ClientConfig()
 	if clientcmd.IsEmptyConfig(err) {
 		return nil, ErrNoCluster
@@ -78,12 +91,12 @@ func Cluster(env *command.Env) (client.Reader, error) {
 	}
 	config.UserAgent, config.QPS, config.Timeout = userAgent(env), -1, clusterTimeout
 	config.Dial, config.WarningHandlerWithContext = (&net.Dialer{Timeout: clusterDialTimeout}).DialContext, rest.NoWarnings{}
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return readOnly{next} })
-	reader, err := client.New(config, client.Options{Scheme: manifest.Scheme()})
+	config.Wrap(guard)
+	c, err := client.New(config, client.Options{Scheme: manifest.Scheme()})
 	if err != nil {
 		return nil, fmt.Errorf("cannot use the kubeconfig: %w", err)
 	}
-	return reader, nil
+	return c, nil
 }
 
 func userAgent(env *command.Env) string { return "kubectl-apiplatform/" + env.Version }
@@ -91,7 +104,17 @@ func userAgent(env *command.Env) string { return "kubectl-apiplatform/" + env.Ve
 // ErrWrite is the cause of every request that is not a GET.
 var ErrWrite = errors.New("the plugin only reads")
 
-// readOnly is the transport of all clients.
+// readAndPatch is the transport of Patcher.
+type readAndPatch struct{ next http.RoundTripper }
+
+func (t readAndPatch) RoundTrip(r *http.Request) (*http.Response, error) {
+	if r.Method == http.MethodPatch {
+		return t.next.RoundTrip(r)
+	}
+	return readOnly(t).RoundTrip(r)
+}
+
+// readOnly is the transport of all other clients.
 type readOnly struct{ next http.RoundTripper }
 
 func (t readOnly) RoundTrip(r *http.Request) (*http.Response, error) {

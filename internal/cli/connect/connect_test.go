@@ -152,6 +152,12 @@ clusters: [{name: c, cluster: {server: "`+server.URL+`"}}], contexts: [{name: te
 			t.Errorf("a delete gave %v", err)
 		}
 	}
+	if err := reader.(client.Writer).Patch(t.Context(), secret, client.MergeFrom(secret)); !errors.Is(err, ErrWrite) {
+		t.Errorf("a patch gave %v", err)
+	}
+	if patcher, err := Patcher(env); err != nil || !errors.Is(patcher.Delete(t.Context(), secret), ErrWrite) {
+		t.Errorf("the client of leaked can delete, or is missing: %v", err)
+	}
 	if secret.Namespace != "shop" {
 		t.Errorf("got the namespace %q, want the context's", secret.Namespace)
 	}

@@ -21,6 +21,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -35,6 +36,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
@@ -57,6 +60,19 @@ type Result struct {
 	Matches []Match `json:"matches"`
 	// NotSearched names what the user may not read, such as "Secrets outside namespace shop".
 	NotSearched []string `json:"notSearched"`
+}
+
+// Report says what was not searched, and returns command.ErrFindings if nothing was found.
+func (r Result) Report(log *terminal.Log) error {
+	if len(r.NotSearched) > 0 {
+		log.Infof("Not searched, since you may not read them: %s.", strings.Join(r.NotSearched, ", "))
+	}
+	if len(r.Matches) > 0 {
+		return nil
+	}
+	log.Infof("No owner found. The value may still work: no Secret has an imported value, or your own value from before a rotation. " +
+		"If you know its owner, pipe it into kubectl apiplatform leaked KIND/NAME to end it.")
+	return command.ErrFindings
 }
 
 type search struct {
@@ -105,6 +121,18 @@ func Values(ctx context.Context, reader client.Reader, o Owner) (values []Value,
 	s := &search{reader: reader, namespace: o.Namespace, owners: []Owner{o}, secrets: map[client.ObjectKey]secret{}}
 	err = s.getSecrets(ctx)
 	return o.values(s.secrets), s.notSearched, err
+}
+
+// Composed returns the Subscription or ApiKey of an access, or the access itself if the user finds none.
+func Composed(ctx context.Context, reader client.Reader, access Owner) Owner {
+	s := &search{reader: reader}
+	for _, empty := range []client.ObjectList{&v1alpha1.SubscriptionList{}, &v1alpha1.ApiKeyList{}} {
+		_ = s.listIn(ctx, access.Namespace, empty) // A team may not, and the access serves as well.
+	}
+	if i := slices.IndexFunc(s.owners, func(o Owner) bool { return o.Access != nil && *o.Access == access.Ref }); i >= 0 {
+		return s.owners[i]
+	}
+	return access
 }
 
 // A reach says where the user may list a kind.

@@ -24,6 +24,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/signal"
 	"regexp"
 	"slices"
 	"strings"
@@ -83,8 +84,12 @@ func Read(ctx context.Context, env *command.Env) (Pasted, error) {
 	if f, ok := env.Stdin.(*os.File); ok && IsTerminal(env) {
 		env.Log.Infof("Paste the token or key, and press Enter. It is not shown.")
 		if state, err := term.GetState(int(f.Fd())); err == nil {
-			defer term.Restore(int(f.Fd()), state) //nolint:errcheck // Turns the echo on after Ctrl-C, if it can.
+			defer term.Restore(int(f.Fd()), state) //nolint:errcheck // Nothing more can be done.
 		}
+		// Ctrl-C would otherwise end the process with the echo off.
+		var stop func()
+		ctx, stop = signal.NotifyContext(ctx, os.Interrupt)
+		defer stop()
 		read = func() ([]byte, error) { return term.ReadPassword(int(f.Fd())) }
 	} else {
 		defer env.Log.Progress("Waiting for the end of standard input", 0).End()

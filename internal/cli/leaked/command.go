@@ -1,0 +1,196 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package leaked is the command that reports a leaked token or key to the provider, and waits until the
+// gateway refuses it.
+package leaked
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
+)
+
+const pollInterval = 250 * time.Millisecond
+
+// Command is kubectl apiplatform leaked.
+type Command struct {
+	Object  string        `arg:"" help:"A Subscription, ApiKey or APIAccess, such as gwsub/partner." name:"KIND/NAME" optional:""`
+	Again   bool          `help:"End the values of KIND/NAME although it has had a leak before."`
+	Timeout time.Duration `default:"1m" help:"How long to wait for the provider."`
+}
+
+// Help has the details for --help.
+func (*Command) Help() string {
+	return `Ends the token or key on standard input or, with KIND/NAME alone, every value in that resource's Secrets. With both, it reports the value to that resource, which ends a value that no Secret has. It annotates the resource, and waits until the gateway refuses the value.
+
+A second run changes nothing: KIND/NAME alone ends no further value once the resource has had a leak, unless you pass --again.
+
+The exit code is 1 if no owner is found or a value is left out, and 2 if the gateway may still accept a reported value.
+
+Examples:
+
+	kubectl apiplatform leaked < token.txt
+	kubectl apiplatform leaked -n shop apiaccess/jukebox`
+}
+
+// Run reports the leak, and waits.
+func (c *Command) Run(ctx context.Context, env *command.Env) error {
+	kinds, name, err := parseObject(c.Object)
+	if err != nil {
+		return err
+	}
+	cluster, err := connect.Patcher(env)
+	if err != nil {
+		return err
+	}
+	var pasted credential.Pasted
+	if name == "" || !credential.IsTerminal(env) {
+		if pasted, err = credential.Read(ctx, env); err != nil && (name == "" || !errors.Is(err, credential.ErrNone)) {
+			return err
+		}
+	}
+	if name == "" {
+		found, err := credential.Find(ctx, cluster, connect.Namespace(env), pasted)
+		if err != nil {
+			return err
+		}
+		var reports []*report
+		for _, m := range found.Matches {
+			reports = append(reports, decideValue(m.Owner, m.Value))
+		}
+		return errors.Join(found.Report(env.Log), c.end(ctx, env, cluster, reports...))
+	}
+
+	owner, err := getOwner(ctx, cluster, kinds, connect.Namespace(env), name)
+	if err != nil {
+		return err
+	}
+	values, unread, err := credential.Values(ctx, cluster, owner)
+	if err != nil {
+		return err
+	}
+	if pasted == nil {
+		return c.end(ctx, env, cluster, decideObject(owner, values, unread, c.Again))
+	}
+	r := decideUnseen(owner, pasted)
+	v, known := pasted.Among(owner, values)
+	if known {
+		r = decideValue(owner, v)
+	}
+	if v.Secret == "" {
+		// A mistyped name must not pass for the end of another resource's value. A failed search must not
+		// keep this resource's value alive.
+		found, _ := credential.Find(ctx, cluster, owner.Namespace, pasted)
+		r.gaps = stillValid(found.Matches)
+	}
+	return c.end(ctx, env, cluster, r)
+}
+
+// end delivers the reports until the gateway refuses their values, and prints the outcome.
+func (c *Command) end(ctx context.Context, env *command.Env, cluster client.Client, reports ...*report) error {
+	progress := env.Log.Progress("Waiting until the gateway refuses the value", 0)
+	// Each round annotates again, since a GitOps tool may remove the annotation before the provider has seen
+	// it. Requests do not get the deadline, so that even the shortest timeout reports the leak.
+	round := func(context.Context) (bool, error) {
+		done := true
+		for _, r := range reports {
+			r.deliver(ctx, cluster)
+			done = done && !r.isWorthWaiting()
+		}
+		return done, nil
+	}
+	_ = wait.PollUntilContextTimeout(ctx, pollInterval, c.Timeout, true, round) // Each report knows its outcome.
+	progress.End()
+
+	var failed, incomplete bool
+	for _, r := range reports {
+		for _, line := range r.outcome() {
+			fmt.Fprintln(env.Stdout, terminal.Safe(line))
+		}
+		for _, gap := range r.allGaps() {
+			env.Log.Warnf("%s: %s", r.owner, gap)
+			incomplete = true
+		}
+		if !r.isEnded() {
+			env.Log.Errorf("%s: the gateway may still accept the value: %s", r.owner, r.obstacle())
+			failed = true
+		}
+	}
+	switch {
+	case failed:
+		return command.ErrReported
+	case incomplete:
+		return command.ErrFindings
+	}
+	return nil
+}
+
+// parseObject returns the kinds that KIND/NAME may mean. Its error does not quote the argument.
+func parseObject(argument string) (kinds []schema.GroupVersionKind, name string, err error) {
+	kind, name, _ := strings.Cut(argument, "/")
+	kind, group, _ := strings.Cut(strings.ToLower(kind), ".")
+	switch kind {
+	case "subscription", "subscriptions", "gwsub":
+		kinds = []schema.GroupVersionKind{v1alpha1.SubscriptionGroupVersionKind}
+	case "apikey", "apikeys", "gwkey":
+		kinds = []schema.GroupVersionKind{v1alpha1.ApiKeyGroupVersionKind}
+	case "apiaccess", "apiaccesses", "apiacc":
+		kinds = []schema.GroupVersionKind{credential.AccessKind, credential.ClaimKind}
+	}
+	kinds = slices.DeleteFunc(kinds, func(k schema.GroupVersionKind) bool { return !strings.HasPrefix(k.Group, group) })
+	if argument != "" && (len(kinds) == 0 || name == "") {
+		return nil, "", errors.New("the argument must be subscription/NAME, apikey/NAME or apiaccess/NAME; a token or key belongs on standard input")
+	}
+	return kinds, name, nil
+}
+
+// getOwner returns the first of the kinds that has the name. For an access it prefers the Subscription or
+// ApiKey, whose annotation works while Crossplane is down.
+func getOwner(ctx context.Context, cluster client.Reader, kinds []schema.GroupVersionKind, namespace, name string) (credential.Owner, error) {
+	var first error
+	for _, kind := range kinds {
+		ref := credential.NewRef(kind, namespace, name)
+		object := ref.Empty()
+		err := cluster.Get(ctx, client.ObjectKeyFromObject(object), object)
+		if err == nil && kind.Kind == credential.AccessKind.Kind {
+			return credential.Composed(ctx, cluster, credential.Describe(object)), nil
+		} else if err == nil {
+			return credential.Describe(object), nil
+		}
+		first = cmp.Or(first, fmt.Errorf("cannot read %s: %w", ref, err))
+		if !kerrors.IsNotFound(err) && !kerrors.IsForbidden(err) && !meta.IsNoMatchError(err) {
+			break
+		}
+	}
+	return credential.Owner{}, first
+}
