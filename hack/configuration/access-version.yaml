@@ -179,6 +179,22 @@ schema:
             description: Time when the old token stops working. Set only during the overlap after a rotation.
             type: string
             format: date-time
+          leaks:
+            description: >-
+              Tokens or keys that the annotation gateway.apiplatform.crossplane.io/leaked has
+              reported. They stay here when the annotation is removed. The latest 100 are kept.
+            type: array
+            items:
+              type: object
+              properties:
+                sha256:
+                  description: SHA-256 of the value, in hex.
+                  type: string
+                state:
+                  description: >-
+                    Reported while the gateway may still accept the value. Suspended while the gateway
+                    has the value, and refuses it. Removed once the gateway no longer has it.
+                  type: string
           url:
             description: >-
               Base URL at which consumers call the gateway or, for a model, the access's proxy. Set only if the provider config

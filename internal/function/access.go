@@ -88,6 +88,8 @@ type accessFacts struct {
 	Status        accessStatus
 	// RotateToken is the value of the annotation that requests a new token.
 	RotateToken string
+	// Leaked is the value of the annotation that reports leaks.
+	Leaked string
 	// Product is the referenced APIProduct, or nil if it is missing or not looked up yet.
 	Product  *product
 	LookedUp bool
@@ -153,6 +155,7 @@ func decideAccess(c accessFacts) decision {
 		c.takeOverFormer(&v, accepted)
 	}
 	c.nameAccess(&v)
+	c.passLeaks(&v, granted)
 	c.retireUsages(&v)
 	c.showCause(&v)
 	avoidInvalidNames(c.CompositeName, v.Composed)

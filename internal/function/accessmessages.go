@@ -100,6 +100,8 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 			t.Product, configName(t.ProviderConfigRef), detail)
 	case v1alpha1.ReasonTokenSecretMissing:
 		applied.Message = "the owner of this access has to create the Secret with the token: " + detail
+	case v1alpha1.ReasonCredentialLeaked:
+		applied.Message = explainLeak(sub, detail)
 	case v1alpha1.ReasonLegacyGateway:
 		applied.Message = c.explainLegacy(t, sub, detail)
 	case v1alpha1.ReasonAmbiguousAttempt, v1alpha1.ReasonGatewayChanged, v1alpha1.ReasonNewerBaseline:

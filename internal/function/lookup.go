@@ -180,6 +180,7 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 		Status:        a.Status,
 		Now:           time.Now(),
 		RotateToken:   boundedRotateToken(a.Metadata.Annotations[v1alpha1.AnnotationRotateToken]),
+		Leaked:        a.Metadata.Annotations[v1alpha1.AnnotationLeaked],
 		Observed:      observed(l.req),
 	}
 	for _, name := range []string{nameSubscription, nameKey} {

@@ -243,7 +243,7 @@ func (c accessFacts) keyStatus(key *resource, applied condition) map[string]any 
 		state = stateExpired
 	case keyWorks(key, c.Now):
 		state = string(v1alpha1.SubscriptionActive)
-	case applied.Reason == reasonSuspended:
+	case applied.Reason == reasonSuspended, applied.Reason == string(v1alpha1.ReasonCredentialLeaked):
 		state = string(v1alpha1.SubscriptionInactive)
 	}
 	return nonEmpty(map[string]string{"state": state, "url": key.URL, "nextRotationAt": text(at, "nextRotationAt"), "overlapEndsAt": text(at, "retiring", "until")})

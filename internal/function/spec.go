@@ -25,6 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
 // The legacy form of APIAccess, as package/configuration defines it.
@@ -230,6 +231,7 @@ type tokenSecretRef struct {
 
 // An accessStatus is the part of an APIAccess's status that the next request reads back.
 type accessStatus struct {
+	Leaks      leak.Record   `json:"leaks,omitempty"`
 	API        string        `json:"api,omitempty"`
 	Conditions conditionList `json:"conditions,omitempty"`
 

@@ -256,6 +256,22 @@ spec:
                   expiry or the API's sunset.
                 format: date-time
                 type: string
+              leaks:
+                description: Tokens or keys that the annotation gateway.apiplatform.crossplane.io/leaked
+                  has reported. They stay here when the annotation is removed. The
+                  latest 100 are kept.
+                items:
+                  properties:
+                    sha256:
+                      description: SHA-256 of the value, in hex.
+                      type: string
+                    state:
+                      description: Reported while the gateway may still accept the
+                        value. Suspended while the gateway has the value, and refuses
+                        it. Removed once the gateway no longer has it.
+                      type: string
+                  type: object
+                type: array
               message:
                 description: Message of that condition, which says who has to do what.
                 type: string

@@ -1,0 +1,72 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+)
+
+// passLeaks tells the Subscription or ApiKey of all leaks that it or the access knows of, and shows their
+// states. The access's status outlasts both an annotation that a GitOps tool removes, and the composed
+// resource. Like nameAccess, it comes after the comparison with the observed resource.
+func (c accessFacts) passLeaks(v *decision, granted *resource) {
+	if _, invalid := leak.Parse(c.Leaked); invalid > 0 {
+		v.Events = append(v.Events, event{Reason: "LeakIgnored", Message: "the annotation " + v1alpha1.AnnotationLeaked +
+			" has an entry that is not a SHA-256 in hex, and that entry ends nothing; remove it, and use kubectl apiplatform leaked"})
+	}
+	var observed struct {
+		Leaks leak.Record `json:"leaks"`
+	}
+	var annotation string
+	if granted != nil {
+		_ = decode(fields(granted.Object.Object, "status"), &observed) // The API server has checked the types.
+		annotation = granted.Object.GetAnnotations()[v1alpha1.AnnotationLeaked]
+	}
+	// Of more than leak.Max, those in the access's annotation stay.
+	all, _ := c.Status.Leaks.With(leak.Join(observed.Leaks.Annotation(), annotation), true)
+	if all, _ = all.With(c.Leaked, true); len(all) == 0 {
+		return
+	}
+	shown := make([]any, len(all))
+	for i, l := range all {
+		if j := slices.IndexFunc(observed.Leaks, func(o v1alpha1.Leak) bool { return o.SHA256 == l.SHA256 }); j >= 0 {
+			l.State = observed.Leaks[j].State
+		}
+		shown[i] = map[string]any{"sha256": l.SHA256, "state": string(l.State)}
+	}
+	v.Status["leaks"] = shown
+	for _, name := range []string{nameSubscription, nameKey} {
+		if r, ok := v.Composed[name]; ok {
+			annotate(r.Object, v1alpha1.AnnotationLeaked, all.Annotation())
+		}
+	}
+}
+
+// explainLeak says what a team does about a Subscription that is closed because its token has leaked.
+func explainLeak(sub *resource, detail string) string {
+	ref := fields(sub.Object.Object, "spec", "forProvider", "subscriptionTokenSecretRef")
+	if ref == nil {
+		return "the token has leaked, and the gateway refuses it; if the Secret gets no new token, the platform team has to look at this: " + detail
+	}
+	return fmt.Sprintf("the token has leaked, and the gateway refuses it; the owner of this access has to put a new token into key %q of Secret %q (spec.tokenSecretRef)",
+		cmp.Or(text(ref, "key"), keyToken), text(ref, "name"))
+}
