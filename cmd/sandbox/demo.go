@@ -87,6 +87,20 @@ func (t *scenario) steps() []step {
 			report: t.reportGateway,
 		}, never),
 		{
+			name:   "Report the token as leaked, as kubectl apiplatform leaked does",
+			do:     t.annotateLeak,
+			until:  allOf(t.closedForLeak, t.routerCaughtUp),
+			within: stepTimeout + t.eventPoll,
+			report: t.reportLeak,
+		},
+		{
+			name:   "Put a new token into the Secret",
+			do:     t.replaceLeaked,
+			until:  allOf(t.tokenPublished, t.specApplied, t.overlapIs(false), t.routerCaughtUp),
+			within: stepTimeout + 3*t.eventPoll,
+			report: t.reportOverlap(false),
+		},
+		{
 			name:   "Revoke the subscription, in an edit that also names the deleted plan",
 			do:     t.revokeWithoutPlan,
 			until:  t.revokedWithoutPlan,

@@ -45,7 +45,12 @@ func (t *scenario) rotate(ctx context.Context) error {
 	if err := (&runner{failed: t.box.Failed}).wait(ctx, step{until: t.specApplied, within: stepTimeout}); err != nil {
 		return err
 	}
-	t.oldToken, t.token = t.token, "another-long-and-random-token"
+	return t.setToken(ctx, "another-long-and-random-token")
+}
+
+// setToken edits the token's Secret.
+func (t *scenario) setToken(ctx context.Context, token string) error {
+	t.oldToken, t.token = t.token, token
 	secret := &corev1.Secret{}
 	if err := t.kube.Get(ctx, client.ObjectKey{Namespace: namespace, Name: tokenSecret}, secret); err != nil {
 		return errors.Wrap(err, "cannot get the token Secret")
