@@ -244,7 +244,8 @@ func hostRank(vhost, host string) []int {
 	case vhost == defaultHost:
 		return []int{0}
 	case vhost == host:
-		return []int{3}
+		// One with the call's port goes before one for all ports.
+		return []int{3, len(vhost)}
 	case len(host) < len(vhost):
 		return nil
 	case strings.HasPrefix(vhost, "*") && strings.HasSuffix(host, vhost[1:]):
