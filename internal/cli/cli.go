@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/leaked"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/openapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/whose"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/why"
 )
 
 // commands are listed by --help in this order.
@@ -38,6 +39,7 @@ type commands struct {
 	Doctor  doctor.Command  `cmd:"" help:"Check a gateway, and say how to fix each finding."`
 	Whose   whose.Command   `cmd:"" credential:"" help:"Name the owner of the token or key on standard input."`
 	Leaked  leaked.Command  `cmd:"" credential:"" help:"End a leaked token or key for good."`
+	Why     why.Command     `cmd:"" credential:"" help:"Say what the gateway will do with a call, and how to mend a refusal."`
 
 	Completion command.Completion `cmd:"" help:"Print a script for shell completion."`
 }

@@ -147,6 +147,14 @@ const (
 	rankText = 1 << 30
 )
 
+// RouteRank orders the operations that match one call, also those of several artifacts: the greatest
+// takes it. The context is resolved, and empty for the root.
+func RouteRank(context string, o gateway.ServedOperation) []int {
+	exact := o.Exact && o.Path != "/" && !strings.HasSuffix(o.Path, "/*") && !strings.Contains(o.Path, "{")
+	o.Path = context + o.Path
+	return rankOf(o, exact)
+}
+
 func rankOf(o gateway.ServedOperation, exact bool) []int {
 	rank := []int{0}
 	if exact {

@@ -1,0 +1,312 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package why
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+)
+
+// An outcome is what one policy does with the call. Without a status, the call goes on.
+type outcome struct {
+	status             int
+	reason, mend, plan string
+	doubts             []string
+}
+
+func unsure(doubt string) outcome { return outcome{doubts: []string{doubt}} }
+
+// A guard is a policy of an artifact that asks for a token or a key.
+type guard struct {
+	*facts
+
+	artifact *artifact
+	// kind is that of the resources which have such credentials.
+	kind   gateway.Kind
+	noun   string
+	status int
+	// needsBoth is true if the route asks for a token and a key.
+	needsBoth bool
+}
+
+func (g guard) refuse(reason, mend string) outcome {
+	return outcome{status: g.status, reason: reason, mend: mend}
+}
+
+// judge takes the best outcome among the credential's owners, because an own value can have several.
+func (g guard) judge(r *Report) outcome {
+	if err := map[gateway.Kind]error{gateway.KindSubscription: g.subscriptionsErr, gateway.KindAPIKey: g.keysErr}[g.kind]; err != nil {
+		return unsure(fmt.Sprintf("the gateway's %ss cannot be listed: %s", g.kind, err))
+	}
+	var outcomes []outcome
+	for _, m := range g.caller.Matches {
+		if text := describeCaller(m); !slices.Contains(r.Callers, text) {
+			r.Callers = append(r.Callers, text)
+		}
+		if m.Kind == grant.KindAccess {
+			outcomes = append(outcomes, unsure(fmt.Sprintf("you may not read the Subscription or ApiKey of %s; see its conditions", m.Ref)))
+		} else if m.Kind == string(g.kind) && g.isFor(m) {
+			outcomes = append(outcomes, g.judgeOwner(m))
+		}
+	}
+	if len(outcomes) == 0 {
+		return g.judgeStranger()
+	}
+	best := slices.MinFunc(outcomes, func(a, b outcome) int { return cmp.Or(a.status-b.status, len(a.doubts)-len(b.doubts)) })
+	r.Plan = cmp.Or(best.plan, r.Plan)
+	return best
+}
+
+func describeCaller(m credential.Match) string {
+	text := fmt.Sprintf("the %s value of %s", m.Value.Role, m.Ref)
+	if m.Access != nil {
+		text += " of " + m.Access.String()
+	}
+	if until := overlapEnd(m); m.Value.Role == credential.Previous && !until.IsZero() {
+		text += ", until " + until.UTC().Format(time.RFC3339)
+	}
+	return fmt.Sprintf("%s, for %s, %s", text, cmp.Or(m.API, "no API yet"), cmp.Or(m.State, "not at the gateway"))
+}
+
+func overlapEnd(m credential.Match) time.Time {
+	switch r := m.Object.(type) {
+	case *v1alpha1.Subscription:
+		return cmp.Or(r.Status.AtProvider.Retiring, &v1alpha1.Retiring{}).Until.Time
+	case *v1alpha1.ApiKey:
+		return cmp.Or(r.Status.AtProvider.Retiring, &v1alpha1.SecondAPIKey{}).Until.Time
+	}
+	return time.Time{}
+}
+
+// isFor reports whether an owner belongs to the artifact. At another address of the gateway, such as a
+// port-forward, a creation time shows that it is the same gateway.
+func (g guard) isFor(m credential.Match) bool {
+	mg, ok := m.Object.(v1alpha1.Managed)
+	if key, isKey := mg.(*v1alpha1.ApiKey); !ok || m.API != g.artifact.Metadata.Name || isKey && key.Status.AtProvider.ParentKind != string(g.artifact.Kind) {
+		return false
+	}
+	s := mg.CommonStatus()
+	saw := ownership.Candidate{ObjectCreatedAt: s.CreationStamp}.HasObserved
+	return g.isAt(s.Endpoint) || g.artifact.owner != nil && g.artifact.owner.Endpoint == s.Endpoint ||
+		slices.ContainsFunc(g.subscriptions, func(l gateway.Subscription) bool { return l.ID == s.ID && saw(l.CreatedAt) }) ||
+		slices.ContainsFunc(g.keys, func(l gateway.APIKey) bool { return saw(l.CreatedAt) })
+}
+
+// judgeStranger is for a credential that no resource has for this artifact.
+func (g guard) judgeStranger() outcome {
+	reason := fmt.Sprintf("no %s has this %s: it is mistyped, or a rotation has ended it", g.kind, g.noun)
+	if len(g.caller.Matches) > 0 {
+		m := g.caller.Matches[0]
+		if reason = fmt.Sprintf("the %s is for another API or gateway", g.noun); m.Kind != string(g.kind) {
+			reason = fmt.Sprintf("the route needs a %s, but the credential belongs to %s", g.noun, m.Ref)
+		}
+		if g.needsBoth && m.Kind != string(g.kind) {
+			return unsure("the route needs a token and a key, and this command judges one at a time")
+		}
+	}
+	return g.unless(g.refuse(reason, fmt.Sprintf("send the %s in the connection Secret of the caller's %s for %s, or create one", g.noun, g.kind, g.artifact.parent())))
+}
+
+// unless adds a doubt to a refusal if the gateway has valid credentials whose values were not compared.
+func (g guard) unless(o outcome) outcome {
+	hidden := 0
+	count := func(id string, created time.Time, known bool) {
+		owner := g.cluster.Owner(g.kind, id, created)
+		if !known || owner == nil || len(g.caller.NotSearched) > 0 || !isSettled(owner.Managed) {
+			hidden++
+		}
+	}
+	for _, s := range g.subscriptions {
+		if g.kind == gateway.KindSubscription && s.Status == string(v1alpha1.SubscriptionActive) {
+			count(s.ID, s.CreatedAt, true)
+		}
+	}
+	for _, k := range g.keys {
+		if g.kind == gateway.KindAPIKey && !g.hasPassed(k.ExpiresAt) {
+			count(inventory.KeyID(g.artifact.parent(), k.Name), k.CreatedAt, convert.ReadAPIKeyRecord(&k).Owner != "")
+		}
+	}
+	if hidden > 0 {
+		doubt := fmt.Sprintf("the gateway never reveals a %s, and has %d for this API that the cluster's Secrets do not vouch for", g.noun, hidden)
+		if len(g.caller.NotSearched) > 0 {
+			doubt += "; not searched: " + strings.Join(g.caller.NotSearched, ", ")
+		}
+		o.doubts = append(o.doubts, doubt)
+	}
+	return o
+}
+
+// isSettled reports whether a resource's Secrets have every value that the gateway accepts for it.
+func isSettled(mg v1alpha1.Managed) bool {
+	publishes := mg.GetWriteConnectionSecretToReference() != nil
+	if s, ok := mg.(*v1alpha1.Subscription); ok {
+		r := s.Status.Replacement
+		overlaps := r != nil && publishes && s.Spec.Rotation != nil && s.Spec.Rotation.Overlap != nil && s.Status.AtProvider.Retiring != nil
+		return isTrue(mg, v1alpha1.TypeTokenInForce) && (r == nil || overlaps)
+	}
+	k, ok := mg.(*v1alpha1.ApiKey)
+	return ok && isTrue(mg, v1alpha1.TypeApplied) && !isTrue(mg, v1alpha1.TypeStaleAtRouter) && (publishes || k.Status.AtProvider.Retiring == nil)
+}
+
+func isTrue(mg v1alpha1.Managed, t xpv2.ConditionType) bool {
+	return mg.GetCondition(t).Status == corev1.ConditionTrue
+}
+
+func (g guard) hasPassed(t *time.Time) bool { return t != nil && g.now.After(*t) }
+
+func (g guard) judgeOwner(m credential.Match) (o outcome) {
+	switch r := m.Object.(type) {
+	case *v1alpha1.Subscription:
+		o = g.judgeToken(m, r)
+	case *v1alpha1.ApiKey:
+		if o = g.judgeKey(m, r); isTrue(r, v1alpha1.TypeStaleAtRouter) {
+			o.doubts = append(o.doubts, fmt.Sprintf("%s has the condition StaleAtRouter, so the router may differ from the management API", m.Ref))
+		}
+	}
+	if m.Value.Leak == "" {
+		return o
+	}
+	leaked := g.refuse(fmt.Sprintf("the %s has leaked, and stays closed for good", g.noun), fmt.Sprintf("send the new %s in Secret %s/%s", g.noun, m.Namespace, cmp.Or(m.ConnectionSecret, m.OwnSecret)))
+	if m.OwnSecret != "" && m.Value.Role != credential.Leaked && m.Value.Role != credential.Previous {
+		leaked.mend = fmt.Sprintf("put another %s into Secret %s/%s", g.noun, m.Namespace, m.OwnSecret)
+	}
+	if leaked.plan = o.plan; m.Value.Leak == v1alpha1.LeakReported {
+		leaked.doubts = []string{fmt.Sprintf("the provider has yet to end the leaked %s; see the conditions of %s", g.noun, m.Ref)}
+	}
+	return leaked
+}
+
+func (g guard) judgeToken(m credential.Match, s *v1alpha1.Subscription) (o outcome) {
+	id, previous := s.Status.AtProvider.ID, m.Value.Role == credential.Previous
+	overlaps := false
+	if r := s.Status.Replacement; r != nil {
+		// At an in-place gateway the second subscription has the newer token, until the first takes it over.
+		if previous != (r.Phase == v1alpha1.ReplacementBridging || r.Phase == v1alpha1.ReplacementRotating) {
+			id = r.SecondID
+		}
+		overlaps = r.Phase == v1alpha1.ReplacementBridging || r.Phase == v1alpha1.ReplacementRetiring
+	}
+	i := slices.IndexFunc(g.subscriptions, func(l gateway.Subscription) bool { return l.ID == id })
+	if i < 0 {
+		return g.unless(g.refuse("the gateway does not have the subscription", "see the conditions of "+m.Ref.String()))
+	}
+	live, inForce := g.subscriptions[i], s.GetCondition(v1alpha1.TypeTokenInForce)
+	published := m.Value.Secret == m.ConnectionSecret && inForce.Status != corev1.ConditionUnknown
+	switch {
+	case live.Status != string(v1alpha1.SubscriptionActive):
+		wanted := s.Spec.ForProvider.Status
+		o = g.closed(m, "the subscription is "+live.Status, s.Status.Grant, s.Spec.ExpiresAt != nil && g.hasPassed(&s.Spec.ExpiresAt.Time), wanted == nil || *wanted != v1alpha1.SubscriptionActive)
+		if m.Value.Role == credential.Staged {
+			o = g.unless(o)
+		}
+	case previous && !overlaps:
+		o = unsure("the overlap of this previous token is just ending")
+	case inForce.Reason == v1alpha1.ReasonLegacyGateway && !published:
+		o = g.refuse("the gateway still has the token from before, and cannot change it in place", "set spec.replacementPolicy in "+cmp.Or(productOf(m), m.Ref.String()))
+	case m.Value.Role == credential.Staged || !published && inForce.Status != corev1.ConditionTrue:
+		o = unsure(fmt.Sprintf("the gateway never reveals a token, and %s does not show that this one is in force; see its condition TokenInForce", m.Ref))
+	}
+	o.plan = g.describePlan(live.SubscriptionPlanID)
+	return o
+}
+
+func (g guard) judgeKey(m credential.Match, k *v1alpha1.ApiKey) outcome {
+	at := k.Status.AtProvider
+	name := cmp.Or(at.CurrentID, at.ID)
+	switch {
+	case m.Value.Role == credential.Previous && at.Retiring != nil:
+		name = at.Retiring.ID
+	case m.Value.Role != credential.Current && !k.Spec.Suspended:
+		return unsure(fmt.Sprintf("%s is in the middle of a rotation, and the gateway never reveals a key", m.Ref))
+	}
+	i := slices.IndexFunc(g.keys, func(l gateway.APIKey) bool { return l.Name == name })
+	switch {
+	case i < 0:
+		return g.closed(m, "the gateway does not have the key", k.Status.Grant, k.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonExpired, k.Spec.Suspended)
+	case g.hasPassed(g.keys[i].ExpiresAt):
+		return g.closed(m, "the key is no longer valid", k.Status.Grant, true, false)
+	case convert.ReadAPIKeyRecord(&g.keys[i]).Owner == "" || m.Value.Secret != m.ConnectionSecret && !isTrue(k, v1alpha1.TypeApplied):
+		return unsure(fmt.Sprintf("the gateway never reveals a key, and %s does not show that this one is in force; see its condition Applied", m.Ref))
+	}
+	return outcome{}
+}
+
+func productOf(m credential.Match) string {
+	if m.Product == "" {
+		return ""
+	}
+	return grant.KindProduct + " " + m.Product
+}
+
+// closed names the cause that the other mends cannot overcome: the product, then the clock, then the spec.
+func (g guard) closed(m credential.Match, state string, granted *v1alpha1.ProductGrant, expired, suspended bool) outcome {
+	target, expiry, resume := m.Ref.String(), "spec.expiresAt", "set spec.forProvider.status: ACTIVE"
+	if g.kind == gateway.KindAPIKey {
+		expiry, resume = "spec.forProvider.expiresAt or expiresIn", "set spec.suspended: false"
+	}
+	if m.Access != nil {
+		target, expiry, resume = m.Access.String(), "spec.expiresAt", "set spec.suspended: false"
+	}
+	switch withdrawn := cmp.Or(cmp.Or(granted, &v1alpha1.ProductGrant{}).Withdrawn, m.Object.GetAnnotations()[grant.AnnotationWithheld]); {
+	case withdrawn != "":
+		return g.refuse(state+", because its product does not grant the access: "+withdrawn, "grant it again in "+productOf(m))
+	case expired:
+		return g.refuse(state+", because it has expired", fmt.Sprintf("extend %s in %s", expiry, target))
+	case suspended:
+		return g.refuse(state, resume+" in "+target)
+	}
+	return g.refuse(state+", although its spec asks otherwise", "wait for the provider, or see the conditions of "+m.Ref.String())
+}
+
+func (f *facts) describePlan(id string) string {
+	i := slices.IndexFunc(f.plans, func(p gateway.SubscriptionPlan) bool { return p.ID == id })
+	if id == "" {
+		return "none, so no limit"
+	}
+	if i < 0 {
+		return id + ", which cannot be read"
+	}
+	p, limit := f.plans[i], "no limit"
+	if p.ThrottleLimitCount != nil {
+		limit = fmt.Sprintf("%d calls per %s", *p.ThrottleLimitCount, p.ThrottleLimitUnit)
+		if p.StopOnQuotaReach != nil && !*p.StopOnQuotaReach {
+			limit += ", not enforced"
+		}
+	}
+	state := p.Status
+	if p.ExpiryTime != nil && f.now.After(*p.ExpiryTime) {
+		state += " and expired"
+	}
+	if state != string(v1alpha1.SubscriptionActive) {
+		state += " (existing subscriptions go on)"
+	}
+	return fmt.Sprintf("%s, %s, %s", p.PlanName, state, limit)
+}

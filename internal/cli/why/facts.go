@@ -1,0 +1,144 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package why
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
+)
+
+// A call is never printed, because any part of it may have a credential.
+type call struct {
+	method, host, path string
+	header             http.Header
+	query              url.Values
+}
+
+// facts are all that decide knows.
+type facts struct {
+	artifacts []*artifact
+	failed    map[gateway.Kind]error
+	is110     bool
+	now       time.Time
+
+	// cluster is nil if it cannot be read. isAt reports whether the endpoint in a status is this gateway's.
+	cluster *inventory.Cluster
+	isAt    func(endpoint string) bool
+
+	// caller is nil without a credential. The rest belongs to the artifact that takes the call.
+	caller                    *credential.Result
+	subscriptions             []gateway.Subscription
+	plans                     []gateway.SubscriptionPlan
+	keys                      []gateway.APIKey
+	subscriptionsErr, keysErr error
+}
+
+type artifact struct {
+	gateway.Routed
+
+	// context is resolved, and empty for the root.
+	context, version string
+	operations       []gateway.ServedOperation
+	unknownFields    []string
+	// owner is nil if no readable resource owns the artifact.
+	owner *inventory.Resource
+}
+
+func (a *artifact) parent() gateway.APIKeyParent {
+	return gateway.APIKeyParent{Kind: a.Kind, Handle: a.Metadata.Name}
+}
+
+// edit says where to make a change. Crossplane would undo one in a composed resource.
+func (a *artifact) edit(change string) string {
+	if a.owner == nil {
+		return fmt.Sprintf("%s in the gateway's %s", change, routing.IDOf(a.Routed))
+	}
+	if labels := a.owner.GetLabels(); labels[grant.LabelProduct] != "" {
+		namespace := cmp.Or(labels[grant.LabelProductNamespace], a.owner.GetNamespace())
+		return fmt.Sprintf("%s in %s %s/%s, which composes %s", change, grant.KindProduct, namespace, labels[grant.LabelProduct], a.owner)
+	}
+	return fmt.Sprintf("%s in %s", change, a.owner)
+}
+
+func artifactsOf(g *inventory.Gateway, c *inventory.Cluster) []*artifact {
+	return slices.Concat(
+		describe(g.APIs, c, gateway.RestAPISpec.Served),
+		describe(g.MCPs, c, gateway.MCPSpec.Served),
+		describe(g.Providers, c, func(s gateway.LLMProviderSpec) []gateway.ServedOperation {
+			return withParams(s.Served(), s.LLMPolicies)
+		}),
+		describe(g.Proxies, c, func(s gateway.LLMProxySpec) []gateway.ServedOperation { return withParams(s.Served(), s.LLMPolicies) }),
+		describe(g.Agents, c, agentOperations),
+	)
+}
+
+func describe[S gateway.ArtifactSpec[S]](listed []gateway.Artifact[S], c *inventory.Cluster, operations func(S) []gateway.ServedOperation) (all []*artifact) {
+	for _, l := range listed {
+		s := l.Spec.Summary()
+		a := &artifact{Routed: l.Routed(), version: s.Version, operations: operations(l.Spec), unknownFields: l.Unknown}
+		if s.Context != "/" {
+			a.context = s.ResolvedContext()
+		}
+		a.owner = c.Owner(a.Kind, l.Metadata.Name, cmp.Or(l.Status, &gateway.ResourceStatus{}).CreatedAt)
+		all = append(all, a)
+	}
+	return all
+}
+
+// withParams gives the policies of an LLM provider's or proxy's paths their params, if all paths have the
+// same. The others get params that cannot be read, since the gateway chooses among them.
+func withParams(operations []gateway.ServedOperation, p gateway.LLMPolicies) []gateway.ServedOperation {
+	params := map[string]gateway.Params{}
+	for _, policy := range slices.Concat(p.OperationPolicies, p.Policies) {
+		for _, on := range policy.Paths {
+			if had, ok := params[policy.Name]; ok && !bytes.Equal(had, on.Params) {
+				on.Params = gateway.Params("differ")
+			}
+			params[policy.Name] = on.Params
+		}
+	}
+	for i, o := range operations {
+		if o.Denied {
+			operations[i].Policies = p.GlobalPolicies
+			continue
+		}
+		for j := len(p.GlobalPolicies); j < len(o.Policies); j++ {
+			o.Policies[j].Params = params[o.Policies[j].Name]
+		}
+	}
+	return operations
+}
+
+func agentOperations(s gateway.AgentSpec) (all []gateway.ServedOperation) {
+	for _, o := range s.Served() {
+		o.Path, o.Exact = cmp.Or(o.Path, "/"), true
+		// A preflight counts only if the agent has its route.
+		all = append(all, o, gateway.ServedOperation{Method: http.MethodOptions, Path: o.Path, Exact: true, Policies: o.Policies})
+	}
+	return all
+}
