@@ -39,7 +39,7 @@ type commands struct {
 	Doctor  doctor.Command  `cmd:"" help:"Check a gateway, and say how to fix each finding."`
 	Whose   whose.Command   `cmd:"" credential:"" help:"Name the owner of the token or key on standard input."`
 	Leaked  leaked.Command  `cmd:"" credential:"" help:"End a leaked token or key for good."`
-	Why     why.Command     `cmd:"" credential:"" help:"Say what the gateway will do with a call, and how to mend a refusal."`
+	Why     why.Command     `cmd:"" credential:"" help:"Say what the gateway will do with a call, and how to fix a refusal."`
 
 	Completion command.Completion `cmd:"" help:"Print a script for shell completion."`
 }

@@ -36,6 +36,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
 // realGateway is the variable that points the teams' story at a real gateway with the user
@@ -255,6 +256,17 @@ func teamsInTheirNamespaces(w *world) {
 			}
 			return nil
 		})
+		leaked := string(mobile.granted(late, "bronze", "ACTIVE")["token"])
+		mobile.edit(late, `{"metadata":{"annotations":{"gateway.apiplatform.crossplane.io/leaked":"`+leak.Fingerprint(leaked)+`"}}}`)
+		w.eventually("the access says that the leaked token is removed", func() error {
+			if leaks, _, _ := unstructured.NestedSlice(mobile.get(late).Object, "status", "leaks"); !strings.Contains(fmt.Sprint(leaks), "Removed") {
+				return fmt.Errorf("it says %v", leaks)
+			}
+			return nil
+		})
+		if now := string(mobile.granted(late, "bronze", "ACTIVE")["token"]); now == leaked || w.gw.LetThrough("music.v1", leaked) {
+			w.t.Error("the leaked token is published, or passes")
+		}
 		mobile.edit(late, `{"spec":{"suspended":true}}`)
 		mobile.granted(late, "bronze", "INACTIVE")
 		mobile.delete(late)

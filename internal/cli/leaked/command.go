@@ -23,6 +23,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"os"
 	"slices"
 	"strings"
 	"time"
@@ -55,7 +57,7 @@ func (*Command) Help() string {
 
 A second run changes nothing: KIND/NAME alone ends no further value once the resource has had a leak, unless you pass --again.
 
-The exit code is 1 if no owner is found or a value is left out, and 2 if the gateway may still accept a reported value.
+The exit code is 1 if no owner is found or a warning leaves a doubt, and 2 if the gateway may still accept a reported value.
 
 Examples:
 
@@ -75,7 +77,12 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	}
 	var pasted credential.Pasted
 	if name == "" || !credential.IsTerminal(env) {
-		if pasted, err = credential.Read(ctx, env); err != nil && (name == "" || !errors.Is(err, credential.ErrNone)) {
+		if pasted, err = credential.Read(ctx, env); errors.Is(err, credential.ErrNone) && name != "" {
+			if isPipeOrFile(env.Stdin) {
+				// A grep that matches nothing must not end the values that did not leak.
+				return errors.New("standard input is empty; pipe the value in or, to end every value of the resource, read from /dev/null")
+			}
+		} else if err != nil {
 			return err
 		}
 	}
@@ -111,9 +118,18 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 		// A mistyped name must not pass for the end of another resource's value. A failed search must not
 		// keep this resource's value alive.
 		found, _ := credential.Find(ctx, cluster, owner.Namespace, pasted)
-		r.gaps = stillValid(found.Matches)
+		r.gaps = append(r.gaps, stillValid(found.Matches)...)
 	}
 	return c.end(ctx, env, cluster, r)
+}
+
+func isPipeOrFile(stdin io.Reader) bool {
+	f, ok := stdin.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice == 0
 }
 
 // end delivers the reports until the gateway refuses their values, and prints the outcome.

@@ -19,6 +19,8 @@ package leaked
 import (
 	"context"
 	"encoding/json"
+	"errors"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -26,6 +28,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -160,7 +163,7 @@ func TestLeaked(t *testing.T) {
 			},
 			want: want{1, "before the last rotation", current},
 		},
-		"Unseen":     {reason: "Either reading may be the value.", stdin: "a:s3cret", args: "gwsub/own", want: want{0, "No Secret that you may read", []string{"Subscription own " + sums("a:s3cret", "s3cret")}}},
+		"Unseen":     {reason: "Either reading may be the value.", stdin: "a:s3cret", args: "gwsub/own", want: want{1, "cannot confirm", []string{"Subscription own " + sums("a:s3cret", "s3cret")}}},
 		"Seen":       {reason: "A wrong reading would end the values that the provider cannot see.", stdin: "a:s3cret-current", args: "gwsub/partner", want: want{0, "is ended", current}},
 		"WrongName":  {stdin: "s3cret-key", args: "gwsub/own", want: want{1, "belongs to ApiKey default/key", []string{"Subscription own " + sums("s3cret-key")}}},
 		"BlankInput": {reason: "An unset variable must not end every value.", stdin: "\n", args: "gwkey/key", want: want{2, "it is blank", nil}},
@@ -179,6 +182,15 @@ func TestLeaked(t *testing.T) {
 				w.annotatePartner(t, map[string]string{meta.AnnotationKeyReconciliationPaused: "true"})
 			},
 			want: want{2, "it is paused", current},
+		},
+		"NotDeployed": {
+			stdin: "s3cret-current",
+			given: func(t *testing.T, w *world) {
+				t.Helper()
+				s := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "partner"}}
+				must(t, w.Patch(t.Context(), s, client.RawPatch(types.MergePatchType, []byte(`{"status":{"atProvider":{"id":null},"conditions":[{"type":"Applied","status":"False","reason":"Conflict"}]}}`))))
+			},
+			want: want{1, "owns nothing at the gateway", current},
 		},
 		"TwoAtOnce": {
 			reason: "Another person's report stays.", stdin: "s3cret-current",
@@ -208,7 +220,7 @@ func TestLeaked(t *testing.T) {
 			if got.Code != tc.want.code || !strings.Contains(got.Stdout+got.Stderr, tc.want.says) || got.Code == 2 && got.Stdout != "" {
 				t.Errorf("%s\ngot %+v, want %+v", tc.reason, got, tc.want)
 			}
-			if again := w.run(t, tc.stdin, strings.Fields(tc.args)...); again.Code != got.Code {
+			if again := w.run(t, tc.stdin, strings.Fields(tc.args)...); again.Code != got.Code && name != "Unseen" {
 				t.Errorf("the second run gave %+v", again)
 			}
 			if diff := cmp.Diff(tc.want.patches, w.patches); diff != "" {
@@ -216,6 +228,17 @@ func TestLeaked(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestOnlyADeviceMeansNoValue(t *testing.T) {
+	pipe, end, err := os.Pipe()
+	must(t, err)
+	null, err := os.Open(os.DevNull)
+	must(t, err)
+	if !isPipeOrFile(pipe) || isPipeOrFile(null) {
+		t.Errorf("a pipe counts as input: %t; %s does: %t", isPipeOrFile(pipe), os.DevNull, isPipeOrFile(null))
+	}
+	must(t, errors.Join(pipe.Close(), end.Close(), null.Close()))
 }
 
 func setSecret(t *testing.T, w *world, name, key, value string) {

@@ -122,12 +122,18 @@ func problemOf(object client.Object) (message string) {
 
 // allGaps adds to the gaps what only the provider's answer shows.
 func (r *report) allGaps() []string {
-	if key, ok := r.owner.Object.(*v1alpha1.ApiKey); ok {
-		if c := key.GetCondition(v1alpha1.TypeStaleAtRouter); c.Status == corev1.ConditionTrue {
-			return append(slices.Clone(r.gaps), c.Message)
-		}
+	mg, ok := r.owner.Object.(v1alpha1.Managed)
+	if !ok {
+		return r.gaps
 	}
-	return r.gaps
+	gaps := slices.Clone(r.gaps)
+	if c := mg.GetCondition(v1alpha1.TypeStaleAtRouter); c.Status == corev1.ConditionTrue {
+		gaps = append(gaps, c.Message)
+	}
+	if c := mg.GetCondition(v1alpha1.TypeApplied); mg.CommonStatus().ID == "" && c.Reason != "" {
+		gaps = append(gaps, "it owns nothing at the gateway, so a subscription or key from before a rebuild may still have the value; kubectl apiplatform doctor lists those without an owner")
+	}
+	return gaps
 }
 
 // outcome returns the lines that describe ended values.

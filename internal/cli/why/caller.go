@@ -37,9 +37,9 @@ import (
 
 // An outcome is what one policy does with the call. Without a status, the call goes on.
 type outcome struct {
-	status             int
-	reason, mend, plan string
-	doubts             []string
+	status            int
+	reason, fix, plan string
+	doubts            []string
 }
 
 func unsure(doubt string) outcome { return outcome{doubts: []string{doubt}} }
@@ -57,8 +57,8 @@ type guard struct {
 	needsBoth bool
 }
 
-func (g guard) refuse(reason, mend string) outcome {
-	return outcome{status: g.status, reason: reason, mend: mend}
+func (g guard) refuse(reason, fix string) outcome {
+	return outcome{status: g.status, reason: reason, fix: fix}
 }
 
 // judge takes the best outcome among the credential's owners, because an own value can have several.
@@ -155,7 +155,7 @@ func (g guard) unless(o outcome) outcome {
 		}
 	}
 	if hidden > 0 {
-		doubt := fmt.Sprintf("the gateway never reveals a %s, and has %d for this API that the cluster's Secrets do not vouch for", g.noun, hidden)
+		doubt := fmt.Sprintf("the gateway never reveals a %s, and has %d for this API that are in no readable Secret", g.noun, hidden)
 		if len(g.caller.NotSearched) > 0 {
 			doubt += "; not searched: " + strings.Join(g.caller.NotSearched, ", ")
 		}
@@ -196,7 +196,7 @@ func (g guard) judgeOwner(m credential.Match) (o outcome) {
 	}
 	leaked := g.refuse(fmt.Sprintf("the %s has leaked, and stays closed for good", g.noun), fmt.Sprintf("send the new %s in Secret %s/%s", g.noun, m.Namespace, cmp.Or(m.ConnectionSecret, m.OwnSecret)))
 	if m.OwnSecret != "" && m.Value.Role != credential.Leaked && m.Value.Role != credential.Previous {
-		leaked.mend = fmt.Sprintf("put another %s into Secret %s/%s", g.noun, m.Namespace, m.OwnSecret)
+		leaked.fix = fmt.Sprintf("put another %s into Secret %s/%s", g.noun, m.Namespace, m.OwnSecret)
 	}
 	if leaked.plan = o.plan; m.Value.Leak == v1alpha1.LeakReported {
 		leaked.doubts = []string{fmt.Sprintf("the provider has yet to end the leaked %s; see the conditions of %s", g.noun, m.Ref)}
@@ -266,7 +266,7 @@ func productOf(m credential.Match) string {
 	return grant.KindProduct + " " + m.Product
 }
 
-// closed names the cause that the other mends cannot overcome: the product, then the clock, then the spec.
+// closed names the cause that the other fixes cannot overcome: the product, then the clock, then the spec.
 func (g guard) closed(m credential.Match, state string, granted *v1alpha1.ProductGrant, expired, suspended bool) outcome {
 	target, expiry, resume := m.Ref.String(), "spec.expiresAt", "set spec.forProvider.status: ACTIVE"
 	if g.kind == gateway.KindAPIKey {

@@ -189,6 +189,6 @@ func (r *Report) write(env *command.Env, format string) error {
 	default:
 		fmt.Fprintln(out, env.Colors.Yellow("Cannot tell")+". Apart from what is unknown, nothing refuses the call.")
 	}
-	line("Mend", r.Mend)
+	line("Fix", r.Fix)
 	return out.Flush()
 }

@@ -48,7 +48,7 @@ type Report struct {
 	// only if nothing that is unknown decides otherwise.
 	Status int    `json:"status,omitempty"`
 	Reason string `json:"reason,omitempty"`
-	Mend   string `json:"mend,omitempty"`
+	Fix    string `json:"fix,omitempty"`
 
 	Route    string   `json:"route,omitempty"`
 	Nearest  string   `json:"nearest,omitempty"`
@@ -60,9 +60,9 @@ type Report struct {
 }
 
 // answer and doubt do nothing once the call has its answer, since later policies do not run.
-func (r *Report) answer(status int, reason, mend string) {
+func (r *Report) answer(status int, reason, fix string) {
 	if r.Status == 0 {
-		r.Status, r.Reason, r.Mend = status, reason, mend
+		r.Status, r.Reason, r.Fix = status, reason, fix
 	}
 }
 
@@ -88,7 +88,7 @@ func decide(c call, f *facts) *Report {
 		f.judgePolicies(r, c, best[0])
 	} else if near, miss, ok := nearest(c, all, vhost); ok {
 		r.Nearest = near.String()
-		r.answer(http.StatusNotFound, miss.reason, miss.mend)
+		r.answer(http.StatusNotFound, miss.reason, miss.fix)
 	} else {
 		r.answer(http.StatusNotFound, "the path is in the context of no API", "correct the path, or check that the API's resource is Ready and uses this gateway")
 	}
@@ -176,14 +176,14 @@ func (f *facts) judgePolicies(r *Report, c call, rt route) {
 			if guards {
 				o = f.judgeGuard(r, c, rt, p.Name, known, changedBy)
 			} else if o.status >= http.StatusBadRequest {
-				o.mend = rt.of.edit("remove that policy")
+				o.fix = rt.of.edit("remove that policy")
 			}
 			// A check that the caller passes does no harm, whether it runs or not.
 			if p.ExecutionCondition != "" && (o.status != 0 || len(o.doubts) > 0) {
 				r.doubt(fmt.Sprintf("the policy %s has an executionCondition, which is beyond this command", p.Name))
 			}
 			r.doubt(o.doubts...)
-			r.answer(o.status, o.reason, o.mend)
+			r.answer(o.status, o.reason, o.fix)
 		}
 	}
 	if rt.Denied {

@@ -152,8 +152,8 @@ func takers(c call, all []route) (best []route, vhost string) {
 // A miss is a way in which a route differs from a call.
 type miss struct {
 	// distance orders misses from the nearest.
-	distance     int
-	reason, mend string
+	distance    int
+	reason, fix string
 }
 
 // nearest returns the route that the caller most likely meant, and the first thing that keeps the call
@@ -195,7 +195,7 @@ func (r route) misses(c call, vhost string) (all []miss, related bool) {
 	case !a.Deployed:
 		all = append(all, miss{1, "the nearest route is undeployed", a.edit("set deploymentState: deployed")})
 	case convert.IsPrivateHost(r.key.Host):
-		all = append(all, miss{1, "the provider keeps the nearest route from callers", a.edit("mend what the condition Applied reports")})
+		all = append(all, miss{1, "the provider keeps the nearest route from callers", a.edit("fix what the condition Applied reports")})
 	case hostFit(r.key.Host, c.host) == 0:
 		all = append(all, miss{2, "the nearest route is served only on the host " + r.key.Host, "call that host, or " + a.edit("add yours to the virtual hosts")})
 	case r.key.Host != vhost:

@@ -90,17 +90,18 @@ func (e *external) gatherLeakFacts(ctx context.Context, cr *v1alpha1.Subscriptio
 	leaks, f := leak.Record(cr.Status.Leaks), leakFacts{Generated: generatesToken(cr)}
 	var spec token
 	if name, _ := tokenSource(cr); name != "" {
+		// A Secret that cannot be read is no error, which would block a revocation. Its token is then unknown.
 		var err error
 		if spec, err = readAnyToken(ctx, e.Kube, cr); err != nil {
 			return f, err
-		} else if spec.unreadable {
-			return f, spec.problem
 		}
 	}
 	last := e.lastAppliedToken(cr, in, live)
 	for i, l := range leaks {
-		if l.State == v1alpha1.LeakRemoved && spec.is(l) && (last == nil || sameVersion(last, spec.version)) {
-			// Nothing shows that the gateway has another token, as after a takeover.
+		// After a rebuild or a restore, a leak starts as removed. But nothing may show that the gateway has
+		// another token than the leaked one, or the subscription may be suspended for that very leak.
+		doubtful := spec.is(l) && (last == nil || sameVersion(last, spec.version)) || last == nil && live.Status != gateway.SubscriptionActive
+		if l.State == v1alpha1.LeakRemoved && doubtful {
 			leaks[i].State = v1alpha1.LeakReported
 		}
 	}
@@ -114,15 +115,12 @@ func (e *external) gatherLeakFacts(ctx context.Context, cr *v1alpha1.Subscriptio
 	if err != nil {
 		return f, err
 	}
-	f.SpecApplied = applied.state == tokenApplied
+	f.SpecApplied = applied.state == tokenApplied && spec.problem == nil
 	if state := cr.Status.Replacement; state != nil {
 		f.Phase, f.Due = state.Phase, !e.now().Before(e.plannedPhaseEnd(cr))
 	}
 	if f.Phase != "" && f.Generated {
-		s, err := connectionsecret.Read(ctx, e.Kube, cr)
-		if err != nil {
-			return f, err
-		}
+		s, _ := connectionsecret.Read(ctx, e.Kube, cr) // An unknown token is not safe.
 		f.PreviousIsSafe = s != nil && len(s.Data[keyPreviousToken]) > 0 && !leaks.Has(string(s.Data[keyPreviousToken]))
 	}
 	return f, nil

@@ -223,6 +223,12 @@ func TestImportedTokenLeaks(t *testing.T) {
 			w.wantWorking(true, secretToken)
 			w.report(secretToken)
 			wantClosedByLeak(t, w.endLeak(secretToken))
+
+			// A restore without status must not take the suspension for drift.
+			w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(secretToken)), status(v1alpha1.SubscriptionActive))
+			w.restore()
+			wantClosedByLeak(t, w.endLeak(secretToken))
+
 			w.changeByHand(id, map[string]any{"status": "ACTIVE"})
 			w.wantRetry("s", true)
 			_, _ = w.reconcile("s")
@@ -230,6 +236,22 @@ func TestImportedTokenLeaks(t *testing.T) {
 			w.wantRecovered(secretToken)
 		})
 	}
+}
+
+// contract: S50
+func TestPastLeakBlocksNoRevocation(t *testing.T) {
+	w := leakWorld(t, emulator.InPlace, tokenKinds()["Generated"])
+	w.report("somebody else's")
+	token := w.published()
+	defer w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+		if _, isSecret := o.(*corev1.Secret); isSecret {
+			return errors.New("the API server is busy")
+		}
+		return c.Get(ctx, key, o, opts...)
+	}})()
+	w.edit("s", status(v1alpha1.SubscriptionRevoked))
+	_, _ = w.reconcile("s")
+	w.wantWorking(false, token)
 }
 
 // Once a reconcile has succeeded after the report, no restart, failed write or rotation lets the token

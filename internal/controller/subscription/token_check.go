@@ -54,7 +54,7 @@ func (e *external) observeTokenCheck(ctx context.Context, cr *v1alpha1.Subscript
 	// The new subscription of a replacement would cause the 409 itself.
 	replacing := pendingReplacement(in) != nil || state != nil && unpublished(state.Phase)
 	revocationFirst := in.desired.revokes() && (live.Status != in.desired.Status || state != nil)
-	if !allowed || known || e.leak.ClosesCurrent || replacing || revocationFirst {
+	if !allowed || known || replacing || revocationFirst {
 		return nil, nil
 	}
 	t, err := e.observeToken(ctx, cr, in, live, false)
