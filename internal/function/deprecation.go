@@ -32,7 +32,7 @@ const reasonCurrent = "Current"
 // checkDeprecation refuses a new access to a deprecated API. An access whose Subscription was
 // deleted is not new.
 func (c accessFacts) checkDeprecation(t target, current *target) *condition {
-	api, _ := c.Product.Spec.api(t.API)
+	api := c.Product.Spec.api(t.API)
 	if api.Deprecation == nil || current == nil && c.Status.API == t.API || current != nil && current.Product == t.Product && current.API == t.API {
 		return nil
 	}
@@ -46,7 +46,7 @@ func (c accessFacts) showDeprecation(v *decision, t target, p grant.Permission) 
 	if of := c.productOf(t); of != nil && !of.Excluded {
 		spec = of.Spec
 	}
-	switch api, _ := spec.api(t.API); {
+	switch api := spec.api(t.API); {
 	case api.Deprecation != nil || p.Sunset != "":
 		reason := reasonAPIDeprecated
 		if p.Sunset.HasPassed(c.Now) {
@@ -82,7 +82,7 @@ func (c productFacts) withDeprecationHeaders(a productAPI, since grant.Instant) 
 	if a.Deprecation.Link != "" {
 		links = append(links, fmt.Sprintf(`<%s>; rel="deprecation"`, a.Deprecation.Link))
 	}
-	successor, _ := c.Spec.api(a.Deprecation.Successor)
+	successor := c.Spec.api(a.Deprecation.Successor)
 	// Only the gateway can evaluate a template expression, and a path cannot name another host.
 	if path := strings.ReplaceAll(text(successor.ForProvider, "context"), "$version", text(successor.ForProvider, "version")); strings.HasPrefix(path, "/") &&
 		!strings.Contains(path, "{{") && text(successor.ForProvider, "vhosts", "main") == text(a.ForProvider, "vhosts", "main") {

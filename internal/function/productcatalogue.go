@@ -81,7 +81,7 @@ func (c productFacts) catalogue(parts []part) map[string]any {
 	}
 	apis := apiNames(c.Spec)
 	for i, name := range apis {
-		if api, _ := c.Spec.api(name); api.Deprecation != nil {
+		if api := c.Spec.api(name); api.Deprecation != nil {
 			apis[i] += " (deprecated)"
 		}
 	}

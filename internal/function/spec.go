@@ -90,12 +90,12 @@ func (s productSpec) rules() grant.Rules {
 	return r
 }
 
-// api returns the API of this name, if the product offers it.
-func (s productSpec) api(name string) (productAPI, bool) {
+// api returns the API of this name. It is empty if the product does not offer it.
+func (s productSpec) api(name string) productAPI {
 	if i := slices.IndexFunc(s.APIs, func(a productAPI) bool { return a.Name == name }); i >= 0 {
-		return s.APIs[i], true
+		return s.APIs[i]
 	}
-	return productAPI{}, false
+	return productAPI{}
 }
 
 // plan returns the plan of this name, if the product offers it.

@@ -24,7 +24,7 @@ const AnnotationLeaked = Group + "/leaked"
 
 // ReasonCredentialLeaked comes with Applied False while a resource is closed because its token or key
 // has leaked.
-const ReasonCredentialLeaked xpv2.ConditionReason = "CredentialLeaked"
+const ReasonCredentialLeaked xpv2.ConditionReason = "CredentialLeaked" //nolint:gosec // A reason, and no credential.
 
 // A LeakState says whether the gateway still has a leaked value.
 // +kubebuilder:validation:Enum=Reported;Suspended;Removed

@@ -216,7 +216,7 @@ func (g guard) judgeToken(m credential.Match, s *v1alpha1.Subscription) (o outco
 	}
 	i := slices.IndexFunc(g.subscriptions, func(l gateway.Subscription) bool { return l.ID == id })
 	if i < 0 {
-		return g.unless(g.refuse("the gateway does not have the subscription", "see the conditions of "+m.Ref.String()))
+		return g.unless(g.refuse("the gateway does not have the subscription", "see the conditions of "+m.String()))
 	}
 	live, inForce := g.subscriptions[i], s.GetCondition(v1alpha1.TypeTokenInForce)
 	published := m.Value.Secret == m.ConnectionSecret && inForce.Status != corev1.ConditionUnknown
@@ -230,7 +230,7 @@ func (g guard) judgeToken(m credential.Match, s *v1alpha1.Subscription) (o outco
 	case previous && !overlaps:
 		o = unsure("the overlap of this previous token is just ending")
 	case inForce.Reason == v1alpha1.ReasonLegacyGateway && !published:
-		o = g.refuse("the gateway still has the token from before, and cannot change it in place", "set spec.replacementPolicy in "+cmp.Or(productOf(m), m.Ref.String()))
+		o = g.refuse("the gateway still has the token from before, and cannot change it in place", "set spec.replacementPolicy in "+cmp.Or(productOf(m), m.String()))
 	case m.Value.Role == credential.Staged || !published && inForce.Status != corev1.ConditionTrue:
 		o = unsure(fmt.Sprintf("the gateway never reveals a token, and %s does not show that this one is in force; see its condition TokenInForce", m.Ref))
 	}
@@ -268,7 +268,7 @@ func productOf(m credential.Match) string {
 
 // closed names the cause that the other fixes cannot overcome: the product, then the clock, then the spec.
 func (g guard) closed(m credential.Match, state string, granted *v1alpha1.ProductGrant, expired, suspended bool) outcome {
-	target, expiry, resume := m.Ref.String(), "spec.expiresAt", "set spec.forProvider.status: ACTIVE"
+	target, expiry, resume := m.String(), "spec.expiresAt", "set spec.forProvider.status: ACTIVE"
 	if g.kind == gateway.KindAPIKey {
 		expiry, resume = "spec.forProvider.expiresAt or expiresIn", "set spec.suspended: false"
 	}
@@ -283,7 +283,7 @@ func (g guard) closed(m credential.Match, state string, granted *v1alpha1.Produc
 	case suspended:
 		return g.refuse(state, resume+" in "+target)
 	}
-	return g.refuse(state+", although its spec asks otherwise", "wait for the provider, or see the conditions of "+m.Ref.String())
+	return g.refuse(state+", although its spec asks otherwise", "wait for the provider, or see the conditions of "+m.String())
 }
 
 func (f *facts) describePlan(id string) string {

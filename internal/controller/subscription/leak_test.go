@@ -243,12 +243,13 @@ func TestPastLeakBlocksNoRevocation(t *testing.T) {
 	w := leakWorld(t, emulator.InPlace, tokenKinds()["Generated"])
 	w.report("somebody else's")
 	token := w.published()
-	defer w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+	stop := w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 		if _, isSecret := o.(*corev1.Secret); isSecret {
 			return errors.New("the API server is busy")
 		}
 		return c.Get(ctx, key, o, opts...)
-	}})()
+	}})
+	defer stop()
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
 	_, _ = w.reconcile("s")
 	w.wantWorking(false, token)

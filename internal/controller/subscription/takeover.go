@@ -43,15 +43,7 @@ import (
 // rebuilt. It goes by a restored connection Secret or, under ownership Exclusive, by the application.
 // It returns no observation if an import or a create is next.
 func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (inputs, *observation, error) {
-	only := onlyTakesOver(cr, e.Policies)
-	if only && e.stillNothingToTakeOver(cr, in.desired) {
-		return in, nil, nil
-	}
-	if !e.Policies.ShouldCreate() && !only || in.desired.APIProblem != nil || e.pendingHere(in) || e.pendingElsewhere(cr) {
-		return in, nil, nil //nolint:nilerr // The next phases report an API that does not resolve.
-	}
-	if in.baseline != nil && !replaceable(cr) {
-		// No other subscription can have replaced the recorded one.
+	if !e.mayHavePredecessor(cr, in) {
 		return in, nil, nil
 	}
 	secret, err := e.readRestoredSecret(ctx, cr, in)
@@ -71,7 +63,7 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	if err != nil {
 		return in, nil, err
 	}
-	t, named := decideTakeover(f), meta.GetExternalName(cr)
+	t, named, only := decideTakeover(f), meta.GetExternalName(cr), f.OnlyTakesOver
 	bySecret := t.owned != nil && t.owned.ID == secret.ID
 	namesExisting := in.baseline == nil && slices.ContainsFunc(listed, hasID(named))
 	switch {
@@ -97,6 +89,19 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	}
 	in, err = e.claimForCreate(ctx, cr, in, f)
 	return in, nil, err
+}
+
+// mayHavePredecessor reports whether a takeover is worth a look. The next phases report an API that does not
+// resolve, and recover a pending create.
+func (e *external) mayHavePredecessor(cr *v1alpha1.Subscription, in inputs) bool {
+	switch only := onlyTakesOver(cr, e.Policies); {
+	case only && e.stillNothingToTakeOver(cr, in.desired), !only && !e.Policies.ShouldCreate():
+		return false
+	case in.desired.APIProblem != nil, e.pendingHere(in), e.pendingElsewhere(cr):
+		return false
+	}
+	// Only a replacement gives a recorded subscription a successor.
+	return in.baseline == nil || replaceable(cr)
 }
 
 func (e *external) gatherTakeoverFacts(ctx context.Context, cr *v1alpha1.Subscription, in inputs, listed []gateway.Subscription, secret restoredSecret) (takeoverFacts, error) {

@@ -103,7 +103,7 @@ func composed(namespace, name string, kind schema.GroupVersionKind, composite st
 
 func connection(mg v1alpha1.Managed, pairs ...string) *corev1.Secret {
 	s := xpresource.LocalConnectionSecretFor(mg, v1alpha1.SchemeGroupVersion.WithKind(credential.Describe(mg).Kind))
-	for i := 0; i < len(pairs); i += 2 {
+	for i := 0; i+1 < len(pairs); i += 2 {
 		s.Data[pairs[i]] = []byte(pairs[i+1])
 	}
 	return s
