@@ -423,7 +423,7 @@ var mutants = []mutant{
 	// A leaked token never becomes valid again.
 	{
 		name: "leaked-token-is-sent", promise: "S50",
-		pkg: subscription, fn: "readToken", edit: returns("readAnyToken($1, $2, $3)"),
+		pkg: subscription, fn: "readToken", edit: forces("ContainsFunc", false),
 		test: "TestLeakedTokenNeverReturns",
 	},
 
