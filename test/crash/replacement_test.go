@@ -156,7 +156,7 @@ func reportLeak(c *scene) {
 }
 
 func leakReplaced(c *scene) error {
-	if err := all(c.ready(), c.tokenApplied()); err != nil {
+	if err := all(c.fresh(), c.ready(), c.tokenApplied()); err != nil {
 		return err
 	}
 	if leaks := leak.Record(c.s.Status.Leaks); len(leaks) != 1 || len(leaks.Open()) > 0 || c.gw.LetThrough(c.s.Status.AtProvider.APIID, c.oldToken) {
