@@ -19,10 +19,8 @@ limitations under the License.
 package controller
 
 import (
-	"context"
 	"reflect"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -78,25 +76,6 @@ type Kind struct {
 	Preview func(kube client.Client) Preview
 }
 
-// A Preview observes the managed resources of one kind. Its functions take only that kind.
-type Preview struct {
-	Kind string
-	New  func() v1alpha1.Managed
-	// Index adds the field indexes that Observe needs.
-	Index func(ctx context.Context, indexer client.FieldIndexer) error
-	// Secrets returns the names of the Secrets that a resource reads.
-	Secrets func(mg v1alpha1.Managed) []string
-	Connect func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment) (External, ObserveFunc, error)
-}
-
-// An External is a controller's client for one reconcile. Its Create, Update and Delete are out of reach.
-type External interface {
-	Disconnect(ctx context.Context) error
-}
-
-// An ObserveFunc calls the Observe of an External.
-type ObserveFunc func(ctx context.Context) (managed.ExternalObservation, error)
-
 func kindOf[T v1alpha1.Managed](plural string, wire func(client.Client) *scheduling.Kind[T], setup func(ctrl.Manager, scheduling.Options) error) Kind {
 	return Kind{
 		GroupVersionKind: v1alpha1.SchemeGroupVersion.WithKind(reflect.TypeFor[T]().Elem().Name()),
@@ -109,23 +88,4 @@ func kindOf[T v1alpha1.Managed](plural string, wire func(client.Client) *schedul
 func (k Kind) required() Kind {
 	k.Required = true
 	return k
-}
-
-func previewOf[T v1alpha1.Managed](k *scheduling.Kind[T]) Preview {
-	return Preview{
-		Kind:  k.GroupVersionKind.Kind,
-		New:   func() v1alpha1.Managed { return k.New() },
-		Index: k.AddIndexes,
-		Secrets: func(mg v1alpha1.Managed) []string {
-			if typed, ok := mg.(T); ok && k.Secrets != nil {
-				return k.Secrets(typed)
-			}
-			return nil
-		},
-		Connect: func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment) (External, ObserveFunc, error) {
-			typed, _ := mg.(T)
-			e, err := k.Client(ctx, typed, env)
-			return e, func(ctx context.Context) (managed.ExternalObservation, error) { return e.Observe(ctx, typed) }, err
-		},
-	}
 }
