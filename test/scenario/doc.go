@@ -24,7 +24,8 @@ limitations under the License.
 // Each scenario is recorded, reconcile by reconcile: the writes to the gateway, the changes of the
 // provider's annotations and of conditions, and the reasons of events. Messages are left out, and so
 // are reconciles that change nothing. The test fails if the recording differs from its section
-// in testdata/<top-level test>.txt. After an intended change, run
+// in testdata/<top-level test>.txt, where scenarios that record the same share one section. After
+// an intended change, run
 //
 //	go test ./internal/controller/<kind> -update
 //

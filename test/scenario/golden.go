@@ -34,7 +34,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the recordings of the scenarios that run")
 
-// heading starts the section of one scenario in a file of recordings.
+// heading names a scenario in a file of recordings.
 const heading = "== "
 
 // golden is the state that the tests of one process share.
@@ -106,15 +106,7 @@ func load(path string) (map[string]string, error) {
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}
-		name := ""
-		for line := range strings.Lines(string(text)) {
-			if rest, ok := strings.CutPrefix(line, heading); ok {
-				name = strings.TrimSpace(rest)
-				sections[name] = ""
-			} else if line != "\n" {
-				sections[name] += line
-			}
-		}
+		sections = parseRecordings(string(text))
 	}
 	golden.files[path] = sections
 	return sections, nil
@@ -125,12 +117,46 @@ func allSubtestsRun() bool {
 }
 
 func save(path string, sections map[string]string) error {
-	var parts []string
-	for _, name := range slices.Sorted(maps.Keys(sections)) {
-		parts = append(parts, heading+name+"\n"+sections[name])
-	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
 		return err
 	}
-	return os.WriteFile(path, []byte(strings.Join(parts, "\n")), 0o600)
+	return os.WriteFile(path, []byte(formatRecordings(sections)), 0o600)
+}
+
+// formatRecordings writes each distinct recording once, under the headings of all scenarios that
+// have it. An empty line ends it.
+func formatRecordings(sections map[string]string) string {
+	var texts []string
+	headings := map[string]string{}
+	for _, name := range slices.Sorted(maps.Keys(sections)) {
+		text := sections[name]
+		if headings[text] == "" {
+			texts = append(texts, text)
+		}
+		headings[text] += heading + name + "\n"
+	}
+	for i, text := range texts {
+		texts[i] = headings[text] + text
+	}
+	return strings.Join(texts, "\n")
+}
+
+// parseRecordings returns the recording of each scenario in what formatRecordings wrote.
+func parseRecordings(file string) map[string]string {
+	sections := map[string]string{}
+	var names []string
+	for line := range strings.Lines(file) {
+		name, isHeading := strings.CutPrefix(strings.TrimSuffix(line, "\n"), heading)
+		switch {
+		case isHeading:
+			names, sections[name] = append(names, name), ""
+		case line == "\n":
+			names = nil
+		default:
+			for _, name := range names {
+				sections[name] += line
+			}
+		}
+	}
+	return sections
 }
