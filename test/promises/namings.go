@@ -21,6 +21,8 @@ import (
 	"go/ast"
 	"go/build/constraint"
 	"go/token"
+	"go/types"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -117,9 +119,8 @@ func skips(fn *ast.FuncDecl) bool {
 	found := false
 	ast.Inspect(fn.Body, func(n ast.Node) bool {
 		if call, ok := n.(*ast.CallExpr); ok {
-			if s, ok := call.Fun.(*ast.SelectorExpr); ok && slices.Contains([]string{"Skip", "Skipf", "SkipNow"}, s.Sel.Name) {
-				found = true
-			}
+			name := types.ExprString(call.Fun)
+			found = found || name == "nightly.Only" || slices.Contains([]string{".Skip", ".Skipf", ".SkipNow"}, path.Ext(name))
 		}
 		return !found
 	})

@@ -124,6 +124,11 @@ func TestNamings(t *testing.T) {
 			source: "// contract: S1\nfunc TestX(t *testing.T) {\n\tif true {\n\t\tt.Skip(\"why\")\n\t}\n}",
 			want:   []string{"TestX [S1] false"},
 		},
+		"Nightly": {
+			reason: "Each promise needs a test in make test.",
+			source: "// contract: S1\nfunc TestX(t *testing.T) {\n\tnightly.Only(t, \"why\")\n}",
+			want:   []string{"TestX [S1] false"},
+		},
 		"Prose": {
 			reason: "Not every comment is about promises.",
 			source: "// In that case the contract of S1 says nothing: S2 does.\nfunc TestX(t *testing.T) {\n\tswitch {\n\tcase true: // S1\n\t}\n}",
