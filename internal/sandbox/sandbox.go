@@ -265,11 +265,9 @@ func (s *Sandbox) startProvider(ctx context.Context, o Options) error {
 	started := time.Now()
 	binary := o.Provider
 	if binary == "" {
-		binary = filepath.Join(s.dir, "provider")
-		build := exec.CommandContext(ctx, "go", "build", "-o", binary, "./cmd/provider") //nolint:gosec // Builds this very repository.
-		build.Dir = s.Root
-		if out, err := build.CombinedOutput(); err != nil {
-			return errors.Wrapf(err, "cannot build the provider: %s", out)
+		var err error
+		if binary, err = controlplane.BuildProgram(ctx, "provider"); err != nil {
+			return err
 		}
 	}
 	if err := os.MkdirAll(o.LogDir, 0o750); err != nil {

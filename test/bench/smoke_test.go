@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 )
 
 // Every scenario runs to its end. The sizes are too small for the times to mean anything.
@@ -39,6 +40,10 @@ func TestSmoke(t *testing.T) {
 	c.nRouter, c.eventPoll = 2, 50*time.Millisecond
 	c.configPatch, c.outDir, c.log = `{"timeout":"20s"}`, t.TempDir(), t.Output()
 	t.Setenv(envStrict, "")
+	var err error
+	if c.provider, err = controlplane.BuildProgram(t.Context(), "provider"); err != nil {
+		t.Fatal(err)
+	}
 	if err := run(t.Context(), c, t.Output()); err != nil {
 		t.Fatal(err)
 	}

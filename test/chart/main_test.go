@@ -120,11 +120,8 @@ func prepare(ctx context.Context) (err error) {
 	if shared.helm, err = controlplane.FindBinary(ctx, "helm"); err != nil {
 		return err
 	}
-	shared.provider = filepath.Join(shared.dir, "provider")
-	build := exec.CommandContext(ctx, "go", "build", "-o", shared.provider, "./cmd/provider")
-	build.Dir, build.Env = shared.root, append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := build.CombinedOutput(); err != nil {
-		return errors.Wrapf(err, "cannot build the provider: %s", out)
+	if shared.provider, err = controlplane.BuildProgram(ctx, "provider"); err != nil {
+		return err
 	}
 	policy := filepath.Join(shared.dir, "audit-policy.yaml")
 	shared.audit = filepath.Join(shared.dir, "audit.log")

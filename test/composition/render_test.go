@@ -92,11 +92,9 @@ func prepare(m *testing.M) (code int, err error) {
 	}
 	shared.schemas = append(shared.schemas, definitions...)
 
-	own := filepath.Join(dir, "function-apiplatform")
-	build := exec.CommandContext(ctx, "go", "build", "-o", own, "./cmd/function-apiplatform")
-	build.Dir = shared.root
-	if out, err := build.CombinedOutput(); err != nil {
-		return 1, fmt.Errorf("cannot build the function: %w\n%s", err, out)
+	own, err := controlplane.BuildProgram(ctx, "function-apiplatform")
+	if err != nil {
+		return 1, err
 	}
 	patches, err := controlplane.FindBinary(ctx, "function-patch-and-transform")
 	if err != nil {

@@ -23,7 +23,6 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"sync/atomic"
@@ -94,13 +93,7 @@ func run(m *testing.M) int {
 	defer cancel()
 	ctrl.SetLogger(logr.Discard())
 
-	dir, err := os.MkdirTemp("", "apiplatform-crash-")
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		return 1
-	}
-	defer os.RemoveAll(dir) //nolint:errcheck // Nobody is left to be told.
-	if err := prepare(ctx, dir); err != nil {
+	if err := prepare(ctx); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
@@ -118,7 +111,7 @@ func run(m *testing.M) int {
 }
 
 // prepare what all tests share.
-func prepare(ctx context.Context, dir string) error {
+func prepare(ctx context.Context) error {
 	shared.seed, shared.all = 1, os.Getenv(envAll) != ""
 	if s := os.Getenv(envSeed); s != "" {
 		seed, err := strconv.ParseUint(s, 10, 64)
@@ -131,12 +124,8 @@ func prepare(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	shared.provider = filepath.Join(dir, "provider")
-	build := exec.CommandContext(ctx, "go", "build", "-o", shared.provider, "./cmd/provider")
-	build.Dir = root
-	build.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := build.CombinedOutput(); err != nil {
-		return errors.Wrapf(err, "cannot build the provider: %s", out)
+	if shared.provider, err = controlplane.BuildProgram(ctx, "provider"); err != nil {
+		return err
 	}
 	shared.plane, err = controlplane.Start(ctx, controlplane.Options{CRDs: []string{filepath.Join(root, "package", "crds")}})
 	if err != nil {

@@ -107,23 +107,9 @@ func run(m *testing.M) int {
 
 // The paths of the binaries, which are built once.
 var (
-	provider = sync.OnceValues(func() (string, error) { return build("provider") })
-	plugin   = sync.OnceValues(func() (string, error) { return build("kubectl-apiplatform") })
+	provider = sync.OnceValues(func() (string, error) { return controlplane.BuildProgram(context.Background(), "provider") })
+	plugin   = sync.OnceValues(func() (string, error) { return controlplane.BuildProgram(context.Background(), "kubectl-apiplatform") })
 )
-
-func build(command string) (string, error) {
-	dir, err := controlplane.FindRoot()
-	if err != nil {
-		return "", err
-	}
-	binary := filepath.Join(shared.folder, command)
-	build := exec.CommandContext(context.Background(), "go", "build", "-o", binary, "./cmd/"+command)
-	build.Dir = dir
-	if out, err := build.CombinedOutput(); err != nil {
-		return "", errors.Wrapf(err, "cannot build %s: %s", command, out)
-	}
-	return binary, nil
-}
 
 // theWorld of all tests.
 func theWorld(t *testing.T) *world {
