@@ -18,11 +18,12 @@ package controller
 
 import (
 	"context"
+	"fmt"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
@@ -34,16 +35,28 @@ type Preview struct {
 	Index func(ctx context.Context, indexer client.FieldIndexer) error
 	// Secrets returns the names of the Secrets that a resource reads.
 	Secrets func(mg v1alpha1.Managed) []string
-	Connect func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment) (External, ObserveFunc, error)
+	// Plan runs the controller's Observe, which changes the resource in memory but never writes to a gateway.
+	Plan func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment, before Before) (Planned, error)
 }
 
-// An External is a controller's client for one reconcile. Its Create, Update and Delete are out of reach.
-type External interface {
-	Disconnect(ctx context.Context) error
+// Before is the cluster before an edit. Resource is nil if the edit adds it.
+type Before struct {
+	Kube     client.Reader
+	Resource v1alpha1.Managed
 }
 
-// An ObserveFunc calls the Observe of an External.
-type ObserveFunc func(ctx context.Context) (managed.ExternalObservation, error)
+// Planned is the result of one Observe.
+type Planned struct {
+	plan.Plan
+
+	// Observed is true if the resource's status now shows its object.
+	Observed bool
+}
+
+// A recaller is a client that decides by what a running provider remembers of a resource's token.
+type recaller[T any] interface {
+	RecallToken(ctx context.Context, kube client.Reader, mg T)
+}
 
 func previewOf[T v1alpha1.Managed](k *scheduling.Kind[T]) Preview {
 	return Preview{
@@ -56,10 +69,28 @@ func previewOf[T v1alpha1.Managed](k *scheduling.Kind[T]) Preview {
 			}
 			return nil
 		},
-		Connect: func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment) (External, ObserveFunc, error) {
+		Plan: func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment, before Before) (Planned, error) {
 			typed, _ := mg.(T)
 			e, err := k.Client(ctx, typed, env)
-			return e, func(ctx context.Context) (managed.ExternalObservation, error) { return e.Observe(ctx, typed) }, err
+			if err != nil {
+				return Planned{}, err
+			}
+			if r, ok := e.(recaller[T]); ok && before.Resource != nil {
+				stored, _ := before.Resource.(T)
+				r.RecallToken(ctx, before.Kube, stored)
+			}
+			o, err := e.Observe(ctx, typed)
+			if err != nil {
+				return Planned{}, err
+			}
+			if s, ok := e.(subscriptionPreviewer); ok {
+				return Planned{Plan: subscriptionPlan(s, mg, o, env), Observed: o.ResourceExists}, nil
+			}
+			planner, ok := e.(plan.Planner[T])
+			if !ok {
+				return Planned{}, fmt.Errorf("the controller of %s has no method Plan", k.GroupVersionKind.Kind)
+			}
+			return Planned{Plan: planner.Plan(typed), Observed: o.ResourceExists}, nil
 		},
 	}
 }

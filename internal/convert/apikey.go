@@ -41,14 +41,6 @@ const (
 	APIKeyFieldRecord = "externalRefId"
 )
 
-// Reasons to write keys, beside the fields that differ.
-const (
-	APIKeySuspension = "suspended"
-	APIKeyRetirement = "previousApiKey"
-	APIKeyRepair     = "router"
-	APIKeyLeak       = "leaked"
-)
-
 // An APIKeyRecord is what the provider stores in a key's externalRefId. It is written together with
 // the value, so it shows after any crash which value the gateway has. Its format is permanent.
 type APIKeyRecord struct {

@@ -103,7 +103,7 @@ func MixedSchemes(definitions []gateway.UpstreamDefinition) string {
 // The gateway's own changes are no difference: it rewrites numbers in params and sorts keys. Nor
 // is a default that is written out. The order of lists matters.
 func DiffArtifact[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]string, error) {
-	return firstDifferences(ArtifactChanges(desired, observed))
+	return FirstDifferences(ArtifactChanges(desired, observed))
 }
 
 // ArtifactChanges returns all differences of DiffArtifact, with their values.

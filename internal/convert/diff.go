@@ -50,8 +50,8 @@ type Change struct {
 	Desired, Observed any
 }
 
-// firstDifferences returns the sorted paths of at most maxDifferences changes.
-func firstDifferences(changes []Change, err error) ([]string, error) {
+// FirstDifferences returns the sorted paths of at most maxDifferences changes.
+func FirstDifferences(changes []Change, err error) ([]string, error) {
 	var paths []string
 	for _, c := range changes[:min(len(changes), maxDifferences)] {
 		paths = append(paths, c.Path)

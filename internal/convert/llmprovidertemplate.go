@@ -44,7 +44,7 @@ func KeepGroupAndVersion(w gateway.LLMProviderTemplateWrite, observed *gateway.L
 // DiffLLMProviderTemplate returns the first few paths in which a template differs from the desired
 // one. Values that the gateway fills in are no difference.
 func DiffLLMProviderTemplate(desired gateway.LLMProviderTemplateWrite, observed *gateway.LLMProviderTemplate) ([]string, error) {
-	return firstDifferences(LLMProviderTemplateChanges(desired, observed))
+	return FirstDifferences(LLMProviderTemplateChanges(desired, observed))
 }
 
 // LLMProviderTemplateChanges returns all differences of DiffLLMProviderTemplate, with their values.

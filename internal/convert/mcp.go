@@ -59,7 +59,7 @@ func MCPAuth(s gateway.MCPSpec) *gateway.Auth {
 
 // DiffMCP is DiffArtifact for an MCP proxy.
 func DiffMCP(desired gateway.MCPWrite, observed *gateway.MCP) ([]string, error) {
-	return firstDifferences(MCPChanges(desired, observed))
+	return FirstDifferences(MCPChanges(desired, observed))
 }
 
 // MCPChanges returns all differences of DiffMCP, with their values.

@@ -26,7 +26,7 @@ import (
 // resolves $version in the context. The virtual hosts that a create fills in are no difference, nor
 // is the order of plans.
 func DiffRestAPI(desired gateway.RestAPIWrite, observed *gateway.RestAPI, listed bool) ([]string, error) {
-	return firstDifferences(RestAPIChanges(desired, observed, listed))
+	return FirstDifferences(RestAPIChanges(desired, observed, listed))
 }
 
 // RestAPIChanges returns all differences of DiffRestAPI, with their values.

@@ -16,7 +16,10 @@ limitations under the License.
 
 package gateway
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Kind is a kind of object at the gateway, named as the gateway names it.
 type Kind string
@@ -40,13 +43,13 @@ const (
 // managedKinds have a managed resource of the same name. A kind comes after the kinds that it
 // refers to.
 var managedKinds = []traits{
-	{kind: KindCertificate},
-	{kind: KindManagedSecret},
-	{kind: KindSubscriptionPlan},
+	{kind: KindCertificate, path: certificates().path},
+	{kind: KindManagedSecret, path: managedSecrets().path},
+	{kind: KindSubscriptionPlan, path: subscriptionPlans().path},
 	{kind: KindRestAPI, artifact: artifactOf[RestAPISpec]{}, hasKeys: true},
-	{kind: KindSubscription},
+	{kind: KindSubscription, path: subscriptions().path},
 	{kind: KindMCP, artifact: artifactOf[MCPSpec]{}},
-	{kind: KindLLMProviderTemplate},
+	{kind: KindLLMProviderTemplate, path: llmProviderTemplates().path},
 	{kind: KindLLMProvider, artifact: artifactOf[LLMProviderSpec]{}, hasKeys: true},
 	{kind: KindLLMProxy, artifact: artifactOf[LLMProxySpec]{}, hasKeys: true},
 	{kind: KindAgent, artifact: artifactOf[AgentSpec]{}, hasKeys: true, since: "2026.09.24"},
@@ -57,7 +60,9 @@ type traits struct {
 	kind Kind
 	// artifact is nil unless the gateway routes requests to objects of the kind.
 	artifact anyArtifact
-	hasKeys  bool
+	// path is that of the list of a kind that is no artifact.
+	path    string
+	hasKeys bool
 	// since is the first gateway with the kind, if some supported gateways lack it.
 	since string
 }
@@ -98,6 +103,10 @@ func (k Kind) ArtifactPath() string {
 	}
 	return ""
 }
+
+// Path returns the path of a kind's list in the management API. It returns "" for API keys, of which each
+// parent has a list.
+func (k Kind) Path() string { return cmp.Or(k.ArtifactPath(), k.traits().path) }
 
 // ShowsGatewayID reports whether objects of the kind contain the ID of their gateway.
 func (k Kind) ShowsGatewayID() bool { return k == KindSubscriptionPlan || k == KindSubscription }

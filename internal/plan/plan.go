@@ -20,6 +20,7 @@ package plan
 
 import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"slices"
 )
 
 // A Planner is the external client of a managed resource of type T.
@@ -43,8 +44,17 @@ type Plan struct {
 	Problem  *Problem
 	HeldBack []Change
 
-	// Subscription is set by the controller of that kind.
+	// Result is what other resources can notice once the steps are carried out. Optional.
+	Result *Result
+
+	// Subscription and Key are set by the controllers of those kinds.
 	Subscription *Subscription
+	Key          *Key
+}
+
+// Has reports whether a step has an action.
+func (p Plan) Has(a Action) bool {
+	return slices.ContainsFunc(p.Steps, func(s Step) bool { return s.Action == a })
 }
 
 // A Step is one write, or a few that belong together.
@@ -56,6 +66,9 @@ type Step struct {
 	// Notes tell users of consequences that the changes do not show. They hold no secret.
 	Notes []string
 }
+
+// OwnerNote is for a step that changes the owner of an object.
+const OwnerNote = "the resource becomes the owner of the existing object"
 
 // An Action is what a step does.
 type Action string

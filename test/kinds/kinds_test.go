@@ -63,7 +63,6 @@ var places = []place{
 	{files: in("internal/convert/apikey.go"), want: `case \*v1alpha1\.KIND:`, todo: "add a case to APIKeyParent", only: gateway.Kind.HasKeys},
 	{files: in("internal/convert/apikey_call.go"), want: `case \*v1alpha1\.KIND:`, todo: "add a case to APIKeyCallTo, and its policies to APIKeyCallOf", only: gateway.Kind.HasKeys},
 	{files: in("internal/cli/export/export.go"), want: `\bgateway\.KindGONAME: `, todo: "add the kind's candidates, for export"},
-	{files: in("internal/cli/diff/outcome.go"), want: `\b(gateway\.GONAMEWrite|v1alpha1\.KIND)\b`, todo: "add a case to lifecycleOutcome, for diff"},
 
 	{files: in("examples/cluster/rbac.yaml"), want: `- PLURAL\n`, todo: "grant PLURAL"},
 	{files: in("examples/cluster/rbac.yaml"), want: `- PLURAL/status\n`, todo: "grant PLURAL/status"},

@@ -17,22 +17,20 @@ limitations under the License.
 package diff
 
 import (
+	"context"
 	"encoding/json"
-	"maps"
 	"net/url"
-	"reflect"
-	"slices"
-	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
 const (
-	forProvider = "spec.forProvider."
+	forProvider = plan.ForProvider
+	pathPlanID  = forProvider + "subscriptionPlanId"
 	masked      = "***"
 )
 
@@ -45,47 +43,29 @@ type Change struct {
 	// Removed and Added take the place of From and To for a list that changes its length.
 	Removed []any `json:"removed,omitempty"`
 	Added   []any `json:"added,omitempty"`
+
+	// secret is true for a token, a key or another value that is never shown.
+	secret bool
 }
 
-// secretChange is the change of a value that must not be shown.
-func secretChange(path string) Change { return Change{Path: path, From: masked, To: masked} }
-
-func annotationPath(name string) string { return "metadata.annotations[" + strconv.Quote(name) + "]" }
-
-// addArtifactChanges adds the changes of an object with a spec and metadata.
-func (it *item) addArtifactChanges(changes []convert.Change) {
+// addChanges adds a plan's changes as they may be shown.
+func (it *item) addChanges(ctx context.Context, changes []plan.Change) {
+	if len(changes) == 0 {
+		return
+	}
 	shown := literalsOf(fieldOf(it.mg, "spec"), fieldOf(it.stored, "spec"))
 	for _, c := range changes {
-		switch c.Path {
-		case annotationPath(v1alpha1.AnnotationOwner):
-			it.note(ownerNote)
-		case annotationPath(v1alpha1.AnnotationInputs):
-			it.addInputChanges(inputsIn(c.Desired), inputsIn(c.Observed))
-		case annotationPath(corev1.LastAppliedConfigAnnotation):
+		change := shown.present(c.Path, c.From, c.To)
+		switch {
+		case c.Secret:
+			change = Change{Path: c.Path, From: masked, To: masked, secret: true}
+		case c.Path == pathPlanID:
+			change.From, change.To = planName(ctx, it, c.From), planName(ctx, it, c.To)
+		case strings.Contains(c.Path, corev1.LastAppliedConfigAnnotation):
 			// The gateway's operator copies this annotation, which repeats a manifest with its literal secrets.
-			it.Changes = append(it.Changes, Change{Path: forProvider + strings.TrimPrefix(c.Path, "metadata."), From: literals{}.mask(c.Observed, true), To: literals{}.mask(c.Desired, true)})
-		default:
-			_, field, _ := strings.Cut(c.Path, ".")
-			it.Changes = append(it.Changes, shown.present(forProvider+field, c.Observed, c.Desired))
+			change.From, change.To = literals{}.mask(c.From, true), literals{}.mask(c.To, true)
 		}
-	}
-}
-
-const ownerNote = "the resource becomes the owner of the existing object"
-
-func inputsIn(annotation any) convert.Inputs {
-	text, _ := annotation.(string)
-	return convert.ReadInputs(map[string]string{v1alpha1.AnnotationInputs: text})
-}
-
-func (r *Result) addInputChanges(desired, observed convert.Inputs) {
-	if !maps.Equal(desired.Secrets, observed.Secrets) || !slices.Equal(desired.Auth, observed.Auth) {
-		r.Changes = append(r.Changes, secretChange("credentials"))
-	}
-	for _, name := range slices.Sorted(maps.Keys(desired.Objects)) {
-		if desired.Objects[name] != observed.Objects[name] {
-			r.note("it is rebuilt with the settings of " + name)
-		}
+		it.Changes = append(it.Changes, change)
 	}
 }
 
@@ -173,12 +153,4 @@ func fieldOf[T any](object T, name string) any {
 	d.UseNumber()
 	_ = d.Decode(&fields) // A struct is an object.
 	return fields[name]
-}
-
-// orNil returns nil for a zero value, which stands for an absent field.
-func orNil[T any](value T) any {
-	if v := reflect.ValueOf(value); !v.IsValid() || v.IsZero() {
-		return nil
-	}
-	return value
 }

@@ -296,7 +296,7 @@ func newName(prefix, seed string) string {
 
 // asApplied returns a managed resource with the status that it has once the provider has applied it.
 func (s *simulation) asApplied(name fullName, mg, stored managedResource) *encodable {
-	o := recode[fields](mg)
+	o := fieldsOf(mg)
 	o["apiVersion"], o["kind"] = v1alpha1.SchemeGroupVersion.String(), name.kind
 	delete(ensure(o, "metadata"), "managedFields")
 	status, at := ensure(o, "status"), ensure(o, "status", "atProvider")

@@ -19,12 +19,14 @@ package diff
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
@@ -78,9 +80,23 @@ func (p *preview) appliedCredential(ctx context.Context, mg managedResource) str
 // A token is unique within its API, and a key at the whole gateway, where api is empty.
 func credentialValue(api, value string) uniqueValue {
 	if api == "" {
-		return uniqueValue{string(gateway.KindAPIKey), fieldKeyValue, value}
+		return uniqueValue{string(gateway.KindAPIKey), plan.Unique{Field: fieldKeyValue, Value: value}}
 	}
-	return uniqueValue{string(gateway.KindSubscription), fieldToken, api + "\n" + value}
+	return uniqueValue{string(gateway.KindSubscription), plan.Unique{Field: fieldToken, Value: api + "\n" + value}}
+}
+
+// sendsCredential reports whether a Subscription or an ApiKey gives the gateway a new token or key.
+func (it *item) sendsCredential() bool {
+	return it.plan.Has(plan.Create) || slices.ContainsFunc(it.Changes, func(c Change) bool { return c.secret })
+}
+
+// checkKey notes the value that an ApiKey takes, or gives up.
+func (p *preview) checkKey(ctx context.Context, it *item) {
+	if it.sendsCredential() {
+		p.claimCredential(ctx, it, "")
+	} else if it.Action == Delete {
+		p.freeCredential(ctx, it, "")
+	}
 }
 
 // claimCredential is for a write that sends a token or a key. The gateway shows neither, so only
@@ -94,7 +110,7 @@ func (p *preview) claimCredential(ctx context.Context, it *item, api string) {
 		for _, other := range p.mayHave[claim{it.site, u}] {
 			if other != it.String() && p.taken[claim{it.site, u}] == "" {
 				it.Action = Unknown
-				it.note(other + " names the same " + u.field + " but is not applied, so the gateway may refuse the value as taken")
+				it.note(other + " names the same " + u.Field + " but is not applied, so the gateway may refuse the value as taken")
 			}
 		}
 	}

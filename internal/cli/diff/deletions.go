@@ -19,14 +19,12 @@ package diff
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
+	"net/url"
 	"reflect"
 	"slices"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -36,8 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
 // deletions predict what the pruned resources do at their gateways. Most go before the other resources
@@ -98,13 +95,12 @@ func (p *preview) startDeletions(ctx context.Context) *deletions {
 }
 
 func (d *deletions) start(ctx context.Context, it *item) (err error) {
-	policies := managed.NewManagementPoliciesResolver(true, it.mg.GetManagementPolicies())
 	switch {
-	case meta.IsPaused(it.mg) || policies.IsPaused():
+	case isPaused(it.mg):
 		it.Action = Refused
 		it.note("it is paused, so its deletion waits until the pause ends")
 		return nil
-	case !policies.ShouldDelete():
+	case !policiesOf(it.mg).ShouldDelete():
 		it.Action = Unchanged
 		it.note("it is pruned, but spec.managementPolicies lacks Delete, so its object stays in force at the gateway")
 		return nil
@@ -143,38 +139,20 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 
 // observeDeleted asks the controller whether a deleted resource has an object to delete.
 func (d *deletions) observeDeleted(ctx context.Context, it *item) (bool, error) {
-	mg := deepCopy(it.mg)
-	mg.CommonStatus().Conditions.Conditions = nil // They would let a read be skipped.
-	e, observe, err := it.controller.Connect(ctx, mg, scheduling.Environment{
-		Gateway: it.connection, Kube: d.overlay, Cache: d.overlay, Recorder: event.NewNopRecorder(), Options: d.options,
-		Policies: managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies()), Read: connection.ReadOptions{Subscriber: client.ObjectKeyFromObject(mg)},
-	})
-	if err != nil {
-		return false, err
-	}
-	o, err := observe(ctx)
-	it.handle = cmp.Or(it.mg.CommonStatus().ID, meta.GetExternalName(it.mg))
-	if decision, ok := e.(lifecycle.Preview); ok {
-		it.handle = decision.ObservedID()
-	}
-	return o.ResourceExists, err
+	_, err := d.ask(ctx, it, deepCopy(it.mg))
+	return it.plan.Has(plan.Delete), err
 }
 
 // assumeOwned stands in for observeDeleted where no cluster has the resource's records.
 func (d *deletions) assumeOwned(ctx context.Context, it *item) (exists bool, err error) {
-	it.handle, exists = meta.GetExternalName(it.mg), true
-	switch mg := it.mg.(type) {
-	case *v1alpha1.Subscription, *v1alpha1.ApiKey, *v1alpha1.Certificate:
-	case *v1alpha1.ManagedSecret:
-		it.handle = cmp.Or(it.handle, it.Name)
-	case *v1alpha1.SubscriptionPlan:
+	it.handle, exists = cmp.Or(meta.GetExternalName(it.mg), it.Name), true
+	if mg, ok := it.mg.(*v1alpha1.SubscriptionPlan); ok {
 		it.handle, err = it.connection.ObservePlanID(ctx, connection.ReadOptions{}, mg.Spec.ForProvider.PlanName)
 		exists = it.handle != ""
-	default:
+	} else if kind := gateway.Kind(it.Kind); kind.IsRouted() || kind == gateway.KindLLMProviderTemplate {
 		var documents []gateway.Document
 		documents, err = d.documentsAt(ctx, it)
-		it.handle = cmp.Or(it.handle, it.Name)
-		exists = slices.ContainsFunc(documents, func(o gateway.Document) bool { return string(o.Kind) == it.Kind && o.Metadata.Name == it.handle })
+		exists = slices.ContainsFunc(documents, func(o gateway.Document) bool { return o.Kind == kind && o.Metadata.Name == it.handle })
 	}
 	if exists {
 		it.note("without a cluster, it is taken to own its object")
@@ -191,14 +169,15 @@ func (d *deletions) documentsAt(ctx context.Context, it *item) (documents []gate
 	return documents, err
 }
 
+// collection returns the URL of a kind's list at an item's gateway.
 func (it *item) collection(kind gateway.Kind) string {
-	return collectionOf(it.connection.Location(), kind, gateway.APIKeyParent{})
+	return it.connection.Location().String() + "/" + kind.Path()
 }
 
 // usersOf returns the objects that block a deletion, and are not deleted themselves.
 func (d *deletions) usersOf(ctx context.Context, it *item) (users []gatewayObject, err error) {
-	switch gateway.Kind(it.Kind) {
-	case gateway.KindSubscriptionPlan:
+	switch kind := gateway.Kind(it.Kind); {
+	case kind == gateway.KindSubscriptionPlan:
 		at := it.collection(gateway.KindSubscription)
 		if d.subscriptions[at] == nil {
 			listed, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
@@ -215,48 +194,26 @@ func (d *deletions) usersOf(ctx context.Context, it *item) (users []gatewayObjec
 				users = append(users, it.object(v1alpha1.SubscriptionKind, id))
 			}
 		}
-	case gateway.KindManagedSecret, gateway.KindLLMProvider, gateway.KindLLMProviderTemplate:
+	case convert.Needs(kind) != nil:
 		documents, err := d.documentsAt(ctx, it)
 		if err != nil {
 			return nil, err
 		}
 		for _, o := range documents {
-			if uses(o, it) && !d.gone[it.collection(o.Kind)].Has(o.Metadata.Name) {
+			if convert.Needs(kind)(o, it.handle) && !d.gone[it.collection(o.Kind)].Has(o.Metadata.Name) {
 				users = append(users, it.object(string(o.Kind), o.Metadata.Name))
 			}
 		}
-	default:
 	}
 	return users, nil
-}
-
-// uses reports whether an object needs the secret, LLM provider or template of an item.
-func uses(o gateway.Document, it *item) bool {
-	var users []string
-	switch kind := gateway.Kind(it.Kind); {
-	case kind == gateway.KindManagedSecret:
-		users, _ = convert.SecretUsers(it.handle, []gateway.Document{o})
-	case kind == gateway.KindLLMProvider && o.Kind == gateway.KindLLMProxy:
-		users = convert.ProviderUsers(it.handle, []gateway.LLMProxy{recode[gateway.LLMProxy](o)})
-	case kind == gateway.KindLLMProviderTemplate && o.Kind == gateway.KindLLMProvider:
-		users = convert.TemplateUsers(it.handle, []gateway.LLMProvider{recode[gateway.LLMProvider](o)})
-	}
-	return len(users) > 0
-}
-
-// recode converts between two types for the same JSON, as far as they agree.
-func recode[T any](from any) (to T) {
-	_ = json.Unmarshal([]byte(compact(from)), &to)
-	return to
 }
 
 // hide marks an item's object as deleted, with the subscriptions and keys that the gateway deletes with it.
 func (d *deletions) hide(ctx context.Context, it *item) error {
 	kind := gateway.Kind(it.Kind)
 	d.deleted.Insert(it.name())
-	if key, ok := it.mg.(*v1alpha1.ApiKey); ok {
-		at := key.Status.AtProvider
-		d.gone.add(collectionOf(it.connection.Location(), kind, gateway.APIKeyParent{Kind: gateway.Kind(at.ParentKind), Handle: at.ParentID}), cmp.Or(at.CurrentID, it.handle))
+	if key := it.plan.Key; key != nil {
+		d.gone.add(it.collection(key.Parent.Kind)+"/"+url.PathEscape(key.Parent.Handle)+"/api-keys", it.handle)
 		return nil
 	}
 	d.gone.add(it.collection(kind), it.handle)
@@ -319,7 +276,7 @@ func (d *deletions) addAffected() {
 		affected := d.deleted.Has(name)
 		if !affected && namespaces.Has(r.GetNamespace()) {
 			// A reference to another kind of that name only costs a comparison.
-			eachReference(fieldsAt(recode[fields](r.Managed), "spec", "forProvider"), "", func(_ string, ref fields) {
+			eachReference(fieldsAt(fieldsOf(r.Managed), "spec", "forProvider"), "", func(_ string, ref fields) {
 				affected = affected || pruned.Has(client.ObjectKey{Namespace: r.GetNamespace(), Name: textAt(ref, "name")})
 			})
 		}
@@ -339,8 +296,8 @@ func (d *deletions) finish(ctx context.Context) {
 	for _, it := range slices.Concat(d.pruned, d.items) {
 		switch {
 		case it.connection == nil, it.Action == Conflict, it.Action == Unknown:
-		case it.Action == Create && it.routes != nil:
-			creators[it.object(it.Kind, it.routes.desired.Metadata.Name)] = it
+		case it.Action == Create && it.routes() != nil:
+			creators[it.object(it.Kind, it.plan.ID)] = it
 		case it.Kind == v1alpha1.SubscriptionKind && it.stored != nil:
 			holders[it.object(it.Kind, it.stored.CommonStatus().ID)] = it
 		case it.handle != "":
@@ -386,15 +343,8 @@ func (it *item) leaves(used *item) bool {
 	switch {
 	case it.Action != Update && it.Action != Replace:
 		return it.Action == Delete
-	case it.written != nil:
-		return !uses(it.written(), used)
+	case it.result != nil && it.result.Document != nil:
+		return !convert.Needs(gateway.Kind(used.Kind))(*it.result.Document, used.handle)
 	}
-	return slices.ContainsFunc(it.Changes, func(c Change) bool { return c.Path == forProvider+"subscriptionPlanId" })
-}
-
-// documentOf returns an artifact as the gateway would list it after a write.
-func documentOf[S gateway.ArtifactSpec[S]](kind string, w gateway.ArtifactWrite[S]) func() gateway.Document {
-	return func() gateway.Document {
-		return gateway.Document{Kind: gateway.Kind(kind), Metadata: gateway.Metadata{Name: w.Name, Annotations: w.Annotations}, Spec: recode[gateway.Params](w.Spec)}
-	}
+	return slices.ContainsFunc(it.Changes, func(c Change) bool { return c.Path == pathPlanID })
 }

@@ -31,9 +31,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -94,6 +96,47 @@ func (s *site) readOffers(ctx context.Context, at *gateway.Client) {
 	for _, api := range listed {
 		s.offered[api.Metadata.Name] = api.Spec.SubscriptionPlans
 	}
+}
+
+// planName returns the name of the plan with an ID, or else the ID.
+func planName(ctx context.Context, it *item, id any) any {
+	_ = it.site.readPlans(ctx, it.connection.Client) // The ID will do.
+	if i := slices.IndexFunc(it.site.plans, func(plan gateway.SubscriptionPlan) bool { return plan.ID == id }); i >= 0 {
+		return it.site.plans[i].PlanName
+	}
+	return id
+}
+
+// checkSubscription adds what the gateway would answer to the write of a subscription.
+func (p *preview) checkSubscription(ctx context.Context, it *item, s *plan.Subscription) error {
+	creates, id := it.plan.Has(plan.Create), it.plan.ID
+	if creates {
+		if _, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: s.API}); gateway.IsAPIMissing(err) {
+			return rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway has no API %q; add its RestApi to the files, or correct spec.forProvider.apiId", s.API)
+		}
+		it.unique = append(it.unique, uniqueValue{it.Kind, plan.Unique{Field: "ID", Value: id}})
+	}
+	if err := checkPlan(ctx, it, s.API, s.NewPlan); err != nil {
+		return err
+	}
+	if it.sendsCredential() {
+		p.claimCredential(ctx, it, s.API)
+	}
+	isOwned := func(id string) bool {
+		return slices.ContainsFunc(p.stored.WithID(gateway.KindSubscription, id), func(r *inventory.Resource) bool { return r.Owns && it.site.has(r) })
+	}
+	switch unowned := slices.IndexFunc(s.Siblings, func(id string) bool { return !isOwned(id) }); {
+	case !creates:
+	case s.IDTaken && (isOwned(id) || !s.MayAdopt):
+		return rules.Problemf(v1alpha1.ReasonConflict, "the ID %q is taken at the gateway; choose another spec.forProvider.externalRefId", id)
+	case s.IDTaken:
+		it.Action = Unknown
+		it.note("the gateway has a subscription with this ID, which the provider adopts if it matches; to see the changes, set the annotation crossplane.io/external-name to " + id)
+	case unowned >= 0:
+		it.note("no resource owns subscription " + s.Siblings[unowned] + " of " + cmp.Or(s.Application, "no application") +
+			" on this API; unless the token is the same, this creates a second one. To import it, set the annotation crossplane.io/external-name to its ID")
+	}
+	return nil
 }
 
 // checkPlan refuses a plan that the gateway would not give to a subscription of an API.

@@ -40,15 +40,6 @@ func (h hidden) add(collection, id string) {
 	h[collection].Insert(id)
 }
 
-// collectionOf returns the URL of a kind's list. Each parent has its own list of keys.
-func collectionOf(at gateway.Endpoint, kind gateway.Kind, parent gateway.APIKeyParent) string {
-	return at.String() + "/" + cmp.Or(kind.ArtifactPath(), map[gateway.Kind]string{
-		gateway.KindSubscription: "subscriptions", gateway.KindSubscriptionPlan: "subscription-plans", gateway.KindCertificate: "certificates",
-		gateway.KindManagedSecret: "secrets", gateway.KindLLMProviderTemplate: "llm-provider-templates",
-		gateway.KindAPIKey: parent.Kind.ArtifactPath() + "/" + url.PathEscape(parent.Handle) + "/api-keys",
-	}[kind])
-}
-
 // hide makes the gateway answer as if it had deleted some objects. A later show brings one back.
 func (s *snapshot) hide(gone hidden) {
 	maps.Copy(s.hidden, gone)

@@ -17,6 +17,7 @@ limitations under the License.
 package diff
 
 import (
+	"reflect"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -39,4 +40,11 @@ func (p *preview) stage(index int, mg managedResource) int {
 		return len(p.controllers)
 	}
 	return index
+}
+
+func sameSpec(a, b managedResource) bool {
+	spec := func(mg managedResource) string {
+		return compact(reflect.ValueOf(mg).Elem().FieldByName("Spec").Interface())
+	}
+	return spec(a) == spec(b)
 }

@@ -18,6 +18,7 @@ package diff
 
 import (
 	"context"
+	"encoding/json"
 
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -82,5 +83,11 @@ func ensure(object fields, path ...string) fields {
 		}
 		object = next
 	}
+	return object
+}
+
+// fieldsOf returns a managed resource as JSON.
+func fieldsOf(mg managedResource) (object fields) {
+	_ = json.Unmarshal([]byte(compact(mg)), &object) // A resource is an object.
 	return object
 }

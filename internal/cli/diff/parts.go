@@ -21,7 +21,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"reflect"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/xcrd"
@@ -144,7 +143,7 @@ func (p *preview) addPart(c *composite, part *part) {
 }
 
 func (part *part) isEdited() bool {
-	return part.stored == nil || !reflect.DeepEqual(fieldOf(part.mg, "spec"), fieldOf(part.stored, "spec"))
+	return part.stored == nil || !sameSpec(part.mg, part.stored)
 }
 
 // An assumedID is the ID that the simulation gave an object that is not at the gateway yet.

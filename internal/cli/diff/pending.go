@@ -218,15 +218,13 @@ func (p *preview) admitUnknowns(it *item) {
 		return
 	}
 	if u.standIn {
-		it.Changes = slices.DeleteFunc(it.Changes, func(c Change) bool {
-			return slices.Contains([]string{"credentials", "value", "apiKey", "subscriptionToken"}, c.Path)
-		})
+		it.Changes = slices.DeleteFunc(it.Changes, func(c Change) bool { return c.secret })
 	}
 	_, isCertificate := it.mg.(*v1alpha1.Certificate)
 	aboutStandIn := u.standIn && (isCertificate || it.Reason == string(v1alpha1.ReasonLegacyGateway) || it.Action == Update || it.Action == Replace) && len(it.Changes) == 0
 	if it.Action == Unchanged || aboutStandIn || u.opaque || u.open && refused {
 		if aboutStandIn {
-			it.Notes, it.unique, it.frees, it.effect = nil, nil, nil, nil
+			it.Notes, it.unique, it.frees, it.result = nil, nil, nil, nil
 		}
 		it.Action, it.Reason, it.failed = Unknown, "", false
 	}

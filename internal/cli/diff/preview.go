@@ -42,8 +42,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -87,7 +87,7 @@ type preview struct {
 	// assumed has the managed resources that the composites take to be deployed.
 	assumed map[assumedID]managedResource
 
-	effects
+	claims
 }
 
 // An item is a managed resource to compare.
@@ -108,17 +108,16 @@ type item struct {
 	// unique are the values that the predicted write takes, and that only one object may have. It
 	// gives up those in frees.
 	unique, frees []uniqueValue
-	// handle is set for an artifact at the gateway, and routes for a write of an artifact.
+	// plan is the controller's, and result its result for as long as the write is expected to succeed.
+	plan   plan.Plan
+	result *plan.Result
+	// handle is the ID of the object that the gateway has.
 	handle string
-	routes *routeChange
-	// written returns an artifact after its write.
-	written func() gateway.Document
-	// effect shows the predicted write to later stages. Optional.
-	effect func(ctx context.Context) error
 }
 
 func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, cluster client.Reader, stored *inventory.Cluster) (*preview, error) {
-	p := &preview{env: env, gateway: gw, cluster: newReadCache(cluster), stored: stored, edited: sets.New[objectName](), effects: newEffects()}
+	p := &preview{env: env, gateway: gw, cluster: newReadCache(cluster), stored: stored, edited: sets.New[objectName]()}
+	p.claims = claims{taken: map[claim]string{}, listed: map[claim]bool{}, mayHave: map[claim][]string{}}
 	p.deleted, p.assumed = sets.New[fullName](), map[assumedID]managedResource{}
 	p.sites, p.guessed = map[string]*site{}, sets.New[string]()
 	p.pending, p.standIns, p.opaque = map[objectName][]pendingKeys{}, map[valueRef]bool{}, map[string]bool{}
@@ -174,9 +173,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 		if i+1 < len(p.items) && p.items[i+1].stage == it.stage {
 			continue
 		}
-		if err := p.settle(ctx, settled, i+1); err != nil {
-			return nil, err
-		}
+		p.settle(ctx, settled, i+1)
 		settled = i + 1
 	}
 	p.reportSharedRoutes(ctx)
@@ -200,7 +197,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 
 var errBeingDeleted = errors.New("the resource is being deleted; compare again when it is gone")
 
-// observe runs the controller's Observe, and records its decision in the item.
+// observe records in an item what its controller would do.
 func (p *preview) observe(ctx context.Context, it *item) error {
 	if it.unknowns.opaque {
 		return errOpaque
@@ -209,13 +206,12 @@ func (p *preview) observe(ctx context.Context, it *item) error {
 		return err
 	}
 	mg := deepCopy(it.mg)
-	policies := managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies())
 	switch {
 	case p.stored != nil && p.stored.OnlyNamespace != "" && p.stored.OnlyNamespace != it.Namespace:
 		return fmt.Errorf("you may not list managed resources in all namespaces, so only those of %q were read; compare each namespace in a run of its own", p.stored.OnlyNamespace)
 	case meta.WasDeleted(mg):
 		return errBeingDeleted
-	case meta.IsPaused(mg) || policies.IsPaused():
+	case isPaused(mg):
 		it.Action = Unchanged
 		it.note("it is paused, so the provider would do nothing")
 		return nil
@@ -228,29 +224,37 @@ func (p *preview) observe(ctx context.Context, it *item) error {
 	}
 	p.supplyValues(ctx, it)
 	detectGeneration(ctx, it)
-	// Only the conditions that this Observe sets may count, and no read may be skipped because of the others.
-	mg.CommonStatus().Conditions.Conditions = nil
 	p.leaveOutHiddenToken(ctx, it, mg)
-	e, observe, err := it.controller.Connect(ctx, mg, scheduling.Environment{
-		Gateway: it.connection, Kube: p.overlay, Cache: p.overlay, Recorder: event.NewNopRecorder(), Policies: policies, Options: p.options,
-		Read: connection.ReadOptions{Subscriber: client.ObjectKeyFromObject(mg)},
-	})
+	observed, err := p.ask(ctx, it, mg)
 	if err != nil {
 		return err
 	}
-	if s, ok := e.(subscriptionClient); ok && it.stored != nil {
-		stored, _ := it.stored.(*v1alpha1.Subscription)
-		s.RecallToken(ctx, p.cluster, stored)
-	}
-	o, err := observe(ctx)
-	if err != nil {
-		return err
-	}
-	if o.ResourceExists {
+	if observed {
 		p.overlay.put(mg) // Its status now resolves the references to it.
 	}
-	return p.readOutcome(ctx, it, observed{o, e, mg, policies})
+	return p.readPlan(ctx, it, mg)
 }
+
+// ask has an item's controller plan for mg, a copy of the resource. It reports whether the copy's status
+// shows an object afterwards.
+func (p *preview) ask(ctx context.Context, it *item, mg managedResource) (observed bool, err error) {
+	// Only the conditions that this Observe sets may count, and no read may be skipped because of the others.
+	mg.CommonStatus().Conditions.Conditions = nil
+	planned, err := it.controller.Plan(ctx, mg, scheduling.Environment{
+		Gateway: it.connection, Kube: p.overlay, Cache: p.overlay, Recorder: event.NewNopRecorder(), Policies: policiesOf(mg), Options: p.options,
+		Read: connection.ReadOptions{Subscriber: client.ObjectKeyFromObject(mg)},
+	}, controller.Before{Kube: p.cluster, Resource: it.stored})
+	if it.plan = planned.Plan; !planned.Has(plan.Create) {
+		it.handle = planned.ID
+	}
+	return planned.Observed, err
+}
+
+func policiesOf(mg managedResource) managed.ManagementPoliciesChecker {
+	return managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies())
+}
+
+func isPaused(mg managedResource) bool { return meta.IsPaused(mg) || policiesOf(mg).IsPaused() }
 
 // leaveOutHiddenToken lets a user who may not read Secrets compare the rest of a Subscription, if the
 // manifests change nothing about its token.
@@ -272,7 +276,7 @@ func (p *preview) leaveOutHiddenToken(ctx context.Context, it *item, mg managedR
 
 // explain records why a resource would not be applied, or could not be compared.
 func (p *preview) explain(it *item, err error) {
-	it.unique, it.frees, it.effect, it.routes = nil, nil, nil, nil
+	it.unique, it.frees, it.result = nil, nil, nil
 	problem, isProblem := errors.AsType[*rules.Problem](err)
 	valueMissing := []xpv2.ConditionReason{v1alpha1.ReasonValueSecretMissing, v1alpha1.ReasonTokenSecretMissing, v1alpha1.ReasonCertificateSourceMissing}
 	switch {

@@ -19,21 +19,21 @@ package diff
 import (
 	"context"
 	"maps"
-	"reflect"
 	"slices"
-	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
-// A routeChange is a predicted write of an artifact. Observed is nil for a create.
-type routeChange struct {
-	desired  gateway.Routed
-	observed *gateway.Routed
+// routes returns the predicted write of an artifact, or nil.
+func (it *item) routes() *plan.Artifact {
+	if it.result == nil {
+		return nil
+	}
+	return it.result.Artifact
 }
 
 // A routeJudge judges the routes of each gateway as they would be after all writes, because one
@@ -69,8 +69,7 @@ func (p *preview) newRouteJudge(ctx context.Context, from, to int) routeJudge {
 
 // mayMove reports whether a stored artifact is edited or pruned.
 func mayMove(it *item) bool {
-	spec := func(mg managedResource) any { return reflect.ValueOf(mg).Elem().FieldByName("Spec").Interface() }
-	return it.mg == it.stored || compact(spec(it.mg)) != compact(spec(it.stored))
+	return it.mg == it.stored || !sameSpec(it.mg, it.stored)
 }
 
 func (p *preview) readRoutes(ctx context.Context, it *item) {
@@ -118,8 +117,8 @@ func (j routeJudge) after(s *site) routeTable {
 		}
 	}
 	for _, it := range j.artifacts[s] {
-		if it.routes != nil {
-			t.artifacts[routing.IDOf(it.routes.desired)] = it.routes.desired
+		if it.routes() != nil {
+			t.artifacts[routing.IDOf(it.routes().After)] = it.routes().After
 		}
 	}
 	for id, a := range t.artifacts {
@@ -149,13 +148,13 @@ func (j routeJudge) refuse(counts func(*site, routing.Conflict) bool) (refused b
 	for s, items := range j.artifacts {
 		after := j.after(s)
 		for _, it := range slices.Backward(items) {
-			if it.routes == nil {
+			if it.routes() == nil {
 				continue
 			}
-			id := routing.IDOf(it.routes.desired)
-			found := after.conflicts(id, routing.Added(it.routes.desired, it.routes.observed))
+			id := routing.IDOf(it.routes().After)
+			found := after.conflicts(id, routing.Added(it.routes().After, it.routes().Before))
 			if i := slices.IndexFunc(found, func(c routing.Conflict) bool { return counts(s, c) }); i >= 0 {
-				j.explain(it, routeProblem(it.routes.desired, found[i]))
+				j.explain(it, routeProblem(it.routes().After, found[i]))
 				after.artifacts[id], refused = s.routes[id], true
 			}
 		}
@@ -193,16 +192,4 @@ func (p *preview) reportSharedRoutes(ctx context.Context) {
 			}
 		}
 	}
-}
-
-// withoutPrivateHosts replaces the change to or from a private host by a note. The host is random, and
-// is in no manifest.
-func withoutPrivateHosts(it *item, changes []convert.Change, desired, observed string) []convert.Change {
-	if desired == observed || !convert.IsPrivateHost(desired) && !convert.IsPrivateHost(observed) {
-		return changes
-	}
-	if convert.IsPrivateHost(desired) {
-		it.note("it moves to a private host while it is undeployed, which frees its routes")
-	}
-	return slices.DeleteFunc(changes, func(c convert.Change) bool { return strings.HasPrefix(c.Path, "spec.vhost") })
 }

@@ -17,18 +17,20 @@ limitations under the License.
 package diff
 
 import (
-	"cmp"
 	"context"
+	"maps"
 	"slices"
 
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // A uniqueValue is one that only one object of a gateway may have.
-type uniqueValue struct{ kind, field, value string }
+type uniqueValue struct {
+	kind string
+	plan.Unique
+}
 
 // A claim is a unique value at one gateway.
 type claim struct {
@@ -36,9 +38,19 @@ type claim struct {
 	uniqueValue
 }
 
+// claims say who has the unique values at each gateway.
+type claims struct {
+	// taken says who has each value, for a message.
+	taken map[claim]string
+	// listed has a claim without a value for each set of values that was read into taken.
+	listed map[claim]bool
+	// mayHave says whose Secret has a credential that is not known to be at the gateway.
+	mayHave map[claim][]string
+}
+
 // settle decides which writes of a stage succeed, and shows those to the later stages. It runs when
 // all resources of the stage are observed, because one may free a name or a route for another.
-func (p *preview) settle(ctx context.Context, from, to int) error {
+func (p *preview) settle(ctx context.Context, from, to int) {
 	stage := p.items[from:to]
 	routes := p.newRouteJudge(ctx, from, to)
 	var after map[claim]string
@@ -49,18 +61,13 @@ func (p *preview) settle(ctx context.Context, from, to int) error {
 		after, refused = p.refuseTaken(stage)
 		again = refused || routes.refuseContested()
 	}
-	for c, holder := range after {
-		p.taken[c] = holder
-	}
+	maps.Copy(p.taken, after)
 	for _, it := range stage {
-		if it.effect != nil {
-			if err := it.effect(ctx); err != nil {
-				return err
-			}
+		if it.result != nil {
+			p.showResult(ctx, it)
 		}
 	}
 	p.showPlans()
-	return nil
 }
 
 // refuseTaken refuses the writes whose unique values never become free. Two objects cannot swap a
@@ -103,12 +110,12 @@ func (p *preview) refuseTaken(stage []*item) (after map[claim]string, refused bo
 }
 
 func takenProblem(it *item, u uniqueValue, holder string) *rules.Problem {
-	if u.field != fieldToken && u.field != fieldKeyValue {
-		return rules.Problemf(v1alpha1.ReasonConflict, "%s has the %s %q too; change one of the two", holder, u.field, u.value)
+	if u.Field != fieldToken && u.Field != fieldKeyValue {
+		return rules.Problemf(v1alpha1.ReasonConflict, "%s has the %s %q too; change one of the two", holder, u.Field, u.Value)
 	}
-	var reason xpv2.ConditionReason
-	if s, ok := it.mg.(*v1alpha1.Subscription); ok && it.Action == Create && (s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever || s.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptIfExclusive) {
+	reason := v1alpha1.ReasonConflict
+	if s := it.plan.Subscription; s != nil && it.Action == Create && !s.MayAdopt {
 		reason = v1alpha1.ReasonAdoptionRefused
 	}
-	return rules.Problemf(cmp.Or(reason, v1alpha1.ReasonConflict), "%s has the same %s; put another value into the Secret", holder, u.field)
+	return rules.Problemf(reason, "%s has the same %s; put another value into the Secret", holder, u.Field)
 }

@@ -102,7 +102,7 @@ func (s *snapshot) listSubscriptions(like *http.Request, collection string) {
 }
 
 // show answers all later requests for a path of the management API with a body.
-func (s *snapshot) show(at gateway.Endpoint, path string, body map[string]any) {
+func (s *snapshot) show(at gateway.Endpoint, path string, body any) {
 	raw, _ := json.Marshal(body) //nolint:errchkjson // The bodies are strings and the client's own types.
 	s.answers[at.String()+"/"+path] = answer{status: http.StatusOK, body: raw}
 }

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -35,11 +36,11 @@ import (
 // endAccess reports a suspended or expired key. The gateway has no suspension, and accepts no expiry
 // in the past, so the keys that are still valid there have to be deleted.
 func (e *external) endAccess(ctx context.Context, cr apiKey, s step, expiry *time.Time) step {
-	p, field, remedy := rules.Problemf(v1alpha1.ReasonSuspended, "the key is suspended"), convert.APIKeySuspension, "remove spec.suspended"
+	p, reason, remedy := rules.Problemf(v1alpha1.ReasonSuspended, "the key is suspended"), plan.Suspended, "remove spec.suspended"
 	if e.Veto.Cause != "" {
 		p, remedy = rules.Problemf(v1alpha1.ReasonWithdrawn, "the key is suspended, because %s", e.Veto.Cause), ""
 	} else if !cr.Spec.Suspended {
-		p, field = rules.Problemf(v1alpha1.ReasonExpired, "the key expired at %s", expiry.UTC().Format(time.RFC3339)), convert.APIKeyFieldExpiry
+		p, reason = rules.Problemf(v1alpha1.ReasonExpired, "the key expired at %s", expiry.UTC().Format(time.RFC3339)), plan.Expired
 		remedy = "rotate the key, or else set a longer spec.forProvider.expiresIn, which revives the old value"
 		if cr.Spec.ForProvider.ExpiresIn == nil {
 			remedy = "rotate the key and then set a later spec.forProvider.expiresAt; a later time alone revives the old value"
@@ -56,7 +57,7 @@ func (e *external) endAccess(ctx context.Context, cr apiKey, s step, expiry *tim
 		remove = s.keys.all()
 	}
 	if len(remove) > 0 && e.mayEndAccess() {
-		s.remove, s.differences = names(remove), []string{field}
+		s.remove, s.reason = names(remove), reason
 	}
 	s, _ = e.planRepair(ctx, cr, s)
 	switch {
@@ -125,7 +126,7 @@ func (e *external) shortenExpiry(cr apiKey, s step) (_ step, needed bool) {
 			s.value.secret, s.value.generate, s.keys.isNew = secret, false, false
 		}
 		// Without a name to write it under again, the key is only deleted.
-		s.remove, s.shortens = []string{k.Name}, true
+		s.remove, s.reason, s.shortens = []string{k.Name}, plan.Differs, true
 		if !slices.Contains(s.differences, convert.APIKeyFieldExpiry) {
 			s.differences = append(s.differences, convert.APIKeyFieldExpiry)
 		}

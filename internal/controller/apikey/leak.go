@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
@@ -107,7 +108,7 @@ func (e *external) storeNewLeaks(ctx context.Context, cr apiKey) error {
 	return persist.StoreLeaks(ctx, e.Kube, cr, cr.Status.Leaks)
 }
 
-// planWithLeaks is plan for a resource that has leaks. Their keys are deleted, and the router is repaired,
+// planWithLeaks is planAction for a resource that has leaks. Their keys are deleted, and the router is repaired,
 // whatever else is wrong. Located is the error of locate.
 func (e *external) planWithLeaks(ctx context.Context, cr apiKey, l location, located error) (step, error) {
 	var p *rules.Problem
@@ -115,11 +116,11 @@ func (e *external) planWithLeaks(ctx context.Context, cr apiKey, l location, loc
 		return step{}, located // The keys are unknown.
 	}
 	s, err := e.planLeaks(ctx, cr, l)
-	if err != nil || s.endsLeak {
+	if err != nil || s.reason == plan.Leaked {
 		return s, err
 	}
 	if err = located; err == nil {
-		s, err = e.plan(ctx, cr, l)
+		s, err = e.planAction(ctx, cr, l)
 	}
 	if !errors.As(err, &p) || !cr.Status.Deployed {
 		return s, err
@@ -128,7 +129,7 @@ func (e *external) planWithLeaks(ctx context.Context, cr apiKey, l location, loc
 	if p.Reason == v1alpha1.ReasonCredentialLeaked && mayAcceptEarlierValues(cr) {
 		p.Message += "; the router may still accept the leaked value, see the condition StaleAtRouter"
 	}
-	if len(s.differences) > 0 && e.Policies.ShouldUpdate() {
+	if s.reason != "" && e.Policies.ShouldUpdate() {
 		p.SetConditions(cr)
 		return s, nil
 	}
@@ -158,7 +159,7 @@ func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, 
 	if err != nil {
 		return step{}, err
 	}
-	s := step{location: l, value: v, keys: decideKeys(l, v, ""), exists: true, endsLeak: true, differences: []string{convert.APIKeyLeak}}
+	s := step{location: l, value: v, keys: decideKeys(l, v, ""), exists: true, reason: plan.Leaked}
 	// Every rotation deletes a key under Update alone. Only one that nothing replaces needs Delete too.
 	closes := len(f.keys) == len(s.keys.all()) && (v.problem != nil || !e.Policies.ShouldCreate())
 	if !e.Policies.ShouldUpdate() || closes && !e.Policies.ShouldDelete() {

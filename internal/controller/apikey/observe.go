@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
@@ -51,7 +52,10 @@ type step struct {
 	// record is to be written together with the value.
 	record convert.APIKeyRecord
 
-	exists      bool
+	exists bool
+	// reason says why the keys of a resource that exists are written, and is empty if they are not.
+	reason plan.Reason
+	// differences are the fields that differ from the spec.
 	differences []string
 	// The keys in remove are deleted. Then the value is posted under name, or a stale name is repaired.
 	remove       []string
@@ -60,8 +64,6 @@ type step struct {
 	inPlace *gateway.APIKey
 	// shortens is true for a result of shortenExpiry, which other steps may follow.
 	shortens bool
-	// endsLeak is true for a result of planLeaks, which a new value may follow.
-	endsLeak bool
 }
 
 // Observe reads the gateway, and tells Crossplane whether to create, update or delete.
@@ -73,16 +75,16 @@ func (e *external) Observe(ctx context.Context, cr apiKey) (managed.ExternalObse
 	if len(cr.Status.Leaks) > 0 && l.action != elsewhere && !meta.WasDeleted(cr) {
 		e.next, err = e.planWithLeaks(ctx, cr, l, err)
 	} else if err == nil {
-		e.next, err = e.plan(ctx, cr, l)
+		e.next, err = e.planAction(ctx, cr, l)
 	}
 	if err != nil {
 		e.withdrawReady(cr)
 	}
-	return managed.ExternalObservation{ResourceExists: e.next.exists, ResourceUpToDate: len(e.next.differences) == 0, Diff: strings.Join(e.next.differences, ", ")}, rules.Report(cr, err)
+	return managed.ExternalObservation{ResourceExists: e.next.exists, ResourceUpToDate: e.next.reason == "", Diff: strings.Join(e.next.differences, ", ")}, rules.Report(cr, err)
 }
 
-// plan does the part of an action that needs no write to the gateway.
-func (e *external) plan(ctx context.Context, cr apiKey, l location) (step, error) {
+// planAction does the part of an action that needs no write to the gateway.
+func (e *external) planAction(ctx context.Context, cr apiKey, l location) (step, error) {
 	switch {
 	case l.action == elsewhere:
 		return step{}, e.recheck(v1alpha1.ReasonGatewayChanged, "%s", rules.GatewayChanged(noun).Message)
@@ -141,7 +143,7 @@ func (e *external) planFor(ctx context.Context, cr apiKey, l location, v value) 
 	if s, err = e.compare(ctx, cr, s); err != nil {
 		return s, err
 	}
-	if len(s.differences) == 0 && at.Pending == nil {
+	if s.reason == "" && at.Pending == nil {
 		e.announceExpiry(cr)
 	}
 	s, _ = e.planRepair(ctx, cr, s)
@@ -158,11 +160,11 @@ func (e *external) planDeletion(ctx context.Context, cr apiKey, l location) (ste
 	s := step{location: l, value: v, keys: decideKeys(l, v, "")}
 	s.remove = names(s.keys.all())
 	if len(s.remove) > 0 {
-		s.differences = []string{convert.APIKeyFieldValue}
+		s.reason = plan.ResourceDeleted
 	}
 	e.trackStale(cr, s)
 	s, until := e.planRepair(ctx, cr, s)
-	s.exists = len(s.differences) > 0
+	s.exists = s.reason != ""
 	stored, _ := e.lostPosts.Load(cr.UID)
 	switch lost, _ := stored.(time.Time); {
 	case s.exists:
@@ -272,8 +274,8 @@ func (e *external) compare(ctx context.Context, cr apiKey, s step) (step, error)
 	default:
 		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
 	}
-	s.differences = differences
 	if len(differences) > 0 {
+		s.reason, s.differences = plan.Differs, differences
 		return e.prepareWrite(ctx, cr, s)
 	}
 	e.contests.Settled(cr.UID)
@@ -299,7 +301,7 @@ func (e *external) settle(ctx context.Context, cr apiKey, s step) (step, error) 
 		return s, err
 	}
 	if len(remove) > 0 && e.Policies.ShouldUpdate() {
-		s.remove, s.differences = remove, []string{convert.APIKeyRetirement}
+		s.remove, s.reason = remove, plan.OverlapEnded
 	} else if s.value.problem != nil {
 		return s, s.value.problem
 	}

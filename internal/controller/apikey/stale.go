@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 )
 
@@ -93,8 +94,8 @@ func (e *external) planRepair(ctx context.Context, cr apiKey, s step) (_ step, u
 			unrepaired = append(unrepaired, n.ID)
 		case key == nil || !hasStamp(*key, n.RepairedStamp):
 			repairing = append(repairing, n.ID)
-			if len(s.differences) == 0 {
-				s.repair, s.differences = n.ID, []string{convert.APIKeyRepair}
+			if s.reason == "" {
+				s.repair, s.reason = n.ID, plan.InProgress
 			}
 		case n.RepairedAt != nil && e.waitUntil(ctx, n.RepairedAt.Time):
 			repairing, until = append(repairing, n.ID), n.RepairedAt.Time
@@ -103,14 +104,14 @@ func (e *external) planRepair(ctx context.Context, cr apiKey, s step) (_ step, u
 		}
 	}
 	for _, k := range s.location.keys {
-		if recordOf(k).IsPlaceholder() && !slices.Contains(repairing, k.Name) && len(s.differences) == 0 {
-			s.remove, s.differences = []string{k.Name}, []string{convert.APIKeyRepair}
+		if recordOf(k).IsPlaceholder() && !slices.Contains(repairing, k.Name) && s.reason == "" {
+			s.remove, s.reason = []string{k.Name}, plan.InProgress
 		}
 	}
 	for _, k := range s.family {
 		// A holder is listed only once its key is gone.
-		if recordOf(gateway.APIKey{ExternalRefID: k.Held()}).Owner == e.owner(cr) && len(s.differences) == 0 {
-			s.remove, s.differences = []string{k.Name}, []string{convert.APIKeyRepair}
+		if recordOf(gateway.APIKey{ExternalRefID: k.Held()}).Owner == e.owner(cr) && s.reason == "" {
+			s.remove, s.reason = []string{k.Name}, plan.InProgress
 		}
 	}
 	switch {

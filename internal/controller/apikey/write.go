@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -239,13 +240,13 @@ func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdat
 			return managed.ExternalUpdate{}, rules.Report(cr, err)
 		}
 		e.announce(cr, s)
-		if _, err := e.Observe(ctx, cr); err != nil || e.next.exists && len(e.next.differences) == 0 {
+		if _, err := e.Observe(ctx, cr); err != nil || e.next.exists && e.next.reason == "" {
 			return managed.ExternalUpdate{}, err
 		}
-		if s.endsLeak && !e.next.exists && e.next.name == "" {
+		if s.reason == plan.Leaked && !e.next.exists && e.next.name == "" {
 			return managed.ExternalUpdate{}, nil // The policies allow no create, as Applied says.
 		}
-		if !e.next.exists && !s.endsLeak || s.name != "" && (e.next.name == s.name || e.next.name != "" && !s.shortens) {
+		if !e.next.exists && s.reason != plan.Leaked || s.name != "" && (e.next.name == s.name || e.next.name != "" && !s.shortens) {
 			break
 		}
 	}
@@ -261,7 +262,7 @@ func (e *external) announce(cr apiKey, s step) {
 		e.contests.Wrote(cr.UID, cr.Generation, s.differences, e.Now())
 	}
 	switch {
-	case slices.Contains(s.differences, convert.APIKeyRetirement):
+	case s.reason == plan.OverlapEnded:
 		e.Recorder.Event(cr, event.Normal("OverlapEnded", "The gateway no longer accepts the old value of the key"))
 	case s.name == "":
 	case s.keys.isNew && s.keys.desired == nil:

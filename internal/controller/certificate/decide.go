@@ -23,15 +23,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// A plan is the writes of one reconcile, in the order in which they are sent.
-type plan struct {
+// writes are the requests of one reconcile, in the order in which they are sent.
+type writes struct {
 	upload *gateway.CertificateWrite
 	remove []gateway.Certificate
 	// reload is needed only without another write: each of those reloads the trust store too.
 	reload bool
 }
 
-func (p plan) isEmpty() bool { return p.upload == nil && len(p.remove) == 0 && !p.reload }
+func (w writes) isEmpty() bool { return w.upload == nil && len(w.remove) == 0 && !w.reload }
 
 // facts are what a reconcile knows about a Certificate and its gateway.
 type facts struct {
@@ -83,21 +83,21 @@ func (f facts) differences(bundles []gateway.Certificate) []string {
 
 // decide returns the writes after which the gateway has the desired bundle, and no other bundle
 // of this resource. An imported bundle is replaced too, because its content cannot be read.
-func (f facts) decide(mayUpdate bool) plan {
+func (f facts) decide(mayUpdate bool) writes {
 	owned := f.owned()
-	var p plan
+	var w writes
 	if f.desired != nil && (len(owned) == 0 || mayUpdate) {
 		if !slices.ContainsFunc(owned, f.isDesired) {
-			p.upload = &gateway.CertificateWrite{Name: convert.BundleName(f.base, f.owner, f.desired), PEM: f.desired.PEM()}
+			w.upload = &gateway.CertificateWrite{Name: convert.BundleName(f.base, f.owner, f.desired), PEM: f.desired.PEM()}
 		}
-		p.remove = slices.DeleteFunc(owned, f.isDesired)
+		w.remove = slices.DeleteFunc(owned, f.isDesired)
 	}
-	p.reload = f.recorded.reload && p.isEmpty()
-	return p
+	w.reload = f.recorded.reload && w.isEmpty()
+	return w
 }
 
 // decideDeletion returns the writes after which the gateway trusts no bundle of this resource.
-func (f facts) decideDeletion() plan {
+func (f facts) decideDeletion() writes {
 	owned := f.owned()
-	return plan{remove: owned, reload: f.recorded.reload && len(owned) == 0}
+	return writes{remove: owned, reload: f.recorded.reload && len(owned) == 0}
 }

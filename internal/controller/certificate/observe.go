@@ -46,9 +46,9 @@ type external struct {
 
 	*memory
 
-	// facts and plan are the result of Observe, which Crossplane has no way to pass on.
-	facts facts
-	plan  plan
+	// facts and writes are the result of Observe, which Crossplane has no way to pass on.
+	facts  facts
+	writes writes
 }
 
 // Disconnect does nothing: connections are shared.
@@ -70,7 +70,7 @@ func (e *external) observeDeleted(ctx context.Context, mg certificate) (managed.
 	if err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	if e.facts, e.plan = f, f.decideDeletion(); e.plan.isEmpty() {
+	if e.facts, e.writes = f, f.decideDeletion(); e.writes.isEmpty() {
 		return managed.ExternalObservation{}, e.awaitUpload(f.recorded)
 	}
 	return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, nil
@@ -104,7 +104,7 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 	if unusable != nil {
 		return managed.ExternalObservation{}, unusable
 	}
-	e.facts, e.plan = f, f.decide(e.Policies.ShouldUpdate())
+	e.facts, e.writes = f, f.decide(e.Policies.ShouldUpdate())
 	if len(bundles) == 0 {
 		return e.reportAbsent(mg, f)
 	}
@@ -240,11 +240,11 @@ func (e *external) compare(mg certificate, f facts, bundles []gateway.Certificat
 	status := &mg.Status.ConditionedStatus
 	conditions.Drop(status, v1alpha1.TypeDrifted, v1alpha1.TypeContested)
 	switch differences := f.differences(bundles); {
-	case e.Policies.ShouldUpdate() && !e.plan.isEmpty():
+	case e.Policies.ShouldUpdate() && !e.writes.isEmpty():
 		return managed.ExternalObservation{ResourceExists: true, Diff: noun}
 	case e.Policies.ShouldUpdate():
 		e.reportApplied(mg, f)
-	case e.Policies.ShouldCreate() && e.plan.reload:
+	case e.Policies.ShouldCreate() && e.writes.reload:
 		// The create is not complete until the gateway trusts the bundle.
 		return managed.ExternalObservation{}
 	case len(differences) > 0:

@@ -33,7 +33,7 @@ import (
 // Create uploads the first bundle.
 func (e *external) Create(ctx context.Context, mg certificate) (managed.ExternalCreation, error) {
 	f := e.facts
-	if _, err := e.write(ctx, mg, f, e.plan); err != nil {
+	if _, err := e.write(ctx, mg, f, e.writes); err != nil {
 		return managed.ExternalCreation{}, rules.Report(mg, err)
 	}
 	e.lag.Start(mg.GetUID(), e.Now())
@@ -44,7 +44,7 @@ func (e *external) Create(ctx context.Context, mg certificate) (managed.External
 		// The original of a copied resource may still exist, and need its bundle.
 		e.Recorder.Event(mg, events.LeftBehind(fmt.Errorf("the gateway still trusts the certificate %q, which this resource uploaded under another cluster ID, namespace or name; "+
 			"delete it at the gateway unless the original resource still exists", former[0].Name)))
-	case mg.Status.Deployed && e.plan.upload != nil:
+	case mg.Status.Deployed && e.writes.upload != nil:
 		e.contests.Recreated(mg.GetUID(), e.Now())
 		e.Recorder.Event(mg, events.Recreated(noun))
 	}
@@ -53,7 +53,7 @@ func (e *external) Create(ctx context.Context, mg certificate) (managed.External
 
 // Update rotates the bundle.
 func (e *external) Update(ctx context.Context, mg certificate) (managed.ExternalUpdate, error) {
-	uploaded, err := e.write(ctx, mg, e.facts, e.plan)
+	uploaded, err := e.write(ctx, mg, e.facts, e.writes)
 	if uploaded != nil {
 		e.show(ctx, mg, e.facts, []gateway.Certificate{*uploaded})
 	}
@@ -65,7 +65,7 @@ func (e *external) Update(ctx context.Context, mg certificate) (managed.External
 
 // Delete deletes all bundles of the resource. It succeeds only if no other can appear.
 func (e *external) Delete(ctx context.Context, mg certificate) (managed.ExternalDelete, error) {
-	if _, err := e.write(ctx, mg, e.facts, e.plan); err != nil {
+	if _, err := e.write(ctx, mg, e.facts, e.writes); err != nil {
 		return managed.ExternalDelete{}, rules.Report(mg, err)
 	}
 	return managed.ExternalDelete{}, e.awaitUpload(e.facts.recorded)
@@ -79,21 +79,21 @@ func (e *external) awaitUpload(b baseline) error {
 	return rules.WaitFor(e.Target.WriteDeadline(b.uploadSent).Sub(e.Now()), "waiting for an earlier upload: its response was lost, and it may still take effect")
 }
 
-// write carries out a plan, and returns the bundle that it uploaded. The baseline says that the
+// write sends the writes, and returns the bundle that it uploaded. The baseline says that the
 // writes are pending until the gateway has acknowledged them.
-func (e *external) write(ctx context.Context, mg certificate, f facts, p plan) (*gateway.Certificate, error) {
+func (e *external) write(ctx context.Context, mg certificate, f facts, w writes) (*gateway.Certificate, error) {
 	done := e.baselineFor(f)
 	done.reload = false
 	pending := done
 	pending.reload = true
-	if p.upload != nil {
+	if w.upload != nil {
 		pending.uploadSent = e.Now()
 	}
 	if err := pending.store(ctx, e.Kube, mg); err != nil {
 		return nil, err
 	}
 
-	uploaded, changed, err := e.send(ctx, p)
+	uploaded, changed, err := e.send(ctx, w)
 	switch {
 	case err == nil:
 		return uploaded, done.store(ctx, e.Kube, mg)
@@ -113,17 +113,17 @@ func (e *external) write(ctx context.Context, mg certificate, f facts, p plan) (
 
 // send stops at the first error, so that no bundle is deleted before its successor is stored.
 // changed is false if the gateway is known to be as it was.
-func (e *external) send(ctx context.Context, p plan) (uploaded *gateway.Certificate, changed bool, err error) {
-	if p.reload {
+func (e *external) send(ctx context.Context, w writes) (uploaded *gateway.Certificate, changed bool, err error) {
+	if w.reload {
 		return nil, true, e.Gateway.ReloadCertificates(ctx)
 	}
-	if p.upload != nil {
-		if uploaded, err = e.Gateway.CreateCertificate(ctx, *p.upload); err != nil {
+	if w.upload != nil {
+		if uploaded, err = e.Gateway.CreateCertificate(ctx, *w.upload); err != nil {
 			return nil, gateway.MayHaveBeenApplied(err), err
 		}
 		changed = true
 	}
-	for _, c := range p.remove {
+	for _, c := range w.remove {
 		// A 404 is an error too, because the gateway also sends it when its database fails.
 		if err := e.Gateway.DeleteCertificate(ctx, c.ID); err != nil {
 			return uploaded, changed || gateway.MayHaveBeenApplied(err), err

@@ -59,6 +59,11 @@ func (adapter) Diff(desired body, observed *object) ([]string, error) {
 	return convert.DiffLLMProviderTemplate(desired, observed)
 }
 
+func (adapter) Describe(_ managed, desired body, observed *object) lifecycle.Description[object] {
+	after, w := convert.DescribeLLMProviderTemplate(desired, observed)
+	return lifecycle.Description[object]{Write: w, After: after}
+}
+
 func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenance) {
 	if observed == nil {
 		mg.Status.AtProvider = v1alpha1.LlmProviderTemplateObservation{}

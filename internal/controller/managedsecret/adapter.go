@@ -77,6 +77,12 @@ func (*adapter) Diff(desired body, observed *object) ([]string, error) {
 	return convert.DiffManagedSecret(desired, observed), nil
 }
 
+func (a *adapter) Describe(_ managed, desired body, observed *object) lifecycle.Description[object] {
+	after, w := convert.DescribeManagedSecret(desired, observed)
+	after.Status.UpdatedAt = a.Now() // The secret's users are written again when this time changes.
+	return lifecycle.Description[object]{Write: w, After: after}
+}
+
 func (*adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenance) {
 	if observed == nil {
 		mg.Status.AtProvider = v1alpha1.ManagedSecretObservation{}

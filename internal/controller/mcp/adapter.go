@@ -51,10 +51,6 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 }
 
-func (adapter) Diff(desired body, observed *object) ([]string, error) {
-	return convert.DiffMCP(desired, observed)
-}
-
 func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
 	return a.Gateway.ObserveMCP(ctx, read, handle)
 }

@@ -56,7 +56,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Mcp] {
 			gatewaysecrets.ManagedSecrets(func(mg managed) []*v1alpha1.Auth { return []*v1alpha1.Auth{mg.Spec.ForProvider.Upstream.Auth} }),
 		},
 	}, fields), func(env lifecycle.Env) lifecycle.Adapter[managed, object, body] {
-		return adapter{shared{Env: env, Noun: noun, Fields: fields, BeforeUpdate: convert.ReplaceMCPAuth}}
+		return adapter{shared{Env: env, Noun: noun, Fields: fields, Changes: convert.MCPChanges, BeforeUpdate: convert.ReplaceMCPAuth}}
 	})
 }
 

@@ -87,6 +87,13 @@ func (adapter) Diff(desired gateway.RestAPIWrite, observed *connection.ObservedR
 	return convert.DiffRestAPI(desired, &observed.RestAPI, observed.Listed)
 }
 
+func (adapter) Describe(_ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) lifecycle.Description[connection.ObservedRestAPI] {
+	after, w := convert.DescribeArtifact(desired, apiOf(observed), func(desired gateway.RestAPIWrite, api *gateway.RestAPI) ([]convert.Change, error) {
+		return convert.RestAPIChanges(desired, api, observed.Listed)
+	})
+	return lifecycle.Description[connection.ObservedRestAPI]{Write: w, After: &connection.ObservedRestAPI{RestAPI: *after}}
+}
+
 func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI, p lifecycle.Provenance) {
 	if observed == nil {
 		mg.Status.AtProvider = v1alpha1.RestApiObservation{}

@@ -81,6 +81,17 @@ func (adapter) Diff(d desired, observed *gateway.SubscriptionPlan) ([]string, er
 	return d.diff(observed).Paths, nil
 }
 
+func (adapter) Describe(mg *v1alpha1.SubscriptionPlan, d desired, observed *gateway.SubscriptionPlan) lifecycle.Description[gateway.SubscriptionPlan] {
+	if observed == nil {
+		// Any unique ID will do for the one that the gateway chooses.
+		body := convert.Plan(d.spec)
+		return lifecycle.Description[gateway.SubscriptionPlan]{After: &gateway.SubscriptionPlan{ID: "new-" + string(mg.UID), PlanName: body.PlanName, Status: body.Status}}
+	}
+	diff, after := d.diff(observed), *observed
+	after.PlanName, after.Status = diff.Update.PlanName, cmp.Or(diff.Update.Status, observed.Status)
+	return lifecycle.Description[gateway.SubscriptionPlan]{Write: diff.Describe(d.spec, observed), After: &after}
+}
+
 func (a adapter) SetAtProvider(mg *v1alpha1.SubscriptionPlan, observed *gateway.SubscriptionPlan, p lifecycle.Provenance) {
 	if observed == nil {
 		mg.Status.AtProvider = v1alpha1.SubscriptionPlanObservation{}

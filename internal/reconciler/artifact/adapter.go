@@ -76,6 +76,9 @@ type Adapter[M resource.ModernManaged, P any, S gateway.ArtifactSpec[S]] struct 
 	Noun   string
 	Fields func(M) Fields[P]
 
+	// Changes compares a body with an object. The default is convert.ArtifactChanges.
+	Changes func(w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]convert.Change, error)
+
 	// BeforeUpdate adapts the body of an update to the object that it replaces. Optional.
 	BeforeUpdate func(w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) gateway.ArtifactWrite[S]
 }
@@ -105,9 +108,22 @@ func (Adapter[M, P, S]) Identify(observed *gateway.Artifact[S]) lifecycle.Identi
 	return id
 }
 
+func (a Adapter[M, P, S]) changes(desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]convert.Change, error) {
+	if a.Changes != nil {
+		return a.Changes(desired, observed)
+	}
+	return convert.ArtifactChanges(desired, observed)
+}
+
 // Diff implements lifecycle.Adapter.
-func (Adapter[M, P, S]) Diff(desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]string, error) {
-	return convert.DiffArtifact(desired, observed)
+func (a Adapter[M, P, S]) Diff(desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]string, error) {
+	return convert.FirstDifferences(a.changes(desired, observed))
+}
+
+// Describe implements lifecycle.Adapter.
+func (a Adapter[M, P, S]) Describe(_ M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) lifecycle.Description[gateway.Artifact[S]] {
+	after, w := convert.DescribeArtifact(desired, observed, a.changes)
+	return lifecycle.Description[gateway.Artifact[S]]{Write: w, After: after}
 }
 
 // SetAtProvider fills the part of status.atProvider that the kinds share.

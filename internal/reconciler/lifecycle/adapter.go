@@ -25,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -40,6 +41,10 @@ type Adapter[M resource.ModernManaged, O, D any] interface {
 
 	// Diff returns the paths of the fields that an update would change.
 	Diff(desired D, observed *O) ([]string, error)
+
+	// Describe says what a create or an update would do, for kubectl apiplatform diff. Observed is nil
+	// for a create.
+	Describe(mg M, desired D, observed *O) Description[O]
 
 	// SetAtProvider fills status.atProvider, or empties it if observed is nil.
 	SetAtProvider(mg M, observed *O, p Provenance)
@@ -105,6 +110,14 @@ type Desired[D any] struct {
 	// Inputs changes whenever State changes without an edit of the spec, such as with the version
 	// of a Secret. Companions report their own inputs. Optional.
 	Inputs string
+}
+
+// A Description is the outcome of a write that has not been sent.
+type Description[O any] struct {
+	plan.Write
+
+	// After is the object as the gateway would return it, as far as references to it can tell.
+	After *O
 }
 
 // Identity is the part of an object that decides which resource owns it.

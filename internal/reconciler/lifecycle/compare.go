@@ -22,7 +22,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -52,10 +51,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 	if err != nil {
 		return step[M, O, D]{}, err
 	}
-	s := step[M, O, D]{
-		observation: o, desired: desired, differences: differences, origin: origin,
-		result: managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true},
-	}
+	s := step[M, O, D]{observation: o, desired: desired, differences: differences, origin: origin}
 	status := e.def.Status(mg).Conditions
 
 	if !mayUpdate {
@@ -94,12 +90,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 	if drifted {
 		e.Recorder.Event(mg, events.Drifted(differences))
 	}
-	s.result = needsUpdate(differences)
 	return s, nil
-}
-
-func needsUpdate(differences []string) managed.ExternalObservation {
-	return managed.ExternalObservation{ResourceExists: true, Diff: strings.Join(differences, ", ")}
 }
 
 func (e *external[M, O, D]) input(mg M, o observation[M, O], origin v1alpha1.Origin) Input[O] {

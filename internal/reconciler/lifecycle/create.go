@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
@@ -34,7 +35,8 @@ import (
 // prepareCreate records the create in an annotation. Crossplane stores that before it calls Create.
 func (e *external[M, O, D]) prepareCreate(ctx context.Context, mg M, o observation[M, O]) (step[M, O, D], error) {
 	if !e.Policies.ShouldCreate() {
-		return e.reportMissing(mg, e.words().notCreatable(o.key)), nil
+		e.reportMissing(mg, e.words().notCreatable(o.key))
+		return step[M, O, D]{}, nil
 	}
 	desired, err := e.desiredInFull(ctx, mg, o, v1alpha1.OriginCreated)
 	if err != nil {
@@ -74,14 +76,17 @@ func (e *external[M, O, D]) prepareAdoption(ctx context.Context, mg M, o observa
 	if err != nil {
 		return step[M, O, D]{}, err
 	}
-	s := step[M, O, D]{observation: o, desired: desired}
-	if e.Policies.ShouldCreate() {
+	s, err := e.adoption(o, desired)
+	if err == nil && e.Policies.ShouldCreate() {
 		e.recordAttempt(mg, o)
-		return s, nil
 	}
-	s.differences, err = e.adapter.Diff(desired.State, o.object)
-	s.result = needsUpdate(s.differences)
 	return s, err
+}
+
+// adoption returns the step that adopts an object. A missing owner annotation is a difference too.
+func (e *external[M, O, D]) adoption(o observation[M, O], desired Desired[D]) (step[M, O, D], error) {
+	differences, err := e.adapter.Diff(desired.State, o.object)
+	return step[M, O, D]{observation: o, desired: desired, differences: differences}, err
 }
 
 // desiredInFull returns the desired state for a create or an adoption. Both wait for all
@@ -118,7 +123,7 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 		return err
 	}
 	defer done()
-	if s.action == adopt {
+	if s.plan.Has(plan.Adopt) {
 		return e.adopt(ctx, mg, s)
 	}
 
@@ -163,7 +168,12 @@ func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M,
 		e.acknowledge(mg, o, o.identity)
 		return nil
 	case adopt:
-		return e.adopt(ctx, mg, step[M, O, D]{observation: o, desired: s.desired, earlierCreate: earlierCreate})
+		next, err := e.adoption(o, s.desired)
+		if err != nil {
+			return err
+		}
+		next.earlierCreate = earlierCreate
+		return e.adopt(ctx, mg, e.planned(mg, next))
 	case create:
 		p := e.diagnose(ctx, mg, nil, conflict)
 		if p == nil {
@@ -188,12 +198,7 @@ func (e *external[M, O, D]) adopt(ctx context.Context, mg M, s step[M, O, D]) er
 	if err := e.scheme.reserveObject(mg, s.observation); err != nil {
 		return err
 	}
-	// A missing owner annotation is a difference too.
-	differences, err := e.adapter.Diff(s.desired.State, s.object)
-	if err != nil {
-		return err
-	}
-	if len(differences) > 0 && e.Policies.ShouldUpdate() {
+	if s.plan.Has(plan.Update) {
 		// After a 409, Observe has not seen the object.
 		if err := e.checkErasure(mg, s.observation, v1alpha1.OriginAdopted); err != nil {
 			return e.writeFailed(ctx, mg, s, err, true)

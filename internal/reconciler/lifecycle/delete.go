@@ -23,6 +23,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -33,7 +34,7 @@ func (e *external[M, O, D]) Delete(ctx context.Context, mg M) (managed.ExternalD
 }
 
 func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) error {
-	if s.object == nil || s.action != manage {
+	if !s.plan.Has(plan.Delete) {
 		return errors.Errorf("cannot delete the %s: this resource is not known to own it", e.def.Noun)
 	}
 	done := e.excludeNewUsers()

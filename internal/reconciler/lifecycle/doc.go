@@ -24,8 +24,9 @@ limitations under the License.
 //     action. It returns an observation, which nothing changes afterwards.
 //  2. act (observe.go) carries out the part of the action that needs no write to the gateway:
 //     it stores the baseline (records.go), compares (compare.go), or records a pending create.
-//  3. Crossplane's reconciler calls Create, Update or Delete, if act asked for that. Create also
-//     handles a 409, by observing again and adopting the object if the decision allows it.
+//  3. decideSteps (plan.go) makes the plan, which kubectl apiplatform diff prints.
+//  4. Crossplane's reconciler calls Create, Update or Delete to carry it out. Create also handles
+//     a 409, by observing again and adopting the object if the decision allows it.
 //
 // Two identity schemes find the object and its owner, each with a pure decision table:
 //

@@ -30,6 +30,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
@@ -52,12 +53,14 @@ type external[M resource.ModernManaged, O, D any] struct {
 type step[M resource.ModernManaged, O, D any] struct {
 	observation[M, O]
 
-	// result is what Observe tells Crossplane.
-	result managed.ExternalObservation
+	// plan has the writes, without the details that Plan adds.
+	plan plan.Plan
 
 	desired     Desired[D]
 	differences []string
 	origin      v1alpha1.Origin
+	// lateInitialized is true if Observe has filled in fields of the spec.
+	lateInitialized bool
 
 	// earlierCreate is true if an earlier create, whose response was lost, may still take
 	// effect whatever the response to this one.
@@ -73,8 +76,12 @@ func (e *external[M, O, D]) Observe(ctx context.Context, mg M) (managed.External
 	if err != nil {
 		return managed.ExternalObservation{}, e.report(mg, err)
 	}
-	e.next, err = e.act(ctx, mg, o)
-	return e.next.result, e.report(mg, err)
+	s, err := e.act(ctx, mg, o)
+	if err != nil {
+		return managed.ExternalObservation{}, e.report(mg, err)
+	}
+	e.next = e.planned(mg, s)
+	return e.next.result(e.Policies.ShouldCreate()), e.report(mg, nil)
 }
 
 // Disconnect does nothing: connections are shared.
@@ -103,7 +110,8 @@ func (e *external[M, O, D]) act(ctx context.Context, mg M, o observation[M, O]) 
 		if meta.WasDeleted(mg) {
 			return step[M, O, D]{}, e.confirmGone(ctx, mg, o)
 		}
-		return e.reportMissing(mg, e.words().notObservable(o.key)), nil
+		e.reportMissing(mg, e.words().notObservable(o.key))
+		return step[M, O, D]{}, nil
 	case create:
 		return e.prepareCreate(ctx, mg, o)
 	case adopt:
@@ -143,12 +151,10 @@ func (e *external[M, O, D]) confirmGone(ctx context.Context, mg M, o observation
 }
 
 // reportMissing says that there is no object, and that none will be created.
-func (e *external[M, O, D]) reportMissing(mg M, message string) step[M, O, D] {
+func (e *external[M, O, D]) reportMissing(mg M, message string) {
 	e.clearStatus(mg)
 	conditions.Drop(e.def.Status(mg).Conditions, v1alpha1.TypeDrifted)
 	(&rules.Problem{Reason: e.def.MissingReason, Message: message}).SetConditions(mg)
-	// Up to date, so that Crossplane tries no update.
-	return step[M, O, D]{result: managed.ExternalObservation{ResourceUpToDate: true}}
 }
 
 func (e *external[M, O, D]) clearStatus(mg M) {
@@ -170,10 +176,10 @@ func (e *external[M, O, D]) manage(ctx context.Context, mg M, o observation[M, O
 	}
 	o.action = manage
 	if meta.WasDeleted(mg) {
-		return step[M, O, D]{observation: o, result: managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}}, nil
+		return step[M, O, D]{observation: o}, nil
 	}
 	s, err := e.compare(ctx, mg, o, origin)
-	s.result.ResourceLateInitialized = lateInitialized
+	s.lateInitialized = lateInitialized
 	return s, err
 }
 

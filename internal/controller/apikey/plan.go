@@ -1,0 +1,89 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package apikey
+
+import (
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/utils/ptr"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+)
+
+var _ plan.Planner[apiKey] = (*external)(nil)
+
+// Plan implements plan.Planner.
+func (e *external) Plan(cr apiKey) plan.Plan {
+	s := e.next
+	p := plan.Plan{ID: s.id.Name, Key: &plan.Key{Parent: s.id.Parent}}
+	if key := s.keys.current(); key != nil {
+		p.ID = key.Name
+	}
+	creates := !s.exists && s.name != "" && e.Policies.ShouldCreate()
+	switch {
+	case creates:
+		p.Steps = []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
+	case s.reason == "":
+	case meta.WasDeleted(cr):
+		p.Steps = []plan.Step{{Action: plan.Delete, Reason: s.reason}}
+	case e.Policies.ShouldUpdate():
+		p.Steps = []plan.Step{describe(cr, s)}
+	}
+	if creates || len(p.Steps) > 0 && slices.Contains(s.differences, convert.APIKeyFieldValue) {
+		after := cr.DeepCopy()
+		after.Status.AtProvider = v1alpha1.ApiKeyObservation{ID: s.id.Name, ParentKind: string(s.id.Parent.Kind), ParentID: s.id.Parent.Handle, Endpoint: e.Target.Endpoint}
+		// The condition may say that the key is gone, which proxies would believe.
+		after.Status.Conditions = nil
+		p.Result = &plan.Result{Resource: after, Takes: []plan.Unique{{Field: "parent and name", Value: s.id.Parent.Path() + "/" + s.id.Name}}}
+	}
+	return p
+}
+
+// describe says what Update does with a step.
+func describe(cr apiKey, s step) plan.Step {
+	deletion := func(note string) plan.Step {
+		return plan.Step{Action: plan.Delete, Reason: s.reason, Notes: []string{note}}
+	}
+	switch s.reason {
+	case plan.Suspended:
+		return deletion("the gateway cannot suspend a key; it returns with the same value when spec.suspended is removed")
+	case plan.Expired:
+		return deletion("its expiry time has passed, and the gateway accepts no expiry in the past")
+	case plan.OverlapEnded:
+		return deletion("the overlap ends, so the old value stops working")
+	case plan.Leaked:
+		return deletion("a value has leaked, so it stops working")
+	default:
+	}
+	update := plan.Step{Action: plan.Update, Reason: s.reason}
+	if slices.Contains(s.differences, convert.APIKeyFieldValue) {
+		update.Changes = append(update.Changes, plan.Secret(convert.APIKeyFieldValue))
+	}
+	if slices.Contains(s.differences, convert.APIKeyFieldExpiry) {
+		expiry := conditions.Seconds(ptr.Deref(convert.APIKeyExpiry(cr.Spec.ForProvider, s.record.IssuedAt), time.Time{}))
+		update.Changes = append(update.Changes, plan.Field(convert.APIKeyFieldExpiry, cr.Status.AtProvider.ExpiresAt, expiry))
+	}
+	if slices.Contains(s.differences, convert.APIKeyFieldRecord) {
+		update.Notes = []string{plan.OwnerNote}
+	}
+	return update
+}

@@ -1,0 +1,50 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package certificate
+
+import (
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+)
+
+var _ plan.Planner[certificate] = (*external)(nil)
+
+// Plan implements plan.Planner.
+func (e *external) Plan(mg certificate) plan.Plan {
+	var p plan.Plan
+	owned, w := e.facts.owned(), e.writes
+	if len(owned) > 0 {
+		p.ID = owned[0].ID
+	}
+	switch mayCreate, mayUpdate := e.Policies.ShouldCreate(), e.Policies.ShouldUpdate(); {
+	case w.isEmpty():
+	case meta.WasDeleted(mg):
+		p.Steps = []plan.Step{{Action: plan.Delete, Reason: plan.ResourceDeleted}}
+	case len(owned) == 0 && mayCreate:
+		p.Steps = []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
+	case len(owned) == 0, !mayCreate && !mayUpdate:
+	case w.reload:
+		p.Steps = []plan.Step{{Action: plan.Update, Reason: plan.InProgress}}
+	default:
+		p.Steps = []plan.Step{{
+			Action: plan.Replace, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + "certificate"}},
+			Notes: []string{"the bundle is uploaded before the one at the gateway is deleted"},
+		}}
+	}
+	return p
+}

@@ -1,0 +1,61 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package plan
+
+import (
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// A Result is the state after a create, an adoption or an update. With it, diff judges the resources
+// that refer to this one, or that want the same name or route.
+type Result struct {
+	// Resource is a copy of the resource, with the status that references to it will find.
+	Resource resource.Managed
+
+	// Takes has the unique values that the object has afterwards, and Frees those that it has now.
+	Takes, Frees []Unique
+
+	// Document is the object as the gateway will return it, without secret values. Optional.
+	Document *gateway.Document
+	// Artifact is set if the gateway routes calls to the object.
+	Artifact *Artifact
+}
+
+// A Unique is a value that only one object of a kind may have at a gateway.
+type Unique struct{ Field, Value string }
+
+// An Artifact says how a write changes the calls that the gateway serves.
+type Artifact struct {
+	After gateway.Routed
+	// Before is nil for a create.
+	Before *gateway.Routed
+	// Opened names the operations that more callers can reach afterwards without a token or key.
+	Opened []string
+}
+
+// A Write is the part of a plan that only the object's kind can tell.
+type Write struct {
+	Changes  []Change
+	Notes    []string
+	Document *gateway.Document
+	Artifact *Artifact
+}
+
+// A Key locates an API key, whose name is unique only within its parent.
+type Key struct{ Parent gateway.APIKeyParent }

@@ -1,0 +1,124 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package lifecycle
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+)
+
+// planFacts are known once an action is decided, and an object that stays is compared with the spec.
+type planFacts struct {
+	action   action
+	deleting bool
+	// differs is true if an update would change the object.
+	differs, mayUpdate bool
+	// acquires is true if the resource was not the owner of the object before this reconcile. Takeover
+	// is true if only the provider config's ownership lets it become the owner.
+	acquires, takeover bool
+}
+
+// decideSteps returns what Create, Update or Delete has to do.
+func decideSteps(f planFacts) (steps []plan.Step) {
+	switch {
+	case f.action == create:
+		return []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
+	case f.action != adopt && f.action != manage:
+		return nil
+	case f.deleting:
+		return []plan.Step{{Action: plan.Delete, Reason: plan.ResourceDeleted}}
+	case f.takeover:
+		steps = []plan.Step{{Action: plan.Adopt, Reason: plan.Takeover}}
+	case f.action == adopt, f.acquires:
+		steps = []plan.Step{{Action: plan.Adopt, Reason: plan.Named}}
+	}
+	if f.differs && f.mayUpdate {
+		steps = append(steps, plan.Step{Action: plan.Update, Reason: plan.Differs})
+	}
+	return steps
+}
+
+// planned returns a step with its plan.
+func (e *external[M, O, D]) planned(mg M, s step[M, O, D]) step[M, O, D] {
+	s.plan = plan.Plan{ID: s.identity.ID, Steps: decideSteps(planFacts{
+		action: s.action, deleting: meta.WasDeleted(mg), differs: len(s.differences) > 0, mayUpdate: e.Policies.ShouldUpdate(),
+		acquires: s.baseline == nil, takeover: s.foundBy == byName && !s.inherits && !e.def.Adopts(mg),
+	})}
+	if s.action == create && e.def.NameField == "" {
+		s.plan.ID = s.key
+	}
+	return s
+}
+
+// result has Crossplane call the method that carries out the plan. Create adopts an object, or
+// Update if the management policies allow no create.
+func (s step[M, O, D]) result(mayCreate bool) managed.ExternalObservation {
+	switch {
+	case s.plan.Has(plan.Create), s.action == adopt && mayCreate:
+		return managed.ExternalObservation{}
+	case s.plan.Has(plan.Update), s.action == adopt:
+		return managed.ExternalObservation{ResourceExists: true, ResourceLateInitialized: s.lateInitialized, Diff: strings.Join(s.differences, ", ")}
+	}
+	// A missing object is up to date too, so that Crossplane tries no update.
+	return managed.ExternalObservation{ResourceExists: s.object != nil, ResourceUpToDate: true, ResourceLateInitialized: s.lateInitialized}
+}
+
+// Plan implements plan.Planner. It adds the details that no reconcile needs, and so should not pay for.
+func (e *external[M, O, D]) Plan(mg M) plan.Plan {
+	s, p := e.next, e.next.plan
+	writes := p.Has(plan.Create) || p.Has(plan.Update)
+	if !writes && s.action != adopt {
+		return p
+	}
+	d := Description[O]{After: s.object}
+	if writes {
+		d = e.adapter.Describe(mg, s.desired.State, s.object)
+	}
+	p.Steps = slices.Clone(p.Steps)
+	last := &p.Steps[len(p.Steps)-1]
+	last.Changes, last.Notes = d.Changes, e.notes(s, d)
+
+	after, _ := mg.DeepCopyObject().(M)
+	e.adapter.SetAtProvider(after, d.After, e.provenance(s.observation, s.origin))
+	*e.def.Status(after).Deployed = true
+	p.Result = &plan.Result{Resource: after, Takes: []plan.Unique{{Field: "handle", Value: s.key}}, Document: d.Document, Artifact: d.Artifact}
+	if field := strings.TrimPrefix(e.def.NameField, plan.ForProvider); field != "" {
+		if p.Result.Takes[0].Field = field; s.object != nil {
+			p.Result.Frees = []plan.Unique{{Field: field, Value: s.identity.Name}}
+		}
+	}
+	return p
+}
+
+func (e *external[M, O, D]) notes(s step[M, O, D], d Description[O]) (notes []string) {
+	if problem := s.desired.Unresolved; problem != nil {
+		notes = append(notes, problem.Message)
+	}
+	if unknown := e.unknownFields(s.object); len(unknown) > 0 && s.plan.Has(plan.Update) {
+		notes = append(notes, "the update erases fields that this provider does not know: "+strings.Join(unknown, ", "))
+	}
+	notes = append(notes, d.Notes...)
+	if s.action == adopt || s.object != nil && e.adapter.Identify(d.After).Owner != s.identity.Owner {
+		notes = append(notes, plan.OwnerNote)
+	}
+	return notes
+}
