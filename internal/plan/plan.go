@@ -19,8 +19,9 @@ limitations under the License.
 package plan
 
 import (
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"slices"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 )
 
 // A Planner is the external client of a managed resource of type T.
