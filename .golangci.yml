@@ -300,10 +300,24 @@ linters:
               desc: imports go down only
         only-the-catalogue-imports-kinds:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/manager/*.go", "!**/internal/cli/diff/*.go", "!$test"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/subscription/**", "!**/internal/manager/*.go", "!**/internal/cli/diff/*.go", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
               desc: a kind never imports another kind; what two of them need belongs in internal/reconciler
+        subscription-imports-only-its-own-parts:
+          list-mode: lax
+          files: ["**/internal/controller/subscription/**", "!$test"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
+              desc: a kind never imports another kind
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/
+        subscription-has-one-writer:
+          list-mode: lax
+          files: ["**/internal/controller/subscription/**", "!**/internal/controller/subscription/records/**", "!$test"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist
+              desc: package records knows the order of the writes
         the-manager-is-above-controllers:
           list-mode: lax
           files: ["**/internal/**", "!**/internal/provider/**", "!$test"]

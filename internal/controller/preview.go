@@ -83,9 +83,6 @@ func previewOf[T v1alpha1.Managed](k *scheduling.Kind[T]) Preview {
 			if err != nil {
 				return Planned{}, err
 			}
-			if s, ok := e.(subscriptionPreviewer); ok {
-				return Planned{Plan: subscriptionPlan(s, mg, o, env), Observed: o.ResourceExists}, nil
-			}
 			planner, ok := e.(plan.Planner[T])
 			if !ok {
 				return Planned{}, fmt.Errorf("the controller of %s has no method Plan", k.GroupVersionKind.Kind)

@@ -50,25 +50,25 @@ var mutants = []mutant{
 	},
 	{
 		name: "backlog-is-ignored", promise: "S37",
-		pkg: subscription, fn: "external.routerBacklog", edit: returns("nil"),
-		test: "TestReplacementWaitsForBacklog",
+		pkg: subscription + "/replacement", fn: "Replacer.routerBacklog", edit: returns("nil"),
+		test: "TestReplacementWaitsForBacklog", testPkg: subscription,
 	},
 
 	// A rebuilt cluster leaves no token valid without an owner, and publishes no token that fails.
 	{
 		name: "rebuild-creates-again", promise: "S45",
-		pkg: subscription, fn: "decideTakeover", edit: returns("takeover{}"),
-		test: "TestExclusiveReplacesALostGeneratedTokenWithTheOverlap",
+		pkg: subscription + "/owner", fn: "predecessor.weigh", edit: returns("Verdict{}"),
+		test: "TestExclusiveReplacesALostGeneratedTokenWithTheOverlap", testPkg: subscription,
 	},
 	{
 		name: "takeover-ignores-rivals", promise: "S45",
-		pkg: subscription, fn: "external.hasRival", edit: returns("false", "nil"),
-		test: "TestExclusiveTakesAndCreatesNothingWithoutCertainty",
+		pkg: subscription + "/owner", fn: "Judge.hasRival", edit: returns("false", "nil"),
+		test: "TestExclusiveTakesAndCreatesNothingWithoutCertainty", testPkg: subscription,
 	},
 	{
 		name: "publication-is-decided-again", promise: "S47",
-		pkg: subscription, fn: "external.publishedToken", edit: returns("token{}", "false", "nil"),
-		test: "TestNoChangeUndoesAPublishedTokenThatStatusMissed",
+		pkg: subscription + "/replacement", fn: "Replacer.publishedToken", edit: returns("token.Token{}", "false", "nil"),
+		test: "TestNoChangeUndoesAPublishedTokenThatStatusMissed", testPkg: subscription,
 	},
 	{
 		name: "token-is-not-checked", promise: "S45",
@@ -77,8 +77,8 @@ var mutants = []mutant{
 	},
 	{
 		name: "any-policy-reattaches", promise: "S46",
-		pkg: subscription, fn: "external.mayReattach", edit: returns("true"),
-		test: "TestARestoredSecretThatThePolicyRefusesNamesARemedyThatKeepsTheToken",
+		pkg: subscription + "/owner", fn: "Judge.MayReattach", edit: returns("true"),
+		test: "TestARestoredSecretThatThePolicyRefusesNamesARemedyThatKeepsTheToken", testPkg: subscription,
 	},
 
 	// A newer gateway loses no field unseen and shows no secret, and an older one drops no guard.
@@ -118,12 +118,12 @@ var mutants = []mutant{
 	// Revocation comes first.
 	{
 		name: "revocation-waits-for-list", promise: "S23",
-		pkg: subscription, fn: "external.revoking", edit: returns("false"),
-		test: "TestRevocationWhileListsFail",
+		pkg: subscription + "/update", fn: "Updater.Revoking", edit: returns("false"),
+		test: "TestRevocationWhileListsFail", testPkg: subscription,
 	},
 	{
 		name: "revocation-waits-for-check", promise: "S23",
-		pkg: subscription, fn: "external.listUnlessRevoking", edit: forces("needsRevoking", false),
+		pkg: subscription, fn: "external.listUnlessRevoking", edit: forces("NeedsRevoking", false),
 		test: "TestRevocationThroughAlias",
 	},
 	{
@@ -133,27 +133,27 @@ var mutants = []mutant{
 	},
 	{
 		name: "revocation-fails-with-plan", promise: "S23",
-		pkg: subscription, fn: "retryStatusAlone", edit: returns("false"),
-		test: "TestStatusAloneAfterRefusal",
+		pkg: subscription + "/update", fn: "retryStatusAlone", edit: returns("false"),
+		test: "TestStatusAloneAfterRefusal", testPkg: subscription,
 	},
 	{
 		name: "revocation-trusts-old-status", promise: "S23",
-		pkg: subscription, fn: "revocationPending", edit: forces("ObservedSinceEdit", true),
-		test: "TestRevocationDespiteStaleStatus",
+		pkg: subscription + "/update", fn: "revocationPending", edit: forces("ObservedSinceEdit", true),
+		test: "TestRevocationDespiteStaleStatus", testPkg: subscription,
 	},
 	{
 		name: "chosen-id-is-not-read", promise: "S17",
-		pkg: subscription, fn: "decideAssume", edit: forces("GatewayChoseID", true),
-		test: "TestChosenIDIsReadFirst",
+		pkg: subscription + "/update", fn: "decideAssume", edit: forces("GatewayChoseID", true),
+		test: "TestChosenIDIsReadFirst", testPkg: subscription,
 	},
 	{
 		name: "revocation-is-undone", promise: "S23",
-		pkg: subscription, fn: "external.put", edit: forces("MayHaveBeenApplied", false),
-		test: "TestRevocationIsUndoneLate",
+		pkg: subscription + "/update", fn: "Updater.Put", edit: forces("MayHaveBeenApplied", false),
+		test: "TestRevocationIsUndoneLate", testPkg: subscription,
 	},
 	{
 		name: "revocation-spares-copy", promise: "S23",
-		pkg: subscription, fn: "external.observeCopy", edit: forces("needsRevoking", false),
+		pkg: subscription, fn: "external.observeCopy", edit: forces("NeedsRevoking", false),
 		test: "TestCopyIsRevoked",
 	},
 
@@ -187,13 +187,13 @@ var mutants = []mutant{
 	},
 	{
 		name: "adoption-from-owner", promise: "S7",
-		pkg: subscription, fn: "decideAdoption", edit: forces("Taken", false),
+		pkg: subscription + "/owner", fn: "unownedCandidates", edit: forces("taken", false),
 		test: "TestDecideAdoption",
 	},
 	{
 		name: "import-of-mismatch", promise: "S18",
-		pkg: subscription, fn: "decideImport", edit: forces("describes", true),
-		test: "TestImportCheck",
+		pkg: subscription + "/owner", fn: "unownedCandidates", edit: forces("describes", true),
+		test: "TestImportCheck", testPkg: subscription,
 	},
 	{
 		name: "plan-ignores-adoption-policy", promise: "P1",
@@ -209,13 +209,13 @@ var mutants = []mutant{
 	// An external resource has one owner, and tenants are isolated.
 	{
 		name: "rivals-are-ignored", promise: "S12",
-		pkg: subscription, fn: "external.rivals", edit: returns("nil", "nil"),
-		test: "TestTie",
+		pkg: subscription + "/owner", fn: "Judge.rivals", edit: returns("nil", "nil"),
+		test: "TestTie", testPkg: subscription,
 	},
 	{
 		name: "lost-create-is-taken", promise: "S11",
-		pkg: subscription, fn: "external.createdForOther", edit: returns("false", "nil"),
-		test: "TestLostCreateIsNotTaken",
+		pkg: subscription + "/owner", fn: "Judge.createdForOther", edit: returns("false", "nil"),
+		test: "TestLostCreateIsNotTaken", testPkg: subscription,
 	},
 	{
 		name: "annotation-equals-status", promise: "S12",
@@ -263,8 +263,8 @@ var mutants = []mutant{
 	},
 	{
 		name: "copy-is-owned", promise: "S36",
-		pkg: subscription, fn: "external.isCopy", edit: returns("false"),
-		test: "TestCopyIsOwnedOnlyIfAccepted",
+		pkg: subscription + "/owner", fn: "Judge.IsCopy", edit: returns("false"),
+		test: "TestCopyIsOwnedOnlyIfAccepted", testPkg: subscription,
 	},
 	{
 		name: "api-follows-gateway", promise: "S36",
@@ -280,13 +280,13 @@ var mutants = []mutant{
 	},
 	{
 		name: "foreign-secret-is-used", promise: "S27",
-		pkg: subscription, fn: "isConnectionSecretOf", edit: returns("true"),
-		test: "TestConnectionSecretOfAnother",
+		pkg: subscription + "/records", fn: "IsConnectionSecretOf", edit: returns("true"),
+		test: "TestConnectionSecretOfAnother", testPkg: subscription,
 	},
 	{
 		name: "replaced-token-goes-unnoticed", promise: "S22",
-		pkg: subscription, fn: "decideUpdate", edit: forces("writtenSince", false),
-		test: "TestExternalWrites",
+		pkg: subscription + "/update", fn: "decideUpdate", edit: forces("writtenSince", false),
+		test: "TestExternalWrites", testPkg: subscription,
 	},
 	{
 		name: "rotation-loses-only-token", promise: "S27",
@@ -297,8 +297,8 @@ var mutants = []mutant{
 	// Deletion removes the owned external resource, and no other.
 	{
 		name: "deletes-mismatch", promise: "S32",
-		pkg: subscription, fn: "external.fitsBaseline", edit: returns("true", "nil"),
-		test: "TestDeleteOwnsNothing",
+		pkg: subscription + "/owner", fn: "Judge.FitsBaseline", edit: returns("true", "nil"),
+		test: "TestDeleteOwnsNothing", testPkg: subscription,
 	},
 	{
 		name: "deletes-foreign-api", promise: "R2",
@@ -406,25 +406,25 @@ var mutants = []mutant{
 	// A replacement refuses no call, and leaves no token working that should not.
 	{
 		name: "replacement-outruns-router", promise: "S37",
-		pkg: subscription, fn: "external.plannedPhaseEnd", edit: forces("unpublished", false),
-		test: "TestReplaceWithNewToken",
+		pkg: subscription + "/replacement", fn: "Replacer.plannedPhaseEnd", edit: forces("Unpublished", false),
+		test: "TestReplaceWithNewToken", testPkg: subscription,
 	},
 	{
 		name: "revocation-spares-second", promise: "S40",
-		pkg: subscription, fn: "external.putStatuses", edit: returns("nil"),
-		test: "TestStatusReachesBoth",
+		pkg: subscription + "/replacement", fn: "Replacer.putStatuses", edit: returns("nil"),
+		test: "TestStatusReachesBoth", testPkg: subscription,
 	},
 	{
 		name: "deletion-leaves-second", promise: "S40",
-		pkg: subscription, fn: "external.restoreReplacement", edit: returns("nil"),
-		test: "TestDeletionReachesBoth",
+		pkg: subscription + "/replacement", fn: "Replacer.Restore", edit: returns("nil"),
+		test: "TestDeletionReachesBoth", testPkg: subscription,
 	},
 
 	// A leaked token never becomes valid again.
 	{
 		name: "leaked-token-is-sent", promise: "S50",
-		pkg: subscription, fn: "readToken", edit: forces("ContainsFunc", false),
-		test: "TestLeakedTokenNeverReturns",
+		pkg: subscription + "/secrets", fn: "ReadToken", edit: forces("ContainsFunc", false),
+		test: "TestLeakedTokenNeverReturns", testPkg: subscription,
 	},
 
 	// A product's withdrawal needs only the provider.
@@ -440,8 +440,8 @@ var mutants = []mutant{
 	},
 	{
 		name: "veto-spares-old-token", promise: "R10",
-		pkg: subscription, fn: "external.statusForSecond", edit: returns("$1"),
-		test: "TestOldTokenOfRefusedPlan",
+		pkg: subscription + "/replacement", fn: "Replacer.statusForSecond", edit: returns("$1"),
+		test: "TestOldTokenOfRefusedPlan", testPkg: subscription,
 	},
 	{
 		name: "veto-is-not-recorded", promise: "R10",

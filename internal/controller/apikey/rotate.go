@@ -75,16 +75,10 @@ func (e *external) schedule(ctx context.Context, cr apiKey, s step) bool {
 	}
 	at.NextRotationAt = conditions.Seconds(due)
 	if e.Now().Before(due) || s.keys.isNew || s.value.problem != nil {
-		e.turns.Delete(cr.UID)
+		e.pacer.Forget(cr.UID)
 		return false
 	}
-	stored, _ := e.turns.Load(cr.UID)
-	turn, ok := stored.(time.Time)
-	if !ok {
-		turn = e.pacer.Turn(e.Now())
-		e.turns.Store(cr.UID, turn)
-	}
-	return !e.waitUntil(ctx, turn)
+	return !e.waitUntil(ctx, e.pacer.Turn(cr.UID, e.Now()))
 }
 
 // nameFor returns the name for the desired value. Only a new value gets a new name, because the

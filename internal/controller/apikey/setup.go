@@ -55,13 +55,11 @@ type memory struct {
 	lag      rules.ReadLag
 	// creating has the IDs for which a create is in progress.
 	creating sync.Map
-	// turns has, by UID, the time at which a rotation that is due may start.
-	turns sync.Map
 	// lostPosts has, by UID, until when an update whose response was lost may still make a key.
 	lostPosts sync.Map
 	// announced has, by UID, when the last warning of an expiry was due.
 	announced sync.Map
-	pacer     timing.Pacer
+	pacer     *timing.Pacer
 }
 
 // An external is the client for one reconcile.
@@ -100,7 +98,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 		Forget: func(uid types.UID) {
 			m.contests.Forget(uid)
 			m.lag.End(uid)
-			m.turns.Delete(uid)
+			m.pacer.Forget(uid)
 			m.lostPosts.Delete(uid)
 			m.announced.Delete(uid)
 		},

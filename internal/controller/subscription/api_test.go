@@ -167,16 +167,3 @@ func TestDeletedAPIIsCheckedOncePerPoll(t *testing.T) {
 		}
 	}
 }
-
-// A missing API that no resource waits for is forgotten.
-func TestMissingAPIsAreForgotten(t *testing.T) {
-	var m missingAPIs
-	now := time.Unix(1, 0)
-	for n := range 100 {
-		m.add(apiKey{id: string(rune('a' + n))}, now, time.Minute)
-		now = now.Add(time.Minute)
-	}
-	if n := len(m.m); n > 5 {
-		t.Errorf("%d are remembered", n)
-	}
-}

@@ -36,6 +36,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -150,8 +151,8 @@ func newChaos(t *rapid.T, g emulator.Generation) *chaos {
 	c.restart()
 	c.use(c.testGateway, g, xpv2.ProviderConfigReference{Kind: configv1alpha1.ClusterProviderConfigKind, Name: "default"})
 
-	g = draw(t, "other generation", emulator.InPlace, emulator.Legacy)
-	other := c.newGateway(g, draw(t, "other gateway ID", c.GatewayID(), "another-gateway"))
+	g = spectest.OneOf(t, "other generation", emulator.InPlace, emulator.Legacy)
+	other := c.newGateway(g, spectest.OneOf(t, "other gateway ID", c.GatewayID(), "another-gateway"))
 	for _, tenant := range tenants {
 		c.add(&configv1alpha1.ProviderConfig{
 			ObjectMeta: metav1.ObjectMeta{Namespace: tenant, Name: "other", Generation: 1},
@@ -193,7 +194,7 @@ func (c *chaos) use(s testGateway, g emulator.Generation, config xpv2.ProviderCo
 }
 
 // somewhere is one of the places, the world's own being the busier one.
-func (c *chaos) somewhere(t *rapid.T) *place { return c.places[draw(t, "where", 0, 0, 1)] }
+func (c *chaos) somewhere(t *rapid.T) *place { return c.places[spectest.OneOf(t, "where", 0, 0, 1)] }
 
 // reachable returns a gateway for a new Subscription, unless its config is misdirected.
 func (c *chaos) reachable(t *rapid.T) *place {
@@ -311,7 +312,7 @@ func (c *chaos) declare(t *rapid.T) {
 		app:    rapid.SampledFrom([]string{"app-a", "app-b", "app-of-" + own}).Draw(t, "application"),
 		api:    rapid.SampledFrom([]string{"books", "films"}).Draw(t, "api"),
 		plan:   rapid.SampledFrom(chaosPlans).Draw(t, "plan"),
-		planBy: draw(t, "plan by", byID, byName, byReference),
+		planBy: spectest.OneOf(t, "plan by", byID, byName, byReference),
 		ref:    rapid.SampledFrom([]string{"", "ref-" + own, "shared"}).Draw(t, "ref"),
 		status: rapid.SampledFrom(append(chaosStatus, "")).Draw(t, "status"),
 
@@ -401,7 +402,7 @@ func (c *chaos) generatedFor(cr *v1alpha1.Subscription) string {
 func (c *chaos) edit(t *rapid.T) {
 	name := c.someone(t)
 	d := c.wanted[name]
-	d.plan, d.planBy = rapid.SampledFrom(chaosPlans).Draw(t, "plan"), draw(t, "plan by", byID, byName, byReference)
+	d.plan, d.planBy = rapid.SampledFrom(chaosPlans).Draw(t, "plan"), spectest.OneOf(t, "plan by", byID, byName, byReference)
 	d.status = rapid.SampledFrom(append(chaosStatus, "")).Draw(t, "status")
 	if d.imported && d.status == "" {
 		// It would be left as it is.

@@ -18,40 +18,37 @@ package subscription
 
 import (
 	"context"
-	"crypto/hmac"
-	"crypto/rand"
-	"crypto/sha256"
+	"iter"
 	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
 )
 
 // A controller is the state that all reconciles of Subscriptions share.
 type controller struct {
-	reservations ownership.Reservations
-	lastOwners   ownership.LastOwners
-	contests     flapping.Tracker
-	lag          rules.ReadLag
-	locks        createLocks
-	missing      missingAPIs
-	rotations    timing.Pacer
+	gateways  remote.Shared
+	registry  owner.Registry
+	contests  flapping.Tracker
+	rotations *timing.Pacer
+	key       token.Key
 
 	mu       sync.Mutex
 	memories map[types.UID]*memory
-
-	// macKey never leaves this process, so that a token's MAC is worthless elsewhere.
-	macKey string
 
 	now func() time.Time
 	// started is the time of the first reconcile, which in a replica follows its election.
@@ -60,69 +57,91 @@ type controller struct {
 }
 
 func newController(now func() time.Time) *controller {
-	return &controller{
-		rotations: timing.NewPacer(),
-		memories:  map[types.UID]*memory{}, macKey: rand.Text() + rand.Text(), now: now,
-	}
+	return &controller{rotations: timing.NewPacer(), key: token.NewKey(), memories: map[types.UID]*memory{}, now: now}
 }
 
 // An external is the external client for one reconcile of one Subscription.
 type external struct {
-	*controller
-	scheduling.Environment
+	*remote.Env
 
-	target gatewayidentity.Target
-	memory *memory
-	// began is when the reconcile began, and parents are set by followAPI.
-	began   time.Time
-	parents []connection.Parent
+	references references.Resolver
+	records    records.Writer
+	owners     *owner.Judge
+	tokens     *secrets.Keeper
+	leaks      *leaks.Guard
+	updater    *update.Updater
+	replacer   *replacement.Replacer
 
-	// leak is set by observeLeak.
-	leak leakState
+	contests *flapping.Tracker
+	memory   *memory
+	started  time.Time
 
 	// observation is set by Observe, and only read afterwards.
 	observation observation
 }
 
-func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) (*external, error) {
+func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, given scheduling.Environment) (*external, error) {
 	c.start.Do(func() { c.started = c.now() })
-	at, err := gatewayidentity.Of(ctx, env.Kube, env.Gateway)
+	m := c.memoryOf(cr)
+	env, err := remote.NewEnv(ctx, given, c.now, &c.gateways, &m.existence)
 	if err != nil {
 		return nil, err
 	}
-	return &external{controller: c, Environment: env, target: at, memory: c.memoryOf(cr), began: c.now()}, nil
+	e := &external{Env: env, contests: &c.contests, memory: m, started: c.started}
+	e.references = references.Resolver{Env: env}
+	e.records = records.Writer{Env: env}
+	e.owners = owner.NewJudge(env, &c.registry, c.started)
+	e.tokens = secrets.NewKeeper(env, c.key, c.rotations, &m.tokens)
+	e.leaks = leaks.NewGuard(env, e.tokens)
+	e.updater = update.NewUpdater(env, e.owners, e.tokens, &c.contests, &m.updates)
+	e.replacer = replacement.NewReplacer(env, e.owners, e.tokens, e.updater, e.leaks, c.key, &m.replacement)
+	return e, nil
 }
 
 // Disconnect does nothing: connections are shared.
 func (e *external) Disconnect(context.Context) error { return nil }
 
-// legacy reports whether the gateway is known to choose IDs and to update only the status.
-func (e *external) legacy() bool { return e.Gateway.Generation() == connection.GenerationLegacy }
+// A memory carries the state of one resource from reconcile to reconcile. A restart loses it, which
+// costs at most one request that changes nothing, or restarts a replacement.
+type memory struct {
+	existence   remote.Memory
+	tokens      secrets.Memory
+	updates     update.Memory
+	replacement replacement.Memory
 
-// inPlace reports whether the gateway is known to accept IDs and to update plan and token. A
-// gateway of unknown generation is neither legacy nor inPlace.
-func (e *external) inPlace() bool { return e.Gateway.Generation() == connection.GenerationInPlace }
+	refusals refusalMemory
+	// resolvedPlan is the plan ID that the spec last resolved to.
+	resolvedPlan string
+}
 
-// release frees the reservations and create locks of a resource.
-func (c *controller) release(uid types.UID) {
-	c.reservations.ReleaseAll(uid)
-	c.locks.release(uid, c.now())
+// memoryOf returns the memory of a resource, which only one reconcile at a time uses.
+func (c *controller) memoryOf(cr *v1alpha1.Subscription) *memory {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.memories[cr.GetUID()] == nil {
+		c.memories[cr.GetUID()] = &memory{updates: update.NewMemory(cr)}
+	}
+	return c.memories[cr.GetUID()]
+}
+
+// forgetSubscription drops the memory that does not hold for a subscription that the resource newly owns.
+func (e *external) forgetSubscription() {
+	e.tokens.ForgetApplied()
+	e.updater.ForgetUpdatedAt()
+	e.memory.refusals = refusalMemory{}
 }
 
 // forget drops all state of a resource that is gone.
 func (c *controller) forget(uid types.UID) {
-	c.release(uid)
-	c.lastOwners.Forget(uid)
+	c.registry.Forget(uid, c.now())
+	c.gateways.Forget(uid)
 	c.contests.Forget(uid)
-	c.lag.End(uid)
+	c.rotations.Forget(uid)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.memories, uid)
 }
 
-// mac lets a token be compared with an earlier token without keeping either.
-func (c *controller) mac(token gateway.Secret) []byte {
-	h := hmac.New(sha256.New, []byte(c.macKey))
-	_, _ = h.Write([]byte(token.Reveal()))
-	return h.Sum(nil)
+func (c *controller) surveyOf(all iter.Seq[*v1alpha1.Subscription]) owner.Survey {
+	return owner.Survey{Registry: &c.registry, Now: c.now, Resources: all}
 }

@@ -17,30 +17,18 @@ limitations under the License.
 package subscription
 
 import (
-	"time"
-
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	obs "github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
-
-func isProblem(err error) bool {
-	var p *rules.Problem
-	return errors.As(err, &p)
-}
-
-// retryWithin limits the blocked back-off of a new problem.
-func retryWithin(d time.Duration, p *rules.Problem) *rules.Problem {
-	p.RetryWithin = d
-	return p
-}
 
 // reportError sets the conditions Applied and Ready from the error of Observe, Create or Update,
 // and returns the error for the runtime.
@@ -51,7 +39,7 @@ func (e *external) reportError(cr *v1alpha1.Subscription, err error, creating bo
 		return nil
 	case errors.As(err, &p):
 	case gateway.ReasonOf(err) != "":
-		p = problemOf(err)
+		p = remote.ProblemOf(err)
 	case scheduling.IsRetryAfter(err):
 		return err
 	default:
@@ -60,7 +48,7 @@ func (e *external) reportError(cr *v1alpha1.Subscription, err error, creating bo
 		return err
 	}
 	reported := *p
-	reported.Creating, reported.Message = creating, e.withUnowned(cr, p.Message)
+	reported.Creating, reported.Message = creating, e.owners.WithUnowned(cr, p.Message)
 	switch {
 	case p.Reason == v1alpha1.ReasonGatewayUnavailable, obs.IsShared(err):
 		// Nothing was read of this subscription, so Ready keeps its value.
@@ -77,24 +65,9 @@ func (e *external) reportError(cr *v1alpha1.Subscription, err error, creating bo
 	return rules.Report(cr, &reported)
 }
 
-// problemOf translates a failed request into the reason and message of the condition Applied.
-func problemOf(err error) *rules.Problem {
-	switch reason, subject := gateway.ReasonOf(err), gateway.SubjectOf(err); {
-	case reason == gateway.ReasonConflict:
-		// The gateway's own message wrongly blames another subscription of the application.
-		return rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token")
-	case gateway.IsAPIMissing(err):
-		return rules.Problemf(v1alpha1.ReasonAPIMissing, "%v; deploy the API, or correct spec.forProvider.apiId", err)
-	case reason == gateway.ReasonMissingDependency && subject == gateway.SubjectPlan:
-		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%v; the plan must exist at the gateway, be ACTIVE, and be among the API's plans if the API lists any", err)
-	case rejected(err), reason == gateway.ReasonInUse:
-		return rules.Problemf(v1alpha1.ReasonRefused, "%v", err)
-	}
-	return rules.Problemf(v1alpha1.ReasonGatewayUnavailable, "%v", err)
-}
-
-// rejected reports whether the gateway definitely refused the content of a request.
-func rejected(err error) bool {
-	r := gateway.ReasonOf(err)
-	return r == gateway.ReasonConflict || r == gateway.ReasonInvalid || r == gateway.ReasonMissingDependency || r == gateway.ReasonUnsafeID
+// reportAbsent reports a subscription that does not exist and may not be created.
+func reportAbsent(cr *v1alpha1.Subscription, reason xpv2.ConditionReason, message string) *observation {
+	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted, v1alpha1.TypeContested, v1alpha1.TypeTokenInForce)
+	conditions.Set(cr, conditions.NotApplied(reason, message), xpv2.Unavailable().WithMessage(message))
+	return &observation{}
 }

@@ -17,11 +17,9 @@ limitations under the License.
 package subscription
 
 import (
-	"flag"
 	"fmt"
 	"net/http"
 	"slices"
-	"strconv"
 	"testing"
 	"time"
 
@@ -31,6 +29,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
@@ -41,24 +40,12 @@ import (
 //
 // contract: S6, S10, S11, S12, S22, S23, S30, S31, S32, S33, A2, A11
 func TestRandomFaults(t *testing.T) {
-	runs(t, 5) // Each has its own gateway and API server.
+	spectest.Runs(t, 5) // Each has its own gateway and API server.
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			rapid.Check(t, func(rt *rapid.T) { runRandomFaults(t, rt, g) })
 		})
-	}
-}
-
-// runs sets the number of runs of a property, unless -rapid.checks does.
-func runs(t *testing.T, n int) {
-	t.Helper()
-	checks := flag.Lookup("rapid.checks")
-	if was := checks.Value.String(); was == checks.DefValue {
-		if err := checks.Value.Set(strconv.Itoa(n)); err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { _ = checks.Value.Set(was) })
 	}
 }
 

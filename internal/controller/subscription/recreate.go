@@ -24,7 +24,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -35,22 +38,22 @@ import (
 //
 // keepToken postpones a requested rotation: this may be another gateway, and the connection Secret
 // has the only copy of the token that the original gateway accepts.
-func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (keepToken bool, o *observation, err error) {
-	b, at := in.baseline, e.target
-	if renamed := checkExternalName(b, cr); renamed != nil {
+func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (keepToken bool, o *observation, err error) {
+	b, at := in.Baseline, e.Target
+	if renamed := records.CheckExternalName(b, cr); renamed != nil {
 		if o, err := e.recoverNamed(ctx, cr, in); o != nil || err != nil {
 			return false, o, err
 		}
-		if !e.Gateway.Exclusive() || !replaceable(cr) {
+		if !e.Gateway.Exclusive() || !spec.Replaceable(cr) {
 			// Otherwise the name may choose a successor, which the takeover checks.
 			return false, nil, renamed
 		}
 	}
-	if !e.Policies.ShouldCreate() && !e.confirmedByStatus(cr, b) {
-		return false, nil, unproven()
+	if !e.Policies.ShouldCreate() && !e.owners.ConfirmedByStatus(cr, b) {
+		return false, nil, owner.Unproven()
 	}
 	deleted := fmt.Sprintf("subscription %q was deleted on the gateway", b.ID)
-	conditions.Set(cr, tokenUnsure(deleted))
+	conditions.Set(cr, token.Unsure(deleted))
 	if cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
 		// A failed request or a wait on the way to the create leaves Ready as it is.
 		conditions.Set(cr, xpv2.Unavailable().WithMessage(deleted))
@@ -61,42 +64,23 @@ func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription,
 	if at.Changed(b) {
 		return false, nil, e.refuseGateway(cr, in, at.GatewayID)
 	}
-	if e.contests.RecreationPaused(cr.GetUID(), e.now()) {
+	if e.contests.RecreationPaused(cr.GetUID(), e.Now()) {
 		return false, nil, rules.Contested(conditions.RepeatedlyDeleted())
 	}
 	if !e.Policies.ShouldCreate() {
 		// atProvider stays, so that a later recreate grants no more access than there was.
 		return false, reportAbsent(cr, v1alpha1.ReasonRefused, fmt.Sprintf("subscription %q was deleted on the gateway, and this Subscription may not create it again; add Create to spec.managementPolicies, or delete this Subscription", b.ID)), nil
 	}
-	return at.MayHaveChanged(b) && !e.inPlace(), nil, nil
+	return at.MayHaveChanged(b) && !e.InPlace(), nil, nil
 }
 
 // desiredForRecreate has the recorded immutable fields, not an edit that would have been refused.
 // It waits while the spec resolves to no API or another: the recorded handle may name another owner's API.
-func desiredForRecreate(b *record.Baseline, spec desiredState) desiredState {
-	d := spec.withBaseline(b)
-	d.APIProblem = spec.APIProblem
-	if spec.APIProblem == nil && spec.APIID != d.APIID {
-		d.APIProblem = immutable(fieldAPIID, d.APIID, spec.APIID)
+func desiredForRecreate(b *record.Baseline, resolved spec.Desired) spec.Desired {
+	d := resolved.WithBaseline(b)
+	d.APIProblem = resolved.APIProblem
+	if resolved.APIProblem == nil && resolved.APIID != d.APIID {
+		d.APIProblem = immutable(spec.FieldAPIID, d.APIID, resolved.APIID)
 	}
 	return d
-}
-
-// statusForCreate is the spec's status, else the last observed status of a recreated subscription.
-func statusForCreate(cr *v1alpha1.Subscription, in inputs) string {
-	last := cr.Status.AtProvider.Status
-	switch {
-	case in.desired.Status != "":
-		return in.desired.Status
-	case in.baseline == nil || last == "":
-		return gateway.SubscriptionActive
-	case knownStatus(last):
-		return last
-	}
-	// A status that cannot be requested did not grant access.
-	return gateway.SubscriptionInactive
-}
-
-func knownStatus(s string) bool {
-	return s == gateway.SubscriptionActive || s == gateway.SubscriptionInactive || s == gateway.SubscriptionRevoked
 }

@@ -311,7 +311,7 @@ func TestIndexes(t *testing.T) {
 			t.Errorf("%s %s: -want, +got:\n%s", tc.index, tc.key, diff)
 		}
 	}
-	got := strings.Join(secrets(subscription("s", tokenIn("tok"), writesTo("conn"))), " ") + "," + strings.Join(secrets(subscription("s", generated)), " ")
+	got := strings.Join(secretNames(subscription("s", tokenIn("tok"), writesTo("conn"))), " ") + "," + strings.Join(secretNames(subscription("s", generated)), " ")
 	if got != "tok conn,conn" {
 		t.Errorf("Secrets that are used: %s", got)
 	}

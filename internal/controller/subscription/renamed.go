@@ -29,6 +29,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -38,19 +40,19 @@ import (
 // followRenamedAPI returns the baseline to recreate a subscription with. A renamed RestApi has
 // another handle, and the gateway has deleted the subscription with the old API. The Subscription
 // then follows its reference, or its consumers could never use their token again.
-func (e *external) followRenamedAPI(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (*record.Baseline, error) {
-	b, spec := in.baseline, in.desired
+func (e *external) followRenamedAPI(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*record.Baseline, error) {
+	b, resolved := in.Baseline, in.Desired
 	// The result of a pending create can only be found on the recorded API.
-	if cr.Spec.ForProvider.APIIDRef == nil || spec.APIProblem != nil || spec.APIID == b.Fields[fieldAPIID] || e.pendingHere(in) {
+	if cr.Spec.ForProvider.APIIDRef == nil || resolved.APIProblem != nil || resolved.APIID == b.Fields[spec.FieldAPIID] || e.records.PendingHere(in) {
 		return b, nil //nolint:nilerr // The create reports an API that does not resolve.
 	}
-	if _, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: b.Fields[fieldAPIID]}); !gateway.IsAPIMissing(err) {
+	if _, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: b.Fields[spec.FieldAPIID]}); !gateway.IsAPIMissing(err) {
 		return b, err
 	}
 	moved := *b
 	moved.Fields = map[string]string{}
 	maps.Copy(moved.Fields, b.Fields)
-	moved.Fields[fieldAPIID] = spec.APIID
+	moved.Fields[spec.FieldAPIID] = resolved.APIID
 	return &moved, nil
 }
 
@@ -58,10 +60,10 @@ func (e *external) followRenamedAPI(ctx context.Context, cr *v1alpha1.Subscripti
 // renamed to, which then sends the same token. Otherwise the garbage collector would delete the only
 // copy of a generated token.
 func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription) error {
-	if !generatesToken(cr) {
+	if !spec.GeneratesToken(cr) {
 		return nil
 	}
-	l, name := &v1alpha1.SubscriptionList{}, connectionSecretName(cr)
+	l, name := &v1alpha1.SubscriptionList{}, connectionsecret.Name(cr)
 	if err := kube.List(ctx, l, client.MatchingFields{scheduling.IndexSecret: cr.GetNamespace() + "/" + name}); err != nil {
 		return errors.Wrapf(err, "cannot list the other Subscriptions that name connection Secret %q", name)
 	}
@@ -73,7 +75,7 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 	if s == nil || !metav1.IsControlledBy(s, cr) {
 		return err
 	}
-	return giveSecret(ctx, kube, s, &heirs[0])
+	return records.GiveSecret(ctx, kube, s, &heirs[0])
 }
 
 // renamedTo reports whether a Subscription that owns nothing yet asks for the same access, in the same
@@ -83,7 +85,7 @@ func renamedTo(deleted, o *v1alpha1.Subscription) bool {
 		p := cr.Spec.ForProvider
 		return v1alpha1.SubscriptionParameters{APIID: p.APIID, APIIDRef: p.APIIDRef, APIIDSelector: p.APIIDSelector, ApplicationID: p.ApplicationID}
 	}
-	return !meta.WasDeleted(o) && !mayOwn(o) && generatesToken(o) && connectionSecretName(o) == connectionSecretName(deleted) &&
+	return !meta.WasDeleted(o) && !records.MayOwn(o) && spec.GeneratesToken(o) && connectionsecret.Name(o) == connectionsecret.Name(deleted) &&
 		scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted) && equality.Semantic.DeepEqual(access(o), access(deleted)) &&
-		!revives(cmp.Or(value(deleted.Spec.ForProvider.Status), deleted.Status.AtProvider.Status), value(o.Spec.ForProvider.Status))
+		!spec.Revives(cmp.Or(spec.Value(deleted.Spec.ForProvider.Status), deleted.Status.AtProvider.Status), spec.Value(o.Spec.ForProvider.Status))
 }

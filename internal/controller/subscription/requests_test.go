@@ -170,27 +170,3 @@ func TestResponseTimeDiffersFromStoredTime(t *testing.T) {
 		t.Errorf("%d PUTs, want that one and the edit; Contested is %s", w.count(http.MethodPut), cr.GetCondition(v1alpha1.TypeContested).Status)
 	}
 }
-
-// contract: S17
-func TestDecideAssume(t *testing.T) {
-	cases := map[string]struct {
-		reason string
-		args   assumeFacts
-		want   bool
-	}{
-		"GatewayChoseID": {"A gateway never chooses an ID twice.", assumeFacts{Current: true, Healthy: true, GatewayChoseID: true, RecreateSent: true}, true},
-		"UID":            {"No other resource may request a UID.", assumeFacts{Current: true, Healthy: true, IDIsUID: true}, true},
-		"UIDRecreated":   {"Another gateway may have a copy.", assumeFacts{Current: true, Healthy: true, IDIsUID: true, RecreateSent: true}, false},
-		"UserChoseID":    {"Anybody may reuse such an ID.", assumeFacts{Current: true, Healthy: true}, false},
-		"Unconfirmed":    {"An annotation alone proves nothing.", assumeFacts{Healthy: true, GatewayChoseID: true}, false},
-		"Failed":         {"The last assumption may have been wrong.", assumeFacts{Current: true, GatewayChoseID: true}, false},
-		"Busy":           {"There may be a second subscription.", assumeFacts{Current: true, Healthy: true, Busy: true, GatewayChoseID: true}, false},
-	}
-	for name, tc := range cases {
-		t.Run(name, func(t *testing.T) {
-			if got := decideAssume(tc.args); got != tc.want {
-				t.Errorf("%s decideAssume(%+v) = %t", tc.reason, tc.args, got)
-			}
-		})
-	}
-}

@@ -26,12 +26,27 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
+
+// A refusalMemory knows why a write was refused, so that it is not repeated until that changes.
+type refusalMemory struct {
+	// fingerprint is that of a create that got a 409, and obstacles is the part of it that comes
+	// from the gateway.
+	fingerprint, obstacles string
+	// cause is that of the problem of the last Observe.
+	cause rules.Cause
+}
 
 // shouldRetry ends the blocked back-off of a refused Subscription, if a change on the gateway may
 // cure the refusal or has to be corrected in spite of it.
@@ -40,12 +55,12 @@ func (c *controller) shouldRetry(ctx context.Context, cr *v1alpha1.Subscription,
 	if err != nil {
 		return false, err
 	}
-	in, err := e.loadRecords(ctx, cr)
+	in, err := e.records.Load(ctx, cr)
 	if err != nil {
 		return false, err
 	}
 	// A suspended leak is checked at every poll, since another client may activate its subscription.
-	if cr.Status.Deployed && (unownedChanged(e.Gateway, cr) || len(leak.Record(cr.Status.Leaks).Open()) > 0) {
+	if cr.Status.Deployed && (owner.UnownedChanged(e.Gateway, cr) || len(leak.Record(cr.Status.Leaks).Open()) > 0) {
 		return true, nil
 	}
 	// Plans come last: a list of plans that hangs must not delay a revocation.
@@ -53,31 +68,31 @@ func (c *controller) shouldRetry(ctx context.Context, cr *v1alpha1.Subscription,
 		return retry, err
 	}
 	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil {
-		if id := e.planNamed(ctx, e.Read, *name).ID; id != "" && id != e.memory.plans.resolved {
+		if id := e.references.PlanNamed(ctx, e.Read, *name).ID; id != "" && id != e.memory.resolvedPlan {
 			return true, nil
 		}
 	}
 	before := e.memory.refusals.obstacles
-	e.noteTokenRivals(ctx, cr, in.baseline)
+	e.noteTokenRivals(ctx, cr, in.Baseline)
 	return e.memory.refusals.obstacles != before, nil
 }
 
-func (e *external) gatewayChangeMatters(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (bool, error) {
-	reason := appliedReason(cr)
+func (e *external) gatewayChangeMatters(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (bool, error) {
+	reason := records.AppliedReason(cr)
 	if reason == v1alpha1.ReasonAPIMissing {
-		if back, err := e.apiIsBack(ctx, cr, in); !back || in.baseline == nil {
+		if back, err := e.apiIsBack(ctx, cr, in); !back || in.Baseline == nil {
 			return back, err
 		}
 	}
 	switch {
-	case in.attempt == nil && reason == v1alpha1.ReasonAmbiguousAttempt:
+	case in.Attempt == nil && reason == v1alpha1.ReasonAmbiguousAttempt:
 		// The user removed the record, as the message advised.
 		return true, nil
-	case in.baseline != nil:
-		return e.ownedChanged(ctx, cr, in.baseline)
+	case in.Baseline != nil:
+		return e.ownedChanged(ctx, cr, in.Baseline)
 	case e.memory.refusals.cause == causeMistyped:
 		return e.noLongerMistyped(ctx, cr, in)
-	case conditions.HasConflict(cr) && in.attempt != nil && e.memory.refusals.obstacles != "":
+	case conditions.HasConflict(cr) && in.Attempt != nil && e.memory.refusals.obstacles != "":
 		return e.obstaclesChanged(ctx, cr, in)
 	case reason == v1alpha1.ReasonImmutableField && e.namesImport(cr):
 		return e.importable(ctx, cr, in)
@@ -86,85 +101,85 @@ func (e *external) gatewayChangeMatters(ctx context.Context, cr *v1alpha1.Subscr
 }
 
 // apiIsBack reports whether the gateway no longer lacks the API.
-func (e *external) apiIsBack(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (bool, error) {
+func (e *external) apiIsBack(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (bool, error) {
 	d, err := e.resolve(ctx, cr, in, e.Read)
-	if in.baseline != nil {
-		d = d.withBaseline(in.baseline)
+	if in.Baseline != nil {
+		d = d.WithBaseline(in.Baseline)
 	}
 	if err != nil || d.APIProblem != nil {
 		return false, err
 	}
-	err = e.checkAPI(ctx, d)
-	return err == nil, resource.Ignore(isProblem, err)
+	err = e.CheckAPI(ctx, d)
+	return err == nil, resource.Ignore(remote.IsProblem, err)
 }
 
 // ownedChanged reports whether the owned subscription was deleted externally, is back, or has
 // another status or perhaps another token, or a second subscription no longer matches it.
 func (e *external) ownedChanged(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) (bool, error) {
-	if lost, err := e.losesRecorded(ctx, cr, b); err != nil || lost {
+	if lost, err := e.owners.LosesRecorded(ctx, cr, b); err != nil || lost {
 		return false, err
 	}
-	renamed := checkExternalName(b, cr) != nil
-	live, err := e.read(ctx, cr, b, e.Read)
+	renamed := records.CheckExternalName(b, cr) != nil
+	live, err := e.updater.ReadOwned(ctx, cr, b, e.Read)
 	switch {
 	case gateway.IsNotFound(err):
-		return !renamed && !e.target.Changed(b) && !e.contests.RecreationPaused(cr.GetUID(), e.now()), nil //nolint:nilerr // A 404 is the result here.
+		return !renamed && !e.Target.Changed(b) && !e.contests.RecreationPaused(cr.GetUID(), e.Now()), nil //nolint:nilerr // A 404 is the result here.
 	case err != nil:
 		return false, err
 	}
-	if second, _ := e.readSecond(ctx, cr, b, false); cr.Status.Replacement != nil && e.Policies.ShouldUpdate() && (second == nil || second.Status != e.statusForSecond(live.Status, second, *live)) {
+	if e.replacer.SecondChanged(ctx, cr, b, live) && e.Policies.ShouldUpdate() {
 		return true, nil
 	}
-	isCopy := e.isCopy(cr, b, live)
-	gatewayIsBack := !isCopy && appliedReason(cr) == v1alpha1.ReasonGatewayChanged && matchesBaseline(b, live)
-	if gatewayIsBack || reportsTokenApplied(cr) && e.asRecorded(b, live) && e.mayHaveOtherToken(e.acceptedUpdatedAt(cr), live) {
+	isCopy := e.owners.IsCopy(cr, b, live)
+	gatewayIsBack := !isCopy && records.AppliedReason(cr) == v1alpha1.ReasonGatewayChanged && records.MatchesBaseline(b, live)
+	if gatewayIsBack || secrets.ReportsInForce(cr) && e.records.AsRecorded(b, live) && e.updater.MayHaveOtherToken(e.updater.AcceptedUpdatedAt(cr), live) {
 		return true, nil
 	}
-	status := e.desiredStatus(cr, b)
+	status := e.references.DesiredStatus(cr, b)
 	if status == "" || !e.Policies.ShouldUpdate() {
 		return false, nil
 	}
 	// A revocation always ends the back-off. Granting access does not if it would be refused.
-	mayGrant := !renamed && !isCopy && !e.contests.UpdatesPaused(cr.GetUID(), cr.GetGeneration(), e.now())
+	mayGrant := !renamed && !isCopy && !e.contests.UpdatesPaused(cr.GetUID(), cr.GetGeneration(), e.Now())
 	return status != live.Status && (status != gateway.SubscriptionActive || mayGrant), nil
 }
 
 // noLongerMistyped reports whether the named subscription exists now, or the unowned one is gone.
-func (e *external) noLongerMistyped(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (bool, error) {
+func (e *external) noLongerMistyped(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (bool, error) {
 	id := meta.GetExternalName(cr)
 	exists, err := e.mayExist(ctx, id)
 	if exists || err != nil {
 		return exists, err
 	}
-	if in.desired, err = e.resolve(ctx, cr, in, e.Read); err != nil {
+	if in.Desired, err = e.resolve(ctx, cr, in, e.Read); err != nil {
 		return false, err
 	}
 	err = e.refuseMistyped(ctx, cr, in, id)
-	return err == nil, resource.Ignore(isProblem, err)
+	return err == nil, resource.Ignore(remote.IsProblem, err)
 }
 
 // obstaclesChanged reports whether the subscriptions that a create conflicted with have changed.
-func (e *external) obstaclesChanged(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (changed bool, err error) {
-	if in.desired, err = e.resolve(ctx, cr, in, e.Read); err != nil || in.desired.APIProblem != nil {
+func (e *external) obstaclesChanged(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (changed bool, err error) {
+	if in.Desired, err = e.resolve(ctx, cr, in, e.Read); err != nil || in.Desired.APIProblem != nil {
 		return false, err
 	}
-	o, err := e.findObstacles(ctx, cr, in)
-	return err == nil && o.key() != e.memory.refusals.obstacles, err
+	o, err := e.owners.FindObstacles(ctx, cr, in)
+	return err == nil && o.Key() != e.memory.refusals.obstacles, err
 }
 
 // importable reports whether a refused import would succeed now, or its ID is free to be created.
-func (e *external) importable(ctx context.Context, cr *v1alpha1.Subscription, in inputs) (ok bool, err error) {
-	if in.desired, err = e.resolve(ctx, cr, in, e.Read); err != nil || in.desired.APIProblem != nil {
+func (e *external) importable(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (ok bool, err error) {
+	if in.Desired, err = e.resolve(ctx, cr, in, e.Read); err != nil || in.Desired.APIProblem != nil {
 		return false, err
 	}
-	listed, err := e.listAPI(ctx, in.desired.APIID)
+	listed, err := e.ListAPI(ctx, in.Desired.APIID)
 	if err != nil {
 		return false, err
 	}
 	// An invalid ID is empty here, and matches nothing.
 	id, _, _ := requestedID(cr, nil)
-	if live, _ := decideImport(in.desired, id, listed); live != nil {
-		theirs, err := e.ownedByOther(ctx, cr, in, live)
+	if live := owner.Decide(in.Desired, listed, nil, owner.Named(id)).Ours; live != nil {
+		theirs, err := e.owners.OwnedByOther(ctx, cr, in, live)
 		return err == nil && !theirs, err
 	}
 	exists, err := e.mayExist(ctx, id)
@@ -174,21 +189,22 @@ func (e *external) importable(ctx context.Context, cr *v1alpha1.Subscription, in
 // noteTokenRivals remembers the API's other subscriptions while the gateway refuses an update's
 // token as taken. One of them has the token, and a change among them may free it.
 func (e *external) noteTokenRivals(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) {
-	if b == nil || !cr.Status.Deployed || appliedReason(cr) != v1alpha1.ReasonConflict {
+	if b == nil || !cr.Status.Deployed || records.AppliedReason(cr) != v1alpha1.ReasonConflict {
 		return
 	}
 	// A revocation may be queued behind this list.
-	ctx, cancel := context.WithTimeout(ctx, listPatience)
+	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
 	defer cancel()
-	if listed, err := e.listAPI(ctx, b.Fields[fieldAPIID]); err == nil {
-		e.memory.refusals.obstacles = obstacles{listed: slices.DeleteFunc(listed, hasID(b.ID))}.key()
+	if listed, err := e.ListAPI(ctx, b.Fields[spec.FieldAPIID]); err == nil {
+		e.memory.refusals.obstacles = owner.Obstacles{Listed: slices.DeleteFunc(listed, spec.HasID(b.ID))}.Key()
 	}
 }
 
 // A subscription has two unique values: its ID, and its token on its API. Tokens are secret,
 // so one key stands for all tokens on an API.
-func idKey(id string) string     { return "id/" + id }
-func tokenKey(api string) string { return "token/" + api }
+func uniqueID(id string) string { return "id/" + id }
+
+func uniqueToken(api string) string { return "token/" + api }
 
 // occupies returns the unique values of a resource's subscription.
 func occupies(cr *v1alpha1.Subscription) scheduling.UniqueValues {
@@ -196,9 +212,9 @@ func occupies(cr *v1alpha1.Subscription) scheduling.UniqueValues {
 	if at.ID == "" {
 		return nil
 	}
-	values := scheduling.UniqueValues{idKey(at.ID): ""}
+	values := scheduling.UniqueValues{uniqueID(at.ID): ""}
 	if cr.Status.Deployed {
-		values[tokenKey(at.APIID)] = fmt.Sprint(at.Token)
+		values[uniqueToken(at.APIID)] = fmt.Sprint(at.Token)
 	}
 	return values
 }
@@ -206,7 +222,7 @@ func occupies(cr *v1alpha1.Subscription) scheduling.UniqueValues {
 // awaits returns the keys of the unique values that a resource was refused.
 func awaits(cr *v1alpha1.Subscription) []string {
 	// An import that another resource owns reports ImmutableField, like a mismatch.
-	refusedImport := !cr.Status.Deployed && appliedReason(cr) == v1alpha1.ReasonImmutableField
+	refusedImport := !cr.Status.Deployed && records.AppliedReason(cr) == v1alpha1.ReasonImmutableField
 	if !conditions.HasConflict(cr) && !refusedImport {
 		return nil
 	}
@@ -214,5 +230,5 @@ func awaits(cr *v1alpha1.Subscription) []string {
 	if a, err := record.ReadAttempt(cr); err == nil && a != nil {
 		api = cmp.Or(api, a.APIID)
 	}
-	return []string{idKey(cmp.Or(meta.GetExternalName(cr), value(cr.Spec.ForProvider.ExternalRefID))), tokenKey(api)}
+	return []string{uniqueID(cmp.Or(meta.GetExternalName(cr), spec.Value(cr.Spec.ForProvider.ExternalRefID))), uniqueToken(api)}
 }

@@ -17,16 +17,13 @@ limitations under the License.
 package subscription
 
 import (
-	"maps"
 	"net/http"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
 )
 
 const day = 24 * time.Hour
@@ -95,24 +92,6 @@ func TestScheduleNeedsReplacementPolicy(t *testing.T) {
 	cr, err := w.reconcile("s")
 	wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
 	w.wantWorking(true, w.published())
-}
-
-// contract: S41
-func TestRotationsAreSpread(t *testing.T) {
-	const n = 10000
-	start := time.Unix(1e9, 0)
-	c := newController(func() time.Time { return start })
-	perSecond := map[int64]int{}
-	for range n {
-		e := &external{controller: c, memory: &memory{}}
-		if now := e.mayRotateNow(t.Context(), start); now != e.memory.rotation.turn.Equal(start) || !e.mayRotateNow(t.Context(), e.memory.rotation.turn) {
-			t.Fatalf("a rotation does not start at its turn, %s", e.memory.rotation.turn)
-		}
-		perSecond[e.memory.rotation.turn.Unix()]++
-	}
-	if most := slices.Max(slices.Collect(maps.Values(perSecond))); most > timing.Burst+timing.PerSecond || len(perSecond) > n/timing.PerSecond {
-		t.Errorf("up to %d rotations a second, over %d seconds", most, len(perSecond))
-	}
 }
 
 // contract: S42

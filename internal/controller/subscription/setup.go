@@ -19,46 +19,38 @@ package subscription
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"iter"
-	"slices"
-	"strings"
+	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-)
-
-// Field indexes.
-const (
-	// indexID finds Subscriptions by the IDs that they own, and by their UID, which is the default
-	// ID. For most the two are equal, so one index needs half the memory of two.
-	indexID = "subscription.id"
-	// indexPending finds Subscriptions with a confirmed pending create, by its create lock.
-	indexPending = "subscription.pending"
-	// indexConfirmed finds Subscriptions with a create in status: by the requested ID, and by the
-	// application if the gateway may choose the ID.
-	indexConfirmed = "subscription.confirmed"
-	// indexApplication finds the Subscriptions that have an application, unless they are being deleted.
-	indexApplication = "subscription.application"
-	// indexPlanID finds SubscriptionPlans by their ID on the gateway.
-	indexPlanID = "subscription.planID"
 )
 
 // Setup adds the controller of Subscriptions to a manager, once their CRD is there.
 func Setup(mgr ctrl.Manager, o scheduling.Options) error {
 	c := newController(o.Clock.Now)
 	k := newKind(c, mgr.GetClient())
-	k.Survey = func(all iter.Seq[*v1alpha1.Subscription]) { o.Gateways.SetSubscriptionOwners(survey{c, all}) }
+	k.Survey = func(all iter.Seq[*v1alpha1.Subscription]) { o.Gateways.SetSubscriptionOwners(c.surveyOf(all)) }
 	k.Export = o.Metrics.ExportDeadlines
 	return k.Setup(mgr, o)
+}
+
+// Kind returns what the manager needs to run the Subscription controller.
+func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Subscription] {
+	return newKind(newController(time.Now), kube)
 }
 
 func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subscription] {
@@ -69,62 +61,27 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		Client: func(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
 			return c.connect(ctx, cr, env)
 		},
-		MayOwn:           mayOwn,
+		MayOwn:           records.MayOwn,
 		Occupies:         occupies,
 		Awaits:           awaits,
-		Secrets:          secrets,
-		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string { return fingerprint(ctx, kube, cr) },
+		Secrets:          secretNames,
+		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string { return owner.Fingerprint(ctx, kube, cr) },
 		ShouldRetry:      c.shouldRetry,
 		Due:              dueTimes,
 		Leaks:            func(cr *v1alpha1.Subscription) (*[]v1alpha1.Leak, bool) { return &cr.Status.Leaks, cr.Status.Deployed },
 		Composable:       composable(),
 		BeforeRemoval:    passSecretOn,
 		Forget:           c.forget,
-		Index:            addIndexes,
+		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
+			return cmp.Or(owner.AddIndexes(ctx, indexer), records.AddIndex(ctx, indexer))
+		},
 	}
-	rules.AddReferences(k, kube, apiReference(), planReference())
+	rules.AddReferences(k, kube, references.API(), references.Plan())
 	return k
 }
 
-func apiReference() rules.Reference[*v1alpha1.Subscription] {
-	return rules.Reference[*v1alpha1.Subscription]{
-		GroupVersionKind: v1alpha1.RestApiGroupVersionKind,
-		New:              func() client.Object { return &v1alpha1.RestApi{} },
-		NewList:          func() resource.ManagedList { return &v1alpha1.RestApiList{} },
-		NameOrSelector: func(cr *v1alpha1.Subscription) (*v1alpha1.Reference, *v1alpha1.Selector) {
-			return cr.Spec.ForProvider.APIIDRef, cr.Spec.ForProvider.APIIDSelector
-		},
-		Fingerprint: referencedFingerprint,
-	}
-}
-
-func planReference() rules.Reference[*v1alpha1.Subscription] {
-	return rules.Reference[*v1alpha1.Subscription]{
-		GroupVersionKind: v1alpha1.SubscriptionPlanGroupVersionKind,
-		New:              func() client.Object { return &v1alpha1.SubscriptionPlan{} },
-		NewList:          func() resource.ManagedList { return &v1alpha1.SubscriptionPlanList{} },
-		NameOrSelector: func(cr *v1alpha1.Subscription) (*v1alpha1.Reference, *v1alpha1.Selector) {
-			return cr.Spec.ForProvider.SubscriptionPlanIDRef, cr.Spec.ForProvider.SubscriptionPlanIDSelector
-		},
-		Fingerprint: referencedFingerprint,
-	}
-}
-
-// referencedFingerprint covers the values of a RestApi or SubscriptionPlan that can cure a refusal.
-func referencedFingerprint(o client.Object) string {
-	switch o := o.(type) {
-	case *v1alpha1.RestApi:
-		at := o.Status.AtProvider
-		return fmt.Sprint(o.GetLabels(), at.ID, at.Endpoint, at.GatewayID, at.SubscriptionPlans)
-	case *v1alpha1.SubscriptionPlan:
-		at := o.Status.AtProvider
-		return fmt.Sprint(o.GetLabels(), at.ID, at.PlanName, at.Status, at.Endpoint)
-	}
-	return ""
-}
-
-// secrets returns the names of the token Secret and the connection Secret.
-func secrets(cr *v1alpha1.Subscription) (names []string) {
+// secretNames returns the names of the token Secret and the connection Secret.
+func secretNames(cr *v1alpha1.Subscription) (names []string) {
 	if ref := cr.Spec.ForProvider.SubscriptionTokenSecretRef; ref != nil {
 		names = append(names, ref.Name)
 	}
@@ -134,68 +91,35 @@ func secrets(cr *v1alpha1.Subscription) (names []string) {
 	return names
 }
 
-// fingerprint covers the owners of the ID that a resource wants. A change ends its blocked back-off.
-func fingerprint(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
-	var parts []string
-	id := cmp.Or(value(cr.Spec.ForProvider.ExternalRefID), meta.GetExternalName(cr))
-	if b, _ := loadBaseline(cr); b != nil {
-		id = b.ID
+// dueTimes returns when a Subscription has work that only the clock triggers.
+func dueTimes(cr *v1alpha1.Subscription) (due []time.Time) {
+	at := cr.Status.AtProvider
+	if t := cr.Spec.ExpiresAt; t != nil && (at.Status == gateway.SubscriptionActive || records.AppliedReason(cr) == v1alpha1.ReasonApplied) {
+		due = append(due, t.Time)
 	}
-	if l := (&v1alpha1.SubscriptionList{}); id != "" && kube.List(ctx, l, client.MatchingFields{indexID: id}) == nil {
-		for i := range l.Items {
-			if o := &l.Items[i]; identifyOwned(o).ID == id {
-				parts = append(parts, string(o.GetUID()))
-			}
-		}
+	if at.NextRotationAt != nil {
+		due = append(due, at.NextRotationAt.Time)
 	}
-	slices.Sort(parts)
-	return fmt.Sprintln(parts)
+	if at.Retiring != nil {
+		// Status has whole seconds.
+		due = append(due, at.Retiring.Until.Add(time.Second))
+	} else if state := cr.Status.Replacement; state != nil {
+		due = append(due, state.Since.Time)
+	}
+	return due
 }
 
-func addIndexes(ctx context.Context, indexer client.FieldIndexer) error {
-	return cmp.Or(
-		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexID, func(cr *v1alpha1.Subscription) []string {
-			id := cmp.Or(identifyOwned(cr).ID, string(cr.GetUID()))
-			return slices.Compact([]string{string(cr.GetUID()), id, cmp.Or(secondID(cr), id)})
-		}),
-		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexPending, func(cr *v1alpha1.Subscription) []string {
-			if a := confirmedCreate(cr); a != nil {
-				return []string{lockOf(a).key()}
+// composable lets an APIProduct veto the Subscription of an access. spec.Status then suspends the
+// subscription, the Resolver holds back a refused plan, and the Replacer closes an old token.
+func composable() *scheduling.Composable[*v1alpha1.Subscription] {
+	return &scheduling.Composable[*v1alpha1.Subscription]{
+		Observed: func(cr *v1alpha1.Subscription) products.Observed {
+			p := &cr.Spec.ForProvider
+			return products.Observed{
+				Grant: cr.Status.Grant, PlanID: cr.Status.AtProvider.SubscriptionPlanID, Replacing: cr.Status.Replacement != nil,
+				SpecPlanID: spec.Value(p.SubscriptionPlanID), SpecPlanObject: ptr.Deref(p.SubscriptionPlanIDRef, v1alpha1.Reference{}).Name,
 			}
-			return nil
-		}),
-		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexConfirmed, func(cr *v1alpha1.Subscription) []string {
-			switch v := cr.Status.CreateAttempt; {
-			case v == nil:
-				return nil
-			case v.APIID == "":
-				return []string{idKey(v.ID)}
-			default:
-				return []string{idKey(v.ID), applicationKey(v.ApplicationID)}
-			}
-		}),
-		addIndex(ctx, indexer, &v1alpha1.Subscription{}, indexApplication, func(cr *v1alpha1.Subscription) []string {
-			if name := strings.TrimSpace(value(cr.Spec.ForProvider.ApplicationID)); name != "" && !meta.WasDeleted(cr) {
-				return []string{name}
-			}
-			return nil
-		}),
-		addIndex(ctx, indexer, &v1alpha1.SubscriptionPlan{}, indexPlanID, func(p *v1alpha1.SubscriptionPlan) []string {
-			if id := p.Status.AtProvider.ID; id != "" {
-				return []string{id}
-			}
-			return nil
-		}),
-	)
-}
-
-func applicationKey(name string) string { return "application/" + name }
-
-func addIndex[T client.Object](ctx context.Context, indexer client.FieldIndexer, of T, name string, keys func(T) []string) error {
-	return errors.Wrapf(indexer.IndexField(ctx, of, name, func(o client.Object) []string {
-		if typed, ok := o.(T); ok {
-			return keys(typed)
-		}
-		return nil
-	}), "cannot index %s", name)
+		},
+		SetGrant: func(cr *v1alpha1.Subscription, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },
+	}
 }

@@ -28,6 +28,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -60,13 +63,13 @@ func FuzzToken(f *testing.F) {
 	cr := subscription("s")
 	f.Fuzz(func(t *testing.T, content []byte) {
 		s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "s"}, Data: map[string][]byte{v1alpha1.DefaultTokenKey: content}}
-		got, err := readToken(t.Context(), oneSecret{secret: s}, cr)
+		got, err := secrets.ReadToken(t.Context(), oneSecret{secret: s}, cr)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got.problem != nil {
-			if got.value != "" || got.state != tokenMissing || strings.Contains(got.problem.Error(), "Zq~") {
-				t.Fatalf("%q is refused: %v", content, got.problem)
+		if got.Problem != nil {
+			if got.Value != "" || got.State != token.Missing || strings.Contains(got.Problem.Error(), "Zq~") {
+				t.Fatalf("%q is refused: %v", content, got.Problem)
 			}
 			// Invalid UTF-8 cannot be sent in JSON at all.
 			if blank := strings.TrimSpace(string(content)) == ""; blank {
@@ -76,13 +79,13 @@ func FuzzToken(f *testing.F) {
 			}
 			return
 		}
-		if !utf8.ValidString(got.value.Reveal()) || strings.Contains(got.value.Reveal(), "\ufeff") || got.value == "" {
+		if !utf8.ValidString(got.Value.Reveal()) || strings.Contains(got.Value.Reveal(), "\ufeff") || got.Value == "" {
 			t.Fatalf("%q is taken for a token", content)
 		}
-		status, out := gw.Do(http.MethodPost, "/subscriptions", map[string]any{"apiId": "books", "subscriptionToken": got.value.Reveal()})
+		status, out := gw.Do(http.MethodPost, "/subscriptions", map[string]any{"apiId": "books", "subscriptionToken": got.Value.Reveal()})
 		id, _ := out["id"].(string)
-		if status != http.StatusCreated || !gw.HoldsToken(id, got.value.Reveal()) {
-			t.Fatalf("of %q the token is %q, but the gateway answers %d or keeps another", content, got.value.Reveal(), status)
+		if status != http.StatusCreated || !gw.HoldsToken(id, got.Value.Reveal()) {
+			t.Fatalf("of %q the token is %q, but the gateway answers %d or keeps another", content, got.Value.Reveal(), status)
 		}
 		gw.DeleteSubscription(id)
 	})
@@ -97,12 +100,12 @@ func FuzzTokenMemory(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, raw string) {
 		cr := subscription("s", annotated(v1alpha1.AnnotationTokenMemory, raw))
-		v := createToken(cr)
+		v := records.CreateToken(cr)
 		if v == nil {
 			return
 		}
-		setCreateToken(cr, v)
-		if again := createToken(cr); again == nil || *again != *v {
+		records.SetCreateToken(cr, v)
+		if again := records.CreateToken(cr); again == nil || *again != *v {
 			t.Fatalf("%q reads as %v, and written again as %v", raw, v, again)
 		}
 	})

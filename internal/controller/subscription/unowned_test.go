@@ -24,6 +24,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
@@ -37,7 +38,7 @@ func surveyed(t *testing.T, g emulator.Generation, changes ...change) *world {
 	return w
 }
 
-func (w *world) survey() survey {
+func (w *world) survey() owner.Survey {
 	w.t.Helper()
 	l := &v1alpha1.SubscriptionList{}
 	if err := w.kube.List(w.t.Context(), l); err != nil {
@@ -47,7 +48,7 @@ func (w *world) survey() survey {
 	for i := range l.Items {
 		all = append(all, &l.Items[i])
 	}
-	return survey{w.controller, slices.Values(all)}
+	return w.controller.surveyOf(slices.Values(all))
 }
 
 // wantUnowned counts as the provider config's controller does, from the last list.

@@ -18,10 +18,12 @@ limitations under the License.
 package timing
 
 import (
+	"sync"
 	"time"
 
 	"golang.org/x/time/rate"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // AtRouter returns when the router has a write, given the gateway's event poll interval and the
@@ -47,12 +49,30 @@ const (
 )
 
 // A Pacer spreads the scheduled rotations of a kind over time.
-type Pacer struct{ limiter *rate.Limiter }
+type Pacer struct {
+	mu      sync.Mutex
+	limiter *rate.Limiter
+	turns   map[types.UID]time.Time
+}
 
 // NewPacer returns a pacer that allows a full burst.
-func NewPacer() Pacer { return Pacer{rate.NewLimiter(PerSecond, Burst)} }
+func NewPacer() *Pacer {
+	return &Pacer{limiter: rate.NewLimiter(PerSecond, Burst), turns: map[types.UID]time.Time{}}
+}
 
-// Turn reserves and returns the time at which a rotation that is due may start.
-func (p Pacer) Turn(now time.Time) time.Time {
-	return now.Add(p.limiter.ReserveN(now, 1).DelayFrom(now))
+// Turn returns the time at which a resource's due rotation may start. The resource keeps that turn until Forget.
+func (p *Pacer) Turn(uid types.UID, now time.Time) time.Time {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if _, ok := p.turns[uid]; !ok {
+		p.turns[uid] = now.Add(p.limiter.ReserveN(now, 1).DelayFrom(now))
+	}
+	return p.turns[uid]
+}
+
+// Forget drops the turn of a resource whose rotation is no longer due.
+func (p *Pacer) Forget(uid types.UID) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	delete(p.turns, uid)
 }

@@ -1,0 +1,72 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+)
+
+// Short names for the scenarios, which test all parts together.
+const (
+	fieldAPIID         = spec.FieldAPIID
+	fieldApplicationID = spec.FieldApplicationID
+	fieldExternalRefID = spec.FieldExternalRefID
+	fieldStatus        = spec.FieldStatus
+	keyToken           = records.KeyToken
+	keyPreviousToken   = records.KeyPreviousToken
+	keySubscriptionID  = records.KeySubscriptionID
+	keyAPIURL          = records.KeyAPIURL
+	keyHeader          = records.KeyHeader
+	maxFormerIDs       = records.MaxFormerIDs
+	maxKnown           = owner.MaxKnown
+	indexID            = owner.IndexID
+	indexPending       = owner.IndexPending
+)
+
+var (
+	appliedReason        = records.AppliedReason
+	confirmedCreate      = records.ConfirmedCreate
+	generatesToken       = spec.GeneratesToken
+	imported             = records.Imported
+	isConnectionSecretOf = records.IsConnectionSecretOf
+	operatorAnnotations  = records.OperatorAnnotations
+	overlaps             = spec.Overlaps
+	replaceable          = spec.Replaceable
+	reportsTokenApplied  = secrets.ReportsInForce
+	rotationRequested    = secrets.RotationRequested
+	sameMillisecond      = remote.SameMillisecond
+	secondID             = records.SecondID
+	tokenSource          = spec.TokenSource
+	connectionSecretName = connectionsecret.Name
+)
+
+func value[T ~string](s *T) string { return spec.Value(s) }
+
+func updatedAtInStatus(cr *v1alpha1.Subscription) time.Time {
+	return ptr.Deref(cr.Status.AtProvider.UpdatedAt, metav1.MicroTime{}).Time
+}

@@ -1,0 +1,249 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package owner decides whether a subscription belongs to a Subscription.
+//
+// The gateway stores no owner. Decide weighs the evidence, and does no I/O. A Judge gathers the facts for it:
+// rivals.go ranks the resources that want the same subscription, and conflict.go, recover.go and takeover.go
+// each serve one kind of evidence. unowned.go reports the subscriptions that no resource owns.
+package owner
+
+import (
+	"slices"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// Decide answers "is one of these subscriptions ours?" for an import, a 409, a lost create and a
+// takeover. listed are subscriptions on the resource's API. taken tells which of them belong to other
+// resources, and is nil if the caller checks that itself.
+//
+// A subscription is ours only if its immutable fields fit, no other resource has it, and the evidence singles
+// it out. Candidates are never ranked, because a wrong guess would end another consumer's access.
+func Decide(d spec.Desired, listed []gateway.Subscription, taken func(id string) bool, evidence Evidence) Verdict {
+	return evidence.weigh(d, listed, unownedCandidates(d, listed, taken))
+}
+
+// A Verdict is empty if no subscription can be ours.
+type Verdict struct {
+	// Ours becomes the resource's subscription, and Second the second subscription of its overlap.
+	Ours, Second *gateway.Subscription
+
+	// Candidates are set in place of Ours if the evidence is not enough.
+	Candidates []gateway.Subscription
+	// NeedsProof is true if the resource's token can show which candidate is ours.
+	NeedsProof bool
+	// Doubt tells a user why no candidate is taken over.
+	Doubt *Doubt
+
+	// NeedsPlan is true if the decision has to wait until the spec's plan resolves.
+	NeedsPlan bool
+}
+
+// Has reports whether the verdict gives the resource the subscription with an ID.
+func (v Verdict) Has(id string) bool {
+	return v.Ours != nil && v.Ours.ID == id || v.Second != nil && v.Second.ID == id
+}
+
+// A Doubt says why no candidate is taken over, and what a user can do apart from choosing one.
+type Doubt struct{ cause, remedy string }
+
+func doubtOfPolicy() *Doubt {
+	return &Doubt{"spec.adoptionPolicy is Never", "Or set spec.adoptionPolicy to IfExclusive, which takes over a subscription if that is certain"}
+}
+
+// Evidence is a reason to think that a subscription is ours. This file has all four kinds.
+type Evidence interface {
+	weigh(d spec.Desired, listed, candidates []gateway.Subscription) Verdict
+}
+
+// Named is the ID that an external-name or a baseline gives.
+type Named string
+
+func (id Named) weigh(_ spec.Desired, _, candidates []gateway.Subscription) Verdict {
+	return Verdict{Ours: withID(candidates, string(id))}
+}
+
+// A collision is a create that got a 409: its ID or its token is at the gateway already.
+type collision struct {
+	Policy     v1alpha1.SubscriptionAdoptionPolicy
+	Exclusive  bool
+	Generation connection.Generation
+
+	RequestedID string
+	// RequestedExists is true if the requested ID exists, on any API.
+	RequestedExists bool
+}
+
+// maxProofs limits the updates that look for the token among an application's subscriptions.
+const maxProofs = 5
+
+func (c collision) weigh(d spec.Desired, listed, candidates []gateway.Subscription) Verdict {
+	only := len(spec.OfApplication(listed, d.ApplicationID)) == 1
+	mayTryToken := only || c.Exclusive && len(candidates) <= maxProofs
+	switch requested := withID(candidates, c.RequestedID); {
+	case c.Policy == v1alpha1.SubscriptionAdoptNever, len(candidates) == 0:
+	case requested != nil:
+		return Verdict{Ours: requested}
+	case c.Generation == connection.GenerationLegacy && only && (c.Policy != v1alpha1.SubscriptionAdoptIfProven || len(listed) == 1):
+		return Verdict{Ours: &candidates[0]}
+	case c.Generation == connection.GenerationInPlace && mayTryToken && d.ExternalRefID == "" && !c.RequestedExists:
+		// The token proves ownership only if the token, and not the ID, collided.
+		return Verdict{Candidates: candidates, NeedsProof: true}
+	}
+	return Verdict{}
+}
+
+// A lostCreate is a create whose response was lost. Its result did not exist before, and equals the request
+// in every readable field. If the gateway may have chosen the ID, there can be several candidates. If the record
+// does not say which subscriptions existed before, only the requested ID counts.
+type lostCreate struct {
+	Attempt *record.Attempt
+	// Born is when the resource was created.
+	Born    time.Time
+	InPlace bool
+}
+
+func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) Verdict {
+	var results []gateway.Subscription
+	for _, s := range candidates {
+		switch a := c.Attempt; {
+		case !a.MayHavePlan(s.SubscriptionPlanID), s.BillingCustomerID != a.BillingCustomerID, s.BillingSubscriptionID != a.BillingSubscriptionID:
+		case s.ID == a.RequestedID:
+			if a.AbsentBefore {
+				return Verdict{Ours: &s}
+			}
+		case !c.InPlace && a.Known != nil && !existedBefore(a, s) && !predates(s, c.Born):
+			results = append(results, s)
+		}
+	}
+	if len(results) == 1 {
+		return Verdict{Ours: &results[0]}
+	}
+	return Verdict{Candidates: results}
+}
+
+// existedBefore reports whether the record of a create lists a subscription, or has a time in place
+// of too many IDs, and the subscription is not newer.
+func existedBefore(a *record.Attempt, s gateway.Subscription) bool {
+	if len(a.Known) == 1 {
+		if newest, err := time.Parse(time.RFC3339Nano, a.Known[0]); err == nil && !s.CreatedAt.After(newest) {
+			return true
+		}
+	}
+	return slices.Contains(a.Known, s.ID)
+}
+
+// predates reports whether a subscription is older than a resource by more than clock skew, and so
+// is not its result, whatever the record says. If it is after all, the next create gets a 409.
+func predates(s gateway.Subscription, born time.Time) bool {
+	const skew = 10 * time.Minute
+	return !s.CreatedAt.IsZero() && s.CreatedAt.Before(born.Add(-skew))
+}
+
+// A predecessor is this Subscription in a cluster that is lost, or under its former name.
+type predecessor struct {
+	// Exclusive is true if this cluster alone manages the gateway.
+	Exclusive bool
+	// Never is true if the adoption policy accepts nothing.
+	Never bool
+	// Secret is the predecessor's connection Secret. It is empty if there is none.
+	Secret records.RestoredSecret
+	// Chosen is the external-name of a resource whose recorded subscription is gone. Any other resource
+	// imports its external-name.
+	Chosen string
+	// HasRival is true if another Subscription fits the only candidate as well.
+	HasRival bool
+	// OnlyTakesOver is true if the Subscription may not create, and so may never have had a subscription.
+	OnlyTakesOver bool
+}
+
+// weigh asks for one more proof of a Subscription that only takes over: the plan. The plan can rule a match
+// out, but never chooses among candidates.
+func (p predecessor) weigh(d spec.Desired, _, candidates []gateway.Subscription) Verdict {
+	v := p.match(d, candidates)
+	switch {
+	case !p.OnlyTakesOver, v.Ours == nil && v.Doubt == nil:
+		return v
+	case d.Plan.Problem != nil:
+		return Verdict{NeedsPlan: true}
+	case v.Ours != nil && !d.Plan.Has(*v.Ours), !slices.ContainsFunc(candidates, d.Plan.Has):
+		return Verdict{}
+	}
+	return v
+}
+
+// match takes a subscription whose ID is recorded, or the only candidate of the only resource.
+func (p predecessor) match(d spec.Desired, candidates []gateway.Subscription) Verdict {
+	// A revoked token must not come back to life under a resource that never had it.
+	usable := func(s gateway.Subscription) bool { return !spec.Revives(s.Status, d.Status) }
+	unsure := func(why *Doubt) Verdict { return Verdict{Candidates: candidates, Doubt: why} }
+	const assignOthers = "To get a new subscription, first set that annotation on the Subscriptions that they belong to, and delete at the gateway any that nobody uses"
+
+	inSecret, chosen, requested := withID(candidates, p.Secret.ID), withID(candidates, p.Chosen), withID(candidates, d.ExternalRefID)
+	switch {
+	case inSecret != nil:
+		return Verdict{Ours: inSecret, Second: withID(candidates, p.Secret.SecondID)}
+	case p.Exclusive && chosen != nil:
+		return Verdict{Ours: chosen}
+	case !p.Exclusive || !slices.ContainsFunc(candidates, usable):
+		return Verdict{}
+	case p.Never:
+		return unsure(doubtOfPolicy())
+	case requested != nil && usable(*requested):
+		return Verdict{Ours: requested}
+	case d.ApplicationID == "":
+		return unsure(&Doubt{"they could be any caller's", "To get a new subscription, use a Subscription with spec.forProvider.applicationId"})
+	case len(candidates) > 1:
+		return unsure(&Doubt{"there is more than one", assignOthers})
+	case p.HasRival:
+		return unsure(&Doubt{"another Subscription of this application fits as well", assignOthers})
+	}
+	return Verdict{Ours: &candidates[0]}
+}
+
+// unownedCandidates drops the subscriptions that are taken, or whose immutable fields contradict the spec.
+func unownedCandidates(d spec.Desired, listed []gateway.Subscription, taken func(id string) bool) (candidates []gateway.Subscription) {
+	for _, s := range listed {
+		if describes(d, s) && (taken == nil || !taken(s.ID)) {
+			candidates = append(candidates, s)
+		}
+	}
+	return candidates
+}
+
+// describes reports whether a subscription has the spec's application, and the spec's other
+// immutable fields where both give a value.
+func describes(d spec.Desired, s gateway.Subscription) bool {
+	fits := func(desired, observed string) bool { return desired == "" || observed == "" || desired == observed }
+	return spec.ApplicationOf(&s) == d.ApplicationID &&
+		fits(d.ExternalRefID, s.ExternalRefID) &&
+		fits(d.BillingCustomerID, s.BillingCustomerID) &&
+		fits(d.BillingSubscriptionID, s.BillingSubscriptionID)
+}
+
+func withID(candidates []gateway.Subscription, id string) *gateway.Subscription {
+	if i := slices.IndexFunc(candidates, spec.HasID(id)); i >= 0 {
+		return &candidates[i]
+	}
+	return nil
+}

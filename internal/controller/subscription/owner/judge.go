@@ -1,0 +1,143 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package owner
+
+import (
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// A Judge gathers the facts for Decide, and alone changes the Registry.
+type Judge struct {
+	*remote.Env
+
+	registry   *Registry
+	records    records.Writer
+	references references.Resolver
+
+	// started is when this process began to reconcile.
+	started time.Time
+}
+
+// NewJudge returns the judge for one reconcile.
+func NewJudge(env *remote.Env, r *Registry, started time.Time) *Judge {
+	return &Judge{Env: env, registry: r, records: records.Writer{Env: env}, references: references.Resolver{Env: env}, started: started}
+}
+
+// A Registry has the claims of all Subscriptions that their records may not show yet.
+type Registry struct {
+	reservations ownership.Reservations
+	lastOwners   ownership.LastOwners
+	locks        createLocks
+}
+
+func (r *Registry) releaseAll(uid types.UID, now time.Time) {
+	r.reservations.ReleaseAll(uid)
+	r.locks.release(uid, now)
+}
+
+// Forget drops the state of a resource that is gone.
+func (r *Registry) Forget(uid types.UID, now time.Time) {
+	r.releaseAll(uid, now)
+	r.lastOwners.Forget(uid)
+}
+
+// Reserve keeps other resources from a subscription until this resource's records show it. It fails if
+// another resource was first.
+func (j *Judge) Reserve(cr *v1alpha1.Subscription, s *gateway.Subscription) bool {
+	return j.registry.reservations.Reserve(cr.GetUID(), j.identify(s), j.Now())
+}
+
+// ReserveID reserves the requested ID until a create that is sent now has settled.
+func (j *Judge) ReserveID(cr *v1alpha1.Subscription, a *record.Attempt) bool {
+	return j.registry.reservations.ReserveUntil(cr.GetUID(), j.identifyID(a.RequestedID), j.Now(), j.Target.WriteDeadline(j.Now()))
+}
+
+// ReserveCreated reserves the result of a create, and frees the requested ID if the gateway chose another.
+func (j *Judge) ReserveCreated(cr *v1alpha1.Subscription, a *record.Attempt, s *gateway.Subscription) {
+	j.Reserve(cr, s)
+	if s.ID != a.RequestedID {
+		j.registry.reservations.Release(cr.GetUID(), j.identifyID(a.RequestedID))
+	}
+}
+
+func (j *Judge) reservedByOther(cr *v1alpha1.Subscription, s *gateway.Subscription) bool {
+	return j.registry.reservations.Reserved(j.identify(s), cr.GetUID(), j.Now())
+}
+
+// Release frees a subscription that turned out not to be this resource's.
+func (j *Judge) Release(cr *v1alpha1.Subscription, s *gateway.Subscription) {
+	j.registry.reservations.Release(cr.GetUID(), j.identify(s))
+}
+
+// ReleaseRecorded frees the reservation of a subscription whose baseline other resources can see by now.
+func (j *Judge) ReleaseRecorded(cr *v1alpha1.Subscription, b *record.Baseline) {
+	j.registry.reservations.Release(cr.GetUID(), identifyBaseline(b))
+}
+
+// ReleaseAll frees the reservations and create locks of a resource.
+func (j *Judge) ReleaseAll(cr *v1alpha1.Subscription) { j.registry.releaseAll(cr.GetUID(), j.Now()) }
+
+// NoteOwner remembers the owner of a recorded subscription, which decides a later tie.
+func (j *Judge) NoteOwner(cr *v1alpha1.Subscription, b *record.Baseline) {
+	j.registry.lastOwners.Set(cr.GetUID(), identifyBaseline(b))
+}
+
+// NoteObserver is NoteOwner for an observe-only resource, which has no baseline.
+func (j *Judge) NoteObserver(cr *v1alpha1.Subscription, s *gateway.Subscription) {
+	j.registry.lastOwners.Set(cr.GetUID(), j.identify(s))
+}
+
+// identifyID identifies a subscription that may exist at this endpoint.
+func (j *Judge) identifyID(id string) ownership.Object {
+	return ownership.Object{ID: id, Endpoint: j.Target.Endpoint}
+}
+
+// identify identifies a subscription that was read at this endpoint.
+func (j *Judge) identify(s *gateway.Subscription) ownership.Object {
+	return ownership.Object{ID: s.ID, Endpoint: j.Target.Endpoint, GatewayID: j.Gateway.GatewayID(), Scope: s.APIID, CreatedAt: s.CreatedAt}
+}
+
+func identifyBaseline(b *record.Baseline) ownership.Object {
+	return ownership.Object{ID: b.ID, Endpoint: b.Endpoint, GatewayID: b.GatewayID, Scope: b.APIInternalID}
+}
+
+// identifyOwned identifies the subscription of a resource: by its baseline, or for an observe-only
+// resource by its status, which is written only after the checks of an import.
+func identifyOwned(cr *v1alpha1.Subscription) ownership.Object {
+	b, err := records.LoadBaseline(cr)
+	if b != nil {
+		return identifyBaseline(b)
+	}
+	at := cr.Status.AtProvider
+	h := ownership.Object{ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.APIInternalID}
+	if err != nil {
+		// Whatever a newer provider recorded, the external-name is the ID.
+		h.ID = meta.GetExternalName(cr)
+	}
+	return h
+}

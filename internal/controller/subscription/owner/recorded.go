@@ -1,0 +1,63 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package owner
+
+import (
+	"context"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// FitsBaseline reports whether a subscription has the recorded API and application, even on a
+// gateway that has another internal ID for that API.
+func (j *Judge) FitsBaseline(ctx context.Context, b *record.Baseline, live *gateway.Subscription) (bool, error) {
+	if records.MatchesBaseline(b, live) {
+		return true, nil
+	}
+	listed, err := j.ListAPI(ctx, b.Fields[spec.FieldAPIID])
+	found := Decide(spec.Desired{}.WithBaseline(b), listed, nil, Named(live.ID)).Ours
+	return found != nil, err
+}
+
+// IsCopy reports whether a subscription may come from this resource's recreate on another gateway
+// at the same endpoint. Owning the copy would abandon the original, which is recognised by its
+// creation time, whatever ID its gateway reports.
+func (j *Judge) IsCopy(cr *v1alpha1.Subscription, b *record.Baseline, s *gateway.Subscription) bool {
+	created := cr.Status.AtProvider.CreationStamp
+	recreated := b.RecreateSent && b.Endpoint == j.Target.Endpoint || records.ConfirmedCreate(cr) != nil
+	original := created != nil && remote.SameMillisecond(created.Time, s.CreatedAt)
+	return recreated && !original && j.Target.Unconfirmed(b, s.GatewayID)
+}
+
+// Unproven refuses a baseline that status does not confirm. The message is the same for an absent,
+// mismatching or owned subscription, as any user can write a baseline to probe for subscriptions.
+func Unproven() *rules.Problem {
+	return rules.Problemf(v1alpha1.ReasonConflict, "the subscription in the annotation %s is not on the gateway as recorded, or another resource owns it, so this Subscription sends nothing to the gateway; correct the annotation, delete this Subscription, or remove that annotation and crossplane.io/external-name to create a new subscription", v1alpha1.AnnotationBaseline)
+}
+
+// ImportRefused is the same for an absent, mismatching or owned subscription, so that an import
+// reveals nothing about other tenants.
+func ImportRefused(api, id string) *rules.Problem {
+	return rules.Problemf(v1alpha1.ReasonImmutableField,
+		"API %q has no unowned subscription %q that matches spec.forProvider; correct the annotation crossplane.io/external-name, or give the subscription's apiId and applicationId, and its externalRefId, billingCustomerId and billingSubscriptionId if you set them", api, id)
+}

@@ -1,0 +1,266 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package owner
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// FindResult returns the subscription that the pending create made, or a problem if there are
+// several candidates. At most one of its results is set.
+func (j *Judge) FindResult(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*gateway.Subscription, *rules.Problem, error) {
+	listed, lost, err := j.listCandidates(ctx, cr, in)
+	if err != nil {
+		return nil, nil, err
+	}
+	a, born := in.Attempt, cr.GetCreationTimestamp().Time
+	found, ambiguous := decideRecovery(a, born, listed, j.InPlace(), lost.Has)
+	if name := meta.GetExternalName(cr); ambiguous != nil && in.Baseline != nil && name != in.Baseline.ID {
+		// The user names the right candidate.
+		unnamed := func(id string) bool { return id != name || lost.Has(id) }
+		if named, _ := decideRecovery(a, born, listed, j.InPlace(), unnamed); named != nil {
+			found, ambiguous = named, nil
+		}
+	}
+
+	// Any user can write a record that status does not confirm.
+	confirmed, here := records.ConfirmedCreate(cr) != nil, a.Endpoint == j.Target.Endpoint
+	switch {
+	case ambiguous != nil && !confirmed:
+		// Its author must not learn the candidates' IDs.
+		return nil, rules.Problemf(v1alpha1.ReasonAmbiguousAttempt, "the response to a create was lost, and several subscriptions may be its result; set the annotation crossplane.io/external-name to the right ID, or remove the annotation %s to create a new subscription", v1alpha1.AnnotationCreateAttempt), nil
+	case found == nil, !here && !confirmed:
+		return nil, ambiguous, nil
+	}
+	switch theirs, err := j.createdForOther(ctx, cr, in, found); {
+	case theirs && confirmed && here:
+		return nil, nil, scheduling.RetryAfter(errors.New("waiting for an older Subscription, whose unconfirmed create may have made this subscription"), LockPause)
+	case theirs || err != nil:
+		return nil, nil, err
+	}
+	if err := j.awaitOtherCreates(ctx, cr, a, found); err != nil {
+		return nil, nil, err
+	}
+	return found, nil, nil
+}
+
+// decideRecovery returns the result of a pending create, or a problem that names the candidates.
+func decideRecovery(a *record.Attempt, born time.Time, listed []gateway.Subscription, inPlace bool, taken func(id string) bool) (*gateway.Subscription, *rules.Problem) {
+	v := Decide(spec.Desired{ApplicationID: a.ApplicationID}, listed, taken, lostCreate{Attempt: a, Born: born, InPlace: inPlace})
+	if len(v.Candidates) == 0 {
+		return v.Ours, nil
+	}
+	var ids []string
+	for _, s := range v.Candidates {
+		ids = append(ids, s.ID)
+	}
+	slices.Sort(ids)
+	return nil, rules.Problemf(v1alpha1.ReasonAmbiguousAttempt,
+		"the response to a create was lost, and any of the subscriptions %s may be its result; set the annotation crossplane.io/external-name to the right ID, or delete the unused subscriptions on the gateway", strings.Join(ids, ", "))
+}
+
+// listCandidates lists the subscriptions on the pending create's API, without those created at
+// another time. It also returns the IDs that belong to other resources.
+func (j *Judge) listCandidates(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) ([]gateway.Subscription, sets.Set[string], error) {
+	a := in.Attempt
+	var listed []gateway.Subscription
+	var err error
+	if a.APIID != "" && a.APIID == in.Desired.APIID {
+		// Wait for a missing API that the spec still names: if the 404 is wrong, the result exists.
+		listed, err = j.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: a.APIID})
+		err = j.NoteMissingAPI(in.Desired, err)
+	} else {
+		listed, err = j.ListAPI(ctx, a.APIID)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	lost, err := j.lostToOthers(ctx, cr, listed)
+	if err != nil {
+		return nil, nil, err
+	}
+	if !j.InPlace() {
+		others, err := j.others(ctx, cr, IndexPending, lockOf(a).key())
+		if err != nil {
+			return nil, nil, err
+		}
+		var later []*record.Attempt
+		for i := range others {
+			if o := records.ConfirmedCreate(&others[i]); o != nil && o.Endpoint == a.Endpoint && records.SentAt(&others[i]).After(j.Target.CreateDeadline(cr, cr.Status.CreateAttempt, j.Now())) {
+				later = append(later, o)
+			}
+		}
+		listed = withoutResultsOf(later, a, listed)
+	}
+	sent := record.LastSent(cr, cr.Status.CreateAttempt)
+	return slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return !record.CreatedNear(sent, s.CreatedAt) }), lost, nil
+}
+
+// withoutResultsOf drops the subscriptions that did not exist yet when later creates were sent. The
+// create a had settled by then, so they are not its result.
+func withoutResultsOf(later []*record.Attempt, a *record.Attempt, listed []gateway.Subscription) []gateway.Subscription {
+	return slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool {
+		return s.ID != a.RequestedID && slices.ContainsFunc(later, func(o *record.Attempt) bool { return o.Known != nil && !existedBefore(o, s) })
+	})
+}
+
+// awaitOtherCreates waits while a subscription may as well be the result of another resource's
+// create: a create in flight, or an older resource's create that an earlier process left pending.
+func (j *Judge) awaitOtherCreates(ctx context.Context, cr *v1alpha1.Subscription, a *record.Attempt, found *gateway.Subscription) error {
+	wait := scheduling.RetryAfter(errors.New("waiting for another Subscription, whose pending create may have made this subscription"), LockPause)
+	if j.reservedByOther(cr, found) || j.registry.locks.heldByOther(cr.GetUID(), lockOf(a), j.Now()) {
+		return wait
+	}
+	others, err := j.pendingAfterRestart(ctx, cr, lockOf(a))
+	if slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
+		// Only a requested ID says whose result a subscription is.
+		theirs := records.ConfirmedCreate(&o).RequestedID == found.ID || found.ID != a.RequestedID
+		return theirs && ownership.Older(&o, cr) && record.CreatedNear(o.Status.CreateAttempt, found.CreatedAt)
+	}) {
+		return wait
+	}
+	return err
+}
+
+// MaxKnown limits the IDs in the record of a create: all annotations together end at 256 KiB.
+const MaxKnown = 1000
+
+// ExistingIDs returns the IDs of the application's subscriptions on the API, owned or not, as an
+// owner may orphan its subscription. The newest creation time stands in for too many IDs.
+func (j *Judge) ExistingIDs(ctx context.Context, read connection.ReadOptions, d spec.Desired) ([]string, error) {
+	listed, err := j.ListApplication(ctx, read, d)
+	ids := []string{}
+	var newest time.Time
+	for _, s := range listed {
+		ids = append(ids, s.ID)
+		if s.CreatedAt.After(newest) {
+			newest = s.CreatedAt
+		}
+	}
+	if len(ids) > MaxKnown {
+		ids = []string{newest.UTC().Format(time.RFC3339Nano)}
+	}
+	return ids, err
+}
+
+// createdForOther reports whether a subscription may be the result of another resource's create, at
+// any alias: its ID is that resource's UID, or that resource's status confirms a matching create.
+// If this resource's create matches too, the older resource recovers first.
+func (j *Judge) createdForOther(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) (bool, error) {
+	if statusNames(cr, j.identify(s)) || s.ID == string(cr.GetUID()) {
+		return false, nil
+	}
+	if theirs, err := j.isOthersUID(ctx, cr, s.ID); err != nil || theirs {
+		return theirs, err
+	}
+	mine := false
+	if j.createdHere(cr) {
+		var err error
+		if mine, err = j.mayHaveCreated(ctx, cr, s, in.Desired.APIID); err != nil {
+			return false, err
+		}
+	}
+	recordedHere := in.Baseline != nil && in.Baseline.ID == s.ID && in.Baseline.Endpoint == j.Target.Endpoint
+	for _, key := range []string{idKey(s.ID), applicationKey(spec.ApplicationOf(s))} {
+		others, err := j.others(ctx, cr, indexConfirmed, key)
+		if err != nil {
+			return false, err
+		}
+		for i := range others {
+			o := &others[i]
+			// An old create at another endpoint must not block a restored owner for ever.
+			expired := recordedHere && !j.createdHere(o) && record.Stale(o.Status.CreateAttempt, j.Now())
+			if expired || mine && !j.recoversFirst(o, cr) {
+				continue
+			}
+			if theirs, err := j.mayHaveCreated(ctx, o, s, in.Desired.APIID); err != nil || theirs {
+				return theirs, err
+			}
+		}
+	}
+	return false, nil
+}
+
+// createdHere reports whether a resource's status has a create at this endpoint.
+func (j *Judge) createdHere(cr *v1alpha1.Subscription) bool {
+	v := cr.Status.CreateAttempt
+	return v != nil && v.Endpoint == j.Target.Endpoint
+}
+
+// recoveryPatience is how long a resource has to recover its create, once that has settled or this
+// process has started.
+const recoveryPatience = 10 * time.Minute
+
+// recoversFirst reports whether another resource with a matching create goes before cr: it is
+// older, and its create had not settled when that of cr was sent. The wait for it is limited.
+func (j *Judge) recoversFirst(o, cr *v1alpha1.Subscription) bool {
+	if !ownership.Older(o, cr) || meta.IsPaused(o) {
+		return false
+	}
+	settled := j.Target.WriteDeadline(records.SentAt(o))
+	waitFrom := settled
+	if !j.createdHere(o) {
+		if a, err := record.ReadAttempt(o); err != nil || a != nil && records.ConfirmedCreate(o) == nil {
+			// Its annotation is not the create that it sent.
+			return false
+		}
+		// It may be sending create after create to another gateway.
+		waitFrom = j.Target.WriteDeadline(records.SentAt(cr))
+	}
+	patient := j.Now().Before(waitFrom.Add(recoveryPatience)) || j.Now().Before(j.started.Add(recoveryPatience))
+	return patient && !settled.Before(records.SentAt(cr))
+}
+
+// mayHaveCreated reports whether a subscription on api can be the result of the create in a
+// resource's status, whether that is pending, or acknowledged and not read yet.
+func (j *Judge) mayHaveCreated(ctx context.Context, o *v1alpha1.Subscription, s *gateway.Subscription, api string) (bool, error) {
+	v, a := o.Status.CreateAttempt, records.ConfirmedCreate(o)
+	if !record.CreatedNear(v, s.CreatedAt) {
+		return false, nil
+	}
+	if a == nil {
+		b, _ := records.LoadBaseline(o)
+		return b != nil && b.ID == s.ID && !onAnotherAPI(b.APIInternalID, s.APIID) &&
+			(v.ID == s.ID || v.APIID != "" && spec.ApplicationOf(s) == v.ApplicationID), nil
+	}
+	switch found, _ := decideRecovery(a, o.GetCreationTimestamp().Time, []gateway.Subscription{*s}, false, nil); {
+	case found == nil:
+		return false, nil
+	case s.ID == a.RequestedID, v.APIID != "" && (v.APIID == api || v.APIID == s.APIID):
+		return true, nil
+	}
+	// The gateway chose the ID, so the API has to match, and the create may use another name for it.
+	listed, err := j.ListAPI(ctx, v.APIID)
+	return slices.ContainsFunc(listed, spec.HasID(s.ID)), err
+}

@@ -1,0 +1,140 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package owner
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// FindPredecessor looks for a predecessor's subscription among those of the application. It also returns
+// the subscriptions that no resource owns.
+func (j *Judge) FindPredecessor(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, listed []gateway.Subscription, secret records.RestoredSecret) (_ Verdict, unowned []gateway.Subscription, err error) {
+	p := predecessor{
+		Exclusive: j.Gateway.Exclusive(), Never: j.AdoptionPolicy(cr) == v1alpha1.SubscriptionAdoptNever,
+		Secret: secret, OnlyTakesOver: spec.OnlyTakesOver(cr, j.Policies),
+	}
+	if in.Baseline != nil {
+		p.Chosen = meta.GetExternalName(cr)
+	}
+	for _, s := range listed {
+		if in.Baseline != nil && !maySucceed(cr, in.Baseline, s, secret) {
+			continue
+		}
+		if taken, err := j.TakenByOther(ctx, cr, in, &s); err != nil {
+			return Verdict{}, nil, err
+		} else if !taken {
+			unowned = append(unowned, s)
+		}
+	}
+	if candidates := unownedCandidates(in.Desired, unowned, nil); p.Exclusive && len(candidates) == 1 {
+		if p.HasRival, err = j.hasRival(ctx, cr, in.Desired, candidates[0]); err != nil {
+			return Verdict{}, nil, err
+		}
+	}
+	return Decide(in.Desired, unowned, nil, p), unowned, nil
+}
+
+// maySucceed reports whether a subscription may have replaced the recorded one. An earlier subscription
+// has a withdrawn token, and came back with the gateway's database.
+func maySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscription, secret records.RestoredSecret) bool {
+	if s.ID == b.ID || slices.Contains(b.FormerIDs, s.ID) {
+		return false
+	}
+	created := meta.GetExternalCreatePending(cr)
+	if stamp := cr.Status.AtProvider.CreationStamp; stamp != nil {
+		created = stamp.Time
+	}
+	return s.ID == secret.ID || s.CreatedAt.After(created)
+}
+
+// hasRival reports whether another Subscription may fit a subscription. One that owns a
+// subscription counts too, because the candidate may be left from its overlap.
+func (j *Judge) hasRival(ctx context.Context, cr *v1alpha1.Subscription, d spec.Desired, s gateway.Subscription) (bool, error) {
+	others, err := j.others(ctx, cr, indexApplication, d.ApplicationID)
+	if err != nil {
+		return false, err
+	}
+	for i := range others {
+		o, p := &others[i], others[i].Spec.ForProvider
+		theirs := spec.Desired{
+			ApplicationID: d.ApplicationID, ExternalRefID: spec.Value(p.ExternalRefID),
+			BillingCustomerID: spec.Value(p.BillingCustomerID), BillingSubscriptionID: spec.Value(p.BillingSubscriptionID),
+		}
+		if !describes(theirs, s) {
+			continue
+		}
+		api, _, err := j.references.ResolveAPI(ctx, o, spec.Inputs{})
+		if err != nil {
+			return false, err
+		}
+		// A RestApi that is not deployed yet may have any handle but that of this resource's own RestApi.
+		api = cmp.Or(o.Status.AtProvider.APIID, api)
+		if api != d.APIID && (api != "" || cr.Spec.ForProvider.APIID == nil) && meta.GetExternalName(o) != s.ID {
+			continue
+		}
+		if out, err := j.ruledOutByPlan(ctx, o, s); err != nil {
+			return false, err
+		} else if out && meta.GetExternalName(o) != s.ID {
+			continue
+		}
+		if g, err := j.Options.Gateways.For(ctx, scheduling.ConfigOf(o), o.GetNamespace()); err != nil || g.Endpoint() == j.Gateway.Endpoint() {
+			return true, nil //nolint:nilerr // A provider config that does not work yet may lead to this gateway.
+		}
+	}
+	return false, nil
+}
+
+// ruledOutByPlan reports whether another Subscription only takes over, and names a plan that a
+// subscription is not on. A plan that is not deployed yet, or that only the gateway can resolve, may be any.
+func (j *Judge) ruledOutByPlan(ctx context.Context, other *v1alpha1.Subscription, s gateway.Subscription) (bool, error) {
+	if !spec.OnlyTakesOver(other, managed.NewManagementPoliciesResolver(true, other.GetManagementPolicies())) || other.Spec.ForProvider.SubscriptionPlanName != nil {
+		return false, nil
+	}
+	plan, err := j.references.ResolvePlan(ctx, other, nil, j.Read, false)
+	return !plan.Pending && !plan.Has(s), err
+}
+
+// MayReattach reports whether the adoption policy accepts a connection Secret. Any tenant can write a
+// Secret, so that is no proof. But an in-place gateway lets IfProven adopt by ID anyway.
+func (j *Judge) MayReattach(cr *v1alpha1.Subscription) bool {
+	p := j.AdoptionPolicy(cr)
+	return p != v1alpha1.SubscriptionAdoptNever && (p != v1alpha1.SubscriptionAdoptIfProven || j.InPlace() || j.Gateway.Exclusive())
+}
+
+// ReattachRefused says that the adoption policy does not accept a connection Secret.
+func ReattachRefused(cr *v1alpha1.Subscription, id string) *rules.Problem {
+	allow := "the provider config's spec.ownership to Exclusive"
+	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
+		allow = "spec.adoptionPolicy to IfUnique"
+	}
+	return rules.Problemf(v1alpha1.ReasonAdoptionRefused, "connection Secret %q has the token of subscription %q, which no resource owns, but spec.adoptionPolicy is %s; "+
+		"to keep that token, leave the Secret as it is, and set the annotation crossplane.io/external-name to that ID, or %s", connectionsecret.Name(cr), id, cr.Spec.AdoptionPolicy, allow)
+}

@@ -1,0 +1,196 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package owner
+
+import (
+	"fmt"
+	"iter"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// maxNamedIDs limits the IDs in status.unownedIds and in a message.
+const maxNamedIDs = 5
+
+// A Survey compares a gateway's subscriptions with the Subscriptions of all namespaces. It
+// implements connection.SubscriptionOwners.
+type Survey struct {
+	Registry  *Registry
+	Now       func() time.Time
+	Resources iter.Seq[*v1alpha1.Subscription]
+}
+
+// Unowned returns the subscriptions that no Subscription owns, or may just have created.
+func (s Survey) Unowned(g *connection.Gateway, active []connection.ActiveSubscription) []connection.ActiveSubscription {
+	endpoint := g.Endpoint().String()
+	// The cache may lag behind a create, and a reservation does not.
+	return slices.DeleteFunc(withoutOwned(active, endpoint, s.Resources), func(a connection.ActiveSubscription) bool {
+		return s.Registry.reservations.Reserved(ownership.Object{ID: a.ID, Endpoint: endpoint, CreatedAt: a.CreatedAt}, "", s.Now())
+	})
+}
+
+// withoutOwned drops the subscriptions that a resource records: at this endpoint, or with their exact
+// creation time at an alias.
+func withoutOwned(active []connection.ActiveSubscription, endpoint string, resources iter.Seq[*v1alpha1.Subscription]) []connection.ActiveSubscription {
+	owners := make(map[string][]ownership.Candidate, len(active))
+	creates := map[string][]*v1alpha1.Subscription{}
+	for cr := range resources {
+		at := &cr.Status.AtProvider
+		o := ownership.Candidate{Object: ownership.Object{ID: at.ID, Endpoint: at.Endpoint}, ObjectCreatedAt: at.CreationStamp}
+		if !cr.Status.Deployed && cr.Status.RefusedID == "" {
+			// After a restore without status, only the baseline names the subscription.
+			o.Object = identifyOwned(cr)
+		}
+		owners[o.ID] = append(owners[o.ID], o)
+		if r := records.ReplacementOf(cr); r != nil {
+			o.ObjectCreatedAt = r.SecondCreationStamp
+			owners[r.SecondID] = append(owners[r.SecondID], o)
+		}
+		if v := cr.Status.CreateAttempt; v != nil && v.Endpoint == endpoint {
+			owners[v.ID] = append(owners[v.ID], ownership.Candidate{Object: ownership.Object{Endpoint: endpoint}})
+			if v.APIID != "" {
+				creates[v.ApplicationID] = append(creates[v.ApplicationID], cr)
+			}
+		}
+	}
+	return slices.DeleteFunc(active, func(s connection.ActiveSubscription) bool {
+		return slices.ContainsFunc(owners[s.ID], func(o ownership.Candidate) bool { return o.Endpoint == endpoint || o.HasObserved(s.CreatedAt) }) ||
+			slices.ContainsFunc(creates[s.ApplicationID], func(cr *v1alpha1.Subscription) bool { return mayResultIn(cr, s) })
+	})
+}
+
+// mayResultIn reports whether the create in a resource's status may have made a subscription of its application.
+func mayResultIn(cr *v1alpha1.Subscription, s connection.ActiveSubscription) bool {
+	a := records.ConfirmedCreate(cr)
+	return record.CreatedNear(cr.Status.CreateAttempt, s.CreatedAt) && (a == nil || !existedBefore(a, gateway.Subscription{ID: s.ID, CreatedAt: s.CreatedAt}))
+}
+
+// Outdated returns the gateway's Subscriptions whose status.unownedIds is out of date.
+func (s Survey) Outdated(g *connection.Gateway) (names []types.NamespacedName) {
+	for cr := range s.Resources {
+		if cr.Status.Deployed && scheduling.ConfigOf(cr) == g.Ref() && UnownedChanged(g, cr) {
+			names = append(names, client.ObjectKeyFromObject(cr))
+		}
+	}
+	return names
+}
+
+// consumerInStatus returns the application and the API of the subscription in status.
+func consumerInStatus(cr *v1alpha1.Subscription) connection.Consumer {
+	at := &cr.Status.AtProvider
+	return connection.ConsumerOf(&gateway.Subscription{APIID: at.APIInternalID, ApplicationID: at.ApplicationID})
+}
+
+// UnownedChanged reports whether status.unownedIds is out of date.
+func UnownedChanged(g *connection.Gateway, cr *v1alpha1.Subscription) bool {
+	return !slices.Equal(cr.Status.UnownedIDs, unownedBeside(g, cr, consumerInStatus(cr), cr.Status.AtProvider.ID))
+}
+
+// unownedBeside returns the value for status.unownedIds. The count may be from before this resource
+// took its subscriptions over. Without a count, as after a restart, status stays as it is.
+func unownedBeside(g *connection.Gateway, cr *v1alpha1.Subscription, of connection.Consumer, owned string) (ids []string) {
+	all, known := g.UnownedSubscriptions(of)
+	if !known {
+		return cr.Status.UnownedIDs
+	}
+	for _, id := range all {
+		if len(ids) == maxNamedIDs {
+			break
+		}
+		if id != owned && id != records.SecondID(cr) {
+			ids = append(ids, shownID(g, id))
+		}
+	}
+	return ids
+}
+
+const ellipsis = "…"
+
+// shownID shortens an ID on a shared in-place gateway, where a tenant who knows the ID could adopt
+// the subscription without its token.
+func shownID(g *connection.Gateway, id string) string {
+	if g.Exclusive() || g.Generation() == connection.GenerationLegacy {
+		return id
+	}
+	return fmt.Sprintf("%.*s", min(8, len(id)/2), id) + ellipsis
+}
+
+// ReportUnowned updates status.unownedIds, and warns of an ID that is new there.
+func (j *Judge) ReportUnowned(cr *v1alpha1.Subscription, live *gateway.Subscription) {
+	was, of := cr.Status.UnownedIDs, connection.ConsumerOf(live)
+	cr.Status.UnownedIDs = unownedBeside(j.Gateway, cr, of, live.ID)
+	if slices.ContainsFunc(cr.Status.UnownedIDs, func(id string) bool { return !slices.Contains(was, id) }) {
+		j.Recorder.Event(cr, event.Warning("UnownedSubscription", errors.New(describeUnowned(of.ApplicationID, cr.Status.UnownedIDs))))
+	}
+}
+
+// ReportLeftBehind warns that the application keeps its access although this resource is deleted.
+func (j *Judge) ReportLeftBehind(cr *v1alpha1.Subscription) {
+	of := consumerInStatus(cr)
+	if ids := unownedBeside(j.Gateway, cr, of, cr.Status.AtProvider.ID); len(ids) > 0 {
+		j.Recorder.Event(cr, events.LeftBehind(errors.New(events.BecauseDeleted+", but "+describeUnowned(of.ApplicationID, ids))))
+	}
+}
+
+// WithUnowned adds to the message of the condition Applied that the application can still call the
+// API, if the owned subscription denies access. Under ownership Exclusive no subscription should be
+// unowned, so the warning is always added.
+func (j *Judge) WithUnowned(cr *v1alpha1.Subscription, message string) string {
+	at := &cr.Status.AtProvider
+	if len(cr.Status.UnownedIDs) == 0 || at.Status == "" || at.Status == gateway.SubscriptionActive && !j.Gateway.Exclusive() {
+		return message
+	}
+	warning := describeUnowned(strings.TrimSpace(at.ApplicationID), cr.Status.UnownedIDs)
+	if message == "" {
+		return warning
+	}
+	return message + "; but " + warning
+}
+
+func describeUnowned(application string, ids []string) string {
+	listed := strings.Join(ids, ", ")
+	if strings.HasSuffix(listed, ellipsis) {
+		listed += "; the gateway lists whole IDs at /subscriptions?applicationId=" + url.QueryEscape(application)
+	}
+	return fmt.Sprintf("the API stays open to %s through an ACTIVE subscription that no resource owns and no revocation reaches (%s); "+
+		"import that subscription with another Subscription by the annotation crossplane.io/external-name, or delete it at the gateway if nobody should use it",
+		DescribeApplication(application), listed)
+}
+
+// DescribeApplication names an application in a message.
+func DescribeApplication(application string) string {
+	if application == "" {
+		return "callers without an application"
+	}
+	return fmt.Sprintf("application %q", application)
+}

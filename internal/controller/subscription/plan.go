@@ -1,0 +1,102 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+)
+
+// An observation is the decision of Observe. Create, Update and Delete carry it out, and Plan describes it.
+type observation struct {
+	// exists is true if the resource has a subscription at the gateway.
+	exists bool
+
+	// At most one of these is set. If none is, there is nothing to send.
+	create  *creation
+	change  *update.Change
+	replace *replacement.Step
+	remove  *deletion
+	// check has Update ask the gateway about the token, and then decide.
+	check *update.Change
+
+	// adopted is set if Observe has made the resource the owner of an existing subscription.
+	adopted plan.Reason
+	// lateInitialized is true if Observe has filled in fields of the spec.
+	lateInitialized bool
+}
+
+// result tells the runtime whether to call Create, Update or Delete.
+func (o *observation) result() managed.ExternalObservation {
+	r := managed.ExternalObservation{ResourceExists: o.exists, ResourceLateInitialized: o.lateInitialized}
+	switch {
+	case o.create != nil, o.remove != nil:
+	case o.change != nil:
+		r.Diff = strings.Join(o.change.Differences(), ", ")
+	case o.check != nil:
+		r.Diff = spec.FieldToken
+	case o.replace != nil && !o.replace.Waits():
+		r.Diff = "replacement"
+	default:
+		r.ResourceUpToDate = true
+	}
+	return r
+}
+
+// Plan implements plan.Planner.
+func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
+	o, at := e.observation, cr.Status.AtProvider
+	p := plan.Plan{ID: cmp.Or(at.ID, meta.GetExternalName(cr)), Subscription: &plan.Subscription{API: at.APIID}}
+	if o.adopted != "" {
+		p.Steps = []plan.Step{{Action: plan.Adopt, Reason: o.adopted, Notes: []string{plan.OwnerNote}}}
+	}
+	switch {
+	case o.remove != nil:
+		p.Steps = []plan.Step{{Action: plan.Delete, Reason: plan.ResourceDeleted}}
+	case o.create != nil && e.Policies.ShouldCreate():
+		a := o.create.Attempt
+		p.ID, p.Steps = a.RequestedID, []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
+		p.Subscription = &plan.Subscription{
+			API: a.APIID, NewPlan: a.PlanID, Application: a.ApplicationID, Siblings: a.Known, IDTaken: !a.AbsentBefore,
+			MayAdopt: e.owners.AdoptionPolicy(cr) != v1alpha1.SubscriptionAdoptNever,
+		}
+	case o.change != nil:
+		e.updater.Describe(&p, *o.change)
+	case o.check != nil:
+		o.check.Describe(&p, plan.Step{Action: plan.Update}, true)
+	case o.replace != nil && !o.replace.Waits():
+		e.replacer.Describe(&p, cr, *o.replace)
+	}
+	return p
+}
+
+// RecallToken gives diff the memory that a running provider has of the applied token. The reader and the
+// resource are those from before an edit.
+func (e *external) RecallToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) {
+	e.tokens.Recall(ctx, kube, cr)
+}

@@ -1,0 +1,190 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package records
+
+import (
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// SetCreated replaces the record of a create by the baseline of its result, in memory. The runtime stores
+// the annotations after Create.
+func SetCreated(cr *v1alpha1.Subscription, b *record.Baseline, origin v1alpha1.Origin, handledRotation string) {
+	setBaseline(cr, b, v1alpha1.AnnotationCreateAttempt)
+
+	// Status gets enough to rebuild the baseline, should that be removed before the first read.
+	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{
+		ID: b.ID, Endpoint: b.Endpoint, Origin: originOf(b, origin), HandledRotation: handledRotation,
+		APIID: b.Fields[spec.FieldAPIID], ApplicationID: b.Fields[spec.FieldApplicationID],
+		BillingCustomerID: b.Fields[spec.FieldBillingCustomerID], BillingSubscriptionID: b.Fields[spec.FieldBillingSubscriptionID],
+	}
+	if v := cr.Status.CreateAttempt; v != nil {
+		// Narrow status.createAttempt to this ID. It then confirms the baseline until
+		// status.atProvider does, and keeps no other subscription from being adopted.
+		v.ID, v.APIID, v.ApplicationID, v.Record = b.ID, "", "", ""
+	}
+}
+
+// StoreImport records the baseline of an imported subscription.
+func (w Writer) StoreImport(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
+	// The records of an earlier create say nothing about an imported subscription.
+	obsolete := []string{v1alpha1.AnnotationCreateAttempt, v1alpha1.AnnotationTokenMemory}
+	if w.Policies.ShouldLateInitialize() {
+		// The runtime stores the filled fields, and the baseline with them.
+		setBaseline(cr, b, append(OperatorAnnotations(), obsolete...)...)
+	} else if err := w.StoreBaseline(ctx, cr, b, obsolete...); err != nil {
+		return err
+	}
+	cr.Status.AtProvider.Origin = v1alpha1.OriginImported
+	return nil
+}
+
+// StoreTakeover records the baseline of a predecessor's subscription. It fails if the resource is out of date.
+func (w Writer) StoreTakeover(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
+	setBaseline(cr, b, append(OperatorAnnotations(), v1alpha1.AnnotationCreateAttempt)...)
+	if err := persist.StoreAnnotations(ctx, w.Kube, cr); err != nil {
+		return errors.Wrapf(err, "cannot record the baseline of subscription %q", b.ID)
+	}
+	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{Origin: originOf(b, v1alpha1.OriginAdopted), HandledRotation: cr.Status.AtProvider.HandledRotation}
+	return nil
+}
+
+// StoreReplacement stores status, and then the annotations. After a crash between the two writes, the next
+// reconcile trusts status.
+func (w Writer) StoreReplacement(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
+	// The response would overwrite the annotations that are yet to be stored.
+	stored := cr.DeepCopy()
+	if err := w.Kube.Status().Update(ctx, stored); err != nil {
+		return errors.Wrap(err, "cannot record the replacement in status")
+	}
+	cr.SetResourceVersion(stored.GetResourceVersion())
+	return w.StoreAnnotations(ctx, cr, b)
+}
+
+// StoreAnnotations stores the baseline and the last create. An external-name that the user edited stays,
+// for Updater.Compare to report.
+func (w Writer) StoreAnnotations(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
+	name, renamed := meta.GetExternalName(cr), CheckExternalName(b, cr) != nil
+	if setBaseline(cr, b); renamed {
+		meta.SetExternalName(cr, name)
+	}
+	return persist.StoreAnnotations(ctx, w.Kube, cr)
+}
+
+// StoreBaseline is setBaseline with a patch, for Observe, whose annotations the runtime does not
+// store. It also removes the operator's annotations.
+func (w Writer) StoreBaseline(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, obsolete ...string) error {
+	obsolete = append(OperatorAnnotations(), obsolete...)
+	setBaseline(cr, b, obsolete...)
+	patch := map[string]*string{
+		v1alpha1.AnnotationBaseline:    new(cr.GetAnnotations()[v1alpha1.AnnotationBaseline]),
+		meta.AnnotationKeyExternalName: new(meta.GetExternalName(cr)),
+	}
+	for _, k := range obsolete {
+		patch[k] = nil
+	}
+	return errors.Wrapf(persist.PatchMetadata(ctx, w.Kube, cr, map[string]any{"annotations": patch}), "cannot record the baseline of subscription %q", b.ID)
+}
+
+// setBaseline sets the baseline and the external-name in memory, and removes obsolete annotations.
+func setBaseline(cr *v1alpha1.Subscription, b *record.Baseline, obsolete ...string) {
+	if !pinsFormerID(cr, b) {
+		meta.SetExternalName(cr, b.ID)
+	}
+	stored := *b
+	stored.Replacement = replacementForBaseline(cr)
+	record.WriteBaseline(cr, stored)
+	meta.RemoveAnnotations(cr, obsolete...)
+}
+
+// NeedsStoring reports whether the annotations were removed or edited, lag behind status, or are
+// the operator's.
+func NeedsStoring(cr *v1alpha1.Subscription, b *record.Baseline) bool {
+	stored, err := record.ReadBaseline(cr)
+	converted := slices.ContainsFunc(OperatorAnnotations(), func(k string) bool { return metav1.HasAnnotation(cr.ObjectMeta, k) })
+	return meta.GetExternalName(cr) == "" || err != nil || stored == nil || !sameSubscription(stored, b) || converted ||
+		!equality.Semantic.DeepEqual(stored.Replacement, replacementForBaseline(cr))
+}
+
+// originOf keeps the successor of an import an import, whose status the spec may leave open.
+func originOf(b *record.Baseline, otherwise v1alpha1.Origin) v1alpha1.Origin {
+	if Imported(b) {
+		return v1alpha1.OriginImported
+	}
+	return otherwise
+}
+
+// WithLocation returns a copy of a baseline with the ID, gateway and API of a subscription found here.
+func (w Writer) WithLocation(b record.Baseline, s *gateway.Subscription) *record.Baseline {
+	b.ID, b.Endpoint, b.GatewayID, b.APIInternalID = s.ID, w.Target.Endpoint, s.GatewayID, s.APIID
+	return &b
+}
+
+// OperatorAnnotations are left by the gateway's own operator on a converted Subscription. They
+// prove nothing here.
+func OperatorAnnotations() []string {
+	return []string{
+		"gateway.api-platform.wso2.com/subscription-last-applied-create-fingerprint",
+		"gateway.api-platform.wso2.com/last-applied-subscription-token-secret-rv",
+	}
+}
+
+// replacementForBaseline returns the copy of status.replacement that the baseline keeps. It has no
+// creation time, which proves ownership only in status.
+func replacementForBaseline(cr *v1alpha1.Subscription) *v1alpha1.Replacement {
+	state := cr.Status.Replacement.DeepCopy()
+	if state != nil {
+		state.SecondCreationStamp = nil
+	}
+	return state
+}
+
+// MaxFormerIDs limits the record of replaced IDs, which a schedule would grow for ever.
+const MaxFormerIDs = 5
+
+// WithFormerID adds a replaced ID. It drops the oldest ID that is neither the first, which an
+// import's manifest has, nor the external-name.
+func WithFormerID(ids []string, id, externalName string) []string {
+	ids = append(slices.Clone(ids), id)
+	if len(ids) <= MaxFormerIDs {
+		return ids
+	}
+	drop := 1
+	if ids[drop] == externalName {
+		drop++
+	}
+	return slices.Delete(ids, drop, drop+1)
+}
+
+// pinsFormerID reports whether a manifest has set the external-name back to a replaced ID. The name
+// then stays, or the provider and a GitOps tool would overwrite each other.
+func pinsFormerID(cr *v1alpha1.Subscription, b *record.Baseline) bool {
+	name := meta.GetExternalName(cr)
+	stored, _ := record.ReadBaseline(cr)
+	return slices.Contains(b.FormerIDs, name) && (stored == nil || stored.ID != name)
+}

@@ -1,0 +1,190 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package records
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/utils/ptr"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// A Writer reads and writes the records of one Subscription. It has no state of its own.
+type Writer struct{ *remote.Env }
+
+// Load returns the baseline and the last create of a Subscription.
+func (w Writer) Load(ctx context.Context, cr *v1alpha1.Subscription) (spec.Inputs, error) {
+	r, err := rules.LoadRecords(cr, cr.Status.CreateAttempt)
+	if err != nil {
+		return spec.Inputs{}, err
+	}
+	b, err := w.preferStatus(ctx, cr, baselineOrStatus(cr, r.Baseline))
+	return spec.Inputs{Baseline: b, Attempt: r.Attempt}, err
+}
+
+// LoadBaseline returns the baseline, or nil, without changing the resource, which may be the cache's.
+func LoadBaseline(cr *v1alpha1.Subscription) (*record.Baseline, error) {
+	b, err := record.ReadBaseline(cr)
+	if err != nil {
+		return nil, err
+	}
+	return baselineOrStatus(cr, b), nil
+}
+
+// ValidID matches the IDs that a gateway accepts from a caller.
+var ValidID = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
+
+// baselineOrStatus rebuilds a removed or garbled annotation from status, which only the provider
+// should be able to write, and writes only for an owner.
+func baselineOrStatus(cr *v1alpha1.Subscription, b *record.Baseline) *record.Baseline {
+	// While a create is recorded, its result in status is not stored yet, and recovery finds it.
+	_, creating := cr.GetAnnotations()[v1alpha1.AnnotationCreateAttempt]
+	switch {
+	case b != nil && ValidID.MatchString(b.ID):
+		return b
+	case (cr.Status.Deployed || createdOrAdopted(cr) && !creating) && ValidID.MatchString(cr.Status.AtProvider.ID):
+		return baselineFromStatus(cr)
+	}
+	return nil
+}
+
+// createdOrAdopted reports whether status names the result of a create, which it does before
+// Deployed is set.
+func createdOrAdopted(cr *v1alpha1.Subscription) bool {
+	o := cr.Status.AtProvider.Origin
+	return o == v1alpha1.OriginCreated || o == v1alpha1.OriginAdopted
+}
+
+// baselineFromStatus rebuilds a baseline. Gaps are filled so that no new edit is refused and no
+// new access is granted.
+func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
+	at, p := cr.Status.AtProvider, cr.Spec.ForProvider
+	b := &record.Baseline{
+		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, APIInternalID: at.APIInternalID, FormerIDs: cr.Status.FormerIDs,
+		Fields: spec.Desired{
+			ExternalRefID:         cmp.Or(at.ExternalRefID, spec.Value(p.ExternalRefID)),
+			APIID:                 at.APIID,
+			ApplicationID:         strings.TrimSpace(at.ApplicationID),
+			BillingCustomerID:     at.BillingCustomerID,
+			BillingSubscriptionID: at.BillingSubscriptionID,
+		}.Fields(),
+	}
+	// A gateway reports an externalRefId that the spec never had, and the spec may have lost a
+	// late-initialised billing ID.
+	for f, given := range map[string]*string{
+		spec.FieldExternalRefID: p.ExternalRefID, spec.FieldBillingCustomerID: p.BillingCustomerID, spec.FieldBillingSubscriptionID: p.BillingSubscriptionID,
+	} {
+		if given == nil {
+			b.LateInitialized = append(b.LateInitialized, f)
+		}
+	}
+	if !createdOrAdopted(cr) {
+		b.LateInitialized = append(b.LateInitialized, spec.FieldStatus)
+	}
+	slices.Sort(b.LateInitialized)
+	return b
+}
+
+// preferStatus replaces an edited baseline by the baseline from status. The application of an ID
+// never changes. Another ID may also mean that status was not written since a recreate, but then
+// the subscription in status is gone.
+func (w Writer) preferStatus(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) (*record.Baseline, error) {
+	if b == nil || !cr.Status.Deployed || cr.Status.AtProvider.ID == "" {
+		return b, nil
+	}
+	fromStatus := baselineFromStatus(cr)
+	switch {
+	case sameSubscription(fromStatus, b):
+		return b, nil
+	case fromStatus.ID == b.ID:
+		return fromStatus, nil
+	}
+	live, err := w.Gateway.GetSubscription(ctx, fromStatus.ID)
+	switch {
+	case err != nil && !gateway.IsAbsent(err):
+		return nil, err
+	case err == nil && MatchesBaseline(fromStatus, live):
+		return fromStatus, nil
+	}
+	return b, nil
+}
+
+func sameSubscription(a, b *record.Baseline) bool {
+	return a.ID == b.ID && a.Fields[spec.FieldApplicationID] == b.Fields[spec.FieldApplicationID]
+}
+
+// MatchesBaseline reports whether a subscription has the recorded API and application, so that an
+// edited ID in the annotation cannot reach another subscription.
+func MatchesBaseline(b *record.Baseline, s *gateway.Subscription) bool {
+	return s.APIID == b.APIInternalID && spec.ApplicationOf(s) == b.Fields[spec.FieldApplicationID]
+}
+
+// AsRecorded reports whether a subscription matches the baseline and is on the recorded gateway.
+func (w Writer) AsRecorded(b *record.Baseline, live *gateway.Subscription) bool {
+	return MatchesBaseline(b, live) && b.Endpoint == w.Target.Endpoint && b.GatewayID == live.GatewayID
+}
+
+// Imported reports whether a baseline is that of an import, whose status stays as it is unless the
+// spec sets a status.
+func Imported(b *record.Baseline) bool {
+	return b != nil && slices.Contains(b.LateInitialized, spec.FieldStatus)
+}
+
+// MayOwn reports whether a Subscription may own a subscription on any gateway.
+func MayOwn(cr *v1alpha1.Subscription) bool {
+	b, err := LoadBaseline(cr)
+	return err != nil || b != nil || record.MayOwn(cr, cr.Status.CreateAttempt)
+}
+
+// CheckExternalName refuses an external-name that is not the ID of the owned subscription, nor of a
+// subscription that it replaced.
+func CheckExternalName(b *record.Baseline, cr *v1alpha1.Subscription) *rules.Problem {
+	name := meta.GetExternalName(cr)
+	if name == "" || name == b.ID || slices.Contains(b.FormerIDs, name) {
+		return nil
+	}
+	return rules.Problemf(v1alpha1.ReasonImmutableField,
+		"the annotation crossplane.io/external-name cannot be changed from %q to %q: it names the subscription that this Subscription owns; restore the annotation, or delete this Subscription and create another", b.ID, name)
+}
+
+// ReplacementOf returns the state of a replacement from status or, after a restore without status,
+// from the baseline. It returns nil if there is no second subscription.
+func ReplacementOf(cr *v1alpha1.Subscription) *v1alpha1.Replacement {
+	if cr.Status.Replacement != nil || cr.Status.Deployed {
+		return cr.Status.Replacement
+	}
+	if b, _ := LoadBaseline(cr); b != nil {
+		return b.Replacement
+	}
+	return nil
+}
+
+// SecondID returns the ID of a resource's second subscription, or "".
+func SecondID(cr *v1alpha1.Subscription) string {
+	return ptr.Deref(ReplacementOf(cr), v1alpha1.Replacement{}).SecondID
+}

@@ -1,0 +1,95 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package records
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+)
+
+// A RestoredSecret is the connection Secret of a predecessor: of this Subscription in a cluster that is
+// lost. It is empty if there is no such Secret.
+type RestoredSecret struct {
+	// ID is the subscription that the Secret names, and SecondID the other subscription of its last overlap.
+	ID, SecondID string
+
+	secret *corev1.Secret
+}
+
+// Abandoned reports whether the Secret has no owner, as after a restore.
+func (r RestoredSecret) Abandoned() bool {
+	return r.secret != nil && metav1.GetControllerOf(r.secret) == nil
+}
+
+// Token returns the token in the Secret.
+func (r RestoredSecret) Token() gateway.Secret { return gateway.Secret(r.secret.Data[KeyToken]) }
+
+// IssuedAt returns the time that the Secret gives for its token, or zero.
+func (r RestoredSecret) IssuedAt() time.Time { return IssuedAtOf(r.secret) }
+
+// ReadRestoredSecret reads the connection Secret, if that exists and names a subscription on this API.
+func (w Writer) ReadRestoredSecret(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (RestoredSecret, error) {
+	name := connectionsecret.Name(cr)
+	if name == "" {
+		return RestoredSecret{}, nil
+	}
+	if cached, err := w.CachedVersion(ctx, cr, name, KeyToken); cached == nil {
+		return RestoredSecret{}, err
+	}
+	s, err := connectionsecret.Read(ctx, w.Kube, cr)
+	if s == nil {
+		return RestoredSecret{}, err
+	}
+	id, controlledBy := string(s.Data[KeySubscriptionID]), metav1.GetControllerOf(s)
+	if s.Type != resource.SecretTypeConnection || id == "" || string(s.Data[KeyAPIID]) != in.Desired.APIID ||
+		controlledBy != nil && controlledBy.Kind != v1alpha1.SubscriptionKind {
+		return RestoredSecret{}, nil
+	}
+	r := RestoredSecret{ID: id, secret: s}
+	if second := s.GetAnnotations()[v1alpha1.AnnotationSecondSubscription]; second != id {
+		r.SecondID = second
+	}
+	return r, nil
+}
+
+// ClaimSecret makes the resource the owner of its predecessor's Secret, and changes no key. It reports
+// whether the owner has changed.
+func (w Writer) ClaimSecret(ctx context.Context, cr *v1alpha1.Subscription, r RestoredSecret) (bool, error) {
+	if metav1.IsControlledBy(r.secret, cr) {
+		return false, nil
+	}
+	return true, GiveSecret(ctx, w.Kube, r.secret, cr)
+}
+
+// GiveSecret makes a Subscription the controller of a connection Secret.
+func GiveSecret(ctx context.Context, kube client.Client, secret *corev1.Secret, to *v1alpha1.Subscription) error {
+	s := secret.DeepCopy()
+	s.OwnerReferences = slices.DeleteFunc(s.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Controller != nil && *o.Controller })
+	_, err := connectionsecret.Write(ctx, kube, to, v1alpha1.SubscriptionGroupVersionKind, s, connectionsecret.Change{})
+	return err
+}

@@ -1,0 +1,180 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package records
+
+import (
+	"context"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// Keys of a connection Secret. They are permanent.
+const (
+	KeyToken          = v1alpha1.DefaultTokenKey
+	KeyPreviousToken  = "previousToken"
+	KeySubscriptionID = "subscriptionId"
+	KeyAPIID          = "apiId"
+	KeyURL            = "url"
+	KeyAPIURL         = "apiUrl"
+	KeyHeader         = "header"
+)
+
+// StoreSecret merges details into the connection Secret. issuedAt is zero unless details has a newly generated
+// token, or a replacement's token. It returns the Secret's version before and after.
+func (w Writer) StoreSecret(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+	if i := cr.Spec.Invocation; i != nil {
+		details[KeyAPIURL], details[KeyHeader] = []byte(connectionsecret.APIURL(w.Gateway.InvocationURL(), i.Path)), []byte(i.Header)
+	}
+	if before, after, err = writeSecret(ctx, w.Kube, cr, details, issuedAt); err != nil {
+		return nil, nil, err
+	}
+	ReportSecretWritten(cr)
+	return before, after, nil
+}
+
+// CheckSecretWritable is a dry run of StoreSecret.
+func (w Writer) CheckSecretWritable(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte) error {
+	_, _, err := writeSecret(ctx, client.NewDryRunClient(w.Kube), cr, details, time.Time{})
+	return err
+}
+
+// writeSecret merges details into the connection Secret, unless that is not this resource's. It
+// returns the Secret's version before (nil if there was no Secret) and after.
+func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+	was, err := connectionsecret.Read(ctx, kube, cr)
+	switch name := connectionsecret.Name(cr); {
+	case err != nil:
+		return nil, nil, err
+	case was == nil:
+		if err := LeaveToItsWriter(ctx, kube, cr, name); err != nil {
+			return nil, nil, err
+		}
+	case !IsConnectionSecretOf(was, cr):
+		return nil, nil, ForeignSecret(cr, name)
+	default:
+		before = VersionOf(was, KeyToken)
+	}
+	change := connectionsecret.Change{Data: details, Annotations: map[string]string{}}
+	if !issuedAt.IsZero() {
+		change.Annotations = issueAnnotations(cr, issuedAt)
+	}
+	if other := SecondID(cr); other != "" {
+		// A rebuilt cluster learns from this which subscription is to end with the overlap.
+		if other == string(details[KeySubscriptionID]) {
+			other = cr.Status.AtProvider.ID
+		}
+		change.Annotations[v1alpha1.AnnotationSecondSubscription] = other
+	}
+	s, err := connectionsecret.Write(ctx, kube, cr, v1alpha1.SubscriptionGroupVersionKind, was, change)
+	return before, VersionOf(s, KeyToken), err
+}
+
+// issueAnnotations describe a new token, on its connection Secret.
+func issueAnnotations(cr *v1alpha1.Subscription, issuedAt time.Time) map[string]string {
+	request := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	if r := cr.Status.Replacement; r != nil && r.Since.Time.Equal(issuedAt) {
+		// A replacement publishes its token some time after it was generated.
+		request = r.Rotation
+	}
+	return map[string]string{
+		v1alpha1.AnnotationTokenIssuedAt: issuedAt.UTC().Format(time.RFC3339Nano),
+		v1alpha1.AnnotationRotateToken:   request,
+	}
+}
+
+// IssuedAtOf returns the time that a connection Secret gives for its token, or zero.
+func IssuedAtOf(s *corev1.Secret) time.Time {
+	t, _ := time.Parse(time.RFC3339Nano, s.GetAnnotations()[v1alpha1.AnnotationTokenIssuedAt])
+	return t
+}
+
+// ReportSecretWritten records in status that this resource is the writer of its connection Secret.
+func ReportSecretWritten(cr *v1alpha1.Subscription) {
+	cr.Status.ConnectionSecretName = connectionsecret.Name(cr)
+}
+
+// ForgetUnnamedSecret gives up a connection Secret that the spec no longer names. It may be another
+// resource's by the time the spec names it again.
+func ForgetUnnamedSecret(cr *v1alpha1.Subscription) {
+	if cr.Status.ConnectionSecretName != connectionsecret.Name(cr) {
+		cr.Status.ConnectionSecretName = ""
+	}
+}
+
+// LeaveToItsWriter refuses the name of a deleted connection Secret that another Subscription is
+// about to write again. The Secret's readers would get another subscription's token.
+func LeaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Subscription, name string) error {
+	isWriter := func(o *v1alpha1.Subscription) bool {
+		return o.Status.Deployed && connectionsecret.Name(o) == name && o.Status.ConnectionSecretName == name
+	}
+	if isWriter(cr) {
+		return nil
+	}
+	l := &v1alpha1.SubscriptionList{}
+	if err := cache.List(ctx, l, client.MatchingFields{scheduling.IndexSecret: cr.GetNamespace() + "/" + name}); err != nil {
+		return errors.Wrapf(err, "cannot list the other Subscriptions that name connection Secret %q", name)
+	}
+	for i := range l.Items {
+		if o := &l.Items[i]; o.GetUID() != cr.GetUID() && !meta.WasDeleted(o) && isWriter(o) {
+			return ForeignSecret(cr, name)
+		}
+	}
+	return nil
+}
+
+// IsConnectionSecretOf reports whether a resource wrote a Secret. A Secret restored from a backup
+// has no owner reference, but names its subscription.
+func IsConnectionSecretOf(s *corev1.Secret, cr *v1alpha1.Subscription) bool {
+	b, _ := LoadBaseline(cr)
+	return connectionsecret.BelongsTo(s, cr, b != nil && b.ID == string(s.Data[KeySubscriptionID]))
+}
+
+// ForeignSecret records and reports that the connection Secret is not this resource's.
+func ForeignSecret(cr *v1alpha1.Subscription, name string) *rules.Problem {
+	cr.Status.ConnectionSecretName = ""
+	p := connectionsecret.Foreign(name)
+	if !cr.Status.Deployed && metav1.GetControllerOf(cr) == nil {
+		p.Message += ". If you have renamed a Subscription, delete the old one, which then passes the Secret on"
+	}
+	return p
+}
+
+// CachedVersion returns the version of a Secret in the metadata cache, or nil.
+func (w Writer) CachedVersion(ctx context.Context, cr *v1alpha1.Subscription, name, key string) (*v1alpha1.TokenVersion, error) {
+	m := &metav1.PartialObjectMetadata{}
+	m.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+	if err := w.Cache.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, m); err != nil {
+		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read the metadata of Secret %q", name)
+	}
+	return VersionOf(m, key), nil
+}
+
+// VersionOf identifies the content of a key of a Secret, without revealing it.
+func VersionOf(secret metav1.Object, key string) *v1alpha1.TokenVersion {
+	return &v1alpha1.TokenVersion{UID: string(secret.GetUID()), Key: key, ResourceVersion: secret.GetResourceVersion()}
+}

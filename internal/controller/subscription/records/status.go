@@ -1,0 +1,146 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package records
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
+)
+
+// ReportOwned writes the owned subscription into status, which from then on confirms the baseline.
+func (w Writer) ReportOwned(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) {
+	w.reportLive(ctx, cr, in, s)
+	cr.Status.Deployed = true
+}
+
+// ReportReplacing is ReportOwned during a replacement, whose pending create stays confirmed.
+func (w Writer) ReportReplacing(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) {
+	pending := cr.Status.CreateAttempt
+	w.ReportOwned(ctx, cr, in, s)
+	if PendingReplacement(in) != nil {
+		cr.Status.CreateAttempt = pending
+	}
+}
+
+// ReportObserved writes the subscription of an observe-only resource into status.
+func (w Writer) ReportObserved(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) {
+	w.reportLive(ctx, cr, in, s)
+	cr.Status.AtProvider.Origin = v1alpha1.OriginImported
+}
+
+// ClearObserved removes the subscription from the status of a resource that has no baseline.
+func ClearObserved(cr *v1alpha1.Subscription) {
+	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
+}
+
+// ClearOwned takes ReportOwned back.
+func ClearOwned(cr *v1alpha1.Subscription) {
+	ClearObserved(cr)
+	cr.Status.Deployed = false
+}
+
+// ReportRefusedID writes into status that the subscription in the baseline is another resource's.
+func ReportRefusedID(cr *v1alpha1.Subscription, id string) {
+	ClearOwned(cr)
+	cr.Status.RefusedID = id
+}
+
+// StoreLeaks stores status.leaks at once, even if the resource is out of date.
+func (w Writer) StoreLeaks(ctx context.Context, cr *v1alpha1.Subscription) error {
+	return persist.StoreLeaks(ctx, w.Kube, cr, cr.Status.Leaks)
+}
+
+// reportLive writes a subscription that was read into status.
+func (w Writer) reportLive(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) {
+	at := &cr.Status.AtProvider
+	if at.ID == "" && !in.RotationOpen {
+		// Only a change of the annotation requests a rotation, not an initial or restored value.
+		at.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	}
+	if at.Origin == "" && Imported(in.Baseline) {
+		at.Origin = v1alpha1.OriginImported
+	}
+	at.ID, at.ExternalRefID, at.ApplicationID = s.ID, s.ExternalRefID, s.ApplicationID
+	at.APIID, at.APIInternalID = in.Desired.APIID, s.APIID
+	if in.Baseline != nil {
+		// The spec may have a refused edit.
+		at.APIID = cmp.Or(in.Baseline.Fields[spec.FieldAPIID], at.APIID)
+		cr.Status.FormerIDs = in.Baseline.FormerIDs
+	}
+	at.BillingCustomerID, at.BillingSubscriptionID = s.BillingCustomerID, s.BillingSubscriptionID
+	at.GatewayID, at.Endpoint = s.GatewayID, w.Target.Endpoint
+	if !(ownership.Candidate{ObjectCreatedAt: at.CreationStamp}).HasObserved(s.CreatedAt) {
+		at.CreatedAt, at.CreationStamp = conditions.Seconds(s.CreatedAt), conditions.Microseconds(s.CreatedAt)
+	}
+	w.ReportMutable(ctx, cr, in.Desired, s)
+	cr.Status.RefusedID, cr.Status.CreateAttempt = "", nil
+}
+
+// ReportMutable writes the status and plan of a subscription into the resource's status.
+func (w Writer) ReportMutable(ctx context.Context, cr *v1alpha1.Subscription, d spec.Desired, s *gateway.Subscription) {
+	at := &cr.Status.AtProvider
+	at.Status, at.SubscriptionPlanID, at.SubscriptionPlanName = s.Status, s.SubscriptionPlanID, w.planName(ctx, cr, d, s.SubscriptionPlanID)
+}
+
+// planName returns a plan's name from its SubscriptionPlan or from the spec, for display only.
+func (w Writer) planName(ctx context.Context, cr *v1alpha1.Subscription, d spec.Desired, id string) string {
+	if id == "" {
+		return ""
+	}
+	fromSpec := ""
+	if id == d.Plan.ID {
+		fromSpec = spec.Value(cr.Spec.ForProvider.SubscriptionPlanName)
+	}
+	l := &v1alpha1.SubscriptionPlanList{}
+	if err := w.Kube.List(ctx, l, client.InNamespace(cr.GetNamespace()), client.MatchingFields{indexPlanID: id}); err == nil {
+		for _, p := range l.Items {
+			if w.DeployedHere(p.Status.AtProvider.Endpoint) {
+				return cmp.Or(p.Status.AtProvider.PlanName, fromSpec)
+			}
+		}
+	}
+	return fromSpec
+}
+
+// indexPlanID finds SubscriptionPlans by their ID on the gateway.
+const indexPlanID = "subscription.planID"
+
+// AddIndex adds the field index by which status gets a plan's name.
+func AddIndex(ctx context.Context, indexer client.FieldIndexer) error {
+	return errors.Wrapf(indexer.IndexField(ctx, &v1alpha1.SubscriptionPlan{}, indexPlanID, func(o client.Object) []string {
+		if p, ok := o.(*v1alpha1.SubscriptionPlan); ok && p.Status.AtProvider.ID != "" {
+			return []string{p.Status.AtProvider.ID}
+		}
+		return nil
+	}), "cannot index %s", indexPlanID)
+}
+
+// AppliedReason returns the reason of the condition Applied.
+func AppliedReason(cr *v1alpha1.Subscription) xpv2.ConditionReason {
+	return cr.GetCondition(v1alpha1.TypeApplied).Reason
+}

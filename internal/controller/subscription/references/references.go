@@ -1,0 +1,214 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package references resolves the API and the plan that a Subscription names.
+package references
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// A Resolver resolves the specs of Subscriptions. It has no state of its own.
+type Resolver struct{ *remote.Env }
+
+// Resolve resolves the spec, through the cache. A reference that does not resolve
+// is a problem in the result and no error, so that it cannot block a revocation. revoking limits
+// the wait for the list of plans.
+func (r Resolver) Resolve(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, opts connection.ReadOptions, revoking bool) (spec.Desired, error) {
+	p := cr.Spec.ForProvider
+	d := spec.Desired{
+		ExternalRefID:         spec.Value(p.ExternalRefID),
+		ApplicationID:         strings.TrimSpace(spec.Value(p.ApplicationID)),
+		BillingCustomerID:     spec.Value(p.BillingCustomerID),
+		BillingSubscriptionID: spec.Value(p.BillingSubscriptionID),
+		Status:                r.DesiredStatus(cr, in.Baseline),
+	}
+	var err error
+	if d.APIID, d.APIProblem, err = r.ResolveAPI(ctx, cr, in); err != nil {
+		return spec.Desired{}, err
+	}
+	if cause := r.Veto.PlanCause; cause != "" {
+		d.Plan.Problem = rules.Problemf(v1alpha1.ReasonPlanRefused, "the subscription does not get the plan in the spec, because %s", cause)
+		return d, nil
+	}
+	d.Plan, err = r.ResolvePlan(ctx, cr, in.Baseline, opts, revoking)
+	return d, err
+}
+
+// DesiredStatus defaults to ACTIVE, except for an import.
+func (r Resolver) DesiredStatus(cr *v1alpha1.Subscription, b *record.Baseline) string {
+	if records.Imported(b) || b == nil && r.Policies.ShouldOnlyObserve() {
+		return spec.Status(cr, r.Now(), r.Veto)
+	}
+	return cmp.Or(spec.Status(cr, r.Now(), r.Veto), gateway.SubscriptionActive)
+}
+
+// ResolveAPI returns the handle of the API that a spec names.
+func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (string, *rules.Problem, error) {
+	p, kept := cr.Spec.ForProvider, ""
+	if p.APIID != nil {
+		return *p.APIID, nil, nil
+	}
+	if in.Baseline != nil {
+		kept = in.Baseline.Fields[spec.FieldAPIID]
+	} else if in.Attempt != nil {
+		kept = in.Attempt.APIID
+	}
+	api, err := rules.Resolve(ctx, r.Kube, API(), cr, func(api *v1alpha1.RestApi) bool { return kept != "" && api.Status.AtProvider.ID == kept })
+	if err != nil {
+		return "", nil, err
+	}
+	missing := func(format string, args ...any) (string, *rules.Problem, error) {
+		return "", remote.RetryWithin(r.Options.PollInterval, rules.Problemf(v1alpha1.ReasonAPIMissing, format, args...)), nil
+	}
+	switch {
+	case api == nil && p.APIIDRef != nil:
+		return missing("spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; create the RestApi, or correct the name", p.APIIDRef.Name, cr.GetNamespace())
+	case api == nil && p.APIIDSelector != nil:
+		return missing("spec.forProvider.apiIdSelector matches no RestApi in namespace %q; create a matching RestApi, or correct the selector", cr.GetNamespace())
+	case api == nil:
+		return missing("one of spec.forProvider.apiId, apiIdRef and apiIdSelector is required")
+	case api.Status.AtProvider.ID == "":
+		return missing("waiting for RestApi %q in namespace %q to be deployed", api.GetName(), api.GetNamespace())
+	case !r.DeployedHere(api.Status.AtProvider.Endpoint):
+		return "", rules.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, r.Target.Endpoint), nil
+	case !r.Target.Matches(r.Target.Endpoint, api.Status.AtProvider.GatewayID):
+		// An API with that handle on this gateway has another owner.
+		return missing("RestApi %q in namespace %q is not deployed on the gateway that answers at %s now; see the RestApi's condition Applied", api.GetName(), api.GetNamespace(), r.Target.Endpoint)
+	}
+	return api.Status.AtProvider.ID, nil, nil
+}
+
+// ResolvePlan returns the plan that a spec names.
+func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, opts connection.ReadOptions, revoking bool) (spec.Plan, error) {
+	p := cr.Spec.ForProvider
+	ref, selector := p.SubscriptionPlanIDRef, p.SubscriptionPlanIDSelector
+	switch {
+	case p.SubscriptionPlanID != nil:
+		return spec.Plan{ID: *p.SubscriptionPlanID}, nil
+	case p.SubscriptionPlanName != nil && revoking:
+		return r.planNamedForRevocation(ctx, opts, *p.SubscriptionPlanName), nil
+	case p.SubscriptionPlanName != nil:
+		return r.PlanNamed(ctx, opts, *p.SubscriptionPlanName), nil
+	case ref == nil && selector == nil:
+		return spec.Plan{}, nil
+	}
+	plan, err := rules.Resolve(ctx, r.Kube, Plan(), cr, func(s *v1alpha1.SubscriptionPlan) bool {
+		if b != nil && b.PlanChoice != "" {
+			return s.GetName() == b.PlanChoice
+		}
+		// If the choice was lost, the applied plan shows it.
+		return s.Status.AtProvider.ID != "" && s.Status.AtProvider.ID == cr.Status.AtProvider.SubscriptionPlanID
+	})
+	if err != nil {
+		return spec.Plan{}, err
+	}
+	var d spec.Plan
+	if plan != nil && ref == nil {
+		d.Choice = plan.GetName()
+	}
+	switch {
+	case plan == nil && ref != nil:
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; create the SubscriptionPlan, or correct or remove the reference", ref.Name, cr.GetNamespace())
+	case plan == nil:
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; create a matching SubscriptionPlan, or correct or remove the selector", cr.GetNamespace())
+	case plan.Status.AtProvider.ID == "":
+		d.Pending = true
+		d.Problem = remote.RetryWithin(r.Options.PollInterval, rules.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be deployed", plan.GetName(), plan.GetNamespace()))
+	case !r.DeployedHere(plan.Status.AtProvider.Endpoint):
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "SubscriptionPlan %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", plan.GetName(), plan.GetNamespace(), plan.Status.AtProvider.Endpoint, r.Target.Endpoint)
+	default:
+		d.ID = plan.Status.AtProvider.ID
+	}
+	return d, nil
+}
+
+// PlanNamed looks up a plan on the gateway. A failure is a problem, which cannot block a revocation.
+func (r Resolver) PlanNamed(ctx context.Context, opts connection.ReadOptions, name string) spec.Plan {
+	id, err := r.Gateway.ObservePlanID(ctx, opts, name)
+	switch {
+	case err != nil:
+		return spec.Plan{Problem: remote.ProblemOf(err)}
+	case id == "":
+		return spec.Plan{Problem: rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, but the gateway has no plan of that name; create the plan, or correct or remove the field", name)}
+	}
+	return spec.Plan{ID: id}
+}
+
+// planNamedForRevocation looks up a plan for a revocation, which is better sent alone than late.
+func (r Resolver) planNamedForRevocation(ctx context.Context, opts connection.ReadOptions, name string) spec.Plan {
+	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
+	defer cancel()
+	plan := r.PlanNamed(ctx, opts, name)
+	if plan.Problem != nil && ctx.Err() != nil {
+		plan.Problem = rules.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway did not list its plans within %s; the provider looks up spec.forProvider.subscriptionPlanName again", remote.ListPatience)
+	}
+	return plan
+}
+
+// API describes apiIdRef and apiIdSelector.
+func API() rules.Reference[*v1alpha1.Subscription] {
+	return rules.Reference[*v1alpha1.Subscription]{
+		GroupVersionKind: v1alpha1.RestApiGroupVersionKind,
+		New:              func() client.Object { return &v1alpha1.RestApi{} },
+		NewList:          func() resource.ManagedList { return &v1alpha1.RestApiList{} },
+		NameOrSelector: func(cr *v1alpha1.Subscription) (*v1alpha1.Reference, *v1alpha1.Selector) {
+			return cr.Spec.ForProvider.APIIDRef, cr.Spec.ForProvider.APIIDSelector
+		},
+		Fingerprint: referencedFingerprint,
+	}
+}
+
+// Plan describes subscriptionPlanIdRef and subscriptionPlanIdSelector.
+func Plan() rules.Reference[*v1alpha1.Subscription] {
+	return rules.Reference[*v1alpha1.Subscription]{
+		GroupVersionKind: v1alpha1.SubscriptionPlanGroupVersionKind,
+		New:              func() client.Object { return &v1alpha1.SubscriptionPlan{} },
+		NewList:          func() resource.ManagedList { return &v1alpha1.SubscriptionPlanList{} },
+		NameOrSelector: func(cr *v1alpha1.Subscription) (*v1alpha1.Reference, *v1alpha1.Selector) {
+			return cr.Spec.ForProvider.SubscriptionPlanIDRef, cr.Spec.ForProvider.SubscriptionPlanIDSelector
+		},
+		Fingerprint: referencedFingerprint,
+	}
+}
+
+// referencedFingerprint covers the values of a RestApi or SubscriptionPlan that can cure a refusal.
+func referencedFingerprint(o client.Object) string {
+	switch o := o.(type) {
+	case *v1alpha1.RestApi:
+		at := o.Status.AtProvider
+		return fmt.Sprint(o.GetLabels(), at.ID, at.Endpoint, at.GatewayID, at.SubscriptionPlans)
+	case *v1alpha1.SubscriptionPlan:
+		at := o.Status.AtProvider
+		return fmt.Sprint(o.GetLabels(), at.ID, at.PlanName, at.Status, at.Endpoint)
+	}
+	return ""
+}

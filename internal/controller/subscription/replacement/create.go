@@ -1,0 +1,269 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package replacement
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// createSecond creates a subscription with the spec's token and plan beside the owned subscription.
+// If that fails, the status is sent alone, as after a refused update.
+func (r *Replacer) createSecond(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
+	t, err := r.tokens.ToSend(ctx, cr, step.Baseline, step.Token, false)
+	if err == nil {
+		step.Token = t
+		step, err = r.prepareSecond(ctx, cr, step)
+	}
+	if err != nil {
+		return r.sendStatusAlone(ctx, cr, step, err)
+	}
+	r.memory.sentToken = t.Value
+	s, err := r.postReplacement(ctx, step, step.Attempt.PlanID)
+	switch {
+	case err == nil:
+		return r.recordCreate(ctx, cr, step, s, nil)
+	case gateway.IsConflict(err):
+		return r.handleTakenToken(ctx, cr, step, err)
+	case remote.Rejected(err) && t.State == token.Unknown && step.Attempt.PlanID == step.Live.SubscriptionPlanID:
+		// Probably only the Secret was restored, and the plan takes no new subscriptions.
+		return r.giveUpOnSecond(ctx, cr, step)
+	case !gateway.MayHaveBeenApplied(err):
+		err = cmp.Or(r.forgetCreate(ctx, cr, step.Baseline), err)
+	}
+	return r.sendStatusAlone(ctx, cr, step, err)
+}
+
+func (r *Replacer) sendStatusAlone(ctx context.Context, cr *v1alpha1.Subscription, step Step, cause error) error {
+	if remote.Rejected(cause) {
+		cause = remote.ProblemOf(cause)
+	}
+	if step.Token.State == token.Applied {
+		// The ID that a restored plan gave is published here, as no reconcile compares while the new
+		// plan is refused. Should that fail, the refusal matters more.
+		if version, err := r.tokens.PublishApplied(ctx, cr, step.Baseline, step.Token); err == nil {
+			secrets.MarkUnchanged(cr, version)
+		}
+	}
+	_, err := r.updater.PutStatus(ctx, cr, step.Change, cause)
+	return err
+}
+
+// prepareSecond records a create like that of any subscription, so that a lost response is
+// recovered in the same way. It returns the step with that create.
+func (r *Replacer) prepareSecond(ctx context.Context, cr *v1alpha1.Subscription, step Step) (Step, error) {
+	d := step.Desired.WithBaseline(step.Baseline)
+	freeAt, err := r.owners.AwaitLock(ctx, cr, d)
+	if err != nil {
+		return step, err
+	}
+	a := record.Attempt{
+		RequestedID: r.newSecondID(cr), AbsentBefore: true,
+		Endpoint: r.Target.Endpoint, Outcome: record.Pending,
+		APIID: d.APIID, ApplicationID: d.ApplicationID, PlanID: d.Plan.ID,
+		// An import's spec may lack the billing IDs.
+		BillingCustomerID: step.Live.BillingCustomerID, BillingSubscriptionID: step.Live.BillingSubscriptionID,
+		Replaces: &record.Replaces{ID: step.Baseline.ID, Token: step.Token.Version, Rotation: cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]},
+	}
+	if !r.InPlace() {
+		if a.Known, err = r.owners.ExistingIDs(ctx, r.Read.Live(), d); err != nil {
+			return step, err
+		}
+	}
+	step.Attempt = &a
+	if err = r.owners.ReserveAndLock(cr, &a, freeAt); err != nil {
+		return step, err
+	}
+	if err = r.records.StoreCreate(ctx, cr, step.Inputs); err != nil {
+		// Nothing was sent. If the record stays all the same, the next create waits for it to settle.
+		_ = r.forgetCreate(ctx, cr, step.Baseline)
+	}
+	return step, err
+}
+
+// newSecondID returns an ID that no other client can guess, and so has not taken. It stays the same
+// while a create keeps failing, because the gateway client's errors quote it.
+func (r *Replacer) newSecondID(cr *v1alpha1.Subscription) string {
+	at := cr.Status.AtProvider
+	sum := r.key.MAC(gateway.Secret(fmt.Sprint(cr.GetUID(), at.ID, at.Token, records.SecondID(cr))))
+	return fmt.Sprintf("%x-%x-%x-%x-%x", sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
+}
+
+// endCreate removes the pending create in memory.
+func (r *Replacer) endCreate(cr *v1alpha1.Subscription) {
+	r.owners.Unlock(cr)
+	records.RemoveAttempt(cr)
+}
+
+// forgetCreate removes a create that made nothing, or whose result is recorded.
+func (r *Replacer) forgetCreate(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
+	r.endCreate(cr)
+	return r.records.StoreAnnotations(ctx, cr, b)
+}
+
+func (r *Replacer) postReplacement(ctx context.Context, step Step, planID string) (*gateway.Subscription, error) {
+	a, status := step.Attempt, step.status
+	if !spec.KnownStatus(status) {
+		status = gateway.SubscriptionInactive
+	}
+	return r.Gateway.CreateSubscription(ctx, gateway.SubscriptionCreate{
+		ExternalRefID: a.RequestedID, APIID: a.APIID, ApplicationID: a.ApplicationID,
+		BillingCustomerID: a.BillingCustomerID, BillingSubscriptionID: a.BillingSubscriptionID,
+		SubscriptionToken: step.Token.Value, SubscriptionPlanID: planID, Status: status,
+	})
+}
+
+// handleTakenToken handles the 409 of createSecond: a subscription to the API has the token. The
+// gateway checks the plan first, so the 409 also shows that the plan is active and offered.
+func (r *Replacer) handleTakenToken(ctx context.Context, cr *v1alpha1.Subscription, step Step, conflict error) error {
+	switch {
+	case !r.Legacy():
+		return r.giveUpOnSecond(ctx, cr, step)
+	case step.Token.State == token.Applied:
+		return r.deleteAndCreate(ctx, cr, step)
+	case step.Token.State == token.Changed:
+		if step.second != nil {
+			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token (if it is the previous token of this Subscription, it can return once its overlap has ended)")
+		}
+		return r.sendStatusAlone(ctx, cr, step, cmp.Or(r.forgetCreate(ctx, cr, step.Baseline), conflict))
+	}
+	listed, err := r.ListAPI(ctx, step.Attempt.APIID)
+	if err == nil && len(listed) > 1 && !spec.GeneratesToken(cr) {
+		return r.giveUpOnSecond(ctx, cr, step)
+	}
+	if err == nil {
+		// No other subscription can have the token.
+		r.tokens.MarkApplied(cr, step.Token.Value, step.Token.Version)
+	}
+	return cmp.Or(r.forgetCreate(ctx, cr, step.Baseline), err)
+}
+
+// giveUpOnSecond follows a refused create whose token may well be the owned subscription's. An
+// in-place gateway gets a normal update. On a legacy gateway the token stays unknown, and the
+// record of the create keeps it from being tried again.
+func (r *Replacer) giveUpOnSecond(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
+	if r.endCreate(cr); r.Legacy() {
+		records.SetReplacementRefused(cr, step.Attempt.Replaces)
+	}
+	if err := r.records.StoreAnnotations(ctx, cr, step.Baseline); err != nil || r.Legacy() {
+		return err
+	}
+	_, err := r.updater.PutAll(ctx, cr, step.Change)
+	return err
+}
+
+// deleteAndCreate applies a new plan under the same token. Nothing is stored between the two
+// requests, because a router that polls between them refuses the token until its next poll.
+func (r *Replacer) deleteAndCreate(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
+	a, replaces := *step.Attempt, *step.Attempt.Replaces
+	replaces.DeletesFirst, replaces.PlanID = true, step.Live.SubscriptionPlanID
+	a.Replaces, step.Attempt = &replaces, &a
+	if err := r.records.StoreCreate(ctx, cr, step.Inputs); err != nil {
+		return err
+	}
+	if err := r.Gateway.DeleteSubscription(ctx, step.Baseline.ID); err != nil && !gateway.IsNotFound(err) {
+		if gateway.MayHaveBeenApplied(err) {
+			secrets.ReportInDoubt(cr, err)
+			return err
+		}
+		return cmp.Or(r.forgetCreate(ctx, cr, step.Baseline), err)
+	}
+	return r.createOrRestore(ctx, cr, step, false)
+}
+
+// createAgain repeats the create of deleteAndCreate.
+func (r *Replacer) createAgain(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
+	step.Token = step.sent
+	if err := r.owners.ReserveAndLock(cr, step.Attempt, r.Now()); err != nil {
+		return err
+	}
+	if err := r.records.StoreCreate(ctx, cr, step.Inputs); err != nil {
+		return err
+	}
+	return r.createOrRestore(ctx, cr, step, true)
+}
+
+// createOrRestore creates the deleted subscription with the new plan, or else with its old plan.
+// Gateways also answer 500 to invalid input, so a 500 counts as a refusal if the create is repeated.
+func (r *Replacer) createOrRestore(ctx context.Context, cr *v1alpha1.Subscription, step Step, repeated bool) error {
+	refused := func(err error) bool { return remote.Rejected(err) && !gateway.IsConflict(err) }
+	s, refusal := r.postReplacement(connection.ForRestore(ctx), step, step.Attempt.PlanID)
+	err := refusal
+	if refused(refusal) || repeated && remote.IsInternalError(refusal) {
+		s, err = r.postReplacement(connection.ForRestore(ctx), step, step.Attempt.Replaces.PlanID)
+	}
+	switch {
+	case err == nil:
+		return r.recordCreate(ctx, cr, step, s, refusal)
+	case refused(err):
+		// The subscription now counts as deleted externally, and is recreated from the spec.
+		return cmp.Or(r.forgetCreate(ctx, cr, step.Baseline), refusal)
+	}
+	conditions.Set(cr, xpv2.Unavailable().WithMessage(beingCreatedAgain(step.Baseline)))
+	return err
+}
+
+func beingCreatedAgain(b *record.Baseline) string {
+	return fmt.Sprintf("subscription %q was deleted, and is being created again", b.ID)
+}
+
+// recordCreate records the result of a replacement's create. refusal is the gateway's reason for
+// refusing the new plan, if that is known.
+func (r *Replacer) recordCreate(ctx context.Context, cr *v1alpha1.Subscription, step Step, s *gateway.Subscription, refusal error) error {
+	replaces := step.Attempt.Replaces
+	if !r.owners.Reserve(cr, s) {
+		return r.owners.Conflict(cr, step.Attempt)
+	}
+	if !replaces.DeletesFirst {
+		// The new token is accepted, so an earlier overlap ends.
+		if err := r.deleteSecond(ctx, cr, step); err != nil {
+			return err
+		}
+		r.endCreate(cr)
+		return r.save(ctx, cr, step.Baseline, &v1alpha1.Replacement{
+			SecondID: s.ID, Phase: v1alpha1.ReplacementPropagating, Since: *conditions.Microseconds(r.Now()),
+			RouterBacklog: r.routerBacklog(), Token: replaces.Token, Rotation: replaces.Rotation,
+		})
+	}
+
+	r.endCreate(cr)
+	r.StartReadLag(cr)
+	r.memory.sentToken = ""
+	r.Recorder.Event(cr, replacedEvent(replaces.ID, s.ID))
+	if s.SubscriptionPlanID != step.Attempt.PlanID {
+		r.memory.noteRestored(cr.GetGeneration(), r.Now())
+		r.Recorder.Event(cr, event.Warning("PlanRestored", errors.Wrapf(cmp.Or(refusal, errors.New("the create failed")), "subscription %q has the old plan instead of plan %q", s.ID, step.Attempt.PlanID)))
+	}
+	return r.save(ctx, cr, r.own(ctx, cr, step.Inputs, s), cr.Status.Replacement)
+}

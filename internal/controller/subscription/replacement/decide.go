@@ -1,0 +1,236 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package replacement
+
+import (
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+)
+
+// A stepKind says which step a replacement takes next.
+type stepKind int
+
+const (
+	// stepNone leaves the reconcile to the other phases.
+	stepNone stepKind = iota
+
+	// stepStatus sends the desired status to both subscriptions, and stepPlan the desired plan.
+	stepStatus
+	stepPlan
+
+	// stepCreate creates a second subscription with the spec's token. If the gateway has that token
+	// already and only the plan differs, it deletes the subscription and creates it again.
+	stepCreate
+	// stepRecreate repeats the create that follows such a delete.
+	stepRecreate
+
+	// These steps are for a create whose response was lost: its result was found, may still
+	// appear, or does not exist.
+	stepRecordCreate
+	stepAwaitCreate
+	stepForgetCreate
+
+	// stepAwaitRouter waits until the router knows a new token, and stepPublish then publishes it.
+	stepAwaitRouter
+	stepPublish
+
+	// stepRotateOwned gives the owned subscription a further token during an in-place overlap.
+	stepRotateOwned
+
+	// stepReplaceLeaked replaces the current token of an overlap, and keeps the old one.
+	stepReplaceLeaked
+
+	// stepDeleteSecond ends an overlap, or abandons a replacement. stepMoveToken also moves the second
+	// subscription's token to the owned subscription.
+	stepDeleteSecond
+	stepMoveToken
+
+	// These steps refuse a replacement.
+	stepNotAllowed
+	stepUnknownToken
+	stepRestoredRecently
+)
+
+// A createState is the state of a replacement's create.
+type createState int
+
+const (
+	createNone       createState = iota // No create is pending.
+	createUnanswered                    // Its result is not there, and may still appear.
+	createFound                         // Its result is there.
+	createOver                          // It made nothing, or its result is recorded already.
+)
+
+// replacementFacts are known of a Subscription that may be, or is being, replaced.
+type replacementFacts struct {
+	// Legacy is true if the gateway changes only a subscription's status.
+	Legacy bool
+
+	// Wanted is true if the spec has a replacement policy for a legacy gateway, or an overlap for an
+	// in-place gateway. Allowed is true if the management policies include Create and Delete.
+	Wanted, AllowDowntime, Allowed bool
+
+	// Blocked is true if a problem keeps plan and token from being sent.
+	Blocked bool
+
+	PlanRestoredRecently bool
+
+	// LeakSparesOldToken is true if the generated current token has leaked, and no other.
+	LeakSparesOldToken bool
+
+	// Token compares the spec's token with the published token.
+	Token token.State
+
+	// TokenUnverifiable is true if the token is unknown, and a create with that token was refused
+	// without showing whether the token is new.
+	TokenUnverifiable bool
+
+	// Gone is true if the gateway lacks the owned subscription. MustRevoke is true if that
+	// subscription's status differs, and the desired status denies access.
+	Gone, StatusDiffers, MustRevoke, PlanDiffers bool
+
+	// Create is the pending create, and DeletesFirst is true if a delete precedes it.
+	Create       createState
+	DeletesFirst bool
+
+	// Phase is empty if there is no second subscription. Due is true if the phase's time is over.
+	Phase                                              v1alpha1.ReplacementPhase
+	Due                                                bool
+	SecondGone, SecondStatusDiffers, SecondPlanDiffers bool
+
+	// HasSentToken is true if the token that the replacement sent is still known, and still desired.
+	HasSentToken bool
+	// Published is true if the connection Secret has that token, and Phase does not show it yet.
+	Published bool
+}
+
+// decideReplacement returns the next step. Statuses go first, so that no replacement delays a
+// revocation.
+func decideReplacement(f replacementFacts) stepKind {
+	switch {
+	case f.MustRevoke && (f.Phase != "" || f.Create != createNone || decideStart(f) == stepCreate):
+		return stepStatus
+	case f.Create == createNone && f.secondIsObsolete():
+		return stepDeleteSecond
+	case f.SecondStatusDiffers:
+		return stepStatus
+	case f.Create != createNone:
+		return decidePendingCreate(f)
+	case f.LeakSparesOldToken && f.Phase != "" && !f.SecondGone && (f.bridging() || f.Legacy && f.Allowed):
+		// In the remaining kind of overlap, a normal update reaches the current token.
+		return stepReplaceLeaked
+	case f.propagating() && (f.Due || f.Published):
+		return stepPublish
+	case f.propagating():
+		return stepAwaitRouter
+	case f.bridging():
+		return decideBridging(f)
+	case f.retiresOnOldPlan():
+		return stepPlan
+	}
+	return decideStart(f)
+}
+
+// propagating reports whether a new token is at the gateway, and waits to be published.
+func (f replacementFacts) propagating() bool { return token.Unpublished(f.Phase) && f.HasSentToken }
+
+func (f replacementFacts) bridging() bool { return token.PublishedInSecond(f.Phase) }
+
+func (f replacementFacts) secondIsObsolete() bool {
+	switch {
+	case f.Phase == "", f.Published && !f.SecondGone:
+		return false
+	case f.Gone:
+		// The owned subscription is then recreated with the spec's token.
+		return true
+	case f.Phase == v1alpha1.ReplacementPropagating:
+		// One apply edits a Secret and a spec in turn, and a legacy gateway cannot add the plan later.
+		return f.SecondGone || !f.HasSentToken || f.Legacy && f.SecondPlanDiffers
+	}
+	return f.Phase == v1alpha1.ReplacementRetiring && (f.SecondGone || f.Due)
+}
+
+// retiresOnOldPlan reports whether the old token of an overlap can get the spec's plan, and lacks it. A
+// new token or status goes first, by a normal update.
+func (f replacementFacts) retiresOnOldPlan() bool {
+	return !f.Legacy && f.SecondPlanDiffers && !f.Blocked && !f.StatusDiffers && !f.newToken()
+}
+
+// newToken reports whether the spec's token is, or may be, new to the gateway.
+func (f replacementFacts) newToken() bool {
+	return f.Token == token.Changed || f.Token == token.Unknown && !f.TokenUnverifiable
+}
+
+// decideStart decides whether a change needs a new subscription.
+func decideStart(f replacementFacts) stepKind {
+	recreates := f.Legacy && f.AllowDowntime && f.PlanDiffers
+	switch {
+	case f.Gone, f.Blocked, !f.Wanted, !f.newToken() && !recreates:
+		return stepNone
+	case !f.Allowed && f.Token == token.Unknown && !recreates:
+		// The token is probably unchanged.
+		return stepNone
+	case !f.Allowed:
+		return stepNotAllowed
+	case f.newToken():
+		return stepCreate
+	case f.Token != token.Applied:
+		return stepUnknownToken
+	case f.PlanRestoredRecently:
+		return stepRestoredRecently
+	}
+	return stepCreate
+}
+
+// decidePendingCreate settles a create whose outcome is not recorded.
+func decidePendingCreate(f replacementFacts) stepKind {
+	switch {
+	case f.DeletesFirst && !f.Gone && f.Create == createUnanswered:
+		// The delete may still be carried out, and only this record has the old plan.
+		return stepAwaitCreate
+	case f.DeletesFirst && !f.Gone:
+		// The create is sent only after the delete, and its result may be the owned subscription by now.
+		return stepForgetCreate
+	case f.Create == createFound:
+		return stepRecordCreate
+	case f.DeletesFirst && f.HasSentToken:
+		// Calls are being refused. A token is unique, so two creates cannot both succeed.
+		return stepRecreate
+	case f.Create == createUnanswered:
+		return stepAwaitCreate
+	}
+	return stepForgetCreate
+}
+
+// decideBridging continues an overlap on an in-place gateway. The owned subscription cannot get the
+// published token while the second subscription has it, so it gets no full update.
+func decideBridging(f replacementFacts) stepKind {
+	switch {
+	case f.SecondGone:
+		return stepMoveToken
+	case f.newToken():
+		// Only the token is sent, so a problem with the plan does not keep a leaked token alive.
+		return stepRotateOwned
+	case f.Token == token.Applied && (f.Due || f.Phase == v1alpha1.ReplacementRotating):
+		return stepMoveToken
+	case f.StatusDiffers:
+		return stepStatus
+	case (f.PlanDiffers || f.SecondPlanDiffers) && !f.Blocked:
+		return stepPlan
+	}
+	return stepNone
+}

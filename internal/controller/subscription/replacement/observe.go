@@ -1,0 +1,252 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package replacement
+
+import (
+	"context"
+	"slices"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// Observe is the phase that starts or continues a replacement. live is nil if the gateway
+// lacks the owned subscription. If the reconcile needs no step of a replacement, it returns no
+// step, and the inputs for the next phases.
+func (r *Replacer) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (spec.Inputs, *Step, error) {
+	r.ReportOverlap(cr)
+	active := cr.Status.Replacement != nil || records.PendingReplacement(in) != nil
+	if !r.Policies.ShouldUpdate() || !active && (!r.Wanted(cr) || live == nil) {
+		return in, nil, nil
+	}
+	step, f, err := r.gatherFacts(ctx, cr, in, live)
+	if err != nil {
+		return in, nil, err
+	}
+	next := decideReplacement(f)
+	if next == stepForgetCreate {
+		// This is no Update, whose success would reset the back-off of a create that keeps failing.
+		if err := r.forgetCreate(ctx, cr, in.Baseline); err != nil {
+			return in, nil, err
+		}
+		in.Attempt, f.Create, f.DeletesFirst = nil, createNone, false
+		next = decideReplacement(f)
+	}
+	if f.bridging() && live != nil {
+		// An external write is not answered now: the end of the overlap sends the token anyway.
+		r.updater.AcceptUpdatedAt(cr, live)
+	}
+	if in.Refusal = refusalOf(next); in.Refusal != nil || next == stepNone {
+		return in, nil, nil //nolint:nilerr // Updater.Compare reports the refusal, and still sends the status.
+	}
+
+	step.Inputs, step.kind = in, next
+	if next == stepAwaitRouter {
+		scheduling.ReconcileAt(ctx, r.phaseEnd(cr))
+	}
+	r.reportStep(ctx, cr, step, live)
+	return in, &step, nil
+}
+
+// Wanted reports whether a new token gets a new subscription.
+func (r *Replacer) Wanted(cr *v1alpha1.Subscription) bool {
+	return r.Legacy() && (spec.Replaceable(cr) || r.leaks.State().Replaces) || r.InPlace() && spec.Overlaps(cr) && !r.leaks.State().ClosesCurrent
+}
+
+// gatherFacts reads the token, the second subscription and the result of a pending create.
+func (r *Replacer) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (step Step, f replacementFacts, err error) {
+	d, b := in.Desired, in.Baseline
+	step = Step{Change: update.Change{Inputs: in}, status: spec.StatusForCreate(cr, in)}
+	f = replacementFacts{
+		Legacy: r.Legacy(), Gone: live == nil,
+		Wanted: r.Wanted(cr), AllowDowntime: cr.Spec.ReplacementPolicy == v1alpha1.ReplaceAllowDowntime,
+		Allowed: r.Policies.ShouldCreate() && r.Policies.ShouldDelete(),
+
+		LeakSparesOldToken: spec.GeneratesToken(cr) && r.leaks.State().ClosesCurrent && !r.leaks.State().ClosesOther,
+
+		PlanRestoredRecently: r.memory.restoredRecently(cr.GetGeneration(), r.Now()),
+	}
+	if live == nil {
+		if err := r.ConfirmGone(ctx, b); err != nil {
+			return step, f, err
+		}
+	} else {
+		if step.Token, err = r.tokens.Observe(ctx, cr, in, live, false); err != nil {
+			return step, f, err
+		}
+		r.tokens.Remember(ctx, cr, step.Token)
+		step.Live, step.status = *live, statusForBoth(cr, in, live)
+		f.Blocked = step.Blocked(cr)
+		f.Token, f.TokenUnverifiable = step.Token.State, tokenUnverifiable(in, step.Token)
+		f.StatusDiffers = step.status != live.Status
+		f.MustRevoke = f.StatusDiffers && d.Revokes()
+		f.PlanDiffers = d.Plan.ID != live.SubscriptionPlanID
+	}
+
+	if state := cr.Status.Replacement; state != nil {
+		if step.second, step.secondErr = r.ReadSecond(ctx, cr, b, d.Revokes()); step.secondErr != nil {
+			if !d.Revokes() {
+				return step, f, step.secondErr
+			}
+			step.second = &gateway.Subscription{ID: state.SecondID}
+		}
+		f.Phase, f.Due, f.SecondGone = state.Phase, !r.Now().Before(r.phaseEnd(cr)), step.second == nil
+		step.secondStatus = r.statusForSecond(step.status, step.second, step.Live)
+		r.secondClosed = step.secondErr == nil && (step.second == nil || step.second.Status != gateway.SubscriptionActive)
+		f.SecondStatusDiffers = step.second != nil && step.second.Status != step.secondStatus
+		f.SecondPlanDiffers = step.second != nil && step.second.SubscriptionPlanID != d.Plan.ID
+	}
+
+	pending := records.PendingReplacement(in)
+	if pending != nil {
+		f.Create, f.DeletesFirst = createUnanswered, pending.DeletesFirst
+	}
+	if f.MustRevoke || f.SecondStatusDiffers && (d.Revokes() || step.secondStatus != step.status) {
+		// A revocation must not wait for a list or a Secret, nor fail with them. The sent token is
+		// assumed to be published, so that the second subscription is not deleted unseen.
+		f.HasSentToken, f.Published = true, token.Unpublished(f.Phase)
+		return step, f, nil
+	}
+	if pending != nil {
+		if f.Create, step.found, err = r.findCreate(ctx, cr, in); err != nil {
+			return step, f, err
+		}
+	}
+	if step.sent, f.Published, err = r.publishedToken(ctx, cr); !f.Published && err == nil {
+		step.sent, err = r.sentToken(ctx, cr, pending)
+	}
+	f.HasSentToken = step.sent.Value != ""
+	return step, f, err
+}
+
+// findCreate looks for the result of a replacement's pending create.
+func (r *Replacer) findCreate(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (createState, *gateway.Subscription, error) {
+	state := cr.Status.Replacement
+	if in.Attempt.Replaces.ID != in.Baseline.ID || state != nil && state.Phase == v1alpha1.ReplacementPropagating {
+		// Status has the result, and the annotations were not written after it.
+		return createOver, nil, nil
+	}
+	// The create may take effect and settle during the list.
+	settled := r.records.UntilSettled(cr) <= 0
+	found, ambiguous, err := r.owners.FindResult(ctx, cr, in)
+	switch {
+	case err != nil:
+		return createNone, nil, err
+	case ambiguous != nil:
+		return createNone, nil, ambiguous
+	case found != nil && records.MatchesBaseline(in.Baseline, found):
+		return createFound, found, nil
+	case settled:
+		return createOver, nil, nil
+	}
+	return createUnanswered, nil, nil
+}
+
+// sentToken returns the token that the replacement sent and has yet to publish. The value is empty
+// if the spec names another token now, or a restart lost a generated token.
+func (r *Replacer) sentToken(ctx context.Context, cr *v1alpha1.Subscription, pending *record.Replaces) (token.Token, error) {
+	var version *v1alpha1.TokenVersion
+	state := cr.Status.Replacement
+	switch {
+	case state != nil && token.Unpublished(state.Phase):
+		version = state.Token
+	case pending != nil && pending.DeletesFirst && pending.Token != nil:
+		version = pending.Token
+	default:
+		return token.Token{}, nil
+	}
+	t, err := secrets.ReadToken(ctx, r.Kube, cr)
+	switch {
+	case err != nil:
+		return token.Token{}, err
+	case t.Unreadable:
+		return token.Token{}, t.Problem
+	case version != nil && (token.SameVersion(version, t.Version) || t.Value == r.memory.sentToken):
+		return t, nil
+	case version != nil || !spec.GeneratesToken(cr):
+		return token.Token{}, nil
+	}
+	return token.Token{Value: r.memory.sentToken, Rotate: true}, nil
+}
+
+// publishedToken returns the replacement's token if the connection Secret has it already, although
+// status does not say so yet.
+func (r *Replacer) publishedToken(ctx context.Context, cr *v1alpha1.Subscription) (t token.Token, published bool, err error) {
+	state := cr.Status.Replacement
+	if state == nil || !token.Unpublished(state.Phase) || connectionsecret.Name(cr) == "" {
+		return token.Token{}, false, nil
+	}
+	s, err := connectionsecret.Read(ctx, r.Kube, cr)
+	// Earlier releases gave only a generated token its time, but on a legacy gateway the ID tells too.
+	if s == nil || len(s.Data[records.KeyToken]) == 0 || !records.IssuedAtOf(s).Equal(state.Since.Time) && string(s.Data[records.KeySubscriptionID]) != state.SecondID {
+		return token.Token{}, false, err
+	}
+	if leak.Record(cr.Status.Leaks).Has(string(s.Data[records.KeyToken])) {
+		// Nobody may use that token, so there is nothing to finish.
+		return token.Token{}, false, nil
+	}
+	return token.Token{Value: gateway.Secret(s.Data[records.KeyToken]), Version: state.Token}, true, nil
+}
+
+// tokenUnverifiable reports whether a create with this version of the token's Secret was refused.
+func tokenUnverifiable(in spec.Inputs, t token.Token) bool {
+	a := in.Attempt
+	return a != nil && a.Outcome == record.Refused && a.Replaces != nil && a.Replaces.ID == in.Baseline.ID && token.SameVersion(a.Replaces.Token, t.Version)
+}
+
+// refusalOf returns the problem of a step that refuses a replacement, and nil for other steps.
+func refusalOf(s stepKind) *rules.Problem {
+	switch s { //nolint:exhaustive // The other steps refuse nothing.
+	case stepNotAllowed:
+		return rules.Problemf(v1alpha1.ReasonRefused, "the new token or plan needs a new subscription, but spec.managementPolicies lacks Create or Delete; add both, or undo the change, or on an in-place gateway remove spec.rotation.overlap")
+	case stepUnknownToken:
+		return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan of a subscription, and the provider cannot create it again because it does not know the subscription's token for certain; rotate the token, which also applies the plan, or restore the plan in the spec")
+	case stepRestoredRecently:
+		return remote.RetryWithin(flapping.Pause, rules.Problemf(v1alpha1.ReasonPlanMissing, "the gateway refused to create the subscription with the new plan, so the old plan was restored; the event PlanRestored has the gateway's reason, and the provider tries again after ten minutes or an edit of the spec"))
+	}
+	return nil
+}
+
+// reportStep writes status for a reconcile that takes a step.
+func (r *Replacer) reportStep(ctx context.Context, cr *v1alpha1.Subscription, step Step, live *gateway.Subscription) {
+	if live == nil {
+		conditions.Set(cr, xpv2.Unavailable().WithMessage(beingCreatedAgain(step.Baseline)))
+		return
+	}
+	r.records.ReportReplacing(ctx, cr, step.Inputs, live)
+	if slices.Contains([]stepKind{stepCreate, stepRecordCreate, stepAwaitCreate, stepAwaitRouter, stepRotateOwned}, step.kind) {
+		conditions.Set(cr, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new token or plan is being applied; the old token works meanwhile"))
+		if step.Token.State == token.Changed {
+			conditions.Set(cr, token.NotYetInForce())
+		}
+	}
+}

@@ -1,0 +1,108 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package replacement
+
+import (
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
+)
+
+// A Replacer takes the steps of one Subscription's replacement, and alone sets status.replacement.
+type Replacer struct {
+	*remote.Env
+
+	records records.Writer
+	owners  *owner.Judge
+	tokens  *secrets.Keeper
+	updater *update.Updater
+	leaks   *leaks.Guard
+	key     token.Key
+	memory  *Memory
+
+	secondClosed bool
+}
+
+// NewReplacer returns the replacer for one reconcile.
+func NewReplacer(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, updater *update.Updater, guard *leaks.Guard, key token.Key, m *Memory) *Replacer {
+	return &Replacer{Env: env, records: records.Writer{Env: env}, owners: owners, tokens: tokens, updater: updater, leaks: guard, key: key, memory: m}
+}
+
+// A Memory is the part of a replacement that is not stored. Without it, an unpublished replacement starts again.
+type Memory struct {
+	// sentToken is the new token, until it is published. A generated token is nowhere else.
+	sentToken gateway.Secret
+
+	// restored is when a replacement last had to restore the old plan, at restoredGeneration.
+	restored           time.Time
+	restoredGeneration int64
+}
+
+func (m *Memory) noteRestored(generation int64, now time.Time) {
+	m.restored, m.restoredGeneration = now, generation
+}
+
+func (m *Memory) restoredRecently(generation int64, now time.Time) bool {
+	return m.restoredGeneration == generation && now.Sub(m.restored) < flapping.Pause
+}
+
+// A Step is the work of one reconcile, with the facts that the work needs.
+type Step struct {
+	update.Change
+
+	kind stepKind
+
+	// status is the status that the owned subscription should have, and a new one. secondStatus differs
+	// only if the product refuses the second subscription's plan, or one of the two tokens has leaked.
+	status, secondStatus string
+
+	// second is nil if there is no second subscription. If secondErr is set, only its ID is known.
+	second    *gateway.Subscription
+	secondErr error
+
+	// found is the result of a create whose response was lost.
+	found *gateway.Subscription
+	// sent is the token that the replacement sent. Its value is empty if that token is lost.
+	sent token.Token
+}
+
+// Waits reports whether the step only waits for the router, and so needs no Update.
+func (s *Step) Waits() bool { return s.kind == stepAwaitRouter }
+
+// Describe adds a step to a plan, with the changes that the following steps make.
+func (r *Replacer) Describe(p *plan.Plan, cr *v1alpha1.Subscription, step Step) {
+	if step.kind == stepMoveToken || step.kind == stepDeleteSecond && step.second != nil && !token.Unpublished(cr.Status.Replacement.Phase) {
+		p.Steps = append(p.Steps, plan.Step{Action: plan.Delete, Reason: plan.OverlapEnded, Notes: []string{"the overlap ends, so the old token stops working"}})
+	}
+	write := plan.Step{Action: plan.Update}
+	if _, planOrToken := step.Changes(); r.Legacy() && len(planOrToken) > 0 {
+		write = plan.Step{Action: plan.Replace, Notes: []string{"this legacy gateway cannot change the plan or the token, so the subscription gets a new ID, as spec.replacementPolicy allows"}}
+		// The gateway checks the plan of a new subscription, even if that is the present plan.
+		p.Subscription.NewPlan = step.Live.SubscriptionPlanID
+	}
+	step.Describe(p, write, step.Token.State == token.Unknown)
+}

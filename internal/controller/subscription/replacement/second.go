@@ -1,0 +1,98 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package replacement
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// ReadSecond reads the second subscription. It returns nil if there is none.
+func (r *Replacer) ReadSecond(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, urgent bool) (*gateway.Subscription, error) {
+	state, opts := cr.Status.Replacement, r.Read
+	if state == nil {
+		return nil, nil
+	}
+	if opts.Second = true; urgent {
+		ctx, opts = connection.ForRevocation(ctx), opts.Live()
+	}
+	s, err := r.Gateway.ObserveSubscription(ctx, opts, state.SecondID)
+	switch {
+	case gateway.IsAbsent(err) && state.SecondCreationStamp == nil && !r.APIWentSince(state.Since.Time):
+		// No read has shown the subscription yet, so the 404 may be read lag.
+		return nil, rules.AwaitFirstRead(state.Since.Time, r.Now())
+	case err != nil:
+		return nil, resource.Ignore(gateway.IsAbsent, err)
+	}
+	if fits, err := r.owners.FitsBaseline(ctx, b, s); err != nil || !fits {
+		return nil, err
+	}
+	state.SecondCreationStamp = conditions.Microseconds(s.CreatedAt)
+	return s, nil
+}
+
+// SecondChanged reports whether the second subscription is gone, or no longer has the status that goes with
+// the owned subscription's.
+func (r *Replacer) SecondChanged(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, live *gateway.Subscription) bool {
+	second, _ := r.ReadSecond(ctx, cr, b, false)
+	return cr.Status.Replacement != nil && (second == nil || second.Status != r.statusForSecond(live.Status, second, *live))
+}
+
+// SecondRefuses reports whether the second subscription was seen to refuse calls, or to be gone.
+func (r *Replacer) SecondRefuses() bool { return r.secondClosed }
+
+// statusForBoth is the spec's status. If that is unset or may not be granted, the second
+// subscription follows the owned subscription.
+func statusForBoth(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) string {
+	if in.Desired.Status == "" || records.CheckExternalName(in.Baseline, cr) != nil && !in.Desired.Revokes() {
+		return live.Status
+	}
+	return in.Desired.Status
+}
+
+// statusForSecond returns the status of the second subscription, given that of the owned one. On a legacy
+// gateway the old token of an overlap keeps its plan, which the product may refuse. A leak closes one
+// token, and not the other.
+func (r *Replacer) statusForSecond(status string, second *gateway.Subscription, owned gateway.Subscription) string {
+	if r.leaks.State().ClosesSecond {
+		return spec.Suspended(status)
+	}
+	if r.leaks.State().ClosesOwned && second != nil {
+		status = cmp.Or(r.leaks.State().Status, second.Status)
+	}
+	if status != gateway.SubscriptionActive || second == nil || second.SubscriptionPlanID == owned.SubscriptionPlanID {
+		return status
+	}
+	switch refused, known := r.Veto.RefusesPlan(second.SubscriptionPlanID); {
+	case !known:
+		return second.Status
+	case refused:
+		return gateway.SubscriptionInactive
+	}
+	return status
+}

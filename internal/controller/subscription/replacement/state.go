@@ -1,0 +1,156 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package replacement
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// save stores a new state of a replacement, which may be nil.
+func (r *Replacer) save(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, state *v1alpha1.Replacement) error {
+	cr.Status.Replacement = state
+	r.ReportOverlap(cr)
+	if state == nil {
+		r.Gateway.ForgetSecond(r.Subscriber())
+	}
+	return r.records.StoreReplacement(ctx, cr, b)
+}
+
+// Restore copies the state of a replacement from the baseline to a status that was lost.
+// Any user can write a baseline, so the second subscription is checked like an import.
+func (r *Replacer) Restore(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) error {
+	state := records.ReplacementOf(cr)
+	if state == nil || cr.Status.Replacement != nil {
+		return nil
+	}
+	s, err := r.Gateway.GetSubscription(ctx, state.SecondID)
+	if err != nil && !gateway.IsAbsent(err) {
+		return err
+	}
+	if err == nil && s.ID != in.Baseline.ID && records.MatchesBaseline(in.Baseline, s) {
+		taken, err := r.owners.TakenByOther(ctx, cr, in, s)
+		if err != nil {
+			return err
+		}
+		if !taken {
+			state.SecondCreationStamp = conditions.Microseconds(s.CreatedAt)
+			cr.Status.Replacement = state
+			return nil
+		}
+	}
+	r.Recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("the second subscription %q in the annotation %s is gone or is not this Subscription's, so it is left alone", state.SecondID, v1alpha1.AnnotationBaseline)))
+	return nil
+}
+
+// Inherit continues the overlap that a restored Secret shows, if there is one.
+func (r *Replacer) Inherit(cr *v1alpha1.Subscription, v owner.Verdict, secret records.RestoredSecret) {
+	if v.Second == nil {
+		Drop(cr)
+		return
+	}
+	sent := slices.MaxFunc([]time.Time{v.Ours.CreatedAt, v.Second.CreatedAt, secret.IssuedAt()}, time.Time.Compare)
+	since := timing.AtRouter(sent, r.Target.EventPoll(), 0)
+	if since.After(r.Now()) {
+		since = r.Now()
+	}
+	state := &v1alpha1.Replacement{
+		SecondID: v.Second.ID, SecondCreationStamp: conditions.Microseconds(v.Second.CreatedAt),
+		Phase: v1alpha1.ReplacementRetiring, Since: *conditions.Microseconds(since),
+	}
+	if r.InPlace() {
+		// Whichever subscription has the published token, this phase ends with it in the owned one.
+		state.Phase = v1alpha1.ReplacementBridging
+	}
+	cr.Status.Replacement = state
+}
+
+// Drop removes the state of a replacement whose subscriptions the resource does not own after all.
+func Drop(cr *v1alpha1.Subscription) { cr.Status.Replacement = nil }
+
+// ReportOverlap derives status.atProvider.retiring from the state of the replacement.
+func (r *Replacer) ReportOverlap(cr *v1alpha1.Subscription) {
+	cr.Status.AtProvider.Retiring = nil
+	if state := cr.Status.Replacement; state != nil && !token.Unpublished(state.Phase) {
+		cr.Status.AtProvider.Retiring = &v1alpha1.Retiring{ID: state.SecondID, Until: metav1.NewTime(r.phaseEnd(cr).UTC().Truncate(time.Second))}
+	}
+}
+
+// PhaseIsOver reports whether a replacement's phase has had its time, even without a leak.
+func (r *Replacer) PhaseIsOver(cr *v1alpha1.Subscription) bool {
+	return cr.Status.Replacement != nil && !r.Now().Before(r.plannedPhaseEnd(cr))
+}
+
+// phaseEnd returns when the phase of a replacement is over. A leak ends it at once.
+func (r *Replacer) phaseEnd(cr *v1alpha1.Subscription) time.Time {
+	if r.leaks.State().ClosesOther {
+		return cr.Status.Replacement.Since.Time
+	}
+	return r.plannedPhaseEnd(cr)
+}
+
+// plannedPhaseEnd follows edits of the overlap.
+func (r *Replacer) plannedPhaseEnd(cr *v1alpha1.Subscription) time.Time {
+	state, rotation := cr.Status.Replacement, cr.Spec.Rotation
+	if token.Unpublished(state.Phase) {
+		return timing.AtRouter(state.Since.Time, r.Target.EventPoll(), ptr.Deref(state.RouterBacklog, metav1.Duration{}).Duration)
+	}
+	return timing.OverlapEnd(state.Since.Time, ptr.Deref(rotation, v1alpha1.Rotation{}).Overlap, r.Target.EventPoll())
+}
+
+// routerBacklog returns the backlog ahead of a token that was just sent, or nil if there is none. It is
+// stored, so that neither a restart shortens the wait nor later writes lengthen it.
+func (r *Replacer) routerBacklog() *metav1.Duration {
+	backlog := r.Gateway.RouterBacklog(r.Target.EventPoll()).Round(time.Millisecond)
+	if backlog == 0 {
+		return nil
+	}
+	return &metav1.Duration{Duration: backlog}
+}
+
+// own makes a new subscription the owned subscription, in memory, and returns the new baseline.
+func (r *Replacer) own(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) *record.Baseline {
+	was := in.Baseline
+	in.Baseline = r.records.WithLocation(*was, s)
+	in.Baseline.FormerIDs = records.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(cr))
+	r.records.ReportOwned(ctx, cr, in, s)
+	r.updater.AcceptUpdatedAt(cr, s)
+	cr.Status.AtProvider.IgnoredUpdate = nil
+	r.owners.NoteOwner(cr, in.Baseline)
+	return in.Baseline
+}
+
+func replacedEvent(oldID, newID string) event.Event {
+	return event.Normal("Replaced", fmt.Sprintf("Replaced subscription %q by subscription %q", oldID, newID))
+}

@@ -1,0 +1,154 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package secrets reads a Subscription's token from its Secret, and publishes it in the connection Secret.
+//
+// The gateway never returns a token. So status records the version of the Secret whose token was applied, and
+// this process remembers that token's MAC, which tells a new token from another edit of the Secret.
+package secrets
+
+import (
+	"context"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
+)
+
+// A Keeper reads and publishes the token of one Subscription, and alone knows which token was applied last.
+type Keeper struct {
+	*remote.Env
+
+	records records.Writer
+	key     token.Key
+	pacer   *timing.Pacer
+	memory  *Memory
+}
+
+// NewKeeper returns the keeper for one reconcile. All reconciles share the key and the pacer.
+func NewKeeper(env *remote.Env, key token.Key, pacer *timing.Pacer, m *Memory) *Keeper {
+	return &Keeper{Env: env, records: records.Writer{Env: env}, key: key, pacer: pacer, memory: m}
+}
+
+// A Memory knows of a resource's tokens, which no read of the gateway shows.
+type Memory struct {
+	// applied is the MAC of the last applied token, and ignored of the last token that a legacy
+	// gateway ignored.
+	applied, ignored []byte
+	checked          tokenCheck
+
+	// secretState is the state of the connection Secret when it was last known to be right.
+	secretState string
+	// ignoredRotation is the last value of rotate-token that got the event RotationIgnored.
+	ignoredRotation string
+}
+
+// LastApplied returns the version of the Secret whose token was last applied, or nil.
+func (k *Keeper) LastApplied(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) *v1alpha1.TokenVersion {
+	switch {
+	case cr.Status.AtProvider.Token != nil:
+		return cr.Status.AtProvider.Token
+	case live != nil && k.records.PendingHere(in):
+		// It is unknown which of several creates took effect.
+		return nil
+	case live != nil && !k.Legacy() && !remote.SameMillisecond(live.CreatedAt, live.UpdatedAt):
+		// An update may have replaced the create's token, and a restore have lost that status.
+		return nil
+	}
+	return records.CreateToken(cr)
+}
+
+// MarkApplied records that the gateway has a token, which is in that version of its Secret.
+func (k *Keeper) MarkApplied(cr *v1alpha1.Subscription, value gateway.Secret, version *v1alpha1.TokenVersion) {
+	k.memory.applied, cr.Status.AtProvider.Token = k.key.MAC(value), version
+}
+
+// MarkUnchanged records that the applied token is also in a later version of its Secret.
+func MarkUnchanged(cr *v1alpha1.Subscription, version *v1alpha1.TokenVersion) {
+	cr.Status.AtProvider.Token = version
+}
+
+// MarkCreated is MarkApplied for Create, after which the runtime stores the annotations but not status.
+func (k *Keeper) MarkCreated(cr *v1alpha1.Subscription, t token.Token) {
+	records.SetCreateToken(cr, t.Version)
+	k.memory.applied = k.key.MAC(t.Value)
+}
+
+// MarkIgnored remembers the token that a legacy gateway ignored, so that it is not sent again.
+func (k *Keeper) MarkIgnored(t token.Token) { k.memory.ignored = k.key.MAC(t.Value) }
+
+// MarkUnknown records that the gateway may have any token.
+func (k *Keeper) MarkUnknown(cr *v1alpha1.Subscription) {
+	k.memory.applied, cr.Status.AtProvider.Token = nil, nil
+}
+
+// ForgetApplied drops the memory of a token that was applied to another subscription.
+func (k *Keeper) ForgetApplied() { k.memory.applied = nil }
+
+// Remember learns the MAC of an applied token after a restart. Without the MAC, the next edit
+// of its Secret could not be told from a new token but by a create.
+func (k *Keeper) Remember(ctx context.Context, cr *v1alpha1.Subscription, t token.Token) {
+	if k.memory.applied != nil || t.State != token.Applied || spec.GeneratesToken(cr) {
+		return
+	}
+	if read, err := k.Load(ctx, cr, t); err == nil && token.SameVersion(read.Version, t.Version) && read.Uncleaned == read.Value {
+		k.memory.applied = k.key.MAC(read.Value)
+	}
+}
+
+// Recall learns the applied token from a Secret that has not changed since. A new process lacks that memory.
+func (k *Keeper) Recall(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) {
+	if t, err := ReadToken(ctx, kube, cr); err == nil && token.SameVersion(t.Version, cr.Status.AtProvider.Token) && t.Uncleaned == t.Value {
+		k.memory.applied = k.key.MAC(t.Value)
+	}
+}
+
+// Inherit records the spec's token as the last applied token, if the Secret has that token. If the
+// Secret has another token, the spec's token is a new token.
+func (k *Keeper) Inherit(ctx context.Context, cr *v1alpha1.Subscription, r records.RestoredSecret) error {
+	t, err := ReadToken(ctx, k.Kube, cr)
+	if err != nil || r.Token() == "" {
+		return err
+	}
+	if t.Problem == nil && (t.Value == r.Token() || t.Uncleaned == r.Token()) {
+		records.SetCreateToken(cr, t.Version)
+	} else {
+		k.memory.applied = k.key.MAC(r.Token())
+	}
+	return nil
+}
+
+// ReportsInForce reports whether the condition TokenInForce is True.
+func ReportsInForce(cr *v1alpha1.Subscription) bool {
+	return cr.GetCondition(v1alpha1.TypeTokenInForce).Status == corev1.ConditionTrue
+}
+
+// ReportInDoubt follows a failed request that ends the published token. Other failed requests
+// leave Ready as it is.
+func ReportInDoubt(cr *v1alpha1.Subscription, err error) {
+	if gateway.MayHaveBeenApplied(err) {
+		conditions.Set(cr, xpv2.Unavailable().WithMessage("the gateway may have carried out a failed request, and may refuse the published token until the provider has repeated that request"))
+	}
+}

@@ -1,0 +1,245 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package secrets
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// This file has every write of a token to the connection Secret.
+//
+//	PublishBeforeCreate   in Observe, before the gateway has the token
+//	PublishAfterUpdate    in Update, right after the gateway has swapped the token
+//	PublishReplacement    in Update, once the router accepts the old and the new token
+//	PublishApplied        whenever the Secret lacks a user's token that the gateway has
+//	unpublishStale        in Update, when a restored token turns out to be withdrawn
+
+// PublishBeforeCreate returns the token that a create sends. It publishes a generated token first, so that
+// the token cannot be lost once the gateway has it. An unwritable connection Secret stops the create.
+//
+// After a crash, the next reconcile reads the token from the Secret, and creates the subscription with it.
+// Until then the resource is not Ready.
+func (k *Keeper) PublishBeforeCreate(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, keepToken bool) (token.Token, error) {
+	t, err := k.Observe(ctx, cr, in, nil, keepToken)
+	switch {
+	case err != nil:
+		return token.Token{}, err
+	case t.Problem != nil:
+		return token.Token{}, t.Problem
+	case t.State == token.Unmanaged:
+		return token.Token{}, rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "a subscription needs a token: name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef to have a token generated")
+	case cr.GetWriteConnectionSecretToReference() == nil:
+		return t, nil
+	}
+	details := k.details(in.Desired.APIID, "")
+	if t.Rotate {
+		t.Value = k.Gateway.NewCredential()
+		details[records.KeyToken] = []byte(t.Value.Reveal())
+	}
+	_, after, err := k.publish(ctx, cr, details, t.Issued(k.Now()))
+	if err != nil {
+		return token.Token{}, err
+	}
+	if spec.GeneratesToken(cr) {
+		t.Version = after
+	}
+	if t.Rotate && RotationRequested(cr) {
+		// The next create sends this token, so no further token is to be generated.
+		cr.Status.AtProvider.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	}
+	t.Rotate = false
+	return t, nil
+}
+
+// PublishAfterUpdate publishes a token that the gateway has just accepted in place of the old token.
+//
+// After a crash that follows the write, status still names the old version of the Secret. The next reconcile
+// sends the Secret's token again, or rotates once more if rotate-token asked for this token. A crash
+// before the write loses a generated token: callers are refused until the next reconcile generates another.
+func (k *Keeper) PublishAfterUpdate(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, t token.Token) error {
+	conditions.Set(cr, token.InForce())
+	if t.State == token.Changed {
+		k.Options.Metrics.Rotated()
+		k.Recorder.Event(cr, event.Normal("TokenRotated", "The gateway accepts the new token and no longer the old token"))
+	}
+	if !spec.GeneratesToken(cr) {
+		k.MarkApplied(cr, t.Value, t.Version)
+	}
+	if cr.GetWriteConnectionSecretToReference() == nil {
+		return nil
+	}
+	_, version, err := k.publish(ctx, cr, k.detailsWithToken(b, t), t.Issued(k.Now()))
+	switch {
+	case !spec.GeneratesToken(cr) && err != nil && t.State != token.Applied:
+		conditions.Set(cr, xpv2.Unavailable().WithMessage("the gateway has the spec's token, but that token could not be written to the connection Secret; see the condition Synced"))
+	case !spec.GeneratesToken(cr):
+	case err != nil:
+		const why = "the gateway accepted a generated token that could not be written to the connection Secret; another token is generated once the Secret is writable"
+		conditions.Set(cr, xpv2.Unavailable().WithMessage(why), token.Unsure(why))
+	default:
+		// A generated token counts only once it is published. Until then each retry generates anew.
+		k.MarkApplied(cr, t.Value, version)
+		cr.Status.AtProvider.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	}
+	return err
+}
+
+// PublishReplacement publishes the token of a replacement, once the router has had time to learn it. It returns
+// the version of the token's Secret.
+//
+// This write commits the replacement. After a crash, both tokens work and status still calls the new token
+// unpublished. The next reconcile recognises the token by issuedAt, and finishes the step. A crash before the
+// write loses a generated token that no caller has, and the replacement starts again.
+func (k *Keeper) PublishReplacement(ctx context.Context, cr *v1alpha1.Subscription, apiID, id string, t token.Token, issuedAt time.Time) (*v1alpha1.TokenVersion, error) {
+	if cr.GetWriteConnectionSecretToReference() == nil {
+		return t.Version, nil
+	}
+	details := k.details(apiID, id)
+	details[records.KeyToken] = []byte(t.Value.Reveal())
+	if t.Rotate {
+		previous, err := ReadToken(ctx, k.Kube, cr)
+		if err != nil {
+			return nil, err
+		}
+		if details[records.KeyPreviousToken] = nil; spec.Overlaps(cr) {
+			details[records.KeyPreviousToken] = []byte(previous.Value.Reveal())
+		}
+	}
+	_, after, err := k.publish(ctx, cr, details, issuedAt)
+	if spec.GeneratesToken(cr) {
+		return after, err
+	}
+	return t.Version, err
+}
+
+// PublishApplied keeps the connection Secret of an owned subscription up to date. It copies a user's token
+// only once the gateway has that token, and never changes a generated token. It reads nothing while the cache
+// shows the Secret as it was left. It returns the token's version, which the write changes for a generated token.
+//
+// After a crash, callers have the right token. At worst the next reconcile sends that token once more.
+func (k *Keeper) PublishApplied(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, t token.Token) (*v1alpha1.TokenVersion, error) {
+	if cr.GetWriteConnectionSecretToReference() == nil {
+		return t.Version, nil
+	}
+	overlapping := cr.Status.Replacement != nil
+	state := func(source, secret *v1alpha1.TokenVersion) string {
+		return fmt.Sprintf("%q %q %q %v %q %v %v %t", b.Fields[spec.FieldAPIID], b.ID, k.Gateway.InvocationURL(), cr.Spec.Invocation, connectionsecret.Metadata(cr), source, secret, overlapping)
+	}
+	cached, err := k.records.CachedVersion(ctx, cr, connectionsecret.Name(cr), records.KeyToken)
+	if err != nil {
+		return nil, err
+	}
+	if cached != nil && k.memory.secretState == state(t.Version, cached) {
+		// The status with this name may not have been stored.
+		records.ReportSecretWritten(cr)
+		return t.Version, nil
+	}
+
+	details, generated := k.details(b.Fields[spec.FieldAPIID], b.ID), spec.GeneratesToken(cr)
+	if !overlapping {
+		details[records.KeyPreviousToken] = nil
+	}
+	if t.State == token.Applied && !generated {
+		read, err := k.Load(ctx, cr, t)
+		if err == nil && token.SameVersion(read.Version, t.Version) {
+			details[records.KeyToken], err = k.tokenToPublish(ctx, cr, read)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	before, after, err := k.publish(ctx, cr, details, time.Time{})
+	if err != nil {
+		return nil, err
+	}
+	if generated && token.SameVersion(before, t.Version) {
+		// Only the keys beside the token changed.
+		t.Version = after
+	}
+	if _, hasToken := details[records.KeyToken]; hasToken || t.State == token.Unmanaged || generated && t.State == token.Applied {
+		// Otherwise the token is still to be published, once it is applied.
+		k.memory.secretState = state(t.Version, after)
+	}
+	return t.Version, nil
+}
+
+// unpublishStale removes a token that a rotation has withdrawn from a restored connection Secret.
+//
+// After a crash, as without one, the next reconcile finds no token and generates a new token.
+func (k *Keeper) unpublishStale(ctx context.Context, cr *v1alpha1.Subscription) error {
+	_, _, err := k.publish(ctx, cr, map[string][]byte{records.KeyToken: nil, records.KeyPreviousToken: nil}, time.Time{})
+	return err
+}
+
+// publish writes the connection Secret. A newly generated token starts the next period of the schedule.
+func (k *Keeper) publish(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+	before, after, err = k.records.StoreSecret(ctx, cr, details, issuedAt)
+	if err == nil && !issuedAt.IsZero() && spec.GeneratesToken(cr) {
+		cr.Status.AtProvider.TokenIssuedAt = conditions.Seconds(issuedAt)
+		k.pacer.Forget(cr.GetUID())
+	}
+	return before, after, err
+}
+
+// tokenToPublish returns the form of an applied token that the connection Secret repeats. If an
+// earlier release sent it uncleaned, the gateway accepts only the copy that is published already.
+func (k *Keeper) tokenToPublish(ctx context.Context, cr *v1alpha1.Subscription, t token.Token) ([]byte, error) {
+	if sentByThisProcess := k.memory.applied != nil; sentByThisProcess || t.Uncleaned == t.Value {
+		return []byte(t.Value.Reveal()), nil
+	}
+	s, name := &corev1.Secret{}, connectionsecret.Name(cr)
+	if err := k.Kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s); client.IgnoreNotFound(err) != nil {
+		return nil, errors.Wrapf(err, "cannot read connection Secret %q", name)
+	}
+	if published := s.Data[records.KeyToken]; gateway.Secret(published) == t.Uncleaned {
+		return published, nil
+	}
+	return []byte(t.Value.Reveal()), nil
+}
+
+// details returns the content of a connection Secret, without the token.
+func (k *Keeper) details(apiID, id string) map[string][]byte {
+	d := map[string][]byte{records.KeySubscriptionID: []byte(id), records.KeyAPIID: []byte(apiID), records.KeyURL: []byte(k.Gateway.InvocationURL())}
+	maps.DeleteFunc(d, func(_ string, v []byte) bool { return len(v) == 0 })
+	return d
+}
+
+func (k *Keeper) detailsWithToken(b *record.Baseline, t token.Token) map[string][]byte {
+	d := k.details(b.Fields[spec.FieldAPIID], b.ID)
+	d[records.KeyToken] = []byte(t.Value.Reveal())
+	return d
+}

@@ -1,0 +1,183 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package secrets
+
+import (
+	"context"
+	"crypto/hmac"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+)
+
+// Observe compares the spec's token with the last applied token, and reads the Secret only if
+// its version differs. live is nil before a create.
+func (k *Keeper) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription, keepToken bool) (token.Token, error) {
+	name, key := spec.TokenSource(cr)
+	if name == "" {
+		return token.Token{State: token.Unmanaged}, nil
+	}
+	last := k.LastApplied(cr, in, live)
+	requested := spec.GeneratesToken(cr) && (RotationRequested(cr) || in.RotationDue) && !keepToken
+	ignored := cr.Status.AtProvider.IgnoredUpdate != nil && cr.Status.AtProvider.IgnoredUpdate.Token != nil
+	// A gateway that was wrongly taken for a legacy gateway may have applied the ignored token.
+	unsure := ignored && !k.Legacy()
+
+	cached, err := k.records.CachedVersion(ctx, cr, name, key)
+	if err != nil {
+		return token.Token{}, err
+	}
+	if live != nil && !requested && !unsure && !in.TokenLeaked && token.SameVersion(last, cached) {
+		return token.Token{State: token.Applied, Version: last}, nil
+	}
+
+	t, err := ReadToken(ctx, k.Kube, cr)
+	if err != nil {
+		return token.Token{}, err
+	}
+	state, rotate := token.Decide(token.Facts{
+		Deployed: live != nil, Generated: spec.GeneratesToken(cr), RotationRequested: requested,
+		Missing:    t.Problem != nil,
+		Unreadable: t.Unreadable,
+		Known:      last != nil || in.Baseline != nil && !records.Imported(in.Baseline),
+		Comparable: k.memory.applied != nil && !unsure,
+		Equal:      t.Problem == nil && hmac.Equal(k.memory.applied, k.key.MAC(t.Value)),
+		Ignored:    ignored,
+	})
+	if rotate || state == token.Unmanaged {
+		return token.Token{State: state, Rotate: rotate, Lost: rotate && !requested}, nil
+	}
+	if c := k.memory.checked; state == token.Unknown && c.absent && hmac.Equal(c.mac, k.key.MAC(t.Value)) {
+		state = token.Changed
+	}
+	t.State = state
+	t.SentBefore = ignored && state == token.Changed && hmac.Equal(k.memory.ignored, k.key.MAC(t.Value))
+	return t, nil
+}
+
+// ToSend reads or generates the token, and checks that a generated token can be published.
+// ignored is true if the gateway is known to ignore the token.
+func (k *Keeper) ToSend(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, observed token.Token, ignored bool) (token.Token, error) {
+	t, err := k.Load(ctx, cr, observed)
+	switch {
+	case err != nil:
+		return t, err
+	case t.Problem != nil:
+		return t, t.Problem
+	case !t.Rotate:
+		return t, nil
+	}
+	// A token that cannot be published must not replace the token that clients have.
+	if err := k.records.CheckSecretWritable(ctx, cr, k.detailsWithToken(b, t)); err != nil {
+		return t, err
+	}
+	if t.Lost {
+		outcome := "a new token replaces it"
+		if ignored {
+			outcome = "this legacy gateway cannot replace the token, so it stays valid until the subscription is replaced, revoked or deleted"
+		}
+		k.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated token, as after its deletion or a new name in spec.writeConnectionSecretToRef; %s", connectionsecret.Name(cr), outcome)))
+	}
+	return t, nil
+}
+
+// Load returns a token with its value, which it reads or generates if necessary.
+func (k *Keeper) Load(ctx context.Context, cr *v1alpha1.Subscription, t token.Token) (token.Token, error) {
+	if t.Value != "" || t.State == token.Unmanaged || t.State == token.Missing {
+		return t, nil
+	}
+	if t.Rotate {
+		t.Value = k.Gateway.NewCredential()
+		return t, nil
+	}
+	read, err := ReadToken(ctx, k.Kube, cr)
+	if read.Problem == nil {
+		read.State = t.State
+	}
+	return read, err
+}
+
+// ReadToken reads the token from the API server. A missing, unusable or leaked token is a problem in the
+// result and no error, so that it cannot block a revocation.
+func ReadToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) (token.Token, error) {
+	t, err := ReadAnyToken(ctx, kube, cr)
+	if slices.ContainsFunc(cr.Status.Leaks, t.Is) {
+		return token.Token{State: token.Missing, Problem: LeakProblem(cr)}, nil
+	}
+	return t, err
+}
+
+// ReadAnyToken also returns a leaked token.
+func ReadAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) (token.Token, error) {
+	name, key := spec.TokenSource(cr)
+	missing := func(p *rules.Problem) (token.Token, error) { return token.Token{State: token.Missing, Problem: p}, nil }
+	const reason = v1alpha1.ReasonTokenSecretMissing
+
+	s := &corev1.Secret{}
+	err := kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s)
+	raw, ok := s.Data[key]
+	switch {
+	case kerrors.IsNotFound(err):
+		return missing(rules.Problemf(reason, "Secret %q, which should hold the token under key %q, does not exist in namespace %q; create the Secret", name, key, cr.GetNamespace()))
+	case err != nil && ctx.Err() != nil:
+		return token.Token{}, errors.Wrapf(err, "cannot read Secret %q", name)
+	case err != nil:
+		return token.Token{State: token.Missing, Unreadable: true, Problem: rules.Problemf(reason, "Secret %q in namespace %q cannot be read: %v", name, cr.GetNamespace(), err)}, nil
+	case !ok:
+		return missing(rules.Problemf(reason, "Secret %q in namespace %q has no key %q, which should hold the token; add the key, or name another key in spec.forProvider.subscriptionTokenSecretRef.key", name, cr.GetNamespace(), key))
+	case spec.GeneratesToken(cr) && !records.IsConnectionSecretOf(s, cr):
+		// Another resource's token must not be sent.
+		return missing(records.ForeignSecret(cr, name))
+	}
+	value, err := savedtext.Token(string(raw))
+	switch {
+	case errors.Is(err, savedtext.ErrBlank):
+		return missing(rules.Problemf(reason, "key %q of Secret %q in namespace %q is blank; put the token there", key, name, cr.GetNamespace()))
+	case err != nil:
+		return missing(rules.Problemf(reason, "key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), err))
+	}
+	return token.Token{Value: gateway.Secret(value), IssuedAt: records.IssuedAtOf(s), Uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), Version: records.VersionOf(s, key)}, nil
+}
+
+// LeakProblem says why a resource is closed, or why the token in its Secret is not used.
+func LeakProblem(cr *v1alpha1.Subscription) *rules.Problem {
+	const reason = v1alpha1.ReasonCredentialLeaked
+	switch name, _ := spec.TokenSource(cr); {
+	case spec.GeneratesToken(cr):
+		return rules.Problemf(reason, "the token has leaked, and is being replaced in Secret %q", name)
+	case name == "":
+		return rules.Problemf(reason, "the token has leaked, so the subscription stays suspended; name a Secret with another token in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef to have one generated")
+	default:
+		return rules.Problemf(reason, "the token has leaked, and the gateway never accepts it again; put a new token into Secret %q", name)
+	}
+}

@@ -1,0 +1,130 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package secrets
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// RotationRequested reports whether the rotate-token annotation has a value that was not handled.
+func RotationRequested(cr *v1alpha1.Subscription) bool {
+	requested := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	return requested != "" && requested != cr.Status.AtProvider.HandledRotation
+}
+
+// SkipPastRotation remembers the handled value of rotate-token once the annotation has another. If that is an
+// earlier value, as after a revert in Git, it counts as handled.
+func SkipPastRotation(cr *v1alpha1.Subscription) {
+	at, requested := &cr.Status.AtProvider, cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	if requested == at.HandledRotation || at.ID == "" {
+		return
+	}
+	isPast := slices.Contains(cr.Status.PastRotations, requested)
+	if cr.Status.PastRotations = rules.WithPastRotation(cr.Status.PastRotations, at.HandledRotation); isPast {
+		at.HandledRotation = requested
+	}
+}
+
+// RestoreHandledRotation stands in for a status that is not written yet, or was lost. The connection
+// Secret has the value of rotate-token under which its token was generated. Without that record, a
+// value counts as handled: an import or a restore must not rotate. It reports whether a request is open.
+func (k *Keeper) RestoreHandledRotation(ctx context.Context, cr *v1alpha1.Subscription) (open bool, err error) {
+	at := &cr.Status.AtProvider
+	if at.ID != "" {
+		return false, nil
+	}
+	if at.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]; at.HandledRotation == "" || !spec.GeneratesToken(cr) {
+		return false, nil
+	}
+	s, err := connectionsecret.Read(ctx, k.Kube, cr)
+	if s == nil || !records.IsConnectionSecretOf(s, cr) {
+		return false, err
+	}
+	if handled, ok := s.GetAnnotations()[v1alpha1.AnnotationRotateToken]; ok {
+		at.HandledRotation = handled
+	}
+	return RotationRequested(cr), nil
+}
+
+// MarkRotated records the request and the time under which a replacement generated its token.
+func MarkRotated(cr *v1alpha1.Subscription, state *v1alpha1.Replacement) {
+	cr.Status.AtProvider.HandledRotation, cr.Status.AtProvider.TokenIssuedAt = state.Rotation, conditions.Seconds(state.Since.Time)
+}
+
+// ReopenRotation has an abandoned rotation start again, even if a restore without status has marked it as handled.
+func ReopenRotation(cr *v1alpha1.Subscription) { cr.Status.AtProvider.HandledRotation = "" }
+
+// ReportIgnoredRotation warns, once for each request, that rotate-token cannot rotate a user's token.
+func (k *Keeper) ReportIgnoredRotation(cr *v1alpha1.Subscription) {
+	ref, requested := cr.Spec.ForProvider.SubscriptionTokenSecretRef, cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	if ref != nil && RotationRequested(cr) && requested != k.memory.ignoredRotation {
+		k.memory.ignoredRotation = requested
+		k.Recorder.Event(cr, event.Warning("RotationIgnored", errors.Errorf("the annotation rotate-token rotates only generated tokens; to rotate this token, edit Secret %q", ref.Name)))
+	}
+}
+
+// ScheduleRotation is the phase that sets the time of the next rotation, and reports whether to
+// rotate now.
+func (k *Keeper) ScheduleRotation(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (bool, error) {
+	at, r, now := &cr.Status.AtProvider, cr.Spec.Rotation, k.Now()
+	if r == nil || r.Every == nil || !spec.GeneratesToken(cr) || !k.Policies.ShouldUpdate() || cmp.Or(in.Desired.Status, live.Status) != gateway.SubscriptionActive {
+		at.NextRotationAt = nil
+		return false, nil
+	}
+	due := func() bool { return !now.Before(at.TokenIssuedAt.Add(r.Every.Duration)) }
+	turn := at.TokenIssuedAt != nil && due() && k.mayRotateNow(ctx, cr, now)
+	if at.TokenIssuedAt == nil || turn {
+		// The Secret has the time beside the token, and so also knows a rotation that status missed.
+		t, err := ReadToken(ctx, k.Kube, cr)
+		if err != nil {
+			return false, err
+		}
+		at.TokenIssuedAt = conditions.Seconds(token.IssueTime(t.IssuedAt, at.TokenIssuedAt, cmp.Or(live.CreatedAt, now)))
+	}
+	at.NextRotationAt = conditions.Seconds(at.TokenIssuedAt.Add(r.Every.Duration))
+	if !due() {
+		k.pacer.Forget(cr.GetUID())
+		return false, nil
+	}
+	return k.mayRotateNow(ctx, cr, now), nil
+}
+
+// mayRotateNow reports whether a rotation that is due may start, and otherwise has the resource
+// reconciled when it may.
+func (k *Keeper) mayRotateNow(ctx context.Context, cr *v1alpha1.Subscription, now time.Time) bool {
+	if turn := k.pacer.Turn(cr.GetUID(), now); now.Before(turn) {
+		scheduling.ReconcileAt(ctx, turn)
+		return false
+	}
+	return true
+}

@@ -1,0 +1,366 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	obs "github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// A Subscription rests on four ideas. Their code is in this file, below Observe, Create, Update and Delete.
+//
+//   - The ID. The external-name is the subscription's ID at the gateway: see requestedID.
+//   - The immutable fields. They say whose subscription it is, and for which API: see checkImmutable.
+//   - The 409. The gateway stores no owner and reveals no token. A create that collides may have found this
+//     resource's own subscription, which Create then adopts: see post and adopt.
+//   - The baseline. This annotation records the ID and the immutable fields of the owned subscription. A create
+//     takes them from the spec, and an import first completes the spec: see recordCreated and lateInitialize.
+
+// Observe decides the reconcile. It never writes to the gateway.
+func (e *external) Observe(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalObservation, error) {
+	defer e.leaks.Report(cr)
+	o, err := e.observe(ctx, cr)
+	e.memory.refusals.cause = rules.CauseOf(err)
+	if err != nil {
+		return managed.ExternalObservation{}, e.reportError(cr, err, false)
+	}
+	e.observation = *o
+	return o.result(), nil
+}
+
+// observe runs the phases in order. The first phase that returns an observation or an error
+// decides the reconcile.
+func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*observation, error) {
+	in, err := e.loadInputs(ctx, cr)
+	if err != nil {
+		return nil, err
+	}
+	if meta.WasDeleted(cr) {
+		// A deletion needs the records, and nothing of the spec.
+		return e.observeDeleted(ctx, cr, in)
+	}
+	if e.lateInitializeAgain(cr, in.Baseline) {
+		// The runtime stores the fields, and that change brings the next reconcile.
+		return &observation{exists: true, lateInitialized: true}, nil
+	}
+	if in, err = e.resolveInputs(ctx, cr, in); err != nil {
+		return nil, err
+	}
+	if in.Baseline == nil {
+		return e.observeNew(ctx, cr, in)
+	}
+
+	live, err := e.readOwned(ctx, cr, in)
+	if err != nil {
+		return nil, err
+	}
+	if live == nil {
+		return e.observeGone(ctx, cr, in)
+	}
+	var o *observation
+	if in.Baseline, o, err = e.verifyOwned(ctx, cr, in, live); o != nil || err != nil {
+		return o, err
+	}
+	return e.observeExisting(ctx, cr, in, live)
+}
+
+// Create sends a create, and adopts the subscription that the create conflicts with. If Observe has found
+// the result of an earlier create, Create only records that result.
+func (e *external) Create(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalCreation, error) {
+	return managed.ExternalCreation{}, e.reportError(cr, e.create(ctx, cr, *e.observation.create), true)
+}
+
+func (e *external) create(ctx context.Context, cr *v1alpha1.Subscription, c creation) error {
+	if c.recovered != nil {
+		return e.recordRecovered(cr, c, c.recovered)
+	}
+	t, fingerprint, err := e.beforePost(ctx, cr, c)
+	if err != nil {
+		// Nothing was sent, so no result can turn up later.
+		e.closeAttempt(cr, c)
+		return err
+	}
+	return e.post(ctx, cr, c, t, fingerprint)
+}
+
+// Update changes the subscription in place, or takes the next step of its replacement.
+func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (_ managed.ExternalUpdate, err error) {
+	defer e.leaks.Report(cr)
+	o := &e.observation
+	if o.check != nil {
+		if o, err = e.checkToken(ctx, cr, *o.check); err != nil || o.check != nil || o.result().ResourceUpToDate {
+			return managed.ExternalUpdate{}, e.reportError(cr, err, false)
+		}
+	}
+
+	var b *record.Baseline
+	if o.replace != nil {
+		b, err = o.replace.Baseline, e.replacer.Take(ctx, cr, *o.replace)
+	} else {
+		b, err = o.change.Baseline, e.updater.Apply(ctx, cr, *o.change)
+		if err == nil && e.leaks.State().Replaces {
+			// The next reconcile lets the new token through.
+			scheduling.ReconcileAt(ctx, e.Now().Add(leaks.Pause))
+		}
+	}
+	if gateway.IsNotFound(err) {
+		err = scheduling.RetryAfter(errors.Errorf("the gateway did not find subscription %q to update; reading it again", b.ID), 0)
+	}
+	err = e.reportError(cr, err, false)
+	e.noteTokenRivals(ctx, cr, b)
+	return managed.ExternalUpdate{}, err
+}
+
+// Delete the subscription that Observe found.
+func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalDelete, error) {
+	d := e.observation.remove
+	conditions.Set(cr, xpv2.Deleting())
+	err := e.Gateway.DeleteSubscription(ctx, d.id)
+	if err != nil && !gateway.IsNotFound(err) {
+		return managed.ExternalDelete{}, err
+	}
+	if d.Baseline == nil {
+		// The subscription was the result of a pending create.
+		e.owners.ReleaseAll(cr)
+		records.SetRefused(cr)
+		return managed.ExternalDelete{}, e.records.StoreResultDeleted(ctx, cr)
+	}
+	e.NoteDeleted(err == nil && d.id != records.SecondID(cr))
+	if d.id == d.Baseline.ID {
+		e.owners.ReportLeftBehind(cr)
+		e.EndReadLag(cr)
+	}
+	if d.Busy(cr) {
+		// The next reconcile looks for a second subscription, or the result of a pending create.
+		return managed.ExternalDelete{}, nil
+	}
+	if err != nil {
+		if err := e.ConfirmGone(ctx, d.Baseline); err != nil {
+			return managed.ExternalDelete{}, e.reportError(cr, err, false)
+		}
+	}
+	scheduling.Deleted(ctx)
+	return managed.ExternalDelete{}, nil
+}
+
+// requestedID returns the ID that a create requests, and whether the external-name presets it. A legacy
+// gateway ignores the request and chooses the ID. Either way, the ID becomes the external-name.
+func requestedID(cr *v1alpha1.Subscription, b *record.Baseline) (id string, preset bool, p *rules.Problem) {
+	name, ref := meta.GetExternalName(cr), spec.Value(cr.Spec.ForProvider.ExternalRefID)
+	switch {
+	case b != nil:
+		return b.ID, false, nil
+	case name != "" && ref != "" && name != ref:
+		return "", false, rules.Problemf(v1alpha1.ReasonConflict, "the annotation crossplane.io/external-name is %q, but spec.forProvider.externalRefId is %q; both set the subscription's ID, so make them equal or remove either", name, ref)
+	case name != "" && ref == "" && !records.ValidID.MatchString(name):
+		return "", false, rules.Problemf(v1alpha1.ReasonRefused, "the annotation crossplane.io/external-name is %q, which is no valid subscription ID: an ID must be 1 to 64 letters, digits, dots, underscores and hyphens, and begin with a letter or digit; correct or remove the annotation", name)
+	}
+	return cmp.Or(ref, name, string(cr.GetUID())), name != "", nil
+}
+
+// immutableFields identify a subscription. No update of the gateway changes them, and the baseline records them.
+func immutableFields() []string {
+	return []string{spec.FieldExternalRefID, spec.FieldAPIID, spec.FieldApplicationID, spec.FieldBillingCustomerID, spec.FieldBillingSubscriptionID}
+}
+
+// checkImmutable refuses an edit of an immutable field. An absent field may get the gateway's
+// value, and a late-initialised field may be removed again.
+func checkImmutable(b *record.Baseline, d spec.Desired, live *gateway.Subscription) *rules.Problem {
+	desired, observed := d.Fields(), spec.Desired{
+		ExternalRefID:         live.ExternalRefID,
+		ApplicationID:         spec.ApplicationOf(live),
+		BillingCustomerID:     live.BillingCustomerID,
+		BillingSubscriptionID: live.BillingSubscriptionID,
+	}.Fields()
+	for _, f := range immutableFields() {
+		switch was, is := b.Fields[f], desired[f]; {
+		case is == was:
+		case is == "" && f == spec.FieldAPIID:
+			// The reference does not resolve, which is no change of the API.
+		case is == "" && slices.Contains(b.LateInitialized, f):
+		case was == "" && is == observed[f]:
+		default:
+			return immutable(f, was, is)
+		}
+	}
+	return nil
+}
+
+func immutable(field, was, is string) *rules.Problem {
+	return rules.Problemf(v1alpha1.ReasonImmutableField,
+		"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; set it back, or delete this object and create another one", field, was, is)
+}
+
+// post sends the create, and records its outcome.
+func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, c creation, t token.Token, fingerprint string) error {
+	d, sent := c.Desired, e.Now()
+	s, err := e.Gateway.CreateSubscription(ctx, gateway.SubscriptionCreate{
+		ExternalRefID:         c.Attempt.RequestedID,
+		APIID:                 d.APIID,
+		SubscriptionToken:     t.Value,
+		ApplicationID:         d.ApplicationID,
+		SubscriptionPlanID:    d.Plan.ID,
+		BillingCustomerID:     d.BillingCustomerID,
+		BillingSubscriptionID: d.BillingSubscriptionID,
+		Status:                c.status,
+	})
+	switch {
+	case gateway.IsConflict(err):
+		e.memory.refusals.fingerprint = fingerprint
+		return e.adopt(ctx, cr, c, t)
+	case err != nil:
+		if !gateway.MayHaveBeenApplied(err) {
+			e.closeAttempt(cr, c)
+		}
+		if gateway.IsAPIMissing(err) && c.Baseline != nil {
+			e.Gateway.ReportParent(remote.APIParent(d.APIID), obs.Lost)
+		} else if gateway.IsAPIMissing(err) {
+			e.Gateway.ReportParent(remote.APIParent(d.APIID), obs.Absent)
+		}
+		return e.NoteMissingAPI(d, err)
+	case e.Target.Unconfirmed(c.Baseline, s.GatewayID):
+		return e.rollBack(ctx, cr, c, s)
+	}
+	e.owners.ReserveCreated(cr, c.Attempt, s)
+	// Before the lock is free, so that the next create's shared list includes this subscription.
+	e.Gateway.CacheSubscription(e.Read, s)
+	e.owners.Unlock(cr)
+	e.NoteCreated(cr, s, sent)
+	e.recordCreated(cr, c, s, d.Fields(), v1alpha1.OriginCreated, &t)
+	return nil
+}
+
+// adopt handles the 409 of a create. It adopts the conflicting subscription if that is provably
+// this resource's, and reports a conflict otherwise.
+func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription, c creation, t token.Token) error {
+	if c.earlierPending {
+		// The create may have conflicted with the late result of this resource's earlier create.
+		switch found, ambiguous, err := e.owners.FindResult(ctx, cr, c.Inputs); {
+		case err != nil:
+			return err
+		case ambiguous != nil:
+			return ambiguous
+		case found != nil:
+			return e.recordRecovered(cr, c, found)
+		}
+	}
+
+	// Reading the conflicting subscription also reveals the gateway's generation.
+	there, err := e.owners.FindObstacles(ctx, cr, c.Inputs)
+	if err != nil {
+		return err
+	}
+	if err := e.checkMissedRead(cr, c, there); err != nil {
+		return err
+	}
+	e.memory.refusals.obstacles = there.Key()
+
+	switch v := e.owners.DecideConflict(cr, c.Inputs, there); {
+	case v.Ours != nil && e.owners.Reserve(cr, v.Ours):
+		e.recordAdopted(cr, c, v.Ours, nil)
+		return nil
+	case v.NeedsProof && e.Policies.ShouldUpdate(): // The proof is an update.
+		for _, s := range v.Candidates {
+			if proven, err := e.prove(ctx, cr, c, t, &s); err != nil {
+				return err
+			} else if proven {
+				e.recordAdopted(cr, c, &s, &t)
+				return nil
+			}
+		}
+	}
+	return e.refuseConflict(cr, c, t, there)
+}
+
+// recordCreated records the baseline of a created, recovered or adopted subscription, in the
+// annotations that the runtime stores after Create. t is nil if the subscription's token is unknown.
+func (e *external) recordCreated(cr *v1alpha1.Subscription, c creation, s *gateway.Subscription, fields map[string]string, origin v1alpha1.Origin, t *token.Token) {
+	b := record.Baseline{Fields: fields, PlanChoice: c.Desired.Plan.Choice}
+	rotation := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	if c.RotationOpen && c.Baseline == nil {
+		// Keeper.PublishBeforeCreate has handled the request, unless it had to keep the token.
+		rotation = cr.Status.AtProvider.HandledRotation
+	}
+	orphaned := e.Gateway.TakeOrphaned(e.Subscriber())
+	if was := c.Baseline; was != nil {
+		if !orphaned {
+			// Otherwise the deletion counts against the RestApi, or was the provider's own.
+			e.contests.Recreated(cr.GetUID(), e.Now())
+		}
+		e.Recorder.Event(cr, events.Recreated(describeRecreated(was.ID, s.ID)))
+		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDs
+		if was.ID != s.ID && spec.Replaceable(cr) {
+			b.FormerIDs = records.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(cr))
+		}
+		if t == nil || c.keepToken {
+			// The subscription may lack the token that a rotation requested.
+			rotation = cr.Status.AtProvider.HandledRotation
+		}
+	}
+	records.SetCreated(cr, e.records.WithLocation(b, s), origin, rotation)
+	e.forgetSubscription()
+	switch {
+	case t != nil:
+		e.tokens.MarkCreated(cr, *t)
+	case origin == v1alpha1.OriginAdopted || !e.Legacy():
+		// The token is unknown until an update sets it. A legacy gateway has no such update, but
+		// there a new token waits until earlier creates have settled, so the annotation is right.
+		records.RemoveCreateToken(cr)
+	}
+}
+
+// lateInitialize fills absent fields of the spec from the gateway, and returns their names, the
+// status excepted. It never fills the application, nor a plan that the spec names in another way.
+func lateInitialize(cr *v1alpha1.Subscription, s *gateway.Subscription) []string {
+	p := &cr.Spec.ForProvider
+	var filled []string
+	fill := func(field string, to **string, from string) {
+		if *to == nil && from != "" {
+			*to = &from
+			filled = append(filled, field)
+		}
+	}
+	if p.SubscriptionPlanIDRef == nil && p.SubscriptionPlanIDSelector == nil && p.SubscriptionPlanName == nil {
+		fill(spec.FieldSubscriptionPlanID, &p.SubscriptionPlanID, s.SubscriptionPlanID)
+	}
+	fill(spec.FieldBillingCustomerID, &p.BillingCustomerID, s.BillingCustomerID)
+	fill(spec.FieldBillingSubscriptionID, &p.BillingSubscriptionID, s.BillingSubscriptionID)
+	if p.Status == nil && spec.KnownStatus(s.Status) {
+		p.Status = new(v1alpha1.SubscriptionStatusValue(s.Status))
+	}
+	return filled
+}

@@ -1,0 +1,93 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package token
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// Facts are known of a token whose Secret is not the last applied version.
+type Facts struct {
+	// Deployed is true if the subscription exists, and Generated if the provider generates its token.
+	Deployed, Generated, RotationRequested bool
+
+	// Missing is true if no token was read, and Unreadable if the reason is a failed read.
+	Missing, Unreadable bool
+
+	// Known is true if the provider ever applied a token. An import's token was set externally.
+	Known bool
+
+	// Comparable is true if this process applied a token, and Equal if it was this token.
+	Comparable, Equal bool
+
+	// Ignored is true if the gateway ignored another token before.
+	Ignored bool
+}
+
+// Decide returns the state of a token, and whether to generate a new token.
+func Decide(f Facts) (s State, rotate bool) {
+	switch {
+	case f.Unreadable:
+		return Missing, false
+	case f.RotationRequested && f.Deployed:
+		return Changed, true
+	case f.RotationRequested:
+		return Unknown, true
+	case f.Missing && !f.Generated:
+		return Missing, false
+	case f.Missing && !f.Deployed:
+		return Unknown, true
+	case f.Missing && !f.Known:
+		// An import keeps its token until a rotation is requested.
+		return Unmanaged, false
+	case f.Missing:
+		return Changed, true
+	case !f.Comparable && f.Ignored:
+		return Changed, false
+	case !f.Comparable:
+		return Unknown, false
+	case f.Equal:
+		return Applied, false
+	}
+	return Changed, false
+}
+
+// IssueTime is the later of the times in the Secret and in status. A token that has neither is as
+// old as its subscription.
+func IssueTime(inSecret time.Time, inStatus *metav1.Time, created time.Time) time.Time {
+	switch {
+	case inStatus != nil && inStatus.After(inSecret):
+		return inStatus.Time
+	case inSecret.IsZero():
+		return created
+	}
+	return inSecret
+}
+
+// Unpublished reports whether a phase has a new token that is yet to be published.
+func Unpublished(p v1alpha1.ReplacementPhase) bool {
+	return p == v1alpha1.ReplacementPropagating || p == v1alpha1.ReplacementRotating
+}
+
+// PublishedInSecond reports whether, in a phase of a replacement, the second subscription has the published token.
+func PublishedInSecond(p v1alpha1.ReplacementPhase) bool {
+	return p == v1alpha1.ReplacementBridging || p == v1alpha1.ReplacementRotating
+}

@@ -1,0 +1,196 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package update changes an owned subscription in place.
+//
+// A revocation overtakes other errors. decideUpdate sends the status alone when a problem blocks plan or
+// token, and PutAll does so when the gateway refuses them. To get that far, a broken reference or token Secret
+// is a value and not an error. revocation.go limits the wait for lists, and skips the read where it can.
+package update
+
+import (
+	"context"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
+)
+
+// An Updater compares one owned subscription with its spec, and sends the update.
+type Updater struct {
+	*remote.Env
+
+	records  records.Writer
+	owners   *owner.Judge
+	tokens   *secrets.Keeper
+	contests *flapping.Tracker
+	memory   *Memory
+}
+
+// NewUpdater returns the updater for one reconcile.
+func NewUpdater(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, contests *flapping.Tracker, m *Memory) *Updater {
+	return &Updater{Env: env, records: records.Writer{Env: env}, owners: owners, tokens: tokens, contests: contests, memory: m}
+}
+
+// A Change is an owned subscription beside the state that it should have.
+type Change struct {
+	spec.Inputs
+
+	Live  gateway.Subscription
+	Token token.Token
+
+	decision decision
+}
+
+// Blocked reports whether a problem keeps plan and token from being sent.
+func (c Change) Blocked(cr *v1alpha1.Subscription) bool {
+	f := updateFacts{Desired: c.Desired, Renamed: records.CheckExternalName(c.Baseline, cr), Immutable: c.Immutable, Token: c.Token.State, TokenProblem: c.Token.Problem}
+	return f.blocker() != nil || c.Desired.Plan.Pending
+}
+
+// Differences are the fields of differs, and the token if that may differ.
+func (c Change) Differences() []string {
+	fields := spec.Differs(c.Desired, c.Live)
+	if c.Token.State == token.Changed || c.Token.State == token.Unknown || c.decision.ExternalWrite {
+		fields = append(fields, spec.FieldToken)
+	}
+	return fields
+}
+
+// Compare is the phase for an owned subscription that exists. It reports the subscription in
+// status, and returns the change to apply, or nil. replaces is true if a new token gets a replacement.
+func (u *Updater) Compare(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription, replaces bool) (*Change, error) {
+	accepted := u.AcceptedUpdatedAt(cr)
+	t, err := u.tokens.Observe(ctx, cr, in, live, false)
+	if err != nil {
+		return nil, err
+	}
+	if t.SentBefore {
+		// The Secret changed, and not the token.
+		cr.Status.AtProvider.IgnoredUpdate.Token = t.Version
+	}
+	if t.State == token.Unmanaged && !u.Legacy() {
+		// The token is no longer enforced, so it is unknown should the spec name a token again.
+		u.tokens.MarkUnknown(cr)
+	}
+
+	d, now := in.Desired, u.Now()
+	decided := decideUpdate(updateFacts{
+		Desired:          d,
+		Observed:         *live,
+		Renamed:          records.CheckExternalName(in.Baseline, cr),
+		Immutable:        in.Immutable,
+		Token:            t.State,
+		TokenProblem:     t.Problem,
+		Refusal:          in.Refusal,
+		Accepted:         accepted,
+		PlanPendingFor:   u.memory.plans.pendingFor(cr, d.Plan, now),
+		ResentRecently:   u.memory.updates.resentRecently(now),
+		Legacy:           u.Legacy(),
+		KeepsBeingUndone: u.contests.FieldsPaused(cr.GetUID(), cr.GetGeneration(), spec.Differs(d, *live), now),
+		SentAlready:      equality.Semantic.DeepEqual(cr.Status.AtProvider.IgnoredUpdate, requestedChange(cr, d, t)),
+	})
+	c := Change{Inputs: in, Live: *live, Token: t, decision: decided}
+
+	if changed := drifted(d, cr.Status.AtProvider, *live, decided.Action); len(changed) > 0 && conditions.GenerationObserved(cr) && u.Policies.ShouldUpdate() {
+		u.Recorder.Event(cr, events.Drifted(changed))
+	}
+	u.records.ReportOwned(ctx, cr, in, live)
+	if accepted.IsZero() {
+		// Whatever else is wrong, an external write from now on has to be noticed.
+		u.AcceptUpdatedAt(cr, live)
+	}
+	if !u.Policies.ShouldUpdate() {
+		if _, err := u.tokens.PublishApplied(ctx, cr, in.Baseline, t); err != nil {
+			return nil, err
+		}
+		u.ReportDrift(cr, c)
+		return nil, nil
+	}
+	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
+	conditions.Set(cr, u.tokenCondition(cr, c, accepted, replaces))
+	u.tokens.ReportIgnoredRotation(cr)
+
+	switch {
+	case decided.Action == actionNone && decided.Problem == nil:
+		return nil, u.upToDate(ctx, cr, c)
+	case decided.Action == actionNone:
+		// The applied token stays published. Should that fail, the spec's problem matters more.
+		_, _ = u.tokens.PublishApplied(ctx, cr, in.Baseline, t)
+	}
+	return &c, nil
+}
+
+// upToDate records and reports that the gateway has all of the spec.
+func (u *Updater) upToDate(ctx context.Context, cr *v1alpha1.Subscription, c Change) error {
+	if b := *c.Baseline; b.PlanChoice != c.Desired.Plan.Choice {
+		// A selector keeps its choice once that plan is applied.
+		b.PlanChoice = c.Desired.Plan.Choice
+		if err := u.records.StoreBaseline(ctx, cr, &b); err != nil {
+			return err
+		}
+	}
+	version, err := u.tokens.PublishApplied(ctx, cr, c.Baseline, c.Token)
+	if err != nil {
+		return err
+	}
+	if c.Token.State == token.Applied {
+		secrets.MarkUnchanged(cr, version)
+	}
+	if c.decision.Contested {
+		u.reportContested(cr, foreignWrites())
+	} else {
+		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeContested)
+		u.contests.Settled(cr.GetUID())
+		u.AcceptUpdatedAt(cr, &c.Live)
+		u.memory.updates.mayHaveWritten = false
+	}
+	if n := cr.Status.AtProvider.IgnoredUpdate; n != nil && n.Token == nil {
+		// The ignored plan was reverted. An ignored token has to be remembered for longer.
+		cr.Status.AtProvider.IgnoredUpdate = nil
+	}
+	u.reportApplied(cr)
+	return nil
+}
+
+// drifted describes the external changes that an action is about to correct. It compares with the
+// last observed values, because updatedAt may be unknown after the provider's own write.
+func drifted(d spec.Desired, last v1alpha1.SubscriptionObservation, s gateway.Subscription, a action) []string {
+	if last.ID != s.ID || last.Status == "" {
+		return nil
+	}
+	var changes []string
+	for _, f := range spec.Differs(d, s) {
+		switch {
+		case f == spec.FieldStatus && a != actionNone && last.Status != s.Status:
+			changes = append(changes, fmt.Sprintf("%s to %q", f, s.Status))
+		case f == spec.FieldSubscriptionPlanID && a == actionFull && last.SubscriptionPlanID != s.SubscriptionPlanID:
+			changes = append(changes, fmt.Sprintf("%s to %q", f, s.SubscriptionPlanID))
+		}
+	}
+	return changes
+}

@@ -1,0 +1,152 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package update
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+// updateFacts are known of an owned subscription that exists.
+type updateFacts struct {
+	Desired  spec.Desired
+	Observed gateway.Subscription
+
+	// Renamed is set if the external-name was changed, and Immutable if an immutable field was.
+	Renamed, Immutable *rules.Problem
+
+	Token        token.State
+	TokenProblem *rules.Problem
+
+	// Refusal is set if plan or token needs a replacement, which is refused.
+	Refusal *rules.Problem
+
+	// Accepted is the updatedAt that was last accepted, or zero.
+	Accepted time.Time
+
+	PlanPendingFor time.Duration
+
+	// ResentRecently is true if a full update followed an external write within flapping.Pause, and no
+	// update by the provider explains a new updatedAt.
+	ResentRecently bool
+
+	// KeepsBeingUndone is true if the same update was undone several times in a row.
+	KeepsBeingUndone bool
+
+	// Legacy is true if the gateway updates only the status. SentAlready is true if it has
+	// ignored this plan and token before.
+	Legacy, SentAlready bool
+}
+
+// An action is the request that Update sends.
+type action int
+
+const (
+	actionNone action = iota
+	actionFull
+	actionStatus
+)
+
+// A decision says which request an owned subscription gets.
+type decision struct {
+	Action action
+
+	// Problem names the part of the spec that this update cannot apply. Waiting is true if the
+	// problem passes by itself.
+	Problem *rules.Problem
+	Waiting bool
+
+	// ExternalWrite is true if updatedAt shows an external write, and Contested if such writes recur.
+	ExternalWrite, Contested bool
+}
+
+// planPatience is how long a revocation waits for a pending plan, so that one request has both.
+const planPatience = 60 * time.Second
+
+// decideUpdate decides which request to send. A problem that blocks plan and token never blocks
+// the status: access is revoked first, and the problem is reported afterwards.
+func decideUpdate(f updateFacts) decision {
+	d := f.Desired
+	statusDiffers := d.Status != "" && d.Status != f.Observed.Status
+	planDiffers := d.Plan.ID != f.Observed.SubscriptionPlanID
+	tokenDiffers := f.Token == token.Changed || f.Token == token.Unknown && !f.Legacy
+	anyDiffers := statusDiffers || planDiffers || tokenDiffers
+	externalWrite := writtenSince(f.Accepted, f.Observed) && !f.Legacy
+	statusOnly := func(p *rules.Problem) decision {
+		if statusDiffers {
+			return decision{Action: actionStatus, Problem: p}
+		}
+		return decision{Problem: p}
+	}
+
+	switch blocker := f.blocker(); {
+	case f.Renamed != nil && !d.Revokes():
+		// While it is unclear which subscription is meant, access is revoked but not granted.
+		return decision{Problem: f.Renamed}
+	case blocker != nil:
+		return statusOnly(blocker)
+	case d.Plan.Pending && d.Revokes() && f.PlanPendingFor >= planPatience:
+		return statusOnly(d.Plan.Problem)
+	case d.Plan.Pending:
+		return decision{Problem: d.Plan.Problem, Waiting: true}
+	case f.Legacy && (planDiffers || tokenDiffers) && f.SentAlready:
+		return statusOnly(legacyProblem(planDiffers, tokenDiffers))
+	case f.Legacy && (planDiffers || tokenDiffers):
+		return decision{Action: actionFull}
+	case anyDiffers && f.KeepsBeingUndone && !(statusDiffers && d.Revokes()):
+		return decision{Contested: true, Problem: rules.Problemf(v1alpha1.ReasonRefused,
+			"the gateway or another client keeps undoing updates, so they are sent at most every ten minutes: %s; stop that client, or change the spec to match", spec.DescribeDifferences(d, f.Observed, spec.Differs(d, f.Observed)))}
+	case anyDiffers:
+		return decision{Action: actionFull}
+	case externalWrite && f.ResentRecently:
+		return decision{ExternalWrite: true, Contested: true}
+	case externalWrite:
+		return decision{Action: actionFull, ExternalWrite: true}
+	}
+	return decision{}
+}
+
+// blocker returns the problem that keeps plan and token from being sent, or nil.
+func (f updateFacts) blocker() *rules.Problem {
+	switch api := f.Desired.APIProblem; {
+	case f.Renamed != nil || f.Immutable != nil:
+		return cmp.Or(f.Renamed, f.Immutable)
+	case api != nil && api.Reason != v1alpha1.ReasonAPIMissing:
+		return api
+	case f.Token == token.Missing:
+		return f.TokenProblem
+	case !f.Desired.Plan.Pending:
+		return cmp.Or(f.Desired.Plan.Problem, f.Refusal)
+	}
+	return nil
+}
+
+// retryStatusAlone reports whether the status is sent alone after a full update failed: if plan or
+// token was refused, or for a revocation may have been. Gateways also answer 500 to invalid input.
+func retryStatusAlone(err error, d spec.Desired) bool {
+	if remote.Rejected(err) {
+		return gateway.SubjectOf(err) != gateway.SubjectStatus
+	}
+	return d.Revokes() && remote.IsInternalError(err)
+}

@@ -1,0 +1,62 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package update
+
+import (
+	"cmp"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+// CheckIgnored reports a change that the gateway accepted and did not make.
+func CheckIgnored(legacy, planKept, tokenChanges bool) *rules.Problem {
+	switch {
+	case legacy && (planKept || tokenChanges):
+		return legacyProblem(planKept, tokenChanges)
+	case planKept:
+		return rules.Problemf(v1alpha1.ReasonRefused, "the gateway accepted the new subscriptionPlanId, but kept the old plan; check the gateway's log, or revert the plan")
+	}
+	return nil
+}
+
+const allowReplacement = "set spec.replacementPolicy to ZeroDowntime to have the subscription replaced"
+
+func legacyProblem(planDiffers, tokenDiffers bool) *rules.Problem {
+	const undoPlan, undoToken = "restore the plan in the spec", "restore the earlier token, which stays valid, in its Secret (and undo any change of the annotation rotate-token or of spec.rotation.every)"
+	what, allow, undo := "the token", allowReplacement, undoToken
+	switch {
+	case planDiffers && tokenDiffers:
+		what, undo = "the plan and the token", undoPlan+" and "+undoToken
+	case planDiffers:
+		what, undo = "the plan", undoPlan
+		allow = "set spec.replacementPolicy to AllowDowntime to have the subscription deleted and created again with the same token, or rotate the token as well, for which ZeroDowntime is enough"
+	}
+	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change %s of a subscription; %s, or %s", what, allow, undo)
+}
+
+// requestedChange identifies a change of plan and token, which a legacy gateway is sent only once.
+func requestedChange(cr *v1alpha1.Subscription, d spec.Desired, t token.Token) *v1alpha1.IgnoredUpdate {
+	c := &v1alpha1.IgnoredUpdate{ObservedGeneration: cr.GetGeneration(), SubscriptionPlanID: d.Plan.ID}
+	if t.State == token.Changed {
+		// A token that is yet to be generated has no version.
+		c.Token = cmp.Or(t.Version, &v1alpha1.TokenVersion{})
+	}
+	return c
+}

@@ -1,0 +1,80 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package update
+
+import (
+	"slices"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+)
+
+// Describe adds the requests that Apply would send to a plan.
+func (u *Updater) Describe(p *plan.Plan, c Change) {
+	status, rest := c.Changes()
+	problem := c.decision.Problem
+	if u.Legacy() && c.decision.Action == actionFull {
+		problem = CheckIgnored(true, c.ChangesPlan(), c.Token.State == token.Changed)
+	}
+	if problem == nil {
+		c.Describe(p, plan.Step{Action: plan.Update}, c.decision.ExternalWrite || c.Token.State == token.Unknown && !u.Legacy())
+		return
+	}
+	p.Problem, p.HeldBack = &plan.Problem{Reason: problem.Reason, Message: problem.Message}, rest
+	if c.decision.Action == actionNone {
+		p.HeldBack = slices.Concat(status, rest)
+	} else if len(status) > 0 {
+		p.Steps = append(p.Steps, plan.Step{Action: plan.Update, Reason: plan.Differs, Changes: status})
+	}
+}
+
+// Describe adds a step that makes the whole change to a plan. unverified is true if the token is sent to be sure.
+func (c Change) Describe(p *plan.Plan, s plan.Step, unverified bool) {
+	s.Reason, s.Changes = plan.Differs, slices.Concat(c.Changes())
+	if len(s.Changes) == 0 {
+		s.Reason = plan.InProgress
+	}
+	p.Steps = append(p.Steps, s)
+	if c.ChangesPlan() {
+		p.Subscription.NewPlan = c.Desired.Plan.ID
+	}
+	if unverified && c.Token.State != token.Changed {
+		p.Steps = append(p.Steps, plan.Step{Action: plan.Update, Reason: plan.Unverified, Notes: []string{
+			"the gateway does not show the token, so the provider would send the token in the Secret; calls with any other token would then fail",
+		}})
+	}
+}
+
+// Changes returns the change of the status, if any, apart from those of plan and token.
+func (c Change) Changes() (status, rest []plan.Change) {
+	if slices.Contains(spec.Differs(c.Desired, c.Live), spec.FieldStatus) {
+		status = append(status, plan.Field(spec.FieldStatus, c.Live.Status, c.Desired.Status))
+	}
+	if c.ChangesPlan() {
+		rest = append(rest, plan.Field(spec.FieldSubscriptionPlanID, c.Live.SubscriptionPlanID, c.Desired.Plan.ID))
+	}
+	if c.Token.State == token.Changed {
+		rest = append(rest, plan.Secret(spec.FieldToken))
+	}
+	return status, rest
+}
+
+// ChangesPlan reports whether the spec resolves to another plan than the subscription has.
+func (c Change) ChangesPlan() bool {
+	return slices.Contains(spec.Differs(c.Desired, c.Live), spec.FieldSubscriptionPlanID)
+}

@@ -1,0 +1,158 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package update
+
+import (
+	"context"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// revocationFacts are known of a subscription's status before it is read.
+type revocationFacts struct {
+	// Desired is empty if the spec sets no status. Observed is from the resource's status.
+	Desired, Observed string
+
+	// ObservedSinceEdit is false if an update for an earlier spec may have changed it unseen.
+	ObservedSinceEdit bool
+
+	// MayBeUndone is true if an update that grants access failed, and may take effect late.
+	MayBeUndone bool
+
+	// HasSecond is true during a replacement: status does not show the second subscription's status.
+	HasSecond bool
+}
+
+// revocationPending reports whether access may still have to be revoked.
+func revocationPending(f revocationFacts) bool {
+	return spec.Desired{Status: f.Desired}.Revokes() && (f.Desired != f.Observed || !f.ObservedSinceEdit || f.MayBeUndone || f.HasSecond)
+}
+
+// Revoking reports whether this reconcile may have to revoke access, and so must not wait for lists.
+func (u *Updater) Revoking(cr *v1alpha1.Subscription, b *record.Baseline) bool {
+	return b != nil && u.Policies.ShouldUpdate() && revocationPending(revocationFacts{
+		Desired:  spec.Status(cr, u.Now(), u.Veto),
+		Observed: cr.Status.AtProvider.Status,
+		// Ready stays as it is while the gateway cannot be read.
+		ObservedSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),
+		MayBeUndone:       u.memory.statuses.mayBeUndone(),
+		HasSecond:         cr.Status.Replacement != nil,
+	})
+}
+
+// ReadOwned reads the owned subscription. For a revocation it does not fail with the shared list, and
+// waits for it only briefly, in a burst.
+func (u *Updater) ReadOwned(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, opts connection.ReadOptions) (*gateway.Subscription, error) {
+	if !u.Revoking(cr, b) {
+		return u.Gateway.ObserveSubscription(ctx, opts, b.ID)
+	}
+	opts.Urgent = true
+	if u.memory.statuses.mayBeUndone() {
+		opts = opts.Live()
+		// While lists fail, nothing would enqueue the resource when the late update arrives.
+		scheduling.KeepPolling(ctx)
+	}
+	began := u.Now()
+	live, err := u.Gateway.ObserveSubscription(connection.ForRevocation(ctx), opts, b.ID)
+	if err == nil && live.Status == spec.Status(cr, u.Now(), u.Veto) {
+		u.memory.statuses.noteRevoked(began)
+	}
+	return live, err
+}
+
+// Put sends an update. An unanswered update that grants access may take effect after a later
+// revocation, so that time is remembered.
+func (u *Updater) Put(ctx context.Context, id string, body gateway.SubscriptionUpdate) (*gateway.Subscription, error) {
+	if (spec.Desired{Status: body.Status}).Revokes() {
+		ctx = connection.ForRevocation(ctx)
+	}
+	u.memory.statuses.noteSent(body.Status)
+	after, err := u.Gateway.UpdateSubscription(ctx, id, body)
+	if err != nil && gateway.MayHaveBeenApplied(err) && body.Status == gateway.SubscriptionActive {
+		u.memory.statuses.noteLostGrant(u.Target.WriteDeadline(u.Now()))
+	}
+	return after, err
+}
+
+// NeedsRevoking reports whether a subscription lacks the spec's status, which denies access.
+func (u *Updater) NeedsRevoking(d spec.Desired, live *gateway.Subscription) bool {
+	return u.Policies.ShouldUpdate() && d.Revokes() && d.Status != live.Status
+}
+
+// RevokeOnly is the change that sends the status alone to an unverified subscription, and reports p.
+func RevokeOnly(in spec.Inputs, live *gateway.Subscription, p *rules.Problem) *Change {
+	return &Change{Inputs: in, Live: *live, decision: decision{Action: actionStatus, Problem: p}}
+}
+
+// assumeFacts are known of an owned subscription before it is read.
+type assumeFacts struct {
+	// Current is true if status describes the recorded subscription, at this gateway.
+	Current bool
+	// Healthy is true if the resource is Ready and Synced.
+	Healthy bool
+	// Busy is true during a replacement, or while a create is pending.
+	Busy bool
+
+	// GatewayChoseID is true if the gateway chose the ID, and IDIsUID if the ID is the resource's UID.
+	GatewayChoseID, IDIsUID bool
+	// RecreateSent is true if another gateway may have a copy with the same requested ID.
+	RecreateSent bool
+}
+
+// decideAssume reports whether a write needs no read before it, because the ID can name no other
+// subscription than the owned one. An ID that a user chose can be reused by anybody. After a
+// failure the subscription is read, so that a wrong assumption costs one request.
+func decideAssume(f assumeFacts) bool {
+	return f.Current && f.Healthy && !f.Busy && (f.GatewayChoseID || f.IDIsUID && !f.RecreateSent)
+}
+
+// Assume returns the owned subscription as status describes it, if a revocation or a deletion may
+// be sent without a read. Otherwise it returns nil.
+func (u *Updater) Assume(cr *v1alpha1.Subscription, in spec.Inputs) *gateway.Subscription {
+	at, b := cr.Status.AtProvider, in.Baseline
+	if b == nil || at.CreationStamp == nil || !u.Legacy() && !u.InPlace() {
+		return nil
+	}
+	s := &gateway.Subscription{
+		ID: at.ID, ExternalRefID: at.ExternalRefID, APIID: at.APIInternalID, ApplicationID: at.ApplicationID,
+		SubscriptionPlanID: at.SubscriptionPlanID, BillingCustomerID: at.BillingCustomerID, BillingSubscriptionID: at.BillingSubscriptionID,
+		GatewayID: at.GatewayID, Status: at.Status, CreatedAt: at.CreationStamp.Time, UpdatedAt: u.AcceptedUpdatedAt(cr),
+	}
+	if !decideAssume(assumeFacts{
+		Current: cr.Status.Deployed && at.ID == b.ID && u.records.AsRecorded(b, s) && u.Target.Matches(at.Endpoint, at.GatewayID) &&
+			u.memory.statuses.agreesWith(at.Status),
+		Healthy: cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue && cr.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue,
+		Busy:    in.Busy(cr),
+
+		// Only an in-place gateway reports an externalRefId, and accepts IDs.
+		GatewayChoseID: at.ExternalRefID == "" && u.Legacy(),
+		IDIsUID:        at.ID == string(cr.GetUID()),
+		RecreateSent:   b.RecreateSent,
+	}) {
+		return nil
+	}
+	return s
+}

@@ -1,0 +1,105 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package update
+
+import (
+	"context"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// AcceptedUpdatedAt is the subscription's updatedAt when it last matched the spec, from status or,
+// if that write was lost, from memory. Tokens cannot be read, so only updatedAt reveals a new token.
+func (u *Updater) AcceptedUpdatedAt(cr *v1alpha1.Subscription) time.Time {
+	return u.memory.updates.acceptedGiven(updatedAtInStatus(cr))
+}
+
+// AcceptUpdatedAt records that a subscription's updatedAt hides no other client's write.
+func (u *Updater) AcceptUpdatedAt(cr *v1alpha1.Subscription, s *gateway.Subscription) {
+	reportUpdatedAt(cr, s.UpdatedAt)
+	u.memory.updates.accepted = updatedAtInStatus(cr)
+}
+
+// ForgetUpdatedAt drops the updatedAt of a subscription that the resource no longer owns.
+func (u *Updater) ForgetUpdatedAt() { u.memory.updates.accepted = time.Time{} }
+
+// ExpectUpdatedAt notes that an update may have changed updatedAt. The full update that follows is
+// then not blamed on an external write, unless there was such a write before.
+func (u *Updater) ExpectUpdatedAt(cr *v1alpha1.Subscription, before *gateway.Subscription, err error) {
+	if err != nil && !gateway.MayHaveBeenApplied(err) || writtenSince(u.AcceptedUpdatedAt(cr), *before) {
+		return
+	}
+	u.AcceptUpdatedAt(cr, before)
+	u.memory.updates.mayHaveWritten = true
+}
+
+// recordUpdatedAt accepts the updatedAt of a full update, from its response. After a suspected
+// external write it reads the subscription instead, and keeps doing so if the two times differ: a
+// database without time zones would turn every update into the next suspicion.
+func (u *Updater) recordUpdatedAt(ctx context.Context, cr *v1alpha1.Subscription, c Change, written *gateway.Subscription) {
+	live := written
+	if !c.decision.ExternalWrite && !u.memory.updates.timesDiffer {
+		u.Gateway.CacheSubscription(u.Read, written)
+	} else if live = u.readBack(ctx, written); live == nil {
+		return
+	}
+	u.memory.updates.stale = updatedAtInStatus(cr)
+	u.AcceptUpdatedAt(cr, live)
+}
+
+// readBack reads a subscription after a write. It returns nil if there was an external write already,
+// which the old updatedAt reveals. If the read fails, the result is empty, and the next read counts.
+func (u *Updater) readBack(ctx context.Context, written *gateway.Subscription) *gateway.Subscription {
+	ctx, cancel := context.WithTimeout(ctx, scheduling.ConfirmTimeout)
+	defer cancel()
+	switch live, err := u.Gateway.ObserveSubscription(ctx, u.Read.Live(), written.ID); {
+	case err != nil:
+		return &gateway.Subscription{}
+	case live.Status == written.Status && live.SubscriptionPlanID == written.SubscriptionPlanID:
+		u.memory.updates.timesDiffer = !remote.SameMillisecond(live.UpdatedAt, written.UpdatedAt)
+		return live
+	}
+	return nil
+}
+
+// reportUpdatedAt keeps a time that differs only by rounding, which would cost a status update.
+func reportUpdatedAt(cr *v1alpha1.Subscription, t time.Time) {
+	if !remote.SameMillisecond(updatedAtInStatus(cr), t) {
+		cr.Status.AtProvider.UpdatedAt = conditions.Microseconds(t)
+	}
+}
+
+func updatedAtInStatus(cr *v1alpha1.Subscription) time.Time {
+	return ptr.Deref(cr.Status.AtProvider.UpdatedAt, metav1.MicroTime{}).Time
+}
+
+// MayHaveOtherToken reports whether a write since the accepted updatedAt may have replaced the token.
+func (u *Updater) MayHaveOtherToken(accepted time.Time, live *gateway.Subscription) bool {
+	return !u.Legacy() && writtenSince(accepted, *live)
+}
+
+func writtenSince(accepted time.Time, s gateway.Subscription) bool {
+	return !accepted.IsZero() && !remote.SameMillisecond(accepted, s.UpdatedAt)
+}
