@@ -103,11 +103,6 @@ type collection[T any] struct {
 // A listFunc lists all objects of a kind.
 type listFunc[T any] = func(context.Context) ([]T, error)
 
-func (c *collection[T]) readAlsoBy(referrer gateway.Kind) *collection[T] {
-	c.referrer = referrer
-	return c
-}
-
 // A cacheable is a collection of any type of object.
 type cacheable interface {
 	newCache(c *gateway.Client, o gatewaycache.Options, notify notifier) cache
@@ -261,7 +256,7 @@ func (p *Pool) newCacheSet(c *gateway.Client, l *gate) *cacheSet {
 		}
 		p.parentChanged(parentKey{c.Endpoint(), parent}, change, byChild, listed)
 	}}
-	for _, declared := range collections {
+	for _, declared := range collections() {
 		o.caches[declared] = declared.newCache(c, gatewaycache.Options{Interval: p.o.DriftInterval, Clock: passiveClock(p.o.Now)}, o.notify)
 	}
 	return o

@@ -26,11 +26,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 )
 
-// collections are the lists that the provider caches of each gateway. A new kind declares its
-// collection and adds it here.
-var collections = []cacheable{
-	trustStores, restAPIs, plans, subscriptions,
-	managedSecrets, mcps, llmProviderTemplates, llmProviders, llmProxies, agents, apiKeyCollections{},
+// collections returns the lists that the provider caches of each gateway. A new kind that is no
+// artifact declares its collection and adds it here.
+func collections() []cacheable {
+	all := []cacheable{trustStores, restAPIs, plans, subscriptions, managedSecrets, llmProviderTemplates, apiKeyCollections{}}
+	for _, c := range artifacts {
+		all = append(all, c)
+	}
+	return all
 }
 
 var restAPIs = &collection[ObservedRestAPI]{
@@ -100,24 +103,32 @@ var managedSecrets = &collection[gateway.ManagedSecret]{
 	},
 }
 
-var (
-	mcps         = artifactCollection(gateway.KindMCP, capacity.OfMCP)
-	llmProviders = artifactCollection(gateway.KindLLMProvider, capacity.OfLLMProvider).readAlsoBy(gateway.KindLLMProxy)
-	llmProxies   = artifactCollection(gateway.KindLLMProxy, capacity.OfLLMProxy)
-	agents       = artifactCollection(gateway.KindAgent, capacity.OfAgent)
-)
+// artifacts has a collection for each kind of artifact but RestApi, which has restAPIs.
+var artifacts = artifactCollections()
 
-func artifactCollection[S gateway.ArtifactSpec[S]](kind gateway.Kind, size func(*gateway.Artifact[S]) capacity.Size) *collection[gateway.Artifact[S]] {
-	return &collection[gateway.Artifact[S]]{
+func artifactCollections() map[gateway.Kind]*collection[gateway.AnyArtifact] {
+	all := map[gateway.Kind]*collection[gateway.AnyArtifact]{}
+	for _, kind := range gateway.RoutedKinds() {
+		if kind != gateway.KindRestAPI {
+			all[kind] = artifactCollection(kind)
+		}
+	}
+	all[gateway.KindLLMProvider].referrer = gateway.KindLLMProxy
+	return all
+}
+
+func artifactCollection(kind gateway.Kind) *collection[gateway.AnyArtifact] {
+	return &collection[gateway.AnyArtifact]{
 		subscriber: kind,
-		size:       size,
-		source: func(c *gateway.Client) gatewaycache.Source[gateway.Artifact[S]] {
-			return gatewaycache.Source[gateway.Artifact[S]]{
-				List: gateway.ArtifactsOf[S](c).List,
-				Get:  gateway.ArtifactsOf[S](c).Get,
-				ID:   func(a *gateway.Artifact[S]) string { return a.Metadata.Name },
-
-				Replaced: func(a, b *gateway.Artifact[S]) bool { return replaced(a.Status, b.Status) },
+		size:       capacity.OfArtifact,
+		source: func(c *gateway.Client) gatewaycache.Source[gateway.AnyArtifact] {
+			return gatewaycache.Source[gateway.AnyArtifact]{
+				List: func(ctx context.Context) ([]gateway.AnyArtifact, error) { return c.ListArtifacts(ctx, kind) },
+				Get: func(ctx context.Context, handle string) (*gateway.AnyArtifact, error) {
+					return c.GetArtifact(ctx, kind, handle)
+				},
+				ID:       func(a *gateway.AnyArtifact) string { return a.Metadata.Name },
+				Replaced: func(a, b *gateway.AnyArtifact) bool { return replaced(a.Status, b.Status) },
 			}
 		},
 	}
@@ -148,31 +159,17 @@ func (g *Gateway) ObserveManagedSecret(ctx context.Context, l ReadOptions, handl
 	return g.DetailManagedSecret(ctx, s)
 }
 
-// ObserveMCP returns the MCP proxy with a handle in the same way.
-func (g *Gateway) ObserveMCP(ctx context.Context, l ReadOptions, handle string) (*gateway.MCP, error) {
-	return mcps.get(ctx, g, l, handle)
-}
-
-// ObserveLLMProvider returns the LLM provider with a handle in the same way.
-func (g *Gateway) ObserveLLMProvider(ctx context.Context, l ReadOptions, handle string) (*gateway.LLMProvider, error) {
-	return llmProviders.get(ctx, g, l, handle)
-}
-
-// ObserveLLMProxy returns the LLM proxy with a handle in the same way.
-func (g *Gateway) ObserveLLMProxy(ctx context.Context, l ReadOptions, handle string) (*gateway.LLMProxy, error) {
-	return llmProxies.get(ctx, g, l, handle)
-}
-
-// ObserveAgent returns the agent with a handle in the same way.
-func (g *Gateway) ObserveAgent(ctx context.Context, l ReadOptions, handle string) (*gateway.Agent, error) {
-	return agents.get(ctx, g, l, handle)
+// ObserveArtifact returns the artifact with a handle in the same way. An API needs ObserveRestAPI.
+func ObserveArtifact[S gateway.ArtifactSpec[S]](ctx context.Context, g *Gateway, l ReadOptions, handle string) (*gateway.Artifact[S], error) {
+	a, err := artifacts[gateway.KindOf[S]()].get(ctx, g, l, handle)
+	return gateway.As[S](a), err
 }
 
 // ObserveProviderOfProxy returns the LLM provider with a handle for an LlmProxy, which is enqueued
 // when that provider changes.
 func (g *Gateway) ObserveProviderOfProxy(ctx context.Context, l ReadOptions, handle string) (*gateway.LLMProvider, error) {
 	l.byReferrer = true
-	return llmProviders.get(ctx, g, l, handle)
+	return ObserveArtifact[gateway.LLMProviderSpec](ctx, g, l, handle)
 }
 
 // An ObservedRestAPI is an API that was read.

@@ -40,8 +40,4 @@ func AgentParameters(agent *gateway.Agent) (v1alpha1.AgentParameters, error) {
 }
 
 // AgentIsOpen reports whether anybody can call some operation of an agent that sends a credential.
-func AgentIsOpen(s gateway.AgentSpec) bool { return agentSendsCredential(s) && isOpen(s) }
-
-func agentSendsCredential(s gateway.AgentSpec) bool {
-	return s.Upstream.Auth != nil && s.Upstream.Auth.Header != ""
-}
+func AgentIsOpen(s gateway.AgentSpec) bool { return sendsCredential(s) && isOpen(s) }

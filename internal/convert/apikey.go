@@ -23,12 +23,9 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -166,33 +163,6 @@ func DiffAPIKey(desired gateway.APIKeyWrite, observed *gateway.APIKey, withRecor
 func EndsLikeAPIKey(value gateway.Secret, key *gateway.APIKey) bool {
 	v := value.Reveal()
 	return len(v) > 5 && key.Masked.Reveal() == "***"+v[len(v)-5:]
-}
-
-// APIKeyParent returns where the parent of an ApiKey is deployed, and whether its spec
-// names the policy api-key-auth, for all operations or for some.
-func APIKeyParent(parent metav1.Object) (at v1alpha1.ArtifactObservation, asksForKey bool) {
-	const policy = "api-key-auth"
-	in := func(policies []v1alpha1.Policy) bool {
-		return slices.ContainsFunc(policies, func(p v1alpha1.Policy) bool { return p.Name == policy })
-	}
-	inLLM := func(p v1alpha1.LlmPolicies) bool {
-		return in(p.GlobalPolicies) || slices.ContainsFunc(p.Policies, func(p v1alpha1.PathPolicy) bool { return p.Name == policy }) ||
-			slices.ContainsFunc(p.OperationPolicies, func(p v1alpha1.OperationPolicy) bool { return p.Name == policy })
-	}
-	switch p := parent.(type) {
-	case *v1alpha1.RestApi:
-		s, spec := p.Status.AtProvider, p.Spec.ForProvider
-		return v1alpha1.ArtifactObservation{ID: s.ID, Endpoint: s.Endpoint, GatewayID: s.GatewayID, CreationStamp: s.CreationStamp},
-			in(spec.Policies) || slices.ContainsFunc(spec.Operations, func(o v1alpha1.Operation) bool { return in(o.Policies) })
-	case *v1alpha1.LlmProvider:
-		return p.Status.AtProvider.ArtifactObservation, inLLM(p.Spec.ForProvider.LlmPolicies)
-	case *v1alpha1.LlmProxy:
-		return p.Status.AtProvider.ArtifactObservation, inLLM(p.Spec.ForProvider.LlmPolicies)
-	case *v1alpha1.Agent:
-		configs := p.Spec.ForProvider.A2A.OperationConfigs
-		return p.Status.AtProvider, in(configs.Policies) || slices.ContainsFunc(configs.Operations, func(o v1alpha1.A2AOperation) bool { return in(o.Policies) })
-	}
-	return at, false
 }
 
 var apiKeyName = regexp.MustCompile(`^[a-z0-9]+([_-][a-z0-9]+)*$`)

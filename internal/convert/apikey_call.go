@@ -21,8 +21,6 @@ import (
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
@@ -40,6 +38,18 @@ type keyPolicy struct {
 // APIKeyCallOf reads the spec of a parent, in JSON. The first policy
 // api-key-auth counts.
 func APIKeyCallOf(spec []byte) APIKeyCall {
+	call, _ := readKeyParent(spec)
+	return call
+}
+
+// APIKeyCallTo is APIKeyCallOf for a managed resource. It also reports whether the spec names the
+// policy api-key-auth, for all operations or for some.
+func APIKeyCallTo(parent v1alpha1.KeyParent) (_ APIKeyCall, asksForKey bool) {
+	spec, _ := parent.KeyParentSpec() // What the API server has stored always encodes.
+	return readKeyParent(spec)
+}
+
+func readKeyParent(spec []byte) (_ APIKeyCall, asksForKey bool) {
 	var s struct {
 		Context, Version                            string
 		GlobalPolicies, Policies, OperationPolicies []keyPolicy
@@ -57,33 +67,18 @@ func APIKeyCallOf(spec []byte) APIKeyCall {
 		policies = append(policies, o.Policies...)
 	}
 	c := APIKeyCall{Path: literalOnly("/" + strings.TrimPrefix(strings.ReplaceAll(s.Context, "$version", s.Version), "/"))}
-	if i := slices.IndexFunc(policies, func(p keyPolicy) bool { return p.Name == "api-key-auth" }); i >= 0 {
-		p := policies[i].Params
-		if paths := policies[i].Paths; len(paths) > 0 {
-			p = paths[0].Params
-		}
-		if c.ValuePrefix = literalOnly(p.ValuePrefix); p.In != "query" {
-			c.Header = literalOnly(p.Key)
-		}
+	i := slices.IndexFunc(policies, func(p keyPolicy) bool { return p.Name == "api-key-auth" })
+	if i < 0 {
+		return c, false
 	}
-	return c
-}
-
-// APIKeyCallTo is APIKeyCallOf for a managed resource.
-func APIKeyCallTo(parent metav1.Object) APIKeyCall {
-	var spec []byte
-	// What the API server has stored always encodes.
-	switch p := parent.(type) {
-	case *v1alpha1.RestApi:
-		spec, _ = json.Marshal(p.Spec.ForProvider)
-	case *v1alpha1.LlmProvider:
-		spec, _ = json.Marshal(p.Spec.ForProvider)
-	case *v1alpha1.LlmProxy:
-		spec, _ = json.Marshal(p.Spec.ForProvider)
-	case *v1alpha1.Agent:
-		spec, _ = json.Marshal(p.Spec.ForProvider)
+	p := policies[i].Params
+	if paths := policies[i].Paths; len(paths) > 0 {
+		p = paths[0].Params
 	}
-	return APIKeyCallOf(spec)
+	if c.ValuePrefix = literalOnly(p.ValuePrefix); p.In != "query" {
+		c.Header = literalOnly(p.Key)
+	}
+	return c, true
 }
 
 // literalOnly drops a text that only the gateway can evaluate.

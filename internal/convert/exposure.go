@@ -30,8 +30,8 @@ func MayHoldCredential[S gateway.ArtifactSpec[S]](spec S) bool {
 	return path != "" || err != nil
 }
 
-// alwaysKnown are the optional fields of a spec that every gateway with the kind stores, with all below them.
-var alwaysKnown = []string{"context", "vhost", "deploymentState", "specVersion", "tools", "resources", "prompts", "a2a"}
+// alwaysKnown are the optional fields that every gateway stores, for each kind that has them.
+var alwaysKnown = []string{"context", "vhost", "deploymentState"}
 
 // knownWithParent are the nested fields that every gateway stores which knows their parent, by name
 // or by path. Each further one would cost an update a trial, during which calls fail.
@@ -49,7 +49,7 @@ func MissingFields[S gateway.ArtifactSpec[S]](desired, observed S) []string {
 	})
 	walkFields(desired, func(path, name string) bool {
 		switch {
-		case slices.Contains(alwaysKnown, path):
+		case slices.Contains(alwaysKnown, path), gateway.KindOf[S]().StoresWhole(path):
 			return false
 		case has[path], path != name && slices.Contains(knownWithParent, name), slices.Contains(knownWithParent, path):
 			return true

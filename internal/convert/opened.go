@@ -71,15 +71,17 @@ func Opened[S gateway.ArtifactSpec[S]](before, after S) (names []string) {
 	return slices.Compact(names)
 }
 
-// sendsCredential is for MCP proxies and agents, whose public operations give more away once they send one.
-func sendsCredential[S gateway.ArtifactSpec[S]](spec S) bool {
-	switch s := any(spec).(type) {
+// sendsCredential reports whether public operations give more away because the backend gets a
+// credential. An LLM provider is guarded alike with and without one.
+func sendsCredential(spec gateway.AnySpec) bool {
+	switch s := spec.(type) {
 	case gateway.MCPSpec:
 		return MCPAuth(s) != nil
-	case gateway.AgentSpec:
-		return agentSendsCredential(s)
+	case gateway.LLMProviderSpec:
+		return false
 	}
-	return false
+	auth := spec.Summary().Upstream.Auth
+	return auth != nil && auth.Header != ""
 }
 
 // A pattern is a set of calls of one operation.

@@ -24,7 +24,7 @@ import (
 )
 
 // artifactKinds are served, stored and journaled.
-var artifactKinds = []*artifactKind{mcpKind, providerKind, proxyKind, agentKind}
+var artifactKinds = []*artifactKind{mcpKind, providerKind, proxyKind, agentKind, graphQLKind}
 
 // artifactKindOf returns the description of a kind, or nil.
 func artifactKindOf(collection Kind) *artifactKind {
@@ -38,9 +38,9 @@ func artifactKindOf(collection Kind) *artifactKind {
 
 var mcpKind = &artifactKind{
 	collection: MCPProxies, list: "mcpProxies", noun: "MCP proxy", plural: "MCP proxies",
-	operations: mcpOperations,
-	fields:     []string{"specVersion", "specVersions", "upstream", "upstreamDefinitions", "tools", "resources", "prompts"},
-	validate:   validateMCP,
+	operations: mcpOperations, rendering: pasteThenRender,
+	fields:   []string{"specVersion", "specVersions", "upstream", "upstreamDefinitions", "tools", "resources", "prompts"},
+	validate: validateMCP,
 	respond: func(f writeFailure, update bool, handle string) (int, string) {
 		switch {
 		case update:
@@ -56,7 +56,7 @@ var mcpKind = &artifactKind{
 
 var providerKind = &artifactKind{
 	collection: LLMProviders, list: "providers", noun: "LLM provider", plural: "LLM providers",
-	operations: llmOperations, adminOnly: true, hasKeys: true, llm: true,
+	operations: llmOperations, adminOnly: true, hasKeys: true, llm: true, rendering: renderTwice,
 	fields:   []string{"template", "upstream", "upstreamDefinitions", "accessControl", "globalPolicies", "operationPolicies"},
 	validate: validateProvider,
 	respond: func(f writeFailure, update bool, _ string) (int, string) {
@@ -75,7 +75,7 @@ var providerKind = &artifactKind{
 
 var proxyKind = &artifactKind{
 	collection: LLMProxies, list: "proxies", noun: "LLM proxy", plural: "LLM proxies",
-	operations: llmOperations, hasKeys: true, llm: true,
+	operations: llmOperations, hasKeys: true, llm: true, rendering: renderTwice,
 	fields:   []string{"provider", "additionalProviders", "providers", "globalPolicies", "operationPolicies"},
 	validate: validateProxy,
 	respond: func(f writeFailure, update bool, handle string) (int, string) {

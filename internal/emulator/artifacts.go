@@ -41,8 +41,11 @@ type artifactKind struct {
 	// newer kinds came with gateway 2026.09.24. A create honours deploymentState, an update neither
 	// renames nor keeps an auth that it leaves out, and a failing database makes an object 404.
 	newer bool
+	// resolvesContext kinds show no $version in the context of a response.
+	resolvesContext bool
+	rendering       rendering
 
-	// validate returns why a rendered artifact is invalid, or "".
+	// validate returns why a rendered artifact is invalid, or "". A kind without it is only listed.
 	validate func(g *Gateway, doc artifactDoc) string
 	// respond turns the failure of a write into the kind's own status code and message.
 	respond func(f writeFailure, update bool, handle string) (int, string)
@@ -85,14 +88,14 @@ func (a *artifactRow) state() string {
 }
 
 // document is the artifact as it appears in responses. Since 1.2.0 those have no credentials.
-func (a *artifactRow) document(v Version) artifactDoc {
+func (a *artifactRow) document(k *artifactKind, v Version) artifactDoc {
 	doc := recast[artifactDoc](a.doc)
 	for _, slot := range doc.Spec.authSlots() {
 		if *slot.auth != nil && !v.before120() {
 			(*slot.auth).Value = ""
 		}
 	}
-	if doc.Spec.A2A != nil && doc.Spec.Context != nil {
+	if k.resolvesContext && doc.Spec.Context != nil {
 		doc.Spec.Context = ptr(resolvedContext(doc.Spec))
 	}
 	doc.Status = &apiStatus{
@@ -123,14 +126,14 @@ func (h artifactHandlers) list(w http.ResponseWriter, _ *http.Request) {
 	}
 	docs := []artifactDoc{}
 	for _, a := range newestArtifacts(h.rows()) {
-		docs = append(docs, a.document(h.g.store.version))
+		docs = append(docs, a.document(h.kind, h.g.store.version))
 	}
 	writeJSON(w, http.StatusOK, map[string]any{"status": "success", "count": len(docs), h.kind.list: docs})
 }
 
 func (h artifactHandlers) get(w http.ResponseWriter, r *http.Request) {
 	if a := h.lookUp(w, r); a != nil {
-		writeJSON(w, http.StatusOK, a.document(h.g.store.version))
+		writeJSON(w, http.StatusOK, a.document(h.kind, h.g.store.version))
 	}
 }
 
@@ -175,7 +178,7 @@ func (h artifactHandlers) write(w http.ResponseWriter, r *http.Request, update b
 	h.rows()[row.doc.Metadata.Name] = &row
 	s.publish(originOf(r), event{topic: topicArtifact, kind: h.kind.collection, artifact: row.uuid})
 	committed(w)
-	out := row.document(s.version)
+	out := row.document(h.kind, s.version)
 	// Even the response to an update gives the time of the request as createdAt.
 	out.Status.CreatedAt, out.Status.UpdatedAt = ptr(earlier(now)), ptr(earlier(now))
 	writeJSON(w, status, out)

@@ -47,19 +47,33 @@ type templateSettings struct {
 
 type providerSettings struct{ context, vhost, valuePrefix string }
 
-// renderArtifact renders a spec, and changes its auths as the gateway does for the kind. The LLM kinds
-// are rendered twice, so that an expression in a secret's value is evaluated.
+// A rendering is the order in which a gateway renders a kind's expressions and pastes its auths.
+type rendering int
+
+const (
+	renderOnce rendering = iota
+	// renderTwice also evaluates an expression in a secret's value.
+	renderTwice
+	// With pasteThenRender, a secret's value comes too late to be changed.
+	pasteThenRender
+	renderThenPaste
+)
+
+// renderArtifact renders a spec, and changes its auths as the gateway does for the kind.
 func (s *store) renderArtifact(kind Kind, spec artifactSpec) (_ artifactSpec, err error) {
 	render := func(spec artifactSpec) (artifactSpec, error) { return rendered(s, spec) }
-	steps := []func(artifactSpec) (artifactSpec, error){render, render}
-	switch {
-	case kind == MCPProxies:
-		// A secret's value comes too late to be changed.
-		steps[0] = pasteAuths("%%")
-	case kind == Agents:
-		steps[1] = pasteAuths("%%")
-	case s.version.before120():
-		steps = slices.Insert(steps, 1, pasteAuths("%"))
+	steps := []func(artifactSpec) (artifactSpec, error){render}
+	switch artifactKindOf(kind).rendering {
+	case renderOnce:
+	case renderTwice:
+		if s.version.before120() {
+			steps = append(steps, pasteAuths("%"))
+		}
+		steps = append(steps, render)
+	case pasteThenRender:
+		steps = slices.Insert(steps, 0, pasteAuths("%%"))
+	case renderThenPaste:
+		steps = append(steps, pasteAuths("%%"))
 	}
 	for _, step := range steps {
 		if spec, err = step(spec); err != nil {
@@ -164,12 +178,6 @@ func (g *Gateway) CanRestart() error {
 			note(kind, handle, g.store.version.loadAuths(a.doc.Spec))
 		}
 	}
-	for kind, specs := range g.store.documents {
-		for handle, spec := range specs {
-			_, err := rendered(g.store, spec)
-			note(kind, handle, err)
-		}
-	}
 	return errors.Join(errs...)
 }
 
@@ -218,7 +226,7 @@ func (g *Gateway) Artifacts(kind Kind) []Artifact {
 		now, err := g.store.build(spec)
 		now.version = a.built.version
 		out = append(out, Artifact{
-			Handle: a.doc.Metadata.Name, Document: asObject(a.document(g.store.version)), Stored: asObject(a.doc.Spec), Rendered: asObject(a.built.spec),
+			Handle: a.doc.Metadata.Name, Document: asObject(a.document(artifactKindOf(kind), g.store.version)), Stored: asObject(a.doc.Spec), Rendered: asObject(a.built.spec),
 			Credentials: a.credentials(), CredentialWasLive: a.credentialWasLive,
 			Outdated:    renderErr != nil || err != nil || !reflect.DeepEqual(now, a.built),
 			Annotations: maps.Clone(value(a.doc.Metadata.Annotations)), Deployed: a.deployed, CreatedAt: a.createdAt, UpdatedAt: a.updatedAt,

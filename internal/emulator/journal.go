@@ -29,7 +29,8 @@ import (
 // path below the base path, or APIKeys for the keys of any parent.
 type Kind string
 
-// The kinds that the emulator knows. Requests about anything else have no kind.
+// The kinds that every gateway has. Later ones are declared beside their artifactKind.
+// Requests about anything else have no kind.
 const (
 	RestAPIs             Kind = "rest-apis"
 	SubscriptionPlans    Kind = "subscription-plans"
@@ -41,8 +42,6 @@ const (
 	LLMProxies           Kind = "llm-proxies"
 	MCPProxies           Kind = "mcp-proxies"
 	Secrets              Kind = "secrets"
-	Agents               Kind = "agents"
-	GraphQLAPIs          Kind = "graphql-apis"
 )
 
 // Outcome of a request, as its client saw it.
@@ -243,7 +242,7 @@ func target(u *url.URL) (Kind, string) {
 	path := strings.TrimPrefix(strings.TrimPrefix(u.EscapedPath(), BasePath), basePath110)
 	parts := strings.Split(strings.TrimPrefix(path, "/"), "/")
 	kind := Kind(parts[0])
-	if artifactKindOf(kind) == nil && !slices.Contains([]Kind{Certificates, RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, Secrets, GraphQLAPIs}, kind) {
+	if artifactKindOf(kind) == nil && !slices.Contains([]Kind{Certificates, RestAPIs, SubscriptionPlans, Subscriptions, LLMProviderTemplates, Secrets}, kind) {
 		return "", ""
 	}
 	if len(parts) > 2 && Kind(parts[2]) == APIKeys {

@@ -19,8 +19,6 @@ package emulator
 import (
 	"cmp"
 	"errors"
-	"maps"
-	"net/http"
 	"slices"
 	"time"
 )
@@ -141,27 +139,4 @@ func primaryFirst(listed []listedProvider) (all []proxyProvider) {
 		all = slices.Insert(all, at, proxyProvider{As: p.Alias, Auth: p.Auth, ID: p.ID, Transformer: p.Transformer})
 	}
 	return all
-}
-
-// SetDocument stores the spec of a GraphQL API by hand, or deletes it if spec is nil.
-// The kind is only listed, and counts for CanRestart. It is in no known release.
-func (g *Gateway) SetDocument(kind Kind, handle string, spec map[string]any) {
-	g.store.lock()
-	defer g.store.mu.Unlock()
-	if g.store.documents[kind][handle] = spec; spec == nil {
-		delete(g.store.documents[kind], handle)
-	}
-}
-
-func (g *Gateway) listDocuments(kind Kind, list string) http.HandlerFunc {
-	return func(w http.ResponseWriter, _ *http.Request) {
-		if g.failedOnDatabase(w, "Failed to list "+string(kind)) {
-			return
-		}
-		docs, specs := []map[string]any{}, g.store.documents[kind]
-		for _, handle := range slices.Sorted(maps.Keys(specs)) {
-			docs = append(docs, map[string]any{"metadata": metadata{Name: handle}, "spec": specs[handle]})
-		}
-		writeJSON(w, http.StatusOK, map[string]any{"status": "success", "count": len(docs), list: docs})
-	}
 }

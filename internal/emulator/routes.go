@@ -96,19 +96,19 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 	}
 	for _, k := range v.artifactKinds() {
 		h, path, writers := artifactHandlers{g, k}, "/"+string(k.collection), developer
+		endpoints = append(endpoints, endpoint{http.MethodGet, path, developer, h.list})
+		if k.validate == nil {
+			continue
+		}
 		if k.adminOnly {
 			writers = alwaysAdmin
 		}
 		endpoints = append(endpoints,
-			endpoint{http.MethodGet, path, developer, h.list},
 			endpoint{http.MethodPost, path, writers, h.create},
 			endpoint{http.MethodGet, path + "/{id}", developer, h.get},
 			endpoint{http.MethodPut, path + "/{id}", writers, h.update},
 			endpoint{http.MethodDelete, path + "/{id}", writers, h.delete},
 		)
-	}
-	if v.newer() {
-		endpoints = append(endpoints, endpoint{http.MethodGet, "/graphql-apis", developer, g.listDocuments(GraphQLAPIs, "graphqlApis")})
 	}
 	for _, route := range endpoints {
 		guarded := g.guard(v, route.allowed, route.handler)

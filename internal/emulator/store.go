@@ -118,10 +118,8 @@ type store struct {
 	keys       []*keyRow
 	templates  map[string]*templateRow
 	secrets    map[string]*secretRow
-	// artifacts are the MCP proxies, LLM providers, LLM proxies and agents, by kind and handle.
+	// artifacts are those of artifactKinds, by kind and handle.
 	artifacts map[Kind]map[string]*artifactRow
-	// documents are the specs of GraphQL APIs, by kind and handle.
-	documents map[Kind]map[string]map[string]any
 	// unknownFields are fields of an artifact's spec that the gateway drops.
 	unknownFields []string
 
@@ -153,7 +151,6 @@ func (s *store) clear() {
 	s.keys = nil
 	s.templates = builtInTemplates(s.now())
 	s.secrets = map[string]*secretRow{}
-	s.documents = map[Kind]map[string]map[string]any{GraphQLAPIs: {}}
 	s.artifacts = map[Kind]map[string]*artifactRow{}
 	for _, k := range artifactKinds {
 		s.artifacts[k.collection] = map[string]*artifactRow{}

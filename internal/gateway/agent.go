@@ -94,7 +94,7 @@ type PublicAgentCard struct {
 }
 
 // Summary implements ArtifactSpec.
-func (s AgentSpec) Summary() Summary { return s.summary(s.UpstreamDefinitions) }
+func (s AgentSpec) Summary() Summary { return s.summary(s.Upstream, s.UpstreamDefinitions) }
 
 // WithVhost implements ArtifactSpec.
 func (s AgentSpec) WithVhost(host string) AgentSpec {
@@ -163,4 +163,19 @@ func (s AgentSpec) routes() []Route {
 	all := mainRoutes(s.Summary(), operations)
 	slices.SortFunc(all, Route.Compare)
 	return slices.Compact(all)
+}
+
+func (s AgentSpec) matched() (all []ServedOperation) {
+	for _, o := range s.Served() {
+		o.Path, o.Exact = cmp.Or(o.Path, "/"), true
+		// A preflight counts only if the agent has its route.
+		all = append(all, o, ServedOperation{Method: "OPTIONS", Path: o.Path, Exact: true, Policies: o.Policies})
+	}
+	return all
+}
+
+// ContentBytes returns the size of the cards that the gateway serves itself.
+func (s AgentSpec) ContentBytes() int {
+	cards := cmp.Or(s.A2A.AgentCard, &AgentCards{})
+	return len(cmp.Or(cards.Public, &PublicAgentCard{}).Content) + len(cmp.Or(cards.Protected, &AgentCard{}).Content)
 }

@@ -40,8 +40,7 @@ type Artifact[S ArtifactSpec[S]] struct {
 // An ArtifactSpec is everything a gateway accepts in the spec of one kind of artifact. S is the
 // type of the spec itself.
 type ArtifactSpec[S any] interface {
-	// Summary returns the fields that all kinds have.
-	Summary() Summary
+	AnySpec
 
 	// WithAuth returns a copy in which every auth, absent or not, is the result of replace. The
 	// path is the auth's in the spec, such as upstream.auth.
@@ -49,6 +48,12 @@ type ArtifactSpec[S any] interface {
 
 	// WithVhost returns a copy that is served under one host name.
 	WithVhost(host string) S
+}
+
+// AnySpec is the spec of an artifact of any kind.
+type AnySpec interface {
+	// Summary returns the fields that all kinds have.
+	Summary() Summary
 
 	// Served returns the operations that the gateway derives from the spec.
 	Served() []ServedOperation
@@ -69,7 +74,8 @@ type Summary struct {
 	DisplayName, Version, Context, DeploymentState string
 	// Vhost has the main hosts, or is empty for the gateway's default.
 	Vhost string
-	// UpstreamDefinitions is nil for an LLM proxy.
+	// Upstream is the main backend. An LLM proxy has neither it nor UpstreamDefinitions.
+	Upstream            AuthenticatedUpstream
 	UpstreamDefinitions []UpstreamDefinition
 }
 
@@ -88,8 +94,11 @@ type Common struct {
 	DeploymentState string      `json:"deploymentState,omitempty"`
 }
 
-func (c Common) summary(definitions []UpstreamDefinition) Summary {
-	return Summary{DisplayName: c.DisplayName, Version: c.Version, Context: c.Context, DeploymentState: c.DeploymentState, Vhost: c.Vhost, UpstreamDefinitions: definitions}
+func (c Common) summary(upstream AuthenticatedUpstream, definitions []UpstreamDefinition) Summary {
+	return Summary{
+		DisplayName: c.DisplayName, Version: c.Version, Context: c.Context, DeploymentState: c.DeploymentState,
+		Vhost: c.Vhost, Upstream: upstream, UpstreamDefinitions: definitions,
+	}
 }
 
 // Types of Auth. On gateway 1.2.0, an MCP proxy sends its header whatever the type.
@@ -202,7 +211,7 @@ type Artifacts[S ArtifactSpec[S]] struct{ client *Client }
 func ArtifactsOf[S ArtifactSpec[S]](c *Client) Artifacts[S] { return Artifacts[S]{c} }
 
 // Kind returns the kind of the artifacts.
-func (Artifacts[S]) Kind() Kind { return artifacts[S]().kind }
+func (Artifacts[S]) Kind() Kind { return KindOf[S]() }
 
 func artifacts[S ArtifactSpec[S]]() resource[Artifact[S]] {
 	var spec S
@@ -234,10 +243,9 @@ func (a Artifacts[S]) List(ctx context.Context) ([]Artifact[S], error) {
 // Get returns the artifact with a handle. Its 404 proves absence, except for an API.
 func (a Artifacts[S]) Get(ctx context.Context, handle string) (*Artifact[S], error) {
 	got, err := withoutValues(getOne(ctx, a.client, artifacts[S](), handle))
-	if !IsNotFound(err) || a.Kind() != KindAgent {
+	if !IsNotFound(err) || !a.Kind().traits().notFoundOnFailure {
 		return got, err
 	}
-	// The gateway also answers 404 for an agent if its database fails.
 	listed, listErr := a.List(ctx)
 	if i := slices.IndexFunc(listed, func(l Artifact[S]) bool { return l.Metadata.Name == handle }); i >= 0 {
 		return &listed[i], nil
@@ -265,32 +273,24 @@ func (a Artifacts[S]) Update(ctx context.Context, handle string, w ArtifactWrite
 	// For all kinds but RestApi, another handle in the body would rename the artifact.
 	w.Name = handle
 	updated, err := withoutValues(updateOne(ctx, a.client, artifacts[S](), handle, w))
-	if kind := a.Kind(); IsNotFound(err) && (kind == KindMCP || kind == KindLLMProxy || kind == KindAgent) {
-		return nil, a.explainNotFound(ctx, handle, *AsError(err))
+	if cause := a.Kind().traits().updateNotFound; IsNotFound(err) && cause != nil {
+		return nil, a.explainNotFound(ctx, handle, *AsError(err), *cause)
 	}
 	return updated, err
 }
 
 // explainNotFound corrects the 404 of an update if the artifact exists. The gateway answers 404 to
 // almost every failed update of an MCP proxy, and to an LLM proxy with an unknown LLM provider.
-func (a Artifacts[S]) explainNotFound(ctx context.Context, handle string, failure Error) error {
+func (a Artifacts[S]) explainNotFound(ctx context.Context, handle string, failure Error, cause trueCause) error {
 	switch _, err := a.Get(ctx, handle); {
 	case IsNotFound(err):
 		return &failure
 	case err != nil:
 		return err
 	}
-	if failure.Kind == KindAgent {
-		failure.Reason = ReasonUnavailable
-		return &failure
-	}
-	if failure.Kind == KindLLMProxy {
-		failure.Reason, failure.Subject = ReasonMissingDependency, SubjectProvider
-		failure.Message = "one of its LLM providers does not exist"
-		return &failure
-	}
-	failure.Reason = ReasonInvalid
-	failure.Message = "the gateway gives this answer, and no reason, to any invalid update; check specVersion, and the names, versions and params of the policies"
+	failure.Reason = cause.reason
+	failure.Subject = cmp.Or(cause.subject, failure.Subject)
+	failure.Message = cmp.Or(cause.message, failure.Message)
 	return &failure
 }
 

@@ -26,26 +26,16 @@ type Document struct {
 	Spec     Params   `json:"spec"`
 }
 
-// Kinds that can use secrets, that only some gateways have, and that have no managed resource.
-const (
-	// kindWebSubAPI exists in gateway 1.1.0 only.
-	kindWebSubAPI  Kind = "WebSubApi"
-	kindGraphQLAPI Kind = "GraphQLApi"
-)
-
 // ListDocuments returns the objects of all kinds that can use secrets, or an error if any list fails.
 func (c *Client) ListDocuments(ctx context.Context) ([]Document, error) {
 	var routes []artifactRoute
 	for _, kind := range RoutedKinds() {
 		routes = append(routes, kind.traits().artifact.route())
 	}
+	routes = append(routes, artifactRoute{KindLLMProviderTemplate, "llm-provider-templates", "templates"})
 	var all []Document
 	// A kind that every gateway has comes first: its list finds the location, and proves it.
-	for _, r := range append(routes,
-		artifactRoute{KindLLMProviderTemplate, "llm-provider-templates", "templates"},
-		artifactRoute{kindWebSubAPI, "websub-apis", "websubApis"},
-		artifactRoute{kindGraphQLAPI, "graphql-apis", "graphqlApis"},
-	) {
+	for _, r := range append(routes, unmanagedKinds...) {
 		if r.kind.IsOptional() && (r.kind == kindWebSubAPI) != c.Location().is110() {
 			continue
 		}

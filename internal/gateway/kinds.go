@@ -46,25 +46,72 @@ var managedKinds = []traits{
 	{kind: KindCertificate, path: certificates().path},
 	{kind: KindManagedSecret, path: managedSecrets().path},
 	{kind: KindSubscriptionPlan, path: subscriptionPlans().path},
-	{kind: KindRestAPI, artifact: artifactOf[RestAPISpec]{}, hasKeys: true},
+	{kind: KindRestAPI, artifact: artifactOf[RestAPISpec]{}, hasKeys: true, forDevelopers: true},
 	{kind: KindSubscription, path: subscriptions().path},
-	{kind: KindMCP, artifact: artifactOf[MCPSpec]{}},
-	{kind: KindLLMProviderTemplate, path: llmProviderTemplates().path},
-	{kind: KindLLMProvider, artifact: artifactOf[LLMProviderSpec]{}, hasKeys: true},
-	{kind: KindLLMProxy, artifact: artifactOf[LLMProxySpec]{}, hasKeys: true},
-	{kind: KindAgent, artifact: artifactOf[AgentSpec]{}, hasKeys: true, since: "2026.09.24"},
+	{
+		kind: KindMCP, artifact: artifactOf[MCPSpec]{}, forDevelopers: true,
+		storedWhole:   []string{"specVersion", "tools", "resources", "prompts"},
+		alteredInAuth: alteredCharacters{inText: "%'"},
+		updateNotFound: &trueCause{
+			reason:  ReasonInvalid,
+			message: "the gateway gives this answer, and no reason, to any invalid update; check specVersion, and the names, versions and params of the policies",
+		},
+	},
+	{kind: KindLLMProviderTemplate, path: llmProviderTemplates().path, listsFromMemory: true},
+	{kind: KindLLMProvider, artifact: artifactOf[LLMProviderSpec]{}, hasKeys: true, listsFromMemory: true, dnsHandle: true},
+	{
+		kind: KindLLMProxy, artifact: artifactOf[LLMProxySpec]{}, hasKeys: true, forDevelopers: true, listsFromMemory: true, dnsHandle: true,
+		updateNotFound: &trueCause{reason: ReasonMissingDependency, subject: SubjectProvider, message: "one of its LLM providers does not exist"},
+	},
+	{
+		kind: KindAgent, artifact: artifactOf[AgentSpec]{}, hasKeys: true, forDevelopers: true, since: "2026.09.24",
+		storedWhole:       []string{"a2a"},
+		alteredInAuth:     alteredCharacters{inText: "%'", inSecret: "%'"},
+		notFoundOnFailure: true,
+		updateNotFound:    &trueCause{reason: ReasonUnavailable},
+	},
 	{kind: KindAPIKey},
 }
 
+// kindWebSubAPI exists in gateway 1.1.0 only.
+const kindWebSubAPI Kind = "WebSubApi"
+
+// unmanagedKinds can use secrets, and have no managed resource. Only some gateways have them.
+var unmanagedKinds = []artifactRoute{
+	{kindWebSubAPI, "websub-apis", "websubApis"},
+	{"GraphQLApi", "graphql-apis", "graphqlApis"},
+}
+
+// traits say how the gateway treats a kind. The methods of Kind explain those without a comment.
 type traits struct {
 	kind Kind
 	// artifact is nil unless the gateway routes requests to objects of the kind.
-	artifact anyArtifact
+	artifact artifactKind
 	// path is that of the list of a kind that is no artifact.
-	path    string
-	hasKeys bool
+	path string
 	// since is the first gateway with the kind, if some supported gateways lack it.
 	since string
+
+	hasKeys, forDevelopers, listsFromMemory, dnsHandle bool
+	storedWhole                                        []string
+
+	// alteredInAuth is set if all gateways paste the kind's auths into YAML; see Client.AlteredInAuth.
+	alteredInAuth alteredCharacters
+	// notFoundOnFailure makes Artifacts.Get confirm a 404 with a list, because the gateway also
+	// answers 404 if its database fails.
+	notFoundOnFailure bool
+	// updateNotFound is what the 404 of an update means if the artifact exists. If it is nil, that
+	// 404 is believed.
+	updateNotFound *trueCause
+}
+
+type alteredCharacters struct{ inText, inSecret string }
+
+// A trueCause corrects an error. An empty subject or message leaves that of the error.
+type trueCause struct {
+	reason  Reason
+	subject Subject
+	message string
 }
 
 func (k Kind) traits() traits {
@@ -113,6 +160,14 @@ func (k Kind) ShowsGatewayID() bool { return k == KindSubscriptionPlan || k == K
 
 // ListsFromMemory reports whether the gateway answers a list of the kind from its memory while its
 // database is down, so that a successful list does not show that the gateway works.
-func (k Kind) ListsFromMemory() bool {
-	return k == KindLLMProviderTemplate || k == KindLLMProvider || k == KindLLMProxy
-}
+func (k Kind) ListsFromMemory() bool { return k.traits().listsFromMemory }
+
+// IsForDevelopers reports whether the provider can manage the kind without the gateway's role admin.
+func (k Kind) IsForDevelopers() bool { return k.traits().forDevelopers }
+
+// NeedsDNSHandle reports whether the handle of an artifact of the kind must be a DNS subdomain.
+func (k Kind) NeedsDNSHandle() bool { return k.traits().dnsHandle }
+
+// StoresWhole reports whether every gateway with the kind stores one of the kind's own fields of the
+// spec, with all below it.
+func (k Kind) StoresWhole(field string) bool { return slices.Contains(k.traits().storedWhole, field) }

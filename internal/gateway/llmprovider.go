@@ -80,7 +80,7 @@ type PolicyPath struct {
 }
 
 // Summary implements ArtifactSpec.
-func (s LLMProviderSpec) Summary() Summary { return s.summary(s.UpstreamDefinitions) }
+func (s LLMProviderSpec) Summary() Summary { return s.summary(s.Upstream, s.UpstreamDefinitions) }
 
 // WithVhost implements ArtifactSpec.
 func (s LLMProviderSpec) WithVhost(host string) LLMProviderSpec {

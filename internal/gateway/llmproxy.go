@@ -91,7 +91,7 @@ func (s LLMProxySpec) NeededProviders() []string {
 }
 
 // Summary implements ArtifactSpec.
-func (s LLMProxySpec) Summary() Summary { return s.summary(nil) }
+func (s LLMProxySpec) Summary() Summary { return s.summary(AuthenticatedUpstream{}, nil) }
 
 // WithVhost implements ArtifactSpec.
 func (s LLMProxySpec) WithVhost(host string) LLMProxySpec {

@@ -80,7 +80,7 @@ type MCPPromptArgument struct {
 }
 
 // Summary implements ArtifactSpec.
-func (s MCPSpec) Summary() Summary { return s.summary(s.UpstreamDefinitions) }
+func (s MCPSpec) Summary() Summary { return s.summary(s.Upstream, s.UpstreamDefinitions) }
 
 // WithVhost implements ArtifactSpec.
 func (s MCPSpec) WithVhost(host string) MCPSpec {

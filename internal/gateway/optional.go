@@ -18,12 +18,13 @@ package gateway
 
 import (
 	"context"
+	"slices"
 	"time"
 )
 
 // IsOptional reports whether only some of the supported gateways have the kind.
 func (k Kind) IsOptional() bool {
-	return k == kindWebSubAPI || k == kindGraphQLAPI || k.traits().since != ""
+	return k.traits().since != "" || slices.ContainsFunc(unmanagedKinds, func(r artifactRoute) bool { return r.kind == k })
 }
 
 // LacksKind reports whether a read failed only because the gateway does not have a kind. That does

@@ -76,7 +76,7 @@ func (s RestAPISpec) ResolvedContext() string { return s.Summary().ResolvedConte
 func (s RestAPISpec) Summary() Summary {
 	return Summary{
 		DisplayName: s.DisplayName, Version: s.Version, Context: s.Context, DeploymentState: s.DeploymentState,
-		Vhost: cmp.Or(s.Vhosts, &Vhosts{}).Main, UpstreamDefinitions: s.UpstreamDefinitions,
+		Vhost: cmp.Or(s.Vhosts, &Vhosts{}).Main, Upstream: AuthenticatedUpstream{Upstream: s.Upstream.Main}, UpstreamDefinitions: s.UpstreamDefinitions,
 	}
 }
 

@@ -50,28 +50,15 @@ func (r Route) Compare(other Route) int {
 
 // ListRouted returns the routes of all artifacts of a kind.
 func (c *Client) ListRouted(ctx context.Context, kind Kind) ([]Routed, error) {
-	if a := kind.traits().artifact; a != nil {
-		return a.listRouted(ctx, c)
+	if !kind.IsRouted() {
+		return nil, nil
 	}
-	return nil, nil
-}
-
-// anyArtifact is a kind of artifact, without the type of its spec.
-type anyArtifact interface {
-	route() artifactRoute
-	listRouted(ctx context.Context, c *Client) ([]Routed, error)
-}
-
-type artifactOf[S ArtifactSpec[S]] struct{}
-
-func (artifactOf[S]) route() artifactRoute {
-	var spec S
-	return spec.route()
-}
-
-func (artifactOf[S]) listRouted(ctx context.Context, c *Client) ([]Routed, error) {
-	listed, err := ArtifactsOf[S](c).List(ctx)
-	return RoutedOf(listed), err
+	listed, err := c.ListArtifacts(ctx, kind)
+	all := make([]Routed, len(listed))
+	for i := range listed {
+		all[i] = listed[i].Routed()
+	}
+	return all, err
 }
 
 // IsHidden reports whether an error says that a list is not shown to this client: the role is
@@ -101,16 +88,19 @@ type Routed struct {
 
 // Routed returns the artifact's routes. Its state is that in status, because a create ignores
 // spec.deploymentState.
-func (a *Artifact[S]) Routed() Routed {
+func (a *AnyArtifact) Routed() Routed {
 	s := a.Spec.Summary()
 	if a.Status != nil {
 		s.DeploymentState = cmp.Or(a.Status.State, s.DeploymentState)
 	}
 	return Routed{
-		Kind: a.Spec.route().kind, Metadata: a.Metadata, Name: s.DisplayName + "/" + s.Version,
+		Kind: a.Kind(), Metadata: a.Metadata, Name: s.DisplayName + "/" + s.Version,
 		Deployed: s.DeploymentState != StateUndeployed, Routes: a.Spec.routes(),
 	}
 }
+
+// Routed returns the artifact's routes.
+func (a *Artifact[S]) Routed() Routed { return a.asAny().Routed() }
 
 // Routed returns the routes that the artifact has after the write.
 func (w ArtifactWrite[S]) Routed() Routed {

@@ -77,11 +77,9 @@ func (c *Client) ServesMixedSchemes() bool { return c.Location().is110() }
 // kinds the gateway pastes the auth into YAML, between single quotes, and may double each %. See
 // GetParamsOfPolicy in https://github.com/wso2/api-platform/blob/gateway/v1.2.0/gateway/gateway-controller/pkg/utils/commonutils.go.
 func (c *Client) AlteredInAuth(kind Kind) (inText, inSecret string) {
-	switch {
-	case kind == KindMCP:
-		return "%'", ""
-	case kind == KindAgent:
-		return "%'", "%'"
+	switch altered := kind.traits().alteredInAuth; {
+	case altered != alteredCharacters{}:
+		return altered.inText, altered.inSecret
 	case c.Location().is110():
 		return "'", "'"
 	default:

@@ -17,6 +17,7 @@ limitations under the License.
 package v1alpha1
 
 import (
+	"encoding/json"
 	"reflect"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -283,3 +284,11 @@ func (mg *Agent) GetLastHandledReconcileAt() string { return mg.Status.GetLastHa
 
 // SetLastHandledReconcileAt of this Agent.
 func (mg *Agent) SetLastHandledReconcileAt(token string) { mg.Status.SetLastHandledReconcileAt(token) }
+
+// KeyParentSpec makes this Agent a KeyParent.
+func (mg *Agent) KeyParentSpec() ([]byte, error) { return json.Marshal(mg.Spec.ForProvider) }
+
+// SecretBackends makes this Agent a SecretUser.
+func (mg *Agent) SecretBackends() (Upstream, []UpstreamDefinition) {
+	return mg.Spec.ForProvider.Upstream.Upstream, mg.Spec.ForProvider.UpstreamDefinitions
+}

@@ -17,6 +17,7 @@ limitations under the License.
 package v1alpha1
 
 import (
+	"encoding/json"
 	"reflect"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -200,4 +201,12 @@ func (mg *LlmProvider) GetLastHandledReconcileAt() string {
 // SetLastHandledReconcileAt of this LlmProvider.
 func (mg *LlmProvider) SetLastHandledReconcileAt(token string) {
 	mg.Status.SetLastHandledReconcileAt(token)
+}
+
+// KeyParentSpec makes this LlmProvider a KeyParent.
+func (mg *LlmProvider) KeyParentSpec() ([]byte, error) { return json.Marshal(mg.Spec.ForProvider) }
+
+// SecretBackends makes this LlmProvider a SecretUser.
+func (mg *LlmProvider) SecretBackends() (Upstream, []UpstreamDefinition) {
+	return mg.Spec.ForProvider.Upstream.Upstream, mg.Spec.ForProvider.UpstreamDefinitions
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package v1alpha1
 
 import (
+	"encoding/json"
 	"reflect"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -235,3 +236,6 @@ func (mg *LlmProxy) GetLastHandledReconcileAt() string { return mg.Status.GetLas
 func (mg *LlmProxy) SetLastHandledReconcileAt(token string) {
 	mg.Status.SetLastHandledReconcileAt(token)
 }
+
+// KeyParentSpec makes this LlmProxy a KeyParent.
+func (mg *LlmProxy) KeyParentSpec() ([]byte, error) { return json.Marshal(mg.Spec.ForProvider) }

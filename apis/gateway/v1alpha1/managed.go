@@ -35,6 +35,25 @@ type Managed interface {
 	SetLastHandledReconcileAt(token string)
 }
 
+// A KeyParent is a managed resource that an ApiKey can refer to.
+// +kubebuilder:object:generate=false
+type KeyParent interface {
+	Managed
+
+	// KeyParentSpec returns spec.forProvider in JSON. Its context and policies say how to call with a key.
+	KeyParentSpec() ([]byte, error)
+}
+
+// A SecretUser is a managed resource that can send the value of a ManagedSecret to a backend. An
+// LlmProxy is none, because its backend is the gateway itself.
+// +kubebuilder:object:generate=false
+type SecretUser interface {
+	Managed
+
+	// SecretBackends returns the upstream in the spec, and the definitions that the upstream can name.
+	SecretBackends() (Upstream, []UpstreamDefinition)
+}
+
 // CommonStatus points at the fields of status that the kinds have in common, and has copies of
 // those of status.atProvider. A field that a kind lacks is nil or empty.
 // +kubebuilder:object:generate=false

@@ -295,3 +295,8 @@ func (mg *Mcp) GetLastHandledReconcileAt() string { return mg.Status.GetLastHand
 
 // SetLastHandledReconcileAt of this Mcp.
 func (mg *Mcp) SetLastHandledReconcileAt(token string) { mg.Status.SetLastHandledReconcileAt(token) }
+
+// SecretBackends makes this Mcp a SecretUser.
+func (mg *Mcp) SecretBackends() (Upstream, []UpstreamDefinition) {
+	return mg.Spec.ForProvider.Upstream.Upstream, mg.Spec.ForProvider.UpstreamDefinitions
+}

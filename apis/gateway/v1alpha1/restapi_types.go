@@ -17,6 +17,7 @@ limitations under the License.
 package v1alpha1
 
 import (
+	"encoding/json"
 	"reflect"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -589,3 +590,6 @@ func (mg *RestApi) GetLastHandledReconcileAt() string { return mg.Status.GetLast
 func (mg *RestApi) SetLastHandledReconcileAt(token string) {
 	mg.Status.SetLastHandledReconcileAt(token)
 }
+
+// KeyParentSpec makes this RestApi a KeyParent.
+func (mg *RestApi) KeyParentSpec() ([]byte, error) { return json.Marshal(mg.Spec.ForProvider) }

@@ -27,7 +27,7 @@ import (
 // checkCapacity finds a gateway that has, or soon will have, more than its policy engine accepts.
 func checkCapacity(out findings, f *facts) {
 	out.needs(f, "the size of some or all objects", append(gateway.RoutedKinds(), gateway.KindSubscription, gateway.KindAPIKey)...)
-	size := f.ArtifactSize().
+	size := capacity.Sum(f.Artifacts, capacity.OfArtifact).
 		Plus(capacity.Sum(f.Subscriptions, func(s *inventory.Subscription) capacity.Size { return capacity.OfSubscription(&s.Subscription) })).
 		Plus(capacity.Sum(f.Keys, func(k *inventory.Key) capacity.Size { return capacity.OfAPIKey(&k.APIKey) }))
 	for _, w := range size.Warnings() {

@@ -83,9 +83,20 @@ func (r *Report) unreachable(err error, hasConfig bool) {
 	findings{r, "access"}.add(Error, err.Error(), remedy, nil)
 }
 
+func kindsForDevelopers() string {
+	var names []string
+	for _, kind := range gateway.ManagedKinds() {
+		if kind.IsForDevelopers() {
+			names = append(names, string(kind))
+		}
+	}
+	last := len(names) - 1
+	return strings.Join(names[:last], ", ") + " and " + names[last]
+}
+
 func checkAccess(out findings, f *facts) {
 	if role := roleOf(f); role != roleAdmin && role != "" {
-		out.add(Warning, "the credentials lack the role admin, which the provider needs for every kind but RestApi, Mcp, LlmProxy and Agent", "Give the gateway user the role admin.", nil)
+		out.add(Warning, "the credentials lack the role admin, which the provider needs for every kind but "+kindsForDevelopers(), "Give the gateway user the role admin.", nil)
 	}
 	if f.config == nil {
 		return

@@ -30,12 +30,13 @@ import (
 // checkStartup finds the writes that a gateway allows, and after which it or its upgrade cannot start.
 func checkStartup(out findings, f *facts) {
 	checkSecrets(out, f)
+	llmProviders, llmProxies := gateway.Only[gateway.LLMProviderSpec](f.Artifacts), gateway.Only[gateway.LLMProxySpec](f.Artifacts)
 	if out.needs(f, "the templates of LLM providers", gateway.KindLLMProviderTemplate, gateway.KindLLMProvider) {
 		templates := dependencies{kind: gateway.KindLLMProviderTemplate, exist: sets.New[string]()}
 		for _, t := range f.Templates {
 			templates.exist.Insert(strings.ToLower(t.Metadata.Name))
 		}
-		for _, p := range f.Providers {
+		for _, p := range llmProviders {
 			// A built-in template counts too: gateway 1.2.0 fails before it restores one.
 			templates.use(gateway.KindLLMProvider, p.Metadata.Name, p.Spec.Template)
 		}
@@ -43,23 +44,23 @@ func checkStartup(out findings, f *facts) {
 	}
 	if out.needs(f, "the providers of LLM proxies", gateway.KindLLMProvider, gateway.KindLLMProxy) {
 		providers := dependencies{kind: gateway.KindLLMProvider, exist: sets.New[string]()}
-		for _, p := range f.Providers {
+		for _, p := range llmProviders {
 			providers.exist.Insert(strings.ToLower(p.Metadata.Name))
 		}
-		for _, p := range f.Proxies {
+		for _, p := range llmProxies {
 			providers.use(gateway.KindLLMProxy, p.Metadata.Name, p.Spec.NeededProviders()...)
 		}
 		providers.report(out, "LLM provider")
 	}
 	out.group(Warning, "objects with an auth of the type other and no policy, with which a gateway after 1.2.0 may not start",
 		"Before you upgrade the gateway, change the type to none, or for an MCP proxy to api-key.",
-		slices.Concat(withBareOther(gateway.KindMCP, f.MCPs), withBareOther(gateway.KindLLMProvider, f.Providers), withBareOther(gateway.KindLLMProxy, f.Proxies)))
+		slices.Concat(withBareOther(gateway.Only[gateway.MCPSpec](f.Artifacts)), withBareOther(llmProviders), withBareOther(llmProxies)))
 }
 
-func withBareOther[S gateway.ArtifactSpec[S]](kind gateway.Kind, artifacts []gateway.Artifact[S]) (found []Object) {
+func withBareOther[S gateway.ArtifactSpec[S]](artifacts []gateway.Artifact[S]) (found []Object) {
 	for _, a := range artifacts {
 		if slices.ContainsFunc(slices.Collect(maps.Values(gateway.Auths(a.Spec))), (*gateway.Auth).IsBareOther) {
-			found = append(found, Object{Kind: kind, Name: a.Metadata.Name})
+			found = append(found, Object{Kind: gateway.KindOf[S](), Name: a.Metadata.Name})
 		}
 	}
 	return found

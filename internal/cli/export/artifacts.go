@@ -41,10 +41,10 @@ func artifactCandidate[S gateway.ArtifactSpec[S]](a *gateway.Artifact[S]) candid
 }
 
 // artifacts returns a candidate for each artifact of a kind.
-func artifacts[S gateway.ArtifactSpec[S]](e *exporter, listed []gateway.Artifact[S], build func(*draft, *gateway.Artifact[S]) error) (all []candidate) {
-	for _, a := range listed {
+func artifacts[S gateway.ArtifactSpec[S]](e *exporter, build func(*draft, *gateway.Artifact[S]) error) (all []candidate) {
+	for _, a := range gateway.Only[S](e.objects.Artifacts) {
 		c := artifactCandidate(&a)
-		c.unwanted = e.options.api != "" && (gateway.Artifacts[S]{}.Kind() != gateway.KindRestAPI || c.id != e.options.api)
+		c.unwanted = e.options.api != "" && (gateway.KindOf[S]() != gateway.KindRestAPI || c.id != e.options.api)
 		c.build = func(d *draft) error {
 			// The provider does not compare this annotation while it only observes.
 			a.Metadata.Annotations = maps.Clone(a.Metadata.Annotations)
@@ -73,7 +73,7 @@ func (e *exporter) apis() []candidate {
 	for _, p := range e.objects.Plans {
 		planIDs[v1alpha1.PlanName(p.PlanName)] = p.ID
 	}
-	return artifacts(e, e.objects.APIs, func(d *draft, api *gateway.RestAPI) (err error) {
+	return artifacts(e, func(d *draft, api *gateway.RestAPI) (err error) {
 		mg := &v1alpha1.RestApi{}
 		p := &mg.Spec.ForProvider
 		d.resource = mg
@@ -95,7 +95,7 @@ func (e *exporter) apis() []candidate {
 }
 
 func (e *exporter) mcps() []candidate {
-	return artifacts(e, e.objects.MCPs, func(d *draft, proxy *gateway.MCP) (err error) {
+	return artifacts(e, func(d *draft, proxy *gateway.MCP) (err error) {
 		mg := &v1alpha1.Mcp{}
 		p := &mg.Spec.ForProvider
 		d.resource = mg
@@ -105,20 +105,6 @@ func (e *exporter) mcps() []candidate {
 		d.nameCredential(p.Upstream.Auth, "upstream")
 		body, err := convert.MCP(proxy.Metadata.Name, *p, "")
 		return cmp.Or(err, d.compared(convert.DiffMCP(body, proxy)), removeSecrets(d, p))
-	})
-}
-
-func (e *exporter) agents() []candidate {
-	return artifacts(e, e.objects.Agents, func(d *draft, agent *gateway.Agent) (err error) {
-		mg := &v1alpha1.Agent{}
-		p := &mg.Spec.ForProvider
-		d.resource = mg
-		if *p, err = convert.AgentParameters(agent); err != nil {
-			return err
-		}
-		d.nameCredential(p.Upstream.Auth, "upstream")
-		body, err := convert.Agent(agent.Metadata.Name, *p, "")
-		return cmp.Or(err, d.compared(convert.DiffArtifact(body, agent)), removeSecrets(d, p))
 	})
 }
 
@@ -144,7 +130,7 @@ func (e *exporter) templates() (all []candidate) {
 }
 
 func (e *exporter) providers() []candidate {
-	return artifacts(e, e.objects.Providers, func(d *draft, provider *gateway.LLMProvider) (err error) {
+	return artifacts(e, func(d *draft, provider *gateway.LLMProvider) (err error) {
 		mg := &v1alpha1.LlmProvider{}
 		p := &mg.Spec.ForProvider
 		d.resource = mg
@@ -159,7 +145,7 @@ func (e *exporter) providers() []candidate {
 }
 
 func (e *exporter) proxies() []candidate {
-	return artifacts(e, e.objects.Proxies, func(d *draft, proxy *gateway.LLMProxy) (err error) {
+	return artifacts(e, func(d *draft, proxy *gateway.LLMProxy) (err error) {
 		mg := &v1alpha1.LlmProxy{}
 		p := &mg.Spec.ForProvider
 		d.resource = mg

@@ -17,28 +17,16 @@ limitations under the License.
 package inventory
 
 import (
-	"cmp"
-	"slices"
-
-	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // Routed returns the artifacts of all kinds, with their routes.
 func (g *Gateway) Routed() (all []gateway.Routed) {
-	for _, a := range g.artifacts() {
-		all = append(all, a.routed()...)
+	for _, a := range g.Artifacts {
+		all = append(all, a.Routed())
 	}
 	return all
-}
-
-// ArtifactSize returns how much of the gateway's capacity the artifacts of all kinds take.
-func (g *Gateway) ArtifactSize() (total capacity.Size) {
-	for _, a := range g.artifacts() {
-		total = total.Plus(a.size())
-	}
-	return total
 }
 
 // Unknown names the fields of an object that this version does not know.
@@ -50,62 +38,15 @@ type Unknown struct {
 
 // UnknownFields returns the artifacts and templates that have unknown fields.
 func (g *Gateway) UnknownFields() (all []Unknown) {
-	for _, a := range g.artifacts() {
-		all = append(all, a.unknown()...)
+	for _, a := range g.Artifacts {
+		if len(a.Unknown) > 0 {
+			all = append(all, Unknown{a.Kind(), a.Metadata.Name, a.Unknown})
+		}
 	}
 	for _, t := range g.Templates {
 		// The provider never updates a built-in template.
 		if len(t.Unknown) > 0 && !convert.IsBuiltInTemplate(t.Metadata.Name, &t) {
 			all = append(all, Unknown{gateway.KindLLMProviderTemplate, t.Metadata.Name, t.Unknown})
-		}
-	}
-	return all
-}
-
-// An artifactList is the field of a Gateway that has one kind of artifact.
-type artifactList interface {
-	kind() gateway.Kind
-	list(c *gateway.Client) request
-	sort()
-	handles() []string
-	routed() []gateway.Routed
-	size() capacity.Size
-	unknown() []Unknown
-}
-
-func artifactsIn[S gateway.ArtifactSpec[S]](field *[]gateway.Artifact[S], sizeOf func(*gateway.Artifact[S]) capacity.Size) artifactList {
-	return artifactField[S]{field, sizeOf}
-}
-
-type artifactField[S gateway.ArtifactSpec[S]] struct {
-	all    *[]gateway.Artifact[S]
-	sizeOf func(*gateway.Artifact[S]) capacity.Size
-}
-
-func (artifactField[S]) kind() gateway.Kind         { return gateway.Artifacts[S]{}.Kind() }
-func (f artifactField[S]) routed() []gateway.Routed { return gateway.RoutedOf(*f.all) }
-func (f artifactField[S]) size() capacity.Size      { return capacity.Sum(*f.all, f.sizeOf) }
-
-func (f artifactField[S]) list(c *gateway.Client) request {
-	return list(f.kind(), f.all, gateway.ArtifactsOf[S](c).List)
-}
-
-func (f artifactField[S]) sort() {
-	slices.SortFunc(*f.all, func(a, b gateway.Artifact[S]) int { return cmp.Compare(a.Metadata.Name, b.Metadata.Name) })
-}
-
-func (f artifactField[S]) handles() []string {
-	handles := make([]string, len(*f.all))
-	for i, a := range *f.all {
-		handles[i] = a.Metadata.Name
-	}
-	return handles
-}
-
-func (f artifactField[S]) unknown() (all []Unknown) {
-	for _, a := range *f.all {
-		if len(a.Unknown) > 0 {
-			all = append(all, Unknown{f.kind(), a.Metadata.Name, a.Unknown})
 		}
 	}
 	return all

@@ -27,7 +27,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -42,28 +41,17 @@ type Gateway struct {
 	// Secrets are detailed.
 	Secrets []gateway.ManagedSecret
 	Plans   []gateway.SubscriptionPlan
-	// APIs have their context as it was written, with $version unresolved.
+	// Artifacts are those of all kinds, in the order of gateway.RoutedKinds. An API has its context as it
+	// was written, with $version unresolved.
+	Artifacts []gateway.AnyArtifact
+	// APIs are the APIs among Artifacts.
 	APIs          []gateway.RestAPI
 	Subscriptions []Subscription
-	MCPs          []gateway.MCP
 	Templates     []gateway.LLMProviderTemplate
-	Providers     []gateway.LLMProvider
-	Proxies       []gateway.LLMProxy
-	Agents        []gateway.Agent
 	Keys          []Key
 
 	// Failed has an error for each kind whose list may be incomplete, usually for lack of a role.
 	Failed map[gateway.Kind]error
-}
-
-func (g *Gateway) artifacts() []artifactList {
-	return []artifactList{
-		artifactsIn(&g.APIs, capacity.OfRestAPI),
-		artifactsIn(&g.MCPs, capacity.OfMCP),
-		artifactsIn(&g.Providers, capacity.OfLLMProvider),
-		artifactsIn(&g.Proxies, capacity.OfLLMProxy),
-		artifactsIn(&g.Agents, capacity.OfAgent),
-	}
 }
 
 // A Subscription comes with the handle of its API, which the gateway's response lacks.
@@ -106,6 +94,7 @@ func Read(ctx context.Context, c *gateway.Client, log *terminal.Log, o Options) 
 	r.run(ctx, log, "Listing the gateway's objects", r.lists())
 	r.run(ctx, log, "Reading subscriptions, keys and details", r.details())
 	r.sort()
+	r.APIs = gateway.Only[gateway.RestAPISpec](r.Artifacts)
 	return &r.Gateway, ctx.Err()
 }
 
@@ -185,10 +174,9 @@ func (r *reader) lists() []request {
 		list(gateway.KindSubscriptionPlan, &r.Plans, c.ListSubscriptionPlans),
 		list(gateway.KindLLMProviderTemplate, &r.Templates, c.ListLLMProviderTemplates),
 	}, func(q request) bool { return !r.options.reads(q.kind) })
-	for _, a := range r.artifacts() {
-		kind := a.kind()
+	for _, kind := range gateway.RoutedKinds() {
 		if r.options.reads(kind) || kind.HasKeys() && r.options.reads(gateway.KindAPIKey) || kind == gateway.KindRestAPI && r.options.reads(gateway.KindSubscription) {
-			requests = append(requests, a.list(c))
+			requests = append(requests, r.artifacts(kind))
 		}
 	}
 	return requests
@@ -198,21 +186,21 @@ func (r *reader) details() (requests []request) {
 	for i := range r.Secrets {
 		requests = append(requests, r.secret(&r.Secrets[i]))
 	}
-	for i := range r.APIs {
+	for i := range r.Artifacts {
 		// A list resolves $version, so only a context that has the version can have had the variable.
-		api := &r.APIs[i]
-		if strings.Contains(api.Spec.Context, api.Spec.Version) && r.selects(gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: api.Metadata.Name}) {
-			requests = append(requests, r.api(api))
+		a := &r.Artifacts[i]
+		if api, ok := a.Spec.(gateway.RestAPISpec); ok && strings.Contains(api.Context, api.Version) && r.selects(asParent(a)) {
+			requests = append(requests, r.api(a))
 		}
 	}
-	for _, a := range r.artifacts() {
-		if a.kind() == gateway.KindRestAPI && r.options.reads(gateway.KindSubscription) {
-			for _, p := range r.parents(gateway.KindSubscription, a.kind(), a.handles()) {
+	for _, kind := range gateway.RoutedKinds() {
+		if kind == gateway.KindRestAPI && r.options.reads(gateway.KindSubscription) {
+			for _, p := range r.parents(gateway.KindSubscription, kind) {
 				requests = append(requests, r.subscriptions(p.Handle))
 			}
 		}
-		if a.kind().HasKeys() && r.options.reads(gateway.KindAPIKey) {
-			for _, p := range r.parents(gateway.KindAPIKey, a.kind(), a.handles()) {
+		if kind.HasKeys() && r.options.reads(gateway.KindAPIKey) {
+			for _, p := range r.parents(gateway.KindAPIKey, kind) {
 				requests = append(requests, r.keys(p))
 			}
 		}
@@ -220,17 +208,21 @@ func (r *reader) details() (requests []request) {
 	return requests
 }
 
+func asParent(a *gateway.AnyArtifact) gateway.APIKeyParent {
+	return gateway.APIKeyParent{Kind: a.Kind(), Handle: a.Metadata.Name}
+}
+
 func (r *reader) selects(p gateway.APIKeyParent) bool {
 	return r.options.Parents == nil || r.options.Parents(p)
 }
 
 // parents returns the selected parents of one kind. If they could not be listed, nor can their children.
-func (r *reader) parents(child, kind gateway.Kind, handles []string) (selected []gateway.APIKeyParent) {
+func (r *reader) parents(child, kind gateway.Kind) (selected []gateway.APIKeyParent) {
 	if err := r.Failed[kind]; err != nil {
 		r.fail(child, fmt.Errorf("cannot list the %ss without their parents: %w", child, err))
 	}
-	for _, handle := range handles {
-		if p := (gateway.APIKeyParent{Kind: kind, Handle: handle}); r.selects(p) {
+	for i := range r.Artifacts {
+		if p := asParent(&r.Artifacts[i]); p.Kind == kind && r.selects(p) {
 			selected = append(selected, p)
 		}
 	}
@@ -250,9 +242,19 @@ func (r *reader) secret(listed *gateway.ManagedSecret) request {
 	}}
 }
 
-func (r *reader) api(listed *gateway.RestAPI) request {
+func (r *reader) artifacts(kind gateway.Kind) request {
+	return request{kind, func(ctx context.Context) error {
+		listed, err := r.client.ListArtifacts(ctx, kind)
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.Artifacts = append(r.Artifacts, listed...)
+		return err
+	}}
+}
+
+func (r *reader) api(listed *gateway.AnyArtifact) request {
 	return request{gateway.KindRestAPI, func(ctx context.Context) error {
-		api, err := r.client.GetRestAPI(ctx, listed.Metadata.Name)
+		api, err := r.client.GetArtifact(ctx, gateway.KindRestAPI, listed.Metadata.Name)
 		if err == nil {
 			*listed = *api
 		}
@@ -294,7 +296,8 @@ func (g *Gateway) sort() {
 	slices.SortFunc(g.Keys, func(a, b Key) int {
 		return cmp.Or(cmp.Compare(a.Parent.Path(), b.Parent.Path()), cmp.Compare(a.Name, b.Name))
 	})
-	for _, a := range g.artifacts() {
-		a.sort()
-	}
+	kinds := gateway.RoutedKinds()
+	slices.SortFunc(g.Artifacts, func(a, b gateway.AnyArtifact) int {
+		return cmp.Or(cmp.Compare(slices.Index(kinds, a.Kind()), slices.Index(kinds, b.Kind())), cmp.Compare(a.Metadata.Name, b.Metadata.Name))
+	})
 }

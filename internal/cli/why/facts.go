@@ -17,12 +17,10 @@ limitations under the License.
 package why
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"net/http"
 	"net/url"
-	"slices"
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
@@ -85,60 +83,15 @@ func (a *artifact) edit(change string) string {
 	return fmt.Sprintf("%s in %s", change, a.owner)
 }
 
-func artifactsOf(g *inventory.Gateway, c *inventory.Cluster) []*artifact {
-	return slices.Concat(
-		describe(g.APIs, c, gateway.RestAPISpec.Served),
-		describe(g.MCPs, c, gateway.MCPSpec.Served),
-		describe(g.Providers, c, func(s gateway.LLMProviderSpec) []gateway.ServedOperation {
-			return withParams(s.Served(), s.LLMPolicies)
-		}),
-		describe(g.Proxies, c, func(s gateway.LLMProxySpec) []gateway.ServedOperation { return withParams(s.Served(), s.LLMPolicies) }),
-		describe(g.Agents, c, agentOperations),
-	)
-}
-
-func describe[S gateway.ArtifactSpec[S]](listed []gateway.Artifact[S], c *inventory.Cluster, operations func(S) []gateway.ServedOperation) (all []*artifact) {
-	for _, l := range listed {
+func artifactsOf(g *inventory.Gateway, c *inventory.Cluster) (all []*artifact) {
+	for _, l := range g.Artifacts {
 		s := l.Spec.Summary()
-		a := &artifact{Routed: l.Routed(), version: s.Version, operations: operations(l.Spec), unknownFields: l.Unknown}
+		a := &artifact{Routed: l.Routed(), version: s.Version, operations: gateway.Matched(l.Spec), unknownFields: l.Unknown}
 		if s.Context != "/" {
 			a.context = s.ResolvedContext()
 		}
 		a.owner = c.Owner(a.Kind, l.Metadata.Name, cmp.Or(l.Status, &gateway.ResourceStatus{}).CreatedAt)
 		all = append(all, a)
-	}
-	return all
-}
-
-// withParams gives the policies of an LLM provider's or proxy's paths their params, if all paths have the
-// same. The others get params that cannot be read, since the gateway chooses among them.
-func withParams(operations []gateway.ServedOperation, p gateway.LLMPolicies) []gateway.ServedOperation {
-	params := map[string]gateway.Params{}
-	for _, policy := range slices.Concat(p.OperationPolicies, p.Policies) {
-		for _, on := range policy.Paths {
-			if had, ok := params[policy.Name]; ok && !bytes.Equal(had, on.Params) {
-				on.Params = gateway.Params("differ")
-			}
-			params[policy.Name] = on.Params
-		}
-	}
-	for i, o := range operations {
-		if o.Denied {
-			operations[i].Policies = p.GlobalPolicies
-			continue
-		}
-		for j := len(p.GlobalPolicies); j < len(o.Policies); j++ {
-			o.Policies[j].Params = params[o.Policies[j].Name]
-		}
-	}
-	return operations
-}
-
-func agentOperations(s gateway.AgentSpec) (all []gateway.ServedOperation) {
-	for _, o := range s.Served() {
-		o.Path, o.Exact = cmp.Or(o.Path, "/"), true
-		// A preflight counts only if the agent has its route.
-		all = append(all, o, gateway.ServedOperation{Method: http.MethodOptions, Path: o.Path, Exact: true, Policies: o.Policies})
 	}
 	return all
 }

@@ -19,7 +19,6 @@ package agent
 import (
 	"context"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
@@ -49,10 +48,6 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
 	}
 	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
-}
-
-func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
-	return a.Gateway.ObserveAgent(ctx, read, handle)
 }
 
 // Assess reports a shared route, and notes an agent that lends its credential to everybody.

@@ -21,7 +21,6 @@ import (
 	"fmt"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -31,27 +30,39 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-var parentReferences = map[string]rules.Reference[apiKey]{
-	v1alpha1.RestApiKind:     referenceTo(v1alpha1.RestApiGroupVersionKind, func() client.Object { return &v1alpha1.RestApi{} }, func() resource.ManagedList { return &v1alpha1.RestApiList{} }),
-	v1alpha1.LlmProviderKind: referenceTo(v1alpha1.LlmProviderGroupVersionKind, func() client.Object { return &v1alpha1.LlmProvider{} }, func() resource.ManagedList { return &v1alpha1.LlmProviderList{} }),
-	v1alpha1.LlmProxyKind:    referenceTo(v1alpha1.LlmProxyGroupVersionKind, func() client.Object { return &v1alpha1.LlmProxy{} }, func() resource.ManagedList { return &v1alpha1.LlmProxyList{} }),
-	v1alpha1.AgentKind:       referenceTo(v1alpha1.AgentGroupVersionKind, func() client.Object { return &v1alpha1.Agent{} }, func() resource.ManagedList { return &v1alpha1.AgentList{} }),
+// parentReferences are by the kind of the parent.
+var parentReferences = referencesToParents()
+
+func referencesToParents() map[string]rules.Reference[apiKey] {
+	all := map[string]rules.Reference[apiKey]{}
+	for _, parent := range rules.KindsThatAre[v1alpha1.KeyParent]() {
+		all[parent.Kind] = referenceTo(parent)
+	}
+	return all
 }
 
-func referenceTo(gvk schema.GroupVersionKind, one func() client.Object, list func() resource.ManagedList) rules.Reference[apiKey] {
+func referenceTo(parent rules.OtherKind) rules.Reference[apiKey] {
 	return rules.Reference[apiKey]{
-		GroupVersionKind: gvk, New: one, NewList: list,
+		GroupVersionKind: parent.GroupVersionKind, New: parent.New, NewList: parent.NewList,
 		NameOrSelector: func(cr apiKey) (*v1alpha1.Reference, *v1alpha1.Selector) {
-			if p := cr.Spec.ForProvider.Parent; p.Kind == gvk.Kind {
+			if p := cr.Spec.ForProvider.Parent; p.Kind == parent.Kind {
 				return p.IDRef, p.IDSelector
 			}
 			return nil, nil
 		},
 		Fingerprint: func(o client.Object) string {
-			at, _ := convert.APIKeyParent(o)
+			at := statusOfParent(o)
 			return fmt.Sprint(o.GetLabels(), o.GetGeneration(), at.ID, at.Endpoint, at.GatewayID, at.CreationStamp, unsupported(o))
 		},
 	}
+}
+
+// statusOfParent says where a parent is deployed. It is empty for nil.
+func statusOfParent(parent client.Object) v1alpha1.CommonStatus {
+	if mg, ok := parent.(v1alpha1.Managed); ok {
+		return mg.CommonStatus()
+	}
+	return v1alpha1.CommonStatus{}
 }
 
 // unsupported returns the message of a parent whose gateway lacks its kind, or "".
@@ -84,12 +95,12 @@ func (e *external) resolveParent(ctx context.Context, cr apiKey, recorded gatewa
 	if recorded.Kind == p.Kind {
 		p.Handle = recorded.Handle
 	}
-	mg, err := rules.Resolve(ctx, e.Kube, parentReferences[spec.Kind], cr, func(o client.Object) bool {
-		at, _ := convert.APIKeyParent(o)
+	mg, err := rules.Resolve(ctx, e.Kube, parentReferences[spec.Kind], cr, func(o v1alpha1.KeyParent) bool {
+		at := statusOfParent(o)
 		return at.ID != "" && at.ID == p.Handle
 	})
 	const reason = v1alpha1.ReasonParentMissing
-	switch at, asksForKey := convert.APIKeyParent(mg); {
+	switch at := statusOfParent(mg); {
 	case mg == nil && spec.IDRef != nil:
 		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idRef names %s %q, which the provider does not find in namespace %q; create it, or correct the name or parent.kind", spec.Kind, spec.IDRef.Name, cr.GetNamespace())
 	case mg == nil:
@@ -101,7 +112,8 @@ func (e *external) resolveParent(ctx context.Context, cr apiKey, recorded gatewa
 	case !e.Target.Matches(at.Endpoint, at.GatewayID):
 		p.problem = rules.Problemf(reason, "%s %q is not deployed on the gateway at %s, which this ApiKey uses; give both a provider config with the same endpoint", spec.Kind, mg.GetName(), e.Target.Endpoint)
 	default:
-		if p.Handle, p.call = at.ID, new(convert.APIKeyCallTo(mg)); !asksForKey {
+		call, asksForKey := convert.APIKeyCallTo(mg)
+		if p.Handle, p.call = at.ID, &call; !asksForKey {
 			p.note = fmt.Sprintf("%s %q does not ask callers for a key; add the policy api-key-auth to its spec", spec.Kind, mg.GetName())
 		}
 	}

@@ -25,7 +25,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
@@ -129,10 +128,6 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 		mg.Status.AtProvider.Provider = observed.Spec.Provider.ID
 	}
 	a.shared.SetAtProvider(mg, observed, p)
-}
-
-func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
-	return a.Gateway.ObserveLLMProxy(ctx, read, handle)
 }
 
 // Assess reports a shared route, and notes an LLM proxy that everybody can call, or whose budget can be evaded.

@@ -27,6 +27,7 @@ import (
 	xpmanaged "github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -39,16 +40,22 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
+var userKinds = rules.KindsThatAre[v1alpha1.SecretUser]()
+
 // awaitBackends keeps a new value back while a user of the secret has a new backend in its spec and
-// not at the gateway. The gateway's next restart would send the value to the former backend. An LLM
-// proxy is left out, because its backend is the gateway itself.
+// not at the gateway. The gateway's next restart would send the value to the former backend.
 func (a *adapter) awaitBackends(ctx context.Context, mg managed, handle string) error {
-	for _, l := range userLists() {
+	for _, kind := range userKinds {
+		l := kind.NewList()
 		if err := a.Kube.List(ctx, l, client.InNamespace(mg.GetNamespace())); err != nil {
 			return errors.Wrap(err, "cannot list the users of the secret")
 		}
-		for _, user := range l.GetItems() {
-			if err := a.awaitUser(ctx, handle, user); err != nil {
+		for _, item := range l.GetItems() {
+			user, ok := item.(v1alpha1.SecretUser)
+			if !ok || !a.mayChange(user) {
+				continue
+			}
+			if err := a.awaitBackend(ctx, handle, gateway.Kind(kind.Kind), user); err != nil {
 				return err
 			}
 		}
@@ -56,44 +63,15 @@ func (a *adapter) awaitBackends(ctx context.Context, mg managed, handle string) 
 	return nil
 }
 
-// userLists returns an empty list of each kind that sends a ManagedSecret upstream.
-func userLists() []resource.ManagedList {
-	return []resource.ManagedList{&v1alpha1.LlmProviderList{}, &v1alpha1.McpList{}, &v1alpha1.AgentList{}}
-}
-
-func (a *adapter) awaitUser(ctx context.Context, handle string, user resource.Managed) error {
-	switch u := user.(type) {
-	case *v1alpha1.LlmProvider:
-		desired, err := convert.LLMProvider(u.Status.AtProvider.ID, u.Spec.ForProvider, "", "")
-		if err != nil || !a.mayChange(u, u.Status.Deployed, u.Status.AtProvider.ArtifactObservation) {
-			return err
-		}
-		return awaitBackend(ctx, a, handle, u, desired, func(s gateway.LLMProviderSpec) gateway.Upstream { return s.Upstream.Upstream })
-	case *v1alpha1.Mcp:
-		desired, err := convert.MCP(u.Status.AtProvider.ID, u.Spec.ForProvider, "")
-		if err != nil || !a.mayChange(u, u.Status.Deployed, u.Status.AtProvider) {
-			return err
-		}
-		return awaitBackend(ctx, a, handle, u, desired, func(s gateway.MCPSpec) gateway.Upstream { return s.Upstream.Upstream })
-	case *v1alpha1.Agent:
-		desired, err := convert.Agent(u.Status.AtProvider.ID, u.Spec.ForProvider, "")
-		if err != nil || !a.mayChange(u, u.Status.Deployed, u.Status.AtProvider) {
-			return err
-		}
-		return awaitBackend(ctx, a, handle, u, desired, func(s gateway.AgentSpec) gateway.Upstream { return s.Upstream.Upstream })
-	}
-	return nil
-}
-
 // mayChange reports whether a resource has an artifact at this gateway, and a spec that is yet to be applied.
-func (a *adapter) mayChange(user resource.Managed, deployed bool, at v1alpha1.ArtifactObservation) bool {
-	return deployed && at.Endpoint == a.Target.Endpoint && !meta.WasDeleted(user) &&
+func (a *adapter) mayChange(user v1alpha1.SecretUser) bool {
+	at := user.CommonStatus()
+	return *at.Deployed && at.Endpoint == a.Target.Endpoint && !meta.WasDeleted(user) &&
 		xpmanaged.NewManagementPoliciesResolver(true, user.GetManagementPolicies()).ShouldUpdate() && !isApplied(user)
 }
 
-func awaitBackend[S gateway.ArtifactSpec[S]](ctx context.Context, a *adapter, handle string, user client.Object, desired gateway.ArtifactWrite[S], upstream func(S) gateway.Upstream) error {
-	calls := gateway.ArtifactsOf[S](a.Gateway.Client)
-	observed, err := calls.Get(ctx, desired.Name)
+func (a *adapter) awaitBackend(ctx context.Context, handle string, kind gateway.Kind, user v1alpha1.SecretUser) error {
+	observed, err := a.Gateway.GetArtifact(ctx, kind, user.CommonStatus().ID)
 	if gateway.IsAbsent(err) {
 		return nil
 	}
@@ -101,19 +79,31 @@ func awaitBackend[S gateway.ArtifactSpec[S]](ctx context.Context, a *adapter, ha
 		return err
 	}
 	if _, uses := convert.ReadInputs(observed.Metadata.Annotations).Secrets[handle]; !uses ||
-		slices.Equal(backends(upstream(desired.Spec), desired.Spec.Summary()), backends(upstream(observed.Spec), observed.Spec.Summary())) {
+		slices.Equal(desiredBackends(user), backends(observed.Spec.Summary())) {
 		return nil
 	}
 	p := rules.Problemf(v1alpha1.ReasonRefused, "%s: the new value waits until the new upstream of %s %q is applied, because the gateway would send the value to the former upstream; see that resource's conditions, and correct or revert its edit",
-		valueField, calls.Kind(), user.GetName())
+		valueField, kind, user.GetName())
 	p.RetryWithin = a.Options.PollInterval
 	return p
 }
 
 // backends returns the URLs that an artifact's credential can be sent to.
-func backends(u gateway.Upstream, s gateway.Summary) []string {
-	urls := []string{u.URL, u.Ref}
+func backends(s gateway.Summary) []string {
+	urls := []string{s.Upstream.URL, s.Upstream.Ref}
 	for _, d := range s.UpstreamDefinitions {
+		for _, target := range d.Upstreams {
+			urls = append(urls, target.URL)
+		}
+	}
+	return urls
+}
+
+// desiredBackends is backends for the spec of a resource.
+func desiredBackends(user v1alpha1.SecretUser) []string {
+	upstream, definitions := user.SecretBackends()
+	urls := []string{ptr.Deref(upstream.URL, ""), ptr.Deref(upstream.Ref, "")}
+	for _, d := range definitions {
 		for _, target := range d.Upstreams {
 			urls = append(urls, target.URL)
 		}
@@ -124,23 +114,18 @@ func backends(u gateway.Upstream, s gateway.Summary) []string {
 // retryWithUsers retries a refused ManagedSecret as soon as a possible user in its namespace is
 // applied. The new upstream gets the former value until then.
 func retryWithUsers(k *scheduling.Kind[managed], kube client.Reader) {
-	k.Needs = append(k.Needs, v1alpha1.LlmProviderGroupVersionKind, v1alpha1.McpGroupVersionKind, v1alpha1.AgentGroupVersionKind)
-	watch := k.Watch
-	k.Watch = func(w scheduling.Watches) {
-		if watch != nil {
-			watch(w)
-		}
-		for _, user := range []client.Object{&v1alpha1.LlmProvider{}, &v1alpha1.Mcp{}, &v1alpha1.Agent{}} {
-			w.Add(user, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, user client.Object) []reconcile.Request {
-				return artifact.Requests(ctx, kube, k, func(mg managed) bool {
-					return mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonRefused
-				}, client.InNamespace(user.GetNamespace()))
-			}))
-		}
+	for _, kind := range userKinds {
+		k.Needs = append(k.Needs, kind.GroupVersionKind)
+		rules.AddWatch(k, kind.New(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, user client.Object) []reconcile.Request {
+			return artifact.Requests(ctx, kube, k, func(mg managed) bool {
+				return mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonRefused
+			}, client.InNamespace(user.GetNamespace()))
+		}))
 	}
 	k.InputFingerprint = func(ctx context.Context, mg managed) string {
 		var pending []string
-		for _, l := range userLists() {
+		for _, kind := range userKinds {
+			l := kind.NewList()
 			_ = kube.List(ctx, l, client.InNamespace(mg.GetNamespace()), client.UnsafeDisableDeepCopy) // A failed read only costs a retry.
 			for _, user := range l.GetItems() {
 				if !isApplied(user) {

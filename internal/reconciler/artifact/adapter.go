@@ -27,6 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -68,7 +69,7 @@ func Define[M resource.ModernManaged, P any](d lifecycle.Definition[M], fields f
 	return d
 }
 
-// An Adapter implements lifecycle.Adapter except for Desired and Get, and also lifecycle.Validator,
+// An Adapter implements lifecycle.Adapter except for Desired, and also lifecycle.Validator,
 // Diagnoser, Replacer, NameChecker and RouteWatcher. S is the gateway's spec.
 type Adapter[M resource.ModernManaged, P any, S gateway.ArtifactSpec[S]] struct {
 	lifecycle.Env
@@ -97,6 +98,11 @@ func (a Adapter[M, P, S]) RoutesChanged() bool { return a.routes().Changed() }
 // Overlap returns a problem if the object shares a route with another, for Assess.
 func (a Adapter[M, P, S]) Overlap(ctx context.Context, observed *gateway.Artifact[S]) *rules.Problem {
 	return a.routes().Assess(ctx, observed)
+}
+
+// Get implements lifecycle.Adapter.
+func (a Adapter[M, P, S]) Get(ctx context.Context, read connection.ReadOptions, handle string) (*gateway.Artifact[S], error) {
+	return connection.ObserveArtifact[S](ctx, a.Gateway, read, handle)
 }
 
 // Identify implements lifecycle.Adapter.
@@ -162,7 +168,7 @@ func (a Adapter[M, P, S]) Delete(ctx context.Context, observed *gateway.Artifact
 // Validate refuses an object that the provider config forbids, that the gateway would not take or not
 // serve, or that would take another object's route. It runs before the object's secrets are written.
 func (a Adapter[M, P, S]) Validate(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) error {
-	if kind := a.calls().Kind(); (kind == gateway.KindLLMProvider || kind == gateway.KindLLMProxy) && len(validation.IsDNS1123Subdomain(desired.Name)) > 0 {
+	if a.calls().Kind().NeedsDNSHandle() && len(validation.IsDNS1123Subdomain(desired.Name)) > 0 {
 		return rules.Problemf(v1alpha1.ReasonRefused, "the handle %q of an %s must have only lower-case letters, digits, hyphens and dots; change the annotation crossplane.io/external-name", desired.Name, a.Noun)
 	}
 	if fields := a.calls().Unsupported(desired); len(fields) > 0 {

@@ -19,6 +19,7 @@ limitations under the License.
 //
 //   - problem.go: errors that retrying does not cure, and the conditions that show them.
 //   - references.go: references and selectors, declared as data, with their indexes and watches.
+//   - kinds.go: finds the kinds with a role, such as the parents of keys.
 //   - env.go: what a reconcile works with.
 //   - records.go: loading the annotations that name the owned object and the last create.
 //   - owner.go: the string that names an owner at a gateway.

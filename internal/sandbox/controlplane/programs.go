@@ -43,7 +43,7 @@ func BuildProgram(ctx context.Context, name string) (string, error) {
 	if err != nil {
 		return "", errors.Wrapf(err, "cannot build %s", name)
 	}
-	defer lock.Close()                                                     //nolint:errcheck // The file is empty, and closing it only unlocks it.
+	defer lock.Close() //nolint:errcheck // The file is empty, and closing it only unlocks it.
 	if err := syscall.Flock(int(lock.Fd()), syscall.LOCK_EX); err != nil {
 		return "", errors.Wrapf(err, "cannot lock %s", lock.Name())
 	}

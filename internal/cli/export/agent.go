@@ -1,0 +1,39 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package export
+
+import (
+	"cmp"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+func (e *exporter) agents() []candidate {
+	return artifacts(e, func(d *draft, agent *gateway.Agent) (err error) {
+		mg := &v1alpha1.Agent{}
+		p := &mg.Spec.ForProvider
+		d.resource = mg
+		if *p, err = convert.AgentParameters(agent); err != nil {
+			return err
+		}
+		d.nameCredential(p.Upstream.Auth, "upstream")
+		body, err := convert.Agent(agent.Metadata.Name, *p, "")
+		return cmp.Or(err, d.compared(convert.DiffArtifact(body, agent)), removeSecrets(d, p))
+	})
+}
