@@ -14,7 +14,8 @@ ARGS    ?=
 CHART   := cluster/charts/provider-apiplatform
 
 # What make generate writes, for git.
-GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration docs/reference.md $(CHART)/files
+GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration docs/reference.md $(CHART)/files \
+  $(addprefix examples/,backup/velero.yaml cluster/rbac.yaml cluster/crossplane/activation.yaml gitops/argocd.yaml gitops/flux.yaml)
 
 # How long, or with a trailing x how many times, each fuzz target is fed.
 FUZZTIME ?= 30s
@@ -87,7 +88,7 @@ release: ## Publish the packages and the chart as VERSION=vX.Y.Z to REGISTRY=hos
 	@VERSION='$(if $(filter file,$(origin VERSION)),,$(VERSION))' hack/release.sh publish _output/release '$(REGISTRY)'
 
 .PHONY: generate
-generate: ## Generate code, CRDs, XRDs, the reference and the chart's files from apis/
+generate: ## Generate code, CRDs, XRDs, the reference, the chart's files and the examples' lists of kinds from apis/
 	@rm -rf .cache/crds && mkdir -p .cache/crds
 	go tool controller-gen object:headerFile=hack/boilerplate.go.txt paths=./apis/...
 	go tool controller-gen crd:crdVersions=v1 paths=./apis/... output:crd:artifacts:config=.cache/crds
@@ -95,6 +96,7 @@ generate: ## Generate code, CRDs, XRDs, the reference and the chart's files from
 	@# Only now, so that a failure leaves the old ones and a kind that is gone leaves none.
 	@mkdir -p package && rm -rf package/crds && mv .cache/crds package/crds
 	go run ./hack/configuration
+	go run ./hack/kindlists
 	go run ./hack/reference package/crds package/configuration docs/reference.md
 	@# What the chart has of others; Helm reads nothing outside of a chart.
 	@rm -rf $(CHART)/files && mkdir -p $(CHART)/files/crds $(CHART)/files/monitoring

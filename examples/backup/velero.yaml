@@ -21,17 +21,17 @@ spec:
     - configmaps
     - clusterproviderconfigs.apiplatform.crossplane.io
     - providerconfigs.apiplatform.crossplane.io
+    - agents.gateway.apiplatform.crossplane.io
+    - apikeys.gateway.apiplatform.crossplane.io
+    - certificates.gateway.apiplatform.crossplane.io
+    - llmproviders.gateway.apiplatform.crossplane.io
+    - llmprovidertemplates.gateway.apiplatform.crossplane.io
+    - llmproxies.gateway.apiplatform.crossplane.io
+    - managedsecrets.gateway.apiplatform.crossplane.io
+    - mcps.gateway.apiplatform.crossplane.io
     - restapis.gateway.apiplatform.crossplane.io
     - subscriptionplans.gateway.apiplatform.crossplane.io
     - subscriptions.gateway.apiplatform.crossplane.io
-    - llmprovidertemplates.gateway.apiplatform.crossplane.io
-    - managedsecrets.gateway.apiplatform.crossplane.io
-    - apikeys.gateway.apiplatform.crossplane.io
-    - certificates.gateway.apiplatform.crossplane.io
-    - mcps.gateway.apiplatform.crossplane.io
-    - agents.gateway.apiplatform.crossplane.io
-    - llmproviders.gateway.apiplatform.crossplane.io
-    - llmproxies.gateway.apiplatform.crossplane.io
     # Self-service.
     - apiproducts.access.apiplatform.crossplane.io
     - apiaccesses.access.apiplatform.crossplane.io
@@ -50,14 +50,14 @@ spec:
   backupName: apis-20261201030000
   restoreStatus:
     includedResources:
+    - agents.gateway.apiplatform.crossplane.io
+    - apikeys.gateway.apiplatform.crossplane.io
+    - certificates.gateway.apiplatform.crossplane.io
+    - llmproviders.gateway.apiplatform.crossplane.io
+    - llmprovidertemplates.gateway.apiplatform.crossplane.io
+    - llmproxies.gateway.apiplatform.crossplane.io
+    - managedsecrets.gateway.apiplatform.crossplane.io
+    - mcps.gateway.apiplatform.crossplane.io
     - restapis.gateway.apiplatform.crossplane.io
     - subscriptionplans.gateway.apiplatform.crossplane.io
     - subscriptions.gateway.apiplatform.crossplane.io
-    - llmprovidertemplates.gateway.apiplatform.crossplane.io
-    - managedsecrets.gateway.apiplatform.crossplane.io
-    - apikeys.gateway.apiplatform.crossplane.io
-    - certificates.gateway.apiplatform.crossplane.io
-    - mcps.gateway.apiplatform.crossplane.io
-    - agents.gateway.apiplatform.crossplane.io
-    - llmproviders.gateway.apiplatform.crossplane.io
-    - llmproxies.gateway.apiplatform.crossplane.io

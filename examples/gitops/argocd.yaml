@@ -60,10 +60,22 @@ data:
           end
           -- These reasons pass without an edit of this resource.
           local passes = {
-            ApiMissing = true, PlanPending = true, PlanMissing = true, TokenSecretMissing = true, Replacing = true,
-            TemplateMissing = true, ProviderMissing = true, ProxyMissing = true, McpMissing = true, ParentMissing = true,
-            AgentMissing = true, KeyMissing = true, SecretMissing = true, ValueSecretMissing = true,
-            CertificateMissing = true, CertificateSourceMissing = true, CertificateNotYetValid = true,
+            PlanPending = true, Replacing = true, CertificateNotYetValid = true,
+            -- A missing object may still come.
+            AgentMissing = true,
+            ApiMissing = true,
+            CertificateMissing = true,
+            CertificateSourceMissing = true,
+            KeyMissing = true,
+            McpMissing = true,
+            ParentMissing = true,
+            PlanMissing = true,
+            ProviderMissing = true,
+            ProxyMissing = true,
+            SecretMissing = true,
+            TemplateMissing = true,
+            TokenSecretMissing = true,
+            ValueSecretMissing = true,
           }
           if not passes[applied.reason] then
             health.status = "Degraded"

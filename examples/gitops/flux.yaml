@@ -39,12 +39,9 @@ spec:
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
       !status.conditions.exists(c, c.type in ['Synced', 'Applied'] && c.status == 'False')
+  # The other kinds have the same checks.
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: RestApi
-    failed: *failed
-    current: *current
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: ManagedSecret
+    kind: Agent
     failed: *failed
     current: *current
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
@@ -52,11 +49,7 @@ spec:
     failed: *failed
     current: *current
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: Agent
-    failed: *failed
-    current: *current
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: Mcp
+    kind: LlmProvider
     failed: *failed
     current: *current
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
@@ -64,11 +57,19 @@ spec:
     failed: *failed
     current: *current
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: LlmProvider
+    kind: LlmProxy
     failed: *failed
     current: *current
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: LlmProxy
+    kind: ManagedSecret
+    failed: *failed
+    current: *current
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: Mcp
+    failed: *failed
+    current: *current
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: RestApi
     failed: *failed
     current: *current
   - apiVersion: access.apiplatform.crossplane.io/v1alpha1

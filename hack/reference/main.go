@@ -41,7 +41,7 @@ import (
 const others = "*"
 
 // order of the kinds on the page. Those that it does not name are sorted by file name.
-var order = []string{"RestApi", "SubscriptionPlan", "Subscription", "ManagedSecret", "Mcp", "LlmProviderTemplate", "LlmProvider", "LlmProxy", "Agent", "ApiKey", "Certificate", others, "ProviderConfig", "ClusterProviderConfig", "APIProduct", "APIAccess", "ProviderConfigUsage"}
+var order = []string{"RestApi", "SubscriptionPlan", "Subscription", "ManagedSecret", "Mcp", "LlmProviderTemplate", "LlmProvider", "LlmProxy", others, "ApiKey", "Certificate", "ProviderConfig", "ClusterProviderConfig", "APIProduct", "APIAccess", "ProviderConfigUsage"}
 
 const preface = "# Reference\n\n" +
 	"This page lists the fields of every kind. For examples, see [APIs, plans and subscriptions](resources.md) and [Self-service](self-service.md).\n\n" +

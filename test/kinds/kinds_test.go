@@ -35,7 +35,8 @@ import (
 )
 
 // A place is where every kind must appear. In its fields, KIND, SINGULAR, PLURAL and GROUP stand
-// for the kind's names, and GONAME for its name in package gateway, such as MCP.
+// for the kind's names, GONAME for its name in package gateway, such as MCP, and PATH for its
+// path in the management API.
 type place struct {
 	// files are patterns. One of the files must match want, a regular expression.
 	files []string
@@ -48,6 +49,8 @@ type place struct {
 
 func in(files ...string) []string { return files }
 
+func isNoArtifact(k gateway.Kind) bool { return !k.IsRouted() }
+
 const generate = "run make generate"
 
 var places = []place{
@@ -55,23 +58,12 @@ var places = []place{
 	{files: in("cluster/charts/provider-apiplatform/files/crds/GROUP_PLURAL.yaml"), want: `kind: KIND\n`, todo: generate + "; the chart's roles follow from this file"},
 	{files: in("docs/reference.md"), want: `# KIND\n`, todo: generate},
 
-	{files: in("internal/connection/*.go"), want: `(subscriber: +|artifactCollection\()gateway\.KindGONAME\b`, todo: "declare a collection, and add it to collections"},
-	{files: in("internal/cli/inventory/gateway.go"), want: `\bgateway\.(Kind)?GONAME\b`, todo: "add a field to Gateway, and list the kind"},
-	{files: in("internal/cli/inventory/gateway.go"), want: `artifactsIn\(.*OfGONAME\b`, todo: "add the field to Gateway.artifacts", only: gateway.Kind.IsRouted},
+	{files: in("internal/connection/*.go"), want: `subscriber: +gateway\.KindGONAME\b`, todo: "declare a collection, and add it to collections", only: isNoArtifact},
+	{files: in("internal/cli/inventory/gateway.go"), want: `\bgateway\.(Kind)?GONAME\b`, todo: "add a field to Gateway, and list the kind", only: isNoArtifact},
+	{files: in("internal/emulator/*.go"), want: `Kind = "PATH"`, todo: "declare an artifactKind, and add it to artifactKinds", only: gateway.Kind.IsRouted},
 	{files: in("apis/gateway/v1alpha1/apikey_types.go"), want: `Enum=(\w+;)*KIND\b`, todo: "allow KIND in APIKeyParent.Kind", only: gateway.Kind.HasKeys},
-	{files: in("internal/controller/apikey/parent.go"), want: `v1alpha1\.KINDKind: `, todo: "add a row to parentReferences", only: gateway.Kind.HasKeys},
-	{files: in("internal/convert/apikey.go"), want: `case \*v1alpha1\.KIND:`, todo: "add a case to APIKeyParent", only: gateway.Kind.HasKeys},
-	{files: in("internal/convert/apikey_call.go"), want: `case \*v1alpha1\.KIND:`, todo: "add a case to APIKeyCallTo, and its policies to APIKeyCallOf", only: gateway.Kind.HasKeys},
 	{files: in("internal/cli/export/export.go"), want: `\bgateway\.KindGONAME: `, todo: "add the kind's candidates, for export"},
 
-	{files: in("examples/cluster/rbac.yaml"), want: `- PLURAL\n`, todo: "grant PLURAL"},
-	{files: in("examples/cluster/rbac.yaml"), want: `- PLURAL/status\n`, todo: "grant PLURAL/status"},
-	{files: in("examples/cluster/rbac.yaml"), want: `- PLURAL/finalizers\n`, todo: "grant PLURAL/finalizers"},
-	{files: in("examples/cluster/crossplane/activation.yaml"), want: `- PLURAL\.GROUP\n`, todo: "list PLURAL.GROUP"},
-	{files: in("examples/backup/velero.yaml"), want: `(?s)kind: Schedule.*- PLURAL\.GROUP\n.*kind: Restore`, todo: "add PLURAL.GROUP to the Schedule"},
-	{files: in("examples/backup/velero.yaml"), want: `(?s)restoreStatus:.*- PLURAL\.GROUP\n`, todo: "add PLURAL.GROUP to the Restore's restoreStatus"},
-	{files: in("examples/gitops/flux.yaml"), want: `GROUP/\w+\s+kind: KIND\n`, todo: "add a health check"},
-	{files: in("examples/gitops/argocd.yaml"), want: `GROUP/(\*|KIND)"?:`, todo: "add a health check"},
 	{files: in("examples/SINGULAR/*.yaml", "examples/ai-gateway/*.yaml"), want: `\nkind: KIND\n`, todo: "add an example, which the provider's package ships"},
 	{files: in("package/crossplane.yaml"), want: `friendly-kind-name\.meta\.crossplane\.io/SINGULAR\.GROUP: `, todo: "add a friendly-kind-name annotation"},
 	{files: in("package/crossplane.yaml"), want: "\\| `KIND` \\|", todo: "add a row to the readme's table"},
@@ -116,9 +108,36 @@ func TestNoKindIsForgotten(t *testing.T) {
 			if _, ok := reflect.New(types[kind]).Interface().(v1alpha1.Managed); !ok {
 				t.Errorf("apis/gateway/v1alpha1: give %s the methods of Managed, and %s", kind, generate)
 			}
+			checkRoles(t, kind, types[kind])
 			checkPlaces(t, kind, namesOf(t, kind))
 		})
 	}
+}
+
+// checkRoles finds a forgotten method, which the compiler cannot: controllers only ask who has it.
+func checkRoles(t *testing.T, kind string, of reflect.Type) {
+	t.Helper()
+	mg := reflect.New(of).Interface()
+	if _, is := mg.(v1alpha1.KeyParent); is != gateway.Kind(kind).HasKeys() {
+		t.Errorf("apis/gateway/v1alpha1: %s must be a KeyParent exactly if its row in internal/gateway/kinds.go has hasKeys", kind)
+	}
+	if _, is := mg.(v1alpha1.SecretUser); is != hasField(of, "Spec", "ForProvider", "Upstream", "Auth") {
+		t.Errorf("apis/gateway/v1alpha1: %s must be a SecretUser exactly if it has spec.forProvider.upstream.auth", kind)
+	}
+}
+
+func hasField(of reflect.Type, path ...string) bool {
+	for _, name := range path {
+		if of.Kind() == reflect.Pointer {
+			of = of.Elem()
+		}
+		field, ok := of.FieldByName(name)
+		if !ok {
+			return false
+		}
+		of = field.Type
+	}
+	return true
 }
 
 // namesOf looks a kind up in the catalogue and in package gateway. It guesses the names that those
@@ -139,7 +158,7 @@ func namesOf(t *testing.T, kind string) *strings.Replacer {
 	if constant == nil || !slices.Contains(gateway.ManagedKinds(), gateway.Kind(kind)) {
 		t.Errorf("internal/gateway/kinds.go: declare a constant for %s, and add it to managedKinds", kind)
 	}
-	return strings.NewReplacer("KIND", kind, "SINGULAR", singular, "PLURAL", plural, "GROUP", v1alpha1.Group, "GONAME", goName)
+	return strings.NewReplacer("KIND", kind, "SINGULAR", singular, "PLURAL", plural, "GROUP", v1alpha1.Group, "GONAME", goName, "PATH", gateway.Kind(kind).Path())
 }
 
 func checkPlaces(t *testing.T, kind string, names *strings.Replacer) {

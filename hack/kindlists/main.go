@@ -1,0 +1,109 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Kindlists rewrites the lists of kinds in the examples, and leaves the rest of each file as it is.
+// Run it in the repository's root, after the CRDs are generated.
+package main
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"regexp"
+	"slices"
+
+	"sigs.k8s.io/yaml"
+)
+
+const group = "gateway.apiplatform.crossplane.io"
+
+// names are what the lists are made of. Each field is sorted.
+type names struct {
+	kinds, plurals []string
+	// missingReasons are the condition reasons that end in Missing.
+	missingReasons []string
+}
+
+func main() {
+	if err := run(); err != nil {
+		fmt.Fprintf(os.Stderr, "kindlists: %v\n", err)
+		os.Exit(1)
+	}
+}
+
+func run() error {
+	root := os.DirFS(".")
+	n, err := readNames(root)
+	if err != nil {
+		return err
+	}
+	for _, e := range examples(n) {
+		text, err := e.rewrite(root)
+		if err != nil {
+			return err
+		}
+		if err := os.WriteFile(e.file, []byte(text), 0o600); err != nil { // The file exists, and keeps its mode.
+			return err
+		}
+	}
+	return nil
+}
+
+var missingReason = regexp.MustCompile(`ConditionReason = "(\w+Missing)"`)
+
+func readNames(root fs.FS) (n names, _ error) {
+	crds, err := readAll(root, "package/crds/"+group+"_*.yaml")
+	if err != nil {
+		return n, err
+	}
+	for _, text := range crds {
+		var crd struct {
+			Spec struct{ Names struct{ Kind, Plural string } }
+		}
+		if err := yaml.Unmarshal(text, &crd); err != nil {
+			return n, fmt.Errorf("cannot parse a CRD: %w", err)
+		}
+		n.kinds, n.plurals = append(n.kinds, crd.Spec.Names.Kind), append(n.plurals, crd.Spec.Names.Plural)
+	}
+	sources, err := readAll(root, "apis/gateway/v1alpha1/*_types.go")
+	if err != nil {
+		return n, err
+	}
+	for _, text := range sources {
+		for _, match := range missingReason.FindAllSubmatch(text, -1) {
+			n.missingReasons = append(n.missingReasons, string(match[1]))
+		}
+	}
+	slices.Sort(n.kinds)
+	slices.Sort(n.plurals)
+	slices.Sort(n.missingReasons)
+	return n, nil
+}
+
+func readAll(root fs.FS, pattern string) (texts [][]byte, _ error) {
+	files, _ := fs.Glob(root, pattern) // The patterns are valid.
+	if len(files) == 0 {
+		return nil, fmt.Errorf("no file matches %s; run make generate in the repository's root", pattern)
+	}
+	for _, file := range files {
+		text, err := fs.ReadFile(root, file)
+		if err != nil {
+			return nil, err
+		}
+		texts = append(texts, text)
+	}
+	return texts, nil
+}
