@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -46,9 +47,10 @@ type external struct {
 
 	*memory
 
-	// facts and writes are the result of Observe, which Crossplane has no way to pass on.
+	// facts, writes and plan are the result of Observe, which Crossplane has no way to pass on.
 	facts  facts
 	writes writes
+	plan   plan.Plan
 }
 
 // Disconnect does nothing: connections are shared.
@@ -70,7 +72,7 @@ func (e *external) observeDeleted(ctx context.Context, mg certificate) (managed.
 	if err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	if e.facts, e.writes = f, f.decideDeletion(); e.writes.isEmpty() {
+	if e.choose(mg, f, f.decideDeletion()); !e.plan.Has(plan.Delete) {
 		return managed.ExternalObservation{}, e.awaitUpload(f.recorded)
 	}
 	return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, nil
@@ -104,7 +106,7 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 	if unusable != nil {
 		return managed.ExternalObservation{}, unusable
 	}
-	e.facts, e.writes = f, f.decide(e.Policies.ShouldUpdate())
+	e.choose(mg, f, f.decide(e.Policies.ShouldUpdate()))
 	if len(bundles) == 0 {
 		return e.reportAbsent(mg, f)
 	}
@@ -224,7 +226,7 @@ func (e *external) show(ctx context.Context, mg certificate, f facts, bundles []
 
 func (e *external) reportAbsent(mg certificate, f facts) (managed.ExternalObservation, error) {
 	conditions.Drop(&mg.Status.ConditionedStatus, v1alpha1.TypeDrifted)
-	if !e.Policies.ShouldCreate() {
+	if !e.plan.Has(plan.Create) {
 		rules.Problemf(v1alpha1.ReasonCertificateMissing, "the gateway has no certificate %q, or another resource owns it; "+
 			"check the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", f.base).SetConditions(mg)
 		// Up to date, so that Crossplane tries no update.
@@ -240,13 +242,12 @@ func (e *external) compare(mg certificate, f facts, bundles []gateway.Certificat
 	status := &mg.Status.ConditionedStatus
 	conditions.Drop(status, v1alpha1.TypeDrifted, v1alpha1.TypeContested)
 	switch differences := f.differences(bundles); {
-	case e.Policies.ShouldUpdate() && !e.writes.isEmpty():
+	case e.plan.Has(plan.Create):
+		return managed.ExternalObservation{}
+	case len(e.plan.Steps) > 0:
 		return managed.ExternalObservation{ResourceExists: true, Diff: noun}
 	case e.Policies.ShouldUpdate():
 		e.reportApplied(mg, f)
-	case e.Policies.ShouldCreate() && e.writes.reload:
-		// The create is not complete until the gateway trusts the bundle.
-		return managed.ExternalObservation{}
 	case len(differences) > 0:
 		conditions.Drop(status, v1alpha1.TypeApplied)
 		conditions.Set(mg, xpv2.Available(), conditions.Drifted(differences))

@@ -18,6 +18,7 @@ package certificate
 
 import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
@@ -25,26 +26,36 @@ import (
 var _ plan.Planner[certificate] = (*external)(nil)
 
 // Plan implements plan.Planner.
-func (e *external) Plan(mg certificate) plan.Plan {
-	var p plan.Plan
-	owned, w := e.facts.owned(), e.writes
+func (e *external) Plan(certificate) plan.Plan { return e.plan }
+
+// decidePlan names the writes as a step, unless the management policies forbid them.
+func (f facts) decidePlan(w writes, deleting bool, may managed.ManagementPoliciesChecker) (p plan.Plan) {
+	owned := f.owned()
 	if len(owned) > 0 {
 		p.ID = owned[0].ID
 	}
-	switch mayCreate, mayUpdate := e.Policies.ShouldCreate(), e.Policies.ShouldUpdate(); {
+	switch {
 	case w.isEmpty():
-	case meta.WasDeleted(mg):
+	case deleting:
 		p.Steps = []plan.Step{{Action: plan.Delete, Reason: plan.ResourceDeleted}}
-	case len(owned) == 0 && mayCreate:
+	case len(owned) == 0 && may.ShouldCreate():
 		p.Steps = []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
-	case len(owned) == 0, !mayCreate && !mayUpdate:
-	case w.reload:
-		p.Steps = []plan.Step{{Action: plan.Update, Reason: plan.InProgress}}
-	default:
+	case len(owned) == 0:
+	case !w.reload:
 		p.Steps = []plan.Step{{
 			Action: plan.Replace, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + "certificate"}},
 			Notes: []string{"the bundle is uploaded before the one at the gateway is deleted"},
 		}}
+	case may.ShouldUpdate():
+		p.Steps = []plan.Step{{Action: plan.Update, Reason: plan.InProgress}}
+	case may.ShouldCreate():
+		// The create is not complete until the gateway trusts the bundle.
+		p.Steps = []plan.Step{{Action: plan.Create, Reason: plan.InProgress}}
 	}
 	return p
+}
+
+// choose sets the writes of this reconcile.
+func (e *external) choose(mg certificate, f facts, w writes) {
+	e.facts, e.writes, e.plan = f, w, f.decidePlan(w, meta.WasDeleted(mg), e.Policies)
 }
