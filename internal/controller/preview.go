@@ -33,8 +33,6 @@ type Preview struct {
 	New  func() v1alpha1.Managed
 	// Index adds the field indexes that Observe needs.
 	Index func(ctx context.Context, indexer client.FieldIndexer) error
-	// Secrets returns the names of the Secrets that a resource reads.
-	Secrets func(mg v1alpha1.Managed) []string
 	// Plan runs the controller's Observe, which changes the resource in memory but never writes to a gateway.
 	Plan func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment, before Before) (Planned, error)
 }
@@ -63,12 +61,6 @@ func previewOf[T v1alpha1.Managed](k *scheduling.Kind[T]) Preview {
 		Kind:  k.GroupVersionKind.Kind,
 		New:   func() v1alpha1.Managed { return k.New() },
 		Index: k.AddIndexes,
-		Secrets: func(mg v1alpha1.Managed) []string {
-			if typed, ok := mg.(T); ok && k.Secrets != nil {
-				return k.Secrets(typed)
-			}
-			return nil
-		},
 		Plan: func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment, before Before) (Planned, error) {
 			typed, _ := mg.(T)
 			e, err := k.Client(ctx, typed, env)

@@ -53,7 +53,7 @@ func (it *item) addChanges(ctx context.Context, changes []plan.Change) {
 	if len(changes) == 0 {
 		return
 	}
-	shown := literalsOf(fieldOf(it.mg, "spec"), fieldOf(it.stored, "spec"))
+	shown := literalsOf(parametersOf(it.mg), parametersOf(it.stored))
 	for _, c := range changes {
 		change := shown.present(c.Path, c.From, c.To)
 		switch {
@@ -144,13 +144,4 @@ func compact(value any) string {
 	e.SetEscapeHTML(false)
 	_ = e.Encode(value) //nolint:errchkjson // The value came from JSON.
 	return strings.TrimSuffix(b.String(), "\n")
-}
-
-// fieldOf returns the value of a field of a struct, by its name in JSON, or nil.
-func fieldOf[T any](object T, name string) any {
-	var fields map[string]any
-	d := json.NewDecoder(strings.NewReader(compact(object)))
-	d.UseNumber()
-	_ = d.Decode(&fields) // A struct is an object.
-	return fields[name]
 }

@@ -276,7 +276,7 @@ func (d *deletions) addAffected() {
 		affected := d.deleted.Has(name)
 		if !affected && namespaces.Has(r.GetNamespace()) {
 			// A reference to another kind of that name only costs a comparison.
-			eachReference(fieldsAt(fieldsOf(r.Managed), "spec", "forProvider"), "", func(_ string, ref fields) {
+			eachReference(parametersOf(r.Managed), "", func(_ string, ref fields) {
 				affected = affected || pruned.Has(client.ObjectKey{Namespace: r.GetNamespace(), Name: textAt(ref, "name")})
 			})
 		}

@@ -21,11 +21,9 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -44,15 +42,11 @@ import (
 
 // applyNamespace puts a Namespace into the overlay, since a provider config can select its labels.
 func (p *preview) applyNamespace(ctx context.Context, m manifest) {
-	next, given := namespaceMetadata(), namespaceMetadata()
-	if err := p.cluster.Get(ctx, m.key, next); client.IgnoreNotFound(err) != nil || !decode(m.doc.Object(), given) {
-		return
+	if after, _, err := p.readNamespace(ctx, m.key.Name); err == nil {
+		next := namespaceMetadata()
+		next.Name, next.Labels = m.key.Name, after.GetLabels()
+		p.overlay.put(next)
 	}
-	labels := map[string]string{corev1.LabelMetadataName: m.key.Name}
-	maps.Copy(labels, next.Labels)
-	maps.Copy(labels, given.Labels)
-	next.Name, next.Labels = m.key.Name, labels
-	p.overlay.put(next)
 }
 
 // checkNamespace refuses a new resource whose namespace is neither in the cluster nor in the files.
@@ -69,7 +63,7 @@ func (p *preview) checkNamespace(ctx context.Context, it *item) error {
 func detectGeneration(ctx context.Context, it *item) {
 	plan, ok := it.mg.(*v1alpha1.SubscriptionPlan)
 	if ok && it.connection.Generation() == connection.GenerationUnknown &&
-		slices.ContainsFunc(plan.Status.ClearOnRemoval, func(field string) bool { return fieldOf(plan.Spec.ForProvider, field) == nil }) {
+		slices.ContainsFunc(plan.Status.ClearOnRemoval, func(field string) bool { return parametersOf(plan)[field] == nil }) {
 		_, _ = it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{}) // The generation then stays unknown.
 	}
 }

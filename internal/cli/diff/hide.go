@@ -51,7 +51,7 @@ func (s *snapshot) hide(gone hidden) {
 		for id := range ids {
 			object := collection + "/" + url.PathEscape(id)
 			s.answers[object], s.answers[object+"/api-keys"] = notFound, notFound
-			if root, ok := strings.CutSuffix(collection, gateway.KindRestAPI.ArtifactPath()); ok {
+			if root, ok := strings.CutSuffix(collection, gateway.KindRestAPI.Path()); ok {
 				s.answers[root+"subscriptions?apiId="+url.QueryEscape(id)] = notFound
 			}
 		}

@@ -17,6 +17,7 @@ limitations under the License.
 package diff
 
 import (
+	"encoding/json"
 	"reflect"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -43,9 +44,16 @@ func (p *preview) stage(index int, mg managedResource) int {
 	return index
 }
 
-func sameSpec(a, b managedResource) bool {
-	spec := func(mg managedResource) string {
-		return compact(reflect.ValueOf(mg).Elem().FieldByName("Spec").Interface())
+// specOf returns a resource's spec in JSON.
+func specOf(mg managedResource) string {
+	return compact(reflect.ValueOf(mg).Elem().FieldByName("Spec").Interface())
+}
+
+// parametersOf returns the spec.forProvider of a resource, which may be nil.
+func parametersOf(mg managedResource) fields {
+	var spec struct{ ForProvider fields }
+	if mg != nil {
+		_ = json.Unmarshal([]byte(specOf(mg)), &spec) // Every kind has that object.
 	}
-	return spec(a) == spec(b)
+	return spec.ForProvider
 }

@@ -37,7 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 )
 
 const (
@@ -181,20 +181,19 @@ func (p *preview) apply(ctx context.Context, given []manifest) {
 		return
 	}
 	for _, r := range p.stored.Resources {
-		if name := (objectName{string(r.Kind), client.ObjectKeyFromObject(r)}); !inFiles.Has(name) && (p.readsEdited(name.kind, r.Managed) || p.readsUnknown(r.Managed)) {
+		if name := (objectName{string(r.Kind), client.ObjectKeyFromObject(r)}); !inFiles.Has(name) && (p.readsEdited(r.Managed) || p.readsUnknown(r.Managed)) {
 			p.add(name, r.Managed, r.Managed).indirect = true
 		}
 	}
 }
 
-func (p *preview) readsEdited(kind string, mg managedResource) bool {
-	edited := func(kind, name string) bool {
-		return p.edited.Has(objectName{kind, client.ObjectKey{Namespace: mg.GetNamespace(), Name: name}})
+// readsEdited reports whether the files change a value that a resource reads, or its connection Secret.
+func (p *preview) readsEdited(mg managedResource) bool {
+	if len(p.edited) == 0 {
+		return false
 	}
-	if c, ok := mg.(*v1alpha1.Certificate); ok && c.Spec.ForProvider.CertificateConfigMapRef != nil {
-		return edited(kindConfigMap, c.Spec.ForProvider.CertificateConfigMapRef.Name)
-	}
-	return slices.ContainsFunc(p.controllers[p.indexOf(kind)].Secrets(mg), func(name string) bool { return edited(kindSecret, name) })
+	published := objectName{kindSecret, client.ObjectKey{Namespace: mg.GetNamespace(), Name: connectionsecret.Name(mg)}}
+	return p.edited.Has(published) || slices.ContainsFunc(valuesReadBy(mg), func(ref valueRef) bool { return p.edited.Has(ref.objectName) })
 }
 
 func (p *preview) readsUnknown(mg managedResource) bool {
@@ -203,10 +202,7 @@ func (p *preview) readsUnknown(mg managedResource) bool {
 
 func (p *preview) applyResource(ctx context.Context, m manifest) {
 	object := m.doc.Object()
-	var stored managedResource
-	if r := p.stored.Get(gateway.Kind(m.kind), m.key.Namespace, m.key.Name); r != nil {
-		stored = r.Managed
-	}
+	stored := p.storedResource(fullName{v1alpha1.Group, m.objectName})
 	unknown, open := resolveFields(m, object, stored)
 	if stored != nil {
 		var err error

@@ -40,6 +40,8 @@ type overlay struct {
 	// below has the objects that were not put into the overlay.
 	below  client.Reader
 	tables map[reflect.Type]toolscache.Indexer
+	// pruned has the Secrets and ConfigMaps that are only below, and that the change deletes.
+	pruned sets.Set[objectName]
 }
 
 // table returns the objects of one kind.
@@ -84,6 +86,9 @@ func (o *overlay) Get(ctx context.Context, key client.ObjectKey, into client.Obj
 	if found := o.get(into, key); found != nil {
 		copyInto(into, found)
 		return nil
+	}
+	if kind := reflect.TypeOf(into).Elem().Name(); o.pruned.Has(objectName{kind, key}) {
+		return kerrors.NewNotFound(schema.GroupResource{Resource: kind}, key.Name)
 	}
 	return o.below.Get(ctx, key, into)
 }

@@ -143,7 +143,7 @@ func (p *preview) addPart(c *composite, part *part) {
 }
 
 func (part *part) isEdited() bool {
-	return part.stored == nil || !sameSpec(part.mg, part.stored)
+	return part.stored == nil || specOf(part.mg) != specOf(part.stored)
 }
 
 // An assumedID is the ID that the simulation gave an object that is not at the gateway yet.

@@ -17,6 +17,7 @@ limitations under the License.
 package diff
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -101,40 +102,51 @@ func (p *preview) pendingFor(mg managedResource) map[valueRef]pendingKeys {
 		return nil
 	}
 	found := map[valueRef]pendingKeys{}
-	add := func(kind, name, key string) {
-		object := objectName{kind, client.ObjectKey{Namespace: mg.GetNamespace(), Name: name}}
-		for _, pending := range p.pending[object] {
-			if pending.keys == nil || slices.Contains(pending.keys, key) {
-				found[valueRef{object, key}] = pending
+	for _, ref := range valuesReadBy(mg) {
+		for _, pending := range p.pending[ref.objectName] {
+			if pending.keys == nil || slices.Contains(pending.keys, ref.dataKey) {
+				found[ref] = pending
 			}
 		}
 	}
-	if name, key := ownCredential(mg); name != "" {
-		add(kindSecret, name, key)
-		return found
-	}
-	object, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(mg) // A managed resource always converts.
-	visitRefs("", object["spec"], add)
 	return found
 }
 
-func visitRefs(field string, value any, visit func(kind, name, key string)) {
+func valuesReadBy(mg managedResource) []valueRef {
+	if name, key := ownCredential(mg); name != "" {
+		// The default of this key is not in the schema.
+		return []valueRef{{objectName{kindSecret, client.ObjectKey{Namespace: mg.GetNamespace(), Name: name}}, key}}
+	}
+	return valuesIn(parametersOf(mg), mg.GetNamespace())
+}
+
+// valuesIn returns the keys of Secrets and ConfigMaps that the spec of a resource or a provider config reads.
+func valuesIn(spec any, namespace string) (values []valueRef) {
+	eachReference(spec, "", func(field string, ref fields) {
+		key := client.ObjectKey{Namespace: cmp.Or(textAt(ref, "namespace"), namespace), Name: textAt(ref, "name")}
+		switch field = strings.ToLower(field); {
+		case strings.HasSuffix(field, "configmapref"):
+			values = append(values, valueRef{objectName{kindConfigMap, key}, textAt(ref, "key")})
+		case strings.HasSuffix(field, "secretref") && !strings.HasSuffix(field, "managedsecretref"), field == "secretkeyref":
+			values = append(values, valueRef{objectName{kindSecret, key}, textAt(ref, "key")})
+		}
+	})
+	return values
+}
+
+// eachReference visits the objects in fields whose names end in Ref or Refs.
+func eachReference(value any, field string, visit func(field string, ref fields)) {
 	switch v := value.(type) {
+	case fields:
+		if strings.HasSuffix(field, "Ref") || strings.HasSuffix(field, "Refs") {
+			visit(field, v)
+		}
+		for key, item := range v {
+			eachReference(item, key, visit)
+		}
 	case []any:
 		for _, item := range v {
-			visitRefs(field, item, visit)
-		}
-	case fields:
-		name, _ := v["name"].(string)
-		key, hasKey := v["key"].(string)
-		switch {
-		case hasKey && strings.HasSuffix(field, "ConfigMapRef"):
-			visit(kindConfigMap, name, key)
-		case hasKey && (strings.HasSuffix(field, "SecretRef") || field == "secretKeyRef"):
-			visit(kindSecret, name, key)
-		}
-		for field, item := range v {
-			visitRefs(field, item, visit)
+			eachReference(item, field, visit)
 		}
 	}
 }

@@ -44,6 +44,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -261,14 +262,15 @@ func isPaused(mg managedResource) bool { return meta.IsPaused(mg) || policiesOf(
 func (p *preview) leaveOutHiddenToken(ctx context.Context, it *item, mg managedResource) {
 	s, _ := mg.(*v1alpha1.Subscription)
 	was, ok := it.stored.(*v1alpha1.Subscription)
-	if !ok || !was.Status.Deployed || p.readsEdited(it.Kind, s) ||
+	if !ok || !was.Status.Deployed || p.readsEdited(s) ||
 		!reflect.DeepEqual(s.Spec.ForProvider.SubscriptionTokenSecretRef, was.Spec.ForProvider.SubscriptionTokenSecretRef) ||
 		!reflect.DeepEqual(s.Spec.WriteConnectionSecretToReference, was.Spec.WriteConnectionSecretToReference) ||
 		s.Annotations[v1alpha1.AnnotationRotateToken] != was.Annotations[v1alpha1.AnnotationRotateToken] {
 		return
 	}
-	for _, name := range it.controller.Secrets(s) {
-		if client.IgnoreNotFound(p.cluster.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &corev1.Secret{})) != nil {
+	source, _ := ownCredential(s)
+	for _, name := range []string{source, connectionsecret.Name(s)} {
+		if name != "" && client.IgnoreNotFound(p.cluster.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &corev1.Secret{})) != nil {
 			s.Spec.ForProvider.SubscriptionTokenSecretRef, s.Spec.WriteConnectionSecretToReference = nil, nil
 		}
 	}

@@ -23,11 +23,8 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	kschema "k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -37,14 +34,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // applyChange makes the overlay and the items what the change leaves of the cluster.
 func (p *preview) applyChange(ctx context.Context) {
 	p.pruneNamespaces(ctx)
-	values := p.pruneValues(ctx)
+	p.pruneValues(ctx)
 	p.apply(ctx, p.change.given)
 	p.pruneResources(ctx)
 	p.compose(ctx)
@@ -55,7 +51,7 @@ func (p *preview) applyChange(ctx context.Context) {
 		}
 	}
 	p.items = slices.DeleteFunc(p.items, func(it *item) bool { return it.indirect && direct.Has(it.name()) })
-	p.pruneConfigs(ctx, values)
+	p.pruneConfigs(ctx, p.overlay.pruned)
 }
 
 // keptBy returns the annotation or label that keeps a deployment tool from pruning an object, or "".
@@ -170,8 +166,8 @@ func valuesMadeBy(name fullName, doc *input.Document) (values []objectName) {
 	return values
 }
 
-// pruneValues hides the pruned Secrets and ConfigMaps from the controllers, and returns them.
-func (p *preview) pruneValues(ctx context.Context) sets.Set[objectName] {
+// pruneValues hides the pruned Secrets and ConfigMaps from the controllers.
+func (p *preview) pruneValues(ctx context.Context) {
 	gone := sets.New[objectName]()
 	for name, doc := range p.change.removed {
 		if values := valuesMadeBy(name, doc); len(values) > 0 && doc.Text("spec", "target", "creationPolicy") != "Orphan" {
@@ -183,29 +179,7 @@ func (p *preview) pruneValues(ctx context.Context) sets.Set[objectName] {
 	for name, doc := range p.change.objects {
 		gone.Delete(valuesMadeBy(name, doc)...)
 	}
-	p.edited, p.overlay.below = p.edited.Union(gone), withoutValues{p.overlay.below, gone}
-	return gone
-}
-
-// withoutValues is a cluster that lacks some Secrets and ConfigMaps.
-type withoutValues struct {
-	client.Reader
-	gone sets.Set[objectName]
-}
-
-// Get implements client.Reader.
-func (w withoutValues) Get(ctx context.Context, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
-	name := objectName{key: key}
-	switch into.(type) {
-	case *corev1.Secret:
-		name.kind = kindSecret
-	case *corev1.ConfigMap:
-		name.kind = kindConfigMap
-	}
-	if w.gone.Has(name) {
-		return kerrors.NewNotFound(kschema.GroupResource{Resource: name.kind}, key.Name)
-	}
-	return w.Reader.Get(ctx, key, into, opts...)
+	p.edited, p.overlay.pruned = p.edited.Union(gone), gone
 }
 
 // pruneResources adds an item for each removed managed resource.
@@ -214,7 +188,7 @@ func (p *preview) pruneResources(ctx context.Context) {
 		if name.group != v1alpha1.Group || p.indexOf(name.kind) < 0 {
 			continue
 		}
-		var mg managedResource
+		mg := p.storedResource(name)
 		if p.stored == nil {
 			object := p.change.removed[name].Object()
 			schema.Admit(ctx, object) // For the defaults. A fault of the base is no fault of the change.
@@ -223,8 +197,6 @@ func (p *preview) pruneResources(ctx context.Context) {
 			mg.SetName(name.key.Name)
 			mg.SetNamespace(name.key.Namespace)
 			mg.SetUID(uuid.NewUUID())
-		} else if r := p.stored.Get(gateway.Kind(name.kind), name.key.Namespace, name.key.Name); r != nil {
-			mg = r.Managed
 		}
 		if mg == nil {
 			p.reportAbsent(name, p.stored.OnlyNamespace)
@@ -286,9 +258,9 @@ func (p *preview) pruneConfigs(ctx context.Context, values sets.Set[objectName])
 	}
 	for name, mg := range p.remaining() {
 		config := configName(scheduling.ConfigOf(mg))
-		if users[config] = append(users[config], name.String()); len(values) > 0 && p.readsEdited(name.kind, mg) {
-			for _, value := range valuesIn(fieldOf(mg, "spec"), name.key.Namespace) {
-				read(value, name)
+		if users[config] = append(users[config], name.String()); len(values) > 0 {
+			for _, value := range valuesReadBy(mg) {
+				read(value.objectName, name)
 			}
 		}
 	}
@@ -303,7 +275,7 @@ func (p *preview) pruneConfigs(ctx context.Context, values sets.Set[objectName])
 			object = stored.Object
 		}
 		for _, value := range valuesIn(object["spec"], config.key.Namespace) {
-			read(value, config)
+			read(value.objectName, config)
 		}
 	}
 	for _, name := range sortedNames(readers) {
@@ -331,37 +303,6 @@ func (p *preview) pruneConfigs(ctx context.Context, values sets.Set[objectName])
 
 func configName(ref connection.Ref) fullName {
 	return nameIn(configs.Group, ref.Kind, ref.Namespace, ref.Name)
-}
-
-// valuesIn returns the Secrets and ConfigMaps that a spec reads.
-func valuesIn(spec any, namespace string) (values []objectName) {
-	eachReference(spec, "", func(field string, ref fields) {
-		key := client.ObjectKey{Namespace: cmp.Or(textAt(ref, "namespace"), namespace), Name: textAt(ref, "name")}
-		switch field = strings.ToLower(field); {
-		case strings.HasSuffix(field, "configmapref"):
-			values = append(values, objectName{kindConfigMap, key})
-		case strings.HasSuffix(field, "secretref") && !strings.HasSuffix(field, "managedsecretref"), field == "secretkeyref":
-			values = append(values, objectName{kindSecret, key})
-		}
-	})
-	return values
-}
-
-// eachReference visits the objects in fields whose names end in Ref or Refs.
-func eachReference(value any, field string, visit func(field string, ref fields)) {
-	switch v := value.(type) {
-	case fields:
-		if strings.HasSuffix(field, "Ref") || strings.HasSuffix(field, "Refs") {
-			visit(field, v)
-		}
-		for key, item := range v {
-			eachReference(item, key, visit)
-		}
-	case []any:
-		for _, item := range v {
-			eachReference(item, field, visit)
-		}
-	}
 }
 
 // firstOf lists a few names for a message.

@@ -69,7 +69,7 @@ func (p *preview) newRouteJudge(ctx context.Context, from, to int) routeJudge {
 
 // mayMove reports whether a stored artifact is edited or pruned.
 func mayMove(it *item) bool {
-	return it.mg == it.stored || !sameSpec(it.mg, it.stored)
+	return it.mg == it.stored || specOf(it.mg) != specOf(it.stored)
 }
 
 func (p *preview) readRoutes(ctx context.Context, it *item) {
