@@ -17,25 +17,33 @@ limitations under the License.
 package diff
 
 import (
+	"context"
 	"encoding/json"
+	"net/http"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/jsonmergepatch"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/agent"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovider"
@@ -47,6 +55,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscriptionplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -57,16 +67,36 @@ type world struct {
 	t *testing.T
 	// resources has the names of the applied resources by kind.
 	resources map[string][]string
+	// added has the resources for which the gateway accepted a write, each with the number of objects of
+	// its kind that the gateway gained by those writes.
+	added map[string]int
 }
 
 func newWorld(t *testing.T, generation emulator.Generation) *world {
 	t.Helper()
 	p := scenario.NewProvider(t, scenario.Options{Gateway: emulator.Options{Generation: generation}},
 		scenario.ControllerOf(certificate.Kind), scenario.ControllerOf(managedsecret.Kind), scenario.ControllerOf(subscriptionplan.Kind),
-		scenario.ControllerOf(restapi.Kind), scenario.ControllerOf(subscription.Kind), scenario.ControllerOf(mcp.Kind),
+		scenario.ControllerOf(restapi.Kind), scenario.ControllerOf(subscriptionKind), scenario.ControllerOf(mcp.Kind),
 		scenario.ControllerOf(llmprovidertemplate.Kind), scenario.ControllerOf(llmprovider.Kind), scenario.ControllerOf(apikey.Kind),
-		scenario.ControllerOf(llmproxy.Kind))
-	return &world{Provider: p, t: t, resources: map[string][]string{}}
+		scenario.ControllerOf(llmproxy.Kind), scenario.ControllerOf(agent.Kind))
+	p.EditConfig(func(c *configs.ClusterProviderConfig) {
+		c.Spec.Certificates = configs.CertificatesAllow
+		// A Subscription waits for the router in real time.
+		c.Spec.Gateway = &configs.GatewaySettings{EventPollInterval: &metav1.Duration{Duration: 100 * time.Millisecond}}
+	})
+	return &world{Provider: p, t: t, resources: map[string][]string{}, added: map[string]int{}}
+}
+
+// subscriptionKind does not wait for a poll before it looks for a missing API again. That controller
+// goes by the real clock, which a test cannot advance.
+func subscriptionKind(kube client.Client) *scheduling.Kind[*v1alpha1.Subscription] {
+	k := subscription.Kind(kube)
+	connect := k.Client
+	k.Client = func(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
+		env.Options.PollInterval = time.Nanosecond
+		return connect(ctx, cr, env)
+	}
+	return k
 }
 
 func (w *world) must(err error) {
@@ -140,49 +170,81 @@ func (w *world) applySecret(given *unstructured.Unstructured) {
 	}
 }
 
-// settle reconciles until the gateway stays as it is, each kind after those that it refers to. It
-// returns the resources for which the gateway accepted a write.
-func (w *world) settle() (wrote map[string]bool) {
+// reconcile reconciles a resource once, and reports whether the gateway accepted a write.
+func (w *world) reconcile(kind, name string) (accepted bool) {
+	w.Gateway.ResetJournal()
+	keys := w.countKeys(name)
+	w.Reconcile[kind](client.ObjectKey{Namespace: "default", Name: name})
+	added := 0
+	for _, r := range w.Gateway.Requests(emulator.Match{Writes: true}) {
+		if accepted = accepted || r.Status < 300; r.Status < 300 && string(r.Kind) == gateway.Kind(kind).Path() {
+			added += map[string]int{http.MethodPost: 1, http.MethodDelete: -1}[r.Method]
+		}
+	}
+	if kind == v1alpha1.ApiKeyKind {
+		added = w.countKeys(name) - keys
+	}
+	if accepted {
+		w.added[kind+"/"+name] += added
+	}
+	return accepted
+}
+
+func (w *world) reconcileUntil(kind, name string, done func() bool) {
 	w.t.Helper()
-	wrote = map[string]bool{}
+	w.must(wait.PollUntilContextTimeout(w.t.Context(), 50*time.Millisecond, 30*time.Second, true, func(context.Context) (bool, error) {
+		w.Advance(time.Second)
+		w.reconcile(kind, name)
+		return done(), nil
+	}))
+}
+
+// countKeys counts the keys of an ApiKey as one, since a change of expiry adds a second.
+func (w *world) countKeys(name string) int {
+	if slices.ContainsFunc(w.Gateway.APIKeys(), func(k emulator.APIKey) bool { return strings.HasPrefix(k.Name, name) }) {
+		return 1
+	}
+	return 0
+}
+
+// settle reconciles until the gateway stays as it is, each kind after those that it refers to.
+func (w *world) settle() {
+	w.t.Helper()
 	round := func(kind string) (accepted bool) {
 		for _, name := range w.resources[kind] {
-			w.Gateway.ResetJournal()
-			w.Reconcile[kind](client.ObjectKey{Namespace: "default", Name: name})
-			for _, r := range w.Gateway.Requests(emulator.Match{Writes: true}) {
-				if r.Status < 300 {
-					wrote[kind+"/"+name], accepted = true, true
-				}
-			}
+			accepted = w.reconcile(kind, name) || accepted
 		}
 		return accepted
 	}
-	for pass, quiet := 0, 0; quiet < 2; pass++ {
-		if quiet++; pass == 12 {
-			w.t.Fatalf("the provider keeps writing: %v", wrote)
+	for pass, quiet := 0, false; !quiet; pass++ {
+		// The first reconcile after an edit may write only to the cluster.
+		if quiet = pass > 0; pass == 12 {
+			w.t.Fatalf("the provider keeps writing: %v", w.added)
 		}
 		for _, k := range controller.Kinds() {
 			slices.Sort(w.resources[k.GroupVersionKind.Kind])
 			for i := 0; i < 6 && round(k.GroupVersionKind.Kind); i++ {
-				quiet = 0
+				quiet = false
 				w.Advance(time.Minute)
 			}
 		}
 		w.Advance(time.Hour)
 	}
-	return wrote
 }
 
+// get returns a managed resource, or nil if there is none.
 func (w *world) get(kind, name string) managedResource {
 	w.t.Helper()
-	for _, c := range controllers(nil) {
-		if c.Kind == kind {
-			mg := c.New()
-			w.must(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: "default", Name: name}, mg))
-			return mg
-		}
+	o, _ := w.Kube.Scheme().New(v1alpha1.SchemeGroupVersion.WithKind(kind))
+	mg, ok := o.(managedResource)
+	if !ok {
+		return nil
 	}
-	return nil
+	if err := w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: "default", Name: name}, mg); err != nil {
+		w.must(client.IgnoreNotFound(err))
+		return nil
+	}
+	return mg
 }
 
 // predict returns the results of diff by kind and name.

@@ -21,13 +21,12 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -38,6 +37,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // prunable has one object in each line.
@@ -83,33 +84,55 @@ func (w *world) objects(manifests string) map[string]*unstructured.Unstructured 
 	return all
 }
 
-// sync applies the files and prunes their base. It returns the resources that the provider deleted an object for.
-func (w *world) sync(base, files string) map[string]bool {
+// sync applies the files and prunes their base. It returns what the provider did at the gateway for each resource.
+func (w *world) sync(base, files string) map[string]Action {
+	clear(w.added)
 	w.apply(files)
-	kept, deleted := w.objects(files), map[string]bool{}
-	pruned := w.objects(base)
+	kept, pruned := w.objects(files), w.objects(base)
 	maps.DeleteFunc(pruned, func(name string, _ *unstructured.Unstructured) bool { return kept[name] != nil })
 	for _, o := range pruned {
 		w.must(w.Kube.Delete(w.t.Context(), o))
-		w.resources[o.GetKind()] = slices.DeleteFunc(w.resources[o.GetKind()], func(name string) bool { return name == o.GetName() })
 	}
-	for range 4 {
-		// A subscription or key goes before its parent, which would take it along.
-		for _, c := range slices.Backward(controllers(nil)) {
-			for _, name := range slices.Sorted(maps.Keys(pruned)) {
-				if o := pruned[name]; o.GetKind() == c.Kind {
-					w.Gateway.ResetJournal()
-					w.Reconcile[c.Kind](client.ObjectKeyFromObject(o))
-					if slices.ContainsFunc(w.Gateway.Requests(emulator.Match{Method: http.MethodDelete}), func(r emulator.Record) bool { return r.Status < 300 }) {
-						deleted[name] = true
-					}
-				}
+	// A subscription or key goes before its parent, which would take it along.
+	for _, kind := range slices.Backward(gateway.ManagedKinds()) {
+		for _, name := range w.resources[string(kind)] {
+			if pruned[string(kind)+"/"+name] != nil && w.reconcile(string(kind), name) {
+				w.reconcile(string(kind), name) // Some kinds confirm a deletion before the resource goes.
 			}
 		}
-		w.settle()
-		w.Advance(time.Minute)
 	}
-	return deleted
+	w.settle()
+	for _, name := range w.resources[gatewayv1alpha1.SubscriptionKind] {
+		replaced := func() bool {
+			s, _ := w.get(gatewayv1alpha1.SubscriptionKind, name).(*gatewayv1alpha1.Subscription)
+			return s == nil || s.Status.Replacement == nil
+		}
+		if !replaced() {
+			w.reconcileUntil(gatewayv1alpha1.SubscriptionKind, name, replaced)
+			w.settle()
+		}
+	}
+	for kind, names := range w.resources {
+		w.resources[kind] = slices.DeleteFunc(names, func(name string) bool { return w.get(kind, name) == nil })
+	}
+	for _, o := range pruned {
+		// Kubernetes collects the connection Secret of a resource that is gone.
+		if name := textAt(o.Object, "spec", "writeConnectionSecretToRef", "name"); name != "" && w.get(o.GetKind(), o.GetName()) == nil {
+			w.must(client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}})))
+		}
+	}
+	writes := map[string]Action{}
+	for name, added := range w.added {
+		switch {
+		case added < 0:
+			writes[name] = Delete
+		case added > 0:
+			writes[name] = Create
+		default:
+			writes[name] = Update
+		}
+	}
+	return writes
 }
 
 // outcomes returns the results that people are told of.
@@ -128,14 +151,10 @@ func (w *world) predictPruning(base, files string) map[string]Result {
 	return w.predict(files, "--base", writeFolder(w.t, map[string]string{"old/name.yaml": base}))
 }
 
-func deletesIn(results map[string]Result) map[string]bool {
-	deletes := map[string]bool{}
-	for name, r := range results {
-		if r.Action == Delete && r.Kind != kindSecret {
-			deletes[name] = true
-		}
-	}
-	return deletes
+func deletesIn(actions map[string]Action) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(actions)), func(name string) bool {
+		return actions[name] != Delete || strings.HasPrefix(name, kindSecret+"/")
+	})
 }
 
 // contract: G4
@@ -196,7 +215,7 @@ func TestPruning(t *testing.T) {
 			if tc.stays {
 				return
 			}
-			if d := cmp.Diff(w.sync(base, files), deletesIn(results)); d != "" {
+			if d := cmp.Diff(deletesIn(w.sync(base, files)), deletesIn(tc.want), cmpopts.EquateEmpty()); d != "" {
 				t.Errorf("-deleted +predicted:\n%s", d)
 			}
 		})
@@ -205,15 +224,15 @@ func TestPruning(t *testing.T) {
 
 // contract: G4
 func TestRandomPruning(t *testing.T) {
-	for seed := range uint64(8) {
+	for seed := range nightly.Else[uint64](100, 4) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			w, random := newWorld(t, []emulator.Generation{emulator.Legacy, emulator.InPlace}[seed%2]), rand.New(rand.NewPCG(seed, 0))
 			base, files := documents(prunable), documents(slices.DeleteFunc(slices.Clone(prunable), func(string) bool { return random.IntN(2) == 0 }))
 			w.apply(base)
 			w.settle()
-			predicted := deletesIn(w.predictPruning(base, files))
-			if d := cmp.Diff(w.sync(base, files), predicted); d != "" {
+			predicted := deletesIn(outcomes(w.predictPruning(base, files)))
+			if d := cmp.Diff(deletesIn(w.sync(base, files)), predicted, cmpopts.EquateEmpty()); d != "" {
 				t.Errorf("-deleted +predicted:\n%s", d)
 			}
 		})
