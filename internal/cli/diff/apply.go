@@ -19,6 +19,7 @@ package diff
 import (
 	"encoding/json"
 	"maps"
+	"regexp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -65,30 +66,50 @@ func writable(manifest fields) fields {
 
 // previousManifest returns the fields that the last apply set. Their values do not matter.
 func previousManifest(stored metav1.Object, current fields) fields {
-	previous := fields{}
+	var previous fields
 	if json.Unmarshal([]byte(stored.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &previous) == nil && previous != nil {
 		return previous
 	}
-	previous = fields{}
+	previous = deployedFields(stored)
+	// Crossplane applies its own fields to every composite, and those are in no manifest.
+	owned, spec := ownSpec(previous), ownSpec(current)
+	for name := range owned {
+		// An atomic object, such as a label selector, is listed without its fields. So is an empty forProvider.
+		if len(fieldsAt(owned, name)) == 0 && name != "forProvider" {
+			owned[name] = spec[name]
+		}
+	}
+	if len(owned) == 0 {
+		// Nothing records the manifest, so assume that it had all that the provider did not fill in.
+		owned = runtime.DeepCopyJSON(spec)
+		if b, _ := record.ReadBaseline(stored); b != nil {
+			for _, name := range b.LateInitialized {
+				delete(fieldsAt(owned, "forProvider"), name)
+			}
+		}
+	}
+	previous["spec"] = owned
+	return previous
+}
+
+// wholeManifests matches the field managers that write whole manifests without an apply.
+var wholeManifests = regexp.MustCompile(`helm|^kubectl-(create|replace)$`)
+
+// deployedFields returns the managed fields that came from a manifest, and not from a patch or a controller.
+func deployedFields(stored metav1.Object) fields {
+	all := fields{}
 	for _, entry := range stored.GetManagedFields() {
 		var owned fields
-		if entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil && json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned) == nil {
-			previous = merge(previous, nil, withoutPrefixes(owned))
+		switch {
+		case entry.FieldsV1 == nil, json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned) != nil:
+		case entry.Operation == metav1.ManagedFieldsOperationApply:
+			all = merge(all, nil, withoutPrefixes(owned))
+		case wholeManifests.MatchString(entry.Manager):
+			// Only the spec, because Helm adds labels and annotations that its manifests lack.
+			all = merge(all, nil, fields{"spec": withoutPrefixes(fieldsAt(owned, "f:spec"))})
 		}
 	}
-	spec, _ := current["spec"].(fields)
-	if len(previous) > 0 || spec == nil {
-		return previous
-	}
-	// Helm keeps its manifests elsewhere, so assume that they had all that the provider did not fill in.
-	spec = runtime.DeepCopyJSON(spec)
-	if b, _ := record.ReadBaseline(stored); b != nil {
-		parameters, _ := spec["forProvider"].(fields)
-		for _, name := range b.LateInitialized {
-			delete(parameters, name)
-		}
-	}
-	return fields{"spec": spec}
+	return all
 }
 
 // withoutPrefixes turns a set of managed fields into the shape of a manifest.

@@ -112,8 +112,10 @@ func (w *world) offer(manifests string) {
 		}
 		for _, c := range controllers(nil) {
 			for _, o := range w.list(v1alpha1.SchemeGroupVersion.String(), c.Kind) {
-				w.Reconcile[c.Kind](client.ObjectKeyFromObject(&o))
-				w.Reconcile[c.Kind](client.ObjectKeyFromObject(&o))
+				before := w.GatewayWrites()
+				if w.Reconcile[c.Kind](client.ObjectKeyFromObject(&o)); w.GatewayWrites() > before {
+					w.Reconcile[c.Kind](client.ObjectKeyFromObject(&o))
+				}
 			}
 		}
 		w.Advance(time.Minute)
@@ -264,5 +266,52 @@ func TestAWholeProduct(t *testing.T) {
 	blind := clitest.Run[Command](t, clitest.Options{Cluster: narrow, Stdin: strings.Replace(productYAML, "tier: one", "tier: two", 1)}, "-f", "-", "--fail-on", "suspend")
 	if blind.Code != 2 || !strings.Contains(blind.Stdout, "in all namespaces") {
 		t.Errorf("accesses that the user cannot see give %+v", blind)
+	}
+}
+
+// Crossplane applies its own fields to every product, whichever tool has made it.
+//
+// contract: G5
+func TestFieldRemovedFromAProduct(t *testing.T) {
+	const (
+		approvals = "  approvals: [{namespace: team, name: old, plan: gold}]\n"
+		others    = `".":{},"f:apis":{},"f:plans":{},"f:allowedNamespaces":{}`
+		all       = others + `,"f:approvals":{}`
+	)
+	type entries = []metav1.ManagedFieldsEntry
+	owns := func(manager string, operation metav1.ManagedFieldsOperationType, spec string) metav1.ManagedFieldsEntry {
+		return metav1.ManagedFieldsEntry{Manager: manager, Operation: operation, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{` + spec + `}}`)}
+	}
+	w := newWorld(t, emulator.InPlace)
+	w.offer(teamYAML + productYAML + guestsYAML)
+	for name, tc := range map[string]struct {
+		managers entries
+		code     int
+	}{
+		"Helm":            {entries{owns("helm", "Update", all)}, 1},
+		"KubectlCreate":   {entries{owns("kubectl-create", "Update", all)}, 1},
+		"ServerSide":      {entries{owns("kustomize-controller", "Apply", all)}, 1},
+		"UnknownTool":     {entries{owns("deployer", "Update", all)}, 1},
+		"ApprovedByPatch": {entries{owns("helm", "Update", others), owns("kubectl-patch", "Update", `"f:approvals":{}`)}, 0},
+	} {
+		cluster := interceptor.NewClient(w.Kube, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+			err := c.List(ctx, list, opts...)
+			if products, ok := list.(*unstructured.UnstructuredList); ok && products.GetKind() == kindProduct+"List" {
+				products.Items[0].SetAnnotations(nil)
+				products.Items[0].SetManagedFields(append(tc.managers, owns("apiextensions.crossplane.io/composite", "Apply", `"f:crossplane":{"f:resourceRefs":{}}`)))
+			}
+			return err
+		}})
+		for files, code := range map[string]int{productYAML: 0, strings.Replace(productYAML, approvals, "", 1): tc.code} {
+			got := clitest.Run[Command](t, clitest.Options{Cluster: cluster, Stdin: files}, "-f", "-")
+			if got.Code != code || strings.Contains(got.Stdout, "team/old (claim): suspend") != (code == 1) {
+				t.Errorf("%s: want exit code %d, got %+v", name, code, got)
+			}
+		}
+		// Managed fields do not list the fields of a selector, which is atomic.
+		got := clitest.Run[Command](t, clitest.Options{Cluster: cluster, Stdin: strings.Replace(productYAML, "{matchLabels: {tier: one}}", "{}", 1)}, "-f", "-")
+		if got.Code != 1 || !strings.Contains(got.Stdout, "spec.allowedNamespaces") {
+			t.Errorf("%s: a wider selector gives %+v", name, got)
+		}
 	}
 }

@@ -29,6 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
 )
 
 const (
@@ -193,5 +194,21 @@ func TestUnknownValues(t *testing.T) {
 				want: want{"SubscriptionPlan/new": "unknown: status", "Subscription/new": "unknown"},
 			},
 		})
+	}
+}
+
+func TestEditedConfigMapOfACertificate(t *testing.T) {
+	w := newWorld(t, emulator.Legacy)
+	bundle := func(name string) string {
+		return fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: ca}, data: {ca.crt: %q}}", certtest.CA(name))
+	}
+	first := bundle("first")
+	w.Add(w.objects(first)["ConfigMap/ca"])
+	w.apply(resourceYAML("Certificate", "backend", "", "forProvider: {certificateConfigMapRef: {name: ca}}"))
+	w.settle()
+	w.wantOutput(first)
+	w.wantOutput(bundle("second"), "Certificate default/backend: replace", "it is not in the files")
+	if got := w.predictPruning(first, ""); got["ConfigMap/ca"].Action != Delete || got["Certificate/backend"].Action != Refused {
+		t.Errorf("a pruned ConfigMap gives %v", got)
 	}
 }

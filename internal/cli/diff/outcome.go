@@ -18,6 +18,7 @@ package diff
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -61,6 +62,9 @@ func outcomeOfPlan(p plan.Plan) Action {
 func (p *preview) readPlan(ctx context.Context, it *item, observed managedResource) error {
 	var changes []plan.Change
 	for _, s := range it.plan.Steps {
+		if s.Reason == plan.Takeover {
+			it.note(fmt.Sprintf("it takes over %q at the gateway, because the provider config's spec.ownership is Exclusive", it.plan.ID))
+		}
 		changes, it.Notes = append(changes, s.Changes...), append(it.Notes, s.Notes...)
 	}
 	writes := len(changes) > 0

@@ -73,7 +73,7 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 	o, at := e.observation, cr.Status.AtProvider
 	p := plan.Plan{ID: cmp.Or(at.ID, meta.GetExternalName(cr)), Subscription: &plan.Subscription{API: at.APIID}}
 	if o.adopted != "" {
-		p.Steps = []plan.Step{{Action: plan.Adopt, Reason: o.adopted, Notes: []string{plan.OwnerNote}}}
+		p.Steps = []plan.Step{{Action: plan.Adopt, Reason: o.adopted}}
 	}
 	switch {
 	case o.remove != nil:

@@ -117,7 +117,8 @@ func (e *external[M, O, D]) notes(s step[M, O, D], d Description[O]) (notes []st
 		notes = append(notes, "the update erases fields that this provider does not know: "+strings.Join(unknown, ", "))
 	}
 	notes = append(notes, d.Notes...)
-	if s.action == adopt || s.object != nil && e.adapter.Identify(d.After).Owner != s.identity.Owner {
+	newOwner := s.action == adopt || s.object != nil && e.adapter.Identify(d.After).Owner != s.identity.Owner
+	if newOwner && s.plan.Steps[0].Reason != plan.Takeover { // That reason says so itself.
 		notes = append(notes, plan.OwnerNote)
 	}
 	return notes
