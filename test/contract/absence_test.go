@@ -37,6 +37,7 @@ import (
 //
 // contract: S31, A1, A11
 func TestNothingOfAnyKindIsGone(t *testing.T) {
+	t.Parallel()
 	for name, fault := range map[string]emulator.Fault{
 		"401": emulator.Denied(http.StatusUnauthorized), "403": emulator.Denied(http.StatusForbidden), "405": emulator.Status(http.StatusMethodNotAllowed, "immutable"),
 		"429": emulator.Status(http.StatusTooManyRequests, "slowly"), "500": emulator.Status(http.StatusInternalServerError, "no"), "HTML404": emulator.HTML(http.StatusNotFound),
@@ -111,6 +112,7 @@ func TestNothingOfAnyKindIsGone(t *testing.T) {
 //
 // contract: S33, P1, R2, A11
 func TestDeletedDuringCreateOfOtherKinds(t *testing.T) {
+	t.Parallel()
 	kinds := map[string]struct {
 		kind   emulator.Kind
 		object func(w *world) resource.Managed

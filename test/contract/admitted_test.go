@@ -33,6 +33,7 @@ import (
 //
 // contract: S34
 func TestUnusualManagementPolicies(t *testing.T) {
+	t.Parallel()
 	const observe, update, remove = xpv2.ManagementActionObserve, xpv2.ManagementActionUpdate, xpv2.ManagementActionDelete
 	for name, policies := range map[string]xpv2.ManagementPolicies{
 		"ObserveUpdateDelete": {observe, update, remove},
@@ -74,6 +75,7 @@ func TestUnusualManagementPolicies(t *testing.T) {
 //
 // contract: R4
 func TestDefaultVirtualHosts(t *testing.T) {
+	t.Parallel()
 	const fallback = "_gateway_default_"
 	for name, vhosts := range map[string]gatewayv1alpha1.VirtualHosts{
 		"Both":          {Main: fallback, Sandbox: ptr(fallback)},
@@ -103,6 +105,7 @@ func TestDefaultVirtualHosts(t *testing.T) {
 //
 // contract: R5
 func TestAcceptedAndNotServed(t *testing.T) {
+	t.Parallel()
 	mixSchemes := func(p *gatewayv1alpha1.RestApiParameters) {
 		p.UpstreamDefinitions = []gatewayv1alpha1.UpstreamDefinition{{
 			Name: "pool", Upstreams: []gatewayv1alpha1.UpstreamTarget{{URL: "http://a.example.org"}, {URL: "HTTPS://b.example.org"}},

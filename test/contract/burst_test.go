@@ -64,7 +64,7 @@ func (w *world) patient(maxConcurrent *int32) {
 //
 // contract: A10
 func TestBurstSharesReads(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		w.patient(nil)
 		w.gw.AddAPI("api-0")
 		w.gw.AddAPI("api-1")

@@ -38,7 +38,7 @@ import (
 //
 // contract: S7, S12, S18, S34
 func TestObserverHolds(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
 		there, _ := w.gw.AddSubscription(emulator.Subscription{ID: "there", APIHandle: "api", ApplicationID: "app", Status: "ACTIVE"}, "token-of-adopter")
 		like := func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = ptr("app") }
@@ -231,6 +231,7 @@ func (w *world) leftAlone(clock *steppedClock, o resource.Managed, told string, 
 //
 // contract: S9, A3
 func TestConflictIsCured(t *testing.T) {
+	t.Parallel()
 	for name, cure := range map[string]func(w *world, s *gatewayv1alpha1.Subscription){
 		"OtherID": func(w *world, s *gatewayv1alpha1.Subscription) {
 			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("other") })

@@ -36,6 +36,7 @@ import (
 //
 // contract: S11, S13, S31
 func TestLostAnswer(t *testing.T) {
+	t.Parallel()
 	post := emulator.Match{Method: "POST", Kind: emulator.Subscriptions}
 	for name, fault := range map[string]emulator.Fault{
 		"Cut":         emulator.Cut().After(),
@@ -50,7 +51,7 @@ func TestLostAnswer(t *testing.T) {
 		"Unavailable": emulator.Status(503, "try later").Before(),
 	} {
 		t.Run(name, func(t *testing.T) {
-			inBoth(t, func(t *testing.T, w *world) {
+			inEither(t, func(t *testing.T, w *world) {
 				w.gw.Inject(emulator.FailOnce(post, fault))
 				s := w.subscribed("one")
 				if at := w.only(); at.ID != externalName(s) {
@@ -72,6 +73,7 @@ func TestLostAnswer(t *testing.T) {
 //
 // contract: S3, S11
 func TestRestartDuringCreate(t *testing.T) {
+	t.Parallel()
 	for name, change := range map[string]func(w *world, s *gatewayv1alpha1.Subscription){
 		"Unchanged": func(*world, *gatewayv1alpha1.Subscription) {},
 		"Token": func(w *world, _ *gatewayv1alpha1.Subscription) {
@@ -121,6 +123,7 @@ func TestRestartDuringCreate(t *testing.T) {
 //
 // contract: S7, S8, S9, S10
 func TestAdopt(t *testing.T) {
+	t.Parallel()
 	mine := emulator.Subscription{ID: "mine", APIHandle: "api", ApplicationID: " app-one ", Status: "ACTIVE"}
 	type want struct {
 		adopted bool
@@ -273,7 +276,7 @@ func TestTwoForOneID(t *testing.T) {
 //
 // contract: S6, S11
 func TestMany(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		const n = 50
 		w.gw.AddAPI("api")
 		var all []*gatewayv1alpha1.Subscription
@@ -424,6 +427,7 @@ func TestMissingAPIIsAskedForOnce(t *testing.T) {
 //
 // contract: S14
 func TestMissingAtGateway(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		api    string
 		plan   func(w *world) string
@@ -456,7 +460,7 @@ func TestMissingAtGateway(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inBoth(t, func(t *testing.T, w *world) {
+			inEither(t, func(t *testing.T, w *world) {
 				w.gw.AddAPI("api")
 				w.gw.AddAPI("bronze", "Bronze")
 				s := w.subscription("one", tc.api)

@@ -78,6 +78,7 @@ func TestDatabaseDown(t *testing.T) {
 //
 // contract: S31
 func TestFalse404ForAnAPI(t *testing.T) {
+	t.Parallel()
 	for _, method := range []string{http.MethodGet, http.MethodDelete} {
 		t.Run(method, func(t *testing.T) {
 			in(t, emulator.Legacy, func(t *testing.T, w *world) {

@@ -55,6 +55,7 @@ func (w *world) stays(s *gatewayv1alpha1.Subscription, texts ...string) {
 //
 // contract: S11, S33, A11
 func TestDeletedDuringCreate(t *testing.T) {
+	t.Parallel()
 	post := emulator.Match{Method: http.MethodPost, Kind: emulator.Subscriptions}
 	cases := map[string]struct {
 		reason string
@@ -73,7 +74,7 @@ func TestDeletedDuringCreate(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			inBoth(t, func(t *testing.T, w *world) {
+			inEither(t, func(t *testing.T, w *world) {
 				clock := &steppedClock{}
 				w.reconfigure(func(o *manager.Options) { o.Clock = clock })
 				w.gw.AddAPI("api")
@@ -149,6 +150,7 @@ func (w *world) prodded(objects ...resource.Managed) {
 //
 // contract: S31, S33
 func TestSlowDelete(t *testing.T) {
+	t.Parallel()
 	cases := map[string]struct {
 		reason string
 		faults func(match emulator.Match, release <-chan struct{}) emulator.Faults

@@ -131,6 +131,7 @@ func TestVanished(t *testing.T) {
 //
 // contract: S31, A3
 func TestNotReadableIsNotGone(t *testing.T) {
+	t.Parallel()
 	for name, fault := range map[string]emulator.Fault{
 		"400": emulator.Status(400, "no"), "401": emulator.Denied(401), "403": emulator.Denied(403), "500": emulator.Status(500, "no"),
 		"HTML404": emulator.HTML(404), "Redirect": emulator.Redirect("http://127.0.0.1:1/"), "Cut": emulator.Cut(),
@@ -180,6 +181,7 @@ func TestNotReadableIsNotGone(t *testing.T) {
 //
 // contract: S23, S24
 func TestStatusFirst(t *testing.T) {
+	t.Parallel()
 	cases := map[string]struct {
 		spoil  func(w *world, s *gatewayv1alpha1.Subscription)
 		reason xpv2.ConditionReason
@@ -649,7 +651,7 @@ func TestObserveAnother(t *testing.T) {
 //
 // contract: S23
 func TestRevocationIsOvertaken(t *testing.T) {
-	inBoth(t, func(_ *testing.T, w *world) {
+	inEither(t, func(_ *testing.T, w *world) {
 		ask := func(status gatewayv1alpha1.SubscriptionStatusValue) func(*gatewayv1alpha1.Subscription) {
 			return func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.Status = &status }
 		}

@@ -37,7 +37,7 @@ import (
 //
 // contract: S30, A3
 func TestVanishesAgainAndAgain(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		clock := &steppedClock{}
 		w.reconfigure(func(o *manager.Options) { o.Clock = clock })
 		s, other := w.subscribed("one"), w.subscribed("other")

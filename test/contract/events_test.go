@@ -61,6 +61,7 @@ func (w *world) tells(o client.Object, reason string) {
 //
 // contract: A8
 func TestEvents(t *testing.T) {
+	t.Parallel()
 	created := "CreatedExternalResource"
 	byHand := func(w *world) {
 		w.gw.AddAPI("api")

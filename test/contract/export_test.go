@@ -64,7 +64,7 @@ func (w *world) applyExport(args ...string) (applied []resource.Managed) {
 
 // contract: E2
 func TestExportAndTakeOver(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		requests, err := os.ReadFile("../../internal/cli/export/testdata/gateway.yaml")
 		if err != nil {
 			t.Fatal(err)

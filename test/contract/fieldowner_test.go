@@ -50,6 +50,7 @@ func (w *world) apply(manifest string) *unstructured.Unstructured {
 //
 // contract: A12
 func TestSpecBelongsToItsAuthor(t *testing.T) {
+	t.Parallel()
 	const head = "apiVersion: gateway.apiplatform.crossplane.io/v1alpha1\nmetadata: {name: one}\n"
 	const config = "  providerConfigRef: {kind: ProviderConfig, name: gateway}\n"
 	for name, tc := range map[string]struct {

@@ -76,6 +76,7 @@ func (w *world) holds(o client.Object, id string) {
 //
 // contract: A4
 func TestRetryAfter(t *testing.T) {
+	t.Parallel()
 	cases := map[string]struct {
 		status int
 		value  func(now time.Time) string
@@ -497,7 +498,7 @@ func (w *world) versions() map[string]string {
 //
 // contract: A7
 func TestNoCorrelationID(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		p, a := w.plan("gold", "Gold"), w.api("books", "Gold")
 		w.create(p, a)
 		w.ready(p, a)

@@ -97,7 +97,7 @@ func TestExternalNameStays(t *testing.T) {
 //
 // contract: S3, S5
 func TestExternalNameThatIsNoID(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
 		there, _ := w.gw.AddSubscription(emulator.Subscription{ID: "id", APIHandle: "api", ApplicationID: "app", Status: "ACTIVE"}, "secret")
 		names := map[string]string{

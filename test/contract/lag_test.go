@@ -34,6 +34,7 @@ import (
 //
 // contract: S6, A8
 func TestReadLagsAfterCreate(t *testing.T) {
+	t.Parallel()
 	kinds := map[emulator.Kind]func(w *world) resource.Managed{
 		emulator.RestAPIs:          func(w *world) resource.Managed { return w.api("books") },
 		emulator.SubscriptionPlans: func(w *world) resource.Managed { return w.plan("gold", "Gold") },
@@ -61,7 +62,7 @@ func TestReadLagsAfterCreate(t *testing.T) {
 	for kind, object := range kinds {
 		post := emulator.Match{Method: http.MethodPost, Kind: kind}
 		t.Run(fmt.Sprint(kind), func(t *testing.T) {
-			inBoth(t, func(t *testing.T, w *world) {
+			inEither(t, func(t *testing.T, w *world) {
 				var posted atomic.Bool
 				w.gw.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {
 					posted.CompareAndSwap(false, post.Matches(r))
@@ -121,7 +122,7 @@ func TestReadLagsAfterCreate(t *testing.T) {
 //
 // contract: A8
 func TestReadMissesASubscription(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		s := w.subscribed("one")
 		// Until a list has shown the subscription, a 404 counts as read lag.
 		w.polled(externalName(s), 2)

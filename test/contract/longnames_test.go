@@ -41,6 +41,7 @@ func nameOfLength(prefix string, length int) string {
 //
 // contract: C4
 func TestLongConfigName(t *testing.T) {
+	t.Parallel()
 	for _, kind := range []string{v1alpha1.ProviderConfigKind, v1alpha1.ClusterProviderConfigKind} {
 		for _, length := range []int{63, 64, 253} {
 			t.Run(fmt.Sprint(kind, length), func(t *testing.T) {
@@ -93,7 +94,7 @@ func TestLongConfigName(t *testing.T) {
 //
 // contract: R1, S1, P1
 func TestLongResourceNames(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		name := nameOfLength("long", 253)
 		plan, api := w.plan(name, "Gold"), w.api("api")
 		api.Name = name

@@ -201,6 +201,7 @@ func (w *world) active(id string) {
 //
 // contract: S29, R4, P3
 func TestUnexpectedAnswers(t *testing.T) {
+	t.Parallel()
 	reads := func(change func(o map[string]any)) emulator.Faults {
 		return emulator.Always(emulator.Match{Method: http.MethodGet}, emulator.Rewrite(change))
 	}

@@ -38,7 +38,7 @@ import (
 //
 // contract: S40, S41, S42, A10
 func TestIdleWithTimers(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		w.setEventPoll(shortestEventPoll)
 		all := changes(withGeneratedToken, withPolicy(gatewayv1alpha1.ReplaceAllowDowntime), withOverlap(time.Hour), withEvery(24*time.Hour), withExpiry(time.Now().Add(48*time.Hour)))
 		idle, s := w.subscribed("idle", all...), w.subscribed("overlapping", all...)
@@ -91,7 +91,7 @@ func TestIdleWithTimers(t *testing.T) {
 //
 // contract: S40, S17
 func TestRestoredDuringOverlap(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		clock := &steppedClock{}
 		w.reconfigure(func(o *manager.Options) { o.Clock = clock })
 		w.setEventPoll(shortestEventPoll)

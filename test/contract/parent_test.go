@@ -66,7 +66,7 @@ func (w *world) notReady(all ...resource.Managed) {
 //
 // contract: S30, A10
 func TestSubscriptionsReturnWithTheirAPI(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		w.reconfigure(func(o *manager.Options) { o.Poll = time.Hour })
 		newAPI := func() *gatewayv1alpha1.RestApi {
 			api := w.api("books")

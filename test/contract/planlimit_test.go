@@ -51,6 +51,7 @@ func removeLimitAndExpiry(p *gatewayv1alpha1.SubscriptionPlan) {
 //
 // contract: P2
 func TestPlanLimitIsCleared(t *testing.T) {
+	t.Parallel()
 	for name, imported := range map[string]bool{"Created": false, "Imported": true} {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
@@ -112,6 +113,7 @@ func TestPlanLimitIsCleared(t *testing.T) {
 //
 // contract: P2, A1
 func TestPlanLimitCannotBeCleared(t *testing.T) {
+	t.Parallel()
 	for name, o := range map[string]emulator.Options{
 		"Legacy":         {Generation: emulator.Legacy},
 		"InPlaceIgnores": {Generation: emulator.InPlace, IgnorePlanNulls: true},
@@ -165,6 +167,7 @@ func TestPlanPastItsExpiry(t *testing.T) {
 //
 // contract: P3
 func TestPlanLimitOverflows(t *testing.T) {
+	t.Parallel()
 	for _, g := range []emulator.Generation{emulator.Legacy, emulator.InPlace} {
 		t.Run(string(g), func(t *testing.T) {
 			t.Parallel()

@@ -33,6 +33,7 @@ import (
 //
 // contract: S32, S34, A11
 func TestManagementPolicies(t *testing.T) {
+	t.Parallel()
 	const observe, create, update, remove = xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate, xpv2.ManagementActionDelete
 	cases := map[string]struct {
 		policies               xpv2.ManagementPolicies
@@ -48,7 +49,7 @@ func TestManagementPolicies(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			inBoth(t, func(t *testing.T, w *world) {
+			inEither(t, func(t *testing.T, w *world) {
 				w.gw.AddAPI("api")
 				s := w.subscription("one", "api", func(s *gatewayv1alpha1.Subscription) {
 					s.Spec.ManagementPolicies = tc.policies

@@ -168,6 +168,7 @@ func newAuthorizationServer(t *testing.T) *authorizationServer {
 //
 // contract: C1
 func TestCredentials(t *testing.T) {
+	t.Parallel()
 	admin := []emulator.Role{emulator.RoleAdmin}
 	cases := map[string]struct {
 		gateway emulator.Options
@@ -277,6 +278,7 @@ func TestOAuth2(t *testing.T) {
 //
 // contract: C1
 func TestTLS(t *testing.T) {
+	t.Parallel()
 	bundle := v1alpha1.SecretKeyReference{Name: "ca", Key: "ca.crt"}
 	for name, tls := range map[string]func(ca string) *v1alpha1.TLSSettings{
 		"Inline": func(ca string) *v1alpha1.TLSSettings { return &v1alpha1.TLSSettings{CABundle: &ca} },
@@ -358,6 +360,7 @@ func TestInsecureSkipVerify(t *testing.T) {
 //
 // contract: C1, A6, S31
 func TestCARotation(t *testing.T) {
+	t.Parallel()
 	for _, from := range []string{"Secret", "ConfigMap"} {
 		t.Run(from, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
@@ -1020,6 +1023,7 @@ func TestDeleteWithoutConfig(t *testing.T) {
 //
 // contract: C4, S32
 func TestDeleteTogether(t *testing.T) {
+	t.Parallel()
 	for name, order := range map[string][]int{"ConfigLast": {0, 1, 2, 3, 4}, "ConfigFirst": {4, 1, 0, 2, 3}, "Reverse": {4, 3, 2, 1, 0}, "SecretsFirst": {3, 2, 4, 0, 1}, "UsagesToo": {0, 1, 2, 3, 4}} {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
@@ -1074,7 +1078,7 @@ func (w *world) warnings() []corev1.Event {
 //
 // contract: C4, S32
 func TestDeleteNamespace(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		p, a := w.plan("gold", "Gold"), w.api("books", "Gold")
 		w.create(p, a)
 		w.ready(p, a)

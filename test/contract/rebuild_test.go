@@ -64,7 +64,7 @@ func TestRebuild(t *testing.T) {
 		"BackupWithStatus": {ownership: v1alpha1.OwnershipShared, secrets: true, resources: true, status: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inBoth(t, func(t *testing.T, w *world) {
+			inEither(t, func(t *testing.T, w *world) {
 				// At the usual poll, eight estates keep two cores busy.
 				w.reconfigure(func(o *manager.Options) { o.ClusterID, o.Poll = "production", 2*time.Second })
 				edit(w, w.itsConfig(), func(c *v1alpha1.ProviderConfig) { c.Spec.Ownership = saved.ownership })
@@ -139,7 +139,7 @@ func (w *world) endOverlapByHand(e overlappingEstate) {
 //
 // contract: A15
 func TestGatewayIsRebuilt(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		e := w.newOverlappingEstate()
 		w.gw.Clear()
 

@@ -88,6 +88,7 @@ func (w *world) createReady(objects ...resource.Managed) {
 //
 // contract: A13
 func TestFollowsOurOwnFreeing(t *testing.T) {
+	t.Parallel()
 	renamedAPI := func(w *world) (old, renamed *gatewayv1alpha1.RestApi) {
 		old, renamed = w.api("shop"), w.api("shop")
 		renamed.Name = "shop-api"
@@ -184,6 +185,7 @@ func TestFollowsOurOwnFreeing(t *testing.T) {
 //
 // contract: A13
 func TestFollowsFreeingAtTheGateway(t *testing.T) {
+	t.Parallel()
 	byHand := func(w *world, application string) string {
 		w.gw.AddAPI("api")
 		s, _ := w.gw.AddSubscription(emulator.Subscription{ID: "by-hand", APIHandle: "api", ApplicationID: application}, "taken")
@@ -240,9 +242,10 @@ func TestFollowsFreeingAtTheGateway(t *testing.T) {
 //
 // contract: P5, A13
 func TestRenamedPlanInUse(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct{ pruneFirst, pinned bool }{"ApplyThenPrune": {}, "PruneThenApply": {pruneFirst: true}, "WithExternalName": {pinned: true}} {
 		t.Run(name, func(t *testing.T) {
-			inBoth(t, func(t *testing.T, w *world) {
+			inEither(t, func(t *testing.T, w *world) {
 				clock := &steppedClock{}
 				w.reconfigure(func(o *manager.Options) { o.Clock, o.Poll = clock, time.Hour })
 				old := w.plan("gold", "Gold")
@@ -287,6 +290,7 @@ func TestRenamedPlanInUse(t *testing.T) {
 //
 // contract: P5, P2
 func TestRenamedPlanKeepsItsHistory(t *testing.T) {
+	t.Parallel()
 	rename := func(w *world, old *gatewayv1alpha1.SubscriptionPlan) emulator.Plan {
 		w.createReady(old)
 		w.gw.AddAPI("api")
@@ -344,6 +348,7 @@ func TestPlanInUseStaysInItsNamespace(t *testing.T) {
 //
 // contract: A14
 func TestRenameEveryKind(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct{ pruneFirst, pinned bool }{"ApplyThenPrune": {}, "PruneThenApply": {pruneFirst: true}, "WithExternalName": {pinned: true}} {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.Legacy, func(t *testing.T, w *world) {
@@ -398,7 +403,7 @@ func TestRenameEveryKind(t *testing.T) {
 //
 // contract: A14
 func TestRenamedConnectionSecret(t *testing.T) {
-	inBoth(t, func(_ *testing.T, w *world) {
+	inEither(t, func(_ *testing.T, w *world) {
 		w.setEventPoll(100 * time.Millisecond)
 		w.newEstate()
 		callers := estateCallers()

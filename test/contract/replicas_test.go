@@ -89,7 +89,7 @@ func TestReplicas(t *testing.T) {
 //
 // contract: S11
 func TestTwoAtWork(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		stop := w.stop
 		w.start(w.ns)
 		defer stop()

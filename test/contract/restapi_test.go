@@ -73,6 +73,7 @@ func TestRestApiIdle(t *testing.T) {
 
 // contract: R2, S32
 func TestRestApiLostAnswer(t *testing.T) {
+	t.Parallel()
 	for name, fault := range map[string]emulator.Fault{
 		"Cut":       emulator.Cut().After(),
 		"CutBefore": emulator.Cut().Before(),

@@ -36,13 +36,14 @@ import (
 //
 // contract: S3, S12, S17, S18, A11
 func TestRestored(t *testing.T) {
+	t.Parallel()
 	for name, keep := range map[string]func(annotation string) bool{
 		"Annotations": func(string) bool { return true },
 		// As other tools do, who know external names alone.
 		"NamesOnly": func(a string) bool { return a == meta.AnnotationKeyExternalName },
 	} {
 		t.Run(name, func(t *testing.T) {
-			inBoth(t, func(t *testing.T, w *world) {
+			inEither(t, func(t *testing.T, w *world) {
 				p, a := w.plan("gold", "Gold"), w.api("books")
 				w.create(p, a)
 				// Two of one application, so that only the ID tells them apart.
@@ -129,7 +130,7 @@ func TestRestored(t *testing.T) {
 //
 // contract: S20
 func TestConvertedObject(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
 		theirs, _ := w.gw.AddSubscription(emulator.Subscription{ID: "theirs", APIHandle: "api", ApplicationID: "somebody", Status: "ACTIVE"}, "secret")
 		w.gw.AddSubscription(emulator.Subscription{ID: "there", APIHandle: "api", ApplicationID: "app-one", Status: "ACTIVE"}, "token-of-one")

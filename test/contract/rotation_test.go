@@ -116,6 +116,7 @@ func TestNoGapInRotation(t *testing.T) {
 //
 // contract: S21, S26, S27
 func TestInterruptedRotation(t *testing.T) {
+	t.Parallel()
 	for name, fault := range map[string]func(release <-chan struct{}) emulator.Fault{
 		"Cut":    func(<-chan struct{}) emulator.Fault { return emulator.Cut().After() },
 		"Before": func(<-chan struct{}) emulator.Fault { return emulator.Cut().Before() },

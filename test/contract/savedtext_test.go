@@ -66,7 +66,7 @@ func (w *world) binarySecret(name string, data map[string]string) *corev1.Secret
 //
 // contract: S26
 func TestSavedToken(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		w.gw.AddAPI("api")
 		for name, save := range savedForms(t) {
 			token := `the "token" of ` + name

@@ -32,6 +32,7 @@ import (
 //
 // contract: C3
 func TestConfigWithTheDatabaseDown(t *testing.T) {
+	t.Parallel()
 	for name, inUse := range map[string]bool{"Idle": false, "InUse": true} {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.Legacy, func(_ *testing.T, w *world) {

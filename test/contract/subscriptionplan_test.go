@@ -40,6 +40,7 @@ func planRequests(method string) emulator.Match {
 
 // contract: P1, P3, A10
 func TestPlanIdle(t *testing.T) {
+	t.Parallel()
 	for name, stop := range map[string]*bool{"Absent": nil, "True": ptr(true), "False": ptr(false)} {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.Legacy, func(t *testing.T, w *world) {
@@ -71,6 +72,7 @@ func TestPlanIdle(t *testing.T) {
 
 // contract: P1
 func TestPlanLostAnswer(t *testing.T) {
+	t.Parallel()
 	for name, fault := range map[string]emulator.Fault{
 		"Cut":       emulator.Cut().After(),
 		"CutBefore": emulator.Cut().Before(),
@@ -190,7 +192,7 @@ func TestPlanImport(t *testing.T) {
 //
 // contract: P5
 func TestPlanInUse(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		p := w.plan("gold", "Gold")
 		w.create(p)
 		w.ready(p)
@@ -223,6 +225,7 @@ func TestPlanInUse(t *testing.T) {
 //
 // contract: P5
 func TestPlanNoLongerInUse(t *testing.T) {
+	t.Parallel()
 	for name, ref := range map[string]*gatewayv1alpha1.Reference{"Another": {Name: "silver"}, "None": nil} {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
@@ -251,7 +254,7 @@ func TestPlanNoLongerInUse(t *testing.T) {
 
 // contract: P4
 func TestPlanRename(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		w.gw.AddPlan("Silver")
 		p := w.plan("gold", "Gold")
 		w.create(p)
@@ -342,7 +345,7 @@ func TestPlanAdmission(t *testing.T) {
 //
 // contract: S24, S25
 func TestBundle(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		a := w.api("books")
 		a.Spec.ForProvider.SubscriptionPlanRefs = []gatewayv1alpha1.Reference{{Name: "gold"}}
 		s := w.subscription("one", "books", func(s *gatewayv1alpha1.Subscription) {

@@ -225,7 +225,7 @@ func TestNeighbourSubscription(t *testing.T) {
 //
 // contract: A5, A11, P1
 func TestNeighbourPlan(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		n := w.neighbour()
 		victim := w.plan("gold", "Gold")
 		victim.Spec.ForProvider.ThrottleLimitCount, victim.Spec.ForProvider.ThrottleLimitUnit = ptr(int64(5)), ptr(gatewayv1alpha1.ThrottleLimitUnitMin)
@@ -602,7 +602,7 @@ func TestDefaultConfig(t *testing.T) {
 //
 // contract: A11
 func TestHandmadeSurvives(t *testing.T) {
-	inBoth(t, func(t *testing.T, w *world) {
+	inEither(t, func(t *testing.T, w *world) {
 		plan, _ := w.gw.AddPlan("Gold")
 		w.gw.AddAPI("api", "Gold")
 		w.gw.AddAPI("other")

@@ -36,7 +36,7 @@ const timerLead = 2 * time.Second
 func withoutPolls(t *testing.T, test func(t *testing.T, w *world, clock *steppedClock)) {
 	t.Helper()
 	t.Parallel()
-	for name, g := range map[string]emulator.Generation{"Legacy": emulator.Legacy, "InPlace": emulator.InPlace} {
+	for name, g := range bothGenerations() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			clock := &steppedClock{}

@@ -67,6 +67,7 @@ func (w *world) recorded(o resource.Managed) {
 //
 // contract: S34
 func TestCreatePolicyOverwritesNothing(t *testing.T) {
+	t.Parallel()
 	createOnly := xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate}
 	noPUT := func(t *testing.T, w *world) {
 		t.Helper()
@@ -133,6 +134,7 @@ func TestCreatePolicyOverwritesNothing(t *testing.T) {
 //
 // contract: S17, S19
 func TestReplacedImportStaysAsItIs(t *testing.T) {
+	t.Parallel()
 	noLateInitialize := xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate, xpv2.ManagementActionDelete}
 	for name, policies := range map[string]xpv2.ManagementPolicies{"Plan": nil, "PlanWithoutLateInitialize": noLateInitialize} {
 		t.Run(name, func(t *testing.T) {
@@ -159,7 +161,7 @@ func TestReplacedImportStaysAsItIs(t *testing.T) {
 		})
 	}
 	t.Run("Subscription", func(t *testing.T) {
-		inBoth(t, func(t *testing.T, w *world) {
+		inEither(t, func(t *testing.T, w *world) {
 			w.gw.AddAPI("api")
 			gold, _ := w.gw.AddPlan("Gold")
 			w.gw.AddSubscription(emulator.Subscription{ID: "there", APIHandle: "api", ApplicationID: "app-one", SubscriptionPlanID: gold.ID, Status: "INACTIVE"}, "token-of-one")
@@ -195,6 +197,7 @@ func TestReplacedImportStaysAsItIs(t *testing.T) {
 //
 // contract: S18
 func TestMistypedImport(t *testing.T) {
+	t.Parallel()
 	const id = "0b0e7c1e-5a4f-4c57-9a0c-0d6f3a1b2c3d"
 	for name, tc := range map[string]struct {
 		cure func(w *world, s *gatewayv1alpha1.Subscription)
@@ -211,7 +214,7 @@ func TestMistypedImport(t *testing.T) {
 		"TheOtherIsDeleted": {want: 1, cure: func(w *world, _ *gatewayv1alpha1.Subscription) { w.gw.DeleteSubscription(id) }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inBoth(t, func(t *testing.T, w *world) {
+			inEither(t, func(t *testing.T, w *world) {
 				clock := &steppedClock{}
 				w.reconfigure(func(o *manager.Options) { o.Clock = clock })
 				w.gw.AddAPI("api")
@@ -232,7 +235,7 @@ func TestMistypedImport(t *testing.T) {
 		})
 	}
 	t.Run("BesideAnOwnedOne", func(t *testing.T) {
-		inBoth(t, func(t *testing.T, w *world) {
+		inEither(t, func(t *testing.T, w *world) {
 			w.subscribed("one")
 			w.subscribed("two", func(s *gatewayv1alpha1.Subscription) {
 				meta.SetExternalName(s, "chosen")

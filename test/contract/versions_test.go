@@ -34,6 +34,7 @@ import (
 //
 // contract: C1
 func TestGateway110AndItsUpgrade(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct{ path, recorded string }{
 		"Bare":    {"", "/api/management/v1"},
 		"NewPath": {"/api/management/v1", "/api/management/v1"},

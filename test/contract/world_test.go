@@ -46,6 +46,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/test/narrow"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 const (
@@ -95,8 +96,24 @@ type world struct {
 // inBoth runs a test against a legacy and an in-place gateway, each in its own world.
 func inBoth(t *testing.T, test func(t *testing.T, w *world)) {
 	t.Helper()
+	inEach(t, bothGenerations(), test)
+}
+
+// inEither is inBoth for a test that expects the same of both generations. Only a nightly run
+// repeats it on the second.
+func inEither(t *testing.T, test func(t *testing.T, w *world)) {
+	t.Helper()
+	inEach(t, nightly.OneOf(t, bothGenerations()), test)
+}
+
+func bothGenerations() map[string]emulator.Generation {
+	return map[string]emulator.Generation{"Legacy": emulator.Legacy, "InPlace": emulator.InPlace}
+}
+
+func inEach(t *testing.T, generations map[string]emulator.Generation, test func(t *testing.T, w *world)) {
+	t.Helper()
 	t.Parallel()
-	for name, g := range map[string]emulator.Generation{"Legacy": emulator.Legacy, "InPlace": emulator.InPlace} {
+	for name, g := range generations {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			test(t, newWorld(t, emulator.Options{Generation: g}))
@@ -404,7 +421,8 @@ func (w *world) eventually(description string, check func() error) {
 	w.t.Helper()
 	deadline := time.NewTimer(patience)
 	defer deadline.Stop()
-	tick := time.NewTicker(20 * time.Millisecond)
+	// Most checks ask the API server, and a dozen tests wait at a time.
+	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
 	for {
 		err := check()

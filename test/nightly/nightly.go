@@ -19,7 +19,10 @@ limitations under the License.
 package nightly
 
 import (
+	"crypto/sha256"
+	"maps"
 	"os"
+	"slices"
 	"testing"
 )
 
@@ -41,4 +44,15 @@ func Else[T any](nightly, otherwise T) T {
 		return nightly
 	}
 	return otherwise
+}
+
+// OneOf returns all variants of a test in a nightly run, and one in any other. The test's name
+// chooses it: each run makes the same choice, and the tests of a suite cover all variants.
+func OneOf[T any](t *testing.T, variants map[string]T) map[string]T {
+	if On() {
+		return variants
+	}
+	names := slices.Sorted(maps.Keys(variants))
+	name := names[int(sha256.Sum256([]byte(t.Name()))[0])%len(names)]
+	return map[string]T{name: variants[name]}
 }
