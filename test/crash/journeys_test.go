@@ -30,6 +30,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // A journey is a change of managed resources, and the result that it must have wherever the
@@ -129,11 +130,12 @@ func journeys() []journey {
 	}
 }
 
-// generationsOf returns the gateway generations that a journey runs on.
+// generationsOf returns the gateway generations that a journey runs on. make test runs it on one.
 func generationsOf(j journey) map[string]emulator.Generation {
 	all := generations()
 	maps.DeleteFunc(all, func(_ string, g emulator.Generation) bool { return j.only != "" && g != j.only })
-	if j.anyGeneration && len(all) > 1 {
+	repeats := !j.anyGeneration && (shared.all || nightly.On())
+	if !repeats && len(all) > 1 {
 		// The seed chooses the generation.
 		delete(all, slices.Sorted(maps.Keys(all))[seededRand(j.name).IntN(len(all))])
 	}

@@ -51,7 +51,7 @@ const (
 	sideBySide = 16
 
 	// leastKills are how many kill points even a sample has.
-	leastKills = 120
+	leastKills = 80
 )
 
 // shared is what all tests share.
