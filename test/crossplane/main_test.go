@@ -43,10 +43,17 @@ var shared struct {
 	gateway *emulator.Server
 	root    string
 	pages   *pages
+	// packages is a folder with the packages that were pushed first.
+	packages string
 }
 
 func TestMain(m *testing.M) {
 	flag.Parse()
+	// A test that waits for its turn in a lane counts as running, so the limit must admit all tests.
+	if err := flag.Set("test.parallel", "100"); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
 	os.Exit(run(m))
 }
 
@@ -90,6 +97,7 @@ func start(ctx context.Context) (stop func(), err error) {
 		return stop, err
 	}
 	stops = append(stops, func() { _ = os.RemoveAll(dir) })
+	shared.packages = filepath.Join(dir, "packages")
 	if shared.pages, err = readPages(ctx, dir); err != nil {
 		return stop, err
 	}

@@ -23,6 +23,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -37,8 +38,8 @@ import (
 type pages struct {
 	reader page.Reader
 	blocks []page.Block
-	// played sections.
-	played map[string]bool
+	// played has the played sections as its keys.
+	played sync.Map
 }
 
 // readPages, for a reader who keeps all files in a folder.
@@ -59,7 +60,6 @@ func readPages(ctx context.Context, dir string) (*pages, error) {
 	p := &pages{
 		// The first make xpkg-push may have to compile everything.
 		reader: page.Reader{Dir: filepath.Join(dir, "clone"), Env: env, Patience: patience, Longest: 10 * time.Minute},
-		played: map[string]bool{},
 	}
 	all, err := page.All(shared.root)
 	if err != nil {
@@ -77,10 +77,15 @@ func readPages(ctx context.Context, dir string) (*pages, error) {
 // section of a block, as a link names it.
 func section(b page.Block) string { return b.Path + "#" + b.Anchor }
 
+func (p *pages) wasPlayed(link string) bool {
+	_, ok := p.played.Load(link)
+	return ok
+}
+
 // unplayed sections.
 func (p *pages) unplayed() (left []string) {
 	for _, b := range p.blocks {
-		if !p.played[section(b)] {
+		if !p.wasPlayed(section(b)) {
 			left = append(left, section(b))
 		}
 	}
@@ -94,7 +99,7 @@ func (w *world) play(link string) {
 	for _, b := range shared.pages.blocks {
 		if link == b.Path || link == section(b) {
 			blocks = append(blocks, b)
-			shared.pages.played[section(b)] = true
+			shared.pages.played.Store(section(b), true)
 		}
 	}
 	if len(blocks) == 0 {
@@ -117,16 +122,20 @@ func (w *world) play(link string) {
 // pushed has the packages built and in the registry, unless another test did that.
 func (w *world) pushed() {
 	w.t.Helper()
-	if link := "docs/install.md#get-the-packages"; !shared.pages.played[link] {
+	if link := "docs/install.md#get-the-packages"; !shared.pages.wasPlayed(link) {
 		w.play(link)
+		// The upgrade builds into the same folder, while other clusters install these packages.
+		if err := os.CopyFS(shared.packages, os.DirFS(filepath.Join(shared.pages.reader.Dir, "_output", "xpkg"))); err != nil {
+			w.t.Fatal(err)
+		}
 	}
 }
 
 // The chart runs the provider out of its package. Core has no part in that, but the
 // registry and the kubelet are here; test/chart tests all else about the chart.
 func TestHelm(t *testing.T) {
+	sharedCluster.join(t)
 	w := in(t)
-	w.pushed()
 	w.play("docs/install.md#install-with-helm")
 	w.play("docs/install.md#upgrade-with-helm")
 	w.play("docs/install.md#uninstall-with-helm")
@@ -138,8 +147,8 @@ func TestHelm(t *testing.T) {
 // A newcomer gets an access on what make sandbox CORE=1 starts, where the Configuration
 // brings provider and function.
 func TestGettingStarted(t *testing.T) {
-	in(t).pushed()
-	box, err := sandbox.Start(t.Context(), sandbox.Options{Packages: filepath.Join(shared.pages.reader.Dir, "_output", "xpkg"), LogDir: t.TempDir()})
+	ownCluster.join(t)
+	box, err := sandbox.Start(t.Context(), sandbox.Options{Packages: shared.packages, LogDir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}

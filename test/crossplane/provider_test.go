@@ -78,8 +78,8 @@ spec:
 //
 // contract: R6
 func TestProvider(t *testing.T) {
+	sharedCluster.join(t)
 	w := in(t)
-	w.pushed()
 	examples := slices.Concat(w.example("quickstart"), w.example("subscription/generated-token.yaml"))
 	of := func(kinds ...string) (found []*unstructured.Unstructured) {
 		for _, o := range examples {

@@ -22,7 +22,6 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -61,7 +60,7 @@ func (n *tenant) api() string { return n.name + ".v1" }
 //
 // contract: A15, R11
 func TestRebuild(t *testing.T) {
-	in(t).pushed()
+	ownCluster.join(t)
 	gw, err := emulator.Start(t.Context(), emulator.Options{Generation: emulator.Legacy, Users: []emulator.User{{Name: "admin", Password: "admin", Roles: []emulator.Role{emulator.RoleAdmin}}}})
 	if err != nil {
 		t.Fatal(err)
@@ -201,7 +200,7 @@ func newCluster(t *testing.T, gw *emulator.Server) (w *world, lose func()) {
 	t.Helper()
 	box, err := sandbox.Start(t.Context(), sandbox.Options{
 		Gateway: sandbox.Gateway{URL: gw.URL()}, ProviderArgs: []string{"--cluster-id=production"},
-		Packages: filepath.Join(shared.pages.reader.Dir, "_output", "xpkg"), LogDir: t.TempDir(),
+		Packages: shared.packages, LogDir: t.TempDir(),
 	})
 	if err != nil {
 		t.Fatal(err)

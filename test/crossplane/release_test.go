@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/page"
 )
 
@@ -44,6 +45,8 @@ import (
 // installs it from the registry with Helm and with Crossplane. The version is a
 // pre-release, which an ordinary version constraint would not match.
 func TestRelease(t *testing.T) {
+	nightly.Only(t, "TestHelm and TestGettingStarted install the packages, and test/xpkg publishes a release of stubs")
+	ownCluster.join(t)
 	const version = "v0.2.0-rc.1"
 	registry := shared.core.Registry() + "/acme/api.platform"
 	clone := t.TempDir()

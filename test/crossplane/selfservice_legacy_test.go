@@ -19,7 +19,6 @@ package crossplane
 import (
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -47,9 +46,9 @@ func (w *world) shows(o *unstructured.Unstructured, field, want string) {
 //
 // contract: R6
 func TestSelfServiceOnLegacyGateway(t *testing.T) {
-	in(t).pushed()
+	ownCluster.join(t)
 	box, err := sandbox.Start(t.Context(), sandbox.Options{
-		Generation: emulator.Legacy, Packages: filepath.Join(shared.pages.reader.Dir, "_output", "xpkg"), LogDir: t.TempDir(),
+		Generation: emulator.Legacy, Packages: shared.packages, LogDir: t.TempDir(),
 	})
 	if err != nil {
 		t.Fatal(err)

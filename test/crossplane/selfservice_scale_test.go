@@ -107,7 +107,7 @@ func startAsInProduction(t *testing.T) *measurement {
 	kube, err := client.NewWithWatch(plane.RESTConfig(), client.Options{Scheme: newScheme()})
 	must(err)
 	w.kube = kube
-	must(w.core.PushAll(ctx, filepath.Join(shared.pages.reader.Dir, "_output", "xpkg"), "v0.2.0"))
+	must(w.core.PushAll(ctx, shared.packages, "v0.2.0"))
 	// The provider would restart to use these permissions.
 	w.apply(w.example("access/roles.yaml")...)
 	must(w.core.Install(ctx, crossplane.Configuration("v0.2.0")))

@@ -121,8 +121,8 @@ func (w *world) letThrough(a *access) error {
 //
 // contract: R6
 func TestSelfService(t *testing.T) {
+	sharedCluster.join(t)
 	w := in(t)
-	w.pushed()
 	w.apply(w.activation("*"))
 	configuration := w.example("cluster/crossplane/configuration.yaml")[0]
 	product, xr, claim := w.example("access/product.yaml")[0], w.example("access/access.yaml")[0], w.example("access/claim.yaml")[0]

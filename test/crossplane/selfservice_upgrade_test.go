@@ -113,7 +113,7 @@ func (w *world) upgradeSelfService(product, ask *unstructured.Unstructured) {
 	before := w.gives(secret, "gives access", w.letThrough)
 
 	// That section pushes the new version.
-	if link := "docs/install.md#upgrade-with-crossplane"; !shared.pages.played[link] {
+	if link := "docs/install.md#upgrade-with-crossplane"; !shared.pages.wasPlayed(link) {
 		w.play(link)
 	}
 	w.play("docs/self-service.md#upgrade")
