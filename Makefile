@@ -19,6 +19,8 @@ GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration 
 
 # How long, or with a trailing x how many times, each fuzz target is fed.
 FUZZTIME ?= 30s
+# The folders whose fuzz targets are fed.
+FUZZED   ?= internal apis cmd test
 
 # How many subscriptions the benchmark creates.
 N ?= 1000
@@ -111,6 +113,8 @@ RAPID_SEED ?= 1
 TESTENV := GOGC=400 RAPID_SEED=$(RAPID_SEED) GOFLAGS='$(GOFLAGS) -ldflags=-w'
 # The linter vets; go test would analyse all dependencies to do it again.
 GOTEST  := test -vet=off
+# How long one package may take in make test.
+TIMEOUT := 30m
 
 # API servers and tools are reached through this package, so a package that does not import it is fast.
 CONTROLPLANE := internal/sandbox/controlplane
@@ -122,19 +126,23 @@ test-fast: ## Run the unit and scenario tests: no API server, race detector or t
 
 # -count=1, because Go's test cache does not see the programs that tests build and run.
 .PHONY: test
-test: tools ## Run all tests (TESTFLAGS='-run …' selects some)
+test: tools ## Run the tests of all packages, without the nightly repeats (TESTFLAGS='-run …' selects some)
 	@status=0; export $(TESTENV); \
 	if [[ -n "$(RACE)" ]]; then \
 	  echo "==> the concurrent code, with the race detector"; \
-	  CGO_ENABLED=1 go $(GOTEST) -race -timeout 20m $(TESTFLAGS) $(RACED) || status=1; \
+	  CGO_ENABLED=1 go $(GOTEST) -race -timeout $(TIMEOUT) $(TESTFLAGS) $(RACED) || status=1; \
 	else echo "==> skipping the race detector, which needs cgo and a C compiler"; fi; \
-	echo "==> all packages but $(ALONE)"; \
-	go $(GOTEST) -p 3 -count=1 -timeout 30m $(TESTFLAGS) $(WAITING) $$(go list ./... | grep -vxF -f <(go list $(ALONE) $(WAITING))) || status=1; \
+	echo "==> all other packages but $(ALONE)"; \
+	go $(GOTEST) -p 3 -count=1 -timeout $(TIMEOUT) $(TESTFLAGS) $(WAITING) $$(go list ./... | grep -vxF -f <(go list $(ALONE) $(WAITING) $(if $(RACE),$(RACED)))) || status=1; \
 	for suite in $(ALONE); do \
 	  echo "==> $$suite, on a real API server"; \
-	  go -C $$suite $(GOTEST) -count=1 -timeout 20m $(TESTFLAGS) || status=1; \
+	  go -C $$suite $(GOTEST) -count=1 -timeout $(TIMEOUT) $(TESTFLAGS) || status=1; \
 	done; \
 	exit $$status
+
+.PHONY: test-nightly
+test-nightly: ## Run make test with the repeats on other gateway generations and installations, and more random cases
+	@NIGHTLY=1 $(MAKE) test TIMEOUT=2h
 
 .PHONY: test-long
 test-long: tools ## Run every crash point and every field value, where make test runs a sample
@@ -156,7 +164,7 @@ conformance: ## Run the conformance suite against a gateway: GATEWAY_URL=… GAT
 
 .PHONY: fuzz
 fuzz: ## Run each fuzz target for FUZZTIME=30s; a failing input is saved in testdata/fuzz
-	@grep -rE --include='*_test.go' '^func Fuzz' internal apis cmd test | sed -E 's|^(.*)/[^/]*:func ([A-Za-z0-9_]+).*|\1 \2|' | while read -r package target; do \
+	@grep -rE --include='*_test.go' '^func Fuzz' $(FUZZED) | sed -E 's|^(.*)/[^/]*:func ([A-Za-z0-9_]+).*|\1 \2|' | while read -r package target; do \
 	  echo "==> $$target in $$package"; \
 	  $(TESTENV) go $(GOTEST) -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10s "./$$package" </dev/null; \
 	done

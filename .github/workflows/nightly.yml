@@ -17,6 +17,10 @@ jobs:
       fail-fast: false
       matrix:
         include:
+        - name: test-nightly
+          run: make test-nightly
+        - name: fuzz
+          run: make fuzz
         - name: test-long
           run: make test-long
         - name: mutants

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 const (
@@ -46,6 +47,9 @@ const (
 func TestInstalled(t *testing.T) {
 	for name, install := range map[string]func(t *testing.T, root, bin string){"GoInstall": goInstall, "Archive": unpackArchive} {
 		t.Run(name, func(t *testing.T) {
+			if name == "GoInstall" {
+				nightly.Only(t, "Archive runs the same programs, and does not unpack every dependency again")
+			}
 			t.Parallel()
 			root, err := controlplane.FindRoot()
 			must(t, err)

@@ -42,6 +42,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	kyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // pkg is a package: where it is described, and whether something runs in it.
@@ -115,6 +117,7 @@ func TestFiles(t *testing.T) {
 // TestReproducible has the same source give the same bytes, wherever and by whomever
 // they are built.
 func TestReproducible(t *testing.T) {
+	nightly.Only(t, "TestReleaseReproducible compares the packages of stub programs")
 	checkout, elsewhere := t.TempDir(), output{t.TempDir(), built.architectures}
 	if err := copySource(checkout); err != nil {
 		t.Fatal(err)
