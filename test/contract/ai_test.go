@@ -165,7 +165,7 @@ func TestAIGatewayLifeCycle(t *testing.T) {
 //
 // contract: K8
 func TestSecretPrecedesRefusedEdit(t *testing.T) {
-	in(t, emulator.Legacy, func(t *testing.T, w *world) {
+	aloneIn(t, emulator.Legacy, func(t *testing.T, w *world) {
 		secret := w.secret("vendor", map[string]string{"key": "key-of-vendor-a"})
 		shared := &gatewayv1alpha1.ManagedSecret{ObjectMeta: w.named("shared"), Spec: gatewayv1alpha1.ManagedSecretSpec{ManagedResourceSpec: w.spec()}}
 		shared.Spec.ForProvider.ValueSecretRef = &gatewayv1alpha1.SecretKeyReference{Name: "vendor", Key: "key"}

@@ -121,7 +121,7 @@ func TestDeletedAPIAtAnotherGateway(t *testing.T) {
 //
 // contract: A10
 func TestMissingAPIsShareAList(t *testing.T) {
-	in(t, emulator.Legacy, func(t *testing.T, w *world) {
+	aloneIn(t, emulator.Legacy, func(t *testing.T, w *world) {
 		missing := make([]*gatewayv1alpha1.RestApi, 8)
 		for i := range missing {
 			missing[i] = w.api(fmt.Sprint("missing-", i))

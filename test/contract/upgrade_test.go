@@ -49,6 +49,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/narrow"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/release"
 )
 
@@ -111,6 +112,9 @@ func TestUpgrade(t *testing.T) {
 		t.Run(version+"/"+name, func(t *testing.T) {
 			t.Parallel()
 			for variant, keep := range map[string]bool{"WithStatus": true, "WithoutStatus": false} {
+				if !keep && name == "inplace" && !nightly.On() {
+					continue // The same release's legacy recording is restored without status.
+				}
 				t.Run(variant, func(t *testing.T) { upgrade(t, g, dir, keep) })
 			}
 		})

@@ -128,6 +128,13 @@ func in(t *testing.T, g emulator.Generation, test func(t *testing.T, w *world)) 
 	test(t, newWorld(t, emulator.Options{Generation: g}))
 }
 
+// aloneIn is in for a short test that fails if the API server takes seconds to answer. No other test
+// runs meanwhile.
+func aloneIn(t *testing.T, g emulator.Generation, test func(t *testing.T, w *world)) {
+	t.Helper()
+	test(t, newWorld(t, emulator.Options{Generation: g}))
+}
+
 func newWorld(t *testing.T, o emulator.Options) *world {
 	t.Helper()
 	return newWorldOn(t, shared.plane, shared.kube, o)
