@@ -141,8 +141,9 @@ test: tools ## Run the tests of all packages, without the nightly repeats (TESTF
 	exit $$status
 
 .PHONY: test-nightly
-test-nightly: ## Run make test with the repeats on other gateway generations and installations, and more random cases
-	@NIGHTLY=1 $(MAKE) test TIMEOUT=2h
+test-nightly: export NIGHTLY := 1
+test-nightly: TIMEOUT := 2h
+test-nightly: test ## Run make test with the repeats on other gateway generations and installations, and more random cases
 
 .PHONY: test-long
 test-long: tools ## Run every crash point and every field value, where make test runs a sample
