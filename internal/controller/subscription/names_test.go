@@ -52,7 +52,6 @@ var (
 	appliedReason        = records.AppliedReason
 	confirmedCreate      = records.ConfirmedCreate
 	generatesToken       = spec.GeneratesToken
-	imported             = records.Imported
 	isConnectionSecretOf = records.IsConnectionSecretOf
 	operatorAnnotations  = records.OperatorAnnotations
 	overlaps             = spec.Overlaps

@@ -81,10 +81,7 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 		if err != nil {
 			return in, nil, err
 		}
-		o.adopted = plan.Takeover
-		if bySecret || named == v.Ours.ID {
-			o.adopted = plan.Named
-		}
+		o.adopted = decideAdoption(v.Ours.ID, named, secret.ID)
 		return in, o, nil
 	case v.NeedsPlan:
 		return in, nil, in.Desired.Plan.Problem
@@ -97,6 +94,15 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	}
 	in, err = e.claimForCreate(ctx, cr, in, secret, unowned)
 	return in, nil, err
+}
+
+// decideAdoption tells a subscription that the external-name or the Secret names from one that
+// only its application led to.
+func decideAdoption(id, externalName, idInSecret string) plan.Reason {
+	if id == externalName || id == idInSecret {
+		return plan.Named
+	}
+	return plan.Takeover
 }
 
 // mayHavePredecessor reports whether a takeover is worth a look. The next phases report an API that does not
