@@ -39,7 +39,7 @@ import (
 type creation struct {
 	spec.Inputs
 
-	// recovered is the result of an earlier create. If it is set, no field below is.
+	// recovered is the result of an earlier create. If it is set, the fields below are empty.
 	recovered *gateway.Subscription
 
 	// toSend is the token, as far as Observe has read it.
@@ -105,7 +105,7 @@ func (e *external) prepareCreate(ctx context.Context, cr *v1alpha1.Subscription,
 	return &observation{create: &c}, nil
 }
 
-// newAttempt completes the record of a create, of which the requested ID is given.
+// newAttempt completes the record of a create. The caller has set the requested ID.
 func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, c creation, t token.Token, a record.Attempt) (*record.Attempt, error) {
 	d, earlier := in.Desired, in.Attempt
 	a.Endpoint, a.Outcome = e.Target.Endpoint, record.Pending

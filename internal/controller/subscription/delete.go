@@ -38,7 +38,7 @@ import (
 type deletion struct {
 	spec.Inputs
 
-	// id is that of the owned subscription, of a replacement's second subscription, or of a pending create's result.
+	// id names the owned subscription, a replacement's second subscription, or a pending create's result.
 	id string
 }
 

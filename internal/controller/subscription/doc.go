@@ -20,8 +20,8 @@ limitations under the License.
 // builds on: the ID, the immutable fields, the baseline and the 409. Then read observe.go, which lists the
 // phases for a new, a missing and an existing subscription, and plan.go, which has their result.
 //
-// This package only puts the phases in order. Each folder is a part that owns its state, and imports
-// only parts above it in this list:
+// This package puts the phases in order, and creates, imports and deletes subscriptions. Each folder is a
+// part that owns its state, and imports only parts above it in this list:
 //
 //	spec         the desired state, as a value
 //	token        a token, and whether the gateway has it; no I/O

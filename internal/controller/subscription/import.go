@@ -182,7 +182,7 @@ func (e *external) listForImport(ctx context.Context, cr *v1alpha1.Subscription,
 const causeMistyped rules.Cause = "mistyped"
 
 // refuseMistyped refuses to create a subscription under an external-name that was probably
-// meant to import one: no externalRefId asks for the ID, and the application has a subscription
+// meant for an import: no externalRefId asks for the ID, and the application has a subscription
 // on the API that no resource owns. A create would give the application a second live token.
 func (e *external) refuseMistyped(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, id string) error {
 	d := in.Desired

@@ -184,7 +184,7 @@ func (e *external) observeCopy(ctx context.Context, cr *v1alpha1.Subscription, i
 	return &observation{exists: true, change: update.RevokeOnly(in, live, p)}, nil
 }
 
-// refuseGateway reports that another gateway answers than the recorded one, and that a pending
+// refuseGateway reports that the gateway that answers is not the recorded gateway, and that a pending
 // create may have left a subscription there.
 func (e *external) refuseGateway(cr *v1alpha1.Subscription, in spec.Inputs, gatewayID string) *rules.Problem {
 	if e.records.PendingHere(in) {

@@ -37,7 +37,7 @@ type observation struct {
 	// exists is true if the resource has a subscription at the gateway.
 	exists bool
 
-	// At most one of these is set. If none is, there is nothing to send.
+	// At most one of the next five fields is set. If none is, there is nothing to send.
 	create  *creation
 	change  *update.Change
 	replace *replacement.Step

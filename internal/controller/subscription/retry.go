@@ -41,10 +41,10 @@ import (
 
 // A refusalMemory knows why a write was refused, so that it is not repeated until that changes.
 type refusalMemory struct {
-	// fingerprint is that of a create that got a 409, and obstacles is the part of it that comes
+	// fingerprint identifies a create that got a 409. obstacles is the part of the fingerprint that comes
 	// from the gateway.
 	fingerprint, obstacles string
-	// cause is that of the problem of the last Observe.
+	// cause identifies the problem that the last Observe reported.
 	cause rules.Cause
 }
 
@@ -144,7 +144,7 @@ func (e *external) ownedChanged(ctx context.Context, cr *v1alpha1.Subscription, 
 	return status != live.Status && (status != gateway.SubscriptionActive || mayGrant), nil
 }
 
-// noLongerMistyped reports whether the named subscription exists now, or the unowned one is gone.
+// noLongerMistyped reports whether the named subscription exists now, or the unowned subscription is gone.
 func (e *external) noLongerMistyped(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (bool, error) {
 	id := meta.GetExternalName(cr)
 	exists, err := e.mayExist(ctx, id)

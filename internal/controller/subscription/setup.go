@@ -48,7 +48,7 @@ func Setup(mgr ctrl.Manager, o scheduling.Options) error {
 	return k.Setup(mgr, o)
 }
 
-// Kind returns what the manager needs to run the Subscription controller.
+// Kind returns the definition of a new Subscription controller.
 func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Subscription] {
 	return newKind(newController(time.Now), kube)
 }

@@ -145,7 +145,7 @@ func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (_ man
 	return managed.ExternalUpdate{}, err
 }
 
-// Delete the subscription that Observe found.
+// Delete deletes the subscription that Observe found.
 func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalDelete, error) {
 	d := e.observation.remove
 	conditions.Set(cr, xpv2.Deleting())

@@ -86,7 +86,7 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	case v.NeedsPlan:
 		return in, nil, in.Desired.Plan.Problem
 	case v.Doubt != nil && (in.Baseline != nil || spec.GeneratesToken(cr) || only):
-		// A create would add a token, or bring back one that a replacement withdrew. Only a first create
+		// A create would add a token, or bring back a token that a replacement withdrew. Only a first create
 		// with a user's token goes ahead, because its 409 says more.
 		return in, nil, e.owners.RefuseCandidates(cr, in.Desired, v.Candidates, v.Doubt)
 	case only:
@@ -96,8 +96,8 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	return in, nil, err
 }
 
-// decideAdoption tells a subscription that the external-name or the Secret names from one that
-// only its application led to.
+// decideAdoption returns Named if the external-name or the Secret names the subscription, and
+// Takeover otherwise.
 func decideAdoption(id, externalName, idInSecret string) plan.Reason {
 	if id == externalName || id == idInSecret {
 		return plan.Named
@@ -214,7 +214,7 @@ func (e *external) nothingToTakeOver(d spec.Desired) string {
 }
 
 // stillNothingToTakeOver spares a list per poll for each waiting request for access. After the first
-// look, the count of unowned subscriptions shows when another is worthwhile.
+// look, the count of unowned subscriptions shows when another list is worthwhile.
 func (e *external) stillNothingToTakeOver(cr *v1alpha1.Subscription, d spec.Desired) bool {
 	return !e.namesImport(cr) && conditions.GenerationObserved(cr) &&
 		cr.GetCondition(v1alpha1.TypeApplied).Message == e.nothingToTakeOver(d) && !e.Gateway.MayHaveUnowned(d.ApplicationID)

@@ -21,8 +21,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 )
 
-// facts are known of a Subscription with recorded leaks. The current token is the one that consumers
-// were last given, and the other token is the old one of an overlap, or a new one that is not published yet.
+// facts describe a Subscription with recorded leaks. Consumers were last given the current token. The other
+// token is the old token of an overlap, or a new token that is not published yet.
 type facts struct {
 	Generated bool
 	// Phase is empty if there is no other token. Due is true if its time is over anyway.
@@ -49,7 +49,7 @@ type Response struct {
 }
 
 // decide closes every token that is not known to be safe. The gateway reveals no token, so a leak that
-// matches none in the Secrets may be one that only the gateway has.
+// matches no token in the Secrets may match a token that only the gateway has.
 func decide(f facts) Response {
 	if !f.Open {
 		// A restored Secret can bring back a token that the gateway no longer has.
@@ -67,8 +67,8 @@ func decide(f facts) Response {
 	return r
 }
 
-// closes says which subscription the response suspends. During an in-place overlap, the second one has the
-// current token.
+// closes says which subscription the response suspends. During an in-place overlap, the second subscription
+// has the current token.
 func (r Response) closes(state *v1alpha1.Replacement) (owned, second bool) {
 	if state != nil && token.PublishedInSecond(state.Phase) {
 		return r.ClosesOther, r.ClosesCurrent

@@ -71,7 +71,7 @@ type State struct {
 // State returns the result of Observe.
 func (g *Guard) State() State { return g.found }
 
-// Observe is the phase that ends leaked tokens. It suspends each subscription that may have one, and
+// Observe is the phase that ends leaked tokens. It suspends each subscription that may have such a token, and
 // has the later phases replace the token without the usual waits. secrets.ReadToken keeps a leaked token from ever
 // being sent again. phaseOver is true if the phase of a replacement ends now anyway.
 func (g *Guard) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription, phaseOver bool) (spec.Inputs, error) {
@@ -114,8 +114,8 @@ func (g *Guard) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in s
 	}
 	last := g.tokens.LastApplied(cr, in, live)
 	for i, l := range leaks {
-		// After a rebuild or a restore, a leak starts as removed. But nothing may show that the gateway has
-		// another token than the leaked one, or the subscription may be suspended for that very leak.
+		// After a rebuild or a restore, a leak starts as removed. Reopen the leak if the gateway may
+		// still have the leaked token, or if the subscription may be suspended for that leak.
 		doubtful := inSecret.Is(l) && (last == nil || token.SameVersion(last, inSecret.Version)) || last == nil && live.Status != gateway.SubscriptionActive
 		if l.State == v1alpha1.LeakRemoved && doubtful {
 			leaks[i].State = v1alpha1.LeakReported
@@ -156,8 +156,8 @@ func NoteRemoved(cr *v1alpha1.Subscription) {
 	leak.Record(cr.Status.Leaks).SetOpen(v1alpha1.LeakRemoved)
 }
 
-// Report keeps a resource from being Ready while its current token is closed, or is the leaked one. A
-// problem that the other phases have found stays, since it may be what keeps the token from being replaced.
+// Report keeps a resource from being Ready while its current token is closed or has leaked. A
+// problem that the other phases have found stays, since that problem may keep the token from being replaced.
 func (g *Guard) Report(cr *v1alpha1.Subscription) {
 	if !g.found.Replaces {
 		return

@@ -64,7 +64,7 @@ func (v Verdict) Has(id string) bool {
 	return v.Ours != nil && v.Ours.ID == id || v.Second != nil && v.Second.ID == id
 }
 
-// A Doubt says why no candidate is taken over, and what a user can do apart from choosing one.
+// A Doubt says why no candidate is taken over, and gives a remedy other than choosing a candidate.
 type Doubt struct{ cause, remedy string }
 
 func doubtOfPolicy() *Doubt {

@@ -35,7 +35,7 @@ import (
 // Field indexes.
 const (
 	// IndexID finds Subscriptions by the IDs that they own, and by their UID, which is the default
-	// ID. For most the two are equal, so one index needs half the memory of two.
+	// ID. For most resources the two are equal, so one index needs half the memory of two.
 	IndexID = "subscription.id"
 	// IndexPending finds Subscriptions with a confirmed pending create, by its create lock.
 	IndexPending = "subscription.pending"

@@ -31,7 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A Judge gathers the facts for Decide, and alone changes the Registry.
+// A Judge gathers the facts for Decide, and reserves subscriptions in the Registry.
 type Judge struct {
 	*remote.Env
 

@@ -62,7 +62,7 @@ func (j *Judge) FindPredecessor(ctx context.Context, cr *v1alpha1.Subscription, 
 	return Decide(in.Desired, unowned, nil, p), unowned, nil
 }
 
-// maySucceed reports whether a subscription may have replaced the recorded one. An earlier subscription
+// maySucceed reports whether a subscription may have replaced the recorded subscription. An earlier subscription
 // has a withdrawn token, and came back with the gateway's database.
 func maySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscription, secret records.RestoredSecret) bool {
 	if s.ID == b.ID || slices.Contains(b.FormerIDs, s.ID) {
@@ -75,7 +75,7 @@ func maySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscri
 	return s.ID == secret.ID || s.CreatedAt.After(created)
 }
 
-// hasRival reports whether another Subscription may fit a subscription. One that owns a
+// hasRival reports whether another Subscription may fit a subscription. A resource that owns a
 // subscription counts too, because the candidate may be left from its overlap.
 func (j *Judge) hasRival(ctx context.Context, cr *v1alpha1.Subscription, d spec.Desired, s gateway.Subscription) (bool, error) {
 	others, err := j.others(ctx, cr, indexApplication, d.ApplicationID)

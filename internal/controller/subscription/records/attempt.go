@@ -119,7 +119,7 @@ func SentAt(cr *v1alpha1.Subscription) time.Time {
 	return time.Time{}
 }
 
-// UntilSettled is for how much longer an unanswered create may still take effect.
+// UntilSettled returns how much longer an unanswered create may still take effect.
 func (w Writer) UntilSettled(cr *v1alpha1.Subscription) time.Duration {
 	return w.Target.CreateDeadline(cr, cr.Status.CreateAttempt, w.Now()).Sub(w.Now())
 }

@@ -58,7 +58,7 @@ func ClearObserved(cr *v1alpha1.Subscription) {
 	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
 }
 
-// ClearOwned takes ReportOwned back.
+// ClearOwned undoes ReportOwned.
 func ClearOwned(cr *v1alpha1.Subscription) {
 	ClearObserved(cr)
 	cr.Status.Deployed = false

@@ -57,7 +57,7 @@ func NewEnv(ctx context.Context, env scheduling.Environment, now func() time.Tim
 	return &Env{Environment: env, Target: target, Now: now, shared: shared, memory: m, began: now()}, nil
 }
 
-// Shared is the knowledge of gateways that all reconciles share.
+// Shared holds the missing APIs and the read lags, for all reconciles.
 type Shared struct {
 	missing missingAPIs
 	lag     rules.ReadLag

@@ -28,7 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A Memory knows of the last create and delete that the gateway acknowledged.
+// A Memory holds the last create and delete that the gateway acknowledged.
 type Memory struct {
 	// created is the response to a create, until the Observe that confirms the create has used it.
 	created *gateway.Subscription
@@ -89,7 +89,7 @@ func (e *Env) NoteRead(cr *v1alpha1.Subscription) {
 // NoteDeleted remembers whether the gateway acknowledged the delete of the owned subscription.
 func (e *Env) NoteDeleted(acknowledged bool) { e.memory.deleted = acknowledged }
 
-// DeleteAcknowledged returns the value that NoteDeleted was given.
+// DeleteAcknowledged reports whether the gateway acknowledged the delete of the owned subscription.
 func (e *Env) DeleteAcknowledged() bool { return e.memory.deleted }
 
 // ConfirmGone checks that a 404 comes from the recorded gateway.
@@ -123,7 +123,7 @@ func CheckGateway(b *record.Baseline, at gatewayidentity.Target) error {
 	return GatewayChanged(b, at.Endpoint, at.GatewayID)
 }
 
-// GatewayChanged says that another gateway answers than the recorded one.
+// GatewayChanged says that the gateway that answers is not the recorded gateway.
 func GatewayChanged(b *record.Baseline, endpoint, gatewayID string) *rules.Problem {
 	if b.Endpoint == endpoint {
 		return rules.Problemf(v1alpha1.ReasonGatewayChanged,

@@ -57,7 +57,7 @@ func (e *Env) Exists(ctx context.Context, id string) (bool, error) {
 	return err == nil, err
 }
 
-// ExistsShared is exists, in a burst from the shared list.
+// ExistsShared is like Exists, but uses the shared list during a burst.
 func (e *Env) ExistsShared(ctx context.Context, read connection.ReadOptions, id string) (bool, error) {
 	if exists, ok := e.Gateway.SharedSubscriptionExists(ctx, read, id); ok {
 		return exists, nil

@@ -51,7 +51,7 @@ const (
 	// stepRotateOwned gives the owned subscription a further token during an in-place overlap.
 	stepRotateOwned
 
-	// stepReplaceLeaked replaces the current token of an overlap, and keeps the old one.
+	// stepReplaceLeaked replaces the current token of an overlap, and keeps the old token.
 	stepReplaceLeaked
 
 	// stepDeleteSecond ends an overlap, or abandons a replacement. stepMoveToken also moves the second
@@ -75,7 +75,7 @@ const (
 	createOver                          // It made nothing, or its result is recorded already.
 )
 
-// replacementFacts are known of a Subscription that may be, or is being, replaced.
+// replacementFacts describe a Subscription that may be, or is being, replaced.
 type replacementFacts struct {
 	// Legacy is true if the gateway changes only a subscription's status.
 	Legacy bool

@@ -76,7 +76,7 @@ type Step struct {
 
 	kind stepKind
 
-	// status is the status that the owned subscription should have, and a new one. secondStatus differs
+	// status is the desired status of the owned subscription, and of a new subscription. secondStatus differs
 	// only if the product refuses the second subscription's plan, or one of the two tokens has leaked.
 	status, secondStatus string
 

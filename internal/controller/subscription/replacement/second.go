@@ -75,7 +75,7 @@ func statusForBoth(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subs
 	return in.Desired.Status
 }
 
-// statusForSecond returns the status of the second subscription, given that of the owned one. On a legacy
+// statusForSecond derives the second subscription's status from the owned subscription's. On a legacy
 // gateway the old token of an overlap keeps its plan, which the product may refuse. A leak closes one
 // token, and not the other.
 func (r *Replacer) statusForSecond(status string, second *gateway.Subscription, owned gateway.Subscription) string {

@@ -74,7 +74,7 @@ func (r *Replacer) Restore(ctx context.Context, cr *v1alpha1.Subscription, in sp
 	return nil
 }
 
-// Inherit continues the overlap that a restored Secret shows, if there is one.
+// Inherit continues any overlap that a restored Secret shows.
 func (r *Replacer) Inherit(cr *v1alpha1.Subscription, v owner.Verdict, secret records.RestoredSecret) {
 	if v.Second == nil {
 		Drop(cr)
@@ -90,7 +90,7 @@ func (r *Replacer) Inherit(cr *v1alpha1.Subscription, v owner.Verdict, secret re
 		Phase: v1alpha1.ReplacementRetiring, Since: *conditions.Microseconds(since),
 	}
 	if r.InPlace() {
-		// Whichever subscription has the published token, this phase ends with it in the owned one.
+		// Whichever subscription has the published token, the owned subscription has that token after this phase.
 		state.Phase = v1alpha1.ReplacementBridging
 	}
 	cr.Status.Replacement = state

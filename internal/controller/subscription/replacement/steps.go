@@ -168,7 +168,7 @@ func (r *Replacer) rotateOwned(ctx context.Context, cr *v1alpha1.Subscription, s
 }
 
 // replaceLeaked gives the current token's subscription a new generated token during an overlap, whose old
-// token goes on working. Until the new token is published the Secret has the leaked one, so after a crash the
+// token goes on working. Until the new token is published the Secret has the leaked token, so after a crash the
 // step is repeated.
 func (r *Replacer) replaceLeaked(ctx context.Context, cr *v1alpha1.Subscription, step Step) (err error) {
 	if step.Token, err = r.tokens.ToSend(ctx, cr, step.Baseline, step.Token, false); err != nil {
@@ -180,7 +180,7 @@ func (r *Replacer) replaceLeaked(ctx context.Context, cr *v1alpha1.Subscription,
 		}
 		return r.tokens.PublishAfterUpdate(ctx, cr, step.Baseline, step.Token)
 	}
-	// The overlap has both subscriptions that a resource may have, so the leaked one has to go first.
+	// The overlap has both subscriptions that a resource may have, so the leaked token's subscription goes first.
 	step.Desired.Plan = spec.Plan{ID: step.Live.SubscriptionPlanID}
 	if step, err = r.prepareSecond(ctx, cr, step); err != nil {
 		return err

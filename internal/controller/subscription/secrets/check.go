@@ -98,7 +98,7 @@ func (k *Keeper) Check(ctx context.Context, cr *v1alpha1.Subscription, b *record
 	return nil
 }
 
-// mayBeWithdrawn reports whether a subscription can have got another token since this one was generated.
+// mayBeWithdrawn reports whether a subscription may have got another token since t was generated.
 func (k *Keeper) mayBeWithdrawn(cr *v1alpha1.Subscription, t token.Token, s *gateway.Subscription) bool {
 	lastSet := s.UpdatedAt
 	if k.Legacy() {

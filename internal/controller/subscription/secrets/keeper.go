@@ -52,7 +52,7 @@ func NewKeeper(env *remote.Env, key token.Key, pacer *timing.Pacer, m *Memory) *
 	return &Keeper{Env: env, records: records.Writer{Env: env}, key: key, pacer: pacer, memory: m}
 }
 
-// A Memory knows of a resource's tokens, which no read of the gateway shows.
+// A Memory identifies the tokens that a resource has sent, because the gateway never returns a token.
 type Memory struct {
 	// applied is the MAC of the last applied token, and ignored of the last token that a legacy
 	// gateway ignored.
@@ -118,15 +118,16 @@ func (k *Keeper) Remember(ctx context.Context, cr *v1alpha1.Subscription, t toke
 	}
 }
 
-// Recall learns the applied token from a Secret that has not changed since. A new process lacks that memory.
+// Recall learns the applied token from its Secret, unless the Secret has changed. It serves diff, which starts
+// without a running provider's memory.
 func (k *Keeper) Recall(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) {
 	if t, err := ReadToken(ctx, kube, cr); err == nil && token.SameVersion(t.Version, cr.Status.AtProvider.Token) && t.Uncleaned == t.Value {
 		k.memory.applied = k.key.MAC(t.Value)
 	}
 }
 
-// Inherit records the spec's token as the last applied token, if the Secret has that token. If the
-// Secret has another token, the spec's token is a new token.
+// Inherit records the spec's token as the last applied token, if the restored Secret has that token. If the
+// restored Secret has another token, the spec's token is a new token.
 func (k *Keeper) Inherit(ctx context.Context, cr *v1alpha1.Subscription, r records.RestoredSecret) error {
 	t, err := ReadToken(ctx, k.Kube, cr)
 	if err != nil || r.Token() == "" {

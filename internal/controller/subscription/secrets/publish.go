@@ -40,9 +40,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// This file has every write of a token to the connection Secret.
+// This file has every write of a token to the connection Secret. "After a crash" below means a crash right
+// after that write.
 //
-//	PublishBeforeCreate   in Observe, before the gateway has the token
+//	PublishBeforeCreate   in Observe, before the gateway has the token; only a generated token
 //	PublishAfterUpdate    in Update, right after the gateway has swapped the token
 //	PublishReplacement    in Update, once the router accepts the old and the new token
 //	PublishApplied        whenever the Secret lacks a user's token that the gateway has
@@ -199,7 +200,7 @@ func (k *Keeper) PublishApplied(ctx context.Context, cr *v1alpha1.Subscription, 
 
 // unpublishStale removes a token that a rotation has withdrawn from a restored connection Secret.
 //
-// After a crash, as without one, the next reconcile finds no token and generates a new token.
+// A crash makes no difference: the next reconcile finds no token and generates a new token.
 func (k *Keeper) unpublishStale(ctx context.Context, cr *v1alpha1.Subscription) error {
 	_, _, err := k.publish(ctx, cr, map[string][]byte{records.KeyToken: nil, records.KeyPreviousToken: nil}, time.Time{})
 	return err

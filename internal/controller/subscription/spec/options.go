@@ -69,7 +69,7 @@ func Overlaps(cr *v1alpha1.Subscription) bool {
 }
 
 // OnlyTakesOver reports whether a Subscription may take over its predecessor's subscription, but not
-// create one. That is how an access that is refused in a rebuilt cluster ends its former token.
+// create a subscription. That is how an access that is refused in a rebuilt cluster ends its former token.
 func OnlyTakesOver(cr *v1alpha1.Subscription, p managed.ManagementPoliciesChecker) bool {
 	return cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptIfExclusive && !p.ShouldCreate() && p.ShouldUpdate()
 }

@@ -24,7 +24,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// Facts are known of a token whose Secret is not the last applied version.
+// Facts describe a token whose Secret is not the last applied version.
 type Facts struct {
 	// Deployed is true if the subscription exists, and Generated if the provider generates its token.
 	Deployed, Generated, RotationRequested bool

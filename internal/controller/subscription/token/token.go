@@ -51,7 +51,7 @@ type Token struct {
 	SentBefore bool
 }
 
-// Is reports whether a token is the leaked one, as this or an earlier release sent it.
+// Is reports whether a leak matches the token, in the form that this or an earlier release sent.
 func (t Token) Is(l v1alpha1.Leak) bool {
 	return leak.Matches(l, t.Value.Reveal()) || leak.Matches(l, t.Uncleaned.Reveal())
 }

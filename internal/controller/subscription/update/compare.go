@@ -56,7 +56,7 @@ func NewUpdater(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, co
 	return &Updater{Env: env, records: records.Writer{Env: env}, owners: owners, tokens: tokens, contests: contests, memory: m}
 }
 
-// A Change is an owned subscription beside the state that it should have.
+// A Change is an owned subscription together with its desired state.
 type Change struct {
 	spec.Inputs
 
@@ -72,7 +72,7 @@ func (c Change) Blocked(cr *v1alpha1.Subscription) bool {
 	return f.blocker() != nil || c.Desired.Plan.Pending
 }
 
-// Differences are the fields of differs, and the token if that may differ.
+// Differences returns the fields that spec.Differs names, and the token if the gateway may have another token.
 func (c Change) Differences() []string {
 	fields := spec.Differs(c.Desired, c.Live)
 	if c.Token.State == token.Changed || c.Token.State == token.Unknown || c.decision.ExternalWrite {

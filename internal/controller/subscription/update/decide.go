@@ -28,7 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// updateFacts are known of an owned subscription that exists.
+// updateFacts describe an owned subscription that exists.
 type updateFacts struct {
 	Desired  spec.Desired
 	Observed gateway.Subscription

@@ -27,7 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 )
 
-// A Memory knows of a resource's last updates.
+// A Memory describes a resource's last updates.
 type Memory struct {
 	updates  updateMemory
 	statuses statusMemory
@@ -94,7 +94,7 @@ func (m *statusMemory) noteLostGrant(deadline time.Time) { m.lostGrantUntil = de
 // mayBeUndone reports whether a lost grant may overtake a revocation.
 func (m *statusMemory) mayBeUndone() bool { return !m.lostGrantUntil.IsZero() }
 
-// noteRevoked records a read that shows the revocation. Only one that began after a lost grant's
+// noteRevoked records a read that shows the revocation. Only a read that began after a lost grant's
 // deadline is final.
 func (m *statusMemory) noteRevoked(readBegan time.Time) {
 	if readBegan.After(m.lostGrantUntil) {

@@ -24,7 +24,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
-// Describe adds the requests that Apply would send to a plan.
+// Describe adds to p the requests that Apply would send.
 func (u *Updater) Describe(p *plan.Plan, c Change) {
 	status, rest := c.Changes()
 	problem := c.decision.Problem
@@ -43,7 +43,8 @@ func (u *Updater) Describe(p *plan.Plan, c Change) {
 	}
 }
 
-// Describe adds a step that makes the whole change to a plan. unverified is true if the token is sent to be sure.
+// Describe adds to p a step that makes the whole change. unverified is true if the token is sent because the
+// gateway may have another token.
 func (c Change) Describe(p *plan.Plan, s plan.Step, unverified bool) {
 	s.Reason, s.Changes = plan.Differs, slices.Concat(c.Changes())
 	if len(s.Changes) == 0 {
@@ -60,7 +61,7 @@ func (c Change) Describe(p *plan.Plan, s plan.Step, unverified bool) {
 	}
 }
 
-// Changes returns the change of the status, if any, apart from those of plan and token.
+// Changes returns any change of the status, and separately the changes of plan and token.
 func (c Change) Changes() (status, rest []plan.Change) {
 	if slices.Contains(spec.Differs(c.Desired, c.Live), spec.FieldStatus) {
 		status = append(status, plan.Field(spec.FieldStatus, c.Live.Status, c.Desired.Status))

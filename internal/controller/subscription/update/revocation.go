@@ -31,7 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// revocationFacts are known of a subscription's status before it is read.
+// revocationFacts describe a subscription's status before it is read.
 type revocationFacts struct {
 	// Desired is empty if the spec sets no status. Observed is from the resource's status.
 	Desired, Observed string
@@ -107,7 +107,7 @@ func RevokeOnly(in spec.Inputs, live *gateway.Subscription, p *rules.Problem) *C
 	return &Change{Inputs: in, Live: *live, decision: decision{Action: actionStatus, Problem: p}}
 }
 
-// assumeFacts are known of an owned subscription before it is read.
+// assumeFacts describe an owned subscription before it is read.
 type assumeFacts struct {
 	// Current is true if status describes the recorded subscription, at this gateway.
 	Current bool
@@ -122,8 +122,8 @@ type assumeFacts struct {
 	RecreateSent bool
 }
 
-// decideAssume reports whether a write needs no read before it, because the ID can name no other
-// subscription than the owned one. An ID that a user chose can be reused by anybody. After a
+// decideAssume reports whether a write needs no read before it, because the ID can name only
+// the owned subscription. An ID that a user chose can be reused by anybody. After a
 // failure the subscription is read, so that a wrong assumption costs one request.
 func decideAssume(f assumeFacts) bool {
 	return f.Current && f.Healthy && !f.Busy && (f.GatewayChoseID || f.IDIsUID && !f.RecreateSent)
