@@ -42,6 +42,7 @@ func TestReadFindsTheValueInWhatIsPasted(t *testing.T) {
 	forms := []string{
 		"%s", " %s\r\n", "\ufeff%s\n", `"%s"`, "'%s'\n", "`%s`", "“%s”", "Bearer %s", "bearer  %s", "Subscription-Key: %s", "X-API-Key:%s", "X-API-Key:\t%s",
 		"Authorization: Bearer %s", `-H 'Authorization: Bearer %s'`, "> Subscription-Key: %s", `"token": "%s",`, `"Authorization": "Bearer %s"`, `"token": "%s"`,
+		"TOKEN=%s", `export API_KEY="%s"`, "%s%%",
 	}
 	for _, value := range []string{"s3cret", "user:s3cret", "Bearer s3cret", `"s3cret"`, "czNjcmV0=="} {
 		texts := []string{"\xff\xfe" + strings.Join(strings.Split(value+"\r\n", ""), "\x00") + "\x00"}

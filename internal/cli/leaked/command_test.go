@@ -220,6 +220,9 @@ func TestLeaked(t *testing.T) {
 			if got.Code != tc.want.code || !strings.Contains(got.Stdout+got.Stderr, tc.want.says) || got.Code == 2 && got.Stdout != "" {
 				t.Errorf("%s\ngot %+v, want %+v", tc.reason, got, tc.want)
 			}
+			if (name == "Unseen" || name == "EarlierLeak") && (strings.Contains(got.Stdout, "is ended") || !strings.Contains(got.Stdout, "may still work")) {
+				t.Errorf("the output hides a value that stays valid: %s", got.Stdout)
+			}
 			if again := w.run(t, tc.stdin, strings.Fields(tc.args)...); again.Code != got.Code && name != "Unseen" {
 				t.Errorf("the second run gave %+v", again)
 			}

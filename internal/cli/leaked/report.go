@@ -141,7 +141,11 @@ func (r *report) outcome() []string {
 	if len(r.fingerprints) == 0 || !r.isEnded() {
 		return nil
 	}
-	lines := []string{fmt.Sprintf("%s: the leaked value is ended. The gateway's routers refuse it within seconds.", r.owner), "  " + r.next}
+	verdict := "the leaked value is ended. The gateway's routers refuse it within seconds."
+	if len(r.allGaps()) > 0 {
+		verdict = "the leak is recorded, but the leaked value may still work. Read the warning."
+	}
+	lines := []string{fmt.Sprintf("%s: %s", r.owner, verdict), "  " + r.next}
 	inGit := r.owner.Ref
 	if r.owner.Access != nil {
 		inGit = *r.owner.Access
