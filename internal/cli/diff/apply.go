@@ -19,7 +19,7 @@ package diff
 import (
 	"encoding/json"
 	"maps"
-	"regexp"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -52,7 +52,8 @@ func applied(stored client.Object, manifest fields) (fields, error) {
 
 // writable returns the part of a manifest that an apply can change.
 func writable(manifest fields) fields {
-	out := maps.Clone(manifest)
+	out := fields{}
+	maps.Copy(out, manifest)
 	delete(out, "status")
 	metadata, _ := manifest["metadata"].(fields)
 	kept := fields{}
@@ -70,7 +71,12 @@ func previousManifest(stored metav1.Object, current fields) fields {
 	if json.Unmarshal([]byte(stored.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &previous) == nil && previous != nil {
 		return previous
 	}
-	previous = deployedFields(stored)
+	// An approval that a patch adds to a product stays. A patched field of a managed resource may also be
+	// in the Helm chart, so all of its fields count, below.
+	composite := fieldsAt(current, "spec", "forProvider") == nil
+	previous = deployedFields(stored, func(manager string) bool {
+		return composite && (strings.Contains(manager, "helm") || isCreate(manager))
+	})
 	// Crossplane applies its own fields to every composite, and those are in no manifest.
 	owned, spec := ownSpec(previous), ownSpec(current)
 	for name := range owned {
@@ -92,11 +98,33 @@ func previousManifest(stored metav1.Object, current fields) fields {
 	return previous
 }
 
-// wholeManifests matches the field managers that write whole manifests without an apply.
-var wholeManifests = regexp.MustCompile(`helm|^kubectl-(create|replace)$`)
+func isCreate(manager string) bool {
+	return manager == "kubectl-create" || manager == "kubectl-replace"
+}
+
+// applyKeepsFields reports whether a manifest lacks fields from kubectl create, which kubectl apply does
+// not remove. Admit fills in the defaults, which a create owns too.
+func applyKeepsFields(stored client.Object, manifest fields, admit func(fields)) bool {
+	if !slices.ContainsFunc(stored.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return isCreate(e.Manager) }) {
+		return false
+	}
+	specWithout := func(previous fields) string {
+		var current, after fields
+		_ = utiljson.Unmarshal([]byte(compact(stored)), &current) // Both were decoded from JSON.
+		_ = utiljson.Unmarshal([]byte(compact(merge(current, writable(previous), writable(manifest)))), &after)
+		admit(after)
+		return compact(ownSpec(after))
+	}
+	var last fields
+	_ = json.Unmarshal([]byte(stored.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &last) // It may be absent.
+	return specWithout(last) != specWithout(merge(last, nil, deployedFields(stored, isCreate)))
+}
+
+const keptByApply = "%s: kubectl apply keeps the fields that kubectl create set and this manifest lacks; to remove such a field, set it to null in the manifest"
 
 // deployedFields returns the managed fields that came from a manifest, and not from a patch or a controller.
-func deployedFields(stored metav1.Object) fields {
+// WritesManifests accepts the field managers that write whole manifests without an apply.
+func deployedFields(stored metav1.Object, writesManifests func(manager string) bool) fields {
 	all := fields{}
 	for _, entry := range stored.GetManagedFields() {
 		var owned fields
@@ -104,7 +132,7 @@ func deployedFields(stored metav1.Object) fields {
 		case entry.FieldsV1 == nil, json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned) != nil:
 		case entry.Operation == metav1.ManagedFieldsOperationApply:
 			all = merge(all, nil, withoutPrefixes(owned))
-		case wholeManifests.MatchString(entry.Manager):
+		case writesManifests(entry.Manager):
 			// Only the spec, because Helm adds labels and annotations that its manifests lack.
 			all = merge(all, nil, fields{"spec": withoutPrefixes(fieldsAt(owned, "f:spec"))})
 		}

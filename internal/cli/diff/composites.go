@@ -219,6 +219,9 @@ func (p *preview) applyComposite(ctx context.Context, c *composite, m manifest) 
 	c.object = m.doc.Object()
 	unknown, open := resolveFields(m, c.object, stored)
 	if c.unknown = unknown.notes; stored != nil {
+		if applyKeepsFields(stored, c.object, func(o fields) { schema.OfComposite(c.name.group, c.Kind).Admit(ctx, o) }) {
+			p.env.Log.Warnf(keptByApply, c.name)
+		}
 		merged, err := applied(stored, c.object)
 		if err != nil {
 			p.env.Log.Errorf("%s", m.doc.Errorf("", "cannot merge the manifest with %s: %v", c.name, err))

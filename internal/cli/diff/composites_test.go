@@ -307,6 +307,9 @@ func TestFieldRemovedFromAProduct(t *testing.T) {
 			if got.Code != code || strings.Contains(got.Stdout, "team/old (claim): suspend") != (code == 1) {
 				t.Errorf("%s: want exit code %d, got %+v", name, code, got)
 			}
+			if want := name == "KubectlCreate" && code == 1; strings.Contains(got.Stderr, "kubectl apply keeps") != want {
+				t.Errorf("%s: the warning that an apply keeps the field is not %t: %+v", name, want, got)
+			}
 		}
 		// Managed fields do not list the fields of a selector, which is atomic.
 		got := clitest.Run[Command](t, clitest.Options{Cluster: cluster, Stdin: strings.Replace(productYAML, "{matchLabels: {tier: one}}", "{}", 1)}, "-f", "-")

@@ -306,6 +306,9 @@ func TestApplied(t *testing.T) {
 		"ServerSide": {"Only the fields of an apply go.", func(p *gatewayv1alpha1.SubscriptionPlan) {
 			p.ManagedFields = []metav1.ManagedFieldsEntry{{Operation: metav1.ManagedFieldsOperationApply, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:forProvider":{".":{},"f:status":{}}}}`)}}
 		}, fields{"planName": "New", "billingPlan": "b"}},
+		"HelmThenPatch": {"Helm also removes a field of its chart that a patch has taken over.", func(p *gatewayv1alpha1.SubscriptionPlan) {
+			p.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: "helm", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:forProvider":{"f:planName":{}}}}`)}}
+		}, fields{"planName": "New"}},
 		"Unknown": {"Without a record of the last manifest, only late-initialised fields stay.", func(p *gatewayv1alpha1.SubscriptionPlan) {
 			record.WriteBaseline(p, record.Baseline{ID: "id", LateInitialized: []string{"billingPlan"}})
 		}, fields{"planName": "New", "billingPlan": "b"}},

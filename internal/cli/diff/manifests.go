@@ -205,6 +205,9 @@ func (p *preview) applyResource(ctx context.Context, m manifest) {
 	stored := p.storedResource(fullName{v1alpha1.Group, m.objectName})
 	unknown, open := resolveFields(m, object, stored)
 	if stored != nil {
+		if applyKeepsFields(stored, object, func(o fields) { schema.Admit(ctx, o) }) {
+			p.env.Log.Warnf(keptByApply, m.kind+" "+m.key.String())
+		}
 		var err error
 		if object, err = applied(stored, object); err != nil {
 			p.env.Log.Errorf("%s", m.doc.Errorf("", "cannot merge the manifest with %s %s: %v", m.kind, m.key, err))

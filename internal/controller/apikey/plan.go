@@ -79,7 +79,11 @@ func describe(cr apiKey, s step) plan.Step {
 		update.Changes = append(update.Changes, plan.Secret(convert.APIKeyFieldValue))
 	}
 	if slices.Contains(s.differences, convert.APIKeyFieldExpiry) {
-		expiry := conditions.Seconds(ptr.Deref(convert.APIKeyExpiry(cr.Spec.ForProvider, s.record.IssuedAt), time.Time{}))
+		issued := s.record.IssuedAt
+		if at := cr.Status.AtProvider.IssuedAt; s.shortens && at != nil {
+			issued = at.Time // The step has an old key's record, and status the current key's expiry.
+		}
+		expiry := conditions.Seconds(ptr.Deref(convert.APIKeyExpiry(cr.Spec.ForProvider, issued), time.Time{}))
 		update.Changes = append(update.Changes, plan.Field(convert.APIKeyFieldExpiry, cr.Status.AtProvider.ExpiresAt, expiry))
 	}
 	if slices.Contains(s.differences, convert.APIKeyFieldRecord) {
