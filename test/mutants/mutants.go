@@ -258,7 +258,7 @@ var mutants = []mutant{
 	// Another gateway is not used until a user accepts it.
 	{
 		name: "subscription-follows-gateway", promise: "S36",
-		pkg: identity, fn: "Target.Unconfirmed", edit: returns("false"),
+		pkg: identity, fn: "Target.Changed", edit: returns("false"),
 		test: "TestGatewayChanged", testPkg: subscription,
 	},
 	{
