@@ -42,9 +42,9 @@ func TestReadFindsTheValueInWhatIsPasted(t *testing.T) {
 	forms := []string{
 		"%s", " %s\r\n", "\ufeff%s\n", `"%s"`, "'%s'\n", "`%s`", "“%s”", "Bearer %s", "bearer  %s", "Subscription-Key: %s", "X-API-Key:%s", "X-API-Key:\t%s",
 		"Authorization: Bearer %s", `-H 'Authorization: Bearer %s'`, "> Subscription-Key: %s", `"token": "%s",`, `"Authorization": "Bearer %s"`, `"token": "%s"`,
-		"TOKEN=%s", `export API_KEY="%s"`, "%s%%",
+		"TOKEN=%s", `export API_KEY="%s"`,
 	}
-	for _, value := range []string{"s3cret", "user:s3cret", "Bearer s3cret", `"s3cret"`, "czNjcmV0=="} {
+	for _, value := range []string{"s3cret", "user:s3cret", "Bearer s3cret", `"s3cret"`, "czNjcmV0==", "s3cret%"} {
 		texts := []string{"\xff\xfe" + strings.Join(strings.Split(value+"\r\n", ""), "\x00") + "\x00"}
 		for _, form := range forms {
 			texts = append(texts, fmt.Sprintf(form, value))
@@ -54,6 +54,12 @@ func TestReadFindsTheValueInWhatIsPasted(t *testing.T) {
 				t.Errorf("%q is not read as %q: %v", text, value, err)
 			}
 		}
+	}
+}
+
+func TestReadDropsTheMarkOfZsh(t *testing.T) {
+	if got, err := read(t, "s3cret%"); !slices.Contains(got, leak.Fingerprint("s3cret")) {
+		t.Errorf("got %v and error %v", got, err)
 	}
 }
 

@@ -47,13 +47,13 @@ type Pasted []string
 
 // wrappers match what is copied along with a credential. Their group is the rest.
 var wrappers = []*regexp.Regexp{
-	// zsh marks output that lacks its last newline.
-	regexp.MustCompile(`^(.+)%$`),
 	regexp.MustCompile(`^(?:[A-Za-z][\w-]*|["'][\w-]+["']) *:(.+)$`),
 	regexp.MustCompile("^[\"'`“‘](.+)[\"'`”’][,;]?$"),
 	regexp.MustCompile(`^(?:-H|--header|>) +(.+)$`),
 	regexp.MustCompile(`^(?i:bearer) +(.+)$`),
 	regexp.MustCompile(`^(?:export +)?[A-Za-z_][\w-]*=([^=].*)$`),
+	// zsh adds % to output without a final newline. This comes last, because a token may end in % too.
+	regexp.MustCompile(`^(.+)%$`),
 }
 
 // Parse returns the readings of a pasted text. Its errors quote nothing of the text.
