@@ -25,7 +25,7 @@ import (
 
 // This file has what gateway 2026.09.24 adds to 1.2.0.
 
-func (v Version) newer() bool { return v == Version20260924 }
+func (v Version) newer() bool { return v == Version20260924 || v.since2026100() }
 
 func (v Version) artifactKinds() []*artifactKind {
 	return slices.DeleteFunc(slices.Clone(artifactKinds), func(k *artifactKind) bool { return k.newer && !v.newer() })

@@ -34,6 +34,10 @@ const (
 	// Version20260924 follows that release's schemas and later sources, and was never compared with
 	// a build of it. See newer.go.
 	Version20260924 Version = "2026.09.24"
+
+	// Version2026100 has all of Version20260924, and adds mutual TLS, GraphQL APIs and fault
+	// policies. It follows that release's OpenAPI and manual, and was never compared with a build.
+	Version2026100 Version = "2026.10.0"
 )
 
 const (
@@ -43,6 +47,16 @@ const (
 )
 
 func (v Version) before120() bool { return v == Version100 || v == Version110 }
+
+func (v Version) since2026100() bool { return v == Version2026100 }
+
+// generation returns the generation of the release.
+func (v Version) generation() Generation {
+	if v.since2026100() {
+		return InPlace
+	}
+	return Legacy
+}
 
 func (v Version) basePath() string {
 	if v == Version100 {
@@ -61,7 +75,8 @@ func (v Version) apiVersion() string {
 	return apiVersion
 }
 
-// SetVersion up- or downgrades the gateway under the same address. Its content stays.
+// SetVersion up- or downgrades the gateway under the same address. Its content stays, and so does
+// its generation: see SetGeneration.
 func (g *Gateway) SetVersion(v Version) {
 	g.store.lock()
 	defer g.store.mu.Unlock()
