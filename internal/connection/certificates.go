@@ -70,6 +70,13 @@ func (g *Gateway) CreateCertificate(ctx context.Context, w gateway.CertificateWr
 	return g.Client.CreateCertificate(ctx, w)
 }
 
+// RenewIdentity replaces the chain and the private key of an identity.
+func (g *Gateway) RenewIdentity(ctx context.Context, id, chain string, key gateway.Secret) (*gateway.Certificate, error) {
+	done := g.writingTrustStore()
+	defer done()
+	return g.Client.RenewIdentity(ctx, id, chain, key)
+}
+
 // DeleteCertificate deletes a bundle.
 func (g *Gateway) DeleteCertificate(ctx context.Context, id string) error {
 	done := g.writingTrustStore()

@@ -40,9 +40,10 @@ const (
 	objectEvent
 )
 
+// eventOf counts a certificate's write on all gateways, though only those with mutual TLS queue it.
 func eventOf(c gateway.Call) eventClass {
 	switch {
-	case !c.Verb.Writes(), c.Kind == gateway.KindCertificate, c.Kind == gateway.KindManagedSecret:
+	case !c.Verb.Writes(), c.Kind == gateway.KindManagedSecret:
 		return noEvent
 	case c.Kind == gateway.KindSubscription:
 		return subscriptionEvent

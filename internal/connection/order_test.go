@@ -113,7 +113,7 @@ func TestOrderOfWrites(t *testing.T) {
 		"NoTurn": {"Reads, writes without events and other gateways do not wait, and waiting writes hold no slot.", slices.Concat(series(5, key, 10, 0), []timedCall{
 			{call: list, takes: 5},
 			{call: create(gateway.KindManagedSecret), takes: 5},
-			{config: "twin", call: create(gateway.KindCertificate), takes: 5},
+			{config: "twin", call: create(gateway.KindManagedSecret), takes: 5},
 			{config: "other", call: key, takes: 5},
 		})},
 		"Subscriptions": {"They overlap with each other only, and do not starve a key.", []timedCall{
@@ -257,7 +257,7 @@ func TestBacklogCountsEventsOfAllConfigs(t *testing.T) {
 	for range eventsPerPoll + 1 {
 		_ = twin.DeleteSubscription(t.Context(), "present")
 		_ = twin.DeleteSubscription(t.Context(), "absent")
-		_ = twin.DeleteCertificate(t.Context(), "present")
+		_ = twin.DeleteManagedSecret(t.Context(), "present")
 	}
 	if got := w.must(t).RouterBacklog(5 * time.Second); got != 5*time.Second {
 		t.Errorf("the backlog is %s, want one poll: only the accepted deletes of subscriptions have events", got)

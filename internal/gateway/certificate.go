@@ -17,13 +17,31 @@ limitations under the License.
 package gateway
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
 	"time"
 )
 
+// MutualTLSSince is the first gateway release with mutual TLS. Update level 1.2.0.9 has it too.
+const MutualTLSSince = "2026.10.0"
+
+// The usages of a certificate.
+const (
+	UsageUpstream   = "upstream"
+	UsageDownstream = "downstream"
+	UsageIdentity   = "identity"
+)
+
+// roleClient is the role that the gateway gives a downstream CA by default.
+const roleClient = "client"
+
 // Certificate is a bundle in the gateway's trust store. The gateway never returns the PEM.
-// Subject, Issuer and NotAfter are those of the bundle's first certificate.
+// Subject, Issuer and NotAfter are those of the bundle's first certificate, or of the lowest
+// certificate in the chain of a downstream CA.
 type Certificate struct {
 	ID      string `json:"id"`
 	Name    string `json:"name"`
@@ -32,17 +50,39 @@ type Certificate struct {
 	// NotAfter is reported without a zone and read as UTC. Some databases return local time.
 	NotAfter time.Time `json:"notAfter"`
 	Count    int64     `json:"count"`
+	// Usage is empty on a gateway without mutual TLS.
+	Usage string `json:"usage"`
+	// Role is client or relay for a downstream CA, and default for the default identity.
+	Role string `json:"role"`
 }
 
-// CertificateWrite uploads a bundle. The gateway stores the PEM as it is, private keys included.
+// EffectiveUsage returns the usage, which is upstream on a gateway without mutual TLS.
+func (c Certificate) EffectiveUsage() string { return cmp.Or(c.Usage, UsageUpstream) }
+
+// HasSpecialRole reports whether the bundle has a role that a CertificateWrite cannot give.
+func (c Certificate) HasSpecialRole() bool { return c.Role != "" && c.Role != roleClient }
+
+// CertificateWrite uploads a bundle. A gateway without mutual TLS stores the PEM as it is, private
+// keys included. It also ignores Usage, and trusts the bundle for backends: see SupportsMutualTLS.
 type CertificateWrite struct {
-	Name string `json:"name"`
-	PEM  string `json:"certificate"`
+	Name string
+	PEM  string
+	// Usage may be empty for upstream.
+	Usage string
+	// PrivateKey is that of an identity, as PEM.
+	PrivateKey Secret
 }
 
-func (w CertificateWrite) wire(Endpoint) any { return w }
+func (w CertificateWrite) wire(Endpoint) any {
+	return struct {
+		Name       string `json:"name,omitempty"`
+		PEM        string `json:"certificate"`
+		Usage      string `json:"usage,omitempty"`
+		PrivateKey string `json:"privateKey,omitempty"`
+	}{w.Name, w.PEM, w.Usage, w.PrivateKey.Reveal()}
+}
 
-func (CertificateWrite) secrets() []Secret { return nil }
+func (w CertificateWrite) secrets() []Secret { return []Secret{w.PrivateKey} }
 
 func certificates() resource[Certificate] {
 	return resource[Certificate]{
@@ -57,14 +97,44 @@ func (c *Client) ListCertificates(ctx context.Context) ([]Certificate, error) {
 	return listAll(ctx, c, certificates(), nil)
 }
 
+// SupportsMutualTLS asks the gateway whether its certificates have usages. It changes nothing: it
+// lists with an invalid filter, which an older gateway ignores. The answer is never cached, since a
+// gateway can be rolled back.
+func (c *Client) SupportsMutualTLS(ctx context.Context) (bool, error) {
+	r := certificates()
+	resp, err := c.do(ctx, request{
+		call: Call{Kind: r.kind, Verb: VerbList}, collection: r.path, query: url.Values{"usage": {"probe"}}, expectsRefusal: true,
+	})
+	if isBadRequest(AsError(err)) {
+		return true, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	// A proxy may have dropped the query.
+	listed, err := decodeList[Certificate](resp.body, r.list)
+	return slices.ContainsFunc(listed, func(c Certificate) bool { return c.Usage != "" }), resp.finish(err, Outcome{})
+}
+
+// isBadRequest reports whether the gateway itself answered 400.
+func isBadRequest(e *Error) bool {
+	return e != nil && e.Envelope && e.HTTPStatus == http.StatusBadRequest
+}
+
 // CreateCertificate uploads a bundle and reloads the trust store. A 500 can mean that the name is
 // taken, or that the bundle is stored but not trusted yet.
 func (c *Client) CreateCertificate(ctx context.Context, w CertificateWrite) (*Certificate, error) {
 	return createOne(ctx, c, certificates(), w.Name, w, nil)
 }
 
+// RenewIdentity replaces the chain and the private key of an identity. Its ID and name stay.
+func (c *Client) RenewIdentity(ctx context.Context, id, chain string, key Secret) (*Certificate, error) {
+	return updateOne(ctx, c, certificates(), id, CertificateWrite{PEM: chain, PrivateKey: key})
+}
+
 // DeleteCertificate deletes a bundle and reloads the trust store. The gateway also answers 404 if
-// its database fails, and after a 500 the bundle can be deleted but still trusted.
+// its database fails, and after a 500 the bundle can be deleted but still trusted. ReasonInUse means
+// that deployed APIs need the bundle; the field errors name them, in no fixed order.
 func (c *Client) DeleteCertificate(ctx context.Context, id string) error {
 	return deleteOne(ctx, c, certificates(), id)
 }

@@ -180,6 +180,8 @@ type request struct {
 	body       payload
 	// parent is set for the keys of a parent.
 	parent Kind
+	// expectsRefusal keeps the gateway's 400 from counting as a failure in health and metrics.
+	expectsRefusal bool
 }
 
 // encode returns the URL and the body of a request to the management API at a location.
@@ -241,7 +243,7 @@ func (c *Client) do(ctx context.Context, r request) (*response, error) {
 		a, e = c.send(ctx, bounded, c.Location(), r)
 		e = c.explainUnknownRoute(ctx, bounded, r, e)
 	}
-	if e != nil && e.Reason == ReasonKindUnsupported {
+	if e != nil && e.Reason == ReasonKindUnsupported || r.expectsRefusal && isBadRequest(e) {
 		done(Outcome{}) // The gateway works.
 		return nil, e
 	}

@@ -52,6 +52,19 @@ func Between(name string, notBefore, notAfter time.Time) string {
 	return encode("CERTIFICATE", der, err)
 }
 
+// Issued returns a certificate for clients and for the host name, as PEM. CA(issuer) has signed it,
+// and Key(name) is its private key.
+func Issued(issuer, name string, notAfter time.Time) string {
+	template := &x509.Certificate{
+		SerialNumber: big.NewInt(2), Subject: pkix.Name{CommonName: name}, DNSNames: []string{name},
+		NotBefore: time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC), NotAfter: notAfter,
+		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth, x509.ExtKeyUsageServerAuth},
+	}
+	parent := &x509.Certificate{Subject: pkix.Name{CommonName: issuer}}
+	der, err := x509.CreateCertificate(nil, template, parent, keyOf(name).Public(), keyOf(issuer))
+	return encode("CERTIFICATE", der, err)
+}
+
 // NegativeSerial is CA with the serial number -1, which crypto/x509 does not issue. Its signature is wrong.
 func NegativeSerial(name string) string {
 	block, _ := pem.Decode([]byte(CA(name)))

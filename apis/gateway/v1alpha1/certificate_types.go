@@ -17,6 +17,7 @@ limitations under the License.
 package v1alpha1
 
 import (
+	"cmp"
 	"reflect"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -29,7 +30,27 @@ const (
 	ReasonCertificateSourceMissing xpv2.ConditionReason = "CertificateSourceMissing"
 	ReasonCertificateExpired       xpv2.ConditionReason = "CertificateExpired"
 	ReasonCertificateNotYetValid   xpv2.ConditionReason = "CertificateNotYetValid"
+	ReasonCertificateInUse         xpv2.ConditionReason = "CertificateInUse"
 )
+
+// ReasonCertificatePending is a reason of the condition Applied of an API that waits for a Certificate.
+const ReasonCertificatePending xpv2.ConditionReason = "CertificatePending"
+
+// A CertificateUsage says what the gateway uses a Certificate for.
+type CertificateUsage string
+
+// The usages, named as the gateway names them.
+const (
+	// CertificateUsageUpstream is a bundle of CAs with which the gateway verifies backends.
+	CertificateUsageUpstream CertificateUsage = "upstream"
+	// CertificateUsageDownstream is a CA with which the gateway verifies callers.
+	CertificateUsageDownstream CertificateUsage = "downstream"
+	// CertificateUsageIdentity is a certificate that the gateway presents to backends.
+	CertificateUsageIdentity CertificateUsage = "identity"
+)
+
+// OrDefault returns upstream if the usage is unset.
+func (u CertificateUsage) OrDefault() CertificateUsage { return cmp.Or(u, CertificateUsageUpstream) }
 
 // DefaultCertificateKey is the key under which cert-manager stores a CA.
 const DefaultCertificateKey = "ca.crt"
@@ -49,9 +70,28 @@ type CertificateKeyReference struct {
 	Key string `json:"key,omitempty"`
 }
 
-// CertificateParameters name the certificates that the gateway is to trust.
+// A TLSSecretReference names a Secret of type kubernetes.io/tls in the same namespace.
+type TLSSecretReference struct {
+	// Name of the Secret, in the same namespace.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name"`
+}
+
+// CertificateParameters name the certificates that the gateway is to trust or present.
+// +kubebuilder:validation:XValidation:rule="self.?usage.orValue('upstream') == oldSelf.?usage.orValue('upstream')",fieldPath=".usage",reason=FieldValueForbidden,message="usage cannot be changed; create another Certificate, and delete this Certificate"
+// +kubebuilder:validation:XValidation:rule="!has(self.tlsSecretRef) || has(self.usage) && self.usage == 'identity'",message="tlsSecretRef needs usage: identity; to trust the CA in a Secret, use certificateSecretRef"
+// +kubebuilder:validation:XValidation:rule="!has(self.usage) || self.usage != 'identity' || !(has(self.certificate) || has(self.certificateSecretRef) || has(self.certificateConfigMapRef))",message="an identity takes its certificate and private key from tlsSecretRef; remove certificate, certificateSecretRef and certificateConfigMapRef"
 // +kubebuilder:validation:XValidation:rule="[has(self.certificate), has(self.certificateSecretRef), has(self.certificateConfigMapRef)].filter(x, x).size() <= 1",message="at most one of certificate, certificateSecretRef and certificateConfigMapRef may be given"
 type CertificateParameters struct {
+	// What the gateway uses the certificates for. With upstream, the default, it verifies
+	// backends. With downstream, it verifies callers of APIs that have the policy mtls-auth.
+	// With identity, it presents the certificate to backends. The last two need gateway
+	// 2026.10.0. The usage cannot be changed.
+	// +optional
+	// +kubebuilder:validation:Enum=upstream;downstream;identity
+	Usage CertificateUsage `json:"usage,omitempty"`
+
 	// One or more certificates in PEM format.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
@@ -69,17 +109,30 @@ type CertificateParameters struct {
 	// ConfigMap.
 	// +optional
 	CertificateConfigMapRef *CertificateKeyReference `json:"certificateConfigMapRef,omitempty"`
+
+	// Secret of type kubernetes.io/tls, for the usage identity. Its key tls.crt contains the
+	// chain, leaf first, and tls.key contains the private key. The provider follows changes
+	// of the Secret.
+	// +optional
+	TLSSecretRef *TLSSecretReference `json:"tlsSecretRef,omitempty"`
 }
 
 // CertificateObservation is the state of a bundle of certificates on the gateway.
 type CertificateObservation struct {
-	// ID that the gateway assigned to the bundle. Each rotation changes the ID.
+	// ID that the gateway assigned to the bundle. Each renewal of a CA changes the ID.
 	// +optional
 	ID string `json:"id,omitempty"`
 	// Name of the bundle on the gateway: the base name, a hash that identifies this
-	// resource, and a hash of the certificates.
+	// resource, and a hash of the certificates. An identity keeps its name when it is renewed.
 	// +optional
 	Name string `json:"name,omitempty"`
+	// What the gateway uses the bundle for: upstream, downstream or identity.
+	// +optional
+	Usage CertificateUsage `json:"usage,omitempty"`
+	// SHA-256 of an identity's leaf certificate, in hex. It is set only if this resource
+	// uploaded the private key that the gateway has. APIs can use the identity only then.
+	// +optional
+	Fingerprint string `json:"fingerprint,omitempty"`
 	// Subject of the bundle's first certificate.
 	// +optional
 	Subject string `json:"subject,omitempty"`
@@ -105,12 +158,12 @@ type CertificateObservation struct {
 
 // A CertificateSpec is the desired state of a Certificate.
 // +kubebuilder:validation:XValidation:rule="!has(self.providerConfigRef) || self.providerConfigRef.kind in ['ProviderConfig', 'ClusterProviderConfig']",message="providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig"
-// +kubebuilder:validation:XValidation:rule="has(self.forProvider) && (has(self.forProvider.certificate) || has(self.forProvider.certificateSecretRef) || has(self.forProvider.certificateConfigMapRef)) || has(self.managementPolicies) && !('*' in self.managementPolicies || 'Create' in self.managementPolicies || 'Update' in self.managementPolicies)",message="forProvider must give certificate, certificateSecretRef or certificateConfigMapRef, unless managementPolicies allow neither Create nor Update"
+// +kubebuilder:validation:XValidation:rule="has(self.forProvider) && (has(self.forProvider.certificate) || has(self.forProvider.certificateSecretRef) || has(self.forProvider.certificateConfigMapRef) || has(self.forProvider.tlsSecretRef)) || has(self.managementPolicies) && !('*' in self.managementPolicies || 'Create' in self.managementPolicies || 'Update' in self.managementPolicies)",message="forProvider must give certificate, certificateSecretRef or certificateConfigMapRef, or tlsSecretRef for an identity, unless managementPolicies allow neither Create nor Update"
 type CertificateSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// Source of the certificates. Set exactly one field; a resource that only observes
-	// needs none. Only CERTIFICATE blocks are sent to the gateway, never a private key.
+	// Usage and source of the certificates. Set exactly one source; a resource that only
+	// observes needs none. A private key is sent to the gateway only from tlsSecretRef.
 	// A source that is unreadable, or whose certificates have all expired, changes
 	// nothing on the gateway.
 	ForProvider CertificateParameters `json:"forProvider"`
@@ -129,11 +182,11 @@ type CertificateStatus struct {
 	AtProvider CertificateObservation `json:"atProvider,omitempty"`
 }
 
-// A Certificate adds a bundle of certificates to the trust store with which a gateway
-// verifies upstreams. The trust applies to every API on the gateway, so the provider
+// A Certificate gives a gateway the CAs of backends, a CA of callers, or an identity to
+// present to backends. A CA can affect every API on the gateway, so the provider
 // config must set certificates to Allow. The bundle's name on the gateway starts with
 // the base name: the crossplane.io/external-name annotation or, if that is unset,
-// metadata.name. A changed bundle is uploaded before the former bundle is deleted.
+// metadata.name. A changed CA is uploaded before the former CA is deleted.
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status
@@ -142,6 +195,7 @@ type CertificateStatus struct {
 // +kubebuilder:printcolumn:name="SYNCED",type="string",JSONPath=".status.conditions[?(@.type=='Synced')].status"
 // +kubebuilder:printcolumn:name="EXTERNAL-NAME",type="string",JSONPath=".metadata.annotations.crossplane\\.io/external-name"
 // +kubebuilder:printcolumn:name="EXPIRES",type="string",JSONPath=".status.atProvider.notAfter"
+// +kubebuilder:printcolumn:name="USAGE",type="string",JSONPath=".status.atProvider.usage",priority=1
 // +kubebuilder:printcolumn:name="SUBJECT",type="string",JSONPath=".status.atProvider.subject",priority=1
 // +kubebuilder:printcolumn:name="COUNT",type="integer",JSONPath=".status.atProvider.count",priority=1
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
