@@ -46,11 +46,16 @@ func artifactRoutes(kind Kind, b build) (routes []route) {
 	case a.Type == authAPIKey, !of.llm && !b.version.newer():
 		auth = []step{setHeader(a.Header, a.Value)}
 	}
+	backends := value(spec.Upstream)
 	for _, r := range of.operations(b) {
 		r.context, r.providers = routeContext(value(spec.Context), spec.Version), providers
-		r.upstream = upstreamURL(value(spec.Upstream).upstream, spec.UpstreamDefinitions)
+		r.upstream = upstreamURL(*cmp.Or(backends.Main, &backends.upstream), spec.UpstreamDefinitions)
 		r.chain = slices.Concat(globalSteps(spec.GlobalPolicies), r.chain, auth)
 		routes = append(routes, r.under(value(spec.Vhost))...)
+		if backends.Sandbox != nil {
+			r.vhost, r.upstream = defaultSandboxHost, upstreamURL(*backends.Sandbox, nil)
+			routes = append(routes, r)
+		}
 	}
 	return routes
 }

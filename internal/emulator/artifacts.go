@@ -29,8 +29,10 @@ type artifactKind struct {
 	collection Kind
 	// list is the field of a list response. noun and plural are for messages.
 	list, noun, plural string
-	// fields of the spec, beside commonFields.
-	fields []string
+	// fields of the spec, beside commonFields. lacks has those of commonFields that the kind is without.
+	fields, lacks []string
+	// twoBackends kinds have upstream.main and upstream.sandbox, as REST APIs do, and no auth.
+	twoBackends bool
 	// operations returns the routes that the gateway derives for an artifact, without their context.
 	operations func(b build) []route
 
@@ -41,11 +43,13 @@ type artifactKind struct {
 	// newer kinds came with gateway 2026.09.24. A create honours deploymentState, an update neither
 	// renames nor keeps an auth that it leaves out, and a failing database makes an object 404.
 	newer bool
+	// since2026100 kinds are newer too, but answer 500 while the database fails.
+	since2026100 bool
 	// resolvesContext kinds show no $version in the context of a response.
 	resolvesContext bool
 	rendering       rendering
 
-	// validate returns why a rendered artifact is invalid, or "". A kind without it is only listed.
+	// validate returns why a rendered artifact is invalid, or "".
 	validate func(g *Gateway, doc artifactDoc) string
 	// respond turns the failure of a write into the kind's own status code and message.
 	respond func(f writeFailure, update bool, handle string) (int, string)
@@ -139,7 +143,7 @@ func (h artifactHandlers) get(w http.ResponseWriter, r *http.Request) {
 
 // lookUp returns the artifact of the path, or answers why there is none.
 func (h artifactHandlers) lookUp(w http.ResponseWriter, r *http.Request) *artifactRow {
-	if !h.kind.newer && h.g.failedOnDatabase(w, "Failed to look up "+h.kind.noun) {
+	if (!h.kind.newer || h.kind.since2026100) && h.g.failedOnDatabase(w, "Failed to look up "+h.kind.noun) {
 		return nil
 	}
 	a := h.rows()[r.PathValue("id")]

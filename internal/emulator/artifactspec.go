@@ -51,6 +51,7 @@ type artifactSpec struct {
 	Resources           *[]mcpResource        `json:"resources,omitempty"`
 	SpecVersion         *string               `json:"specVersion,omitempty"`
 	SpecVersions        *[]string             `json:"specVersions,omitempty"`
+	SubscriptionPlans   *[]string             `json:"subscriptionPlans,omitempty"`
 	Template            string                `json:"template,omitempty"`
 	Tools               *[]mcpTool            `json:"tools,omitempty"`
 	Upstream            *authUpstream         `json:"upstream,omitempty"`
@@ -86,6 +87,10 @@ type authUpstream struct {
 	upstream
 
 	Auth *auth `json:"auth,omitempty"`
+
+	// Main and Sandbox take the place of the other fields in a kind with twoBackends.
+	Main    *upstream `json:"main,omitempty"`
+	Sandbox *upstream `json:"sandbox,omitempty"`
 }
 
 type auth struct {
@@ -171,10 +176,15 @@ func (s *store) parseArtifact(r *http.Request, k *artifactKind) (doc artifactDoc
 	}
 	spec := asObject(doc.Spec)
 	maps.DeleteFunc(spec, func(field string, _ any) bool {
-		return !slices.Contains(commonFields, field) && !slices.Contains(k.fields, field) ||
+		return !slices.Contains(commonFields, field) && !slices.Contains(k.fields, field) || slices.Contains(k.lacks, field) ||
 			slices.Contains(s.unknownFields, field) || s.version.before120() && slices.Contains(fieldsSince120, field)
 	})
 	doc.Spec, doc.Status = recast[artifactSpec](spec), nil
+	if u := doc.Spec.Upstream; u != nil && k.twoBackends {
+		u.upstream, u.Auth = upstream{}, nil
+	} else if u != nil {
+		u.Main, u.Sandbox = nil, nil
+	}
 	s.version.dropNewer(&doc.Spec)
 	return doc, nil
 }

@@ -16,25 +16,78 @@ limitations under the License.
 
 package emulator
 
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+)
+
 // GraphQLAPIs is the kind of GraphQL APIs.
 const GraphQLAPIs Kind = "graphql-apis"
 
-// graphQLKind is only listed, and counts for CanRestart. It stands for the kinds that can use secrets
-// and have no managed resource.
+// graphQLKind follows the manual of gateway 2026.10.0 and sources from around that release.
 var graphQLKind = &artifactKind{
-	collection: GraphQLAPIs, list: "graphqlApis", plural: "GraphQL APIs", newer: true,
-	operations: func(build) []route { return nil },
+	collection: GraphQLAPIs, list: "graphqlApis", noun: "GraphQLApi", plural: "GraphQL APIs",
+	operations: graphQLOperations, hasKeys: true, newer: true, since2026100: true, twoBackends: true,
+	fields:   []string{"upstream", "subscriptionPlans"},
+	lacks:    []string{"vhost", "resilience"},
+	validate: validateGraphQLAPI,
+	respond: func(f writeFailure, _ bool, handle string) (int, string) {
+		switch f.cause {
+		case causeAbsent:
+			return http.StatusNotFound, fmt.Sprintf("GraphQLApi with handle '%s' not found", handle)
+		case causeDatabase:
+			return http.StatusInternalServerError, "Failed to store the configuration"
+		case causeConflict:
+			return http.StatusConflict, f.message
+		case causeRendering, causeInvalid, causeDependency:
+		}
+		return http.StatusBadRequest, f.message
+	},
 }
 
-// SetDocument stores the spec of a GraphQL API by hand and unchecked, or deletes it if spec is nil.
-func (g *Gateway) SetDocument(kind Kind, handle string, spec map[string]any) {
-	s := g.store
-	s.lock()
-	defer s.mu.Unlock()
-	if spec == nil {
-		delete(s.artifacts[kind], handle)
-		return
+func validateGraphQLAPI(g *Gateway, doc artifactDoc) string {
+	r, spec, backends := &report{}, doc.Spec, value(doc.Spec.Upstream)
+	if doc.Kind != "GraphQLApi" {
+		r.add("kind", "must be GraphQLApi")
 	}
-	doc := artifactDoc{Metadata: metadata{Name: handle}, Spec: recast[artifactSpec](spec)}
-	s.artifacts[kind][handle] = &artifactRow{seq: s.next(), uuid: s.newID(), doc: doc}
+	r.metadata(doc.Metadata)
+	r.friendlyName("GraphQL API", spec.DisplayName, 100)
+	if spec.Version == "" {
+		r.add("spec.version", "is required")
+	}
+	// Unlike the other kinds, a GraphQL API may have a context of any length.
+	if c := value(spec.Context); !strings.HasPrefix(c, "/") || c != "/" && strings.HasSuffix(c, "/") {
+		r.add("spec.context", "must start with a slash, and not end with one")
+	}
+	r.upstream("spec.upstream.main", value(backends.Main), nil)
+	if backends.Sandbox != nil {
+		r.upstream("spec.upstream.sandbox", *backends.Sandbox, nil)
+	}
+	if i := slices.IndexFunc(value(spec.Policies), func(p pathPolicy) bool { return p.Name == "mtls-auth" }); i >= 0 {
+		r.add(fmt.Sprintf("spec.policies[%d]", i), "mtls-auth is for REST APIs only")
+	}
+	g.validatePolicies(r, "spec.policies", withoutPaths(spec.Policies))
+	return r.refusal("Configuration validation failed with ", "error")
+}
+
+// graphQLOperations returns POST on exactly the context, and OPTIONS for the policy cors.
+func graphQLOperations(b build) []route {
+	r := route{method: http.MethodPost, exact: true, fixed: true, chain: globalSteps(withoutPaths(b.spec.Policies))}
+	if value(b.spec.Context) == "/" {
+		r.path = "/"
+	}
+	routes := []route{r}
+	if slices.ContainsFunc(r.chain, func(s step) bool { return strings.EqualFold(s.name, "cors") }) {
+		r.method = http.MethodOptions
+		routes = append(routes, r)
+	}
+	return routes
+}
+
+// AddGraphQLAPI creates a GraphQL API by hand. It reports false if the handle is taken, or if the
+// version lacks the kind.
+func (g *Gateway) AddGraphQLAPI(handle string) bool {
+	return g.addArtifact(GraphQLAPIs, "GraphQLApi", handle, artifactSpec{Upstream: &authUpstream{Main: &exampleBackend().upstream}})
 }

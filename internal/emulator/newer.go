@@ -28,7 +28,9 @@ import (
 func (v Version) newer() bool { return v == Version20260924 || v.since2026100() }
 
 func (v Version) artifactKinds() []*artifactKind {
-	return slices.DeleteFunc(slices.Clone(artifactKinds), func(k *artifactKind) bool { return k.newer && !v.newer() })
+	return slices.DeleteFunc(slices.Clone(artifactKinds), func(k *artifactKind) bool {
+		return k.newer && !v.newer() || k.since2026100 && !v.since2026100()
+	})
 }
 
 // retry is in no release, but in https://github.com/wso2/api-platform/pull/3172. It stands for the

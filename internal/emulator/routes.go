@@ -97,9 +97,6 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 	for _, k := range v.artifactKinds() {
 		h, path, writers := artifactHandlers{g, k}, "/"+string(k.collection), developer
 		endpoints = append(endpoints, endpoint{http.MethodGet, path, developer, h.list})
-		if k.validate == nil {
-			continue
-		}
 		if k.adminOnly {
 			writers = alwaysAdmin
 		}

@@ -158,7 +158,7 @@ func TestDeleteInUse(t *testing.T) {
 // contract: U5
 func TestDeleteInUseByNewerKind(t *testing.T) {
 	s, mg := start(t)
-	s.Gateway.SetVersion(emulator.Version20260924)
+	s.Gateway.SetVersion(emulator.Version2026100)
 	s.SettleReady(mg)
 	s.Delete(mg)
 	upstream := fields{"url": `http://example.org/{{ secret "vendor" }}`}
@@ -173,11 +173,11 @@ func TestDeleteInUseByNewerKind(t *testing.T) {
 				"a2a": fields{"protocolVersion": "1.0", "operationConfigs": fields{"transports": []fields{{"protocolBinding": "JSONRPC"}}}},
 			}})
 		}, func() { s.Gateway.Do(http.MethodDelete, "/agents/planner", nil) }},
-		{
-			emulator.GraphQLAPIs, "GraphQLApi",
-			func() { s.Gateway.SetDocument(emulator.GraphQLAPIs, "planner", fields{"upstream": upstream}) },
-			func() { s.Gateway.SetDocument(emulator.GraphQLAPIs, "planner", nil) },
-		},
+		{emulator.GraphQLAPIs, "GraphQLApi", func() {
+			s.Gateway.Do(http.MethodPost, "/graphql-apis", fields{"kind": "GraphQLApi", "metadata": fields{"name": "planner"}, "spec": fields{
+				"displayName": "Planner", "version": "v1.0", "context": "/planner", "upstream": fields{"main": upstream},
+			}})
+		}, func() { s.Gateway.Do(http.MethodDelete, "/graphql-apis/planner", nil) }},
 	} {
 		user.add()
 		s.WantCondition(s.WantTransientError(mg), xpv2.TypeSynced, corev1.ConditionFalse, user.kind+` "planner"`)
