@@ -9,7 +9,7 @@ spec:
   allowedNamespaces:
     matchLabels:
       api-consumer: "true"
-  # Lets teams rotate tokens and change plans on gateways 1.1.0 and 1.2.0. A plan change
+  # Lets teams rotate tokens and change plans on gateways before 2026.10.0. A plan change
   # can refuse calls there for a few seconds.
   replacementPolicy: AllowDowntime
   apis:

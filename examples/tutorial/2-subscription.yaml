@@ -1,0 +1,19 @@
+# The subscription of the tutorial. It needs the plan in ../quickstart/2-plans.yaml.
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: Subscription
+metadata:
+  namespace: default
+  name: kiosk
+spec:
+  forProvider:
+    apiIdRef:
+      name: cinema-v1
+    subscriptionPlanIdRef:
+      name: bronze
+    applicationId: kiosk
+  rotation:
+    overlap: 1h
+  # Gateways before 2026.10.0 need this field to rotate the token.
+  replacementPolicy: ZeroDowntime
+  writeConnectionSecretToRef:
+    name: kiosk-connection
