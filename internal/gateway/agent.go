@@ -51,6 +51,8 @@ type A2AOperationConfigs struct {
 	Transports []A2ATransport `json:"transports"`
 	Policies   []Policy       `json:"policies,omitempty"`
 	Operations []A2AOperation `json:"operations,omitempty"`
+
+	FaultPolicies []Policy `json:"faultPolicies,omitempty" since:"2026.10.0"`
 }
 
 // An A2ATransport serves the operations in one protocol binding, JSONRPC or HTTP+JSON.
@@ -64,6 +66,8 @@ type A2AOperation struct {
 	Name       string      `json:"name"`
 	Policies   []Policy    `json:"policies,omitempty"`
 	Resilience *Resilience `json:"resilience,omitempty"`
+
+	FaultPolicies []Policy `json:"faultPolicies,omitempty" since:"2026.10.0"`
 }
 
 // AgentCards are the two cards of an agent.
@@ -91,6 +95,8 @@ type PublicAgentCard struct {
 
 	Path     string   `json:"path,omitempty"`
 	Policies []Policy `json:"policies,omitempty"`
+
+	FaultPolicies []Policy `json:"faultPolicies,omitempty" since:"2026.10.0"`
 }
 
 // Summary implements ArtifactSpec.
@@ -136,18 +142,19 @@ func (s AgentSpec) Served() (all []ServedOperation) {
 	configs := s.A2A.OperationConfigs
 	for _, t := range configs.Transports {
 		for _, o := range a2aOperations {
-			c := ServedOperation{Name: o.name, Method: "POST", Path: strings.TrimSuffix(t.PathPrefix, "/"), Policies: configs.Policies}
+			c := ServedOperation{Name: o.name, Method: "POST", Path: strings.TrimSuffix(t.PathPrefix, "/"), Policies: configs.Policies, FaultPolicies: configs.FaultPolicies}
 			if t.ProtocolBinding != "JSONRPC" {
 				c.Method, c.Path = o.method, c.Path+o.path
 			}
 			if i := slices.IndexFunc(configs.Operations, func(own A2AOperation) bool { return own.Name == o.name }); i >= 0 {
 				c.Policies = slices.Concat(c.Policies, configs.Operations[i].Policies)
+				c.FaultPolicies = slices.Concat(configs.Operations[i].FaultPolicies, c.FaultPolicies)
 			}
 			all = append(all, c)
 		}
 	}
 	card := cmp.Or(cmp.Or(s.A2A.AgentCard, &AgentCards{}).Public, &PublicAgentCard{})
-	return append(all, ServedOperation{Name: PublicCardOperation, Method: "GET", Path: cmp.Or(card.Path, "/.well-known/agent-card.json"), Policies: card.Policies})
+	return append(all, ServedOperation{Name: PublicCardOperation, Method: "GET", Path: cmp.Or(card.Path, "/.well-known/agent-card.json"), Policies: card.Policies, FaultPolicies: card.FaultPolicies})
 }
 
 func (s AgentSpec) routes() []Route {

@@ -62,6 +62,10 @@ type LLMPolicies struct {
 	OperationPolicies []PathPolicy `json:"operationPolicies,omitempty"`
 	// Policies is the older form of OperationPolicies, which has no execution condition.
 	Policies []PathPolicy `json:"policies,omitempty"`
+
+	GlobalFaultPolicies []Policy `json:"globalFaultPolicies,omitempty" since:"2026.10.0"`
+
+	OperationFaultPolicies []PathPolicy `json:"operationFaultPolicies,omitempty" since:"2026.10.0"`
 }
 
 // PathPolicy applies a policy to some paths.

@@ -45,6 +45,8 @@ type LLMProviderTemplateSpec struct {
 	Extractions
 
 	ResourceMappings *ResourceMappings `json:"resourceMappings,omitempty"`
+
+	ProviderFields map[string]Extraction `json:"providerFields,omitempty" since:"2026.10.0"`
 }
 
 // Extractions say where token counts and model names are.
@@ -55,6 +57,16 @@ type Extractions struct {
 	RemainingTokens  *Extraction `json:"remainingTokens,omitempty"`
 	RequestModel     *Extraction `json:"requestModel,omitempty"`
 	ResponseModel    *Extraction `json:"responseModel,omitempty"`
+
+	CachedTokens       *Extraction `json:"cachedTokens,omitempty" since:"2026.10.0"`
+	CacheWriteTokens   *Extraction `json:"cacheWriteTokens,omitempty" since:"2026.10.0"`
+	CacheWrite1hTokens *Extraction `json:"cacheWrite1hTokens,omitempty" since:"2026.10.0"`
+	ReasoningTokens    *Extraction `json:"reasoningTokens,omitempty" since:"2026.10.0"`
+	AudioInputTokens   *Extraction `json:"audioInputTokens,omitempty" since:"2026.10.0"`
+	AudioOutputTokens  *Extraction `json:"audioOutputTokens,omitempty" since:"2026.10.0"`
+	ServiceTier        *Extraction `json:"serviceTier,omitempty" since:"2026.10.0"`
+	// CacheAccounting is inclusive or additive.
+	CacheAccounting string `json:"cacheAccounting,omitempty" since:"2026.10.0"`
 }
 
 // Extraction locates a value in a request or response.
@@ -62,6 +74,9 @@ type Extraction struct {
 	// Location is payload, header, queryParam or pathParam.
 	Location   string `json:"location"`
 	Identifier string `json:"identifier"`
+
+	FallbackIdentifiers []string          `json:"fallbackIdentifiers,omitempty" since:"2026.10.0"`
+	ValueMap            map[string]string `json:"valueMap,omitempty" since:"2026.10.0"`
 }
 
 // ResourceMappings override a template's extractions for single paths.

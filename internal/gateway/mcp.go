@@ -39,6 +39,8 @@ type MCPSpec struct {
 	Tools     []MCPTool             `json:"tools,omitempty"`
 	Resources []MCPResource         `json:"resources,omitempty"`
 	Prompts   []MCPPrompt           `json:"prompts,omitempty"`
+
+	FaultPolicies []Policy `json:"faultPolicies,omitempty" since:"2026.10.0"`
 }
 
 // MCPItem names and describes a tool, resource, prompt or argument.

@@ -67,6 +67,8 @@ type RestAPISpec struct {
 	Resilience        *Resilience `json:"resilience,omitempty"`
 	Operations        []Operation `json:"operations"`
 	DeploymentState   string      `json:"deploymentState,omitempty"`
+
+	FaultPolicies []Policy `json:"faultPolicies,omitempty" since:"2026.10.0"`
 }
 
 // ResolvedContext is the context with $version resolved, as a list has it.
@@ -99,6 +101,16 @@ type UpstreamDefinition struct {
 	BasePath  string           `json:"basePath,omitempty"`
 	Timeout   *UpstreamTimeout `json:"timeout,omitempty"`
 	Upstreams []UpstreamTarget `json:"upstreams"`
+
+	TLS *UpstreamTLS `json:"tls,omitempty" since:"2026.10.0"`
+}
+
+// UpstreamTLS names the gateway's certificates for the connections to one backend.
+type UpstreamTLS struct {
+	Identity string `json:"identity,omitempty"`
+	// TrustedCAs replace the gateway's trust store for this backend.
+	TrustedCAs     []string `json:"trustedCAs,omitempty"`
+	VerifyHostName *bool    `json:"verifyHostName,omitempty"`
 }
 
 // UpstreamTimeout contains durations such as 5s or 500ms.
@@ -177,6 +189,8 @@ type Operation struct {
 	Match      *OperationMatch `json:"match,omitempty"`
 	Policies   []Policy        `json:"policies,omitempty"`
 	Resilience *Resilience     `json:"resilience,omitempty"`
+
+	FaultPolicies []Policy `json:"faultPolicies,omitempty" since:"2026.10.0"`
 }
 
 // OperationMatch is the full form of a route.

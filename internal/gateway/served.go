@@ -37,6 +37,9 @@ type ServedOperation struct {
 	Policies []Policy
 	// Denied is true if an LLM provider's access control refuses its calls.
 	Denied bool
+
+	// FaultPolicies are filled in only for the kinds whose size is estimated from their operations.
+	FaultPolicies []Policy
 }
 
 // The types of a match.

@@ -70,6 +70,10 @@ func unknownUnder(t reflect.Type, value any) (found subpaths) {
 	object, isObject := value.(map[string]any)
 	list, isList := value.([]any)
 	switch kind := t.Kind(); {
+	case kind == reflect.Map && isObject && t.Elem().Kind() == reflect.Struct:
+		for _, v := range object {
+			found = append(found, unknownUnder(t.Elem(), v).under("[*]")...)
+		}
 	case t == reflect.TypeFor[Params](), kind == reflect.Map && isObject:
 		// The keys are the user's, and all are kept.
 	case kind == reflect.Struct && isObject:

@@ -53,8 +53,8 @@ func TestUnknownFields(t *testing.T) {
 		},
 		"Deep": {
 			reason: "A field is named once, however many items have it.",
-			body:   `{"metadata": {"project": "p"}, "spec": {"upstream": {"main": {"sni": "s"}}, "upstreamDefinitions": [{"tls": {"ca": "x"}}, {}, {"tls": {"ca": "y"}}]}}`,
-			want:   []string{"metadata.project", "spec.upstream.main.sni", "spec.upstreamDefinitions[*].tls"},
+			body:   `{"metadata": {"project": "p"}, "spec": {"upstream": {"main": {"sni": "s"}}, "upstreamDefinitions": [{"proxy": {"ca": "x"}}, {}, {"proxy": {"ca": "y"}}]}}`,
+			want:   []string{"metadata.project", "spec.upstream.main.sni", "spec.upstreamDefinitions[*].proxy"},
 		},
 		"OtherShape": {
 			reason: "A known field that cannot be read would be lost too.",
@@ -68,8 +68,8 @@ func TestUnknownFields(t *testing.T) {
 			}
 		})
 	}
-	template := decoded[LLMProviderTemplate](t, `{"spec": {"promptTokens": {"location": "payload", "fallback": "$.n"}, "cachedTokens": {"location": "header"}}}`)
-	if diff := cmp.Diff([]string{"spec.cachedTokens", "spec.promptTokens.fallback"}, template.Unknown); diff != "" {
+	template := decoded[LLMProviderTemplate](t, `{"spec": {"promptTokens": {"location": "payload", "fallback": "$.n"}, "imageTokens": {"location": "header"}}}`)
+	if diff := cmp.Diff([]string{"spec.imageTokens", "spec.promptTokens.fallback"}, template.Unknown); diff != "" {
 		t.Errorf("template: -want, +got:\n%s", diff)
 	}
 }

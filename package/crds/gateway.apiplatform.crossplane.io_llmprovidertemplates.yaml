@@ -106,9 +106,21 @@ spec:
                     - message: the annotation apiplatform.crossplane.io/owner is set
                         by the provider
                       rule: '!(''apiplatform.crossplane.io/owner'' in self)'
-                  completionTokens:
-                    description: Where to find the number of tokens in the completion.
+                  audioInputTokens:
+                    description: Where to find the number of audio tokens in the prompt.
+                      Needs gateway 2026.10.0.
                     properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       identifier:
                         description: |-
                           How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -125,6 +137,240 @@ spec:
                         - queryParam
                         - pathParam
                         type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
+                    required:
+                    - identifier
+                    - location
+                    type: object
+                  audioOutputTokens:
+                    description: Where to find the number of audio tokens in the completion.
+                      Needs gateway 2026.10.0.
+                    properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      identifier:
+                        description: |-
+                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      location:
+                        description: Part of the request or response that contains
+                          the value.
+                        enum:
+                        - payload
+                        - header
+                        - queryParam
+                        - pathParam
+                        type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
+                    required:
+                    - identifier
+                    - location
+                    type: object
+                  cacheAccounting:
+                    description: |-
+                      How the vendor counts cached tokens. With inclusive, promptTokens includes them. With
+                      additive, they come on top of promptTokens. If unset, a template uses inclusive, and a
+                      resource mapping uses its template's value. Needs gateway 2026.10.0.
+                    enum:
+                    - inclusive
+                    - additive
+                    type: string
+                  cacheWrite1hTokens:
+                    description: |-
+                      Where to find the number of tokens that were written to the vendor's cache for one hour.
+                      Needs gateway 2026.10.0.
+                    properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      identifier:
+                        description: |-
+                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      location:
+                        description: Part of the request or response that contains
+                          the value.
+                        enum:
+                        - payload
+                        - header
+                        - queryParam
+                        - pathParam
+                        type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
+                    required:
+                    - identifier
+                    - location
+                    type: object
+                  cacheWriteTokens:
+                    description: |-
+                      Where to find the number of tokens that were written to the vendor's cache. Needs
+                      gateway 2026.10.0.
+                    properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      identifier:
+                        description: |-
+                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      location:
+                        description: Part of the request or response that contains
+                          the value.
+                        enum:
+                        - payload
+                        - header
+                        - queryParam
+                        - pathParam
+                        type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
+                    required:
+                    - identifier
+                    - location
+                    type: object
+                  cachedTokens:
+                    description: |-
+                      Where to find the number of prompt tokens that were read from the vendor's cache. Needs
+                      gateway 2026.10.0.
+                    properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      identifier:
+                        description: |-
+                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      location:
+                        description: Part of the request or response that contains
+                          the value.
+                        enum:
+                        - payload
+                        - header
+                        - queryParam
+                        - pathParam
+                        type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
+                    required:
+                    - identifier
+                    - location
+                    type: object
+                  completionTokens:
+                    description: Where to find the number of tokens in the completion.
+                    properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      identifier:
+                        description: |-
+                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      location:
+                        description: Part of the request or response that contains
+                          the value.
+                        enum:
+                        - payload
+                        - header
+                        - queryParam
+                        - pathParam
+                        type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
                     required:
                     - identifier
                     - location
@@ -164,6 +410,17 @@ spec:
                   promptTokens:
                     description: Where to find the number of tokens in the prompt.
                     properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       identifier:
                         description: |-
                           How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -180,6 +437,106 @@ spec:
                         - queryParam
                         - pathParam
                         type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
+                    required:
+                    - identifier
+                    - location
+                    type: object
+                  providerFields:
+                    additionalProperties:
+                      description: An ExtractionIdentifier says where the gateway
+                        finds a value in a request or response.
+                      properties:
+                        fallbackIdentifiers:
+                          description: |-
+                            Further identifiers, which the gateway tries in list order if identifier finds no value.
+                            Needs gateway 2026.10.0.
+                          items:
+                            maxLength: 1024
+                            minLength: 1
+                            type: string
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        identifier:
+                          description: |-
+                            How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                            payload, a name for header and queryParam, or a regular expression for pathParam.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        location:
+                          description: Part of the request or response that contains
+                            the value.
+                          enum:
+                          - payload
+                          - header
+                          - queryParam
+                          - pathParam
+                          type: string
+                        valueMap:
+                          additionalProperties:
+                            type: string
+                          description: |-
+                            Translates the vendor's values into the gateway's, for example the names of service
+                            tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                          maxProperties: 64
+                          type: object
+                      required:
+                      - identifier
+                      - location
+                      type: object
+                    description: |-
+                      Where to find further values that the policy llm-cost needs for this vendor's prices, by
+                      the names that the policy gives them. Needs gateway 2026.10.0.
+                    maxProperties: 64
+                    type: object
+                  reasoningTokens:
+                    description: Where to find the number of reasoning tokens. Needs
+                      gateway 2026.10.0.
+                    properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      identifier:
+                        description: |-
+                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      location:
+                        description: Part of the request or response that contains
+                          the value.
+                        enum:
+                        - payload
+                        - header
+                        - queryParam
+                        - pathParam
+                        type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
                     required:
                     - identifier
                     - location
@@ -188,6 +545,17 @@ spec:
                     description: Where to find the number of tokens left in the vendor's
                       rate limit.
                     properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       identifier:
                         description: |-
                           How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -204,6 +572,14 @@ spec:
                         - queryParam
                         - pathParam
                         type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
                     required:
                     - identifier
                     - location
@@ -211,6 +587,17 @@ spec:
                   requestModel:
                     description: Where to find the name of the model in a request.
                     properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       identifier:
                         description: |-
                           How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -227,6 +614,14 @@ spec:
                         - queryParam
                         - pathParam
                         type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
                     required:
                     - identifier
                     - location
@@ -242,10 +637,21 @@ spec:
                           description: An LlmResourceMapping overrides a template's
                             settings for one path.
                           properties:
-                            completionTokens:
-                              description: Where to find the number of tokens in the
-                                completion.
+                            audioInputTokens:
+                              description: Where to find the number of audio tokens
+                                in the prompt. Needs gateway 2026.10.0.
                               properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
                                 identifier:
                                   description: |-
                                     How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -262,6 +668,241 @@ spec:
                                   - queryParam
                                   - pathParam
                                   type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
+                              required:
+                              - identifier
+                              - location
+                              type: object
+                            audioOutputTokens:
+                              description: Where to find the number of audio tokens
+                                in the completion. Needs gateway 2026.10.0.
+                              properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                identifier:
+                                  description: |-
+                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  maxLength: 1024
+                                  minLength: 1
+                                  type: string
+                                location:
+                                  description: Part of the request or response that
+                                    contains the value.
+                                  enum:
+                                  - payload
+                                  - header
+                                  - queryParam
+                                  - pathParam
+                                  type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
+                              required:
+                              - identifier
+                              - location
+                              type: object
+                            cacheAccounting:
+                              description: |-
+                                How the vendor counts cached tokens. With inclusive, promptTokens includes them. With
+                                additive, they come on top of promptTokens. If unset, a template uses inclusive, and a
+                                resource mapping uses its template's value. Needs gateway 2026.10.0.
+                              enum:
+                              - inclusive
+                              - additive
+                              type: string
+                            cacheWrite1hTokens:
+                              description: |-
+                                Where to find the number of tokens that were written to the vendor's cache for one hour.
+                                Needs gateway 2026.10.0.
+                              properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                identifier:
+                                  description: |-
+                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  maxLength: 1024
+                                  minLength: 1
+                                  type: string
+                                location:
+                                  description: Part of the request or response that
+                                    contains the value.
+                                  enum:
+                                  - payload
+                                  - header
+                                  - queryParam
+                                  - pathParam
+                                  type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
+                              required:
+                              - identifier
+                              - location
+                              type: object
+                            cacheWriteTokens:
+                              description: |-
+                                Where to find the number of tokens that were written to the vendor's cache. Needs
+                                gateway 2026.10.0.
+                              properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                identifier:
+                                  description: |-
+                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  maxLength: 1024
+                                  minLength: 1
+                                  type: string
+                                location:
+                                  description: Part of the request or response that
+                                    contains the value.
+                                  enum:
+                                  - payload
+                                  - header
+                                  - queryParam
+                                  - pathParam
+                                  type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
+                              required:
+                              - identifier
+                              - location
+                              type: object
+                            cachedTokens:
+                              description: |-
+                                Where to find the number of prompt tokens that were read from the vendor's cache. Needs
+                                gateway 2026.10.0.
+                              properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                identifier:
+                                  description: |-
+                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  maxLength: 1024
+                                  minLength: 1
+                                  type: string
+                                location:
+                                  description: Part of the request or response that
+                                    contains the value.
+                                  enum:
+                                  - payload
+                                  - header
+                                  - queryParam
+                                  - pathParam
+                                  type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
+                              required:
+                              - identifier
+                              - location
+                              type: object
+                            completionTokens:
+                              description: Where to find the number of tokens in the
+                                completion.
+                              properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                identifier:
+                                  description: |-
+                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  maxLength: 1024
+                                  minLength: 1
+                                  type: string
+                                location:
+                                  description: Part of the request or response that
+                                    contains the value.
+                                  enum:
+                                  - payload
+                                  - header
+                                  - queryParam
+                                  - pathParam
+                                  type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
                               required:
                               - identifier
                               - location
@@ -270,6 +911,17 @@ spec:
                               description: Where to find the number of tokens in the
                                 prompt.
                               properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
                                 identifier:
                                   description: |-
                                     How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -286,6 +938,57 @@ spec:
                                   - queryParam
                                   - pathParam
                                   type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
+                              required:
+                              - identifier
+                              - location
+                              type: object
+                            reasoningTokens:
+                              description: Where to find the number of reasoning tokens.
+                                Needs gateway 2026.10.0.
+                              properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                identifier:
+                                  description: |-
+                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  maxLength: 1024
+                                  minLength: 1
+                                  type: string
+                                location:
+                                  description: Part of the request or response that
+                                    contains the value.
+                                  enum:
+                                  - payload
+                                  - header
+                                  - queryParam
+                                  - pathParam
+                                  type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
                               required:
                               - identifier
                               - location
@@ -294,6 +997,17 @@ spec:
                               description: Where to find the number of tokens left
                                 in the vendor's rate limit.
                               properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
                                 identifier:
                                   description: |-
                                     How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -310,6 +1024,14 @@ spec:
                                   - queryParam
                                   - pathParam
                                   type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
                               required:
                               - identifier
                               - location
@@ -318,6 +1040,17 @@ spec:
                               description: Where to find the name of the model in
                                 a request.
                               properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
                                 identifier:
                                   description: |-
                                     How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -334,6 +1067,14 @@ spec:
                                   - queryParam
                                   - pathParam
                                   type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
                               required:
                               - identifier
                               - location
@@ -353,6 +1094,17 @@ spec:
                               description: Where to find the name of the model in
                                 a response.
                               properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
                                 identifier:
                                   description: |-
                                     How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -369,6 +1121,57 @@ spec:
                                   - queryParam
                                   - pathParam
                                   type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
+                              required:
+                              - identifier
+                              - location
+                              type: object
+                            serviceTier:
+                              description: Where to find the service tier that sets
+                                the price of a call. Needs gateway 2026.10.0.
+                              properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                identifier:
+                                  description: |-
+                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  maxLength: 1024
+                                  minLength: 1
+                                  type: string
+                                location:
+                                  description: Part of the request or response that
+                                    contains the value.
+                                  enum:
+                                  - payload
+                                  - header
+                                  - queryParam
+                                  - pathParam
+                                  type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
                               required:
                               - identifier
                               - location
@@ -377,6 +1180,17 @@ spec:
                               description: Where to find the total number of tokens
                                 that a call used.
                               properties:
+                                fallbackIdentifiers:
+                                  description: |-
+                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                    Needs gateway 2026.10.0.
+                                  items:
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: string
+                                  maxItems: 16
+                                  type: array
+                                  x-kubernetes-list-type: atomic
                                 identifier:
                                   description: |-
                                     How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -393,6 +1207,14 @@ spec:
                                   - queryParam
                                   - pathParam
                                   type: string
+                                valueMap:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    Translates the vendor's values into the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  maxProperties: 64
+                                  type: object
                               required:
                               - identifier
                               - location
@@ -410,6 +1232,17 @@ spec:
                   responseModel:
                     description: Where to find the name of the model in a response.
                     properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       identifier:
                         description: |-
                           How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -426,6 +1259,57 @@ spec:
                         - queryParam
                         - pathParam
                         type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
+                    required:
+                    - identifier
+                    - location
+                    type: object
+                  serviceTier:
+                    description: Where to find the service tier that sets the price
+                      of a call. Needs gateway 2026.10.0.
+                    properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      identifier:
+                        description: |-
+                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
+                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      location:
+                        description: Part of the request or response that contains
+                          the value.
+                        enum:
+                        - payload
+                        - header
+                        - queryParam
+                        - pathParam
+                        type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
                     required:
                     - identifier
                     - location
@@ -434,6 +1318,17 @@ spec:
                     description: Where to find the total number of tokens that a call
                       used.
                     properties:
+                      fallbackIdentifiers:
+                        description: |-
+                          Further identifiers, which the gateway tries in list order if identifier finds no value.
+                          Needs gateway 2026.10.0.
+                        items:
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       identifier:
                         description: |-
                           How to find the value in that part: a JSONPath such as $.usage.total_tokens for
@@ -450,6 +1345,14 @@ spec:
                         - queryParam
                         - pathParam
                         type: string
+                      valueMap:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          Translates the vendor's values into the gateway's, for example the names of service
+                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        maxProperties: 64
+                        type: object
                     required:
                     - identifier
                     - location

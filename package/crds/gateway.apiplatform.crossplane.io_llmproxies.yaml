@@ -322,6 +322,49 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
+                  globalFaultPolicies:
+                    description: |-
+                      Policies that run in list order when any request fails, for example log-message. The
+                      gateway skips a policy that cannot handle faults. Needs gateway 2026.10.0.
+                    items:
+                      description: A Policy is a processing step that the gateway
+                        applies to requests or responses.
+                      properties:
+                        executionCondition:
+                          description: |-
+                            Expression that selects the requests the policy applies to, for example
+                            request.metadata[authenticated] != true. If unset, the policy applies to all
+                            requests.
+                          maxLength: 4096
+                          type: string
+                        name:
+                          description: |-
+                            Name of the policy, for example set-headers. The gateway's image must include
+                            the policy.
+                          maxLength: 255
+                          minLength: 1
+                          type: string
+                        params:
+                          description: |-
+                            Parameters of the policy. Each policy defines its own. The gateway validates
+                            them, and its errors appear in the Applied condition. In place of any string, write
+                            {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
+                            same namespace. The gateway then stores the value encrypted.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        version:
+                          description: |-
+                            Major version of the policy, for example v1. If unset, the gateway uses the
+                            latest version in its image.
+                          maxLength: 64
+                          pattern: ^v\d+$
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   globalPolicies:
                     description: |-
                       Policies for all requests, applied in list order before operationPolicies. A rate limit
@@ -375,6 +418,90 @@ spec:
                     x-kubernetes-validations:
                     - message: a label's key must not be empty or contain white space
                       rule: self.all(k, k != '' && !k.matches('[ \t\n\f\r]'))
+                  operationFaultPolicies:
+                    description: |-
+                      Policies that run when a request to some paths and methods fails, before
+                      globalFaultPolicies. Needs gateway 2026.10.0.
+                    items:
+                      description: An OperationPolicy is a PathPolicy that may have
+                        a condition.
+                      properties:
+                        executionCondition:
+                          description: |-
+                            Expression that selects the requests the policy applies to. If unset, the policy applies
+                            to all requests on its paths.
+                          maxLength: 4096
+                          type: string
+                        name:
+                          description: |-
+                            Name of the policy, for example token-based-ratelimit. The gateway's image must include
+                            the policy.
+                          maxLength: 255
+                          minLength: 1
+                          type: string
+                        paths:
+                          description: Requests that the policy applies to. If several
+                            entries match, the most specific applies.
+                          items:
+                            description: A PolicyPath applies a policy to some requests.
+                            properties:
+                              methods:
+                                description: HTTP methods, or * alone for all methods.
+                                items:
+                                  description: A RouteMethod is an HTTP method, or
+                                    * for all methods.
+                                  enum:
+                                  - GET
+                                  - POST
+                                  - PUT
+                                  - DELETE
+                                  - PATCH
+                                  - HEAD
+                                  - OPTIONS
+                                  - '*'
+                                  type: string
+                                maxItems: 8
+                                minItems: 1
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              params:
+                                description: |-
+                                  Parameters of the policy for these requests. In place of any string,
+                                  {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              path:
+                                description: |-
+                                  Path relative to the context, for example /chat/completions or /models/{id}. A final *
+                                  matches the rest of a path, so /* matches all paths.
+                                maxLength: 2048
+                                minLength: 1
+                                type: string
+                            required:
+                            - methods
+                            - path
+                            type: object
+                            x-kubernetes-validations:
+                            - message: the method * must be the only one in methods
+                              rule: size(self.methods) == 1 || !('*' in self.methods)
+                          maxItems: 64
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        version:
+                          description: |-
+                            Major version of the policy, for example v1. If unset, the gateway uses the latest
+                            version in its image.
+                          maxLength: 64
+                          pattern: ^v\d+$
+                          type: string
+                      required:
+                      - name
+                      - paths
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   operationPolicies:
                     description: Policies for some paths and methods. Needs gateway
                       1.2.0.

@@ -57,6 +57,13 @@ type A2AOperation struct {
 	// Timeouts for this operation, in place of the agent's.
 	// +optional
 	Resilience *Resilience `json:"resilience,omitempty"`
+
+	// Policies that run in list order when a request to this operation fails, before the
+	// faultPolicies for all operations. Needs gateway 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	// +listType=atomic
+	FaultPolicies []Policy `json:"faultPolicies,omitempty"`
 }
 
 // A2AOperationConfigs say where the operations are served, and under which policies.
@@ -81,6 +88,14 @@ type A2AOperationConfigs struct {
 	// +listType=map
 	// +listMapKey=name
 	Operations []A2AOperation `json:"operations,omitempty"`
+
+	// Policies that run in list order when a request to any operation fails, for example
+	// log-message. The gateway skips a policy that cannot handle faults. Needs gateway
+	// 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	// +listType=atomic
+	FaultPolicies []Policy `json:"faultPolicies,omitempty"`
 }
 
 // AgentCardSigning says whether the gateway signs a card.
@@ -130,6 +145,13 @@ type PublicAgentCard struct {
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=atomic
 	Policies []Policy `json:"policies,omitempty"`
+
+	// Policies that run in list order when a request for this card fails. Needs gateway
+	// 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	// +listType=atomic
+	FaultPolicies []Policy `json:"faultPolicies,omitempty"`
 }
 
 // AgentCards are the two cards of an agent.

@@ -36,6 +36,10 @@ const (
 	ReasonAuthHeaderMismatch xpv2.ConditionReason = "AuthHeaderMismatch"
 )
 
+// ReasonCostNotCounted is the reason of a true condition Applied for an LLM provider or proxy that has
+// a budget in dollars, and whose template does not say where to find tokens and models.
+const ReasonCostNotCounted xpv2.ConditionReason = "CostNotCounted"
+
 // An LlmHandle is the handle of a template or an LLM provider. It cannot be a template
 // expression, because the gateway looks it up unevaluated when it starts.
 // +kubebuilder:validation:MaxLength=253
@@ -180,6 +184,20 @@ type LlmPolicies struct {
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=atomic
 	Policies []PathPolicy `json:"policies,omitempty"`
+
+	// Policies that run in list order when any request fails, for example log-message. The
+	// gateway skips a policy that cannot handle faults. Needs gateway 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	// +listType=atomic
+	GlobalFaultPolicies []Policy `json:"globalFaultPolicies,omitempty"`
+
+	// Policies that run when a request to some paths and methods fails, before
+	// globalFaultPolicies. Needs gateway 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	// +listType=atomic
+	OperationFaultPolicies []OperationPolicy `json:"operationFaultPolicies,omitempty"`
 }
 
 // ArtifactObservation is the state of an MCP proxy, LLM provider or LLM proxy as observed on the

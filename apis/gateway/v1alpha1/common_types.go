@@ -57,6 +57,10 @@ const AnnotationOwner = "apiplatform.crossplane.io/owner"
 // gateway. It names the secrets and other objects that it was built from, with their versions.
 const AnnotationInputs = "apiplatform.crossplane.io/inputs"
 
+// AnnotationFields is an annotation on an artifact or a template at the gateway. It lists the tls
+// blocks, fault policies and price fields that the provider has written, as paths separated by commas.
+const AnnotationFields = "apiplatform.crossplane.io/fields"
+
 // Condition types of managed resources, beside Ready and Synced.
 const (
 	// TypeApplied says whether the spec is applied at the gateway, and if not, why.

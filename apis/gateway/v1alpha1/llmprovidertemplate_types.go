@@ -50,6 +50,23 @@ type ExtractionIdentifier struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Identifier string `json:"identifier"`
+
+	// The next two fields are pointers, so that Go programs can compare this type with ==.
+
+	// Further identifiers, which the gateway tries in list order if identifier finds no value.
+	// Needs gateway 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=1024
+	// +listType=atomic
+	FallbackIdentifiers *[]string `json:"fallbackIdentifiers,omitempty"`
+
+	// Translates the vendor's values into the gateway's, for example the names of service
+	// tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=64
+	ValueMap *map[string]string `json:"valueMap,omitempty"`
 }
 
 // LlmExtractions say where the gateway finds token counts and model names.
@@ -77,6 +94,44 @@ type LlmExtractions struct {
 	// Where to find the name of the model in a response.
 	// +optional
 	ResponseModel *ExtractionIdentifier `json:"responseModel,omitempty"`
+
+	// Where to find the number of prompt tokens that were read from the vendor's cache. Needs
+	// gateway 2026.10.0.
+	// +optional
+	CachedTokens *ExtractionIdentifier `json:"cachedTokens,omitempty"`
+
+	// Where to find the number of tokens that were written to the vendor's cache. Needs
+	// gateway 2026.10.0.
+	// +optional
+	CacheWriteTokens *ExtractionIdentifier `json:"cacheWriteTokens,omitempty"`
+
+	// Where to find the number of tokens that were written to the vendor's cache for one hour.
+	// Needs gateway 2026.10.0.
+	// +optional
+	CacheWrite1hTokens *ExtractionIdentifier `json:"cacheWrite1hTokens,omitempty"`
+
+	// Where to find the number of reasoning tokens. Needs gateway 2026.10.0.
+	// +optional
+	ReasoningTokens *ExtractionIdentifier `json:"reasoningTokens,omitempty"`
+
+	// Where to find the number of audio tokens in the prompt. Needs gateway 2026.10.0.
+	// +optional
+	AudioInputTokens *ExtractionIdentifier `json:"audioInputTokens,omitempty"`
+
+	// Where to find the number of audio tokens in the completion. Needs gateway 2026.10.0.
+	// +optional
+	AudioOutputTokens *ExtractionIdentifier `json:"audioOutputTokens,omitempty"`
+
+	// Where to find the service tier that sets the price of a call. Needs gateway 2026.10.0.
+	// +optional
+	ServiceTier *ExtractionIdentifier `json:"serviceTier,omitempty"`
+
+	// How the vendor counts cached tokens. With inclusive, promptTokens includes them. With
+	// additive, they come on top of promptTokens. If unset, a template uses inclusive, and a
+	// resource mapping uses its template's value. Needs gateway 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:Enum=inclusive;additive
+	CacheAccounting string `json:"cacheAccounting,omitempty"`
 }
 
 // An LlmResourceMapping overrides a template's settings for one path.
@@ -149,6 +204,12 @@ type LlmProviderTemplateParameters struct {
 	// +kubebuilder:validation:MaxProperties=64
 	// +kubebuilder:validation:XValidation:rule="!('apiplatform.crossplane.io/owner' in self)",message="the annotation apiplatform.crossplane.io/owner is set by the provider"
 	Annotations map[string]string `json:"annotations,omitempty"`
+
+	// Where to find further values that the policy llm-cost needs for this vendor's prices, by
+	// the names that the policy gives them. Needs gateway 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=64
+	ProviderFields map[string]ExtractionIdentifier `json:"providerFields,omitempty"`
 }
 
 // LlmProviderTemplateObservation is the state of a template as observed on the gateway.

@@ -167,6 +167,39 @@ type UpstreamDefinition struct {
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=atomic
 	Upstreams []UpstreamTarget `json:"upstreams"`
+
+	// TLS settings for connections to this backend, whose URLs must be https. Only a RestApi
+	// or an Agent can have them. Needs gateway 2026.10.0.
+	// +optional
+	TLS *UpstreamTLS `json:"tls,omitempty"`
+}
+
+// UpstreamTLS says how the gateway and a backend authenticate each other.
+// +kubebuilder:validation:MinProperties=1
+type UpstreamTLS struct {
+	// Name of a Certificate in the same namespace, with the usage identity. The gateway
+	// presents this certificate to the backend. If unset, the gateway presents its default
+	// identity.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	Identity string `json:"identity,omitempty"`
+
+	// Names of Certificates in the same namespace, with the usage upstream. For this backend,
+	// the gateway trusts only these certificates. If unset, the gateway's whole trust store
+	// applies.
+	// +optional
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=253
+	// +kubebuilder:validation:items:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	// +listType=set
+	TrustedCAs []string `json:"trustedCAs,omitempty"`
+
+	// Whether the backend's certificate must match the host name in the URL. If unset, the
+	// gateway checks the host name.
+	// +optional
+	VerifyHostName *bool `json:"verifyHostName,omitempty"`
 }
 
 // VirtualHosts are the host names under which an API is served.
@@ -316,6 +349,13 @@ type Operation struct {
 	// 1.1.0 does not support this field.
 	// +optional
 	Resilience *Resilience `json:"resilience,omitempty"`
+
+	// Policies that run in list order when a request to this operation fails, before the API's
+	// faultPolicies. Needs gateway 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	// +listType=atomic
+	FaultPolicies []Policy `json:"faultPolicies,omitempty"`
 }
 
 // RestApiParameters are the complete definition of an API on the gateway.
@@ -418,6 +458,14 @@ type RestApiParameters struct { //nolint:revive // Named as the gateway names it
 	// +kubebuilder:validation:XValidation:rule="!('apiplatform.crossplane.io/owner' in self)",message="the annotation apiplatform.crossplane.io/owner is set by the provider"
 	// +kubebuilder:validation:XValidation:rule="!('gateway.api-platform.wso2.com/artifact-id' in self)",message="the annotation gateway.api-platform.wso2.com/artifact-id is refused, since creating an API with it can overwrite another API"
 	Annotations map[string]string `json:"annotations,omitempty"`
+
+	// Policies that run in list order when a request to any operation fails, for example
+	// log-message. The gateway skips a policy that cannot handle faults. Needs gateway
+	// 2026.10.0.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	// +listType=atomic
+	FaultPolicies []Policy `json:"faultPolicies,omitempty"`
 }
 
 // RestApiObservation is the state of an API as observed on the gateway.

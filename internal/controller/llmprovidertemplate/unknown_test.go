@@ -30,13 +30,13 @@ import (
 //
 // contract: U1, U2, U3
 func TestUnknownFields(t *testing.T) {
-	const path = "spec.cachedTokens"
+	const path = "spec.imageTokens"
 	mg := fixture.Resource(fixture.Adopt)
 	s := fixture.Start(t, mg)
 	s.Gateway.AddTemplate(fixture.Name)
 	s.Gateway.Inject(emulator.Always(emulator.Match{Method: http.MethodGet}, emulator.Rewrite(func(object map[string]any) {
 		if spec, ok := object["spec"].(map[string]any); ok {
-			spec["cachedTokens"] = map[string]any{"location": "payload", "identifier": "$.cached"}
+			spec["imageTokens"] = map[string]any{"location": "payload", "identifier": "$.cached"}
 		}
 	})))
 	s.Gateway.ResetJournal()

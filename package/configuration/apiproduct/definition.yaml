@@ -212,6 +212,50 @@ spec:
                           - message: displayName must be 1 to 100 letters, digits,
                               spaces, hyphens, underscores and dots
                             rule: self.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')
+                        faultPolicies:
+                          description: |-
+                            Policies that run in list order when a request to any operation fails, for example
+                            log-message. The gateway skips a policy that cannot handle faults. Needs gateway
+                            2026.10.0.
+                          items:
+                            description: A Policy is a processing step that the gateway
+                              applies to requests or responses.
+                            properties:
+                              executionCondition:
+                                description: |-
+                                  Expression that selects the requests the policy applies to, for example
+                                  request.metadata[authenticated] != true. If unset, the policy applies to all
+                                  requests.
+                                maxLength: 4096
+                                type: string
+                              name:
+                                description: |-
+                                  Name of the policy, for example set-headers. The gateway's image must include
+                                  the policy.
+                                maxLength: 255
+                                minLength: 1
+                                type: string
+                              params:
+                                description: |-
+                                  Parameters of the policy. Each policy defines its own. The gateway validates
+                                  them, and its errors appear in the Applied condition. In place of any string, write
+                                  {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
+                                  same namespace. The gateway then stores the value encrypted.
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              version:
+                                description: |-
+                                  Major version of the policy, for example v1. If unset, the gateway uses the
+                                  latest version in its image.
+                                maxLength: 64
+                                pattern: ^v\d+$
+                                type: string
+                            required:
+                            - name
+                            type: object
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
                         labels:
                           additionalProperties:
                             type: string
@@ -230,6 +274,49 @@ spec:
                           items:
                             description: An Operation is one route of an API.
                             properties:
+                              faultPolicies:
+                                description: |-
+                                  Policies that run in list order when a request to this operation fails, before the API's
+                                  faultPolicies. Needs gateway 2026.10.0.
+                                items:
+                                  description: A Policy is a processing step that
+                                    the gateway applies to requests or responses.
+                                  properties:
+                                    executionCondition:
+                                      description: |-
+                                        Expression that selects the requests the policy applies to, for example
+                                        request.metadata[authenticated] != true. If unset, the policy applies to all
+                                        requests.
+                                      maxLength: 4096
+                                      type: string
+                                    name:
+                                      description: |-
+                                        Name of the policy, for example set-headers. The gateway's image must include
+                                        the policy.
+                                      maxLength: 255
+                                      minLength: 1
+                                      type: string
+                                    params:
+                                      description: |-
+                                        Parameters of the policy. Each policy defines its own. The gateway validates
+                                        them, and its errors appear in the Applied condition. In place of any string, write
+                                        {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
+                                        same namespace. The gateway then stores the value encrypted.
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    version:
+                                      description: |-
+                                        Major version of the policy, for example v1. If unset, the gateway uses the
+                                        latest version in its image.
+                                      maxLength: 64
+                                      pattern: ^v\d+$
+                                      type: string
+                                  required:
+                                  - name
+                                  type: object
+                                maxItems: 64
+                                type: array
+                                x-kubernetes-list-type: atomic
                               match:
                                 description: |-
                                   Alternative to method and path that can also match a path prefix and headers.
@@ -580,6 +667,39 @@ spec:
                                     maxLength: 256
                                     pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                                     type: string
+                                type: object
+                              tls:
+                                description: |-
+                                  TLS settings for connections to this backend, whose URLs must be https. Only a RestApi
+                                  or an Agent can have them. Needs gateway 2026.10.0.
+                                minProperties: 1
+                                properties:
+                                  identity:
+                                    description: |-
+                                      Name of a Certificate in the same namespace, with the usage identity. The gateway
+                                      presents this certificate to the backend. If unset, the gateway presents its default
+                                      identity.
+                                    maxLength: 253
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                    type: string
+                                  trustedCAs:
+                                    description: |-
+                                      Names of Certificates in the same namespace, with the usage upstream. For this backend,
+                                      the gateway trusts only these certificates. If unset, the gateway's whole trust store
+                                      applies.
+                                    items:
+                                      maxLength: 253
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                      type: string
+                                    maxItems: 16
+                                    minItems: 1
+                                    type: array
+                                    x-kubernetes-list-type: set
+                                  verifyHostName:
+                                    description: |-
+                                      Whether the backend's certificate must match the host name in the URL. If unset, the
+                                      gateway checks the host name.
+                                    type: boolean
                                 type: object
                               upstreams:
                                 description: Addresses of this backend. The URLs must
