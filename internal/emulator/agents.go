@@ -51,9 +51,10 @@ var agentKind = &artifactKind{
 type a2a struct {
 	AgentCard        *agentCards `json:"agentCard,omitempty"`
 	OperationConfigs struct {
-		Operations *[]a2aOperation `json:"operations,omitempty"`
-		Policies   *[]policy       `json:"policies,omitempty"`
-		Transports []a2aTransport  `json:"transports"`
+		FaultPolicies *[]policy       `json:"faultPolicies,omitempty"`
+		Operations    *[]a2aOperation `json:"operations,omitempty"`
+		Policies      *[]policy       `json:"policies,omitempty"`
+		Transports    []a2aTransport  `json:"transports"`
 	} `json:"operationConfigs"`
 	ProtocolVersion string `json:"protocolVersion"`
 }
@@ -64,9 +65,10 @@ type a2aTransport struct {
 }
 
 type a2aOperation struct {
-	Name       string      `json:"name"`
-	Policies   *[]policy   `json:"policies,omitempty"`
-	Resilience *resilience `json:"resilience,omitempty"`
+	FaultPolicies *[]policy   `json:"faultPolicies,omitempty"`
+	Name          string      `json:"name"`
+	Policies      *[]policy   `json:"policies,omitempty"`
+	Resilience    *resilience `json:"resilience,omitempty"`
 }
 
 type agentCards struct {
@@ -86,8 +88,9 @@ type agentCard struct {
 type publicCard struct {
 	agentCard
 
-	Path     *string   `json:"path,omitempty"`
-	Policies *[]policy `json:"policies,omitempty"`
+	FaultPolicies *[]policy `json:"faultPolicies,omitempty"`
+	Path          *string   `json:"path,omitempty"`
+	Policies      *[]policy `json:"policies,omitempty"`
 }
 
 const (
@@ -130,6 +133,8 @@ func validateAgent(g *Gateway, doc artifactDoc) string {
 		r.context(*spec.Context)
 	}
 	r.backend(spec)
+	r.inlineTLS("spec.upstream", value(spec.Upstream).upstream)
+	r.definitionsTLS(spec.UpstreamDefinitions, g.store.trust.stored)
 	r.resilience("spec.resilience", spec.Resilience)
 	if protocol.ProtocolVersion != "1.0" {
 		r.add("spec.a2a.protocolVersion", "must be 1.0")
@@ -139,6 +144,7 @@ func validateAgent(g *Gateway, doc artifactDoc) string {
 	r.agentCard("spec.a2a.agentCard.public", value(cards.Public).agentCard)
 	r.agentCard("spec.a2a.agentCard.protected", value(cards.Protected))
 	g.validatePolicies(r, "spec.a2a.agentCard.public.policies", value(cards.Public).Policies)
+	g.validatePolicies(r, "spec.a2a.agentCard.public.faultPolicies", value(cards.Public).FaultPolicies)
 	return r.refusal("Configuration validation failed with ", "error")
 }
 
@@ -155,6 +161,7 @@ func (g *Gateway) validateAgentOperations(r *report, protocol a2a) {
 		delete(free, t.ProtocolBinding)
 	}
 	g.validatePolicies(r, field+".policies", configs.Policies)
+	g.validatePolicies(r, field+".faultPolicies", configs.FaultPolicies)
 	for i, o := range value(configs.Operations) {
 		at := fmt.Sprintf("%s.operations[%d]", field, i)
 		if !slices.ContainsFunc(a2aBindings, func(b a2aBinding) bool { return b.operation == o.Name }) {
@@ -162,6 +169,7 @@ func (g *Gateway) validateAgentOperations(r *report, protocol a2a) {
 		}
 		r.resilience(at+".resilience", o.Resilience)
 		g.validatePolicies(r, at+".policies", o.Policies)
+		g.validatePolicies(r, at+".faultPolicies", o.FaultPolicies)
 	}
 }
 

@@ -39,7 +39,7 @@ func artifactKindOf(collection Kind) *artifactKind {
 var mcpKind = &artifactKind{
 	collection: MCPProxies, list: "mcpProxies", noun: "MCP proxy", plural: "MCP proxies",
 	operations: mcpOperations, rendering: pasteThenRender,
-	fields:   []string{"specVersion", "specVersions", "upstream", "upstreamDefinitions", "tools", "resources", "prompts"},
+	fields:   []string{"specVersion", "specVersions", "upstream", "upstreamDefinitions", "tools", "resources", "prompts", "faultPolicies"},
 	validate: validateMCP,
 	respond: func(f writeFailure, update bool, handle string) (int, string) {
 		switch {
@@ -57,7 +57,7 @@ var mcpKind = &artifactKind{
 var providerKind = &artifactKind{
 	collection: LLMProviders, list: "providers", noun: "LLM provider", plural: "LLM providers",
 	operations: llmOperations, adminOnly: true, hasKeys: true, llm: true, rendering: renderTwice,
-	fields:   []string{"template", "upstream", "upstreamDefinitions", "accessControl", "globalPolicies", "operationPolicies"},
+	fields:   []string{"template", "upstream", "upstreamDefinitions", "accessControl", "globalPolicies", "operationPolicies", "globalFaultPolicies", "operationFaultPolicies"},
 	validate: validateProvider,
 	respond: func(f writeFailure, update bool, _ string) (int, string) {
 		const transform = "failed to transform LLM provider to API configuration: "
@@ -76,7 +76,7 @@ var providerKind = &artifactKind{
 var proxyKind = &artifactKind{
 	collection: LLMProxies, list: "proxies", noun: "LLM proxy", plural: "LLM proxies",
 	operations: llmOperations, hasKeys: true, llm: true, rendering: renderTwice,
-	fields:   []string{"provider", "additionalProviders", "providers", "globalPolicies", "operationPolicies"},
+	fields:   []string{"provider", "additionalProviders", "providers", "globalPolicies", "operationPolicies", "globalFaultPolicies", "operationFaultPolicies"},
 	validate: validateProxy,
 	respond: func(f writeFailure, update bool, handle string) (int, string) {
 		switch missing := f.cause == causeAbsent || f.cause == causeDependency; {
@@ -127,6 +127,7 @@ func validateMCP(g *Gateway, doc artifactDoc) string {
 	}
 	r.resilience("spec.resilience", spec.Resilience)
 	g.validatePolicies(r, "spec.policies", withoutPaths(spec.Policies))
+	g.validatePolicies(r, "spec.faultPolicies", spec.FaultPolicies)
 	return r.refusal("configuration validation failed with ", "error")
 }
 
@@ -213,6 +214,8 @@ func (g *Gateway) llmPolicyReport(spec artifactSpec) *report {
 	g.validatePolicies(r, "spec.globalPolicies", spec.GlobalPolicies)
 	g.validatePolicies(r, "spec.operationPolicies", withoutPaths(spec.OperationPolicies))
 	g.validatePolicies(r, "spec.policies", withoutPaths(spec.Policies))
+	g.validatePolicies(r, "spec.globalFaultPolicies", spec.GlobalFaultPolicies)
+	g.validatePolicies(r, "spec.operationFaultPolicies", withoutPaths(spec.OperationFaultPolicies))
 	return r
 }
 

@@ -50,6 +50,8 @@ func artifactRoutes(kind Kind, b build) (routes []route) {
 	for _, r := range of.operations(b) {
 		r.context, r.providers = routeContext(value(spec.Context), spec.Version), providers
 		r.upstream = upstreamURL(*cmp.Or(backends.Main, &backends.upstream), spec.UpstreamDefinitions)
+		r.tls = upstreamTLS(value(spec.Upstream).upstream, spec.UpstreamDefinitions)
+		r.unpriced = b.version.since2026100() && !b.template.priced
 		r.chain = slices.Concat(globalSteps(spec.GlobalPolicies), r.chain, auth)
 		routes = append(routes, r.under(value(spec.Vhost))...)
 		if backends.Sandbox != nil {

@@ -219,6 +219,9 @@ func (h artifactHandlers) prepare(r *http.Request, update bool) (row artifactRow
 	if row.built, err = g.store.build(doc.Spec); err != nil {
 		return row, &writeFailure{causeDependency, err.Error()}
 	}
+	if g.store.version.since2026100() && slices.ContainsFunc(artifactRoutes(h.kind.collection, row.built), takesJWKS) {
+		return row, &writeFailure{causeInvalid, jwksReserved}
+	}
 	return row, h.conflict(row)
 }
 

@@ -35,29 +35,32 @@ type artifactDoc struct {
 
 // artifactSpec has the fields of all kinds. artifactKind.fields says which belong to one.
 type artifactSpec struct {
-	A2A                 *a2a                  `json:"a2a,omitempty"`
-	AccessControl       *accessControl        `json:"accessControl,omitempty"`
-	AdditionalProviders *[]proxyProvider      `json:"additionalProviders,omitempty"`
-	Context             *string               `json:"context,omitempty"`
-	DeploymentState     *string               `json:"deploymentState,omitempty"`
-	DisplayName         string                `json:"displayName"`
-	GlobalPolicies      *[]policy             `json:"globalPolicies,omitempty"`
-	OperationPolicies   *[]pathPolicy         `json:"operationPolicies,omitempty"`
-	Policies            *[]pathPolicy         `json:"policies,omitempty"`
-	Prompts             *[]mcpPrompt          `json:"prompts,omitempty"`
-	Provider            *proxyProvider        `json:"provider,omitempty"`
-	Providers           *[]listedProvider     `json:"providers,omitempty"`
-	Resilience          *resilience           `json:"resilience,omitempty"`
-	Resources           *[]mcpResource        `json:"resources,omitempty"`
-	SpecVersion         *string               `json:"specVersion,omitempty"`
-	SpecVersions        *[]string             `json:"specVersions,omitempty"`
-	SubscriptionPlans   *[]string             `json:"subscriptionPlans,omitempty"`
-	Template            string                `json:"template,omitempty"`
-	Tools               *[]mcpTool            `json:"tools,omitempty"`
-	Upstream            *authUpstream         `json:"upstream,omitempty"`
-	UpstreamDefinitions *[]upstreamDefinition `json:"upstreamDefinitions,omitempty"`
-	Version             string                `json:"version"`
-	Vhost               *string               `json:"vhost,omitempty"`
+	A2A                    *a2a                  `json:"a2a,omitempty"`
+	AccessControl          *accessControl        `json:"accessControl,omitempty"`
+	AdditionalProviders    *[]proxyProvider      `json:"additionalProviders,omitempty"`
+	Context                *string               `json:"context,omitempty"`
+	DeploymentState        *string               `json:"deploymentState,omitempty"`
+	DisplayName            string                `json:"displayName"`
+	FaultPolicies          *[]policy             `json:"faultPolicies,omitempty"`
+	GlobalFaultPolicies    *[]policy             `json:"globalFaultPolicies,omitempty"`
+	GlobalPolicies         *[]policy             `json:"globalPolicies,omitempty"`
+	OperationFaultPolicies *[]pathPolicy         `json:"operationFaultPolicies,omitempty"`
+	OperationPolicies      *[]pathPolicy         `json:"operationPolicies,omitempty"`
+	Policies               *[]pathPolicy         `json:"policies,omitempty"`
+	Prompts                *[]mcpPrompt          `json:"prompts,omitempty"`
+	Provider               *proxyProvider        `json:"provider,omitempty"`
+	Providers              *[]listedProvider     `json:"providers,omitempty"`
+	Resilience             *resilience           `json:"resilience,omitempty"`
+	Resources              *[]mcpResource        `json:"resources,omitempty"`
+	SpecVersion            *string               `json:"specVersion,omitempty"`
+	SpecVersions           *[]string             `json:"specVersions,omitempty"`
+	SubscriptionPlans      *[]string             `json:"subscriptionPlans,omitempty"`
+	Template               string                `json:"template,omitempty"`
+	Tools                  *[]mcpTool            `json:"tools,omitempty"`
+	Upstream               *authUpstream         `json:"upstream,omitempty"`
+	UpstreamDefinitions    *[]upstreamDefinition `json:"upstreamDefinitions,omitempty"`
+	Version                string                `json:"version"`
+	Vhost                  *string               `json:"vhost,omitempty"`
 }
 
 type accessControl struct {
@@ -186,6 +189,9 @@ func (s *store) parseArtifact(r *http.Request, k *artifactKind) (doc artifactDoc
 		u.Main, u.Sandbox = nil, nil
 	}
 	s.version.dropNewer(&doc.Spec)
+	if !s.version.since2026100() {
+		doc.Spec.dropSince2026100()
+	}
 	return doc, nil
 }
 

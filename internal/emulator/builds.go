@@ -43,6 +43,7 @@ type build struct {
 type templateSettings struct {
 	extractions extractions
 	mappings    *resourceMappings
+	priced      bool
 }
 
 type providerSettings struct{ context, vhost, valuePrefix string }
@@ -124,7 +125,7 @@ func (s *store) build(spec artifactSpec) (build, error) {
 	if t == nil {
 		return b, fmt.Errorf("failed to retrieve template '%s': configuration not found: handle=%[1]s", template)
 	}
-	b.template = templateSettings{t.doc.Spec.extractions, t.doc.Spec.ResourceMappings}
+	b.template = templateSettings{t.doc.Spec.extractions, t.doc.Spec.ResourceMappings, t.pricesCalls()}
 	return b, nil
 }
 

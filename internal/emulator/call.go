@@ -36,6 +36,8 @@ type Call struct {
 	Header             http.Header
 	// Body is read only by the emulated vendor.
 	Body []byte
+	// Certificate is the caller's chain as PEM, leaf first. The caller counts as having its key.
+	Certificate string
 
 	// Provider is the name of the additional provider that a policy of an LLM proxy selects for
 	// the call. Empty selects the default provider.
@@ -44,9 +46,9 @@ type Call struct {
 
 // An Answer is what the router does with a Call.
 type Answer struct {
-	// Status is 200 if the call passes, 401 without a valid API key, 403 without a valid
-	// subscription token, 404 without a route or if an LLM provider's access control denies it,
-	// and 429 if a rate limit is spent.
+	// Status is 200 if the call passes, 401 without a valid API key or client certificate, 403
+	// without a valid subscription token, 404 without a route or if an LLM provider's access control
+	// denies it, 429 if a rate limit is spent, and 503 if the TLS handshake with the upstream fails.
 	Status int
 
 	// Kind and Handle name the artifact whose route took the call.
@@ -61,6 +63,11 @@ type Answer struct {
 	// if the router answers itself.
 	UpstreamURL    string
 	UpstreamHeader http.Header
+	// Identity is the chain that the router presented to the upstream, as PEM. TLSError says why the
+	// handshake failed. See SetBackend.
+	Identity, TLSError string
+	// JWKS is true if the router answered with its own public keys.
+	JWKS bool
 	// Header has what policies add to the response, and the vendor's Content-Encoding.
 	Header http.Header
 	// Corrupt is true if a policy has read a response in gzip. The router then compresses each chunk
@@ -83,6 +90,9 @@ func (s *store) call(c Call, hops int) Answer {
 	path, _, _ := strings.Cut(c.Path, "?")
 	rawQuery := c.Path[len(path):]
 	path = slashes.ReplaceAllString(path, "/") // The router's listener merges slashes.
+	if path == jwksPath && s.version.since2026100() {
+		return Answer{Status: http.StatusOK, JWKS: true}
+	}
 	header := http.Header{}
 	for name, values := range c.Header {
 		header[http.CanonicalHeaderKey(name)] = slices.Clone(values)
@@ -96,7 +106,7 @@ func (s *store) call(c Call, hops int) Answer {
 
 	// A malformed query only lacks the key that a policy looks for.
 	query, _ := url.ParseQuery(strings.TrimPrefix(rawQuery, "?"))
-	p := passage{router: s.router, now: s.now(), route: twin, sent: header.Clone(), header: header, query: query, answer: &a}
+	p := passage{router: s.router, now: s.now(), route: twin, sent: header.Clone(), header: header, query: query, answer: &a, certificate: c.Certificate, pool: s.trust.loaded}
 	chain := slices.DeleteFunc(slices.Clone(twin.chain), func(s step) bool { return differs(s.provider, twin.provider(c.Provider).name) })
 	for _, step := range chain {
 		if a.Status = p.run(step); a.Status != 0 {
@@ -116,8 +126,11 @@ func (s *store) call(c Call, hops int) Answer {
 		to := matched.provider(c.Provider)
 		next := s.call(Call{Method: c.Method, Host: to.host, Path: strings.TrimSuffix(to.context, "/") + rest + rawQuery, Header: header, Body: c.Body}, hops-1)
 		a.Status, a.ProviderHandle, a.UpstreamURL, a.UpstreamHeader = next.Status, next.Handle, next.UpstreamURL, next.UpstreamHeader
-		a.completion, a.Corrupt = next.completion, next.Corrupt
+		a.completion, a.Corrupt, a.Identity, a.TLSError = next.completion, next.Corrupt, next.Identity, next.TLSError
 		maps.Copy(a.Header, next.Header)
+	}
+	if matched.providers == nil && !s.connect(&a, matched.tls) {
+		return a
 	}
 	if a.Kind == LLMProviders && c.Method == http.MethodPost && strings.HasSuffix(rest, chatPath) {
 		if a.completion = complete(header, c.Body, p.now); a.completion.encoding != "" {
@@ -148,16 +161,28 @@ func (r *route) provider(name string) providerRoute {
 	return r.providers[max(slices.IndexFunc(r.providers, func(p providerRoute) bool { return p.name == name }), 0)]
 }
 
+// A CallOption changes the call that CallWith makes.
+type CallOption func(*Call)
+
+// WithCertificate makes the caller present a client certificate. See Call.Certificate.
+func WithCertificate(chain string) CallOption {
+	return func(c *Call) { c.Certificate = chain }
+}
+
 // CallWith calls the first route of an artifact, with a token or key wherever the route's own
 // policies look for one. It is for tests that care who gets in, and not by which path.
-func (g *Gateway) CallWith(kind Kind, handle, credential string) Answer {
+func (g *Gateway) CallWith(kind Kind, handle, credential string, options ...CallOption) Answer {
 	g.store.lock()
 	defer g.store.mu.Unlock()
 	first, ok := g.store.router.firstRoute(kind, handle)
 	if !ok {
 		return Answer{Status: http.StatusNotFound}
 	}
-	return g.store.call(first.callWith(credential), maxHops)
+	c := first.callWith(credential)
+	for _, change := range options {
+		change(&c)
+	}
+	return g.store.call(c, maxHops)
 }
 
 // LetThrough reports whether a call with the token reaches the upstream of a deployed REST API.
@@ -215,7 +240,11 @@ func (g *Gateway) Router() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		// The vendor takes an incomplete body for an empty one.
 		body, _ := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
-		a := g.Call(Call{Method: r.Method, Host: r.Host, Path: r.URL.RequestURI(), Header: r.Header, Body: body})
+		a := g.Call(Call{Method: r.Method, Host: r.Host, Path: r.URL.RequestURI(), Header: r.Header, Body: body, Certificate: encodeCertificates(value(r.TLS).PeerCertificates)})
+		if a.JWKS {
+			writeJWKS(w)
+			return
+		}
 		maps.Copy(w.Header(), a.Header)
 		if a.completion != nil {
 			a.completion.write(w, a.Corrupt)

@@ -19,9 +19,6 @@ package emulator
 import (
 	"crypto/x509"
 	"encoding/json"
-	"encoding/pem"
-	"errors"
-	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -39,6 +36,12 @@ type Certificate struct {
 	Message  string `json:"message,omitempty"`
 	Status   string `json:"status"`
 
+	// Usage, Role and Match are stored since gateway 2026.10.0. A bundle from an older gateway has
+	// the usage upstream.
+	Usage string `json:"-"`
+	Role  string `json:"-"`
+	Match *SANs  `json:"-"`
+
 	// PEM is stored as it was sent, and never returned.
 	PEM string `json:"-"`
 }
@@ -46,7 +49,7 @@ type Certificate struct {
 // A trustStore has the stored bundles, newest first, and the bundles that the router trusts. The
 // two differ after a failed reload.
 type trustStore struct {
-	stored, loaded []Certificate
+	stored, loaded pool
 	reloadFails    bool
 }
 
@@ -60,25 +63,25 @@ func (s *trustStore) reload(w http.ResponseWriter, failure string) bool {
 	return true
 }
 
-// describeBundle ignores PEM blocks of other types, and does not look at the dates.
-func describeBundle(text string) (Certificate, error) {
-	c := Certificate{PEM: text, Status: "success"}
-	for block, rest := pem.Decode([]byte(text)); block != nil; block, rest = pem.Decode(rest) {
-		if block.Type != "CERTIFICATE" {
-			continue
-		}
-		parsed, err := x509.ParseCertificate(block.Bytes)
-		if err != nil {
-			return c, fmt.Errorf("invalid certificate: %w", err)
-		}
-		if c.Count++; c.Count == 1 {
-			c.Subject, c.Issuer, c.NotAfter = parsed.Subject.String(), parsed.Issuer.String(), parsed.NotAfter.Format(time.DateTime)
-		}
+// describeBundle does not look at the dates.
+func describeBundle(usage, text string) (Certificate, error) {
+	chain, err := parseCertificates(text)
+	if err != nil {
+		return Certificate{}, err
 	}
-	if c.Count == 0 {
-		return c, errors.New("no valid certificates found in PEM data")
+	shown := shownOf(usage, chain)
+	return Certificate{
+		Subject: shown.Subject.String(), Issuer: shown.Issuer.String(), NotAfter: shown.NotAfter.Format(time.DateTime),
+		Count: len(chain), Status: "success", Usage: usage, PEM: text,
+	}, nil
+}
+
+// shownOf returns the certificate by which responses describe a bundle.
+func shownOf(usage string, chain []*x509.Certificate) *x509.Certificate {
+	if usage == usageDownstream {
+		return bottomOf(chain)
 	}
-	return c, nil
+	return chain[0]
 }
 
 func (g *Gateway) listCertificates(w http.ResponseWriter, _ *http.Request) {
@@ -104,7 +107,7 @@ func (g *Gateway) createCertificate(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s := &g.store.trust
-	switch c, err := describeBundle(body.Certificate); {
+	switch c, err := describeBundle(usageUpstream, body.Certificate); {
 	case body.Name == "" || body.Certificate == "":
 		fail(w, http.StatusBadRequest, "name and certificate are required fields")
 	case err != nil:
@@ -151,11 +154,11 @@ func (g *Gateway) Certificates() []Certificate {
 	return slices.Clone(g.store.trust.stored)
 }
 
-// Trusts reports whether the router's trust store contains the PEM text.
+// Trusts reports whether the router's trust for backends contains the PEM text.
 func (g *Gateway) Trusts(text string) bool {
 	g.store.lock()
 	defer g.store.mu.Unlock()
-	return slices.ContainsFunc(g.store.trust.loaded, func(c Certificate) bool { return strings.Contains(c.PEM, text) })
+	return strings.Contains(g.store.trust.loaded.ofUsage(usageUpstream).bundle(), text)
 }
 
 // AddCertificate uploads a bundle by hand. It reports false if the gateway refuses the bundle.

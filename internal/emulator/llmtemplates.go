@@ -44,14 +44,17 @@ type llmTemplate struct {
 type templateSpec struct {
 	extractions
 
-	DisplayName      string            `json:"displayName"`
-	GroupID          string            `json:"groupId,omitempty"`
-	ManagedBy        string            `json:"managedBy,omitempty"`
-	ResourceMappings *resourceMappings `json:"resourceMappings,omitempty"`
-	Version          string            `json:"version,omitempty"`
+	DisplayName      string                 `json:"displayName"`
+	GroupID          string                 `json:"groupId,omitempty"`
+	ManagedBy        string                 `json:"managedBy,omitempty"`
+	ProviderFields   *map[string]extraction `json:"providerFields,omitempty"`
+	ResourceMappings *resourceMappings      `json:"resourceMappings,omitempty"`
+	Version          string                 `json:"version,omitempty"`
 }
 
 type extractions struct {
+	priceFields
+
 	CompletionTokens *extraction `json:"completionTokens,omitempty"`
 	PromptTokens     *extraction `json:"promptTokens,omitempty"`
 	RemainingTokens  *extraction `json:"remainingTokens,omitempty"`
@@ -61,8 +64,10 @@ type extractions struct {
 }
 
 type extraction struct {
-	Identifier string `json:"identifier"`
-	Location   string `json:"location"`
+	FallbackIdentifiers *[]string          `json:"fallbackIdentifiers,omitempty"`
+	Identifier          string             `json:"identifier"`
+	Location            string             `json:"location"`
+	ValueMap            *map[string]string `json:"valueMap,omitempty"`
 }
 
 type resourceMappings struct {
@@ -223,6 +228,9 @@ func (g *Gateway) readTemplate(w http.ResponseWriter, r *http.Request) (llmTempl
 		return doc, false
 	}
 	doc.Status = nil
+	if !g.store.version.since2026100() {
+		doc.Spec.dropPriceFields()
+	}
 	if s := &doc.Spec; g.store.version.before120() {
 		s.GroupID, s.Version, s.ManagedBy = "", "", ""
 	} else {
@@ -277,6 +285,7 @@ func (r *report) requiredName(field, name string) (ok bool) {
 func (r *report) templateSpec(spec templateSpec) {
 	r.requiredName("spec.displayName", spec.DisplayName)
 	r.extractions("spec", spec.extractions)
+	r.providerFields(value(spec.ProviderFields))
 	resources := value(spec.ResourceMappings).Resources
 	if resources != nil && len(*resources) == 0 {
 		r.add("spec.resourceMappings.resources", "resources must be non-empty")
@@ -290,22 +299,41 @@ func (r *report) templateSpec(spec templateSpec) {
 	}
 }
 
-func (r *report) extractions(field string, e extractions) {
+// byName returns the extractions that are set.
+func (e *extractions) byName() map[string]*extraction {
 	all := map[string]*extraction{
 		"promptTokens": e.PromptTokens, "completionTokens": e.CompletionTokens, "totalTokens": e.TotalTokens,
 		"remainingTokens": e.RemainingTokens, "requestModel": e.RequestModel, "responseModel": e.ResponseModel,
+		"cachedTokens": e.CachedTokens, "cacheWriteTokens": e.CacheWriteTokens, "cacheWrite1hTokens": e.CacheWrite1hTokens,
+		"audioInputTokens": e.AudioInputTokens, "audioOutputTokens": e.AudioOutputTokens,
+		"reasoningTokens": e.ReasoningTokens, "serviceTier": e.ServiceTier,
 	}
+	maps.DeleteFunc(all, func(_ string, x *extraction) bool { return x == nil })
+	return all
+}
+
+func (r *report) extractions(field string, e extractions) {
+	all := e.byName()
 	for _, name := range slices.Sorted(maps.Keys(all)) {
-		x := all[name]
-		if x == nil {
-			continue
-		}
-		if !slices.Contains([]string{"payload", "header", "queryParam", "pathParam"}, x.Location) {
-			r.add(field+"."+name+".location", "Location must be 'payload' or 'header' or 'queryParam' or 'pathParam'")
-		}
-		if x.Identifier == "" {
-			r.add(field+"."+name+".identifier", "Identifier is required")
-		}
+		r.extraction(field+"."+name, *all[name])
+	}
+	if a := e.CacheAccounting; a != nil && *a != "inclusive" && *a != "additive" {
+		r.add(field+".cacheAccounting", "cacheAccounting must be 'inclusive' or 'additive'")
+	}
+}
+
+func (r *report) extraction(field string, x extraction) {
+	if !slices.Contains([]string{"payload", "header", "queryParam", "pathParam"}, x.Location) {
+		r.add(field+".location", "Location must be 'payload' or 'header' or 'queryParam' or 'pathParam'")
+	}
+	if x.Identifier == "" {
+		r.add(field+".identifier", "Identifier is required")
+	}
+	if i := slices.Index(value(x.FallbackIdentifiers), ""); i >= 0 {
+		r.add(fmt.Sprintf("%s.fallbackIdentifiers[%d]", field, i), "an identifier must not be empty")
+	}
+	if _, has := value(x.ValueMap)[""]; has {
+		r.add(field+".valueMap", "a key must not be empty")
 	}
 }
 

@@ -25,8 +25,8 @@ import (
 	"time"
 )
 
-// The policies that the router runs, beside those of limits.go. All others let every call pass,
-// and execution conditions count as true.
+// The policies that the router runs, beside those of limits.go and mtlsauth.go. All others let
+// every call pass, and execution conditions count as true.
 const (
 	policySubscription = "subscription-validation"
 	policyAPIKey       = "api-key-auth" //nolint:gosec // A name, not a key.
@@ -50,11 +50,13 @@ var shippedPolicies = map[string][]string{
 		subscription-validation token-based-ratelimit url-guardrail word-count-guardrail`),
 }
 
+// lacksPolicy reports whether the gateway's image has a policy in no version.
+func (g *Gateway) lacksPolicy(name string) bool {
+	return slices.Contains(g.options.MissingPolicies, name) || name == policyMTLS && !g.store.version.since2026100()
+}
+
 // hasPolicy reports whether the gateway's image has a policy in a major version.
 func (o Options) hasPolicy(name, version string) bool {
-	if slices.Contains(o.MissingPolicies, name) {
-		return false
-	}
 	if o.Policies != nil {
 		return slices.Contains(o.Policies[name], version)
 	}
@@ -76,6 +78,9 @@ type passage struct {
 	sent, header http.Header
 	query        url.Values
 	answer       *Answer
+	// certificate is the caller's, and pool has the CAs to verify it with.
+	certificate string
+	pool        pool
 	// nanoDollars is the price of the response, once the policy llm-cost has seen it.
 	nanoDollars int64
 }
@@ -87,6 +92,8 @@ func (p *passage) run(s step) int {
 		if !p.router.tokens[apiToken{p.route.owner.id, hashOf(strings.TrimSpace(p.header.Get(s.tokenHeader())))}] {
 			return http.StatusForbidden
 		}
+	case policyMTLS:
+		return p.authenticate(s)
 	case policyAPIKey:
 		if !p.hasKey(s) {
 			return http.StatusUnauthorized
@@ -116,7 +123,9 @@ func (p *passage) respond(s step) {
 	case policySetHeaders:
 		s.setHeaders("response", p.answer.Header)
 	case policyLLMCost:
-		p.nanoDollars = p.answer.completion.nanoDollars()
+		if !p.route.unpriced {
+			p.nanoDollars = p.answer.completion.nanoDollars()
+		}
 	default:
 		p.charge(s)
 	}

@@ -53,12 +53,14 @@ type apiStatus struct {
 	ID         *string    `json:"id,omitempty"`
 	State      *string    `json:"state,omitempty"`
 	UpdatedAt  *time.Time `json:"updatedAt,omitempty"`
+	Warnings   []warning  `json:"warnings,omitempty"`
 }
 
 type apiSpec struct {
 	Context             string                `json:"context"`
 	DeploymentState     *string               `json:"deploymentState,omitempty"`
 	DisplayName         string                `json:"displayName"`
+	FaultPolicies       *[]policy             `json:"faultPolicies,omitempty"`
 	Operations          []operation           `json:"operations"`
 	Policies            *[]policy             `json:"policies,omitempty"`
 	Resilience          *resilience           `json:"resilience,omitempty"`
@@ -70,11 +72,12 @@ type apiSpec struct {
 }
 
 type operation struct {
-	Match      *operationMatch `json:"match,omitempty"`
-	Method     *string         `json:"method,omitempty"`
-	Path       *string         `json:"path,omitempty"`
-	Policies   *[]policy       `json:"policies,omitempty"`
-	Resilience *resilience     `json:"resilience,omitempty"`
+	FaultPolicies *[]policy       `json:"faultPolicies,omitempty"`
+	Match         *operationMatch `json:"match,omitempty"`
+	Method        *string         `json:"method,omitempty"`
+	Path          *string         `json:"path,omitempty"`
+	Policies      *[]policy       `json:"policies,omitempty"`
+	Resilience    *resilience     `json:"resilience,omitempty"`
 }
 
 type operationMatch struct {
@@ -113,15 +116,17 @@ type upstreams struct {
 }
 
 type upstream struct {
-	HostRewrite *string `json:"hostRewrite,omitempty"`
-	Ref         *string `json:"ref,omitempty"`
-	URL         *string `json:"url,omitempty"`
+	HostRewrite *string         `json:"hostRewrite,omitempty"`
+	Ref         *string         `json:"ref,omitempty"`
+	TLS         *map[string]any `json:"tls,omitempty"`
+	URL         *string         `json:"url,omitempty"`
 }
 
 type upstreamDefinition struct {
 	BasePath  *string          `json:"basePath,omitempty"`
 	Name      string           `json:"name"`
 	Timeout   *upstreamTimeout `json:"timeout,omitempty"`
+	TLS       *map[string]any  `json:"tls,omitempty"`
 	Upstreams []upstreamTarget `json:"upstreams"`
 }
 
@@ -208,7 +213,7 @@ func (g *Gateway) createAPI(w http.ResponseWriter, r *http.Request) {
 	s.apis[uuid] = row
 	s.publish(originOf(r), event{topic: topicArtifact, kind: RestAPIs, artifact: uuid})
 	committed(w)
-	out := row.document()
+	out := s.written(row)
 	out.Status.CreatedAt, out.Status.UpdatedAt = ptr(earlier(now)), ptr(earlier(now))
 	writeJSON(w, http.StatusCreated, out)
 }
@@ -272,7 +277,7 @@ func (g *Gateway) updateAPI(w http.ResponseWriter, r *http.Request) {
 	a.deployedAt = a.updatedAt.Truncate(time.Millisecond)
 	s.publish(originOf(r), event{topic: topicArtifact, kind: RestAPIs, artifact: a.uuid})
 	committed(w)
-	out := a.document()
+	out := s.written(a)
 	out.Status.UpdatedAt = ptr(earlier(a.updatedAt))
 	writeJSON(w, http.StatusOK, out)
 }
@@ -299,9 +304,7 @@ func (g *Gateway) valid(w http.ResponseWriter, row *apiRow) bool {
 		return false
 	}
 	if errs := g.validateAPI(doc); len(errs) > 0 {
-		writeJSON(w, http.StatusBadRequest, message{
-			Status: "error", Message: "Configuration validation failed", Errors: errs,
-		})
+		failFields(w, http.StatusBadRequest, "Configuration validation failed", errs...)
 		return false
 	}
 	row.name, row.version, row.built = doc.Spec.DisplayName, doc.Spec.Version, doc.Spec

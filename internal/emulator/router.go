@@ -49,6 +49,8 @@ type servedArtifact struct {
 	name     string
 	deployed bool
 	routes   []route
+
+	certificates certificateFields
 }
 
 type apiToken struct {
@@ -130,7 +132,10 @@ func (s *store) loadAPI(a *apiRow) {
 	if s.version.before120() {
 		spec.Policies = lastOfEachName(spec.Policies)
 	}
-	s.router.serve(&servedArtifact{seq: a.seq, kind: RestAPIs, id: a.uuid, handle: a.handle(), name: spec.DisplayName, deployed: a.deployed, routes: apiRoutes(spec)})
+	s.router.serve(&servedArtifact{
+		seq: a.seq, kind: RestAPIs, id: a.uuid, handle: a.handle(), name: spec.DisplayName, deployed: a.deployed,
+		routes: apiRoutes(spec), certificates: apiCertificates(spec),
+	})
 	for _, k := range s.keys {
 		if k.parentID == a.uuid {
 			s.router.serveKey(k)
@@ -149,7 +154,10 @@ func (s *store) loadArtifact(kind Kind, a *artifactRow) {
 		return
 	}
 	a.built = built
-	s.router.serve(&servedArtifact{seq: a.seq, kind: kind, id: a.uuid, handle: a.doc.Metadata.Name, name: spec.DisplayName, deployed: a.deployed, routes: artifactRoutes(kind, built)})
+	s.router.serve(&servedArtifact{
+		seq: a.seq, kind: kind, id: a.uuid, handle: a.doc.Metadata.Name, name: spec.DisplayName, deployed: a.deployed,
+		routes: artifactRoutes(kind, built), certificates: artifactCertificates(kind, spec),
+	})
 }
 
 func (s *store) loadEverything() {

@@ -44,6 +44,13 @@ type fieldError struct {
 	Message string `json:"message"`
 }
 
+// A warning is a remark on a write that succeeded.
+type warning struct {
+	Code    string `json:"code"`
+	Field   string `json:"field,omitempty"`
+	Message string `json:"message"`
+}
+
 // routes registers every route twice: under the base path, and without it,
 // where answers call the route deprecated. The multiplexer answers unknown
 // routes and wrong verbs by itself, in plain text, as it does in a gateway.
@@ -56,6 +63,10 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 		admin = developer
 		// These versions authenticate before they look for a route.
 		mux.Handle("/", g.guard(v, []Role{RoleAdmin, RoleDeveloper, RoleConsumer}, http.NotFoundHandler()))
+	}
+	listCertificates, createCertificate, deleteCertificate := g.listCertificates, g.createCertificate, g.deleteCertificate
+	if v.since2026100() {
+		listCertificates, createCertificate, deleteCertificate = g.listPool, g.addToPool, g.deleteFromPool
 	}
 	type endpoint struct {
 		method  string
@@ -79,10 +90,10 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 		{http.MethodGet, "/subscriptions/{id}", admin, g.getSubscription},
 		{http.MethodPut, "/subscriptions/{id}", admin, g.updateSubscription},
 		{http.MethodDelete, "/subscriptions/{id}", admin, g.deleteSubscription},
-		{http.MethodGet, "/certificates", developer, g.listCertificates},
-		{http.MethodPost, "/certificates", admin, g.createCertificate},
+		{http.MethodGet, "/certificates", developer, listCertificates},
+		{http.MethodPost, "/certificates", admin, createCertificate},
 		{http.MethodPost, "/certificates/reload", alwaysAdmin, g.reloadCertificates},
-		{http.MethodDelete, "/certificates/{id}", alwaysAdmin, g.deleteCertificate},
+		{http.MethodDelete, "/certificates/{id}", alwaysAdmin, deleteCertificate},
 		{http.MethodGet, "/llm-provider-templates", alwaysAdmin, g.listTemplates},
 		{http.MethodPost, "/llm-provider-templates", alwaysAdmin, g.createTemplate},
 		{http.MethodGet, "/llm-provider-templates/{id}", alwaysAdmin, g.getTemplate},
@@ -93,6 +104,9 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 		{http.MethodGet, "/secrets/{id}", alwaysAdmin, g.getSecret},
 		{http.MethodPut, "/secrets/{id}", alwaysAdmin, g.updateSecret},
 		{http.MethodDelete, "/secrets/{id}", alwaysAdmin, g.deleteSecret},
+	}
+	if v.since2026100() {
+		endpoints = append(endpoints, endpoint{http.MethodPut, "/certificates/{id}", alwaysAdmin, g.updateIdentity})
 	}
 	for _, k := range v.artifactKinds() {
 		h, path, writers := artifactHandlers{g, k}, "/"+string(k.collection), developer
@@ -161,6 +175,10 @@ func writeJSON(w http.ResponseWriter, status int, v any) {
 
 func fail(w http.ResponseWriter, status int, text string) {
 	writeJSON(w, status, message{Status: "error", Message: text})
+}
+
+func failFields(w http.ResponseWriter, status int, text string, errs ...fieldError) {
+	writeJSON(w, status, message{Status: "error", Message: text, Errors: errs})
 }
 
 // committed records that the request changed the store.

@@ -43,6 +43,9 @@ type route struct {
 	// upstream is the URL that takes the place of the context, or of the whole path if fixed.
 	upstream string
 	fixed    bool
+	tls      tlsSettings
+	// unpriced is true if llm-cost cannot read a response through the template.
+	unpriced bool
 	// providers are those of an LLM proxy, the default one first.
 	providers []providerRoute
 }
@@ -82,6 +85,7 @@ func apiRoutes(spec apiSpec) (routes []route) {
 		r := route{
 			method: value(op.Method), path: value(op.Path), context: routeContext(spec.Context, spec.Version),
 			chain: slices.Concat(globalSteps(spec.Policies), stepsOf(op.Policies)), upstream: upstreamURL(spec.Upstream.Main, spec.UpstreamDefinitions),
+			tls: upstreamTLS(spec.Upstream.Main, spec.UpstreamDefinitions),
 		}
 		if m := op.Match; m != nil {
 			r.method, r.path, r.headers, r.exact = m.Method, m.Path.Value, value(m.Headers), cmp.Or(value(m.Path.Type), "Exact") == "Exact"
@@ -89,6 +93,7 @@ func apiRoutes(spec apiSpec) (routes []route) {
 		routes = append(routes, r.under(hosts.Main)...)
 		if sandbox := spec.Upstream.Sandbox; sandbox != nil {
 			r.vhost, r.upstream = cmp.Or(strings.TrimSpace(value(hosts.Sandbox)), defaultSandboxHost), upstreamURL(*sandbox, spec.UpstreamDefinitions)
+			r.tls = upstreamTLS(*sandbox, spec.UpstreamDefinitions)
 			routes = append(routes, r)
 		}
 	}

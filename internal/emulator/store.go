@@ -126,6 +126,9 @@ type store struct {
 	// env has the values of the template function env.
 	env map[string]string
 
+	// backends are outside of the gateway, by host.
+	backends map[string]Backend
+
 	events eventQueue
 	// changedSubs are the IDs of the subscriptions that the router has not read since they changed.
 	changedSubs map[string]bool
@@ -133,7 +136,7 @@ type store struct {
 }
 
 func newStore(o Options) *store {
-	s := &store{generation: o.Generation, gatewayID: o.GatewayID, now: o.Now, newID: o.NewID, env: o.Env, router: newRouter()}
+	s := &store{generation: o.Generation, gatewayID: o.GatewayID, now: o.Now, newID: o.NewID, env: o.Env, router: newRouter(), backends: map[string]Backend{}}
 	s.events.poll, s.events.loseOvertaken = o.RouterPoll, o.LoseOvertakenEvents
 	if o.RouterPoll > 0 {
 		s.events.lastTick = o.Now()

@@ -105,8 +105,24 @@ func (g *Gateway) validateAPI(doc restAPI) []fieldError {
 	for i, op := range spec.Operations {
 		g.validatePolicies(r, fmt.Sprintf("spec.operations[%d].policies", i), op.Policies)
 	}
+	if g.store.version.since2026100() {
+		g.validateSince2026100(r, spec)
+	}
 	r.metadata(doc.Metadata)
 	return r.errs
+}
+
+// validateSince2026100 takes any policy as a fault policy, as gateways do. The emulated router runs none.
+func (g *Gateway) validateSince2026100(r *report, spec apiSpec) {
+	g.validatePolicies(r, "spec.faultPolicies", spec.FaultPolicies)
+	for i, op := range spec.Operations {
+		g.validatePolicies(r, fmt.Sprintf("spec.operations[%d].faultPolicies", i), op.FaultPolicies)
+	}
+	r.inlineTLS("spec.upstream.main", spec.Upstream.Main)
+	r.inlineTLS("spec.upstream.sandbox", value(spec.Upstream.Sandbox))
+	r.definitionsTLS(spec.UpstreamDefinitions, g.store.trust.stored)
+	r.mtlsAuth(spec, g.store.trust.stored)
+	r.jwksRoute(spec)
 }
 
 func (r *report) metadata(m metadata) {
@@ -342,14 +358,14 @@ func (g *Gateway) validatePolicies(r *report, field string, policies *[]policy) 
 		version := strings.TrimSpace(p.Version)
 		_, known := g.options.Policies[p.Name]
 		switch {
-		case version == "" && (g.options.Policies == nil || known) && !slices.Contains(g.options.MissingPolicies, p.Name):
+		case version == "" && (g.options.Policies == nil || known) && !g.lacksPolicy(p.Name):
 		case version == "":
 			r.add(at, "policy '%s' not found in loaded policy definitions", p.Name)
 		case fullVersionRule.MatchString(version):
 			r.add(at, "policy '%s' version must be major-only (e.g., v1); full semantic version (e.g., v1.0.0) is not allowed", p.Name)
 		case !majorRule.MatchString(version):
 			r.add(at, "invalid version format '%s' for policy '%s'; expected major-only version (e.g., v1)", version, p.Name)
-		case !g.options.hasPolicy(p.Name, version):
+		case g.lacksPolicy(p.Name) || !g.options.hasPolicy(p.Name, version):
 			r.add(at, "policy '%s' major version '%s' not found in loaded policy definitions", p.Name, version)
 		}
 		if _, has := value(p.Params)["mode"]; has && p.Name == policySetHeaders && g.store.version.before120() {

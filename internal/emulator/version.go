@@ -92,6 +92,9 @@ func (g *Gateway) version() Version {
 
 // dropUnknown removes the fields that the version does not know.
 func (v Version) dropUnknown(spec *apiSpec) {
+	if !v.since2026100() {
+		spec.dropSince2026100()
+	}
 	v.dropRetry(spec.Resilience)
 	for _, o := range spec.Operations {
 		v.dropRetry(o.Resilience)
@@ -102,5 +105,43 @@ func (v Version) dropUnknown(spec *apiSpec) {
 	spec.Resilience = nil
 	for i := range spec.Operations {
 		spec.Operations[i].Match, spec.Operations[i].Resilience = nil, nil
+	}
+}
+
+// dropSince2026100 removes tls blocks and fault policies.
+func (s *apiSpec) dropSince2026100() {
+	dropTLS(value(s.UpstreamDefinitions))
+	s.FaultPolicies, s.Upstream.Main.TLS = nil, nil
+	if s.Upstream.Sandbox != nil {
+		s.Upstream.Sandbox.TLS = nil
+	}
+	for i := range s.Operations {
+		s.Operations[i].FaultPolicies = nil
+	}
+}
+
+// dropSince2026100 removes tls blocks and fault policies.
+func (s *artifactSpec) dropSince2026100() {
+	dropTLS(value(s.UpstreamDefinitions))
+	s.FaultPolicies, s.GlobalFaultPolicies, s.OperationFaultPolicies = nil, nil, nil
+	if s.Upstream != nil {
+		s.Upstream.TLS = nil
+	}
+	if s.A2A == nil {
+		return
+	}
+	s.A2A.OperationConfigs.FaultPolicies = nil
+	operations := value(s.A2A.OperationConfigs.Operations)
+	for i := range operations {
+		operations[i].FaultPolicies = nil
+	}
+	if card := value(s.A2A.AgentCard).Public; card != nil {
+		card.FaultPolicies = nil
+	}
+}
+
+func dropTLS(definitions []upstreamDefinition) {
+	for i := range definitions {
+		definitions[i].TLS = nil
 	}
 }
