@@ -51,7 +51,9 @@ func (t *scenario) shellSetup(ctx context.Context) string {
 	lines := "  export KUBECONFIG=" + shellWord(t.box.ControlPlane.Kubeconfig()) + "\n" +
 		"  export GATEWAY=" + shellWord(t.gateway.Location().String()) + "\n"
 	if t.box.Router != "" {
-		lines += "  export ROUTER=" + shellWord(t.box.Router) + "\n"
+		lines += "  export ROUTER=" + shellWord(t.box.Router) + "\n" +
+			"  export ROUTER_TLS=" + shellWord(t.box.RouterTLS) + "\n" +
+			"  export ROUTER_CA=" + shellWord(t.box.RouterCA) + "\n"
 	}
 	if _, err := exec.LookPath("kubectl"); err == nil {
 		return lines

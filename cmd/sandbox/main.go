@@ -56,18 +56,20 @@ type options struct {
 	GatewayURL        string `help:"URL of a real gateway's management API, to use instead of the emulator. On exit, the sandbox deletes the objects that it created there, and leaves imported and adopted ones." env:"GATEWAY_URL" placeholder:"URL"`
 	GatewayUser       string `help:"User name for the real gateway." env:"GATEWAY_USER" default:"admin"`
 	GatewayPassword   string `help:"Password for the real gateway." env:"GATEWAY_PASSWORD" default:"admin"`
-	GatewayGeneration string `help:"Gateway to emulate: ${enum}. Legacy behaves like the released gateways, where a new plan or token replaces the subscription. 2026.09.24 is a legacy gateway with Agents." env:"GATEWAY_GENERATION" enum:"in-place,legacy,2026.09.24" default:"in-place"`
+	GatewayGeneration string `help:"Gateway to emulate: ${enum}. The value in-place means 2026.10.0, and legacy means 1.2.0. Before 2026.10.0, a new plan or token replaces the subscription." env:"GATEWAY_GENERATION" enum:"2026.10.0,2026.09.24,in-place,legacy" default:"2026.10.0"`
 	Provider          string `help:"Provider binary to run. Default: the provider built into this binary." placeholder:"PATH" type:"path"`
 	LogDir            string `help:"Folder for logs. Default: provider-apiplatform/logs in your cache folder." placeholder:"DIR" type:"path"`
 }
 
 func (o options) start(ctx context.Context, out io.Writer, so sandbox.Options) (*sandbox.Sandbox, error) {
-	so.Provider, so.Generation, so.LogDir, so.Log = o.Provider, emulator.InPlace, o.LogDir, out
+	so.Provider, so.LogDir, so.Log = o.Provider, o.LogDir, out
 	switch o.GatewayGeneration {
 	case "legacy":
-		so.Generation = emulator.Legacy
-	case string(emulator.Version20260924):
-		so.Generation, so.Version = emulator.Legacy, emulator.Version20260924
+		so.Version = emulator.Version120
+	case "in-place":
+		so.Version = emulator.Version2026100
+	default:
+		so.Version = emulator.Version(o.GatewayGeneration)
 	}
 	if o.GatewayURL != "" {
 		so.Gateway = sandbox.Gateway{URL: o.GatewayURL, Username: o.GatewayUser, Password: o.GatewayPassword}

@@ -42,8 +42,8 @@ type Listen struct {
 	// Address defaults to a free port on 127.0.0.1.
 	Address string
 
-	// TLS serves HTTPS with a certificate from the server's own CA. Gateways have no such
-	// option; it emulates a proxy in front.
+	// TLS serves HTTPS with a certificate from the server's own CA. It emulates the TLS port
+	// of gateway 2026.10.0, or a proxy in front.
 	TLS bool
 
 	// ClientCertificates, with TLS, refuses clients without a certificate of
@@ -186,13 +186,9 @@ func (s *Server) RotateCA() error {
 	if err != nil {
 		return err
 	}
-	certPEM, keyPEM, err := ca.issue("127.0.0.1", x509.ExtKeyUsageServerAuth)
+	cert, err := ca.serverCertificate()
 	if err != nil {
 		return err
-	}
-	cert, err := tls.X509KeyPair(certPEM, keyPEM)
-	if err != nil {
-		return fmt.Errorf("cannot load server certificate: %w", err)
 	}
 	pool := x509.NewCertPool()
 	pool.AppendCertsFromPEM(ca.pem)
@@ -226,6 +222,21 @@ func (s *Server) tlsConfig(clients bool) *tls.Config {
 			return c, nil
 		},
 	}
+}
+
+// RouterTLS returns the settings of an HTTPS listener for Gateway.Router on this machine, and the
+// listener's new CA as PEM. The listener asks every caller for a certificate, and leaves the verdict
+// to the policy mtls-auth.
+func RouterTLS() (_ *tls.Config, caPEM []byte, _ error) {
+	ca, err := newAuthority()
+	if err != nil {
+		return nil, nil, err
+	}
+	cert, err := ca.serverCertificate()
+	if err != nil {
+		return nil, nil, err
+	}
+	return &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{cert}, ClientAuth: tls.RequestClientCert}, ca.pem, nil
 }
 
 // authority is a certificate authority.
@@ -266,6 +277,14 @@ func newAuthority() (*authority, error) {
 		return nil, fmt.Errorf("cannot parse CA certificate: %w", err)
 	}
 	return &authority{cert: cert, key: key, pem: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})}, nil
+}
+
+func (a *authority) serverCertificate() (tls.Certificate, error) {
+	cert, key, err := a.issue("127.0.0.1", x509.ExtKeyUsageServerAuth)
+	if err != nil {
+		return tls.Certificate{}, err
+	}
+	return tls.X509KeyPair(cert, key)
 }
 
 func (a *authority) issue(name string, usage x509.ExtKeyUsage) (cert, keyPEM []byte, err error) {

@@ -19,7 +19,6 @@ limitations under the License.
 package sandbox
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -77,9 +76,9 @@ type Gateway struct {
 type Options struct {
 	// Gateway to use. Without a URL there, an emulated one is started.
 	Gateway Gateway
-	// Generation of the emulated gateway. Default: InPlace.
+	// Generation of the emulated gateway. Default: that of the version.
 	Generation emulator.Generation
-	// Version of the emulated gateway. Default: 1.2.0.
+	// Version of the emulated gateway. Default: 2026.10.0, or 1.2.0 for the generation Legacy.
 	Version emulator.Version
 	// RouterPoll is how often the emulated gateway's router learns of changes. Default: 3s,
 	// as on a real gateway.
@@ -116,6 +115,9 @@ type Sandbox struct {
 
 	// Router is the URL at which consumers call the emulated gateway. Empty if it is a real one.
 	Router string
+	// RouterTLS is the router's HTTPS URL, where callers may present a client certificate.
+	// RouterCA is the path of a PEM file with the CA of the router's own certificate.
+	RouterTLS, RouterCA string
 	// Crossplane that installed the provider. Nil if the provider runs by itself.
 	Crossplane *crossplane.Crossplane
 	// Root of the clone that the working directory is in. Empty outside a clone.
@@ -176,7 +178,7 @@ func (s *Sandbox) start(ctx context.Context, o Options) (err error) {
 		if err := s.startEmulator(ctx, o); err != nil {
 			return err
 		}
-		_, _ = fmt.Fprintf(o.Log, "gateway (emulated) ready at %s; it behaves like %s\n", s.Gateway.URL, describe(o))
+		_, _ = fmt.Fprintf(o.Log, "gateway (emulated) ready at %s; it behaves like the released gateway %s\n", s.Gateway.URL, o.version())
 	}
 	if o.Packages != "" {
 		return s.startCrossplane(ctx, o)
@@ -208,13 +210,6 @@ func (s *Sandbox) startCrossplane(ctx context.Context, o Options) (err error) {
 	return s.Crossplane.Install(ctx, crossplane.Configuration(packageVersion))
 }
 
-func describe(o Options) string {
-	if o.Generation == emulator.Legacy {
-		return "the released gateway " + cmp.Or(string(o.Version), "1.2.0")
-	}
-	return "an unreleased in-place gateway"
-}
-
 // providerArgs apply to both the standalone and the packaged provider.
 func providerArgs() []string {
 	return []string{
@@ -234,31 +229,6 @@ func (s *Sandbox) createNamespace(ctx context.Context) error {
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: Namespace}}
 	_, err = kube.CoreV1().Namespaces().Create(ctx, ns, metav1.CreateOptions{})
 	return errors.Wrapf(err, "cannot create the namespace %s", Namespace)
-}
-
-func (s *Sandbox) startEmulator(ctx context.Context, o Options) (err error) {
-	s.Gateway = Gateway{Username: "admin", Password: "admin"}
-	// Like the other components, the emulator runs until Stop, not until the context ends.
-	s.Emulator, err = emulator.Start(context.WithoutCancel(ctx), emulator.Options{
-		Generation: cmp.Or(o.Generation, emulator.InPlace),
-		Version:    o.Version,
-		RouterPoll: cmp.Or(o.RouterPoll, defaultRouterPoll),
-		Users:      []emulator.User{{Name: s.Gateway.Username, Password: s.Gateway.Password, Roles: []emulator.Role{emulator.RoleAdmin}}},
-	})
-	if err != nil {
-		return errors.Wrap(err, "cannot start the gateway emulator")
-	}
-	s.Gateway.URL = s.Emulator.URL()
-
-	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
-	if err != nil {
-		return errors.Wrap(err, "cannot start the emulated router")
-	}
-	s.Router = "http://" + listener.Addr().String()
-	s.router = &http.Server{Handler: s.Emulator.Router(), ReadHeaderTimeout: 30 * time.Second}
-	// Serve always returns an error when the server is closed.
-	go func() { _ = s.router.Serve(listener) }()
-	return nil
 }
 
 func (s *Sandbox) startProvider(ctx context.Context, o Options) error {

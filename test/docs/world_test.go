@@ -115,7 +115,7 @@ var (
 func theWorld(t *testing.T) *world {
 	t.Helper()
 	shared.once.Do(func() {
-		shared.w, shared.err = newWorld(context.Background(), filepath.Join(shared.folder, "logs"), sandbox.Options{Generation: emulator.InPlace})
+		shared.w, shared.err = newWorld(context.Background(), filepath.Join(shared.folder, "logs"), sandbox.Options{})
 	})
 	if shared.err != nil {
 		t.Fatal(shared.err)
@@ -315,19 +315,22 @@ func (w *world) ready(ctx context.Context, o *unstructured.Unstructured) error {
 // says that it needs.
 func (w *world) environment(t *testing.T, with []string) map[string]string {
 	t.Helper()
-	env := map[string]string{"KUBECONFIG": w.box.ControlPlane.Kubeconfig(), "GATEWAY": w.box.Emulator.Endpoint(), "ROUTER": w.box.Router}
+	env := map[string]string{
+		"KUBECONFIG": w.box.ControlPlane.Kubeconfig(), "GATEWAY": w.box.Emulator.Endpoint(),
+		"ROUTER": w.box.Router, "ROUTER_TLS": w.box.RouterTLS, "ROUTER_CA": w.box.RouterCA,
+	}
 	for _, what := range with {
 		switch what {
 		case "legacy gateway":
 			// The sandbox itself is another one.
 		case "second gateway":
 			env["SECOND_GATEWAY"] = another(t, emulator.Options{
-				Generation: emulator.InPlace, GatewayID: "second",
+				Version: emulator.Version2026100, GatewayID: "second",
 				Users: []emulator.User{{Name: "admin", Password: "admin", Roles: []emulator.Role{emulator.RoleAdmin}}},
 			}).Endpoint()
 		case "TLS gateway":
 			g, err := emulator.StartTLS(t.Context(), emulator.Options{
-				Generation: emulator.InPlace, GatewayID: "tls",
+				Version: emulator.Version2026100, GatewayID: "tls",
 				Users: []emulator.User{{Name: "admin", Password: "admin", Roles: []emulator.Role{emulator.RoleAdmin}}},
 			})
 			if err != nil {
@@ -340,7 +343,7 @@ func (w *world) environment(t *testing.T, with []string) map[string]string {
 			}
 		case "OAuth2 gateway":
 			env["OAUTH2_GATEWAY"] = another(t, emulator.Options{
-				Generation: emulator.InPlace, GatewayID: "oauth2",
+				Version: emulator.Version2026100, GatewayID: "oauth2",
 				BearerTokens: map[string][]emulator.Role{"an-access-token": {emulator.RoleAdmin}},
 			}).URL()
 			env["TOKEN_URL"] = authorizationServer(t)
