@@ -63,7 +63,7 @@ run: ## Run the provider on this machine, against the cluster of the current kub
 
 .PHONY: tools
 tools: ## Fetch or build the tools that the tests need
-	@for tool in etcd kube-apiserver kube-controller-manager kubectl promql gitops openai crane xpkg helm crossplane-core crossplane-cli function-patch-and-transform; do $(TOOL) $$tool >/dev/null; done
+	@for tool in etcd kube-apiserver kube-controller-manager kubectl promql gitops openai crane xpkg helm cosign crossplane-core crossplane-cli function-patch-and-transform; do $(TOOL) $$tool >/dev/null; done
 
 .PHONY: build
 build: ## Build the provider, the function, the kubectl plugin and the sandbox into bin/
@@ -86,8 +86,18 @@ xpkg-push: xpkg ## Build the packages and push them as VERSION=v… to REGISTRY=
 
 # A release needs an explicit VERSION: the default from git describe can look like a pre-release.
 .PHONY: release
-release: ## Publish the packages and the chart as VERSION=vX.Y.Z to REGISTRY=host/owner, and write archives, SBOMs and checksums to _output/release
+release: ## Publish the packages and the chart as VERSION=vX.Y.Z to REGISTRY=host/owner, and write archives, SBOMs and checksums to _output/release (SIGN_WITH=a cosign key or keyless adds signatures and provenance)
 	@VERSION='$(if $(filter file,$(origin VERSION)),,$(VERSION))' hack/release.sh publish _output/release '$(REGISTRY)'
+
+MKDOCS = mkdocs=$$($(TOOL) mkdocs); mermaid=$$($(TOOL) mermaid); MERMAID="$$mermaid" NO_MKDOCS_2_WARNING=1 "$$mkdocs"
+
+.PHONY: docs
+docs: ## Build the manual as a site into _output/site, and fail on a broken link or anchor
+	@$(MKDOCS) build --strict $(ARGS)
+
+.PHONY: docs-serve
+docs-serve: ## Serve the site on 127.0.0.1:8000, and rebuild it after each edit
+	@$(MKDOCS) serve --livereload $(ARGS)
 
 .PHONY: generate
 generate: ## Generate code, CRDs, XRDs, the reference, the chart's files and the examples' lists of kinds from apis/

@@ -16,6 +16,9 @@ case "$name" in
   # These come prebuilt where possible, by the code that an installed sandbox uses too.
   etcd | kube-apiserver | kube-controller-manager | kubectl) exec go -C "$here/../.." run ./hack/binaries "$name" ;;
 
+  # These have no module here: fetch.sh installs them.
+  cosign | mkdocs | mermaid) module= ;;
+
   golangci-lint)           module=golangci-lint; package=github.com/golangci/golangci-lint/v2/cmd/golangci-lint ;;
   crossplane-core)         module=crossplane-core; package=github.com/crossplane/crossplane/v2/cmd/crossplane ;;
   promql)                  module=promql;        package=. ;;
@@ -45,6 +48,7 @@ cache=$(cd "$cache" && pwd)
 # A coverage or race setting meant for the product must not change a tool.
 unset GOFLAGS
 export GOWORK=off CGO_ENABLED=0
+[[ -n $module ]] || exec "$here/fetch.sh" "$name" "$cache"
 cd "$here/$module"
 
 # A tool that needs a newer Go than the provider pins that Go, and the go command fetches it.

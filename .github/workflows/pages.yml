@@ -1,0 +1,46 @@
+name: Pages
+
+on:
+  push:
+    branches: [main]
+  workflow_dispatch:
+
+permissions: {}
+
+concurrency:
+  group: pages
+
+jobs:
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: read
+      pages: read # Look up the site's URL.
+    steps:
+    - uses: actions/checkout@v7
+      with:
+        persist-credentials: false
+    - id: pages
+      uses: actions/configure-pages@v5
+    - run: make docs
+      env:
+        SITE_URL: ${{ steps.pages.outputs.base_url }}
+        REPO_URL: ${{ github.server_url }}/${{ github.repository }}
+    - uses: actions/upload-pages-artifact@v4
+      with:
+        path: _output/site
+
+  deploy:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      pages: write
+      id-token: write # Prove to Pages which workflow deploys.
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+    - id: deploy
+      uses: actions/deploy-pages@v4

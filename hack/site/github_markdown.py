@@ -1,0 +1,73 @@
+"""Makes Markdown that is written for GitHub work on the site.
+
+The README becomes the home page, headings get GitHub's anchors, and a link to a file
+outside docs/ leads to the repository.
+"""
+
+import html
+import logging
+import posixpath
+import re
+from collections import Counter
+from pathlib import Path
+
+from mkdocs.structure.files import File
+
+ROOT = Path(__file__).resolve().parents[2]
+HOME = "index.md"
+
+FENCED = r"^[ \t]*```(?s:.*?)^[ \t]*```"
+# Code is matched first, so that text in code never counts as a link or a heading.
+LINK = re.compile(FENCED + r"|``.*?``|`[^`\n]*`|\]\(([^)\s]+)\)", re.M)
+HEADING = re.compile(FENCED + r"|^#{1,6} +(.*)", re.M)
+
+log = logging.getLogger("mkdocs.hooks")
+
+
+def on_files(files, config):
+    files.append(File.generated(config, HOME, abs_src_path=str(ROOT / "README.md")))
+
+
+def on_page_markdown(markdown, page, config, **_):
+    source = "README.md" if page.file.src_uri == HOME else "docs/" + page.file.src_uri
+    config.mdx_configs["toc"]["slugify"] = anchor_namer()
+    # MkDocs takes the title from the first element, which must not be a comment for the tests.
+    markdown = re.sub(r"\A(\s*<!--.*-->\n)+", "", markdown)
+    return LINK.sub(lambda m: f"]({site_link(source, m[1], config.repo_url)})" if m[1] else m[0], markdown)
+
+
+def anchor_namer():
+    """Returns a function that names the headings of one page as GitHub does."""
+    seen = Counter()
+
+    def name(heading, separator="-"):
+        anchor = re.sub(r"[^\w\- ]", "", html.unescape(heading).strip().lower()).replace(" ", separator)
+        repeats = seen[anchor]
+        seen[anchor] += 1
+        return f"{anchor}-{repeats}" if repeats else anchor
+
+    return name
+
+
+def anchors(file):
+    name = anchor_namer()
+    return {name(heading) for heading in HEADING.findall(file.read_text(encoding="utf-8")) if heading}
+
+
+def site_link(source, link, repo_url):
+    """Translates a link in the file source, and checks the links that MkDocs cannot check."""
+    if re.match(r"[a-z]+:|[#/]", link):
+        return link
+    relative, hash_sign, anchor = link.partition("#")
+    path = posixpath.normpath(posixpath.join(posixpath.dirname(source), relative))
+    file, fragment = ROOT / path, hash_sign + anchor
+    if path == "README.md":
+        return HOME + fragment
+    if path.startswith("docs/") and not file.is_dir():
+        return path.removeprefix("docs/") + fragment
+
+    if path.startswith("..") or not file.exists():
+        log.warning("%s links to %s, which is not in the repository", source, link)
+    elif anchor and file.suffix == ".md" and anchor not in anchors(file):
+        log.warning("%s links to %s, but %s has no such heading", source, link, path)
+    return f"{repo_url}/{'tree' if file.is_dir() else 'blob'}/main/{path}{fragment}"

@@ -1,0 +1,98 @@
+# The manual as a site. Build it with `make docs`.
+site_name: provider-apiplatform
+site_description: A Crossplane provider for WSO2 API Platform gateways
+site_url: !ENV [SITE_URL, "https://crossplane-contrib.github.io/provider-apiplatform/"]
+repo_url: !ENV [REPO_URL, "https://github.com/crossplane-contrib/provider-apiplatform"]
+site_dir: _output/site
+watch: [README.md, hack/site]
+
+nav:
+- Home: index.md
+- Tutorial:
+  - getting-started.md
+- Tasks:
+  - Set up:
+    - install.md
+    - connect.md
+    - production.md
+    - from-gateway-operator.md
+  - Publish APIs:
+    - resources.md
+    - jwt.md
+    - graphql.md
+    - ai-gateway.md
+    - agents.md
+    - credentials.md
+    - certificates.md
+    - mutual-tls.md
+  - Give access:
+    - self-service.md
+    - api-keys.md
+    - models.md
+    - rotation.md
+    - compositions.md
+  - Solve problems:
+    - leaks.md
+    - refused.md
+    - troubleshooting.md
+    - backup.md
+- Concepts:
+  - guarantees.md
+  - security.md
+  - architecture.md
+  - testing.md
+- Reference:
+  - glossary.md
+  - Fields of every kind: reference.md
+  - plugin.md
+  - operations.md
+  - performance.md
+
+# With --strict, each warning fails the build.
+validation:
+  omitted_files: warn
+  absolute_links: warn
+  unrecognized_links: warn
+  anchors: warn
+
+theme:
+  name: material
+  custom_dir: hack/site/theme
+  # System fonts, so that the site loads nothing from other hosts.
+  font: false
+  palette:
+  - media: "(prefers-color-scheme: light)"
+    scheme: default
+    toggle: {icon: material/weather-night, name: Switch to dark mode}
+  - media: "(prefers-color-scheme: dark)"
+    scheme: slate
+    toggle: {icon: material/weather-sunny, name: Switch to light mode}
+  features:
+  - content.code.copy
+  - navigation.expand
+  - navigation.footer
+  - navigation.sections
+  - search.highlight
+extra_css: [assets/manual.css]
+
+markdown_extensions:
+- toc:
+    permalink: true
+- pymdownx.highlight
+- pymdownx.tasklist
+- pymdownx.superfences:
+    custom_fences:
+    - name: mermaid
+      class: mermaid
+      format: !!python/name:pymdownx.superfences.fence_code_format
+
+plugins:
+- search:
+    # Dots and slashes separate words too, so that "overlap" finds spec.rotation.overlap.
+    separator: '[\s\-,:!=\[\]()"`/]+|\.(?!\d)|&[lg]t;'
+
+hooks:
+- hack/site/github_markdown.py
+- hack/site/diagrams.py
+- hack/site/reference_search.py
+- hack/site/tables.py
