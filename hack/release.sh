@@ -12,6 +12,9 @@
 # PLATFORMS      of the archives (default: linux/amd64 linux/arm64 darwin/amd64 darwin/arm64)
 # ARCHITECTURES  of the packages (default: the architectures in PLATFORMS)
 # GITHUB_REPOSITORY  whose release the krew manifest points at (default: crossplane-contrib/provider-apiplatform)
+# SIGN_WITH      makes publish sign the release and add its provenance: keyless, a KMS URI, or
+#                a cosign key file, whose password is in COSIGN_PASSWORD (default: unsigned)
+# TRANSPARENCY_LOG  true records the signatures in Sigstore's public log (default: only if keyless)
 #
 # REVISION and SOURCE_DATE_EPOCH work as in hack/xpkg.sh.
 set -euo pipefail
@@ -23,11 +26,14 @@ case "${1:-}:$#" in
   *) fail "usage: release.sh archives FOLDER | build FOLDER REGISTRY | publish FOLDER REGISTRY" ;;
 esac
 [[ $out == /* ]] || out=$PWD/$out
+[[ $command == publish ]] || SIGN_WITH=
+[[ ${SIGN_WITH:=} == /* || $SIGN_WITH == keyless || ! -f $SIGN_WITH ]] || SIGN_WITH=$PWD/$SIGN_WITH
 : "${PLATFORMS:=linux/amd64 linux/arm64 darwin/amd64 darwin/arm64}"
 : "${ARCHITECTURES:=$(tr -s ' ' '\n' <<<"$PLATFORMS" | cut -d/ -f2 | sort -u)}"
 
 # shellcheck source=hack/xpkg.sh
 source "$(dirname "${BASH_SOURCE[0]}")/xpkg.sh"
+source hack/sign.sh
 
 # The registry that the sources and the examples name.
 upstream=xpkg.crossplane.io/crossplane-contrib
@@ -45,10 +51,10 @@ check_arguments() {
     fail "REGISTRY must be host/owner in lower case, with a dot in the host, but is '$registry'. $example"
 }
 
-# assets lists the files that this script writes to the current folder, except checksums.txt.
+# assets lists the files that this script writes to the current folder, except checksums.txt and its signature.
 assets() {
   local file
-  for file in *-apiplatform_*.tar.gz *-apiplatform_*.spdx.json provider-apiplatform-*.tgz apiplatform-roles.yaml apiplatform.yaml; do
+  for file in *-apiplatform_*.tar.gz *-apiplatform_*.spdx.json provider-apiplatform-*.tgz apiplatform-roles.yaml apiplatform.yaml provenance.intoto.json; do
     [[ ! -e $file ]] || echo "$file"
   done
 }
@@ -140,19 +146,30 @@ write_checksums() {
 
 publish() {
   # A registry on this machine has no TLS. The xpkg tool detects that; Helm needs a flag.
-  local plain_http=false
+  local plain_http=false images
   [[ $registry != 127.0.0.1[:/]* ]] || plain_http=true
-  push_packages "$out/packages" "$registry"
-  "$helm" push "$out/provider-apiplatform-${VERSION#v}.tgz" "oci://$registry/charts" --plain-http="$plain_http"
+  push_packages "$out/packages" "$registry" | tee "$tmp/pushed-packages"
+  "$helm" push "$out/provider-apiplatform-${VERSION#v}.tgz" "oci://$registry/charts" --plain-http="$plain_http" 2>&1 | tee "$tmp/pushed-chart"
+  [[ -n $SIGN_WITH ]] || return 0
+
+  # Sign the digests that the pushes printed, because another client may have moved a tag since.
+  # shellcheck disable=SC2207 # A reference has no spaces or wildcards.
+  images=(
+    $(sed -n "s|:$VERSION@|@|p" "$tmp/pushed-packages")
+    $(sed -n "s|^Digest: |$registry/charts/provider-apiplatform@|p" "$tmp/pushed-chart")
+  )
+  ((${#images[@]} == 4)) || fail "cannot sign: the pushes printed ${#images[@]} digests for three packages and a chart"
+  sign_release "${images[@]}"
 }
 
 if [[ $command != archives ]]; then
   check_arguments
   helm=$(hack/tools/build.sh helm)
 fi
+[[ -z $SIGN_WITH ]] || prepare_signing
 prepare
 mkdir -p "$out"
-(cd "$out" && assets | xargs rm -f checksums.txt)
+(cd "$out" && assets | xargs rm -f checksums.txt checksums.txt.sigstore.json)
 build_archives
 krew_manifest >"$out/apiplatform.yaml"
 [[ $command == archives ]] || build_for_registry

@@ -19,6 +19,7 @@ jobs:
     permissions:
       contents: write # Create the GitHub release.
       packages: write # Push to ghcr.io.
+      id-token: write # Sign as this workflow, without a key.
     env:
       VERSION: ${{ github.ref_name }}
     steps:
@@ -36,9 +37,9 @@ jobs:
       env:
         GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}
       run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-    - name: Publish the packages and the chart
+    - name: Publish and sign the release
       # Repository names in a registry are lower case.
-      run: make release REGISTRY="ghcr.io/${GITHUB_REPOSITORY_OWNER,,}"
+      run: make release REGISTRY="ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" SIGN_WITH=keyless
     - name: Create the GitHub release
       env:
         GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}

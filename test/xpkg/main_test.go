@@ -125,7 +125,8 @@ func command(ctx context.Context, checkout, program string, args ...string) *exe
 	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Dir = checkout
 	cmd.Env = append(os.Environ(), "VERSION="+version, "REVISION="+revision, fmt.Sprintf("SOURCE_DATE_EPOCH=%d", sourceDate.Unix()),
-		"ARCHITECTURES=", "PLATFORMS=", "REGISTRY=", "MAKEFLAGS=", "GITHUB_REPOSITORY=")
+		"ARCHITECTURES=", "PLATFORMS=", "REGISTRY=", "MAKEFLAGS=", "GITHUB_REPOSITORY=",
+		"SIGN_WITH=", "TRANSPARENCY_LOG=", "GITHUB_SERVER_URL=", "GITHUB_WORKFLOW_REF=")
 	return cmd
 }
 
