@@ -25,10 +25,12 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // compare shows an object in status, and finds out whether it needs an update.
@@ -139,6 +141,11 @@ func (e *external[M, O, D]) assess(ctx context.Context, mg M, desired Desired[D]
 	notes := desired.Notes
 	if note != "" {
 		notes = append(slices.Clip(notes), note)
+	}
+	if artifact, ok := any(object).(interface{ Routed() gateway.Routed }); ok && object != nil {
+		if shadowed := routing.JWKSNote(artifact.Routed()); shadowed != "" {
+			notes = append(slices.Clip(notes), shadowed)
+		}
 	}
 	if unknown := e.unknownFields(object); len(unknown) > 0 {
 		notes = append(slices.Clip(notes), unknownFieldsNote(unknown))
