@@ -17,7 +17,7 @@ spec:
   gateway:
     # Auto, the default, detects the generation from any subscription. Legacy gateways
     # (1.1.0 and 1.2.0) assign subscription IDs and can change only the status. InPlace
-    # gateways (not yet released) accept a requested ID and can also change plan and
+    # gateways (2026.10.0 or later) accept a requested ID and can also change plan and
     # token. See docs/connect.md#gateway-versions.
     generation: Legacy
     # The URL that consumers call. Copied to the key url of connection Secrets.
