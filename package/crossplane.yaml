@@ -8,6 +8,7 @@ metadata:
     friendly-name.meta.crossplane.io: Provider API Platform
     friendly-group-name.meta.crossplane.io/gateway.apiplatform.crossplane.io: WSO2 API Platform gateways
     friendly-kind-name.meta.crossplane.io/restapi.gateway.apiplatform.crossplane.io: REST API
+    friendly-kind-name.meta.crossplane.io/graphqlapi.gateway.apiplatform.crossplane.io: GraphQL API
     friendly-kind-name.meta.crossplane.io/subscriptionplan.gateway.apiplatform.crossplane.io: Subscription plan
     friendly-kind-name.meta.crossplane.io/subscription.gateway.apiplatform.crossplane.io: Subscription
     friendly-kind-name.meta.crossplane.io/llmprovidertemplate.gateway.apiplatform.crossplane.io: LLM provider template
@@ -32,6 +33,7 @@ metadata:
       | kind | purpose |
       |---|---|
       | `RestApi` | An API with its base path, operations, backends, policies and offered plans. |
+      | `GraphQLApi` | A GraphQL endpoint with its backend and policies. |
       | `SubscriptionPlan` | A rate limit for the subscriptions that use the plan. |
       | `Subscription` | An application's access to an API, with a plan, a token and a status. |
       | `ApiKey` | A key for an API, an LLM provider or an LLM proxy. |
@@ -47,9 +49,9 @@ metadata:
       The provider corrects drift, and changes or deletes only the gateway objects that its resources own. Conditions
       report whether a spec is applied and, if not, why.
 
-      The released gateways, 1.1.0 and 1.2.0, can suspend and revoke a subscription, but cannot change its plan or
-      token. On later gateway versions, which are not released yet, the provider changes the plan in place and
-      rotates the token when you edit its Secret.
+      On gateway 2026.10.0, the provider changes a subscription's plan in place, and rotates the token when you
+      edit its Secret. Gateways 1.1.0 and 1.2.0 can suspend and revoke a subscription, but cannot change its plan
+      or token.
 
       To use `allowedNamespaces` in a ClusterProviderConfig, the provider needs permission to read namespaces.
       Crossplane does not grant that permission, so apply

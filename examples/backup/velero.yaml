@@ -24,6 +24,7 @@ spec:
     - agents.gateway.apiplatform.crossplane.io
     - apikeys.gateway.apiplatform.crossplane.io
     - certificates.gateway.apiplatform.crossplane.io
+    - graphqlapis.gateway.apiplatform.crossplane.io
     - llmproviders.gateway.apiplatform.crossplane.io
     - llmprovidertemplates.gateway.apiplatform.crossplane.io
     - llmproxies.gateway.apiplatform.crossplane.io
@@ -53,6 +54,7 @@ spec:
     - agents.gateway.apiplatform.crossplane.io
     - apikeys.gateway.apiplatform.crossplane.io
     - certificates.gateway.apiplatform.crossplane.io
+    - graphqlapis.gateway.apiplatform.crossplane.io
     - llmproviders.gateway.apiplatform.crossplane.io
     - llmprovidertemplates.gateway.apiplatform.crossplane.io
     - llmproxies.gateway.apiplatform.crossplane.io

@@ -26,6 +26,7 @@ rules:
   - agents
   - apikeys
   - certificates
+  - graphqlapis
   - llmproviders
   - llmprovidertemplates
   - llmproxies
@@ -40,6 +41,7 @@ rules:
   - agents/status
   - apikeys/status
   - certificates/status
+  - graphqlapis/status
   - llmproviders/status
   - llmprovidertemplates/status
   - llmproxies/status
@@ -57,6 +59,7 @@ rules:
   - agents/finalizers
   - apikeys/finalizers
   - certificates/finalizers
+  - graphqlapis/finalizers
   - llmproviders/finalizers
   - llmprovidertemplates/finalizers
   - llmproxies/finalizers

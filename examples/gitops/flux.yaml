@@ -49,6 +49,10 @@ spec:
     failed: *failed
     current: *current
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+    kind: GraphQLApi
+    failed: *failed
+    current: *current
+  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: LlmProvider
     failed: *failed
     current: *current

@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/agent"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/graphqlapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovider"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmproxy"
@@ -55,6 +56,7 @@ func Kinds() []Kind {
 		kindOf("llmprovidertemplates", llmprovidertemplate.Kind, llmprovidertemplate.Setup),
 		kindOf("llmproviders", llmprovider.Kind, llmprovider.Setup),
 		kindOf("agents", agent.Kind, agent.Setup),
+		kindOf("graphqlapis", graphqlapi.Kind, graphqlapi.Setup),
 		kindOf("apikeys", apikey.Kind, apikey.Setup),
 		kindOf("llmproxies", llmproxy.Kind, llmproxy.Setup),
 	}

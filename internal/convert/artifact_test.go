@@ -91,6 +91,11 @@ func TestArtifactsLoseNothing(t *testing.T) {
 		w, err := MCP("handle", p, "c/ns/n")
 		sameFields(t, p, w, err)
 	})
+	t.Run("GraphQLApi", func(t *testing.T) {
+		p := filled[v1alpha1.GraphQLApiParameters]()
+		w, err := GraphQLAPI("handle", p, "c/ns/n")
+		sameFields(t, p, w, err)
+	})
 	t.Run("Agent", func(t *testing.T) {
 		p := filled[v1alpha1.AgentParameters]()
 		w, err := Agent("handle", p, "c/ns/n")

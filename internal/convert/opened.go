@@ -118,7 +118,7 @@ func patternsOf[S gateway.ArtifactSpec[S]](spec S) (all patterns) {
 		hasParameters := !wildcard && strings.Contains(path, "{")
 		exact := o.Exact && !wildcard && !hasParameters && path != "/"
 		own := pattern{
-			name: o.Method + " " + o.Path, method: o.Method, segments: strings.Split(gateway.WithoutParameterNames(path), "/"),
+			name: o.Method + " " + cmp.Or(o.Path, "/"), method: o.Method, segments: strings.Split(gateway.WithoutParameterNames(path), "/"),
 			wildcard: wildcard, headers: o.Headers, guard: guardOf(o), rank: rankOf(o, exact),
 		}
 		implied := own

@@ -61,11 +61,13 @@ func validateGraphQLAPI(g *Gateway, doc artifactDoc) string {
 	if c := value(spec.Context); !strings.HasPrefix(c, "/") || c != "/" && strings.HasSuffix(c, "/") {
 		r.add("spec.context", "must start with a slash, and not end with one")
 	}
+	r.inlineTLS("spec.upstream.main", value(backends.Main))
+	r.inlineTLS("spec.upstream.sandbox", value(backends.Sandbox))
 	r.upstream("spec.upstream.main", value(backends.Main), nil)
 	if backends.Sandbox != nil {
 		r.upstream("spec.upstream.sandbox", *backends.Sandbox, nil)
 	}
-	if i := slices.IndexFunc(value(spec.Policies), func(p pathPolicy) bool { return p.Name == "mtls-auth" }); i >= 0 {
+	if i := slices.IndexFunc(value(spec.Policies), func(p pathPolicy) bool { return p.Name == policyMTLS }); i >= 0 {
 		r.add(fmt.Sprintf("spec.policies[%d]", i), "mtls-auth is for REST APIs only")
 	}
 	g.validatePolicies(r, "spec.policies", withoutPaths(spec.Policies))

@@ -36,6 +36,7 @@ const (
 	KindAPIKey              Kind = "ApiKey"
 	KindMCP                 Kind = "Mcp"
 	KindAgent               Kind = "Agent"
+	KindGraphQLAPI          Kind = "GraphQLApi"
 	// KindManagedSecret is the one kind that the gateway names otherwise: Secret.
 	KindManagedSecret Kind = "ManagedSecret"
 )
@@ -70,6 +71,11 @@ var managedKinds = []traits{
 		notFoundOnFailure: true,
 		updateNotFound:    &trueCause{reason: ReasonUnavailable},
 	},
+	{
+		kind: KindGraphQLAPI, artifact: artifactOf[GraphQLAPISpec]{}, hasKeys: true, forDevelopers: true, since: "2026.10.0",
+		storedWhole:    []string{"upstream", "policies", "subscriptionPlans"},
+		singleEndpoint: true,
+	},
 	{kind: KindAPIKey},
 }
 
@@ -79,7 +85,6 @@ const kindWebSubAPI Kind = "WebSubApi"
 // unmanagedKinds can use secrets, and have no managed resource. Only some gateways have them.
 var unmanagedKinds = []artifactRoute{
 	{kindWebSubAPI, "websub-apis", "websubApis"},
-	{"GraphQLApi", "graphql-apis", "graphqlApis"},
 }
 
 // traits say how the gateway treats a kind. The methods of Kind explain those without a comment.
@@ -92,8 +97,8 @@ type traits struct {
 	// since is the first gateway with the kind, if some supported gateways lack it.
 	since string
 
-	hasKeys, forDevelopers, listsFromMemory, dnsHandle bool
-	storedWhole                                        []string
+	hasKeys, forDevelopers, listsFromMemory, dnsHandle, singleEndpoint bool
+	storedWhole                                                        []string
 
 	// alteredInAuth is set if all gateways paste the kind's auths into YAML; see Client.AlteredInAuth.
 	alteredInAuth alteredCharacters
@@ -167,6 +172,10 @@ func (k Kind) IsForDevelopers() bool { return k.traits().forDevelopers }
 
 // NeedsDNSHandle reports whether the handle of an artifact of the kind must be a DNS subdomain.
 func (k Kind) NeedsDNSHandle() bool { return k.traits().dnsHandle }
+
+// IsSingleEndpoint reports whether an artifact of the kind takes its calls as POST to exactly its
+// context. Its spec has neither operations nor hosts.
+func (k Kind) IsSingleEndpoint() bool { return k.traits().singleEndpoint }
 
 // StoresWhole reports whether every gateway with the kind stores one of the kind's own fields of the
 // spec, with all below it.

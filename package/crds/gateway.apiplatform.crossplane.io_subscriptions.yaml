@@ -77,7 +77,7 @@ spec:
                   What to do if the gateway rejects the create because the ID or the token is
                   already in use. IfUnique, the default, adopts the application's subscription to
                   this API that has the requested ID or, failing that, the application's only
-                  subscription to this API. On an in-place gateway (not yet released), the second
+                  subscription to this API. On an in-place gateway (2026.10.0 or later), the second
                   case requires that externalRefId is unset and that the gateway accepts the token
                   for that subscription. Gateways 1.1.0 and 1.2.0 cannot verify the token, so on
                   them IfProven limits the second case to an API with exactly one subscription;

@@ -211,6 +211,7 @@ func run(t *testing.T, to target) {
 		{"LlmProvider", providerChecks()},
 		{"LlmProxy", proxyChecks()},
 		{"Agent", agentChecks()},
+		{"GraphQLApi", graphQLChecks()},
 		{"AuthPolicy", authPolicyChecks()},
 		{"ApiKey", apiKeyChecks()},
 		{"InPlace", inPlaceChecks()},

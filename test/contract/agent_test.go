@@ -62,8 +62,14 @@ spec:
 // contract: N2, N3
 func TestAgentAwaitsUpgrade(t *testing.T) {
 	t.Parallel()
+	awaitsUpgrade(t, planner, emulator.Version20260924, "/planner")
+}
+
+// awaitsUpgrade applies an artifact and its keys before the gateway has their kind. A POST to path calls the artifact.
+func awaitsUpgrade(t *testing.T, manifests string, since emulator.Version, path string) {
+	t.Helper()
 	w := newWorld(t, emulator.Options{})
-	all := w.parse(planner)
+	all := w.parse(manifests)
 	unsupported := func() {
 		t.Helper()
 		w.sync(all...)
@@ -73,7 +79,7 @@ func TestAgentAwaitsUpgrade(t *testing.T) {
 				if err := w.get(mg); err != nil {
 					return err
 				}
-				if c := mg.GetCondition(v1alpha1.TypeApplied); c.Reason != v1alpha1.ReasonKindUnsupported || !strings.Contains(c.Message, "2026.09.24") {
+				if c := mg.GetCondition(v1alpha1.TypeApplied); c.Reason != v1alpha1.ReasonKindUnsupported || !strings.Contains(c.Message, string(since)) {
 					return fmt.Errorf("conditions: %s", conditionsOf(mg))
 				}
 				return nil
@@ -91,14 +97,14 @@ func TestAgentAwaitsUpgrade(t *testing.T) {
 		t.Fatalf("after %d writes, the provider config has %s: %v", w.writes(), conditionsOf(config), err)
 	}
 
-	w.gw.SetVersion(emulator.Version20260924)
+	w.gw.SetVersion(since)
 	w.available(all...)
 	for _, key := range all[1:] {
 		s := w.secret(key.GetName(), nil)
 		if err := w.get(s); err != nil {
 			t.Fatal(err)
 		}
-		call := emulator.Call{Method: http.MethodPost, Path: "/planner", Header: http.Header{string(s.Data["header"]): {string(s.Data["apiKey"])}}}
+		call := emulator.Call{Method: http.MethodPost, Path: path, Header: http.Header{string(s.Data["header"]): {string(s.Data["apiKey"])}}}
 		if a := w.gw.Call(call); a.Status != http.StatusOK {
 			t.Errorf("a call as Secret %s describes it gets %+v", s.Name, a)
 		}

@@ -172,6 +172,15 @@ spec:
     parent: {kind: Agent, idRef: {name: the-agent}}
     apiKeySecretRef: {name: values, key: agentKey}
 ---
+kind: GraphQLApi
+metadata: {name: the-graph}
+spec:
+  forProvider:
+    displayName: Countries
+    version: v1.0
+    context: /countries
+    upstream: {main: {url: "https://countries.example.org/graphql"}}
+---
 kind: Certificate
 metadata: {name: the-ca}
 spec:
@@ -248,7 +257,7 @@ func (w *world) available(all ...*unstructured.Unstructured) {
 func (w *world) newEstate() (all []*unstructured.Unstructured, ca string) {
 	w.t.Helper()
 	all, ca = w.parse(estate), certtest.CA("estate")
-	w.gw.SetVersion(emulator.Version20260924) // No older gateway has every kind.
+	w.gw.SetVersion(emulator.Version2026100) // No older gateway has every kind.
 	w.allowCertificates()
 	w.create(w.secret("values", estateValues(ca)))
 	w.sync(all...)
@@ -274,6 +283,7 @@ func estateCallers() []caller {
 		{kind: emulator.MCPProxies, handle: "the-mcp", backend: "tools-key"},
 		{kind: emulator.LLMProviders, handle: "the-vendor", value: estateKey, backend: "vendor-key"},
 		{kind: emulator.Agents, handle: "the-agent", value: estateAgentKey, backend: "planner-key"},
+		{kind: emulator.GraphQLAPIs, handle: "the-graph"},
 		{kind: emulator.LLMProxies, handle: "the-proxy", secret: "team", key: "apiKey", backend: "vendor-key"},
 	}
 }
@@ -318,6 +328,7 @@ func (w *world) census() map[string]int {
 	n := map[string]int{
 		"plans": len(w.gw.Plans()), "subscriptions": len(w.gw.Subscriptions()), "keys": len(w.gw.APIKeys()), "secrets": len(w.gw.Secrets()),
 		"templates": len(w.gw.Templates()), "certificates": len(w.gw.Certificates()), "APIs": len(w.gw.APIs()), "agents": len(w.gw.Artifacts(emulator.Agents)),
+		"GraphQL APIs": len(w.gw.Artifacts(emulator.GraphQLAPIs)),
 	}
 	for _, kind := range aiCollections {
 		n[string(kind)] = len(w.gw.Artifacts(kind))

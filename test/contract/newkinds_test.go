@@ -123,6 +123,7 @@ var minimalSpecs = map[string]string{
 	"agents":               `{displayName: A, version: v1.0, upstream: {url: "http://a.example.org"}, a2a: {protocolVersion: "1.0", operationConfigs: {transports: [{protocolBinding: JSONRPC}]}}}`,
 	"apikeys":              `{parent: {kind: LlmProxy, idRef: {name: none}}, apiKeySecretRef: {name: none}}`,
 	"certificates":         `{certificateSecretRef: {name: none}}`,
+	"graphqlapis":          `{displayName: G, version: v1, context: /g, upstream: {main: {url: "http://g.example.org"}}}`,
 	"llmproviders":         `{displayName: P, version: v1.0, context: /p, templateRef: {name: none}, upstream: {url: "http://p.example.org"}, accessControl: {mode: allow_all}}`,
 	"llmprovidertemplates": `{displayName: T}`,
 	"llmproxies":           `{displayName: X, version: v1.0, context: /x, provider: {idRef: {name: none}}}`,

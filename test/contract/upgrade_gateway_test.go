@@ -45,7 +45,7 @@ type recording struct {
 	Plans         []emulator.Plan
 	Subscriptions []emulator.Subscription
 	Templates     []emulator.Template
-	// Documents are the secrets, MCP proxies, LLM providers, LLM proxies and agents.
+	// Documents are the secrets, MCP proxies, LLM providers, LLM proxies, agents and GraphQL APIs.
 	Documents    []recordedDocument
 	Keys         []recordedKey
 	Certificates []recordedCertificate
@@ -81,7 +81,7 @@ func recordingOf(gw *emulator.Server, tokens map[string]string) recording {
 	for _, s := range gw.Secrets() {
 		r.Documents = append(r.Documents, recordedDocument{emulator.Secrets, s.Handle, s.Document, s.CreatedAt, s.UpdatedAt})
 	}
-	for _, kind := range slices.Concat(aiCollections, []emulator.Kind{emulator.Agents}) {
+	for _, kind := range slices.Concat(aiCollections, []emulator.Kind{emulator.Agents, emulator.GraphQLAPIs}) {
 		for _, a := range gw.Artifacts(kind) {
 			a.Document["spec"] = a.Stored
 			r.Documents = append(r.Documents, recordedDocument{kind, a.Handle, a.Document, a.CreatedAt, a.UpdatedAt})

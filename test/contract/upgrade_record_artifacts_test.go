@@ -140,6 +140,21 @@ func (w *world) agentToRecord() []resource.Managed {
 	return []resource.Managed{agent, key}
 }
 
+// graphQLAPIsToRecord returns a GraphQLApi with a key, and an undeployed GraphQLApi with the same context.
+func (w *world) graphQLAPIsToRecord() []resource.Managed {
+	w.t.Helper()
+	api := &gatewayv1alpha1.GraphQLApi{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(w.parse(countries)[0].Object, api); err != nil {
+		w.t.Fatal(err)
+	}
+	former := api.DeepCopy()
+	former.Name, former.Spec.ForProvider.DisplayName = "former-countries", "Former countries"
+	former.Spec.ForProvider.DeploymentState = new(gatewayv1alpha1.DeploymentStateUndeployed)
+	key := w.apiKey("key-of-graphql", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.GraphQLApiKind, IDRef: &gatewayv1alpha1.Reference{Name: api.Name}})
+	w.createReady(api, former, key)
+	return []resource.Managed{api, former, key}
+}
+
 // keyValues returns the values that Secrets have of the gateway's keys, by the keys' names.
 func (w *world) keyValues() map[string]string {
 	w.t.Helper()

@@ -57,6 +57,7 @@ var storedKinds = []schema.GroupVersionKind{
 	gatewayv1alpha1.LlmProviderGroupVersionKind,
 	gatewayv1alpha1.LlmProxyGroupVersionKind,
 	gatewayv1alpha1.AgentGroupVersionKind,
+	gatewayv1alpha1.GraphQLApiGroupVersionKind,
 	gatewayv1alpha1.ApiKeyGroupVersionKind,
 	gatewayv1alpha1.CertificateGroupVersionKind,
 	corev1.SchemeGroupVersion.WithKind("ConfigMap"),
@@ -68,9 +69,9 @@ var storedKinds = []schema.GroupVersionKind{
 // stored and what the gateway has into dir.
 func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	namespace := strings.ReplaceAll("release-"+filepath.Base(filepath.Dir(dir))+"-"+filepath.Base(dir), ".", "-")
-	var version emulator.Version
+	version := emulator.Version2026100
 	if g == emulator.Legacy {
-		version = emulator.Version20260924 // The only gateway that has agents.
+		version = emulator.Version20260924 // The only legacy gateway that has agents.
 	}
 	w := newWorldIn(t, shared.plane, shared.kube, namespace, emulator.Options{Generation: g, Version: version, GatewayID: recordedGateway})
 	defer w.empty()
@@ -89,8 +90,9 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	all = append(all, w.artifactsToRecord()...)
 	all = append(all, w.keysToRecord()...)
 	all = append(all, w.keyRotationsToRecord()...)
-	if !w.inPlace {
-		all = append(all, w.agentToRecord()...)
+	all = append(all, w.agentToRecord()...)
+	if w.inPlace {
+		all = append(all, w.graphQLAPIsToRecord()...)
 	}
 	all = append(all, w.certificatesToRecord()...)
 	plan, subscription := w.takeoversToRecord()
@@ -393,7 +395,7 @@ func (w *world) write(dir string, r recording) {
 			o.SetResourceVersion("")
 			objects = append(objects, o)
 		}
-		if len(objects) == n && (gvk.Kind != gatewayv1alpha1.AgentKind || !w.inPlace) {
+		if len(objects) == n && (gvk.Kind != gatewayv1alpha1.GraphQLApiKind || w.inPlace) {
 			w.t.Errorf("nothing of kind %s is stored", gvk.Kind)
 		}
 	}

@@ -332,6 +332,7 @@ func (w *world) readsOf(kind, id string) emulator.Match {
 		gatewayv1alpha1.LlmProviderKind:         emulator.LLMProviders,
 		gatewayv1alpha1.LlmProxyKind:            emulator.LLMProxies,
 		gatewayv1alpha1.AgentKind:               emulator.Agents,
+		gatewayv1alpha1.GraphQLApiKind:          emulator.GraphQLAPIs,
 		gatewayv1alpha1.ApiKeyKind:              emulator.APIKeys,
 		gatewayv1alpha1.CertificateKind:         emulator.Certificates,
 	}[kind]; ok {

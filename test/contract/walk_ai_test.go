@@ -59,6 +59,19 @@ forProvider:
       public: {mode: passthrough, path: /card, rewriteUrls: true}
       protected: {mode: managed, content: {name: a}, signing: {enabled: false}}
 `},
+	{"GraphQLApi", "Full", `
+adoptionPolicy: Never
+managementPolicies: ["*"]
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider:
+  displayName: NAME
+  version: v1.0
+  context: /NAME
+  upstream:
+    main: {url: "http://a.example.org/graphql", hostRewrite: manual}
+    sandbox: {url: "http://b.example.org/graphql", hostRewrite: auto}
+  subscriptionPlans: [Gold]
+`},
 	{"LlmProvider", "Full", `
 adoptionPolicy: Never
 managementPolicies: ["*"]
@@ -94,16 +107,19 @@ forProvider:
 // walkedElsewhere matches the kinds and fields whose Go type is walked in another kind or field.
 var walkedElsewhere = regexp.MustCompile(`^(Mcp|LlmProvider|LlmProxy) forProvider\.(resilience|upstreamDefinitions|globalPolicies|policies|\w+(\.id)?Selector)\b` +
 	`|^(Mcp|LlmProxy) forProvider\.(version|vhost|deploymentState|labels|annotations|upstream|operationPolicies|provider\.transformer|additionalProviders\[\]\.auth)\b` +
+	`|^GraphQLApi forProvider\.(deploymentState|labels|annotations|policies)\b` +
 	`|^Agent forProvider\.(context|vhost|deploymentState|labels|annotations|upstream|upstreamDefinitions|(a2a\..*\.)?(policies|resilience))\b` +
 	`|^Llm(Provider|Proxy) .*\.(templateRef|idRef|apiKeyRef|valueManagedSecretRef)\.name$`)
 
-// aiCollectionOf returns the collection of an Mcp, Agent, LlmProvider or LlmProxy.
+// aiCollectionOf returns the collection of an Mcp, Agent, GraphQLApi, LlmProvider or LlmProxy.
 func aiCollectionOf(o resource.Object) emulator.Kind {
 	switch o.(type) {
 	case *gatewayv1alpha1.Mcp:
 		return emulator.MCPProxies
 	case *gatewayv1alpha1.Agent:
 		return emulator.Agents
+	case *gatewayv1alpha1.GraphQLApi:
+		return emulator.GraphQLAPIs
 	case *gatewayv1alpha1.LlmProvider:
 		return emulator.LLMProviders
 	default:

@@ -44,6 +44,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/test/narrow"
 )
 
@@ -66,8 +67,9 @@ func TestWalk(t *testing.T) {
 		version    emulator.Version
 		walked     func(kind string) bool
 	}{
-		"InPlace":    {emulator.InPlace, "", func(kind string) bool { return kind != gatewayv1alpha1.AgentKind }},
+		"InPlace":    {emulator.InPlace, "", func(kind string) bool { return !gateway.Kind(kind).IsOptional() }},
 		"2026.09.24": {emulator.Legacy, emulator.Version20260924, func(kind string) bool { return kind == gatewayv1alpha1.AgentKind }},
+		"2026.10.0":  {emulator.InPlace, emulator.Version2026100, func(kind string) bool { return kind == gatewayv1alpha1.GraphQLApiKind }},
 		// Of the others a legacy gateway thinks no different.
 		"Legacy": {emulator.Legacy, "", func(kind string) bool { return kind == gatewayv1alpha1.SubscriptionKind }},
 	}
@@ -118,7 +120,7 @@ func TestWalkFromTheStart(t *testing.T) {
 			before := s.inventory()
 			t.Run("Walk", func(t *testing.T) {
 				for kind, paths := range pathsOf(t, s, func(kind string) bool {
-					return kind == gatewayv1alpha1.SubscriptionKind || g == emulator.InPlace && kind != gatewayv1alpha1.AgentKind && !strings.HasSuffix(kind, v1alpha1.ProviderConfigKind)
+					return kind == gatewayv1alpha1.SubscriptionKind || g == emulator.InPlace && !gateway.Kind(kind).IsOptional() && !strings.HasSuffix(kind, v1alpha1.ProviderConfigKind)
 				}) {
 					for _, p := range paths {
 						t.Run(kind+"/"+p.specimen.name, func(t *testing.T) {
@@ -227,7 +229,7 @@ func (s *setting) inventory() []string {
 	for _, a := range s.gw.APIs() {
 		out = append(out, "API "+a.Handle)
 	}
-	for _, kind := range slices.Concat(aiCollections, []emulator.Kind{emulator.Agents}) {
+	for _, kind := range slices.Concat(aiCollections, []emulator.Kind{emulator.Agents, emulator.GraphQLAPIs}) {
 		for _, a := range s.gw.Artifacts(kind) {
 			out = append(out, string(kind)+" "+a.Handle)
 		}
@@ -472,6 +474,9 @@ func prepared(s *setting, of specimen, name string) *walker {
 	case gatewayv1alpha1.McpKind:
 		o := &gatewayv1alpha1.Mcp{ObjectMeta: own}
 		w.object, w.managed = o, []resource.Managed{o}
+	case gatewayv1alpha1.GraphQLApiKind:
+		o := &gatewayv1alpha1.GraphQLApi{ObjectMeta: own}
+		w.object, w.managed = o, []resource.Managed{o}
 	case gatewayv1alpha1.AgentKind:
 		o := &gatewayv1alpha1.Agent{ObjectMeta: own}
 		w.object, w.managed = o, []resource.Managed{o}
@@ -643,7 +648,7 @@ func (w *walker) asParameters() map[string]any {
 		// It also has the names of those in subscriptionPlanRefs.
 		delete(out, "subscriptionPlans")
 		return out
-	case *gatewayv1alpha1.Mcp, *gatewayv1alpha1.LlmProvider, *gatewayv1alpha1.LlmProxy, *gatewayv1alpha1.Agent:
+	case *gatewayv1alpha1.Mcp, *gatewayv1alpha1.LlmProvider, *gatewayv1alpha1.LlmProxy, *gatewayv1alpha1.Agent, *gatewayv1alpha1.GraphQLApi:
 		return w.aiParameters()
 	case *gatewayv1alpha1.LlmProviderTemplate:
 		t, _ := w.gw.Template(id)
@@ -797,7 +802,7 @@ func (w *walker) states() map[string]any {
 				delete(status, "deployedAt")
 			}
 			out["API"] = []any{ok, a.Handle, a.InternalID, a.Document, a.CreatedAt}
-		case *gatewayv1alpha1.Mcp, *gatewayv1alpha1.LlmProvider, *gatewayv1alpha1.LlmProxy, *gatewayv1alpha1.Agent:
+		case *gatewayv1alpha1.Mcp, *gatewayv1alpha1.LlmProvider, *gatewayv1alpha1.LlmProxy, *gatewayv1alpha1.Agent, *gatewayv1alpha1.GraphQLApi:
 			out["artifact"] = w.aiState(o)
 		case *gatewayv1alpha1.LlmProviderTemplate:
 			t, ok := w.gw.Template(id)

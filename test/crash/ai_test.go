@@ -42,6 +42,11 @@ func aiJourneys() []journey {
 		p.A2A.OperationConfigs.Transports = []gatewayv1alpha1.A2ATransport{{ProtocolBinding: "JSONRPC"}}
 		return []resource.ModernManaged{&gatewayv1alpha1.Agent{ObjectMeta: c.named(theName), Spec: *(&gatewayv1alpha1.AgentSpec{ManagedResourceSpec: managed(), ForProvider: p}).DeepCopy()}}
 	}
+	graphQL := func(c *scene) []resource.ModernManaged {
+		p := gatewayv1alpha1.GraphQLApiParameters{DisplayName: theName, Version: "v1", Context: "/one"}
+		p.Upstream.Main.URL = "http://backend.example.org/graphql"
+		return []resource.ModernManaged{&gatewayv1alpha1.GraphQLApi{ObjectMeta: c.named(theName), Spec: gatewayv1alpha1.GraphQLApiSpec{ManagedResourceSpec: managed(), ForProvider: p}}}
+	}
 	chain := func(c *scene) []resource.ModernManaged {
 		template, provider, proxy := &gatewayv1alpha1.LlmProviderTemplate{}, &gatewayv1alpha1.LlmProvider{}, &gatewayv1alpha1.LlmProxy{}
 		template.ObjectMeta, provider.ObjectMeta, proxy.ObjectMeta = c.named(theName), c.named(theName), c.named(theName)
@@ -76,6 +81,16 @@ func aiJourneys() []journey {
 			settled: func(c *scene) error {
 				if a := c.gw.Call(emulator.Call{Method: http.MethodPost, Path: "/one"}); a.UpstreamHeader.Get("Authorization") != firstToken {
 					return errors.Errorf("a call gets %+v", a)
+				}
+				return c.converged()
+			},
+		},
+		{
+			name: "GraphQLCreate", about: graphQL, anyGeneration: true, there: func(c *scene) { c.gw.SetVersion(emulator.Version2026100) },
+			invariant: func(c *scene) error { return c.gw.CanRestart() },
+			settled: func(c *scene) error {
+				if a := c.gw.Call(emulator.Call{Method: http.MethodPost, Path: "/one"}); a.Status != http.StatusOK {
+					return errors.Errorf("a query gets %+v", a)
 				}
 				return c.converged()
 			},

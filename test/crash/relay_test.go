@@ -401,7 +401,7 @@ func looksFor(w write, req *http.Request) bool {
 	case strings.Contains(w.Line, "/"+string(emulator.RestAPIs)):
 		return strings.Contains(path, "/"+string(emulator.RestAPIs)+"/")
 	}
-	for _, kind := range []emulator.Kind{emulator.MCPProxies, emulator.LLMProviderTemplates, emulator.LLMProviders, emulator.LLMProxies, emulator.Agents} {
+	for _, kind := range []emulator.Kind{emulator.MCPProxies, emulator.LLMProviderTemplates, emulator.LLMProviders, emulator.LLMProxies, emulator.Agents, emulator.GraphQLAPIs} {
 		if strings.Contains(w.Line, "/"+string(kind)) {
 			return strings.Contains(path, "/"+string(kind))
 		}

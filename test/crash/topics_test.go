@@ -59,6 +59,8 @@ func topicOf(mg resource.ModernManaged) topic {
 		return topic{mg: mg, at: emulator.Secrets, id: mg.Status.AtProvider.ID, deployed: mg.Status.Deployed}
 	case *gatewayv1alpha1.Mcp:
 		return topic{mg: mg, at: emulator.MCPProxies, id: mg.Status.AtProvider.ID, deployed: mg.Status.Deployed}
+	case *gatewayv1alpha1.GraphQLApi:
+		return topic{mg: mg, at: emulator.GraphQLAPIs, id: mg.Status.AtProvider.ID, deployed: mg.Status.Deployed}
 	case *gatewayv1alpha1.Agent:
 		return topic{mg: mg, at: emulator.Agents, id: mg.Status.AtProvider.ID, deployed: mg.Status.Deployed}
 	case *gatewayv1alpha1.LlmProviderTemplate:

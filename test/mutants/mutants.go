@@ -105,6 +105,11 @@ var mutants = []mutant{
 		test: "TestSharedRouteIsNotSent", testPkg: restAPI,
 	},
 	{
+		name: "graphql-has-no-route", promise: "Q1",
+		pkg: gateway, fn: "GraphQLAPISpec.routes", edit: returns("nil"),
+		test: "TestSharedRoute", testPkg: "internal/controller/graphqlapi",
+	},
+	{
 		name: "undeployed-keeps-routes", promise: "O1",
 		pkg: routes, fn: "HideUndeployed", edit: returns("$2"),
 		test: "TestUndeployedTwinKeepsNoRoute", testPkg: restAPI,

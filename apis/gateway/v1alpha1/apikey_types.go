@@ -55,7 +55,7 @@ const AnnotationGatewayRestartedAt = Group + "/gateway-restarted-at"
 // +kubebuilder:validation:XValidation:rule="[has(self.id), has(self.idRef), has(self.idSelector)].filter(x, x).size() == 1",message="exactly one of id, idRef and idSelector must be given"
 type APIKeyParent struct {
 	// Kind of the parent.
-	// +kubebuilder:validation:Enum=RestApi;LlmProvider;LlmProxy;Agent
+	// +kubebuilder:validation:Enum=RestApi;LlmProvider;LlmProxy;Agent;GraphQLApi
 	Kind string `json:"kind"`
 
 	// Handle of the parent on the gateway. The parent need not be a managed resource.

@@ -47,6 +47,15 @@ func (l *CertificateList) GetItems() []resource.Managed {
 	return items
 }
 
+// GetItems of this GraphQLApiList.
+func (l *GraphQLApiList) GetItems() []resource.Managed {
+	items := make([]resource.Managed, len(l.Items))
+	for i := range l.Items {
+		items[i] = &l.Items[i]
+	}
+	return items
+}
+
 // GetItems of this LlmProviderList.
 func (l *LlmProviderList) GetItems() []resource.Managed {
 	items := make([]resource.Managed, len(l.Items))

@@ -10,6 +10,7 @@ spec:
   # - agents.gateway.apiplatform.crossplane.io
   # - apikeys.gateway.apiplatform.crossplane.io
   # - certificates.gateway.apiplatform.crossplane.io
+  # - graphqlapis.gateway.apiplatform.crossplane.io
   # - llmproviders.gateway.apiplatform.crossplane.io
   # - llmprovidertemplates.gateway.apiplatform.crossplane.io
   # - llmproxies.gateway.apiplatform.crossplane.io

@@ -105,6 +105,7 @@ func TestDialects(t *testing.T) {
 func TestManage(t *testing.T) {
 	text := read(t, "testdata/operator.yaml") + source("ApiKey", "generated", "{parentRef: {name: orders}}") +
 		source("Subscription", "tokenless", "{apiId: orders}") + "status: {id: s-1}\n" +
+		source("GraphQLApi", "countries", countries) +
 		source("Agent", "planner", `{displayName: Planner, version: v1.0, upstream: {url: "http://planner"}, a2a: {protocolVersion: "1.0", operationConfigs: {transports: [{protocolBinding: JSONRPC}]}}}`)
 	all := resources(t, run(t, text, "--manage").Stdout)
 	if len(all) != len(kinds)+2 {

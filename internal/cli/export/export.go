@@ -127,7 +127,7 @@ func (e *exporter) run(ctx context.Context) (r result) {
 		gateway.KindCertificate: e.certificates, gateway.KindManagedSecret: e.secrets,
 		gateway.KindSubscriptionPlan: e.plans, gateway.KindRestAPI: e.apis, gateway.KindSubscription: e.subscriptions,
 		gateway.KindMCP: e.mcps, gateway.KindLLMProviderTemplate: e.templates, gateway.KindLLMProvider: e.providers,
-		gateway.KindLLMProxy: e.proxies, gateway.KindAgent: e.agents, gateway.KindAPIKey: e.keys,
+		gateway.KindLLMProxy: e.proxies, gateway.KindAgent: e.agents, gateway.KindGraphQLAPI: e.graphQLAPIs, gateway.KindAPIKey: e.keys,
 	}
 	for _, t := range e.objects.Templates {
 		// Built-in templates are no candidates.

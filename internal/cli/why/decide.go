@@ -105,6 +105,9 @@ func decide(c call, f *facts) *Report {
 
 // unseenRoutes names the routes that could take the call, and that the management API does not show.
 func (f *facts) unseenRoutes(c call, all []route) (doubts []string) {
+	if c.path == routing.JWKSPath {
+		doubts = append(doubts, routing.JWKSRule)
+	}
 	for _, kind := range slices.Sorted(maps.Keys(f.failed)) {
 		doubts = append(doubts, fmt.Sprintf("the routes of the kind %s cannot be listed: %s", kind, f.failed[kind]))
 	}
@@ -213,6 +216,10 @@ func (f *facts) judgeGuard(r *Report, c call, rt route, policy string, p params,
 		}
 	}
 	r.Expects = append(r.Expects, fmt.Sprintf("a %s in %s", g.noun, place))
+	if policy == policyToken && rt.of.Kind.IsSingleEndpoint() {
+		return g.refuse(fmt.Sprintf("the route asks for a token, but a %s takes no subscriptions", rt.of.Kind),
+			rt.of.edit("replace the policy "+policyToken+" with "+policyKey)+", and give the caller an ApiKey")
+	}
 	if f.caller != nil {
 		o = g.judge(r)
 	} else if o = g.refuse("the call has no "+g.noun, "send one in "+place+"; to check it, add --credential-stdin"); sent != "" {

@@ -196,12 +196,16 @@ func (r route) misses(c call, vhost string) (all []miss, related bool) {
 		all = append(all, miss{1, "the nearest route is undeployed", a.edit("set deploymentState: deployed")})
 	case convert.IsPrivateHost(r.key.Host):
 		all = append(all, miss{1, "the provider keeps the nearest route from callers", a.edit("fix what the condition Applied reports")})
+	case a.Kind.IsSingleEndpoint() && r.key.Host != vhost:
+		all = append(all, miss{2, fmt.Sprintf("the router tries only the routes that name the host %s, and a %s cannot name a host", vhost, a.Kind), "call a host that no API names"})
 	case hostFit(r.key.Host, c.host) == 0:
 		all = append(all, miss{2, "the nearest route is served only on the host " + r.key.Host, "call that host, or " + a.edit("add yours to the virtual hosts")})
 	case r.key.Host != vhost:
 		all = append(all, miss{2, "other routes name the host " + vhost + ", so the router tries only those", "call another host, or " + a.edit("add this one to the virtual hosts")})
 	}
 	switch {
+	case a.Kind.IsSingleEndpoint() && (!r.takesPath(path) || r.Method != c.method):
+		all = append(all, r.missOfSingleEndpoint(c.method, path))
 	case !r.takesPath(path):
 		all = append(all, miss{16, "no operation has this path", "correct the path, or " + a.edit("add the operation")})
 	case r.Method != c.method:
@@ -210,4 +214,15 @@ func (r route) misses(c call, vhost string) (all []miss, related bool) {
 		all = append(all, miss{1, "the nearest route needs the headers " + strings.ReplaceAll(r.HeaderKey(), "\n", ", "), "send them, and name them here with -H"})
 	}
 	return all, true
+}
+
+// missOfSingleEndpoint gives advice for a kind to which no operation can be added.
+func (r route) missOfSingleEndpoint(method, path string) miss {
+	m := miss{3, fmt.Sprintf("a %s takes only POST on exactly its context", r.of.Kind), "send the query in the body of a POST to " + r.key.Path}
+	if !r.takesPath(path) {
+		m.distance = 16
+	} else if method == http.MethodOptions {
+		m.fix = r.of.edit("for a browser's preflight, put the policy cors first")
+	}
+	return m
 }

@@ -77,6 +77,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		},
 	}
 	rules.AddReferences(k, kube, references.API(), references.Plan())
+	rules.AddReferences(k, kube, references.KeysOnlyAPIs()...)
 	return k
 }
 

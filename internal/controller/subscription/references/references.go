@@ -89,6 +89,11 @@ func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in 
 	missing := func(format string, args ...any) (string, *rules.Problem, error) {
 		return "", remote.RetryWithin(r.Options.PollInterval, rules.Problemf(v1alpha1.ReasonAPIMissing, format, args...)), nil
 	}
+	if api == nil {
+		if why := r.explainKeysOnly(ctx, cr); why != "" {
+			return missing("%s", why)
+		}
+	}
 	switch {
 	case api == nil && p.APIIDRef != nil:
 		return missing("spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; create the RestApi, or correct the name", p.APIIDRef.Name, cr.GetNamespace())

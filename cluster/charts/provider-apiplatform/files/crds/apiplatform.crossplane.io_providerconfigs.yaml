@@ -263,7 +263,7 @@ spec:
                     description: |-
                       Which subscription features the gateway has. Legacy gateways (1.1.0 and 1.2.0)
                       assign subscription IDs themselves and can change only a subscription's status.
-                      InPlace gateways (not yet released) accept a requested ID and can also change
+                      InPlace gateways (2026.10.0 or later) accept a requested ID and can also change
                       the plan and the token. With Auto, the provider detects the generation from
                       every response that contains a subscription, so it notices an upgrade. Legacy
                       and InPlace override the detection.

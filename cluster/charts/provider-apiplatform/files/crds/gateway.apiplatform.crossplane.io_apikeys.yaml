@@ -231,6 +231,7 @@ spec:
                         - LlmProvider
                         - LlmProxy
                         - Agent
+                        - GraphQLApi
                         type: string
                     required:
                     - kind

@@ -33,6 +33,10 @@ spec:
     - jsonPath: .status.atProvider.notAfter
       name: EXPIRES
       type: string
+    - jsonPath: .status.atProvider.usage
+      name: USAGE
+      priority: 1
+      type: string
     - jsonPath: .status.atProvider.subject
       name: SUBJECT
       priority: 1
@@ -48,11 +52,11 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Certificate adds a bundle of certificates to the trust store with which a gateway
-          verifies upstreams. The trust applies to every API on the gateway, so the provider
+          A Certificate gives a gateway the CAs of backends, a CA of callers, or an identity to
+          present to backends. A CA can affect every API on the gateway, so the provider
           config must set certificates to Allow. The bundle's name on the gateway starts with
           the base name: the crossplane.io/external-name annotation or, if that is unset,
-          metadata.name. A changed bundle is uploaded before the former bundle is deleted.
+          metadata.name. A changed CA is uploaded before the former CA is deleted.
         properties:
           apiVersion:
             description: |-
@@ -76,8 +80,8 @@ spec:
             properties:
               forProvider:
                 description: |-
-                  Source of the certificates. Set exactly one field; a resource that only observes
-                  needs none. Only CERTIFICATE blocks are sent to the gateway, never a private key.
+                  Usage and source of the certificates. Set exactly one source; a resource that only
+                  observes needs none. A private key is sent to the gateway only from tlsSecretRef.
                   A source that is unreadable, or whose certificates have all expired, changes
                   nothing on the gateway.
                 properties:
@@ -128,8 +132,46 @@ spec:
                     required:
                     - name
                     type: object
+                  tlsSecretRef:
+                    description: |-
+                      Secret of type kubernetes.io/tls, for the usage identity. Its key tls.crt contains the
+                      chain, leaf first, and tls.key contains the private key. The provider follows changes
+                      of the Secret.
+                    properties:
+                      name:
+                        description: Name of the Secret, in the same namespace.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  usage:
+                    description: |-
+                      What the gateway uses the certificates for. With upstream, the default, it verifies
+                      backends. With downstream, it verifies callers of APIs that have the policy mtls-auth.
+                      With identity, it presents the certificate to backends. The last two need gateway
+                      2026.10.0. The usage cannot be changed.
+                    enum:
+                    - upstream
+                    - downstream
+                    - identity
+                    type: string
                 type: object
                 x-kubernetes-validations:
+                - fieldPath: .usage
+                  message: usage cannot be changed; create another Certificate, and
+                    delete this Certificate
+                  reason: FieldValueForbidden
+                  rule: self.?usage.orValue('upstream') == oldSelf.?usage.orValue('upstream')
+                - message: 'tlsSecretRef needs usage: identity; to trust the CA in
+                    a Secret, use certificateSecretRef'
+                  rule: '!has(self.tlsSecretRef) || has(self.usage) && self.usage
+                    == ''identity'''
+                - message: an identity takes its certificate and private key from
+                    tlsSecretRef; remove certificate, certificateSecretRef and certificateConfigMapRef
+                  rule: '!has(self.usage) || self.usage != ''identity'' || !(has(self.certificate)
+                    || has(self.certificateSecretRef) || has(self.certificateConfigMapRef))'
                 - message: at most one of certificate, certificateSecretRef and certificateConfigMapRef
                     may be given
                   rule: '[has(self.certificate), has(self.certificateSecretRef), has(self.certificateConfigMapRef)].filter(x,
@@ -197,12 +239,13 @@ spec:
               rule: '!has(self.providerConfigRef) || self.providerConfigRef.kind in
                 [''ProviderConfig'', ''ClusterProviderConfig'']'
             - message: forProvider must give certificate, certificateSecretRef or
-                certificateConfigMapRef, unless managementPolicies allow neither Create
-                nor Update
+                certificateConfigMapRef, or tlsSecretRef for an identity, unless managementPolicies
+                allow neither Create nor Update
               rule: has(self.forProvider) && (has(self.forProvider.certificate) ||
-                has(self.forProvider.certificateSecretRef) || has(self.forProvider.certificateConfigMapRef))
-                || has(self.managementPolicies) && !('*' in self.managementPolicies
-                || 'Create' in self.managementPolicies || 'Update' in self.managementPolicies)
+                has(self.forProvider.certificateSecretRef) || has(self.forProvider.certificateConfigMapRef)
+                || has(self.forProvider.tlsSecretRef)) || has(self.managementPolicies)
+                && !('*' in self.managementPolicies || 'Create' in self.managementPolicies
+                || 'Update' in self.managementPolicies)
           status:
             description: Observed state of the bundle.
             properties:
@@ -217,9 +260,14 @@ spec:
                     description: Management API endpoint of the gateway that has the
                       bundle.
                     type: string
+                  fingerprint:
+                    description: |-
+                      SHA-256 of an identity's leaf certificate, in hex. It is set only if this resource
+                      uploaded the private key that the gateway has. APIs can use the identity only then.
+                    type: string
                   id:
                     description: ID that the gateway assigned to the bundle. Each
-                      rotation changes the ID.
+                      renewal of a CA changes the ID.
                     type: string
                   issuer:
                     description: Issuer of the bundle's first certificate.
@@ -227,7 +275,7 @@ spec:
                   name:
                     description: |-
                       Name of the bundle on the gateway: the base name, a hash that identifies this
-                      resource, and a hash of the certificates.
+                      resource, and a hash of the certificates. An identity keeps its name when it is renewed.
                     type: string
                   notAfter:
                     description: |-
@@ -243,6 +291,10 @@ spec:
                     type: string
                   subject:
                     description: Subject of the bundle's first certificate.
+                    type: string
+                  usage:
+                    description: 'What the gateway uses the bundle for: upstream,
+                      downstream or identity.'
                     type: string
                 type: object
               conditions:

@@ -1,0 +1,59 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package graphqlapi
+
+import (
+	"context"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+type adapter struct{ shared }
+
+var (
+	_ lifecycle.Validator[managed, object, body] = adapter{}
+	_ lifecycle.Replacer[managed, object]        = adapter{}
+	_ lifecycle.Assessor[managed, object, body]  = adapter{}
+	_ lifecycle.Diagnoser[managed, object]       = adapter{}
+	_ lifecycle.RouteWatcher                     = adapter{}
+	_ lifecycle.NameChecker[managed]             = adapter{}
+)
+
+func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
+	set, p := gatewaysecrets.New(a.Env, mg), mg.Spec.ForProvider.DeepCopy()
+	set.Params(p)
+	state, err := convert.GraphQLAPI(in.Handle, *p, in.Owner)
+	if err != nil {
+		return lifecycle.Desired[body]{}, err
+	}
+	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
+}
+
+// Assess reports a shared route, and notes a policy that no caller can satisfy.
+func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
+	if p := a.Overlap(ctx, observed); p != nil {
+		return "", p
+	}
+	if convert.GraphQLAPIAsksForToken(desired.Spec) {
+		return "the policy subscription-validation refuses every call that it checks, because a GraphQL API takes no subscriptions; replace the policy with api-key-auth, and give each caller an ApiKey", nil
+	}
+	return "", nil
+}
