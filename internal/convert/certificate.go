@@ -17,8 +17,10 @@ limitations under the License.
 package convert
 
 import (
+	"bytes"
 	"cmp"
 	"crypto/sha256"
+	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
@@ -107,24 +109,88 @@ func (b Bundle) Start(now time.Time) (notBefore time.Time, early int) {
 	return notBefore, early
 }
 
-// Resembles reports whether everything that the gateway shows of a bundle matches b.
-func (b Bundle) Resembles(observed gateway.Certificate) bool {
-	first := b[0]
-	// The gateway may report the expiry in its local time, without the zone.
-	offset := observed.NotAfter.Sub(first.NotAfter).Abs()
-	return observed.Count == int64(len(b)) && observed.Subject == first.Subject.String() && observed.Issuer == first.Issuer.String() &&
-		offset <= 14*time.Hour && offset%(15*time.Minute) == 0
+// Principal returns the certificate by which the gateway describes a bundle with a usage: the lowest
+// in the chain of a downstream CA, and otherwise the first.
+func (b Bundle) Principal(usage string) *x509.Certificate {
+	if usage != gateway.UsageDownstream {
+		return b[0]
+	}
+	return b[max(0, slices.IndexFunc(b, func(c *x509.Certificate) bool {
+		return !slices.ContainsFunc(b, func(other *x509.Certificate) bool {
+			return !other.Equal(c) && bytes.Equal(other.RawIssuer, c.RawSubject)
+		})
+	}))]
 }
 
-// maxBundleBase keeps a name within the 255 characters that SQL Server stores.
-const maxBundleBase = 200
+// Resembles reports whether everything that the gateway shows of a bundle matches b.
+func (b Bundle) Resembles(observed gateway.Certificate) bool {
+	c := b.Principal(observed.Usage)
+	return observed.Count == int64(len(b)) && observed.Subject == c.Subject.String() && observed.Issuer == c.Issuer.String() && ExpiresAt(observed, c.NotAfter)
+}
 
-// bundleHashes matches the end of a name that BundleName returned.
-var bundleHashes = regexp.MustCompile(`-([0-9a-f]{16})-[0-9a-f]{16}$`)
+// ExpiresAt reports whether a bundle can have an expiry. The gateway may report its local time,
+// without the zone.
+func ExpiresAt(observed gateway.Certificate, notAfter time.Time) bool {
+	offset := observed.NotAfter.Sub(notAfter).Abs()
+	return offset <= 14*time.Hour && offset%(15*time.Minute) == 0
+}
 
-// BundleName returns the name of a bundle at the gateway. The owner is cluster/namespace/name.
-func BundleName(base, owner string, b Bundle) string {
-	return fmt.Sprintf("%.*s-%s-%s", maxBundleBase, base, BundleOwnerHash(owner), shortHash(b.PEM()))
+// PrivateKey returns the key of the first certificate in PKCS #8, without anything else that the PEM
+// text has. An error starts with "it" for the text, and quotes none of the text.
+func (b Bundle) PrivateKey(raw string) (gateway.Secret, error) {
+	text, err := savedtext.PrivateKey(raw)
+	if err != nil {
+		return "", err
+	}
+	pair, err := tls.X509KeyPair([]byte(b.PEM()), []byte(text))
+	if err != nil {
+		return "", errors.New("it is not the private key of the chain's first certificate; give the matching key in PEM format, and put the leaf first in the chain")
+	}
+	der, err := x509.MarshalPKCS8PrivateKey(pair.PrivateKey)
+	if err != nil {
+		return "", errors.New("it is of an unknown type; use an RSA, ECDSA or Ed25519 key")
+	}
+	return gateway.Secret(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der})), nil
+}
+
+const (
+	// maxBundleBase keeps a name within the 100 characters that gateway 2026.10.0 takes.
+	maxBundleBase = 66
+	// formerMaxBundleBase is the limit in the names that earlier releases of the provider uploaded.
+	formerMaxBundleBase = 200
+)
+
+var (
+	// bundleHashes matches the end of a name that BundleName returned.
+	bundleHashes    = regexp.MustCompile(`-([0-9a-f]{16})-[0-9a-f]{16}$`)
+	notInBundleName = regexp.MustCompile(`[^a-zA-Z0-9._-]`)
+)
+
+// BundleName returns the name of a bundle at the gateway. The owner is cluster/namespace/name. The
+// name of an identity does not depend on its certificates, which the gateway can replace.
+func BundleName(base, owner, usage string, b Bundle) string {
+	return fmt.Sprintf("%.*s%s", maxBundleBase, notInBundleName.ReplaceAllString(base, "-"), bundleSuffix(owner, usage, b))
+}
+
+// IsBundleName reports whether a name is that of BundleName, in this release or an earlier release.
+// An identity keeps its name when the base changes.
+func IsBundleName(name, base, owner, usage string, b Bundle) bool {
+	suffix := bundleSuffix(owner, usage, b)
+	if usage == gateway.UsageIdentity {
+		return strings.HasSuffix(name, suffix)
+	}
+	return name == BundleName(base, owner, usage, b) || name == fmt.Sprintf("%.*s%s", formerMaxBundleBase, base, suffix)
+}
+
+func bundleSuffix(owner, usage string, b Bundle) string {
+	content := usage
+	switch usage {
+	case gateway.UsageUpstream:
+		content = b.PEM()
+	case gateway.UsageDownstream:
+		content += b.PEM()
+	}
+	return "-" + BundleOwnerHash(owner) + "-" + shortHash(content)
 }
 
 // BundleOwner returns the hash of the owner in a name, or "" if no Certificate uploaded the bundle.

@@ -102,3 +102,15 @@ func TestBundleResembles(t *testing.T) {
 		}
 	}
 }
+
+func TestPrincipal(t *testing.T) {
+	b, err := ParseBundle(certtest.CA("root") + certtest.Issued("root", "lowest", time.Now()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for usage, want := range map[string]string{"": "root", gateway.UsageUpstream: "root", gateway.UsageDownstream: "lowest"} {
+		if got := b.Principal(usage).Subject.CommonName; got != want {
+			t.Errorf("usage %q: got %s, want %s", usage, got, want)
+		}
+	}
+}

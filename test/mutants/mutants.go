@@ -386,6 +386,26 @@ var mutants = []mutant{
 		test: "TestDeletionAwaitsLostUpload",
 	},
 	{
+		name: "sends-usage-to-older-gateway", promise: "X7",
+		pkg: certificate, fn: "external.checkSupport", edit: returns("nil"),
+		test: "TestOlderGatewayGetsNoUsage",
+	},
+	{
+		name: "import-changes-usage", promise: "X7",
+		pkg: certificate, fn: "facts.fits", edit: returns("true"),
+		test: "TestImportKeepsPurpose",
+	},
+	{
+		name: "borrows-identity", promise: "X8",
+		pkg: certificate, fn: "facts.fingerprint", edit: returns("f.recorded.identity.fingerprint"),
+		test: "TestIdentityIsNotBorrowed",
+	},
+	{
+		name: "deletes-ca-before-router", promise: "X9",
+		pkg: certificate, fn: "retirement.isOver", edit: returns("!r.freeAt.IsZero()"),
+		test: "TestRenewalOfNamedCA",
+	},
+	{
 		name: "deletion-leaves-plan", promise: "S33",
 		pkg: lifecycle, fn: "external.confirmGone", edit: returns("nil"),
 		test: "TestLifecycle/DeletedDuringPendingCreate", testPkg: plan,

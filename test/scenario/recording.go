@@ -162,6 +162,7 @@ var variable = []struct {
 	{"id", regexp.MustCompile(`()([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})`)},
 	{"host", regexp.MustCompile(`()([a-z2-7]{26}\.invalid)`)},
 	{"pem", regexp.MustCompile(`("certificate":")(-----BEGIN[^"]+)`)},
+	{"private-key", regexp.MustCompile(`("privateKey":")([^"]+)`)},
 	{"hash", regexp.MustCompile(`("conflict":")([^"]+)`)},
 }
 

@@ -165,7 +165,7 @@ func TestRotation(t *testing.T) {
 		t.Errorf("%d writes", w.GatewayWrites())
 	}
 	w.Edit(mg, named(strings.Repeat("n", 300)))
-	if name := w.ready(mg).Status.AtProvider.Name; !strings.HasPrefix(name, "nnn") || len(name) > 255 {
+	if name := w.ready(mg).Status.AtProvider.Name; !strings.HasPrefix(name, "nnn") || len(name) > 100 {
 		t.Errorf("the name is %q", name)
 	}
 	w.has(first)

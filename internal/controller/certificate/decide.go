@@ -26,21 +26,32 @@ import (
 // writes are the requests of one reconcile, in the order in which they are sent.
 type writes struct {
 	upload *gateway.CertificateWrite
+	// renew is the identity that gets the desired chain and key.
+	renew  *gateway.Certificate
 	remove []gateway.Certificate
 	// reload is needed only without another write: each of those reloads the trust store too.
 	reload bool
 }
 
-func (w writes) isEmpty() bool { return w.upload == nil && len(w.remove) == 0 && !w.reload }
+func (w writes) isEmpty() bool { return !w.sendsBundle() && len(w.remove) == 0 && !w.reload }
+
+func (w writes) sendsBundle() bool { return w.upload != nil || w.renew != nil }
 
 // facts are what a reconcile knows about a Certificate and its gateway.
 type facts struct {
-	base, owner string
-	recorded    baseline
-	listed      []gateway.Certificate
+	base, owner, usage string
+	recorded           baseline
+	listed             []gateway.Certificate
 
 	// desired is nil if the spec names no usable bundle.
 	desired convert.Bundle
+	// key belongs to the desired bundle of an identity.
+	key gateway.Secret
+
+	// published is the ID in the stored status, from which APIs learn the bundle's name.
+	published string
+	// retired is true once no API and no router needs the superseded bundles.
+	retired bool
 }
 
 // uploadedBy returns the bundles that an owner uploaded, newest first.
@@ -54,11 +65,15 @@ func (f facts) uploadedBy(owner string) []gateway.Certificate {
 func (f facts) owned() []gateway.Certificate {
 	owned := f.uploadedBy(f.owner)
 	for _, c := range f.listed {
-		if c.ID == f.recorded.importedID && f.recorded.owner == f.owner && convert.BundleOwner(c.Name) == "" {
+		if f.isImported(c) && f.fits(c) {
 			owned = append(owned, c)
 		}
 	}
 	return owned
+}
+
+func (f facts) isImported(c gateway.Certificate) bool {
+	return c.ID == f.recorded.importedID && f.recorded.owner == f.owner && convert.BundleOwner(c.Name) == ""
 }
 
 // unowned returns the bundle whose whole name is the base name, unless a Certificate uploaded it.
@@ -66,31 +81,63 @@ func (f facts) unowned() []gateway.Certificate {
 	return slices.DeleteFunc(slices.Clone(f.listed), func(c gateway.Certificate) bool { return c.Name != f.base || convert.BundleOwner(c.Name) != "" })
 }
 
-// isDesired reports whether a bundle's name proves that it has the desired certificates.
+// hasDesiredName reports whether a bundle is the one that the resource keeps.
+func (f facts) hasDesiredName(c gateway.Certificate) bool {
+	return f.desired != nil && convert.IsBundleName(c.Name, f.base, f.owner, f.usage, f.desired)
+}
+
+// isDesired reports whether a bundle has the desired certificates. The name proves that for a CA.
 func (f facts) isDesired(c gateway.Certificate) bool {
-	return f.desired != nil && c.Name == convert.BundleName(f.base, f.owner, f.desired)
+	return f.hasDesiredName(c) && (f.usage != gateway.UsageIdentity || f.fingerprint(c) != "" && f.recorded.identity.chain == digest(f.desired.PEM()))
+}
+
+// superseded returns the resource's bundles that the desired bundle replaces.
+func (f facts) superseded() []gateway.Certificate {
+	if f.desired == nil {
+		return nil
+	}
+	return slices.DeleteFunc(f.owned(), f.hasDesiredName)
 }
 
 // differences returns the fields in which the bundles at the gateway differ from the spec.
 func (f facts) differences(bundles []gateway.Certificate) []string {
 	for _, c := range bundles {
-		if f.desired != nil && !f.isDesired(c) && (convert.BundleOwner(c.Name) != "" || !f.desired.Resembles(c)) {
-			return []string{"certificate"}
+		switch {
+		// An empty spec.forProvider observes a bundle of any usage.
+		case c.EffectiveUsage() != f.usage && (f.desired != nil || f.usage != gateway.UsageUpstream):
+			return []string{"usage"}
+		case f.desired != nil && !f.isDesired(c) && (convert.BundleOwner(c.Name) != "" || !f.desired.Resembles(c)):
+			return []string{f.sourceField()}
 		}
 	}
 	return nil
 }
 
-// decide returns the writes after which the gateway has the desired bundle, and no other bundle
+func (f facts) sourceField() string {
+	if f.usage == gateway.UsageIdentity {
+		return "tlsSecretRef"
+	}
+	return "certificate"
+}
+
+// decide returns the next writes towards a gateway that has the desired bundle, and no other bundle
 // of this resource. An imported bundle is replaced too, because its content cannot be read.
 func (f facts) decide(mayUpdate bool) writes {
 	owned := f.owned()
 	var w writes
-	if f.desired != nil && (len(owned) == 0 || mayUpdate) {
-		if !slices.ContainsFunc(owned, f.isDesired) {
-			w.upload = &gateway.CertificateWrite{Name: convert.BundleName(f.base, f.owner, f.desired), PEM: f.desired.PEM()}
+	switch kept := slices.IndexFunc(owned, f.hasDesiredName); {
+	case f.desired == nil:
+	case kept < 0 && (len(owned) == 0 || mayUpdate):
+		w.upload = &gateway.CertificateWrite{Name: convert.BundleName(f.base, f.owner, f.usage, f.desired), PEM: f.desired.PEM(), PrivateKey: f.key}
+		if f.usage != gateway.UsageUpstream {
+			w.upload.Usage = f.usage
 		}
-		w.remove = slices.DeleteFunc(owned, f.isDesired)
+	// Sending an identity again also completes a create whose response was lost.
+	case kept >= 0 && !f.isDesired(owned[kept]) && (mayUpdate || f.recorded.reload && f.recorded.identity.fingerprint == ""):
+		w.renew = &owned[kept]
+	}
+	if mayUpdate && (f.retired || !f.isRetiring()) {
+		w.remove = f.superseded()
 	}
 	w.reload = f.recorded.reload && w.isEmpty()
 	return w

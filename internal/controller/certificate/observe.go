@@ -93,7 +93,17 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 		return managed.ExternalObservation{}, err
 	}
 	var unusable error
-	if f.desired, unusable = desiredBundle(ctx, e.Kube, mg, e.Now()); unusable == nil {
+	f.desired, f.key, unusable = readSource(ctx, e.Kube, mg, e.Now())
+	if misfiled := f.misfiled(); len(misfiled) > 0 {
+		return e.observeMisfiled(mg, f, misfiled)
+	}
+	if !e.ObserveOnly() {
+		imported := slices.DeleteFunc(slices.Clone(f.listed), func(c gateway.Certificate) bool { return !f.isImported(c) })
+		if err := e.checkFit(f, append(imported, f.uploadedBy(f.owner)...)); err != nil {
+			return managed.ExternalObservation{}, err
+		}
+	}
+	if unusable == nil {
 		if f.recorded, err = e.recordOwnership(ctx, mg, f); err != nil {
 			return managed.ExternalObservation{}, err
 		}
@@ -106,11 +116,29 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 	if unusable != nil {
 		return managed.ExternalObservation{}, unusable
 	}
+	return e.planWrites(ctx, mg, f, bundles)
+}
+
+// planWrites decides on the writes for a resource whose source is usable.
+func (e *external) planWrites(ctx context.Context, mg certificate, f facts, bundles []gateway.Certificate) (_ managed.ExternalObservation, err error) {
+	if f.retired, err = e.observeRetirement(ctx, mg, f); err != nil {
+		return managed.ExternalObservation{}, err
+	}
 	e.choose(mg, f, f.decide(e.Policies.ShouldUpdate()))
+	if e.writes.renew == nil {
+		e.contests.Settled(mg.GetUID())
+	} else if e.contests.FieldsPaused(mg.GetUID(), mg.GetGeneration(), []string{digest(f.desired.PEM())}, e.Now()) {
+		return managed.ExternalObservation{}, rules.Contested(conditions.Contested([]string{f.sourceField()}))
+	}
+	if e.writes.sendsBundle() && len(e.plan.Steps) > 0 {
+		if err := e.checkSupport(ctx, f.usage); err != nil {
+			return e.observeUnsupported(mg, f, err)
+		}
+	}
 	if len(bundles) == 0 {
 		return e.reportAbsent(mg, f)
 	}
-	return e.compare(mg, f, bundles), nil
+	return e.compare(ctx, mg, f, bundles), nil
 }
 
 // read lists the certificates. It fails if the resource's bundle is absent because the list lags
@@ -121,9 +149,11 @@ func (e *external) read(ctx context.Context, mg certificate, how connection.Read
 		return facts{}, err
 	}
 	f := facts{
-		base:     cmp.Or(meta.GetExternalName(mg), recorded.base, mg.GetName()),
-		owner:    e.OwnerOf(mg).String(),
-		recorded: recorded,
+		base:      cmp.Or(meta.GetExternalName(mg), recorded.base, mg.GetName()),
+		owner:     e.OwnerOf(mg).String(),
+		usage:     string(mg.Spec.ForProvider.Usage.OrDefault()),
+		recorded:  recorded,
+		published: mg.Status.AtProvider.ID,
 	}
 	lagging := e.lag.Pending(mg.GetUID(), e.Now())
 	if lagging != nil {
@@ -158,6 +188,9 @@ func (e *external) recordOwnership(ctx context.Context, mg certificate, f facts)
 	}
 	next := e.baselineFor(f)
 	if imports {
+		if err := e.checkFit(f, candidates); err != nil {
+			return f.recorded, err
+		}
 		if len(f.differences(candidates)) > 0 {
 			p := rules.Problemf(v1alpha1.ReasonConflict, "the gateway has other certificates under the name %q; to import them, give the same certificates in spec.forProvider, "+
 				"or choose another name with the annotation crossplane.io/external-name", f.base)
@@ -183,7 +216,7 @@ func (e *external) recordOwnership(ctx context.Context, mg certificate, f facts)
 func (e *external) baselineFor(f facts) baseline {
 	next := f.recorded
 	if next.owner != f.owner {
-		next.importedID = ""
+		next.importedID, next.identity = "", receipt{}
 	}
 	if next.endpoint != e.Target.Endpoint || e.Target.GatewayID != "" {
 		next.gatewayID = e.Target.GatewayID
@@ -195,21 +228,41 @@ func (e *external) baselineFor(f facts) baseline {
 	return next
 }
 
-// show fills status from the desired bundle if the gateway has it, or else from the newest.
+// decideShown returns the bundle that status names, and that APIs therefore use: the desired bundle if
+// the gateway has loaded it, or else the bundle in status, or else the newest.
+func (f facts) decideShown(bundles []gateway.Certificate) gateway.Certificate {
+	desired := slices.IndexFunc(bundles, f.isDesired)
+	published := slices.IndexFunc(bundles, func(c gateway.Certificate) bool { return c.ID == f.published })
+	if published >= 0 && (desired < 0 || f.recorded.reload && f.isRetiring()) {
+		return bundles[published]
+	}
+	return bundles[max(0, desired)]
+}
+
+// nextExpiry returns the next expiry in the desired bundle. A chain ends with its principal certificate.
+func (f facts) nextExpiry(now time.Time) time.Time {
+	next, _ := f.desired.Expiry(now)
+	if end := f.desired.Principal(f.usage).NotAfter; f.usage != gateway.UsageUpstream && end.Before(next) {
+		return end.UTC()
+	}
+	return next
+}
+
+// show fills status.
 func (e *external) show(ctx context.Context, mg certificate, f facts, bundles []gateway.Certificate) {
 	was := mg.Status.AtProvider
 	if len(bundles) == 0 {
 		mg.Status.AtProvider = v1alpha1.CertificateObservation{}
 		return
 	}
-	c := bundles[max(0, slices.IndexFunc(bundles, f.isDesired))]
+	c := f.decideShown(bundles)
 	notAfter := c.NotAfter
 	switch {
 	case f.isDesired(c):
-		if notAfter, _ = f.desired.Expiry(e.Now()); notAfter.After(e.Now()) {
+		if notAfter = f.nextExpiry(e.Now()); notAfter.After(e.Now()) {
 			scheduling.ReconcileAt(ctx, notAfter)
 		}
-	case was.ID == c.ID && was.NotAfter != nil:
+	case was.ID == c.ID && was.NotAfter != nil && c.Usage != gateway.UsageIdentity:
 		// The source no longer has this bundle, and the gateway reports only its first certificate.
 		notAfter = was.NotAfter.Time
 	}
@@ -220,6 +273,7 @@ func (e *external) show(ctx context.Context, mg certificate, f facts, bundles []
 	mg.Status.Deployed = mg.Status.Deployed || !e.ObserveOnly()
 	mg.Status.AtProvider = v1alpha1.CertificateObservation{
 		ID: c.ID, Name: c.Name, Subject: c.Subject, Issuer: c.Issuer, Count: c.Count,
+		Usage: v1alpha1.CertificateUsage(c.EffectiveUsage()), Fingerprint: f.fingerprint(c),
 		NotAfter: conditions.Seconds(notAfter), Endpoint: e.Target.Endpoint, Origin: origin,
 	}
 }
@@ -238,7 +292,7 @@ func (e *external) reportAbsent(mg certificate, f facts) (managed.ExternalObserv
 	return managed.ExternalObservation{}, nil
 }
 
-func (e *external) compare(mg certificate, f facts, bundles []gateway.Certificate) managed.ExternalObservation {
+func (e *external) compare(ctx context.Context, mg certificate, f facts, bundles []gateway.Certificate) managed.ExternalObservation {
 	status := &mg.Status.ConditionedStatus
 	conditions.Drop(status, v1alpha1.TypeDrifted, v1alpha1.TypeContested)
 	switch differences := f.differences(bundles); {
@@ -247,18 +301,23 @@ func (e *external) compare(mg certificate, f facts, bundles []gateway.Certificat
 	case len(e.plan.Steps) > 0:
 		return managed.ExternalObservation{ResourceExists: true, Diff: noun}
 	case e.Policies.ShouldUpdate():
-		e.reportApplied(mg, f)
+		e.reportApplied(ctx, mg, f)
 	case len(differences) > 0:
 		conditions.Drop(status, v1alpha1.TypeApplied)
 		conditions.Set(mg, xpv2.Available(), conditions.Drifted(differences))
 	default:
-		e.reportApplied(mg, f)
+		e.reportApplied(ctx, mg, f)
 		conditions.Set(mg, conditions.Drifted(nil))
 	}
 	return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}
 }
 
-func (e *external) reportApplied(mg certificate, f facts) {
+func (e *external) reportApplied(ctx context.Context, mg certificate, f facts) {
+	if f.isRetiring() && !f.retired && e.Policies.ShouldUpdate() {
+		conditions.Set(mg, xpv2.Available())
+		e.reportRetiring(ctx, mg, f.superseded())
+		return
+	}
 	var invalid []string
 	if f.desired != nil {
 		if _, expired := f.desired.Expiry(e.Now()); expired > 0 {

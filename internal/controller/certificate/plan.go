@@ -20,13 +20,35 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 )
 
 var _ plan.Planner[certificate] = (*external)(nil)
 
 // Plan implements plan.Planner.
-func (e *external) Plan(certificate) plan.Plan { return e.plan }
+func (e *external) Plan(mg certificate) plan.Plan {
+	p, f := e.plan, e.facts
+	if len(p.Steps) == 0 || !e.writes.sendsBundle() {
+		return p
+	}
+	// The APIs that name this Certificate are compared with its status after the write.
+	after := mg.DeepCopy()
+	at := &after.Status.AtProvider
+	at.Usage, at.Endpoint, at.NotAfter = v1alpha1.CertificateUsage(f.usage), e.Target.Endpoint, conditions.Seconds(f.nextExpiry(e.Now()))
+	if w := e.writes; w.upload != nil {
+		at.Name = w.upload.Name
+	} else {
+		at.Name = w.renew.Name
+	}
+	if f.usage == gateway.UsageIdentity {
+		at.Fingerprint = leafFingerprint(f.desired)
+	}
+	p.Result = &plan.Result{Resource: after}
+	return p
+}
 
 // decidePlan names the writes as a step, unless the management policies forbid them.
 func (f facts) decidePlan(w writes, deleting bool, may managed.ManagementPoliciesChecker) (p plan.Plan) {
@@ -41,9 +63,14 @@ func (f facts) decidePlan(w writes, deleting bool, may managed.ManagementPolicie
 	case len(owned) == 0 && may.ShouldCreate():
 		p.Steps = []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
 	case len(owned) == 0:
-	case !w.reload:
+	case w.renew != nil && may.ShouldUpdate():
 		p.Steps = []plan.Step{{
-			Action: plan.Replace, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + "certificate"}},
+			Action: plan.Update, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + f.sourceField()}},
+			Notes: []string{"the identity keeps its name, and gets the certificate and private key in the Secret"},
+		}}
+	case !w.reload && w.renew == nil:
+		p.Steps = []plan.Step{{
+			Action: plan.Replace, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + f.sourceField()}},
 			Notes: []string{"the bundle is uploaded before the one at the gateway is deleted"},
 		}}
 	case may.ShouldUpdate():

@@ -36,6 +36,11 @@ const (
 	fieldImportedID = "importedId"
 	fieldReload     = "reload"
 	fieldUploadSent = "uploadSent"
+
+	fieldFingerprint = "fingerprint"
+	fieldChain       = "chain"
+	fieldSummary     = "summary"
+	fieldNotAfter    = "notAfter"
 )
 
 // A baseline is the content of the baseline annotation. The zero value means no annotation.
@@ -49,6 +54,9 @@ type baseline struct {
 	reload bool
 	// uploadSent is the time of the last upload that the gateway did not acknowledge.
 	uploadSent time.Time
+
+	// identity is zero for a CA.
+	identity receipt
 }
 
 func (b baseline) exists() bool { return b.base != "" }
@@ -59,10 +67,12 @@ func readBaseline(mg certificate) (baseline, error) {
 		return baseline{}, err
 	}
 	stored := r.Baseline
-	sent, _ := time.Parse(time.RFC3339, stored.Fields[fieldUploadSent]) // No time means no pending upload.
+	sent, _ := time.Parse(time.RFC3339, stored.Fields[fieldUploadSent])   // No time means no pending upload.
+	notAfter, _ := time.Parse(time.RFC3339, stored.Fields[fieldNotAfter]) // No time matches no identity.
 	return baseline{
 		base: stored.ID, owner: stored.Owner, endpoint: stored.Endpoint, gatewayID: stored.GatewayID,
 		importedID: stored.Fields[fieldImportedID], reload: stored.Fields[fieldReload] != "", uploadSent: sent,
+		identity: receipt{fingerprint: stored.Fields[fieldFingerprint], chain: stored.Fields[fieldChain], summary: stored.Fields[fieldSummary], notAfter: notAfter},
 	}, nil
 }
 
@@ -89,6 +99,10 @@ func (b baseline) record() *record.Baseline {
 
 func (b baseline) fields() map[string]string {
 	fields := map[string]string{fieldImportedID: b.importedID}
+	if r := b.identity; r.fingerprint != "" {
+		fields[fieldFingerprint], fields[fieldChain], fields[fieldSummary] = r.fingerprint, r.chain, r.summary
+		fields[fieldNotAfter] = r.notAfter.UTC().Format(time.RFC3339)
+	}
 	if b.reload {
 		fields[fieldReload] = "pending"
 	}

@@ -20,6 +20,9 @@ limitations under the License.
 // So a bundle's name carries a hash of its owner and a hash of its content (convert.BundleName). Every
 // reconcile derives its work from the list alone (decide.go), and an interrupted rotation needs no
 // record. The baseline annotation keeps only what the list cannot show (record.go).
+//
+// A gateway with mutual TLS adds three things. A bundle has a usage, which older gateways drop (usage.go).
+// An identity is renewed in place (identity.go). APIs name bundles, so a deletion has to wait (retire.go).
 package certificate
 
 import (
@@ -56,8 +59,9 @@ const (
 
 // A memory lasts as long as the process.
 type memory struct {
-	contests flapping.Tracker
-	lag      rules.ReadLag
+	contests    flapping.Tracker
+	lag         rules.ReadLag
+	retirements retirements
 }
 
 // Setup adds a controller for Certificates.
@@ -85,11 +89,15 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Certificate] {
 			if ref := mg.Spec.ForProvider.CertificateSecretRef; ref != nil {
 				return []string{ref.Name}
 			}
+			if ref := mg.Spec.ForProvider.TLSSecretRef; ref != nil {
+				return []string{ref.Name}
+			}
 			return nil
 		},
 		Forget: func(uid types.UID) {
 			m.contests.Forget(uid)
 			m.lag.End(uid)
+			m.retirements.forget(uid)
 		},
 	}
 	followConfigMaps(k, kube)

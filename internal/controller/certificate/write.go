@@ -53,19 +53,43 @@ func (e *external) Create(ctx context.Context, mg certificate) (managed.External
 
 // Update rotates the bundle.
 func (e *external) Update(ctx context.Context, mg certificate) (managed.ExternalUpdate, error) {
-	uploaded, err := e.write(ctx, mg, e.facts, e.writes)
+	f := e.facts
+	uploaded, err := e.write(ctx, mg, f, e.writes)
 	if uploaded != nil {
-		e.show(ctx, mg, e.facts, []gateway.Certificate{*uploaded})
+		f.recorded.identity = f.receiptFor(*uploaded)
+		e.show(ctx, mg, f, []gateway.Certificate{*uploaded})
+		if e.writes.renew != nil {
+			e.contests.Wrote(mg.GetUID(), mg.GetGeneration(), []string{f.recorded.identity.chain}, e.Now())
+		}
 	}
-	if err == nil {
-		e.reportApplied(mg, e.facts)
+	switch {
+	case isInUse(err) && f.retired:
+		e.noteRefusal(mg, gateway.AsError(err))
+		f.retired = false
+	case err != nil:
+		return managed.ExternalUpdate{}, rules.Report(mg, err)
+	case e.plan.Problem != nil:
+		return managed.ExternalUpdate{}, rules.Report(mg, &rules.Problem{Reason: e.plan.Problem.Reason, Message: e.plan.Problem.Message, RetryWithin: e.Options.PollInterval})
 	}
-	return managed.ExternalUpdate{}, rules.Report(mg, err)
+	e.reportApplied(ctx, mg, f)
+	return managed.ExternalUpdate{}, nil
 }
 
 // Delete deletes all bundles of the resource. It succeeds only if no other can appear.
 func (e *external) Delete(ctx context.Context, mg certificate) (managed.ExternalDelete, error) {
-	if _, err := e.write(ctx, mg, e.facts, e.writes); err != nil {
+	if reportsInUse(mg) && len(e.writes.remove) > 0 {
+		switch unused, err := e.isUnused(ctx, mg, e.writes.remove); {
+		case err != nil:
+			return managed.ExternalDelete{}, rules.Report(mg, err)
+		case !unused:
+			return managed.ExternalDelete{}, e.reportDeletionBlocked(mg)
+		}
+	}
+	switch _, err := e.write(ctx, mg, e.facts, e.writes); {
+	case isInUse(err):
+		e.noteRefusal(mg, gateway.AsError(err))
+		return managed.ExternalDelete{}, e.reportDeletionBlocked(mg)
+	case err != nil:
 		return managed.ExternalDelete{}, rules.Report(mg, err)
 	}
 	return managed.ExternalDelete{}, e.awaitUpload(e.facts.recorded)
@@ -87,20 +111,26 @@ func (e *external) write(ctx context.Context, mg certificate, f facts, w writes)
 	pending := done
 	pending.reload = true
 	if w.upload != nil {
-		pending.uploadSent = e.Now()
+		pending.uploadSent, pending.identity = e.Now(), receipt{}
+	}
+	if w.renew != nil {
+		pending.identity.chain = ""
 	}
 	if err := pending.store(ctx, e.Kube, mg); err != nil {
 		return nil, err
 	}
 
-	uploaded, changed, err := e.send(ctx, w)
+	uploaded, changed, err := e.send(ctx, f, w)
+	if uploaded != nil {
+		done.identity = f.receiptFor(*uploaded)
+	}
 	switch {
 	case err == nil:
 		return uploaded, done.store(ctx, e.Kube, mg)
 	case !changed:
 		pending = f.recorded
 	case uploaded != nil:
-		pending.uploadSent = done.uploadSent
+		pending.uploadSent, pending.identity = done.uploadSent, done.identity
 	}
 	if storeErr := pending.store(ctx, e.Kube, mg); storeErr != nil {
 		return uploaded, errors.Join(err, storeErr)
@@ -113,7 +143,7 @@ func (e *external) write(ctx context.Context, mg certificate, f facts, w writes)
 
 // send stops at the first error, so that no bundle is deleted before its successor is stored.
 // changed is false if the gateway is known to be as it was.
-func (e *external) send(ctx context.Context, w writes) (uploaded *gateway.Certificate, changed bool, err error) {
+func (e *external) send(ctx context.Context, f facts, w writes) (uploaded *gateway.Certificate, changed bool, err error) {
 	if w.reload {
 		return nil, true, e.Gateway.ReloadCertificates(ctx)
 	}
@@ -121,12 +151,24 @@ func (e *external) send(ctx context.Context, w writes) (uploaded *gateway.Certif
 		if uploaded, err = e.Gateway.CreateCertificate(ctx, *w.upload); err != nil {
 			return nil, gateway.MayHaveBeenApplied(err), err
 		}
+		if f.lostUsage(*uploaded) {
+			if err := e.Gateway.DeleteCertificate(ctx, uploaded.ID); err != nil {
+				return nil, true, err
+			}
+			return nil, false, unsupported(f.usage)
+		}
+		changed = true
+	}
+	if w.renew != nil {
+		if uploaded, err = e.Gateway.RenewIdentity(ctx, w.renew.ID, f.desired.PEM(), f.key); err != nil {
+			return nil, gateway.MayHaveBeenApplied(err), err
+		}
 		changed = true
 	}
 	for _, c := range w.remove {
 		// A 404 is an error too, because the gateway also sends it when its database fails.
 		if err := e.Gateway.DeleteCertificate(ctx, c.ID); err != nil {
-			return uploaded, changed || gateway.MayHaveBeenApplied(err), err
+			return uploaded, changed || gateway.MayHaveBeenApplied(err) && !isInUse(err), err
 		}
 		changed = true
 	}

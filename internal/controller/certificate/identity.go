@@ -1,0 +1,66 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package certificate
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// A receipt is the gateway's acknowledgement of an identity's last write. An identity keeps its name,
+// so only the receipt tells which certificate it has. Nothing in a receipt comes from the private key.
+type receipt struct {
+	// fingerprint is that of the leaf.
+	fingerprint string
+	// chain is the digest of all certificates. It is empty while a renewal is unacknowledged.
+	chain string
+	// summary and notAfter reveal that another client has replaced the certificate.
+	summary  string
+	notAfter time.Time
+}
+
+// receiptFor returns the receipt for the response to a write of the desired bundle. A CA needs none.
+func (f facts) receiptFor(stored gateway.Certificate) receipt {
+	if f.usage != gateway.UsageIdentity {
+		return receipt{}
+	}
+	b := f.desired
+	return receipt{fingerprint: leafFingerprint(b), chain: digest(b.PEM()), summary: summaryOf(stored), notAfter: b[0].NotAfter}
+}
+
+func leafFingerprint(b convert.Bundle) string { return fmt.Sprintf("%x", sha256.Sum256(b[0].Raw)) }
+
+func summaryOf(c gateway.Certificate) string {
+	return digest(fmt.Sprintf("%q %q %d", c.Subject, c.Issuer, c.Count))
+}
+
+func digest(text string) string { return fmt.Sprintf("%.16x", sha256.Sum256([]byte(text))) }
+
+// fingerprint returns "" unless this resource uploaded the key that an identity has. The name is
+// checked too, because a tenant can write a receipt for any identity into the annotation.
+func (f facts) fingerprint(c gateway.Certificate) string {
+	r := f.recorded.identity
+	if c.Usage != gateway.UsageIdentity || convert.BundleOwner(c.Name) != convert.BundleOwnerHash(f.owner) ||
+		r.summary != summaryOf(c) || !convert.ExpiresAt(c, r.notAfter) {
+		return ""
+	}
+	return r.fingerprint
+}

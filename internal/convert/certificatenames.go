@@ -1,0 +1,114 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package convert
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// policyMutualTLS lets callers log in with a client certificate.
+const policyMutualTLS = "mtls-auth"
+
+// RenameCertificates replaces each name of a certificate in the spec of an artifact. The spec is that of
+// the gateway or a spec.forProvider, typed or not: all have these names in the same fields.
+func RenameCertificates[S any](spec S, rename func(name, usage string) string) (renamed S, err error) {
+	tree, err := specTree(spec)
+	if err != nil {
+		return spec, err
+	}
+	changed := false
+	visitCertificates(tree, func(name, usage string) string {
+		to := rename(name, usage)
+		changed = changed || to != name
+		return to
+	})
+	if !changed {
+		return spec, nil
+	}
+	err = copyAsJSON(tree, &renamed)
+	return renamed, err
+}
+
+// CertificateNames returns the names of the certificates in the spec of an artifact.
+func CertificateNames(spec gateway.AnySpec) (names []string) {
+	tree, _ := specTree(spec) // The spec was decoded from JSON.
+	visitCertificates(tree, func(name, _ string) string {
+		names = append(names, name)
+		return name
+	})
+	return names
+}
+
+func specTree[S any](spec S) (tree map[string]any, err error) {
+	err = copyAsJSON(spec, &tree)
+	return tree, err
+}
+
+func copyAsJSON[F, T any](from F, to *T) error {
+	raw, err := json.Marshal(from)
+	if err != nil {
+		return fmt.Errorf("cannot encode the spec: %w", err)
+	}
+	decoder := json.NewDecoder(bytes.NewReader(raw))
+	decoder.UseNumber()
+	return decoder.Decode(to)
+}
+
+func visitCertificates(spec map[string]any, rename func(name, usage string) string) {
+	renamed := func(value any, usage string) any {
+		if name, _ := value.(string); name != "" && !strings.Contains(name, ExpressionStart) {
+			return rename(name, usage)
+		}
+		return value
+	}
+	for _, definition := range objectsOf(spec["upstreamDefinitions"]) {
+		tls, _ := definition["tls"].(map[string]any)
+		if identity, ok := tls["identity"]; ok {
+			tls["identity"] = renamed(identity, gateway.UsageIdentity)
+		}
+		trusted, _ := tls["trustedCAs"].([]any)
+		for i := range trusted {
+			trusted[i] = renamed(trusted[i], gateway.UsageUpstream)
+		}
+	}
+	for _, parent := range append(objectsOf(spec["operations"]), spec) {
+		for _, policy := range objectsOf(parent["policies"]) {
+			params, _ := policy["params"].(map[string]any)
+			for _, entry := range objectsOf(params["accept"]) {
+				if ca, ok := entry["ca"]; ok && policy["name"] == policyMutualTLS {
+					entry["ca"] = renamed(ca, gateway.UsageDownstream)
+				}
+			}
+		}
+	}
+}
+
+// objectsOf returns the objects in a JSON list.
+func objectsOf(list any) (objects []map[string]any) {
+	items, _ := list.([]any)
+	for _, item := range items {
+		if object, ok := item.(map[string]any); ok {
+			objects = append(objects, object)
+		}
+	}
+	return objects
+}
