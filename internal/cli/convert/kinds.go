@@ -46,6 +46,7 @@ func (o *object) draft() draft {
 // artifact covers the kinds whose fields are the gateway's, apart from references.
 func (o *object) artifact() draft {
 	d := draft{forProvider: o.copySpec(), externalName: o.handle}
+	d.forProvider = o.referToCertificates(d.forProvider)
 	o.refer(d.forProvider, "template", gateway.KindLLMProviderTemplate)
 	more, _ := d.forProvider["additionalProviders"].([]any)
 	for _, provider := range append([]any{d.forProvider["provider"]}, more...) {
@@ -144,32 +145,6 @@ func (o *object) apiKey() draft {
 		d.observeOnly = true
 		o.warn(o.path("apiKey"), "is missing, and the gateway never shows a key again, so the key can only be observed; add the value to manage it")
 	}
-	return d
-}
-
-func (o *object) certificate() draft {
-	name := "displayName"
-	if o.flat {
-		name = "name"
-	}
-	d := draft{forProvider: o.copySpec(name, "certificate"), externalName: cmp.Or(o.text(name), o.handle)}
-	source, path := input.Field(o.spec, "certificate"), o.path("certificate")
-	text, literal := literalOf(source)
-	if !literal {
-		if d.forProvider["certificateSecretRef"] = o.secretRef(o.spec, o.path(""), "certificate", ""); input.IsNull(source) {
-			o.refuse(path, "is missing")
-		}
-		return d
-	}
-	o.dropOthers(source, path, "value")
-	bundle, err := convert.ParseBundle(text)
-	if err != nil {
-		o.refuse(path, "cannot be used: %s", err)
-	}
-	if strings.Count(text, "-----BEGIN") > len(bundle) {
-		o.warn(path, "has blocks other than certificates, such as a private key, which are dropped")
-	}
-	d.forProvider["certificate"] = bundle.PEM()
 	return d
 }
 

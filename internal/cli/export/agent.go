@@ -34,6 +34,6 @@ func (e *exporter) agents() []candidate {
 		}
 		d.nameCredential(p.Upstream.Auth, "upstream")
 		body, err := convert.Agent(agent.Metadata.Name, *p, "")
-		return cmp.Or(err, d.compared(convert.DiffArtifact(body, agent)), removeSecrets(d, p))
+		return cmp.Or(err, d.compared(convert.DiffArtifact(body, agent)), linkCertificates(e, d, p), removeSecrets(d, p))
 	})
 }

@@ -90,7 +90,7 @@ func (e *exporter) apis() []candidate {
 			}
 		}
 		body, err := convert.RestAPI(api.Metadata.Name, *p, api.Spec.SubscriptionPlans, "")
-		return cmp.Or(err, d.compared(convert.DiffRestAPI(body, api, false)), removeSecrets(d, p))
+		return cmp.Or(err, d.compared(convert.DiffRestAPI(body, api, false)), linkCertificates(e, d, p), removeSecrets(d, p))
 	})
 }
 

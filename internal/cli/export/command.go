@@ -22,6 +22,7 @@ limitations under the License.
 package export
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -33,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -117,7 +119,14 @@ func (c *Command) read(ctx context.Context, env *command.Env, gw *connect.Gatewa
 	case !slices.ContainsFunc(objects.APIs, func(a gateway.RestAPI) bool { return a.Metadata.Name == c.API }):
 		return nil, fmt.Errorf("the gateway has no RestApi with the handle %q; correct --api, or leave it out to export all APIs", c.API)
 	}
-	return objects, nil
+	if slices.ContainsFunc(objects.APIs, func(a gateway.RestAPI) bool {
+		return a.Metadata.Name == c.API && len(convert.CertificateNames(a.Spec)) > 0
+	}) {
+		objects.Certificates, err = gw.Client.ListCertificates(ctx)
+		// The order decides between certificates that resemble one name, and must be that of a whole export.
+		slices.SortFunc(objects.Certificates, func(a, b gateway.Certificate) int { return cmp.Compare(a.Name, b.Name) })
+	}
+	return objects, err
 }
 
 // readCluster returns nil if the cluster cannot be read. Only the cluster knows the owners of plans

@@ -34,25 +34,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-func (e *exporter) certificates() (all []candidate) {
-	for _, bundle := range e.objects.Certificates {
-		c := candidate{id: bundle.ID, externalName: bundle.Name, title: strconv.Quote(bundle.Name), name: bundle.Name}
-		if convert.BundleOwner(bundle.Name) != "" {
-			c.owner = "the Certificate that uploaded it"
-		}
-		c.build = func(d *draft) error {
-			d.resource = &v1alpha1.Certificate{}
-			d.needf("the gateway does not return certificates; give them in spec.forProvider")
-			if !e.options.certificatesAllowed {
-				d.notes = append(d.notes, "the resource reports Refused unless its provider config has spec.certificates: Allow")
-			}
-			return nil
-		}
-		all = append(all, c)
-	}
-	return all
-}
-
 func (e *exporter) secrets() (all []candidate) {
 	var narrowedTo []gateway.Document
 	if api := e.narrowedAPI(); api != nil {
