@@ -42,7 +42,7 @@ func ofUnmeasured(a *gateway.AnyArtifact) Size {
 	s, calls := a.Spec.Summary(), a.Spec.Served()
 	operations := make([]operation, len(calls))
 	for i, c := range calls {
-		operations[i] = operation{c.Method, c.Path, policiesBytes(c.Policies)}
+		operations[i] = operation{c.Method, c.Path, policiesBytes(c.Policies, c.FaultPolicies)}
 	}
 	size := artifact{
 		handle: a.Metadata.Name, summary: s, upstream: s.Upstream.Upstream,

@@ -50,14 +50,14 @@ func OfRestAPI(a *gateway.RestAPI) Size {
 	}
 	operations := make([]operation, len(s.Operations))
 	for i, o := range s.Operations {
-		operations[i] = operation{o.Method, o.Path, policiesBytes(o.Policies)}
+		operations[i] = operation{o.Method, o.Path, policiesBytes(o.Policies, o.FaultPolicies)}
 		if o.Match != nil {
 			operations[i].method, operations[i].path = o.Match.Method, o.Match.Path.Value
 		}
 	}
 	return artifact{
 		handle: a.Metadata.Name, summary: s.Summary(), upstream: s.Upstream.Main,
-		hosts: hosts, operations: operations, policies: policiesBytes(s.Policies),
+		hosts: hosts, operations: operations, policies: policiesBytes(s.Policies, s.FaultPolicies),
 	}.size()
 }
 
@@ -71,7 +71,7 @@ func OfMCP(a *gateway.MCP) Size {
 	}
 	return artifact{
 		handle: a.Metadata.Name, summary: s.Summary(), upstream: s.Upstream.Upstream,
-		hosts: []string{s.Vhost}, operations: operations, policies: policiesBytes(s.Policies) + authBytes(s.Upstream.Auth),
+		hosts: []string{s.Vhost}, operations: operations, policies: policiesBytes(s.Policies, s.FaultPolicies) + authBytes(s.Upstream.Auth),
 	}.size()
 }
 
@@ -87,7 +87,7 @@ func OfLLMProvider(a *gateway.LLMProvider) Size {
 	}
 	return artifact{
 		handle: a.Metadata.Name, summary: s.Summary(), upstream: s.Upstream.Upstream, extra: llmRouteBytes + len(a.Metadata.Name),
-		hosts: []string{s.Vhost}, operations: paths.with(s.LLMPolicies), policies: policiesBytes(s.GlobalPolicies) + authBytes(s.Upstream.Auth),
+		hosts: []string{s.Vhost}, operations: paths.with(s.LLMPolicies), policies: policiesBytes(s.GlobalPolicies, s.GlobalFaultPolicies) + authBytes(s.Upstream.Auth),
 	}.size()
 }
 
@@ -97,7 +97,7 @@ func OfLLMProxy(a *gateway.LLMProxy) Size {
 	const conditionBytes = 130
 	s, paths := a.Spec, llmPaths{}
 	paths.add(everyCall(), 0)
-	policies, extra := policiesBytes(s.GlobalPolicies)+headerPolicyBytes, llmRouteBytes+len(s.Provider.ID)
+	policies, extra := policiesBytes(s.GlobalPolicies, s.GlobalFaultPolicies)+headerPolicyBytes, llmRouteBytes+len(s.Provider.ID)
 	for _, p := range s.Providers() {
 		if n := authBytes(p.Auth); n > 0 {
 			policies += n + conditionBytes
@@ -151,9 +151,10 @@ func (a artifact) size() Size {
 	return s
 }
 
-func policiesBytes(policies []gateway.Policy) int {
+// policiesBytes takes a fault policy to be as large as any other policy.
+func policiesBytes(lists ...[]gateway.Policy) int {
 	n := 0
-	for _, p := range policies {
+	for _, p := range slices.Concat(lists...) {
 		n += policyBytes + len(p.Name) + optional("executionCondition", p.ExecutionCondition) + paramsBytes(p.Params)
 	}
 	return n
@@ -190,7 +191,7 @@ func (l llmPaths) add(r gateway.LLMRoute, policies int) {
 // with returns the operations after the policies of paths are attached. A path with a wildcard
 // gives its policy to all operations below it.
 func (l llmPaths) with(p gateway.LLMPolicies) []operation {
-	policies := slices.Concat(p.OperationPolicies, p.Policies)
+	policies := slices.Concat(p.OperationPolicies, p.Policies, p.OperationFaultPolicies)
 	for _, policy := range policies {
 		for _, path := range policy.Paths {
 			l.split(path.LLMRoute)

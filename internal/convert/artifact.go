@@ -44,7 +44,7 @@ func artifact[S gateway.ArtifactSpec[S], P any](handle string, p P, labels, anno
 		}
 		return a
 	})
-	return gateway.ArtifactWrite[S]{Name: handle, Labels: maps.Clone(labels), Annotations: withOwner(annotations, owner), Spec: spec}, err
+	return gateway.ArtifactWrite[S]{Name: handle, Labels: maps.Clone(labels), Annotations: ownAnnotations(annotations, owner, spec), Spec: spec}, err
 }
 
 // wireSpec converts the parameters of a spec. They have the gateway's field names and shapes, so
@@ -120,7 +120,11 @@ func ArtifactChanges[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S]
 	if err != nil {
 		return nil, err
 	}
-	g, err := tree(observed.Spec)
+	known, err := withoutUnknown(desired.Spec, observed.Spec, observed.Metadata)
+	if err != nil {
+		return nil, err
+	}
+	g, err := tree(known)
 	if err != nil {
 		return nil, err
 	}

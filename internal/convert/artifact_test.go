@@ -62,6 +62,7 @@ func sameFields[S gateway.ArtifactSpec[S], P any](t *testing.T, p P, w gateway.A
 	if diff := cmp.Diff(want, any(asMap(t, w.Spec))); diff != "" {
 		t.Errorf("spec: -want, +got:\n%s", diff)
 	}
+	delete(w.Annotations, v1alpha1.AnnotationFields)
 	if w.Name != "handle" || len(w.Labels) != 1 || len(w.Annotations) != 2 || w.Annotations[v1alpha1.AnnotationOwner] != "c/ns/n" {
 		t.Errorf("metadata: got %q, %v, %v", w.Name, w.Labels, w.Annotations)
 	}

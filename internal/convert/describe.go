@@ -71,6 +71,10 @@ func describeChanges(changes []Change) (w plan.Write) {
 	for _, c := range changes {
 		switch c.Path {
 		case join("metadata.annotations", v1alpha1.AnnotationOwner):
+		case FieldsAnnotationPath:
+			if len(changes) == 1 {
+				w.Notes = append(w.Notes, "the provider records at the gateway which tls blocks, fault policies and price fields the spec sets")
+			}
 		case join("metadata.annotations", v1alpha1.AnnotationInputs):
 			desired, observed := inputsIn(c.Desired), inputsIn(c.Observed)
 			if !maps.Equal(desired.Secrets, observed.Secrets) || !slices.Equal(desired.Auth, observed.Auth) {

@@ -41,15 +41,17 @@ var knownWithParent = strings.Fields(`url ref hostRewrite auth type header id na
 
 // MissingFields returns the sorted paths of the fields, at any depth, that a desired spec sets and an
 // observed spec lacks, and that a gateway may not know. A path has [*] for any item of a list.
+// Opt-in fields are left to DroppedOptIns, so that adding one to a spec interrupts no call for a trial.
 func MissingFields[S gateway.ArtifactSpec[S]](desired, observed S) []string {
 	has, missing := map[string]bool{}, map[string]bool{}
 	walkFields(observed, func(path, _ string) bool {
 		has[path] = true
 		return true
 	})
+	optedIn := withPaths(nil, optIns(desired))
 	walkFields(desired, func(path, name string) bool {
 		switch {
-		case slices.Contains(alwaysKnown, path), gateway.KindOf[S]().StoresWhole(path):
+		case slices.Contains(alwaysKnown, path), gateway.KindOf[S]().StoresWhole(path), slices.Contains(optedIn, "spec."+path):
 			return false
 		case has[path], path != name && slices.Contains(knownWithParent, name), slices.Contains(knownWithParent, path):
 			return true

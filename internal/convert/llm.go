@@ -60,7 +60,9 @@ func LLMProxy(handle string, p v1alpha1.LlmProxyParameters, providers []string, 
 
 // TemplateRevision returns a digest of the settings that LLM providers and proxies copy from a template.
 func TemplateRevision(t *gateway.LLMProviderTemplate) string {
-	return revision(gateway.LLMProviderTemplateSpec{Extractions: t.Spec.Extractions, ResourceMappings: t.Spec.ResourceMappings})
+	// Unknown fields stay out, or an upgrade of the provider would update the users of every built-in template.
+	s, _ := withoutUnknown(gateway.LLMProviderTemplateSpec{}, t.Spec, t.Metadata) // Strings always encode.
+	return revision(gateway.LLMProviderTemplateSpec{Extractions: s.Extractions, ResourceMappings: s.ResourceMappings, ProviderFields: s.ProviderFields})
 }
 
 // LLMProviderRevision returns a digest of the settings that LLM proxies copy from an LLM provider and

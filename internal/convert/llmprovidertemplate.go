@@ -31,7 +31,7 @@ import (
 // any.
 func LLMProviderTemplate(handle string, p v1alpha1.LlmProviderTemplateParameters, owner string) (gateway.LLMProviderTemplateWrite, error) {
 	spec, err := wireSpec[gateway.LLMProviderTemplateSpec](p)
-	return gateway.LLMProviderTemplateWrite{Name: handle, Labels: maps.Clone(p.Labels), Annotations: withOwner(p.Annotations, owner), Spec: spec}, err
+	return gateway.LLMProviderTemplateWrite{Name: handle, Labels: maps.Clone(p.Labels), Annotations: ownAnnotations(p.Annotations, owner, spec), Spec: spec}, err
 }
 
 // KeepGroupAndVersion adds the template's group and version to an update that leaves them out. The
@@ -50,7 +50,10 @@ func DiffLLMProviderTemplate(desired gateway.LLMProviderTemplateWrite, observed 
 // LLMProviderTemplateChanges returns all differences of DiffLLMProviderTemplate, with their values.
 func LLMProviderTemplateChanges(desired gateway.LLMProviderTemplateWrite, observed *gateway.LLMProviderTemplate) ([]Change, error) {
 	desired = KeepGroupAndVersion(desired, observed)
-	spec := observed.Spec
+	spec, err := withoutUnknown(desired.Spec, observed.Spec, observed.Metadata)
+	if err != nil {
+		return nil, err
+	}
 	if desired.Spec.ManagedBy == "" && spec.ManagedBy == gateway.DefaultTemplateManagedBy {
 		spec.ManagedBy = ""
 	}

@@ -51,7 +51,9 @@ func fill(v reflect.Value, n *int) {
 		fill(v.Index(1), n)
 	case reflect.Map:
 		v.Set(reflect.MakeMap(v.Type()))
-		v.SetMapIndex(reflect.ValueOf("key-"+strconv.Itoa(*n)), reflect.ValueOf("value-"+strconv.Itoa(*n)))
+		value := reflect.New(v.Type().Elem()).Elem()
+		fill(value, n)
+		v.SetMapIndex(reflect.ValueOf("key-"+strconv.Itoa(*n)), value)
 	case reflect.String:
 		v.SetString("text-" + strconv.Itoa(*n))
 	case reflect.Int64:
@@ -103,7 +105,10 @@ func TestRestAPILosesNothing(t *testing.T) {
 	if diff := cmp.Diff(p.Labels, w.Labels); diff != "" {
 		t.Errorf("RestAPI(...): labels: -want, +got:\n%s", diff)
 	}
-	annotations := map[string]string{v1alpha1.AnnotationOwner: "c/ns/n"}
+	annotations := map[string]string{
+		v1alpha1.AnnotationOwner:  "c/ns/n",
+		v1alpha1.AnnotationFields: "spec.faultPolicies,spec.operations[*].faultPolicies,spec.upstreamDefinitions[*].tls",
+	}
 	for k, v := range p.Annotations {
 		annotations[k] = v
 	}
@@ -151,6 +156,11 @@ func fillWire(v reflect.Value) {
 	case reflect.Slice:
 		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
 		fillWire(v.Index(0))
+	case reflect.Map:
+		value := reflect.New(v.Type().Elem()).Elem()
+		fillWire(value)
+		v.Set(reflect.MakeMap(v.Type()))
+		v.SetMapIndex(reflect.ValueOf("x"), value)
 	case reflect.String:
 		v.SetString("x")
 	case reflect.Int64:

@@ -169,7 +169,7 @@ func TestBudgetCountsCompressedAnswers(t *testing.T) {
 	}
 }
 
-// contract: R9
+// contract: R9, U12
 func TestModelProduct(t *testing.T) {
 	type outcome struct {
 		// Reason is that of ModelReady, and Proxies are the plans of the composed proxies.
@@ -190,6 +190,8 @@ func TestModelProduct(t *testing.T) {
 		"GuardNotApplied": {reason: "The gateway may still have the open spec.",
 			provider: []string{`status: {conditions: [{type: Ready, status: "True"}, {type: Applied, status: "False", reason: Refused}]}`}, want: outcome{reasonNotReady, "small", false}},
 		"ProxyRefused": {reason: "The gateway lacks a policy.", proxy: `status: {conditions: [{type: Applied, status: "False", reason: Refused}]}`, want: outcome{reasonNotReady, "small", false}},
+		"CostNotCounted": {reason: "The owner is told, and the teams keep their access.",
+			proxy: `status: {conditions: [{type: Ready, status: "True"}, {type: Applied, status: "True", reason: CostNotCounted}]}`, want: outcome{"CostNotCounted", "small", true}},
 		"Outage": {reason: "Calls pass while the management API is down.",
 			proxy: `status: {conditions: [{type: Ready, status: "True"}, {type: Applied, status: Unknown, reason: GatewayUnavailable}]}`, want: outcome{"GatewayUnavailable", "small", true}},
 		"Withdrawn": {reason: "The proxy goes with its approval.", product: approvals(``), want: outcome{reasonReady, "", true}},

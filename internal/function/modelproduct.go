@@ -179,10 +179,10 @@ func (c productFacts) checkProvider() *condition {
 }
 
 // modelCondition returns ModelReady by the provider's key and the proxies.
-func modelCondition(parts []part) condition {
-	parts = slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return p.ready && p.reason == "" })
+func modelCondition(all []part) condition {
+	parts := slices.DeleteFunc(slices.Clone(all), func(p part) bool { return p.ready && p.reason == "" })
 	if len(parts) == 0 {
-		return condition{Type: TypeModelReady, Status: isTrue, Reason: reasonReady}
+		return modelReady(all)
 	}
 	c := condition{Type: TypeModelReady, Status: isFalse, Reason: reasonNotReady}
 	if !slices.ContainsFunc(parts, func(p part) bool { return !p.ready || p.reason != string(v1alpha1.ReasonGatewayUnavailable) }) {
@@ -196,4 +196,15 @@ func modelCondition(parts []part) condition {
 		c.Message += "; and more"
 	}
 	return c
+}
+
+// modelReady returns ModelReady for parts that are all ready. It stays true if a budget counts nothing,
+// because the teams' calls pass. All proxies have one template, so the first proxy speaks for the others.
+func modelReady(parts []part) condition {
+	for _, p := range parts {
+		if applied, _ := conditionOf(p.observed.Object, TypeApplied); applied.Reason == string(v1alpha1.ReasonCostNotCounted) {
+			return condition{Type: TypeModelReady, Status: isTrue, Reason: applied.Reason, Message: p.name + ": " + p.message}
+		}
+	}
+	return condition{Type: TypeModelReady, Status: isTrue, Reason: reasonReady}
 }

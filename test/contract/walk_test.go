@@ -297,8 +297,8 @@ func (p *path) object(n int) string {
 type paths []*path
 
 // repeatedExtraction matches the fields of a template's extractions, except those of
-// forProvider.promptTokens. All twelve extractions have one Go type, so one stands for the rest.
-var repeatedExtraction = regexp.MustCompile(`^forProvider\.(resourceMappings.*Tokens|(completion|total|remaining)Tokens|.*Model)\.(location|identifier)$`)
+// forProvider.promptTokens. All extractions have one Go type, so one stands for the rest.
+var repeatedExtraction = regexp.MustCompile(`^forProvider\.(resourceMappings.*Tokens|(completion|total|remaining|cache\w+|reasoning|audio\w+)Tokens|.*Model|.*serviceTier|providerFields.*)\.(location|identifier|fallbackIdentifiers|valueMap)\b`)
 
 // pathsOf all kinds. It fails for a field that no step is about, and for a refusal
 // of a field that there is not.

@@ -83,6 +83,16 @@ var mutants = []mutant{
 
 	// A newer gateway loses no field unseen and shows no secret, and an older one drops no guard.
 	{
+		name: "update-erases-unannounced", promise: "U10",
+		pkg: lifecycle, fn: "external.sendUpdate", edit: returns("e.adapter.Update(ctx, mg, s.desired.State, s.object)"),
+		test: "TestOptInField", testPkg: template,
+	},
+	{
+		name: "dropped-field-is-ready", promise: "U11",
+		pkg: lifecycle, fn: "CheckOptIns", edit: returns("nil"),
+		test: "TestOptInField", testPkg: template,
+	},
+	{
 		name: "takeover-erases-unknown-fields", promise: "U2",
 		pkg: lifecycle, fn: "external.checkErasure", edit: returns("nil"),
 		test: "TestUnknownFields", testPkg: template,

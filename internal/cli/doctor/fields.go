@@ -30,5 +30,5 @@ func checkFields(out findings, f *facts) {
 		objects = append(objects, Object{Kind: u.Kind, Name: u.Handle, Detail: strings.Join(u.Paths, ", ")})
 	}
 	out.group(Warning, "objects with fields that this version does not know, and that the provider's updates erase",
-		"Upgrade the provider and the plugin, or manage these objects with another tool.", objects)
+		"Add the fields to the manifests, which may need a newer provider and plugin, or manage these objects with another tool.", objects)
 }

@@ -46,9 +46,10 @@ func artifacts[S gateway.ArtifactSpec[S]](e *exporter, build func(*draft, *gatew
 		c := artifactCandidate(&a)
 		c.unwanted = e.options.api != "" && (gateway.KindOf[S]() != gateway.KindRestAPI || c.id != e.options.api)
 		c.build = func(d *draft) error {
-			// The provider does not compare this annotation while it only observes.
+			// The provider does not compare these annotations while it only observes.
 			a.Metadata.Annotations = maps.Clone(a.Metadata.Annotations)
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationInputs)
+			delete(a.Metadata.Annotations, v1alpha1.AnnotationFields)
 			d.lacks(a.Unknown)
 			return cmp.Or(build(d, &a), checkExpressions(e, d, a.Spec))
 		}
@@ -103,6 +104,7 @@ func (e *exporter) mcps() []candidate {
 			return err
 		}
 		d.nameCredential(p.Upstream.Auth, "upstream")
+		d.dropTLS(p.UpstreamDefinitions)
 		body, err := convert.MCP(proxy.Metadata.Name, *p, "")
 		return cmp.Or(err, d.compared(convert.DiffMCP(body, proxy)), removeSecrets(d, p))
 	})
@@ -115,6 +117,8 @@ func (e *exporter) templates() (all []candidate) {
 		}
 		c := byHandle(t.Metadata.Name, t.Metadata.Annotations[v1alpha1.AnnotationOwner], t.Status)
 		c.build = func(d *draft) error {
+			t.Metadata.Annotations = maps.Clone(t.Metadata.Annotations)
+			delete(t.Metadata.Annotations, v1alpha1.AnnotationFields)
 			d.lacks(t.Unknown)
 			p, err := convert.LLMProviderTemplateParameters(&t)
 			d.resource = &v1alpha1.LlmProviderTemplate{Spec: v1alpha1.LlmProviderTemplateSpec{ForProvider: p}}
@@ -139,6 +143,7 @@ func (e *exporter) providers() []candidate {
 		}
 		p.Template, p.TemplateRef = e.link(gateway.KindLLMProviderTemplate, p.Template)
 		d.nameCredential(p.Upstream.Auth, "upstream")
+		d.dropTLS(p.UpstreamDefinitions)
 		body, err := convert.LLMProvider(provider.Metadata.Name, *p, provider.Spec.Template, "")
 		return cmp.Or(err, d.compared(convert.DiffArtifact(body, provider)), removeSecrets(d, p))
 	})

@@ -39,14 +39,14 @@ type Unknown struct {
 // UnknownFields returns the artifacts and templates that have unknown fields.
 func (g *Gateway) UnknownFields() (all []Unknown) {
 	for _, a := range g.Artifacts {
-		if len(a.Unknown) > 0 {
-			all = append(all, Unknown{a.Kind(), a.Metadata.Name, a.Unknown})
+		if paths := convert.UnknownToOwner(a.Spec, a.Metadata, a.Unknown); len(paths) > 0 {
+			all = append(all, Unknown{a.Kind(), a.Metadata.Name, paths})
 		}
 	}
 	for _, t := range g.Templates {
 		// The provider never updates a built-in template.
-		if len(t.Unknown) > 0 && !convert.IsBuiltInTemplate(t.Metadata.Name, &t) {
-			all = append(all, Unknown{gateway.KindLLMProviderTemplate, t.Metadata.Name, t.Unknown})
+		if paths := convert.UnknownToOwner(t.Spec, t.Metadata, t.Unknown); len(paths) > 0 && !convert.IsBuiltInTemplate(t.Metadata.Name, &t) {
+			all = append(all, Unknown{gateway.KindLLMProviderTemplate, t.Metadata.Name, paths})
 		}
 	}
 	return all

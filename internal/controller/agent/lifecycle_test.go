@@ -58,3 +58,8 @@ func TestLifecycleByHandle(t *testing.T) { fixture.RunByHandle(t) }
 
 // contract: N1, U1, U2, U3
 func TestUnknownFields(t *testing.T) { fixture.RunUnknownFields(t) }
+
+// contract: U9, U10, U11
+func TestOptInField(t *testing.T) {
+	fixture.RunOptInField(t, "a2a.operationConfigs.faultPolicies", lifecycletest.FaultPolicies)
+}

@@ -97,7 +97,11 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	if a.Policies.ShouldUpdate() {
 		state.Spec = convert.OtherAsNone(state.Spec)
 	}
-	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
+	desired, err := gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
+	if err == nil {
+		a.CheckCost(ctx, &desired, state.Spec.LLMPolicies, handles[0])
+	}
+	return desired, err
 }
 
 func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenance) {

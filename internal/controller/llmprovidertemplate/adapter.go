@@ -19,7 +19,6 @@ package llmprovidertemplate
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
@@ -74,13 +73,15 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 		ID: observed.Metadata.Name, DisplayName: s.DisplayName, GroupID: s.GroupID, Version: s.Version, ManagedBy: s.ManagedBy,
 		Revision:  convert.TemplateRevision(observed),
 		BuiltIn:   convert.IsBuiltInTemplate(observed.Metadata.Name, observed),
-		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin, UnknownFields: slices.Clone(observed.Unknown),
+		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin, UnknownFields: a.UnknownFields(mg, observed),
 		CreatedAt: conditions.Seconds(p.CreatedAt), CreationStamp: conditions.Microseconds(p.CreatedAt),
 		UpdatedAt: conditions.Seconds(a.Identify(observed).UpdatedAt),
 	}
 }
 
-func (adapter) UnknownFields(observed *object) []string { return observed.Unknown }
+func (adapter) UnknownFields(mg managed, observed *object) []string {
+	return convert.UnknownTemplateFields(mg.Spec.ForProvider, observed)
+}
 
 func (adapter) UnknownFieldsPolicy(mg managed) v1alpha1.UnknownFieldsPolicy {
 	return mg.Spec.UnknownFields
@@ -101,8 +102,12 @@ func (a adapter) Create(ctx context.Context, desired body) (*object, error) {
 	return a.Gateway.CreateLLMProviderTemplate(ctx, desired)
 }
 
-func (a adapter) Update(ctx context.Context, _ managed, desired body, observed *object) (*object, error) {
-	return a.Gateway.UpdateLLMProviderTemplate(ctx, desired.Name, convert.KeepGroupAndVersion(desired, observed))
+func (a adapter) Update(ctx context.Context, mg managed, desired body, observed *object) (*object, error) {
+	updated, err := a.Gateway.UpdateLLMProviderTemplate(ctx, desired.Name, convert.KeepGroupAndVersion(desired, observed))
+	if err != nil {
+		return nil, err
+	}
+	return updated, lifecycle.CheckOptIns(desired.Spec, updated.Spec, a.Identify(updated), &mg.Status.AtProvider.UpdatedAt)
 }
 
 func (a adapter) Delete(ctx context.Context, observed *object) error {

@@ -54,3 +54,8 @@ func TestLifecycle(t *testing.T) { fixture.RunCommon(t) }
 
 // contract: R1, R2, S30, S32, S33, S34, S36, A1, A5, A8, A11
 func TestLifecycleByHandle(t *testing.T) { fixture.RunByHandle(t) }
+
+// contract: U9, U10, U11
+func TestOptInField(t *testing.T) {
+	fixture.RunOptInField(t, "providerFields", `{"region": {"location": "payload", "identifier": "$.geo", "fallbackIdentifiers": ["$.region"]}}`)
+}

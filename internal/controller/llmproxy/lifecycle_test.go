@@ -55,3 +55,8 @@ func TestLifecycleByHandle(t *testing.T) { fixture.RunByHandle(t) }
 
 // contract: U1, U2, U3
 func TestUnknownFields(t *testing.T) { fixture.RunUnknownFields(t) }
+
+// contract: U9, U10, U11
+func TestOptInField(t *testing.T) {
+	fixture.RunOptInField(t, "operationFaultPolicies", `[{"name": "log-message", "version": "v1", "paths": [{"path": "/*", "methods": ["POST"]}]}]`)
+}

@@ -19,7 +19,6 @@ package restapi
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
@@ -108,7 +107,7 @@ func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observ
 		GatewayID:         p.GatewayID,
 		Endpoint:          p.Endpoint,
 		Origin:            p.Origin,
-		UnknownFields:     slices.Clone(observed.Unknown),
+		UnknownFields:     a.UnknownFields(mg, observed),
 		CreatedAt:         conditions.Seconds(p.CreatedAt),
 		CreationStamp:     conditions.Microseconds(p.CreatedAt),
 	}
@@ -119,7 +118,9 @@ func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observ
 	mg.Status.AtProvider = at
 }
 
-func (adapter) UnknownFields(observed *connection.ObservedRestAPI) []string { return observed.Unknown }
+func (adapter) UnknownFields(mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI) []string {
+	return convert.UnknownFields(&mg.Spec.ForProvider, &observed.RestAPI)
+}
 
 func (adapter) UnknownFieldsPolicy(mg *v1alpha1.RestApi) v1alpha1.UnknownFieldsPolicy {
 	return mg.Spec.UnknownFields
@@ -135,10 +136,14 @@ func (a adapter) Create(ctx context.Context, desired gateway.RestAPIWrite) (*con
 	}))
 }
 
-func (a adapter) Update(ctx context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (*connection.ObservedRestAPI, error) {
-	return asObserved(a.routes().Write(desired, &observed.RestAPI, func(w gateway.RestAPIWrite) (*gateway.RestAPI, error) {
+func (a adapter) Update(ctx context.Context, mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (*connection.ObservedRestAPI, error) {
+	updated, err := asObserved(a.routes().Write(desired, &observed.RestAPI, func(w gateway.RestAPIWrite) (*gateway.RestAPI, error) {
 		return a.Gateway.UpdateRestAPI(ctx, w.Name, convert.KeepArtifactID(w, &observed.RestAPI))
 	}))
+	if err != nil {
+		return nil, err
+	}
+	return updated, lifecycle.CheckOptIns(desired.Spec, updated.Spec, a.Identify(updated), &mg.Status.AtProvider.UpdatedAt)
 }
 
 func (a adapter) Delete(ctx context.Context, observed *connection.ObservedRestAPI) error {

@@ -142,7 +142,7 @@ func (a Adapter[M, P, S]) SetAtProvider(mg M, observed *gateway.Artifact[S], p l
 	spec := observed.Spec.Summary()
 	*at = v1alpha1.ArtifactObservation{
 		ID: observed.Metadata.Name, DisplayName: spec.DisplayName, Version: spec.Version, Context: spec.ResolvedContext(),
-		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin, UnknownFields: slices.Clone(observed.Unknown),
+		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin, UnknownFields: a.UnknownFields(mg, observed),
 		CreatedAt: conditions.Seconds(p.CreatedAt), CreationStamp: conditions.Microseconds(p.CreatedAt),
 	}
 	if s := observed.Status; s != nil {
@@ -151,8 +151,8 @@ func (a Adapter[M, P, S]) SetAtProvider(mg M, observed *gateway.Artifact[S], p l
 }
 
 // UnknownFields implements lifecycle.Replacer.
-func (Adapter[M, P, S]) UnknownFields(observed *gateway.Artifact[S]) []string {
-	return observed.Unknown
+func (a Adapter[M, P, S]) UnknownFields(mg M, observed *gateway.Artifact[S]) []string {
+	return convert.UnknownFields(a.Fields(mg).ForProvider, observed)
 }
 
 // UnknownFieldsPolicy implements lifecycle.Replacer.

@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -58,7 +59,10 @@ func (a Adapter[M, P, S]) Create(ctx context.Context, desired gateway.ArtifactWr
 // Update implements lifecycle.Adapter.
 func (a Adapter[M, P, S]) Update(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
 	updated, err := a.routes().Write(desired, observed, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.update(ctx, mg, w, observed) })
-	return updated, explainAuthPolicy(err, desired.Spec, observed)
+	if err != nil {
+		return updated, explainAuthPolicy(err, desired.Spec, observed)
+	}
+	return updated, lifecycle.CheckOptIns(desired.Spec, updated.Spec, a.Identify(updated), &a.Fields(mg).AtProvider.UpdatedAt)
 }
 
 // explainAuthPolicy adds a likely cause to the refusal of an object's first auth with a policy. An

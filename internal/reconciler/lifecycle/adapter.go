@@ -22,6 +22,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -104,6 +105,9 @@ type Desired[D any] struct {
 	// Notes are shown in the Applied condition, before an Assessor's note. Optional.
 	Notes []string
 
+	// NoteReason replaces the reason of a true Applied condition, for a note that programs look for. Optional.
+	NoteReason xpv2.ConditionReason
+
 	// Companions are written before the object. Optional.
 	Companions Companions
 
@@ -181,8 +185,8 @@ type RouteWatcher interface {
 
 // A Replacer updates an object by replacing it, which erases the fields that only a newer gateway knows.
 type Replacer[M resource.ModernManaged, O any] interface {
-	// UnknownFields returns the paths of those fields.
-	UnknownFields(observed *O) []string
+	// UnknownFields returns the paths of those fields, and of the opt-in fields that the resource does not manage.
+	UnknownFields(mg M, observed *O) []string
 	// UnknownFieldsPolicy returns spec.unknownFields.
 	UnknownFieldsPolicy(mg M) v1alpha1.UnknownFieldsPolicy
 }

@@ -25,6 +25,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -58,6 +59,8 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 
 	if !mayUpdate {
 		drift := slices.Concat(differences, asDifferences(e.inheritedUnknownFields(mg, o, origin)))
+		// The annotation records a write, and this resource makes none.
+		drift = slices.DeleteFunc(drift, func(path string) bool { return path == convert.FieldsAnnotationPath })
 		conditions.Set(mg, xpv2.Available(), conditions.Drifted(drift))
 		if len(drift) > 0 {
 			conditions.Drop(status, v1alpha1.TypeApplied)
@@ -69,7 +72,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 			conditions.Set(mg, conditions.NotApplied(problem.Reason, problem.Message))
 			return s, nil
 		}
-		conditions.Set(mg, conditions.Applied(note))
+		conditions.Set(mg, desired.applied(note))
 		return s, nil
 	}
 
@@ -131,7 +134,13 @@ func (e *external[M, O, D]) reportApplied(ctx context.Context, mg M, desired Des
 		problem.SetConditions(mg)
 		return
 	}
-	conditions.Set(mg, conditions.Applied(note), xpv2.Available())
+	conditions.Set(mg, desired.applied(note), xpv2.Available())
+}
+
+func (d Desired[D]) applied(note string) xpv2.Condition {
+	c := conditions.Applied(note)
+	c.Reason = cmp.Or(d.NoteReason, c.Reason)
+	return c
 }
 
 func (e *external[M, O, D]) assess(ctx context.Context, mg M, desired Desired[D], object *O) (note string, problem *rules.Problem) {
@@ -147,7 +156,7 @@ func (e *external[M, O, D]) assess(ctx context.Context, mg M, desired Desired[D]
 			notes = append(slices.Clip(notes), shadowed)
 		}
 	}
-	if unknown := e.unknownFields(object); len(unknown) > 0 {
+	if unknown := e.unknownFields(mg, object); len(unknown) > 0 {
 		notes = append(slices.Clip(notes), unknownFieldsNote(unknown))
 	}
 	return strings.Join(notes, "; "), problem

@@ -203,7 +203,7 @@ func (e *external[M, O, D]) adopt(ctx context.Context, mg M, s step[M, O, D]) er
 		if err := e.checkErasure(mg, s.observation, v1alpha1.OriginAdopted); err != nil {
 			return e.writeFailed(ctx, mg, s, err, true)
 		}
-		if _, err := e.adapter.Update(ctx, mg, s.desired.State, s.object); err != nil {
+		if _, err := e.sendUpdate(ctx, mg, s); err != nil {
 			return e.writeFailed(ctx, mg, s, err, true)
 		}
 	}

@@ -95,7 +95,7 @@ func (e *external[M, O, D]) Plan(mg M) plan.Plan {
 	}
 	p.Steps = slices.Clone(p.Steps)
 	last := &p.Steps[len(p.Steps)-1]
-	last.Changes, last.Notes = d.Changes, e.notes(s, d)
+	last.Changes, last.Notes = d.Changes, e.notes(mg, s, d)
 
 	after, _ := mg.DeepCopyObject().(M)
 	e.adapter.SetAtProvider(after, d.After, e.provenance(s.observation, s.origin))
@@ -109,11 +109,11 @@ func (e *external[M, O, D]) Plan(mg M) plan.Plan {
 	return p
 }
 
-func (e *external[M, O, D]) notes(s step[M, O, D], d Description[O]) (notes []string) {
+func (e *external[M, O, D]) notes(mg M, s step[M, O, D], d Description[O]) (notes []string) {
 	if problem := s.desired.Unresolved; problem != nil {
 		notes = append(notes, problem.Message)
 	}
-	if unknown := e.unknownFields(s.object); len(unknown) > 0 && s.plan.Has(plan.Update) {
+	if unknown := e.unknownFields(mg, s.object); len(unknown) > 0 && s.plan.Has(plan.Update) {
 		notes = append(notes, "the update erases fields that this provider does not know: "+strings.Join(unknown, ", "))
 	}
 	notes = append(notes, d.Notes...)

@@ -17,15 +17,22 @@ limitations under the License.
 package lifecycle
 
 import (
+	"context"
+	"fmt"
 	"strings"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-func (e *external[M, O, D]) unknownFields(object *O) []string {
+func (e *external[M, O, D]) unknownFields(mg M, object *O) []string {
 	if r, ok := e.adapter.(Replacer[M, O]); ok && object != nil {
-		return r.UnknownFields(object)
+		return r.UnknownFields(mg, object)
 	}
 	return nil
 }
@@ -38,7 +45,7 @@ func (e *external[M, O, D]) inheritedUnknownFields(mg M, o observation[M, O], or
 	if o.identity.Owner == e.OwnerOf(mg).String() || origin == v1alpha1.OriginCreated && o.action == manage {
 		return nil
 	}
-	return e.unknownFields(o.object)
+	return e.unknownFields(mg, o.object)
 }
 
 // checkErasure refuses a first update that would erase unknown fields, unless the spec allows that.
@@ -49,13 +56,35 @@ func (e *external[M, O, D]) checkErasure(mg M, o observation[M, O], origin v1alp
 		return nil
 	}
 	p := rules.Problemf(v1alpha1.ReasonRefused, "the %s %q at the gateway has fields that this provider does not know, and that an update would erase: %s; "+
-		"upgrade the provider, or set spec.unknownFields to Erase if the %[1]s can do without them", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))
+		"add them to spec.forProvider, which may need a newer provider, or set spec.unknownFields to Erase if the %[1]s can do without them", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))
 	// Nothing announces that someone has removed the fields at the gateway.
 	p.RetryWithin = e.Options.PollInterval
 	return p
 }
 
-// asDifferences marks unknown fields for the Drifted condition, since no edit of the spec removes them.
+// sendUpdate updates the object. The warning comes first, because an update whose response is lost
+// erases the fields too, and leaves no trace of them for the next reconcile.
+func (e *external[M, O, D]) sendUpdate(ctx context.Context, mg M, s step[M, O, D]) (*O, error) {
+	if paths := e.unknownFields(mg, s.object); len(paths) > 0 {
+		e.Recorder.Event(mg, event.Warning("ErasesFields", fmt.Errorf("the update of the %s %q erases fields that were set at the gateway: %s; "+
+			"to restore them, add them to spec.forProvider, which may need a newer provider", e.def.Noun, s.identity.ID, strings.Join(paths, ", "))))
+	}
+	return e.adapter.Update(ctx, mg, s.desired.State, s.object)
+}
+
+// CheckOptIns returns a problem if the gateway has dropped an opt-in field from an update. It then
+// shows the time of the update in status. Otherwise the update would pass for another client's, and
+// end the back-off at every poll.
+func CheckOptIns[S any](desired, written S, id Identity, updatedAt **metav1.Time) error {
+	why := convert.DroppedOptIns(desired, written)
+	if why == "" {
+		return nil
+	}
+	*updatedAt = conditions.Seconds(id.UpdatedAt)
+	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: why}
+}
+
+// asDifferences marks unknown fields for the Drifted condition, since they cause no update.
 func asDifferences(unknown []string) []string {
 	marked := make([]string, len(unknown))
 	for i, path := range unknown {

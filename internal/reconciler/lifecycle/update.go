@@ -41,7 +41,7 @@ func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) e
 	if err != nil {
 		return err
 	}
-	updated, err := e.adapter.Update(request, mg, s.desired.State, s.object)
+	updated, err := e.sendUpdate(request, mg, s)
 	done()
 	if err != nil {
 		if len(s.differences) > 0 {

@@ -100,6 +100,7 @@ func (f *Fixture[T]) firstWriteIsRefused(t *testing.T, changes ...func(T)) {
 	s.allowErasure(mg)
 	s.wantUnknownInStatus(s.SettleReady(mg))
 	s.wantUnknownField(false)
+	s.WantEvents("ErasesFields", 1)
 }
 
 func (f *Fixture[T]) unknownFieldIsDrift(t *testing.T, actions ...xpv2.ManagementAction) {
@@ -146,4 +147,5 @@ func (f *Fixture[T]) unknownFieldOfOwnObject(t *testing.T) {
 	s.Edit(mg, f.Change)
 	s.wantUnknownInStatus(s.SettleReady(mg))
 	s.WantWrites(1)
+	s.WantEvents("ErasesFields", 1)
 }

@@ -1,0 +1,49 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package artifact
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// CheckCost adds a warning to a desired state if its policies have a budget in dollars, and the template
+// with a handle does not let the gateway price a call.
+func (a Adapter[M, P, S]) CheckCost(ctx context.Context, d *lifecycle.Desired[gateway.ArtifactWrite[S]], policies gateway.LLMPolicies, template string) {
+	if !convert.HasDollarBudget(policies) || convert.IsBuiltInTemplate(template, nil) || strings.Contains(template, convert.ExpressionStart) {
+		return
+	}
+	// Nothing announces a change of a template that has no managed resource.
+	scheduling.KeepPolling(ctx)
+	// A failed read must not hold back a write, such as a new key's.
+	if t, err := a.Gateway.GetLLMProviderTemplate(ctx, template); err != nil || convert.CountsCost(t.Spec) {
+		return
+	}
+	note := fmt.Sprintf("the template %q does not say where to find both the tokens and the model of a call, so the budget in dollars counts nothing "+
+		"with llm-cost v1.2.0 or later, as on gateway 2026.10.0; set promptTokens, completionTokens and responseModel in the template", template)
+	if d.NoteReason = v1alpha1.ReasonCostNotCounted; !slices.Contains(d.Notes, note) {
+		d.Notes = append(d.Notes, note)
+	}
+}
