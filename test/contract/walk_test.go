@@ -67,9 +67,13 @@ func TestWalk(t *testing.T) {
 		version    emulator.Version
 		walked     func(kind string) bool
 	}{
-		"InPlace":    {emulator.InPlace, "", func(kind string) bool { return !gateway.Kind(kind).IsOptional() }},
+		"InPlace": {emulator.InPlace, "", func(kind string) bool {
+			return !gateway.Kind(kind).IsOptional() && kind != gatewayv1alpha1.LlmProviderTemplateKind
+		}},
 		"2026.09.24": {emulator.Legacy, emulator.Version20260924, func(kind string) bool { return kind == gatewayv1alpha1.AgentKind }},
-		"2026.10.0":  {emulator.InPlace, emulator.Version2026100, func(kind string) bool { return kind == gatewayv1alpha1.GraphQLApiKind }},
+		"2026.10.0": {emulator.InPlace, emulator.Version2026100, func(kind string) bool {
+			return kind == gatewayv1alpha1.GraphQLApiKind || kind == gatewayv1alpha1.LlmProviderTemplateKind
+		}},
 		// Of the others a legacy gateway thinks no different.
 		"Legacy": {emulator.Legacy, "", func(kind string) bool { return kind == gatewayv1alpha1.SubscriptionKind }},
 	}
