@@ -29,12 +29,12 @@ import (
 
 const certificatesPath = "/certificates"
 
-// certificates returns the listed certificates. An empty list is null.
+// certificates returns the listed certificates. An empty list is null on gateways without usages.
 func (g *gatewayUnderTest) certificates(t *testing.T) []obj {
 	t.Helper()
 	body := g.get(t, certificatesPath)
 	items, _ := body["certificates"].([]any)
-	if body["totalCount"] != float64(len(items)) || len(items) == 0 && body["certificates"] != nil {
+	if body["totalCount"] != float64(len(items)) || len(items) == 0 && (body["certificates"] != nil) != g.hasUsages {
 		t.Errorf("GET %s: %v", certificatesPath, body)
 	}
 	out := []obj{}
@@ -49,7 +49,7 @@ func certificateChecks() []check {
 	expiry := time.Date(2001, time.February, 3, 4, 5, 6, 0, time.UTC)
 	one, two := certtest.Until("one", expiry), certtest.Until("two", expiry.AddDate(0, 1, 0))
 	return []check{
-		{fact: "a bundle is described by its first certificate, even if expired, and its PEM is never returned", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a bundle is described by its first certificate, even if expired, and its PEM is never returned", noUsages: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			name := g.name()
 			created := g.create(t, certificatesPath, obj{"name": name, "certificate": certtest.Key("one") + one + two})
 			delete(created, "message")
@@ -61,20 +61,20 @@ func certificateChecks() []check {
 			listed["notAfter"] = created["notAfter"]
 			wantEqual(t, "listed first", created, listed)
 		}},
-		{fact: "a taken name is 500, and the same bundle may have two names", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a taken name is 500, and the same bundle may have two names", noUsages: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			name := g.name()
 			g.create(t, certificatesPath, obj{"name": name, "certificate": one})
 			g.refused(t, http.StatusInternalServerError, "Failed to save certificate", http.MethodPost, certificatesPath, obj{"name": name, "certificate": two})
 			g.create(t, certificatesPath, obj{"name": name + " / ü", "certificate": one})
 		}},
-		{fact: "a bundle needs a name and valid certificates", run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a bundle needs a name and valid certificates", noUsages: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			key := certtest.Key("one")
 			g.want(t, http.StatusBadRequest, http.MethodPost, certificatesPath, obj{"certificate": one})
 			g.refused(t, http.StatusBadRequest, "no valid certificates", http.MethodPost, certificatesPath, obj{"name": g.name(), "certificate": key})
 			g.refused(t, http.StatusBadRequest, "Invalid certificate", http.MethodPost, certificatesPath,
 				obj{"name": g.name(), "certificate": one + strings.ReplaceAll(key, "PRIVATE KEY", "CERTIFICATE")})
 		}},
-		{fact: "a bundle can be neither read singly nor updated", since120: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a bundle can be neither read singly nor updated", since120: true, noUsages: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			path := certificatesPath + "/" + g.create(t, certificatesPath, obj{"name": g.name(), "certificate": one})["id"].(string)
 			g.want(t, http.StatusMethodNotAllowed, http.MethodGet, path, nil)
 			g.want(t, http.StatusMethodNotAllowed, http.MethodPut, path, obj{})
@@ -100,7 +100,11 @@ func certificateChecks() []check {
 				t.Fatal(err)
 			}
 			g.tidy(t, certificatesPath+"/"+created.ID)
-			wantEqual(t, "created", gateway.Certificate{ID: created.ID, Name: name, Subject: "CN=one", Issuer: "CN=one", NotAfter: expiry, Count: 1}, *created)
+			want := gateway.Certificate{ID: created.ID, Name: name, Subject: "CN=one", Issuer: "CN=one", NotAfter: expiry, Count: 1}
+			if g.hasUsages {
+				want.Usage = gateway.UsageUpstream
+			}
+			wantEqual(t, "created", want, *created)
 			isListed := func() bool {
 				all, err := c.ListCertificates(t.Context())
 				if err != nil {

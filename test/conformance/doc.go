@@ -25,7 +25,7 @@ limitations under the License.
 //	GATEWAY_URL         root of the management API, without the base path
 //	GATEWAY_USER        a user with the role admin
 //	GATEWAY_PASSWORD    and the password
-//	GATEWAY_GENERATION  legacy (default) or in-place
+//	GATEWAY_GENERATION  legacy (default), or in-place for 2026.10.0 and later
 //
 // Optional, for the checks that need them and are skipped otherwise:
 //
@@ -43,4 +43,7 @@ limitations under the License.
 // upstream and credential. They run no Envoy and no policy, and need a gateway
 // that nobody else writes to. One of them holds the provider's comparison of
 // routes, and the emulator, to those snapshots; RAPID_SEED selects its cases.
+//
+// GATEWAY_OPENAPI names a copy of the gateway's management-openapi.yaml. With it,
+// TestOpenAPI compares the responses of the emulated 2026.10.0 with that file.
 package conformance

@@ -69,8 +69,12 @@ type login struct{ name, password string }
 type gatewayUnderTest struct {
 	target
 
-	// basePath is found by asking the gateway.
+	// basePath is found by asking the gateway, and so are the features. No gateway tells its version.
 	basePath string
+	// hasUsages is true if certificates have a usage: since 2026.10.0, and on the update level 1.2.0.9.
+	hasUsages bool
+	// is2026100 is true from 2026.10.0 on.
+	is2026100 bool
 
 	prefix string
 	client *http.Client
@@ -97,35 +101,38 @@ func TestEmulator(t *testing.T) {
 		"Legacy":                   {Generation: emulator.Legacy},
 		"1.1.0":                    {Version: emulator.Version110},
 		"2026.09.24":               {Version: emulator.Version20260924},
+		"2026.10.0":                {Version: emulator.Version2026100, Generation: emulator.InPlace},
 		"Postgres":                 {Generation: emulator.Legacy, ThrottleLimit32Bit: true},
 		"InPlace":                  {Generation: emulator.InPlace},
 		"InPlaceIgnoringPlanNulls": {Generation: emulator.InPlace, IgnorePlanNulls: true},
 	} {
-		t.Run(name, func(t *testing.T) {
-			admin := login{"admin", "pa55word"}
-			developer, consumer := login{"developer", "d3veloper"}, login{"consumer", "c0nsumer"}
-			o.Users = []emulator.User{
-				{Name: admin.name, Password: admin.password, Roles: []emulator.Role{emulator.RoleAdmin}},
-				{Name: developer.name, Password: developer.password, Roles: []emulator.Role{emulator.RoleDeveloper}},
-				{Name: consumer.name, Password: consumer.password, Roles: []emulator.Role{emulator.RoleConsumer}},
-			}
-			o.BearerTokens = map[string][]emulator.Role{"b3arer": {emulator.RoleAdmin}}
-			o.Policies = map[string][]string{"anything": {"v1"}, "subscription-validation": {"v1"}, "api-key-auth": {"v1"}, "set-headers": {"v1"}}
-			s, err := emulator.Start(t.Context(), o)
-			if err != nil {
-				t.Fatal(err)
-			}
-			t.Cleanup(s.Close)
-			// Somebody else's objects, which have to survive.
-			s.AddAPI("stranger")
-			s.AddSubscription(emulator.Subscription{APIHandle: "stranger"}, "stranger")
-			s.AddPlan("stranger")
-			run(t, target{
-				url: s.URL(), inPlace: o.Generation == emulator.InPlace, ignoresPlanNulls: o.IgnorePlanNulls, admin: admin,
-				others: map[string]login{"developer": developer, "consumer": consumer}, policy: "anything", emulator: s,
-			})
-		})
+		t.Run(name, func(t *testing.T) { runOnEmulator(t, o, emulator.Listen{}) })
 	}
+}
+
+func runOnEmulator(t *testing.T, o emulator.Options, l emulator.Listen) {
+	admin := login{"admin", "pa55word"}
+	developer, consumer := login{"developer", "d3veloper"}, login{"consumer", "c0nsumer"}
+	o.Users = []emulator.User{
+		{Name: admin.name, Password: admin.password, Roles: []emulator.Role{emulator.RoleAdmin}},
+		{Name: developer.name, Password: developer.password, Roles: []emulator.Role{emulator.RoleDeveloper}},
+		{Name: consumer.name, Password: consumer.password, Roles: []emulator.Role{emulator.RoleConsumer}},
+	}
+	o.BearerTokens = map[string][]emulator.Role{"b3arer": {emulator.RoleAdmin}}
+	o.Policies = map[string][]string{"anything": {"v1"}, "subscription-validation": {"v1"}, "api-key-auth": {"v1"}, "set-headers": {"v1"}, "mtls-auth": {"v1"}}
+	s, err := emulator.New(o).Serve(t.Context(), l)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(s.Close)
+	// Somebody else's objects, which have to survive.
+	s.AddAPI("stranger")
+	s.AddSubscription(emulator.Subscription{APIHandle: "stranger"}, "stranger")
+	s.AddPlan("stranger")
+	run(t, target{
+		url: s.URL(), inPlace: o.Generation == emulator.InPlace, ignoresPlanNulls: o.IgnorePlanNulls, admin: admin,
+		others: map[string]login{"developer": developer, "consumer": consumer}, policy: "anything", emulator: s,
+	})
 }
 
 // TestGateway checks the gateway that the environment names.
@@ -142,8 +149,8 @@ func TestGateway(t *testing.T) {
 		xds:    os.Getenv("GATEWAY_XDS"), restartCommand: os.Getenv("GATEWAY_RESTART"),
 	}
 	switch g := os.Getenv("GATEWAY_GENERATION"); g {
-	case "", "legacy":
-	case "in-place":
+	case "", "legacy", "2026.09.24":
+	case "in-place", "2026.10.0":
 		to.inPlace = true
 	default:
 		t.Fatalf("GATEWAY_GENERATION is %q; want legacy or in-place", g)
@@ -167,6 +174,9 @@ type check struct {
 	// since120 restricts the check to gateway 1.2.0 and later, only110 to 1.1.0.
 	since120, only110 bool
 
+	// usages and noUsages restrict the check to gateways whose certificates have a usage, or have none.
+	usages, noUsages bool
+
 	// emulator restricts the check to the emulator, as it needs a set-up that a
 	// real gateway has only after a restart, or a look inside, or is about
 	// something on which the description of gateways is silent.
@@ -188,6 +198,8 @@ func newGatewayUnderTest(t *testing.T, to target) *gatewayUnderTest {
 	if g.do(t, request{method: http.MethodGet, url: "/rest-apis"}).status == http.StatusNotFound {
 		g.basePath = pathOf110
 	}
+	g.hasUsages = g.do(t, request{method: http.MethodGet, url: certificatesPath + "?usage=bad"}).status == http.StatusBadRequest
+	g.is2026100 = g.hasUsages && g.do(t, request{method: http.MethodGet, url: "/graphql-apis"}).status == http.StatusOK
 	return g
 }
 
@@ -205,6 +217,9 @@ func run(t *testing.T, to target) {
 		{"SubscriptionPlan", planChecks()},
 		{"Subscription", subscriptionChecks()},
 		{"Certificate", certificateChecks()},
+		{"CertificateUsage", usageChecks()},
+		{"MutualTLS", mutualTLSChecks()},
+		{"NewFields", newFieldChecks()},
 		{"LlmProviderTemplate", templateChecks()},
 		{"Secret", secretChecks()},
 		{"Mcp", mcpChecks()},
@@ -236,6 +251,8 @@ func run(t *testing.T, to target) {
 						t.Skip("about gateway 1.2.0 and later")
 					case c.only110 && !g.is110():
 						t.Skip("about gateway 1.1.0")
+					case c.usages && !g.hasUsages, c.noUsages && g.hasUsages:
+						t.Skipf("the gateway's certificates have a usage: %t", g.hasUsages)
 					}
 					c.run(t, g)
 				})
