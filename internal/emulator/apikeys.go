@@ -235,11 +235,11 @@ func (g *Gateway) postKey(c keyCall) {
 	}
 	k.id = s.next()
 	s.publish(originOf(c.r), event{topic: topicKey, key: k.id})
-	doc := k.document()
+	doc, text := k.document(), "API key registered successfully"
 	if source == "local" {
-		doc["apiKey"] = req.APIKey
+		doc["apiKey"], text = req.APIKey, "API key generated successfully"
 	}
-	writeJSON(c.w, http.StatusCreated, map[string]any{"status": "success", "apiKey": doc})
+	writeJSON(c.w, http.StatusCreated, map[string]any{"status": "success", "message": text, "apiKey": doc})
 }
 
 func (g *Gateway) putKey(c keyCall) {
@@ -257,7 +257,7 @@ func (g *Gateway) putKey(c keyCall) {
 	case g.setValue(c, k, req):
 		k.ExternalRefID = ""
 		g.store.publish(originOf(c.r), event{topic: topicKey, key: k.id})
-		writeJSON(c.w, http.StatusOK, map[string]any{"status": "success", "apiKey": k.document()})
+		writeJSON(c.w, http.StatusOK, map[string]any{"status": "success", "message": "API key updated successfully", "apiKey": k.document()})
 	}
 }
 

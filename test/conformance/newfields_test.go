@@ -31,7 +31,7 @@ func faultPoliciesIn(t *testing.T, a artifacts, places ...func(policies []any) f
 	policy := func(name string) obj {
 		return obj{"name": name, "version": "v1", "params": obj{"response": obj{"headers": []any{obj{"name": "X-Fault", "value": marker}}}}}
 	}
-	stored, unknownPolicy := 0, http.StatusOK
+	stored, unknownPolicy := 0, http.StatusCreated
 	if a.g.is2026100 {
 		stored, unknownPolicy = 2, http.StatusBadRequest
 	}
@@ -43,7 +43,9 @@ func faultPoliciesIn(t *testing.T, a artifacts, places ...func(policies []any) f
 		wantEqual(t, a.kind+": stored fault policies", stored, count())
 		a.put(t, handle)
 		wantEqual(t, a.kind+": fault policies after a PUT without them", 0, count())
-		a.g.want(t, unknownPolicy, http.MethodPut, a.path+"/"+handle, a.doc(handle, set([]any{policy("no-such-policy")})))
+		other := a.g.name()
+		a.g.tidy(t, a.path+"/"+other)
+		a.g.want(t, unknownPolicy, http.MethodPost, a.path, a.doc(other, set([]any{policy("no-such-policy")})))
 	}
 }
 

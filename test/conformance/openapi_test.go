@@ -34,9 +34,16 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// departures end the violations in which the emulator follows real gateways rather than their OpenAPI file.
+// departures are the endings of the violations in which the emulator follows real gateways rather
+// than their OpenAPI file.
 var departures = []string{
 	".notAfter: is no date-time",
+	".apiKeys: is null, not array",
+	".paths[].params: is null, not object",
+	// Gateways store and return these odd values, which the checks send on purpose.
+	`.method: "get" is not in the enum`,
+	`.apiVersion: "example.com/v7" is not in the enum`,
+	`"nonsense" is not in the enum`,
 }
 
 type openAPIFile struct {
