@@ -51,8 +51,9 @@ func withoutKeys(tree any, keys ...string) any {
 }
 
 // sameFields checks that the body has every field of the parameters, and that the parameters can
-// express every field of a body, so that a replacement erases nothing else.
-func sameFields[S gateway.ArtifactSpec[S], P any](t *testing.T, p P, w gateway.ArtifactWrite[S], err error) {
+// express every field of a body, so that a replacement erases nothing else. The gateway refuses the
+// fields in refused for the kind.
+func sameFields[S gateway.ArtifactSpec[S], P any](t *testing.T, p P, w gateway.ArtifactWrite[S], err error, refused ...string) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
@@ -79,7 +80,7 @@ func sameFields[S gateway.ArtifactSpec[S], P any](t *testing.T, p P, w gateway.A
 	}
 	// The older list of policies shares its wire type with the one that has conditions.
 	wire := withoutKeys(asMap(t, spec), "value", "executionCondition")
-	if diff := cmp.Diff(wire, withoutKeys(asMap(t, back), "executionCondition")); diff != "" {
+	if diff := cmp.Diff(withoutKeys(wire, refused...), withoutKeys(asMap(t, back), "executionCondition")); diff != "" {
 		t.Errorf("-wire, +API:\n%s", diff)
 	}
 }
@@ -95,7 +96,7 @@ func TestArtifactsLoseNothing(t *testing.T) {
 	t.Run("GraphQLApi", func(t *testing.T) {
 		p := filled[v1alpha1.GraphQLApiParameters]()
 		w, err := GraphQLAPI("handle", p, "c/ns/n")
-		sameFields(t, p, w, err)
+		sameFields(t, p, w, err, "ref")
 	})
 	t.Run("Agent", func(t *testing.T) {
 		p := filled[v1alpha1.AgentParameters]()

@@ -50,5 +50,5 @@ func TestGraphQLAPI(t *testing.T) {
 	gw.AddGraphQLAPI("countries")
 	want(api("countries", "context: /countries, deploymentState: undeployed"), "GraphQLApi default/a: update", "frees its routes")
 	want(api("countries", "context: /nations, deploymentState: undeployed"), "spec.forProvider.context", "/nations")
-	want(api("twin", "context: /countries"), "GraphQLApi default/a: refused", "POST /countries")
+	want(api("twin", "context: /countries"), "GraphQLApi default/a: conflict", "POST /countries")
 }

@@ -46,6 +46,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/agent"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/graphqlapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovider"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmproxy"
@@ -78,7 +79,7 @@ func newWorld(t *testing.T, generation emulator.Generation) *world {
 		scenario.ControllerOf(certificate.Kind), scenario.ControllerOf(managedsecret.Kind), scenario.ControllerOf(subscriptionplan.Kind),
 		scenario.ControllerOf(restapi.Kind), scenario.ControllerOf(subscriptionKind), scenario.ControllerOf(mcp.Kind),
 		scenario.ControllerOf(llmprovidertemplate.Kind), scenario.ControllerOf(llmprovider.Kind), scenario.ControllerOf(apikey.Kind),
-		scenario.ControllerOf(llmproxy.Kind), scenario.ControllerOf(agent.Kind))
+		scenario.ControllerOf(llmproxy.Kind), scenario.ControllerOf(agent.Kind), scenario.ControllerOf(graphqlapi.Kind))
 	p.EditConfig(func(c *configs.ClusterProviderConfig) {
 		c.Spec.Certificates = configs.CertificatesAllow
 		// A Subscription waits for the router in real time.

@@ -165,7 +165,7 @@ func (s *Scenario[T]) beforePost(do func()) {
 // empty gateway would.
 func (s *Scenario[T]) answerAsEmpty(id string) {
 	s.t.Helper()
-	code, answer := emulator.New(emulator.Options{Version: emulator.Version20260924}).Do(http.MethodGet, s.path(id), nil)
+	code, answer := emulator.New(emulator.Options{Version: emulator.Version2026100}).Do(http.MethodGet, s.path(id), nil)
 	body, err := json.Marshal(answer)
 	s.must(err)
 	match := emulator.Match{Method: http.MethodGet, Kind: s.f.Collection, ID: id, Lists: id == ""}
