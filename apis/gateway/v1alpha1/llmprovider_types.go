@@ -50,7 +50,7 @@ type LlmAccessControl struct {
 // LlmProviderParameters are the complete definition of an LLM provider on the gateway.
 // +kubebuilder:validation:XValidation:rule="[has(self.template), has(self.templateRef), has(self.templateSelector)].exists_one(given, given)",message="exactly one of template, templateRef and templateSelector must be given"
 // +kubebuilder:validation:XValidation:rule="!has(self.upstream.ref) || (has(self.upstreamDefinitions) && self.upstreamDefinitions.exists(d, d.name == self.upstream.ref))",message="upstream.ref must be the name of one of upstreamDefinitions"
-// +kubebuilder:validation:XValidation:rule="!has(self.upstreamDefinitions) || self.upstreamDefinitions.all(d, !has(d.tls))",fieldPath=".upstreamDefinitions",message="only a RestApi or an Agent can have tls in upstreamDefinitions; remove tls"
+// +kubebuilder:validation:XValidation:rule="!has(self.upstreamDefinitions) || self.upstreamDefinitions.all(d, !has(d.tls))",fieldPath=".upstreamDefinitions",message="this kind cannot have tls in upstreamDefinitions; remove tls"
 type LlmProviderParameters struct {
 	ArtifactParameters `json:",inline"`
 

@@ -136,7 +136,7 @@ type McpPrompt struct {
 // +kubebuilder:validation:XValidation:rule="has(self.context) || has(self.vhost)",message="context or vhost must be given"
 // +kubebuilder:validation:XValidation:rule=`self.displayName.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')`,fieldPath=".displayName",message="displayName must be 1 to 100 letters, digits, spaces, hyphens, underscores and dots"
 // +kubebuilder:validation:XValidation:rule="!has(self.specVersion) || !has(self.specVersions)",message="specVersion and specVersions cannot be combined"
-// +kubebuilder:validation:XValidation:rule="!has(self.upstreamDefinitions) || self.upstreamDefinitions.all(d, !has(d.tls))",fieldPath=".upstreamDefinitions",message="only a RestApi or an Agent can have tls in upstreamDefinitions; remove tls"
+// +kubebuilder:validation:XValidation:rule="!has(self.upstreamDefinitions) || self.upstreamDefinitions.all(d, !has(d.tls))",fieldPath=".upstreamDefinitions",message="this kind cannot have tls in upstreamDefinitions; remove tls"
 type McpParameters struct {
 	ArtifactParameters `json:",inline"`
 

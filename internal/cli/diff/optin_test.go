@@ -32,7 +32,7 @@ func TestOptInFields(t *testing.T) {
 	for more, want := range map[string]string{
 		"": "the update erases fields that this provider does not know: spec.faultPolicies",
 		", faultPolicies: [{name: log-message, version: v2}]":                                     "faultPolicies[0].version",
-		`, upstreamDefinitions: [{name: b, upstreams: [{url: "https://b"}], tls: {identity: a}}]`: "only a RestApi or an Agent can have tls",
+		`, upstreamDefinitions: [{name: b, upstreams: [{url: "https://b"}], tls: {identity: a}}]`: "this kind cannot have tls",
 	} {
 		manifest := resourceYAML("Mcp", "a", "tools", "unknownFields: Erase, forProvider: {"+proxy+more+"}")
 		r := clitest.Run[Command](t, clitest.Options{Stdin: manifest}, "-f", "-", "--endpoint", gw.URL())

@@ -871,8 +871,8 @@ spec:
                   rule: '!has(self.upstream.ref) || (has(self.upstreamDefinitions)
                     && self.upstreamDefinitions.exists(d, d.name == self.upstream.ref))'
                 - fieldPath: .upstreamDefinitions
-                  message: only a RestApi or an Agent can have tls in upstreamDefinitions;
-                    remove tls
+                  message: this kind cannot have tls in upstreamDefinitions; remove
+                    tls
                   rule: '!has(self.upstreamDefinitions) || self.upstreamDefinitions.all(d,
                     !has(d.tls))'
                 - message: policies cannot be combined with globalPolicies or operationPolicies;

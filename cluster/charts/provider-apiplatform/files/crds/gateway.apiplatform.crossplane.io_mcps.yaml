@@ -677,8 +677,8 @@ spec:
                 - message: specVersion and specVersions cannot be combined
                   rule: '!has(self.specVersion) || !has(self.specVersions)'
                 - fieldPath: .upstreamDefinitions
-                  message: only a RestApi or an Agent can have tls in upstreamDefinitions;
-                    remove tls
+                  message: this kind cannot have tls in upstreamDefinitions; remove
+                    tls
                   rule: '!has(self.upstreamDefinitions) || self.upstreamDefinitions.all(d,
                     !has(d.tls))'
               managementPolicies:
