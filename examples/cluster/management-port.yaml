@@ -31,6 +31,7 @@ spec:
           app.kubernetes.io/name: provider-apiplatform
     ports:
     - port: 9090
+    - port: 9093  # The same API over TLS, if the gateway has that listener.
   # The router and other gateway components fetch their configuration on these ports.
   - from:
     - podSelector: {}

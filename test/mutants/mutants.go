@@ -54,6 +54,18 @@ var mutants = []mutant{
 		test: "TestReplacementWaitsForBacklog", testPkg: subscription,
 	},
 
+	// An identity serves only the namespace that has its key.
+	{
+		name: "identity-is-borrowed", promise: "M3",
+		pkg: "internal/reconciler/mutualtls", fn: "isBorrowed", edit: returns("false"),
+		test: "TestIdentityOfAnotherNamespace",
+	},
+	{
+		name: "identity-follows-url", promise: "M3",
+		pkg: "internal/reconciler/mutualtls", fn: "sameURLs", edit: returns("true"),
+		test: "TestLostCertificates",
+	},
+
 	// A rebuilt cluster leaves no token valid without an owner, and publishes no token that fails.
 	{
 		name: "rebuild-creates-again", promise: "S45",

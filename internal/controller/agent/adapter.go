@@ -22,6 +22,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -39,6 +40,10 @@ var (
 
 func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
 	set, p := gatewaysecrets.New(a.Env, mg), mg.Spec.ForProvider.DeepCopy()
+	findings, err := mutualtls.Resolve(ctx, a.Env, mg.GetNamespace(), mutualtls.Spec{Definitions: p.UpstreamDefinitions}, in.Observed, set)
+	if err != nil {
+		return lifecycle.Desired[body]{}, err
+	}
 	set.Params(p)
 	state, err := convert.Agent(in.Handle, *p, in.Owner)
 	if err != nil {
@@ -47,7 +52,8 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	if auth := state.Spec.Upstream.Auth; auth != nil {
 		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
 	}
-	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
+	desired, err := gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
+	return mutualtls.AddFindings(desired, findings), err
 }
 
 // Assess reports a shared route, and notes an agent that lends its credential to everybody.

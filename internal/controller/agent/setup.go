@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -53,6 +54,9 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Agent] {
 		MissingReason:    v1alpha1.ReasonAgentMissing,
 		References: []rules.Reference[managed]{
 			gatewaysecrets.ManagedSecrets(func(mg managed) []*v1alpha1.Auth { return []*v1alpha1.Auth{mg.Spec.ForProvider.Upstream.Auth} }),
+			mutualtls.Certificates(func(mg managed) mutualtls.Spec {
+				return mutualtls.Spec{Definitions: mg.Spec.ForProvider.UpstreamDefinitions}
+			}),
 		},
 	}, fields), func(env lifecycle.Env) lifecycle.Adapter[managed, object, body] {
 		return adapter{shared{Env: env, Noun: noun, Fields: fields}}

@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
 )
 
@@ -54,6 +55,10 @@ func (a adapter) Desired(ctx context.Context, mg *v1alpha1.RestApi, in lifecycle
 		plans = in.Observed.Spec.SubscriptionPlans
 	}
 	set, p := gatewaysecrets.New(a.Env, mg), mg.Spec.ForProvider.DeepCopy()
+	findings, err := mutualtls.Resolve(ctx, a.Env, mg.GetNamespace(), tlsOf(p), apiOf(in.Observed), set)
+	if err != nil {
+		return lifecycle.Desired[gateway.RestAPIWrite]{}, err
+	}
 	set.Params(p)
 	body, err := convert.RestAPI(in.Handle, *p, plans, in.Owner)
 	if err != nil {
@@ -64,7 +69,11 @@ func (a adapter) Desired(ctx context.Context, mg *v1alpha1.RestApi, in lifecycle
 		return a.Diff(w, in.Observed)
 	})
 	desired.Unresolved = unresolved
-	return desired, err
+	return mutualtls.AddFindings(desired, findings), err
+}
+
+func tlsOf(p *v1alpha1.RestApiParameters) mutualtls.Spec {
+	return mutualtls.Spec{Definitions: p.UpstreamDefinitions, Policies: p.Policies, Operations: p.Operations}
 }
 
 func apiOf(observed *connection.ObservedRestAPI) *gateway.RestAPI {

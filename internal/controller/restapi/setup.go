@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -55,7 +56,10 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.RestApi] {
 		Name: func(mg *v1alpha1.RestApi) string {
 			return mg.Spec.ForProvider.DisplayName + "/" + mg.Spec.ForProvider.Version
 		},
-		References: []rules.Reference[*v1alpha1.RestApi]{planReferences()},
+		References: []rules.Reference[*v1alpha1.RestApi]{
+			planReferences(),
+			mutualtls.Certificates(func(mg *v1alpha1.RestApi) mutualtls.Spec { return tlsOf(&mg.Spec.ForProvider) }),
+		},
 
 		Secrets:          func(mg *v1alpha1.RestApi) []string { return gatewaysecrets.SecretNames(&mg.Spec.ForProvider) },
 		RemoveCompanions: gatewaysecrets.Remove,

@@ -1,0 +1,47 @@
+# The gateway logs in to a backend with the Secret ledger-client, as cert-manager writes it.
+# Needs gateway 2026.10.0, and certificates: Allow in the provider config.
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: Certificate
+metadata:
+  namespace: default
+  name: ledger-client
+spec:
+  forProvider:
+    usage: identity
+    tlsSecretRef:
+      name: ledger-client
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: Certificate
+metadata:
+  namespace: default
+  name: ledger-ca
+spec:
+  forProvider:
+    certificateSecretRef:
+      name: ledger-client
+      key: ca.crt
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: RestApi
+metadata:
+  namespace: default
+  name: ledger
+spec:
+  forProvider:
+    displayName: Ledger
+    version: v1.0
+    context: /ledger
+    upstreamDefinitions:
+    - name: ledger
+      upstreams:
+      - url: https://ledger.example.org
+      tls:
+        identity: ledger-client
+        trustedCAs: [ledger-ca]  # Optional: trust only this CA for this backend.
+    upstream:
+      main:
+        ref: ledger
+    operations:
+    - method: GET
+      path: /entries

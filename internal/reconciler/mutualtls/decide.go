@@ -1,0 +1,112 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package mutualtls
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+// decideUsable returns a problem unless a reference may use a Certificate. The Certificate is nil if
+// the namespace lacks it.
+func decideUsable(r reference, c *v1alpha1.Certificate, endpoint string) *rules.Problem {
+	if c == nil {
+		return rules.Problemf(v1alpha1.ReasonCertificateMissing, "%s: there is no Certificate %q in this namespace; create it with the usage %s, or name another Certificate", r.field, r.name, r.usage)
+	}
+	switch at := c.Status.AtProvider; {
+	case at.Name == "" || at.Usage == "":
+		return rules.Problemf(v1alpha1.ReasonCertificatePending, "%s: Certificate %q is not at the gateway yet; check its conditions", r.field, r.name)
+	case at.Endpoint != endpoint:
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s: Certificate %q is on another gateway; give both resources the same providerConfigRef", r.field, r.name)
+	case at.Usage != r.usage:
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s: Certificate %q has the usage %s; name a Certificate with the usage %s", r.field, r.name, at.Usage, r.usage)
+	case isBorrowed(at):
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s: Certificate %q has not uploaded the key of its identity; give the Certificate a tlsSecretRef and the default managementPolicies, and check its conditions", r.field, r.name)
+	default:
+		return nil
+	}
+}
+
+// isBorrowed reports an identity that a Certificate merely observes. Any namespace can observe an
+// identity that was uploaded by hand, and could otherwise log in to another team's backend.
+func isBorrowed(at v1alpha1.CertificateObservation) bool {
+	return at.Usage == v1alpha1.CertificateUsageIdentity && at.Fingerprint == ""
+}
+
+// deployed is the mutual TLS of the gateway's API. It is zero before a create.
+type deployed struct {
+	// names has the gateway's name for each Certificate of the last write, by inputKey.
+	names map[string]string
+	// backends are the definitions with a tls block.
+	backends  []gateway.UpstreamDefinition
+	hasPolicy bool
+	clientCAs []string
+}
+
+func deployedOf[S gateway.ArtifactSpec[S]](observed *gateway.Artifact[S]) (d deployed) {
+	if observed == nil {
+		return d
+	}
+	d.names = convert.ReadInputs(observed.Metadata.Annotations).Objects
+	for _, definition := range observed.Spec.Summary().UpstreamDefinitions {
+		if definition.TLS != nil {
+			d.backends = append(d.backends, definition)
+		}
+	}
+	for _, o := range observed.Spec.Served() {
+		for _, p := range o.Policies {
+			if p.Name != policyName {
+				continue
+			}
+			d.hasPolicy = true
+			for _, entry := range parseParams(p.Params).accept {
+				d.clientCAs = append(d.clientCAs, entry.ca())
+			}
+		}
+	}
+	return d
+}
+
+// inputKey stands for a Certificate in the gateway annotation that lists an API's inputs. The format is permanent.
+func (r reference) inputKey() string { return v1alpha1.CertificateKind + "/" + r.name }
+
+// decideKept returns the name that a reference keeps while its Certificate is unusable, or "". Keeping
+// the name lets other edits through, above all those that end a caller's access.
+func decideKept(r reference, d deployed) string {
+	name := d.names[r.inputKey()]
+	if r.usage != v1alpha1.CertificateUsageIdentity {
+		return name
+	}
+	for _, backend := range d.backends {
+		if backend.TLS.Identity == name && sameURLs(r.backend, backend) {
+			return name
+		}
+	}
+	return ""
+}
+
+// sameURLs is false for a URL with an expression, whose value can change while its text stays.
+func sameURLs(wanted v1alpha1.UpstreamDefinition, has gateway.UpstreamDefinition) bool {
+	return slices.EqualFunc(wanted.Upstreams, has.Upstreams, func(w v1alpha1.UpstreamTarget, h gateway.UpstreamTarget) bool {
+		return w.URL == h.URL && !strings.Contains(h.URL, convert.ExpressionStart)
+	})
+}

@@ -1,0 +1,151 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package mutualtls
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+// Findings are the problems and notes that hold no update back.
+type Findings struct {
+	unresolved, unusable *rules.Problem
+	notes                []string
+}
+
+// AddFindings returns a desired state that reports the findings.
+func AddFindings[D any](d lifecycle.Desired[D], f Findings) lifecycle.Desired[D] {
+	d.Unresolved, d.Unusable = cmp.Or(d.Unresolved, f.unresolved), cmp.Or(d.Unusable, f.unusable)
+	d.Notes = append(d.Notes, f.notes...)
+	return d
+}
+
+// Resolve replaces the names of Certificates in a deep copy of a spec by their names at the gateway, and
+// adds these names to a set. Observed is nil before a create.
+func Resolve[S gateway.ArtifactSpec[S]](ctx context.Context, env lifecycle.Env, namespace string, s Spec, observed *gateway.Artifact[S], set *gatewaysecrets.Set) (Findings, error) {
+	policies := s.authPolicies()
+	withTLS := slices.IndexFunc(s.Definitions, func(d v1alpha1.UpstreamDefinition) bool { return d.TLS != nil })
+	if len(policies) == 0 && withTLS < 0 {
+		return Findings{}, nil
+	}
+	r := resolver{Env: env, namespace: namespace, deployed: deployedOf(observed), writes: observed == nil || env.Policies.ShouldUpdate()}
+
+	var err error
+	if withTLS >= 0 && len(r.deployed.backends) == 0 {
+		err = r.checkSupport(ctx, tlsField(withTLS))
+	} else if len(policies) > 0 && !r.deployed.hasPolicy {
+		err = r.checkSupport(ctx, policies[0].field)
+	}
+	if err != nil {
+		return Findings{}, err
+	}
+
+	for _, ref := range s.references() {
+		name, err := r.gatewayName(ctx, ref)
+		if err != nil {
+			return Findings{}, err
+		}
+		if name != ref.name {
+			ref.rename(name)
+			set.Input(ref.inputKey(), name)
+		}
+	}
+	if i := slices.IndexFunc(policies, func(p authPolicy) bool { return p.accept == nil }); i >= 0 {
+		r.notes = append(r.notes, policies[i].field+": mtls-auth admits the callers of every client CA on the gateway, from any namespace; name your CAs in params.accept")
+	}
+	return r.Findings, nil
+}
+
+type resolver struct {
+	lifecycle.Env
+	Findings
+
+	namespace string
+	deployed  deployed
+	// writes is false if the spec is only compared with the gateway's API.
+	writes bool
+}
+
+// checkSupport asks before the write, because an older gateway drops a tls block and serves the API without it.
+func (r *resolver) checkSupport(ctx context.Context, field string) error {
+	if !r.writes {
+		return nil
+	}
+	supported, err := r.Gateway.SupportsMutualTLS(ctx)
+	if supported || err != nil {
+		return rules.Unavailable(err)
+	}
+	p := rules.Problemf(v1alpha1.ReasonRefused, "%s: mutual TLS needs gateway %s or later; upgrade the gateway, or remove the field", field, gateway.MutualTLSSince)
+	p.RetryWithin = r.Options.PollInterval
+	return p
+}
+
+func (r *resolver) gatewayName(ctx context.Context, ref reference) (string, error) {
+	c := &v1alpha1.Certificate{}
+	if err := r.Kube.Get(ctx, types.NamespacedName{Namespace: r.namespace, Name: ref.name}, c); kerrors.IsNotFound(err) {
+		c = nil
+	} else if err != nil {
+		return "", errors.Wrapf(err, "cannot get Certificate %q", ref.name)
+	}
+
+	problem := decideUsable(ref, c, r.Target.Endpoint)
+	if problem == nil || !r.writes && c != nil && c.Status.AtProvider.Name != "" {
+		r.checkExpiry(ref, c.Status.AtProvider)
+		return c.Status.AtProvider.Name, nil
+	}
+	if kept := decideKept(ref, r.deployed); kept != "" || !r.writes {
+		r.unresolved = cmp.Or(r.unresolved, problem)
+		return cmp.Or(kept, ref.name), nil
+	}
+	if ref.usage == v1alpha1.CertificateUsageDownstream {
+		if exists, err := r.isClientCA(ctx, ref.name); exists || err != nil {
+			return ref.name, err
+		}
+		problem.RetryWithin = r.Options.PollInterval
+	}
+	return "", problem
+}
+
+// isClientCA reports whether the gateway has a client CA of exactly this name. A policy may name a CA
+// that was uploaded without the provider.
+func (r *resolver) isClientCA(ctx context.Context, name string) (bool, error) {
+	if slices.Contains(r.deployed.clientCAs, name) {
+		return true, nil
+	}
+	listed, err := r.Gateway.ListCertificates(ctx)
+	return slices.ContainsFunc(listed, func(c gateway.Certificate) bool {
+		return c.Name == name && c.Usage == gateway.UsageDownstream
+	}), rules.Unavailable(err)
+}
+
+func (r *resolver) checkExpiry(ref reference, at v1alpha1.CertificateObservation) {
+	if at.NotAfter != nil && r.Now().After(at.NotAfter.Time) {
+		r.unusable = cmp.Or(r.unusable, rules.Problemf(v1alpha1.ReasonCertificateExpired,
+			"%s: Certificate %q has expired, so the calls that depend on it fail; renew the certificate, or name another Certificate", ref.field, ref.name))
+	}
+}
