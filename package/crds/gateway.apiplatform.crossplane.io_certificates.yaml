@@ -163,7 +163,8 @@ spec:
                   message: usage cannot be changed; create another Certificate, and
                     delete this Certificate
                   reason: FieldValueForbidden
-                  rule: self.?usage.orValue('upstream') == oldSelf.?usage.orValue('upstream')
+                  rule: '(has(self.usage) ? self.usage : ''upstream'') == (has(oldSelf.usage)
+                    ? oldSelf.usage : ''upstream'')'
                 - message: 'tlsSecretRef needs usage: identity; to trust the CA in
                     a Secret, use certificateSecretRef'
                   rule: '!has(self.tlsSecretRef) || has(self.usage) && self.usage

@@ -79,7 +79,7 @@ type TLSSecretReference struct {
 }
 
 // CertificateParameters name the certificates that the gateway is to trust or present.
-// +kubebuilder:validation:XValidation:rule="self.?usage.orValue('upstream') == oldSelf.?usage.orValue('upstream')",fieldPath=".usage",reason=FieldValueForbidden,message="usage cannot be changed; create another Certificate, and delete this Certificate"
+// +kubebuilder:validation:XValidation:rule="(has(self.usage) ? self.usage : 'upstream') == (has(oldSelf.usage) ? oldSelf.usage : 'upstream')",fieldPath=".usage",reason=FieldValueForbidden,message="usage cannot be changed; create another Certificate, and delete this Certificate"
 // +kubebuilder:validation:XValidation:rule="!has(self.tlsSecretRef) || has(self.usage) && self.usage == 'identity'",message="tlsSecretRef needs usage: identity; to trust the CA in a Secret, use certificateSecretRef"
 // +kubebuilder:validation:XValidation:rule="!has(self.usage) || self.usage != 'identity' || !(has(self.certificate) || has(self.certificateSecretRef) || has(self.certificateConfigMapRef))",message="an identity takes its certificate and private key from tlsSecretRef; remove certificate, certificateSecretRef and certificateConfigMapRef"
 // +kubebuilder:validation:XValidation:rule="[has(self.certificate), has(self.certificateSecretRef), has(self.certificateConfigMapRef)].filter(x, x).size() <= 1",message="at most one of certificate, certificateSecretRef and certificateConfigMapRef may be given"
