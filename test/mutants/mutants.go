@@ -96,7 +96,7 @@ var mutants = []mutant{
 	// A newer gateway loses no field unseen and shows no secret, and an older one drops no guard.
 	{
 		name: "update-erases-unannounced", promise: "U10",
-		pkg: lifecycle, fn: "external.sendUpdate", edit: returns("e.adapter.Update(ctx, mg, s.desired.State, s.object)"),
+		pkg: lifecycle, fn: "external.unknownFields", edit: returns("nil"),
 		test: "TestOptInField", testPkg: template,
 	},
 	{
