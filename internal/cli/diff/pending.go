@@ -62,7 +62,8 @@ func (p *preview) applySource(ctx context.Context, m manifest) {
 	stored.SetAPIVersion(m.doc.Text("apiVersion"))
 	stored.SetKind(m.doc.Text("kind"))
 	name := client.ObjectKey{Namespace: m.key.Namespace, Name: m.doc.Text("metadata", "name")}
-	same := m.asInBase || p.cluster.Reader != nil && p.cluster.Reader.Get(ctx, name, stored) == nil && isPartOf(object["spec"], stored.Object["spec"])
+	// cert-manager renews a Secret whatever the files say, so its present value is the best guess.
+	same := m.asInBase || groupOf(m.doc) == certManagerGroup || p.cluster.Reader != nil && p.cluster.Reader.Get(ctx, name, stored) == nil && isPartOf(object["spec"], stored.Object["spec"])
 	p.addPending(m.objectName, pendingKeys{keys: keysMadeBy(m.doc), why: "comes from " + stored.GetKind() + " " + name.Name, same: same})
 }
 
@@ -125,6 +126,8 @@ func valuesIn(spec any, namespace string) (values []valueRef) {
 	eachReference(spec, "", func(field string, ref fields) {
 		key := client.ObjectKey{Namespace: cmp.Or(textAt(ref, "namespace"), namespace), Name: textAt(ref, "name")}
 		switch field = strings.ToLower(field); {
+		case field == "tlssecretref":
+			values = append(values, valueRef{objectName{kindSecret, key}, corev1.TLSCertKey}, valueRef{objectName{kindSecret, key}, corev1.TLSPrivateKeyKey})
 		case strings.HasSuffix(field, "configmapref"):
 			values = append(values, valueRef{objectName{kindConfigMap, key}, textAt(ref, "key")})
 		case strings.HasSuffix(field, "secretref") && !strings.HasSuffix(field, "managedsecretref"), field == "secretkeyref":
@@ -244,5 +247,10 @@ func (p *preview) admitUnknowns(it *item) {
 }
 
 func (p *preview) refersToOpaque(it *item) bool {
+	if it.Reason == string(v1alpha1.ReasonCertificatePending) {
+		return slices.ContainsFunc(p.items, func(other *item) bool {
+			return other.Kind == v1alpha1.CertificateKind && other.Namespace == it.Namespace && other.Action == Unknown
+		})
+	}
 	return p.opaque[it.Namespace] && (strings.HasSuffix(it.Reason, "Missing") || it.Reason == string(v1alpha1.ReasonPlanPending))
 }

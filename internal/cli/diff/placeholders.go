@@ -124,6 +124,8 @@ func takePlaceholders(object fields, pattern *regexp.Regexp, stored map[string]s
 	return keys
 }
 
+const certManagerGroup = "cert-manager.io"
+
 // secretsMadeBy returns the names of the Secrets that another controller makes of an object.
 func secretsMadeBy(doc *input.Document) (names []string) {
 	name := doc.Text("metadata", "name")
@@ -135,6 +137,8 @@ func secretsMadeBy(doc *input.Document) (names []string) {
 			name = target
 		}
 		return []string{name}
+	case certManagerGroup + " Certificate":
+		return []string{doc.Text("spec", "secretName")}
 	case "secrets.hashicorp.com VaultStaticSecret":
 		return []string{doc.Text("spec", "destination", "name")}
 	case "isindir.github.com SopsSecret":

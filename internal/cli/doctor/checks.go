@@ -195,7 +195,7 @@ func isDeployed[S gateway.ArtifactSpec[S]](a gateway.Artifact[S]) bool {
 
 func checkExpiry(out findings, f *facts) {
 	out.needs(f, "the expiry of some or all certificates, keys and plans", gateway.KindCertificate, gateway.KindAPIKey, gateway.KindSubscriptionPlan)
-	var certificates, keys, plans, subscriptions []Object
+	var certificates, identities, keys, plans, subscriptions []Object
 	add := func(to *[]Object, o Object, at *time.Time) {
 		if at == nil || at.IsZero() || at.After(f.soon) {
 			return
@@ -213,7 +213,11 @@ func checkExpiry(out findings, f *facts) {
 		} else if c.Count > 1 {
 			bundles = append(bundles, o)
 		}
-		add(&certificates, o, &c.NotAfter)
+		if c.Usage == gateway.UsageIdentity {
+			add(&identities, o, &c.NotAfter)
+		} else {
+			add(&certificates, o, &c.NotAfter)
+		}
 	}
 	if len(bundles) > 0 {
 		out.skip("the expiry of the further certificates in these bundles", "the gateway shows only the first", bundles)
@@ -238,6 +242,7 @@ func checkExpiry(out findings, f *facts) {
 	}
 	const when = " that have expired or expire soon"
 	out.group(Warning, "trusted certificates"+when, "Put the renewed certificate into the Certificate or its Secret, or upload it to the gateway.", certificates)
+	out.group(Warning, "gateway identities"+when, "Backends refuse an expired identity: renew the Secret in the Certificate's tlsSecretRef, or the identity at the gateway.", identities)
 	out.group(Warning, "keys"+when, "Set a later expiry, rotate a key that has expiresIn, or delete the key; an expired key still counts against the quota.", keys)
 	out.group(Warning, "active plans"+when, "The gateway does not enforce a plan's expiryTime: set a later time, or set the plan to INACTIVE and move its subscriptions.", plans)
 	out.group(Warning, "Subscriptions"+when, "If access is to go on, set a later spec.expiresAt.", subscriptions)

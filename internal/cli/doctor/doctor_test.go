@@ -175,6 +175,15 @@ func TestConditionalSubscriptionPolicy(t *testing.T) {
 	f.want(lines, "policies warning sometimes")
 }
 
+func TestIdentityExpiry(t *testing.T) {
+	f := newFixture(t, emulator.Options{Version: emulator.Version2026100})
+	soon := time.Now().Add(72 * time.Hour)
+	f.gw.AddClientCA("callers", certtest.Until("callers", soon))
+	f.gw.AddIdentity("gateway", certtest.Until("gateway", soon), certtest.Key("gateway"))
+	_, lines := f.check(1)
+	f.want(lines, "expiry warning callers", "expiry warning gateway")
+}
+
 func TestOwnersAndExpiry(t *testing.T) {
 	f := newFixture(t, emulator.Options{Generation: emulator.InPlace})
 	f.addAPI("books", "/books", validated)

@@ -1,0 +1,51 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+)
+
+// contract: X7, X8
+func TestNewIdentity(t *testing.T) {
+	gw, key := startGateway(t, emulator.Options{}), certtest.Key("gateway")
+	resources := resourceYAML("Certificate", "gateway", "", "forProvider: {usage: identity, tlsSecretRef: {name: tls}}") +
+		resourceYAML("RestApi", "billing", "", `forProvider: {displayName: Billing, version: v1.0, context: /billing, upstream: {main: {ref: b}},
+  upstreamDefinitions: [{name: b, upstreams: [{url: "https://backend.test"}], tls: {identity: gateway}}], operations: [{method: GET, path: /}]}`)
+	want := func(source string, parts ...string) {
+		t.Helper()
+		r := clitest.Run[Command](t, clitest.Options{Stdin: resources + "\n---\n" + source}, "-f", "-", "--endpoint", gw.URL())
+		for _, part := range parts {
+			if out := r.Stdout + r.Stderr; !strings.Contains(out, part) || strings.Contains(out, strings.Split(key, "\n")[1]) {
+				t.Errorf("want %q and no key, got %+v", part, r)
+			}
+		}
+	}
+	secret := fmt.Sprintf("{apiVersion: v1, kind: Secret, metadata: {name: tls}, stringData: {tls.crt: %q, tls.key: %q}}", certtest.CA("gateway"), key)
+	want(secret, "Certificate default/gateway: refused", "needs gateway 2026.10.0")
+
+	gw.SetVersion(emulator.Version2026100)
+	want(secret, "Certificate default/gateway: create", "RestApi default/billing: create")
+	want("{apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: issued}, spec: {secretName: tls}}",
+		"Certificate default/gateway: cannot be compared", "comes from Certificate issued", "RestApi default/billing: cannot be compared")
+}
