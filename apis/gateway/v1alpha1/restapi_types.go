@@ -175,7 +175,7 @@ type UpstreamDefinition struct {
 }
 
 // UpstreamTLS says how the gateway and a backend authenticate each other.
-// +kubebuilder:validation:MinProperties=1
+// +kubebuilder:validation:XValidation:rule="has(self.identity) || has(self.trustedCAs) || has(self.verifyHostName)",message="tls needs at least one of identity, trustedCAs and verifyHostName"
 type UpstreamTLS struct {
 	// Name of a Certificate in the same namespace, with the usage identity. The gateway
 	// presents this certificate to the backend. If unset, the gateway presents its default

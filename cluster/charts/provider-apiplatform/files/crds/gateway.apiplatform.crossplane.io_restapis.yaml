@@ -643,7 +643,6 @@ spec:
                           description: |-
                             TLS settings for connections to this backend, whose URLs must be https. Only a RestApi
                             or an Agent can have them. Needs gateway 2026.10.0.
-                          minProperties: 1
                           properties:
                             identity:
                               description: |-
@@ -672,6 +671,10 @@ spec:
                                 gateway checks the host name.
                               type: boolean
                           type: object
+                          x-kubernetes-validations:
+                          - message: tls needs at least one of identity, trustedCAs
+                              and verifyHostName
+                            rule: has(self.identity) || has(self.trustedCAs) || has(self.verifyHostName)
                         upstreams:
                           description: Addresses of this backend. The URLs must be
                             all http or all https.
