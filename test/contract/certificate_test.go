@@ -19,12 +19,14 @@ package contract
 import (
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
@@ -119,4 +121,55 @@ func TestCertificateLifeCycle(t *testing.T) {
 			t.Errorf("%d writes, left %+v", w.writes(), left)
 		}
 	})
+}
+
+// contract: X7, X8, X9
+func TestCertificateUsages(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, emulator.Options{Version: emulator.Version2026100})
+	h := hunted(w)
+	logged := w.configure
+	w.reconfigure(func(o *manager.Options) {
+		logged(o)
+		o.Poll = time.Hour // Only a watch or a timer can bring a change in time.
+	})
+	h.secrets["key"] = strings.Split(certtest.Key("two"), "\n")[1]
+	w.allowCertificates()
+	ref, text := &gatewayv1alpha1.TLSSecretReference{Name: "source"}, certtest.CA("a")
+	for name, p := range map[string]gatewayv1alpha1.CertificateParameters{
+		"key-without-usage":    {TLSSecretRef: ref},
+		"identity-without-key": {Usage: gatewayv1alpha1.CertificateUsageIdentity, Certificate: &text},
+		"without-source":       {Usage: gatewayv1alpha1.CertificateUsageIdentity},
+	} {
+		if err := w.kube.Create(t.Context(), w.certificate(name, p)); !kerrors.IsInvalid(err) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+
+	secret := w.secret("source", map[string]string{"ca.crt": text, "tls.crt": certtest.CA("one"), "tls.key": certtest.Key("one")})
+	identity := w.certificate("identity", gatewayv1alpha1.CertificateParameters{Usage: gatewayv1alpha1.CertificateUsageIdentity, TLSSecretRef: ref})
+	callers := w.certificate("callers", gatewayv1alpha1.CertificateParameters{
+		Usage: gatewayv1alpha1.CertificateUsageDownstream, CertificateSecretRef: &gatewayv1alpha1.CertificateKeyReference{Name: "source"},
+	})
+	w.create(secret, identity, callers)
+	w.ready(identity, callers)
+	withoutUsage := callers.DeepCopy()
+	withoutUsage.Spec.ForProvider.Usage = ""
+	if err := w.kube.Patch(t.Context(), withoutUsage, client.MergeFrom(callers)); !kerrors.IsInvalid(err) {
+		t.Errorf("the usage was removed: %v", err)
+	}
+
+	w.gw.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.EchoRequest(http.StatusInternalServerError)))
+	edit(w, secret, func(s *corev1.Secret) {
+		s.Data = map[string][]byte{"ca.crt": []byte(certtest.CA("b")), "tls.crt": []byte(certtest.CA("two")), "tls.key": []byte(certtest.Key("two"))}
+	})
+	w.eventually("the router has only the renewed certificates", func() error {
+		if w.gw.Presents(identity.Status.AtProvider.Name) != certtest.CA("two") || !w.gw.TrustsClients(certtest.CA("b")) || w.gw.TrustsClients(text) {
+			return errNotYet
+		}
+		return nil
+	})
+	h.look("after a renewal", map[string][]string{"source": {"key"}})
+	w.delete(identity, callers)
+	w.gone(identity, callers)
 }

@@ -158,7 +158,7 @@ forProvider:
 	{"Certificate", "Inline", `
 managementPolicies: ["*"]
 providerConfigRef: {kind: ProviderConfig, name: gateway}
-forProvider: {certificate: CA-BUNDLE}
+forProvider: {usage: upstream, certificate: CA-BUNDLE}
 `},
 	{"Certificate", "FromSecret", `
 providerConfigRef: {kind: ProviderConfig, name: gateway}
@@ -167,6 +167,10 @@ forProvider: {certificateSecretRef: {name: walk, key: ca.crt}}
 	{"Certificate", "FromConfigMap", `
 providerConfigRef: {kind: ProviderConfig, name: gateway}
 forProvider: {certificateConfigMapRef: {name: walk, key: ca.crt}}
+`},
+	{"Certificate", "Identity", `
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider: {usage: identity, tlsSecretRef: {name: walk}}
 `},
 	{"ManagedSecret", "Full", `
 adoptionPolicy: Never
@@ -291,6 +295,7 @@ var refusals = map[string][]string{
 	"ApiKey forProvider.apiKeySecretRef.key":                              {"nowhere", "blank"},
 	"ApiKey forProvider.parent.id":                                        {"nowhere"},
 	"Certificate forProvider.certificateSecretRef.key":                    {"tls.key", "nowhere"},
+	"Certificate forProvider.tlsSecretRef.name":                           {"taken", "nowhere"},
 	"ManagedSecret forProvider.valueSecretRef.key":                        {"nowhere", "blank"},
 	"ProviderConfig endpoint":                                             {"http://127.0.0.1:1", "OTHER-URL", "HTTP-URL/nowhere"},
 	"ProviderConfig credentials.basic.username":                           {"stranger"},

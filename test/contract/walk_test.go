@@ -68,11 +68,11 @@ func TestWalk(t *testing.T) {
 		walked     func(kind string) bool
 	}{
 		"InPlace": {emulator.InPlace, "", func(kind string) bool {
-			return !gateway.Kind(kind).IsOptional() && kind != gatewayv1alpha1.LlmProviderTemplateKind
+			return !gateway.Kind(kind).IsOptional() && kind != gatewayv1alpha1.LlmProviderTemplateKind && kind != gatewayv1alpha1.CertificateKind
 		}},
 		"2026.09.24": {emulator.Legacy, emulator.Version20260924, func(kind string) bool { return kind == gatewayv1alpha1.AgentKind }},
 		"2026.10.0": {emulator.InPlace, emulator.Version2026100, func(kind string) bool {
-			return kind == gatewayv1alpha1.GraphQLApiKind || kind == gatewayv1alpha1.LlmProviderTemplateKind
+			return kind == gatewayv1alpha1.GraphQLApiKind || kind == gatewayv1alpha1.LlmProviderTemplateKind || kind == gatewayv1alpha1.CertificateKind
 		}},
 		// Of the others a legacy gateway thinks no different.
 		"Legacy": {emulator.Legacy, "", func(kind string) bool { return kind == gatewayv1alpha1.SubscriptionKind }},
@@ -127,6 +127,9 @@ func TestWalkFromTheStart(t *testing.T) {
 					return kind == gatewayv1alpha1.SubscriptionKind || g == emulator.InPlace && !gateway.Kind(kind).IsOptional() && !strings.HasSuffix(kind, v1alpha1.ProviderConfigKind)
 				}) {
 					for _, p := range paths {
+						if p.specimen.name == "Identity" {
+							continue // These gateways have no identities.
+						}
 						t.Run(kind+"/"+p.specimen.name, func(t *testing.T) {
 							t.Parallel()
 							p.walkFromTheStart(t, s)
@@ -184,7 +187,7 @@ func (w *walker) correct(s step, want string) bool {
 	w.seen()
 	if err := w.set(w.good); err != nil {
 		// It is at the gateway already.
-		if !kerrors.IsInvalid(err) || !strings.Contains(err.Error(), "once the subscription exists") && !strings.Contains(err.Error(), "once the plan is deployed") {
+		if !kerrors.IsInvalid(err) || !regexp.MustCompile("once the subscription exists|once the plan is deployed|usage cannot be changed").MatchString(err.Error()) {
 			w.t.Errorf("%s: it cannot be corrected: %v", s, err)
 		}
 		w.leave()
