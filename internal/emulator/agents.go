@@ -32,7 +32,7 @@ const Agents Kind = "agents"
 // not check a managed card's content, and its router does not ask for the header A2A-Version.
 var agentKind = &artifactKind{
 	collection: Agents, list: "agents", noun: "Agent", plural: "agents",
-	operations: agentOperations, hasKeys: true, newer: true, resolvesContext: true, rendering: renderThenPaste,
+	operations: agentOperations, hasKeys: true, newer: true, keepsCertificates: true, resolvesContext: true, rendering: renderThenPaste,
 	fields:   []string{"upstream", "upstreamDefinitions", "a2a"},
 	validate: validateAgent,
 	respond: func(f writeFailure, update bool, handle string) (int, string) {
@@ -57,6 +57,17 @@ type a2a struct {
 		Transports    []a2aTransport  `json:"transports"`
 	} `json:"operationConfigs"`
 	ProtocolVersion string `json:"protocolVersion"`
+}
+
+func (a *a2a) dropFaultPolicies() {
+	a.OperationConfigs.FaultPolicies = nil
+	operations := value(a.OperationConfigs.Operations)
+	for i := range operations {
+		operations[i].FaultPolicies = nil
+	}
+	if card := value(a.AgentCard).Public; card != nil {
+		card.FaultPolicies = nil
+	}
 }
 
 type a2aTransport struct {

@@ -45,6 +45,8 @@ type artifactKind struct {
 	newer bool
 	// since2026100 kinds are newer too, but answer 500 while the database fails.
 	since2026100 bool
+	// keepsCertificates kinds keep the certificates that they name from deletion.
+	keepsCertificates bool
 	// resolvesContext kinds show no $version in the context of a response.
 	resolvesContext bool
 	rendering       rendering

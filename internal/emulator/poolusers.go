@@ -58,15 +58,14 @@ func apiCertificates(spec apiSpec) certificateFields {
 	return fields
 }
 
-// artifactCertificates is empty for all kinds but agents: a gateway guards no other kind's certificates.
 func artifactCertificates(kind Kind, spec artifactSpec) certificateFields {
-	if kind != Agents {
+	if !artifactKindOf(kind).keepsCertificates {
 		return nil
 	}
 	return backendCertificates(spec.UpstreamDefinitions)
 }
 
-// A certificateUser is a deployed REST API or agent.
+// A certificateUser is a deployed artifact of any kind.
 type certificateUser struct {
 	handle string
 	fields certificateFields
@@ -87,9 +86,11 @@ func (s *store) certificateUsers() []certificateUser {
 			byID[id] = certificateUser{a.handle(), apiCertificates(a.built)}
 		}
 	}
-	for handle, a := range s.artifacts[Agents] {
-		if a.deployed {
-			byID[a.uuid] = certificateUser{handle, artifactCertificates(Agents, a.built.spec)}
+	for kind, rows := range s.artifacts {
+		for handle, a := range rows {
+			if a.deployed {
+				byID[a.uuid] = certificateUser{handle, artifactCertificates(kind, a.built.spec)}
+			}
 		}
 	}
 	return slices.SortedFunc(maps.Values(byID), func(a, b certificateUser) int { return strings.Compare(a.handle, b.handle) })

@@ -127,16 +127,8 @@ func (s *artifactSpec) dropSince2026100() {
 	if s.Upstream != nil {
 		s.Upstream.TLS = nil
 	}
-	if s.A2A == nil {
-		return
-	}
-	s.A2A.OperationConfigs.FaultPolicies = nil
-	operations := value(s.A2A.OperationConfigs.Operations)
-	for i := range operations {
-		operations[i].FaultPolicies = nil
-	}
-	if card := value(s.A2A.AgentCard).Public; card != nil {
-		card.FaultPolicies = nil
+	if s.A2A != nil {
+		s.A2A.dropFaultPolicies()
 	}
 }
 
