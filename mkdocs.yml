@@ -16,22 +16,23 @@ nav:
     - connect.md
     - production.md
     - from-gateway-operator.md
-  - Publish APIs:
+  - Publish:
     - resources.md
-    - jwt.md
     - graphql.md
     - ai-gateway.md
     - agents.md
-    - credentials.md
-    - certificates.md
-    - mutual-tls.md
-  - Give access:
-    - self-service.md
+  - Protect:
     - api-keys.md
+    - jwt.md
+    - mutual-tls.md
+    - certificates.md
+    - credentials.md
+  - Serve teams:
+    - self-service.md
     - models.md
-    - rotation.md
     - compositions.md
-  - Solve problems:
+  - Operate:
+    - rotation.md
     - leaks.md
     - refused.md
     - troubleshooting.md
@@ -39,6 +40,7 @@ nav:
 - Concepts:
   - guarantees.md
   - security.md
+  - performance.md
   - architecture.md
   - testing.md
 - Reference:
@@ -46,7 +48,6 @@ nav:
   - Fields of every kind: reference.md
   - plugin.md
   - operations.md
-  - performance.md
 
 # With --strict, each warning fails the build.
 validation:
