@@ -42,7 +42,7 @@ func TestPredictions(t *testing.T) {
 		t.Run(fmt.Sprint("Seed", seed), func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t, []emulator.Generation{emulator.Legacy, emulator.InPlace}[seed%2])
-			w.Gateway.SetVersion(emulator.Version20260924)
+			w.Gateway.SetVersion(emulator.Version2026100)
 			for _, k := range controller.Kinds() {
 				if w.Reconcile[k.GroupVersionKind.Kind] == nil {
 					t.Fatalf("add the controller of %s to newWorld", k.GroupVersionKind.Kind)
@@ -64,7 +64,11 @@ func (w *world) checkPrediction(all drafts) {
 	// A resource whose deletion waits stays in the base.
 	files, base := all.manifests(func(d *draft) bool { return d.inFiles }), all.manifests(w.has)
 	t := trial{unapplied: w.unapplied(all), predicted: w.predictPruning(base, files)}
+	plans := slices.DeleteFunc(slices.Clone(all), func(d *draft) bool {
+		return d.kind != v1alpha1.SubscriptionPlanKind || !w.has(d) || w.get(d.kind, d.name).CommonStatus().ID == ""
+	})
 	t.writes = w.sync(base, files)
+	t.planPassedOn = slices.ContainsFunc(plans, func(d *draft) bool { return !w.has(d) && t.writes[d.String()] != Delete })
 	for _, d := range all {
 		r, ok := t.predicted[d.String()]
 		if d.kind == kindSecret || !ok && !d.inFiles && t.writes[d.String()] == "" {
@@ -103,6 +107,8 @@ type trial struct {
 	unapplied map[string]bool
 	predicted map[string]Result
 	writes    map[string]Action
+	// planPassedOn is true if a deleted SubscriptionPlan has left its plan to another resource.
+	planPassedOn bool
 }
 
 // knownLimit returns why diff cannot predict an outcome, or "". Spreads is true if the outcomes of
@@ -128,6 +134,8 @@ func (t trial) knownLimit(d *draft, outcome xpv2.ConditionReason) (limit string,
 		return "nobody can read the token or key that a refused resource has kept at the gateway", false
 	case lacksPlan && another(func(o Result) bool { return o.Kind == v1alpha1.SubscriptionPlanKind && o.Action == Delete }):
 		return "an API is compared before the last subscription has left a pruned plan", false
+	case t.planPassedOn && (outcome == v1alpha1.ReasonPlanMissing || d.kind == v1alpha1.SubscriptionPlanKind && outcome == v1alpha1.ReasonLegacyGateway):
+		return "diff does not see that a renamed plan keeps its limits, and that references to its former resource break", false
 	case either(v1alpha1.ReasonRouteConflict) && another(losesRoute) && t.unapplied[d.kind]:
 		return "the timing decides which of several waiting writes gets a route", true
 	case another(func(o Result) bool {
