@@ -82,7 +82,7 @@ func describeChanges(changes []Change) (w plan.Write) {
 			}
 			for _, name := range slices.Sorted(maps.Keys(desired.Objects)) {
 				if desired.Objects[name] != observed.Objects[name] {
-					w.Notes = append(w.Notes, "it is rebuilt with the settings of "+name)
+					w.Notes = append(w.Notes, "the update applies the current state of "+name)
 				}
 			}
 		default:

@@ -59,9 +59,6 @@ func (o *object) copyFields(n *yaml.Node, s structural.Structural, path string, 
 			// The gateway treats an empty value as absent, and the CRD refuses some.
 		case name.Value == "auth" && value.Kind == yaml.MappingNode:
 			out[name.Value] = o.auth(value, field, at)
-		case name.Value == "tls" && (input.Field(value, "identity") != nil || input.Field(value, "trustedCAs") != nil):
-			o.warn(at, "has the gateway's names of certificates; replace them by the names of Certificates in the resource's namespace")
-			out[name.Value] = o.copyValue(value, field, at)
 		default:
 			out[name.Value] = o.copyValue(value, field, at)
 		}

@@ -30,7 +30,7 @@ func TestOptInFields(t *testing.T) {
 	gw := startGateway(t, emulator.Options{Version: emulator.Version2026100})
 	clitest.Fill(t, gw.Do, `- {path: /mcp-proxies, body: {kind: Mcp, metadata: {name: tools}, spec: {`+proxy+`, faultPolicies: [{name: log-message, version: v1}]}}}`)
 	for more, want := range map[string]string{
-		"": "the update erases fields that this provider does not know: spec.faultPolicies",
+		"": "the update erases fields that the spec does not set: spec.faultPolicies",
 		", faultPolicies: [{name: log-message, version: v2}]":                                     "faultPolicies[0].version",
 		`, upstreamDefinitions: [{name: b, upstreams: [{url: "https://b"}], tls: {identity: a}}]`: "this kind cannot have tls",
 	} {

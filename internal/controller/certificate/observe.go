@@ -239,7 +239,8 @@ func (f facts) decideShown(bundles []gateway.Certificate) gateway.Certificate {
 	return bundles[max(0, desired)]
 }
 
-// nextExpiry returns the next expiry in the desired bundle. A chain ends with its principal certificate.
+// nextExpiry returns the next expiry in the desired bundle. A chain is unusable once its lowest
+// certificate expires.
 func (f facts) nextExpiry(now time.Time) time.Time {
 	next, _ := f.desired.Expiry(now)
 	if end := f.desired.Principal(f.usage).NotAfter; f.usage != gateway.UsageUpstream && end.Before(next) {

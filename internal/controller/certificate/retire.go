@@ -110,10 +110,12 @@ func (rs *retirements) of(uid types.UID, bundles []gateway.Certificate, now time
 
 func (rs *retirements) forget(uid types.UID) { rs.byUID.Delete(uid) }
 
-// isRetiring reports whether superseded bundles have to wait. No API names a bundle on a gateway
-// without usages.
-func (f facts) isRetiring() bool {
-	return slices.ContainsFunc(f.superseded(), func(c gateway.Certificate) bool { return c.Usage != "" })
+// isRetiring reports whether superseded bundles have to wait.
+func (f facts) isRetiring() bool { return mayBeNamed(f.superseded()) }
+
+// mayBeNamed is false on a gateway without usages, where no API names a bundle.
+func mayBeNamed(bundles []gateway.Certificate) bool {
+	return slices.ContainsFunc(bundles, func(c gateway.Certificate) bool { return c.Usage != "" })
 }
 
 // observeRetirement reports whether the superseded bundles may be deleted now.
@@ -193,7 +195,7 @@ func (e *external) reportRetiring(ctx context.Context, mg certificate, former []
 	scheduling.ReconcileAt(ctx, r.nextCheck(e.Now()))
 	if reportsInUse(mg) && len(r.users) > 0 || r.blocked && (reportsInUse(mg) || r.isOverdue(e.Now())) {
 		conditions.Set(mg, conditions.NotApplied(v1alpha1.ReasonCertificateInUse, fmt.Sprintf(
-			"the gateway still uses the former certificate %q for %s; check the conditions of those APIs, and give the name %q to any API that no resource manages",
+			"the gateway still uses the former certificate %q for %s; check the conditions of those APIs, and in APIs that no resource manages, replace that name by %q",
 			former[0].Name, r.describeUsers(), mg.Status.AtProvider.Name)))
 		return
 	}
@@ -203,6 +205,9 @@ func (e *external) reportRetiring(ctx context.Context, mg certificate, former []
 // reportDeletionBlocked returns the error with which a deleted resource waits for its APIs.
 func (e *external) reportDeletionBlocked(mg certificate) error {
 	r := e.retirements.of(mg.GetUID(), e.writes.remove, e.Now())
+	if !r.blocked && len(r.users) == 0 {
+		return scheduling.RetryAfter(errors.New("the deletion waits a few seconds, because the gateway's router may still use the certificate"), r.nextCheck(e.Now()).Sub(e.Now()))
+	}
 	remedy := "remove the certificate from those APIs, or delete them"
 	if e.facts.usage == gateway.UsageDownstream {
 		remedy += "; an API whose mtls-auth has no accept list needs another client CA first"

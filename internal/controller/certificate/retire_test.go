@@ -143,6 +143,7 @@ func TestDeletionInUse(t *testing.T) {
 			w.deploy("billing", spec(ca))
 			w.Advance(routerPoll)
 			w.Delete(mg)
+			w.serves(mg, 6) // The deletion first waits for the router.
 			for range 8 {
 				w.serves(mg, 1)
 				if c := w.Get(mg).GetCondition(v1alpha1.TypeApplied); c.Reason != v1alpha1.ReasonCertificateInUse || !strings.Contains(c.Message, "2 APIs (billing, orders)") {

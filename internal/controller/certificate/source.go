@@ -100,7 +100,7 @@ func validBundle(text, field, usage string, now time.Time) (convert.Bundle, erro
 	}
 	notAfter, expired := decisive.Expiry(now)
 	if notBefore, early := decisive.Start(now); early > 0 && early+expired == len(decisive) {
-		p := rules.Problemf(v1alpha1.ReasonCertificateNotYetValid, "no certificate in %s is valid before %s, so the bundle is not sent until then; wait, or add a certificate that is valid now", field, notBefore.Format(time.RFC3339))
+		p := rules.Problemf(v1alpha1.ReasonCertificateNotYetValid, "no certificate in %s is valid before %s, so the bundle is not sent until then; wait, or use a certificate that is valid now", field, notBefore.Format(time.RFC3339))
 		p.RetryWithin = notBefore.Sub(now)
 		return b, p
 	}

@@ -77,7 +77,7 @@ func (e *external) Update(ctx context.Context, mg certificate) (managed.External
 
 // Delete deletes all bundles of the resource. It succeeds only if no other can appear.
 func (e *external) Delete(ctx context.Context, mg certificate) (managed.ExternalDelete, error) {
-	if reportsInUse(mg) && len(e.writes.remove) > 0 {
+	if mayBeNamed(e.writes.remove) || reportsInUse(mg) && len(e.writes.remove) > 0 {
 		switch unused, err := e.isUnused(ctx, mg, e.writes.remove); {
 		case err != nil:
 			return managed.ExternalDelete{}, rules.Report(mg, err)

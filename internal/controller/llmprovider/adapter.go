@@ -99,7 +99,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	}
 	desired, err := gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 	if err == nil {
-		a.CheckCost(ctx, &desired, state.Spec.LLMPolicies, handles[0])
+		a.CheckCost(ctx, mg, &desired, state.Spec.LLMPolicies, handles[0])
 	}
 	return desired, err
 }

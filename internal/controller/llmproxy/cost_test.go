@@ -23,6 +23,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
 // contract: U12
@@ -53,5 +54,9 @@ func TestCostNotCounted(t *testing.T) {
 	})
 	want(v1alpha1.ReasonCostNotCounted, "totalTokens", "responseModel")
 	want(v1alpha1.ReasonCostNotCounted, "promptTokens", "completionTokens")
+	s.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet, Kind: emulator.LLMProviderTemplates}, emulator.Status(http.StatusInternalServerError, "down")))
+	if got := s.WantSuccess(mg).GetCondition(v1alpha1.TypeApplied); got.Reason != v1alpha1.ReasonCostNotCounted {
+		t.Errorf("a failed read of the template ends the warning: %+v", got)
+	}
 	want(v1alpha1.ReasonApplied, "promptTokens", "completionTokens", "responseModel")
 }

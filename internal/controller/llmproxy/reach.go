@@ -56,7 +56,7 @@ func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desire
 			d.Notes = append(d.Notes, fmt.Sprintf("%s sends a scheme, and the gateway adds another: the valuePrefix of the policy api-key-auth of the LLM provider %q; "+
 				"remove this auth's valuePrefix, or the scheme from its value", field, handle))
 		}
-		a.CheckCost(ctx, d, d.State.Spec.LLMPolicies, p.Spec.Template)
+		a.CheckCost(ctx, mg, d, d.State.Spec.LLMPolicies, p.Spec.Template)
 		expired, err := a.expiredKey(ctx, mg, n)
 		if err != nil {
 			return err

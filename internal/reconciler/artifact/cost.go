@@ -31,18 +31,22 @@ import (
 
 // CheckCost adds a warning to a desired state if its policies have a budget in dollars, and the template
 // with a handle does not let the gateway price a call.
-func (a Adapter[M, P, S]) CheckCost(ctx context.Context, d *lifecycle.Desired[gateway.ArtifactWrite[S]], policies gateway.LLMPolicies, template string) {
+func (a Adapter[M, P, S]) CheckCost(ctx context.Context, mg M, d *lifecycle.Desired[gateway.ArtifactWrite[S]], policies gateway.LLMPolicies, template string) {
 	if !convert.HasDollarBudget(policies) || convert.IsBuiltInTemplate(template, nil) || strings.Contains(template, convert.ExpressionStart) {
 		return
 	}
 	// Nothing announces a change of a template that has no managed resource.
 	scheduling.KeepPolling(ctx)
-	// A failed read must not hold back a write, such as a new key's.
-	if t, err := a.Gateway.GetLLMProviderTemplate(ctx, template); err != nil || convert.CountsCost(t.Spec) {
-		return
-	}
 	note := fmt.Sprintf("the template %q does not say where to find both the tokens and the model of a call, so the budget in dollars counts nothing "+
 		"with llm-cost v1.2.0 or later, as on gateway 2026.10.0; set promptTokens, completionTokens and responseModel in the template", template)
+	// A failed read must neither hold back a write, such as a new key's, nor end an earlier warning.
+	warn := strings.Contains(mg.GetCondition(v1alpha1.TypeApplied).Message, note)
+	if t, err := a.Gateway.GetLLMProviderTemplate(ctx, template); err == nil {
+		warn = !convert.CountsCost(t.Spec)
+	}
+	if !warn {
+		return
+	}
 	if d.NoteReason = v1alpha1.ReasonCostNotCounted; !slices.Contains(d.Notes, note) {
 		d.Notes = append(d.Notes, note)
 	}

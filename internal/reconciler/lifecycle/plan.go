@@ -114,7 +114,7 @@ func (e *external[M, O, D]) notes(mg M, s step[M, O, D], d Description[O]) (note
 		notes = append(notes, problem.Message)
 	}
 	if unknown := e.unknownFields(mg, s.object); len(unknown) > 0 && s.plan.Has(plan.Update) {
-		notes = append(notes, "the update erases fields that this provider does not know: "+strings.Join(unknown, ", "))
+		notes = append(notes, "the update erases fields that the spec does not set: "+strings.Join(unknown, ", "))
 	}
 	notes = append(notes, d.Notes...)
 	newOwner := s.action == adopt || s.object != nil && e.adapter.Identify(d.After).Owner != s.identity.Owner

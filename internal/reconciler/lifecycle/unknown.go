@@ -55,8 +55,8 @@ func (e *external[M, O, D]) checkErasure(mg M, o observation[M, O], origin v1alp
 	if !ok || len(paths) == 0 || !e.Policies.ShouldUpdate() || r.UnknownFieldsPolicy(mg) == v1alpha1.UnknownFieldsErase {
 		return nil
 	}
-	p := rules.Problemf(v1alpha1.ReasonRefused, "the %s %q at the gateway has fields that this provider does not know, and that an update would erase: %s; "+
-		"add them to spec.forProvider, which may need a newer provider, or set spec.unknownFields to Erase if the %[1]s can do without them", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))
+	p := rules.Problemf(v1alpha1.ReasonRefused, "the %s %q at the gateway has fields that the spec does not set, and that an update would erase: %s; "+
+		"add them to spec.forProvider if this provider supports them, or set spec.unknownFields to Erase if the %[1]s can do without them", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))
 	// Nothing announces that someone has removed the fields at the gateway.
 	p.RetryWithin = e.Options.PollInterval
 	return p
@@ -67,7 +67,7 @@ func (e *external[M, O, D]) checkErasure(mg M, o observation[M, O], origin v1alp
 func (e *external[M, O, D]) sendUpdate(ctx context.Context, mg M, s step[M, O, D]) (*O, error) {
 	if paths := e.unknownFields(mg, s.object); len(paths) > 0 {
 		e.Recorder.Event(mg, event.Warning("ErasesFields", fmt.Errorf("the update of the %s %q erases fields that were set at the gateway: %s; "+
-			"to restore them, add them to spec.forProvider, which may need a newer provider", e.def.Noun, s.identity.ID, strings.Join(paths, ", "))))
+			"add them to spec.forProvider if this provider supports them, or else set them at the gateway again", e.def.Noun, s.identity.ID, strings.Join(paths, ", "))))
 	}
 	return e.adapter.Update(ctx, mg, s.desired.State, s.object)
 }
@@ -94,5 +94,5 @@ func asDifferences(unknown []string) []string {
 }
 
 func unknownFieldsNote(paths []string) string {
-	return "the gateway has fields that this provider does not know, and that an update erases: " + strings.Join(paths, ", ")
+	return "the gateway has fields that the spec does not set, and that an update erases: " + strings.Join(paths, ", ")
 }

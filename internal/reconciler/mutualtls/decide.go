@@ -59,7 +59,8 @@ type deployed struct {
 	// backends are the definitions with a tls block.
 	backends  []gateway.UpstreamDefinition
 	hasPolicy bool
-	clientCAs []string
+	// cas are the names of the CAs for callers and for backends.
+	cas []string
 }
 
 func deployedOf[S gateway.ArtifactSpec[S]](observed *gateway.Artifact[S]) (d deployed) {
@@ -69,7 +70,7 @@ func deployedOf[S gateway.ArtifactSpec[S]](observed *gateway.Artifact[S]) (d dep
 	d.names = convert.ReadInputs(observed.Metadata.Annotations).Objects
 	for _, definition := range observed.Spec.Summary().UpstreamDefinitions {
 		if definition.TLS != nil {
-			d.backends = append(d.backends, definition)
+			d.backends, d.cas = append(d.backends, definition), append(d.cas, definition.TLS.TrustedCAs...)
 		}
 	}
 	for _, o := range observed.Spec.Served() {
@@ -79,7 +80,7 @@ func deployedOf[S gateway.ArtifactSpec[S]](observed *gateway.Artifact[S]) (d dep
 			}
 			d.hasPolicy = true
 			for _, entry := range parseParams(p.Params).accept {
-				d.clientCAs = append(d.clientCAs, entry.ca())
+				d.cas = append(d.cas, entry.ca())
 			}
 		}
 	}
@@ -94,6 +95,9 @@ func (r reference) inputKey() string { return v1alpha1.CertificateKind + "/" + r
 func decideKept(r reference, d deployed) string {
 	name := d.names[r.inputKey()]
 	if r.usage != v1alpha1.CertificateUsageIdentity {
+		if name == "" && slices.Contains(d.cas, r.name) {
+			return r.name // The annotation leaves out a Certificate that has the gateway's name.
+		}
 		return name
 	}
 	for _, backend := range d.backends {

@@ -19,6 +19,7 @@ package mutualtls
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -26,10 +27,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // Findings are the problems and notes that hold no update back.
@@ -100,7 +103,7 @@ func (r *resolver) checkSupport(ctx context.Context, field string) error {
 	if supported || err != nil {
 		return rules.Unavailable(err)
 	}
-	p := rules.Problemf(v1alpha1.ReasonRefused, "%s: mutual TLS needs gateway %s or later; upgrade the gateway, or remove the field", field, gateway.MutualTLSSince)
+	p := rules.Problemf(v1alpha1.ReasonRefused, "%s: mutual TLS needs gateway %s or later; upgrade the gateway, or use another kind of authentication", field, gateway.MutualTLSSince)
 	p.RetryWithin = r.Options.PollInterval
 	return p
 }
@@ -115,26 +118,30 @@ func (r *resolver) gatewayName(ctx context.Context, ref reference) (string, erro
 
 	problem := decideUsable(ref, c, r.Target.Endpoint)
 	if problem == nil || !r.writes && c != nil && c.Status.AtProvider.Name != "" {
-		r.checkExpiry(ref, c.Status.AtProvider)
+		r.checkExpiry(ctx, ref, c.Status.AtProvider)
 		return c.Status.AtProvider.Name, nil
+	}
+	if c == nil && ref.usage == v1alpha1.CertificateUsageDownstream && r.deployed.names[ref.inputKey()] == "" && r.writes {
+		if exists, err := r.isUnmanagedClientCA(ctx, ref.name); exists || err != nil {
+			r.notes = append(r.notes, fmt.Sprintf("%s: this namespace has no Certificate %q, so the API uses the gateway's client CA of that name", ref.field, ref.name))
+			return ref.name, err
+		}
+		problem.RetryWithin = r.Options.PollInterval
 	}
 	if kept := decideKept(ref, r.deployed); kept != "" || !r.writes {
 		r.unresolved = cmp.Or(r.unresolved, problem)
 		return cmp.Or(kept, ref.name), nil
 	}
-	if ref.usage == v1alpha1.CertificateUsageDownstream {
-		if exists, err := r.isClientCA(ctx, ref.name); exists || err != nil {
-			return ref.name, err
-		}
-		problem.RetryWithin = r.Options.PollInterval
-	}
 	return "", problem
 }
 
-// isClientCA reports whether the gateway has a client CA of exactly this name. A policy may name a CA
-// that was uploaded without the provider.
-func (r *resolver) isClientCA(ctx context.Context, name string) (bool, error) {
-	if slices.Contains(r.deployed.clientCAs, name) {
+// isUnmanagedClientCA reports whether a client CA of this name was uploaded without the provider. An API
+// that named a Certificate's upload directly would follow no renewal, and would block the deletion.
+func (r *resolver) isUnmanagedClientCA(ctx context.Context, name string) (bool, error) {
+	if convert.BundleOwner(name) != "" {
+		return false, nil
+	}
+	if slices.Contains(r.deployed.cas, name) {
 		return true, nil
 	}
 	listed, err := r.Gateway.ListCertificates(ctx)
@@ -143,8 +150,12 @@ func (r *resolver) isClientCA(ctx context.Context, name string) (bool, error) {
 	}), rules.Unavailable(err)
 }
 
-func (r *resolver) checkExpiry(ref reference, at v1alpha1.CertificateObservation) {
-	if at.NotAfter != nil && r.Now().After(at.NotAfter.Time) {
+func (r *resolver) checkExpiry(ctx context.Context, ref reference, at v1alpha1.CertificateObservation) {
+	switch {
+	case at.NotAfter == nil:
+	case r.Now().Before(at.NotAfter.Time):
+		scheduling.ReconcileAt(ctx, at.NotAfter.Time)
+	default:
 		r.unusable = cmp.Or(r.unusable, rules.Problemf(v1alpha1.ReasonCertificateExpired,
 			"%s: Certificate %q has expired, so the calls that depend on it fail; renew the certificate, or name another Certificate", ref.field, ref.name))
 	}

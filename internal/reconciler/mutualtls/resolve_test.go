@@ -197,3 +197,44 @@ func TestOlderGateway(t *testing.T) {
 		})
 	}
 }
+
+// contract: M1
+func TestNoOtherCAStandsInForACertificate(t *testing.T) {
+	w, api := start(t, emulator.Version2026100), payments(accept("partners"))
+	w.Gateway.AddClientCA("partners", certtest.CA("strangers"))
+	pending, foreign := ca("partners", forCallers), ca("strangers", forCallers)
+	pending.Spec.ForProvider.Certificate, foreign.Namespace = new("no PEM"), "other"
+	w.always = func() { w.wantCall("strangers", http.StatusNotFound) }
+	w.apply(pending, foreign, api)
+	w.wantProblem(api, v1alpha1.ReasonCertificatePending, `"partners"`)
+
+	w.wantReady(foreign)
+	w.edit(api, func() { api.Spec.ForProvider.Policies[0] = accept(foreign.Status.AtProvider.Name) })
+	w.wantProblem(api, v1alpha1.ReasonCertificateMissing, "in this namespace")
+}
+
+// contract: M4
+func TestLostObserver(t *testing.T) {
+	w, api, observer := start(t, emulator.Version2026100), toLedger(payments()), ca("backends", forBackends)
+	w.Gateway.AddCertificate("backends", certtest.CA("backends"))
+	observer.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
+	identity, _ := w.identity()
+	w.apply(identity, observer, ca("partners", forCallers), api)
+	w.wantCall("", http.StatusOK)
+	w.orphan(observer)
+	w.edit(api, func() { api.Spec.ForProvider.Policies = []v1alpha1.Policy{accept("partners")} })
+	w.wantCall("", http.StatusUnauthorized)
+}
+
+// contract: X9
+func TestRenamedCertificateRefusesNoCall(t *testing.T) {
+	w, api, old, renamed := start(t, emulator.Version2026100), payments(accept("partners")), ca("partners", forCallers), ca("partners", forCallers)
+	renamed.Name = "renamed"
+	w.apply(api, old, renamed)
+	w.always = func() { w.wantCall("partners", http.StatusOK) }
+	w.must(w.Kube.Delete(t.Context(), old))
+	w.edit(api, func() { api.Spec.ForProvider.Policies[0] = accept("renamed") })
+	if n := len(w.Gateway.Certificates()); n != 1 {
+		t.Errorf("the gateway has %d certificates, want only the renamed one", n)
+	}
+}

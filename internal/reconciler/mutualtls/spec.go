@@ -68,7 +68,7 @@ func Certificates[M resource.ModernManaged](specOf func(M) Spec) rules.Reference
 				return ""
 			}
 			at := c.Status.AtProvider
-			return strings.Join([]string{at.ID, at.Name, string(at.Usage), at.Endpoint, at.Fingerprint}, " ")
+			return strings.Join([]string{at.ID, at.Name, string(at.Usage), at.Endpoint, at.Fingerprint, fmt.Sprint(at.NotAfter)}, " ")
 		},
 	}
 }

@@ -255,7 +255,7 @@ spec:
         summary: Certificate {{ $labels.certificate_namespace }}/{{ $labels.certificate_name }} expires within 14 days.
         description: >-
           A certificate in the bundle of {{ $labels.certificate_namespace }}/{{ $labels.certificate_name }} expires within
-          14 days, or has expired. The gateway then cannot verify the upstreams that depend on that certificate. Run
+          14 days, or has expired. After the expiry, the calls that depend on that certificate fail. Run
           `kubectl -n {{ $labels.certificate_namespace }} describe gwcert {{ $labels.certificate_name }}`, and renew the
           certificate in its source. If the source is already renewed, read the Synced and Applied conditions.
 
