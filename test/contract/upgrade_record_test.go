@@ -339,8 +339,8 @@ func (w *world) takeoversToRecord() (*gatewayv1alpha1.SubscriptionPlan, *gateway
 		w.t.Fatal("cannot add the plan and the subscription to take over")
 	}
 	s := w.subscription(name, "taken-over", through(name), withConnectionSecret)
-	// No adoption policy must explain the takeover.
-	s.Spec.AdoptionPolicy, s.Spec.ForProvider.SubscriptionPlanIDRef = gatewayv1alpha1.SubscriptionAdoptNever, &gatewayv1alpha1.Reference{Name: name}
+	// Only the config's ownership must explain the takeover.
+	s.Spec.AdoptionPolicy, s.Spec.ForProvider.SubscriptionPlanIDRef = gatewayv1alpha1.SubscriptionAdoptIfExclusive, &gatewayv1alpha1.Reference{Name: name}
 	plan := w.plan(name, "Exclusive")
 	plan.SetProviderConfigReference(s.GetProviderConfigReference().DeepCopy())
 	w.create(w.secret(name, map[string]string{"token": "token-of-" + name}))
