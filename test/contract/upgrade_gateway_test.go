@@ -34,6 +34,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
 )
 
 // A recording is what a gateway has, beside what is stored in a cluster.
@@ -74,7 +75,25 @@ type recordedKey struct {
 	ExpiresAt                                      *time.Time
 }
 
-type recordedCertificate struct{ ID, Name, PEM string }
+type recordedCertificate struct {
+	ID, Name, PEM string
+	// Usage is empty for a CA of backends.
+	Usage string `json:",omitempty"`
+}
+
+// recordedIdentity is the subject of the only identity in a recording, from which certtest derives the key.
+const recordedIdentity = "the-identity"
+
+func (c recordedCertificate) addTo(gw *emulator.Server) bool {
+	switch c.Usage {
+	case "identity":
+		return gw.AddIdentity(c.Name, c.PEM, certtest.Key(recordedIdentity))
+	case "downstream":
+		return gw.AddClientCA(c.Name, c.PEM)
+	default:
+		return gw.AddCertificate(c.Name, c.PEM)
+	}
+}
 
 func recordingOf(gw *emulator.Server, tokens map[string]string) recording {
 	r := recording{APIs: gw.APIs(), Plans: gw.Plans(), Subscriptions: gw.Subscriptions(), Templates: gw.Templates(), Tokens: tokens}
@@ -91,7 +110,10 @@ func recordingOf(gw *emulator.Server, tokens map[string]string) recording {
 		r.Keys = append(r.Keys, recordedKey{k.Parent, k.Name, k.ExternalRefID, k.Issuer, k.CreatedBy, k.CreatedAt, k.ExpiresAt})
 	}
 	for _, c := range gw.Certificates() {
-		r.Certificates = append(r.Certificates, recordedCertificate{c.ID, c.Name, c.PEM})
+		if c.Usage == "upstream" {
+			c.Usage = ""
+		}
+		r.Certificates = append(r.Certificates, recordedCertificate{c.ID, c.Name, c.PEM, c.Usage})
 	}
 	return r
 }
@@ -199,7 +221,7 @@ func (w *world) fill(want recording, r *replay) {
 		}
 	}
 	for _, c := range slices.Backward(want.Certificates) {
-		events = append(events, event{id: c.ID, add: func() bool { return w.gw.AddCertificate(c.Name, c.PEM) }})
+		events = append(events, event{id: c.ID, add: func() bool { return c.addTo(w.gw) }})
 	}
 	for _, d := range want.Documents {
 		path := "/" + string(d.Kind)

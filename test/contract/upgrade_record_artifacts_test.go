@@ -188,3 +188,29 @@ func (w *world) certificatesToRecord() []resource.Managed {
 	w.createReady(all...)
 	return all
 }
+
+// mutualTLSToRecord returns a client CA, an identity, and an API that names both and has a fault policy.
+func (w *world) mutualTLSToRecord() []resource.Managed {
+	w.t.Helper()
+	leaf := certtest.Issued("gateways", recordedIdentity, time.Date(2100, time.January, 1, 0, 0, 0, 0, time.UTC))
+	secret := w.secret("identity", map[string]string{corev1.TLSCertKey: leaf, corev1.TLSPrivateKeyKey: certtest.Key(recordedIdentity)})
+	secret.Type = corev1.SecretTypeTLS
+	w.create(secret)
+	api := w.api("mutual-tls")
+	p := &api.Spec.ForProvider
+	p.Policies = []gatewayv1alpha1.Policy{{Name: "mtls-auth", Params: &runtime.RawExtension{Raw: []byte(`{"accept":[{"ca":"callers"}]}`)}}}
+	p.FaultPolicies = []gatewayv1alpha1.Policy{{Name: "log-message"}}
+	p.Upstream.Main = gatewayv1alpha1.Upstream{Ref: new("ledger")}
+	p.UpstreamDefinitions = []gatewayv1alpha1.UpstreamDefinition{{
+		Name: "ledger", Upstreams: []gatewayv1alpha1.UpstreamTarget{{URL: "https://ledger.example.org"}}, TLS: &gatewayv1alpha1.UpstreamTLS{Identity: "identity"},
+	}}
+	all := []resource.Managed{
+		w.certificate("callers", gatewayv1alpha1.CertificateParameters{Usage: gatewayv1alpha1.CertificateUsageDownstream, Certificate: new(certtest.CA("callers"))}),
+		w.certificate("identity", gatewayv1alpha1.CertificateParameters{
+			Usage: gatewayv1alpha1.CertificateUsageIdentity, TLSSecretRef: &gatewayv1alpha1.TLSSecretReference{Name: secret.Name},
+		}),
+		api,
+	}
+	w.createReady(all...)
+	return all
+}

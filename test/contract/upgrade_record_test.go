@@ -93,6 +93,7 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	all = append(all, w.agentToRecord()...)
 	if w.inPlace {
 		all = append(all, w.graphQLAPIsToRecord()...)
+		all = append(all, w.mutualTLSToRecord()...)
 	}
 	all = append(all, w.certificatesToRecord()...)
 	plan, subscription := w.takeoversToRecord()
