@@ -56,9 +56,11 @@ type Process struct {
 
 // KubeFlags are the flags that all commands share with kubectl.
 type KubeFlags struct {
-	Kubeconfig string `help:"Path of the kubeconfig. Default: as for kubectl." placeholder:"FILE" type:"path"`
-	Context    string `help:"Context of the kubeconfig." placeholder:"NAME"`
-	Namespace  string `help:"Namespace of the managed resources and of a ProviderConfig. Default: that of the context." placeholder:"NAME" short:"n"`
+	Kubeconfig string   `help:"Path of the kubeconfig. Default: as for kubectl." placeholder:"FILE" type:"path"`
+	Context    string   `help:"Context of the kubeconfig." placeholder:"NAME"`
+	As         string   `help:"User to impersonate in the cluster." placeholder:"USER"`
+	AsGroup    []string `help:"Group to impersonate in the cluster. Can be repeated." placeholder:"GROUP" sep:"none"`
+	Namespace  string   `help:"Namespace of the managed resources and of a ProviderConfig. Default: that of the context." placeholder:"NAME" short:"n"`
 }
 
 // An Env is what a command runs in.

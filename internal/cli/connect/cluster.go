@@ -51,7 +51,9 @@ func kubeconfig(env *command.Env) clientcmd.ClientConfig {
 	if paths := env.Getenv(clientcmd.RecommendedConfigPathEnvVar); paths != "" {
 		rules.Precedence = filepath.SplitList(paths)
 	}
-	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{CurrentContext: env.Context})
+	overrides := &clientcmd.ConfigOverrides{CurrentContext: env.Context}
+	overrides.AuthInfo.Impersonate, overrides.AuthInfo.ImpersonateGroups = env.As, env.AsGroup
+	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, overrides)
 }
 
 // Namespace returns the namespace of -n, or else of the kubeconfig's context, or else "default".

@@ -162,3 +162,19 @@ clusters: [{name: c, cluster: {server: "`+server.URL+`"}}], contexts: [{name: te
 		t.Errorf("got the namespace %q, want the context's", secret.Namespace)
 	}
 }
+
+func TestImpersonation(t *testing.T) {
+	env := newEnv(nil)
+	env.Kubeconfig, env.As, env.AsGroup = filepath.Join(t.TempDir(), "config"), "dev", []string{"shop", "mobile"}
+	const file = `{"current-context": "c", "contexts": [{"name": "c", "context": {"cluster": "c"}}], "clusters": [{"name": "c", "cluster": {"server": "https://cluster.example.org"}}]}`
+	if err := os.WriteFile(env.Kubeconfig, []byte(file), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	config, err := kubeconfig(env).ClientConfig()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if as := config.Impersonate; as.UserName != "dev" || strings.Join(as.Groups, " ") != "shop mobile" {
+		t.Errorf("the client impersonates %+v", as)
+	}
+}
