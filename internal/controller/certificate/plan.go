@@ -73,6 +73,9 @@ func (f facts) decidePlan(w writes, deleting bool, may managed.ManagementPolicie
 			Action: plan.Replace, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + f.sourceField()}},
 			Notes: []string{"the bundle is uploaded before the one at the gateway is deleted"},
 		}}
+		if f.usage == gateway.UsageDownstream {
+			p.Steps[0].Notes = append(p.Steps[0].Notes, "if the CA has a new key, the gateway refuses the callers' current certificates; to change the key, add a second Certificate")
+		}
 	case may.ShouldUpdate():
 		p.Steps = []plan.Step{{Action: plan.Update, Reason: plan.InProgress}}
 	case may.ShouldCreate():

@@ -212,7 +212,7 @@ func (e *external) reportDeletionBlocked(mg certificate) error {
 	if e.facts.usage == gateway.UsageDownstream {
 		remedy += "; an API whose mtls-auth has no accept list needs another client CA first"
 	}
-	message := fmt.Sprintf("the gateway needs the certificate %q for %s; %s", cmp.Or(mg.Status.AtProvider.Name, e.facts.base), r.describeUsers(), remedy)
+	message := fmt.Sprintf("the gateway needs the certificate %q for %s, and the provider no longer renews it; %s", cmp.Or(mg.Status.AtProvider.Name, e.facts.base), r.describeUsers(), remedy)
 	conditions.Set(mg, conditions.NotApplied(v1alpha1.ReasonCertificateInUse, message))
 	return scheduling.RetryAfter(errors.New(message), r.nextCheck(e.Now()).Sub(e.Now()))
 }

@@ -59,6 +59,10 @@ type deployed struct {
 	// backends are the definitions with a tls block.
 	backends  []gateway.UpstreamDefinition
 	hasPolicy bool
+	// admitsAll is true if a policy has no accept list.
+	admitsAll bool
+	// acceptsCertificate is true if an accept list has the CA of a Certificate.
+	acceptsCertificate bool
 	// cas are the names of the CAs for callers and for backends.
 	cas []string
 }
@@ -78,13 +82,26 @@ func deployedOf[S gateway.ArtifactSpec[S]](observed *gateway.Artifact[S]) (d dep
 			if p.Name != policyName {
 				continue
 			}
-			d.hasPolicy = true
-			for _, entry := range parseParams(p.Params).accept {
+			accept := parseParams(p.Params).accept
+			d.hasPolicy, d.admitsAll = true, d.admitsAll || accept == nil
+			for _, entry := range accept {
+				d.acceptsCertificate = d.acceptsCertificate || convert.BundleOwner(entry.ca()) != ""
 				d.cas = append(d.cas, entry.ca())
 			}
 		}
 	}
 	return d
+}
+
+// decideWidening refuses a policy that has lost its last Certificate. Somebody who removes a CA wants
+// fewer callers, and the gateway would admit the callers of every client CA instead.
+func decideWidening(policies []authPolicy, d deployed) *rules.Problem {
+	i := slices.IndexFunc(policies, func(p authPolicy) bool { return len(p.accept) == 0 })
+	if i < 0 || !d.acceptsCertificate || d.admitsAll {
+		return nil
+	}
+	return rules.Problemf(v1alpha1.ReasonRefused, "%s.params.accept lists no CA, and without the list the gateway admits the callers of every client CA; "+
+		"the API is unchanged, so its callers still pass; list at least one CA, and to lock out all callers, also set spec.forProvider.deploymentState to undeployed", policies[i].field)
 }
 
 // inputKey stands for a Certificate in the gateway annotation that lists an API's inputs. The format is permanent.

@@ -58,6 +58,9 @@ func Resolve[S gateway.ArtifactSpec[S]](ctx context.Context, env lifecycle.Env, 
 	}
 	r := resolver{Env: env, namespace: namespace, deployed: deployedOf(observed), writes: observed == nil || env.Policies.ShouldUpdate()}
 
+	if p := decideWidening(policies, r.deployed); p != nil && r.writes {
+		return Findings{}, p
+	}
 	var err error
 	if withTLS >= 0 && len(r.deployed.backends) == 0 {
 		err = r.checkSupport(ctx, tlsField(withTLS))

@@ -238,3 +238,18 @@ func TestRenamedCertificateRefusesNoCall(t *testing.T) {
 		t.Errorf("the gateway has %d certificates, want only the renamed one", n)
 	}
 }
+
+// contract: M1
+func TestRemovingTheLastCAAdmitsNoStranger(t *testing.T) {
+	w, api := start(t, emulator.Version2026100), payments(accept("partners"))
+	w.apply(ca("partners", forCallers), ca("strangers", forCallers), api)
+	for _, params := range []string{`{}`, `{"accept":null}`, `{"accept":[]}`} {
+		w.edit(api, func() { api.Spec.ForProvider.Policies[0].Params.Raw = []byte(params) })
+		w.wantCall("strangers", http.StatusUnauthorized)
+		w.wantProblem(api, v1alpha1.ReasonRefused, "undeployed")
+	}
+	w.edit(api, func() {
+		api.Spec.ForProvider.Policies[0], api.Spec.ForProvider.DeploymentState = accept("partners"), new(v1alpha1.DeploymentStateUndeployed)
+	})
+	w.wantCall("partners", http.StatusNotFound)
+}
