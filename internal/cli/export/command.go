@@ -122,7 +122,7 @@ func (c *Command) read(ctx context.Context, env *command.Env, gw *connect.Gatewa
 	if slices.ContainsFunc(objects.APIs, func(a gateway.RestAPI) bool {
 		return a.Metadata.Name == c.API && len(convert.CertificateNames(a.Spec)) > 0
 	}) {
-		objects.Certificates, err = gw.Client.ListCertificates(ctx)
+		objects.Certificates, err = gw.ListCertificates(ctx)
 		// The order decides between certificates that resemble one name, and must be that of a whole export.
 		slices.SortFunc(objects.Certificates, func(a, b gateway.Certificate) int { return cmp.Compare(a.Name, b.Name) })
 	}
