@@ -21,13 +21,16 @@ jobs:
     - uses: actions/checkout@v7
       with:
         persist-credentials: false
-    - id: pages
-      uses: actions/configure-pages@v5
+    - name: Look up the site's URL
+      run: |
+        url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)
+        echo "SITE_URL=$url" >>"$GITHUB_ENV"
+      env:
+        GH_TOKEN: ${{ github.token }}
     - run: make docs
       env:
-        SITE_URL: ${{ steps.pages.outputs.base_url }}
         REPO_URL: ${{ github.server_url }}/${{ github.repository }}
-    - uses: actions/upload-pages-artifact@v4
+    - uses: actions/upload-pages-artifact@v5
       with:
         path: _output/site
 
@@ -43,4 +46,4 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
     - id: deploy
-      uses: actions/deploy-pages@v4
+      uses: actions/deploy-pages@v5

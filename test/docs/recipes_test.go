@@ -216,8 +216,8 @@ func TestBackupHasAllNamespaces(t *testing.T) {
 }
 
 func TestActionsRunOnNode24(t *testing.T) {
-	// These are the first major versions whose action.yml has "using: node24".
-	since := map[string]int{"actions/checkout": 5, "actions/setup-go": 6, "actions/cache": 5}
+	// These are the first major versions whose action.yml has "using: node24", or uses only such actions.
+	since := map[string]int{"actions/checkout": 5, "actions/setup-go": 6, "actions/cache": 5, "actions/deploy-pages": 5, "actions/upload-pages-artifact": 5}
 	for _, pattern := range []string{".github/workflows/*.yml", "examples/ci/*.yml"} {
 		for _, uses := range matches(t, pattern, `uses: (\S+@\S+)`) {
 			action, tag, _ := strings.Cut(uses, "@v")
