@@ -201,43 +201,19 @@ func TestSelfService(t *testing.T) {
 		}
 	})
 
-	// Crossplane drops most of what happens to whom too much happens, for minutes. That
-	// must not keep back a suspension for as long. It is looked for in the end.
+	// Crossplane's circuit breaker drops the events of a busy access for minutes. A suspension
+	// must not wait that long, which SuspendedAllTheSame checks.
 	busy := xr.DeepCopy()
 	busy.SetName("busy")
 	w.then("TooMuchAtOnce", func(w *world) {
 		w.apply(busy)
 		w.has(ready, busy)
-		edits, rounds := 0, -1
-		w.eventually("Crossplane no longer listens", func() error {
-			conditions, err := w.conditions(busy)
-			if err != nil {
-				return err
-			}
-			if conditions.GetCondition("Responsive").Status == corev1.ConditionFalse {
-				return nil
-			}
-			// Crossplane can write the condition only in a reconcile that no edit overtakes.
-			if rounds++; rounds%40 == 0 {
-				for range 30 {
-					edits++
-					w.edit(busy, fmt.Sprintf(`{"metadata":{"annotations":{"example.org/edit":"%d"}}}`, edits))
-				}
-			}
-			return errors.New("it does")
-		})
-		version, since := "", time.Now()
-		w.eventually("what it had heard is done", func() error {
-			if is := w.get(busy).GetResourceVersion(); is != version {
-				version, since = is, time.Now()
-			}
-			if time.Since(since) < 2*time.Second {
-				return errors.New("it was written just now")
-			}
-			return nil
-		})
-		w.edit(busy, `{"spec":{"suspended":true}}`)
-		w.t.Logf("suspended after %d edits", edits)
+		// The breaker opens after about 50 edits. An edit makes the running reconcile fail with a
+		// conflict, so Crossplane reports the breaker only up to 30 seconds after the last edit.
+		// The next steps use that time.
+		for i := range 75 {
+			w.edit(busy, fmt.Sprintf(`{"metadata":{"annotations":{"example.org/edit":"%d"}}}`, i))
+		}
 	})
 
 	for name, ask := range asks {
@@ -304,6 +280,31 @@ func TestSelfService(t *testing.T) {
 			}
 		})
 	}
+
+	w.then("SuspendedAllTheSame", func(w *world) {
+		w.tells(busy, "Responsive", "WatchCircuitOpen", "")
+		// The open breaker admits one event in 30 seconds, which must not be the suspension.
+		w.edit(busy, `{"metadata":{"annotations":{"example.org/edit":"last"}}}`)
+		version, since := "", time.Now()
+		w.eventually("Crossplane no longer writes the access", func() error {
+			if is := w.get(busy).GetResourceVersion(); is != version {
+				version, since = is, time.Now()
+			}
+			if time.Since(since) < 2*time.Second {
+				return errors.New("it was written just now")
+			}
+			return nil
+		})
+		w.edit(busy, `{"spec":{"suspended":true}}`)
+		w.gives(busy.GetName(), "gives no access", func(a *access) error {
+			if w.letThrough(a) == nil {
+				return errors.New("its token is let through")
+			}
+			return nil
+		})
+		w.delete(busy)
+		w.gone(busy)
+	})
 
 	w.then("OwnToken", func(w *world) {
 		own := w.example("access/access-own-token.yaml")
@@ -474,17 +475,6 @@ spec:
 			w.eventually(o.GetKind()+" "+o.GetName()+" may be deleted", func() error { return client.IgnoreNotFound(w.kube.Delete(w.t.Context(), o.DeepCopy())) })
 			w.gone(o)
 		}
-	})
-
-	w.then("SuspendedAllTheSame", func(w *world) {
-		w.gives(busy.GetName(), "gives no access", func(a *access) error {
-			if w.letThrough(a) == nil {
-				return errors.New("its token is let through")
-			}
-			return nil
-		})
-		w.delete(busy)
-		w.gone(busy)
 	})
 
 	w.then("ConfigurationIsProtected", func(w *world) {
