@@ -23,9 +23,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -172,4 +175,26 @@ func TestCertificateUsages(t *testing.T) {
 	h.look("after a renewal", map[string][]string{"source": {"key"}})
 	w.delete(identity, callers)
 	w.gone(identity, callers)
+}
+
+// contract: M2
+func TestAPIReportsExpiredCAWithoutPoll(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, emulator.Options{Version: emulator.Version2026100})
+	w.reconfigure(func(o *manager.Options) { o.Poll = time.Hour })
+	w.allowCertificates()
+	api := w.api("payments")
+	w.createReady(api)
+
+	brief := certtest.Until("callers", time.Now().Add(15*time.Second))
+	ca := w.certificate("callers", gatewayv1alpha1.CertificateParameters{Usage: gatewayv1alpha1.CertificateUsageDownstream, Certificate: &brief})
+	w.createReady(ca)
+	// A paused Certificate reports nothing at its expiry, so only the API's own timer is left.
+	edit(w, ca, func(c *gatewayv1alpha1.Certificate) {
+		meta.AddAnnotations(c, map[string]string{meta.AnnotationKeyReconciliationPaused: "true"})
+	})
+	edit(w, api, func(a *gatewayv1alpha1.RestApi) {
+		a.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{{Name: "mtls-auth", Params: &runtime.RawExtension{Raw: []byte(`{"accept":[{"ca":"callers"}]}`)}}}
+	})
+	w.says(api, xpv2.TypeReady, corev1.ConditionFalse, `Certificate "callers" has expired`)
 }
