@@ -31,10 +31,10 @@ jobs:
             git worktree add "$RUNNER_TEMP/old" 42fa501
             ARCHITECTURES=amd64 make -C "$RUNNER_TEMP/old" xpkg VERSION=v0.1.0
             UPGRADE_FROM="$RUNNER_TEMP/old/_output/xpkg" go test ./test/crossplane -run TestUpgradeFromRelease -timeout 30m
-        - name: upgrade-from-04827a0
+        - name: upgrade-from-072bba6
           run: |
             make tools
-            git worktree add "$RUNNER_TEMP/old" 04827a0
+            git worktree add "$RUNNER_TEMP/old" 072bba6
             ARCHITECTURES=amd64 make -C "$RUNNER_TEMP/old" xpkg VERSION=v0.1.0
             UPGRADE_FROM="$RUNNER_TEMP/old/_output/xpkg" go test ./test/crossplane -run TestUpgradeFromRelease -timeout 30m
     steps:

@@ -98,7 +98,9 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	all = append(all, w.certificatesToRecord()...)
 	plan, subscription := w.takeoversToRecord()
 	all = append(all, plan)
-	subscriptions := append(w.subscriptionsToRecord(), subscription)
+	leakedToken, leakedKey := w.leaksToRecord()
+	all = append(all, leakedKey)
+	subscriptions := append(w.subscriptionsToRecord(), subscription, leakedToken)
 	for _, s := range subscriptions {
 		w.polled(externalName(s), 3)
 		all = append(all, s)
