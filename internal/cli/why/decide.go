@@ -156,6 +156,8 @@ func paramsOf(p gateway.Policy) (known params, ok bool) {
 // neverRefuse are the policies that let every call go on as it is.
 var neverRefuse = []string{"log-message", "analytics-header-filter", "llm-cost", "host-rewrite"}
 
+func isCORS(p gateway.Policy) bool { return p.Name == "cors" }
+
 func (f *facts) judgePolicies(r *Report, c call, rt route) {
 	// An earlier policy may add or remove a credential.
 	changedBy := ""
@@ -166,7 +168,7 @@ func (f *facts) judgePolicies(r *Report, c call, rt route) {
 		switch {
 		case p.Name == "set-headers" || p.Name == "remove-headers":
 			changedBy += strings.ToLower(string(p.Params))
-		case slices.Contains(neverRefuse, p.Name), strings.HasSuffix(p.Name, "-ratelimit"), p.Name == "cors" && c.method != http.MethodOptions:
+		case slices.Contains(neverRefuse, p.Name), strings.HasSuffix(p.Name, "-ratelimit"), isCORS(p) && c.method != http.MethodOptions:
 		case !guards && p.Name != "respond", !slices.Contains([]string{"", "v0", "v1"}, p.Version):
 			r.doubt(fmt.Sprintf("the policy %s is beyond this command, and may answer the call", r.Policies[i]))
 		case !readable:
@@ -178,6 +180,10 @@ func (f *facts) judgePolicies(r *Report, c call, rt route) {
 			o := outcome{status: cmp.Or(known.StatusCode, http.StatusOK), reason: "the policy respond answers the call"}
 			if guards {
 				o = f.judgeGuard(r, c, rt, p.Name, known, changedBy)
+				// A browser sends no credential with a preflight, so the caller can do nothing about this refusal.
+				if c.method == http.MethodOptions && f.caller == nil && slices.ContainsFunc(rt.Policies[i+1:], isCORS) {
+					o.fix = rt.of.edit("for a browser's preflight, put the policy cors before " + p.Name)
+				}
 			} else if o.status >= http.StatusBadRequest {
 				o.fix = rt.of.edit("remove that policy")
 			}

@@ -195,6 +195,12 @@ func TestReports(t *testing.T) {
 		return &s
 	}
 	with := func(policies ...gateway.Policy) *gateway.RestAPISpec { return ptr.To(books(policies...)) }
+	cors := gateway.Policy{Name: "cors", Version: "v1"}
+	preflighted := func(policies ...gateway.Policy) *gateway.RestAPISpec {
+		s := with(policies...)
+		s.Operations = append(s.Operations, gateway.Operation{Method: "OPTIONS", Path: "/{id}"})
+		return s
+	}
 	subscribed := func(status string, edit func(*v1alpha1.Subscription)) func(*world) {
 		return func(w *world) {
 			s, _ := w.subscribe("shop", "books", status, "")
@@ -288,6 +294,10 @@ func TestReports(t *testing.T) {
 		"BadURL":          {args: []string{"GET", "/books?k=s3cret"}, code: 2, want: []string{"http://"}},
 		"BadHeader":       {args: []string{"GET", url, "-H", "s3cret"}, code: 2, want: []string{"NAME: VALUE"}},
 		"JSON":            {args: []string{"GET", url, "-o", "json"}, code: 1, want: []string{`"verdict": "refused"`, `"status": 403`}},
+		"CORSAfterKey":    {api: preflighted(keyPolicy, cors), args: []string{"OPTIONS", url}, code: 1, want: []string{"401", "Fix:      for a browser's preflight, put the policy cors before api-key-auth in"}},
+		"CORSAfterToken":  {api: preflighted(tokenPolicy, cors), args: []string{"OPTIONS", url}, code: 1, want: []string{"403", "cors before subscription-validation"}},
+		"CORSAndGet":      {api: preflighted(keyPolicy, cors), code: 1, want: []string{"Fix:      send one"}},
+		"OptionsNoCORS":   {api: preflighted(keyPolicy), args: []string{"OPTIONS", url}, code: 1, want: []string{"Fix:      send one"}},
 		"LLMKey":          {setup: llm, args: []string{"POST", "http://h/vendor/chat"}, code: 1, want: []string{"401", "X-Llm"}},
 		"LLMDenied":       {setup: llm, args: []string{"GET", "http://h/vendor/files"}, code: 1, want: []string{"404: the access control"}},
 		"LLMProxy":        {setup: llm, args: []string{"POST", "http://h/team/chat"}, code: 2, want: []string{"on to an LLM provider"}},
