@@ -17,14 +17,23 @@ limitations under the License.
 package credential_test
 
 import (
+	"encoding/base64"
+	"encoding/binary"
+	"encoding/json"
 	"fmt"
+	"html"
+	"math/rand/v2"
+	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"unicode/utf16"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential/credentialtest"
@@ -32,45 +41,163 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
-func read(t *testing.T, stdin string) (credential.Pasted, error) {
+func read(t testing.TB, stdin string) (credential.Pasted, error) {
 	t.Helper()
 	log := terminal.NewLog(t.Output(), func(string) string { return "" })
 	return credential.Read(t.Context(), &command.Env{Process: command.Process{Stdin: strings.NewReader(stdin)}, Log: log})
 }
 
-func TestReadFindsTheValueInWhatIsPasted(t *testing.T) {
-	forms := []string{
-		"%s", " %s\r\n", "\ufeff%s\n", `"%s"`, "'%s'\n", "`%s`", "“%s”", "Bearer %s", "bearer  %s", "Subscription-Key: %s", "X-API-Key:%s", "X-API-Key:\t%s",
-		"Authorization: Bearer %s", `-H 'Authorization: Bearer %s'`, "> Subscription-Key: %s", `"token": "%s",`, `"Authorization": "Bearer %s"`, `"token": "%s"`,
-		"TOKEN=%s", `export API_KEY="%s"`,
+// found returns those of the values that the commands find in a text.
+func found(t testing.TB, text string, values ...string) []string {
+	t.Helper()
+	pasted, err := read(t, text)
+	if err != nil {
+		t.Errorf("cannot read %q: %v", text, err)
 	}
-	for _, value := range []string{"s3cret", "user:s3cret", "Bearer s3cret", `"s3cret"`, "czNjcmV0==", "s3cret%"} {
-		texts := []string{"\xff\xfe" + strings.Join(strings.Split(value+"\r\n", ""), "\x00") + "\x00"}
-		for _, form := range forms {
+	var h credential.Holder
+	h.Owner = credential.Describe(&v1alpha1.Subscription{})
+	for _, v := range values {
+		h.Values = append(h.Values, credential.Value{SHA256: leak.Fingerprint(v)})
+	}
+	sums := credential.Recognize(pasted, []credential.Holder{h})
+	return slices.DeleteFunc(values, func(v string) bool { return !slices.Contains(sums, leak.Fingerprint(v)) })
+}
+
+// wrapped are the forms in which a value is understood without the cluster's help.
+var wrapped = []string{
+	"%s", " %s\r\n", "\ufeff%s\n", `"%s"`, "'%s'\n", "`%s`", "“%s”", "Bearer %s", "bearer  %s", "Subscription-Key: %s", "X-API-Key:%s", "X-API-Key:\t%s",
+	"Authorization: Bearer %s", `-H 'Authorization: Bearer %s'`, "> Subscription-Key: %s", `"token": "%s",`, `"Authorization": "Bearer %s"`, `"token": "%s"`,
+	"TOKEN=%s", `export API_KEY="%s"`, "books.api.key=%s",
+}
+
+// lines are the forms in which only a known value is found.
+var lines = []string{
+	`curl -s -H "Subscription-Key: %s" https://api.example.org/books`,
+	"curl https://api.example.org/books \\\r\n\t-H 'Subscription-Key: %s' \\\r\n\t-v",
+	"https://api.example.org/books?key=%s&page=2",
+	`{"user":"shop","token":"%s","retries":3}`,
+	`	req.Header.Set("Subscription-Key", "%s") // TODO`,
+	"books.token = %s",
+	"%s%%\n$ exit",
+	"the token is\u00a0%s.",
+	"curl -u ${TOKEN:-%s}",
+}
+
+// contract: I1
+func TestValueIsFoundInWhatIsPasted(t *testing.T) {
+	values := []string{
+		"s3cret", "user:s3cret", "Bearer s3cret", `"s3cret"`, "czNjcmV0==", "s3cret%", "+s3/cret+/=", "-s3cret_", `s3\n%41&lt;cret`, "sécret",
+		strings.Repeat("s3cret", 20), strings.Repeat("s3cret!", 32),
+	}
+	for _, value := range values {
+		inJSON, err := json.Marshal(map[string]string{"log": "sent\n" + value})
+		if err != nil {
+			t.Fatal(err)
+		}
+		inBase64 := base64.StdEncoding.EncodeToString([]byte(value + "\n"))
+		texts := []string{
+			string(inJSON), strings.ReplaceAll(string(inJSON), "/", `\/`),
+			"token=" + strings.NewReplacer(`\`, `\\`, "=", `\=`, ":", `\:`).Replace(value),
+			"<token>" + html.EscapeString(value) + "</token>",
+			"GET /books?discount=5%&key%3D" + url.PathEscape(value) + "%26page",
+			"https://h/?key=" + url.QueryEscape(value),
+			inBase64, "data:\n  token: " + inBase64 + "\nkind: Secret", `{"token":"` + inBase64 + `"}`,
+			regexp.MustCompile(".{76}").ReplaceAllString(inBase64, "$0\n"),
+			"Authorization: Basic " + base64.StdEncoding.EncodeToString([]byte("shop:"+value)),
+			utf16LE("\ufeff" + value + "\r\n"),
+		}
+		for _, form := range slices.Concat(wrapped, lines) {
 			texts = append(texts, fmt.Sprintf(form, value))
 		}
 		for _, text := range texts {
-			if got, err := read(t, text); !slices.Contains(got, leak.Fingerprint(value)) {
-				t.Errorf("%q is not read as %q: %v", text, value, err)
+			if len(found(t, text, value)) != 1 {
+				t.Errorf("%q is not found in %q", value, text)
 			}
 		}
 	}
 }
 
-func TestReadDropsTheMarkOfZsh(t *testing.T) {
-	if got, err := read(t, "s3cret%"); !slices.Contains(got, leak.Fingerprint("s3cret")) {
-		t.Errorf("got %v and error %v", got, err)
+func utf16LE(text string) string {
+	var b []byte
+	for _, unit := range utf16.Encode([]rune(text)) {
+		b = binary.LittleEndian.AppendUint16(b, unit)
+	}
+	return string(b)
+}
+
+func TestWhichValuesAreFound(t *testing.T) {
+	marked := strings.Repeat("s3cret!", 100)
+	cases := map[string]struct {
+		text        string
+		known, want []string
+	}{
+		"Two":           {"-H 'A: one' -H 'B: two'", []string{"one", "two", "three"}, []string{"one", "two"}},
+		"PartOfAWord":   {"key: shop-v2 shop_v3 shops workshop my-shop", []string{"shop"}, nil},
+		"BareValue":     {"shop.v2", []string{"shop", "shop.v2"}, []string{"shop.v2"}},
+		"EitherReading": {`token: "shop"`, []string{"shop", `"shop"`}, []string{"shop", `"shop"`}},
+		"SoftHyphen":    {"s3\u00adcret", []string{"s3cret"}, []string{"s3cret"}},
+		"Continued":     {"token=s3\\\n    cret", []string{"s3cret"}, []string{"s3cret"}},
+		"ManyMarks":     {marked + "\nmore", []string{marked}, []string{marked}},
+		"InvalidByte":   {"a=%ff", []string{"s3cret"}, nil},
+	}
+	for name, tc := range cases {
+		if diff := cmp.Diff(tc.want, found(t, tc.text, tc.known...), cmpopts.EquateEmpty()); diff != "" {
+			t.Errorf("%s: -want, +got:\n%s", name, diff)
+		}
+	}
+}
+
+func TestGuesses(t *testing.T) {
+	for _, value := range []string{"s3cret", "user:s3cret", "czNj+/V0==", "s3cret%"} {
+		for _, form := range wrapped {
+			if p, err := read(t, fmt.Sprintf(form, value)); !slices.Contains(p.Guesses(), leak.Fingerprint(value)) {
+				t.Errorf("%q is not guessed in %q: %v", value, form, err)
+			}
+		}
+	}
+	if p, _ := read(t, "s3cret%"); !slices.Contains(p.Guesses(), leak.Fingerprint("s3cret")) {
+		t.Error("the mark that zsh adds is taken for a part of the value")
+	}
+	for _, form := range lines {
+		if p, _ := read(t, fmt.Sprintf(form, "s3cret")); len(p.Guesses()) > 0 {
+			t.Errorf("%q has guesses", form)
+		}
 	}
 }
 
 func TestReadRefuses(t *testing.T) {
 	for stdin, want := range map[string]string{
-		"": "is empty", " \n": "it is blank", "s3cret\ns3cret": "several lines", "s3cret\x00!": "NUL", "s3cret\u200b!": "invisible",
-		strings.Repeat("s3cret", 20000): "64 KiB",
+		"": "is empty", " \n": "it is blank", "s3cret\x00!": "NUL", "s3cret\xe9": "not UTF-8", strings.Repeat("s3cret", 20000): "64 KiB",
 	} {
 		if _, err := read(t, stdin); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "s3cret") {
 			t.Errorf("got %v, want %q and nothing of the input", err, want)
 		}
+	}
+}
+
+// BenchmarkAtTheLimit searches one line of 64 KiB.
+func BenchmarkAtTheLimit(b *testing.B) {
+	fill := func(next func(i int) string) string {
+		var text strings.Builder
+		for i := 0; text.Len() < 65000; i++ {
+			text.WriteString(next(i))
+		}
+		return text.String()
+	}
+	random := rand.New(rand.NewPCG(1, 1))
+	for name, text := range map[string]string{
+		"JSON": fill(func(i int) string {
+			return fmt.Sprintf(`{"id":%d,"title":"Book %d","url":"https://example.org/books/%d"},`, i, i, i)
+		}),
+		"Punctuation": fill(func(int) string { return string(rune('!' + random.IntN(15))) }),
+	} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				if len(found(b, text+" s3cret", "s3cret")) != 1 {
+					b.Fatal("the value is not found")
+				}
+			}
+		})
 	}
 }
 

@@ -64,20 +64,32 @@ type Result struct {
 
 // Report says what was not searched, and returns command.ErrFindings if nothing was found.
 func (r Result) Report(log *terminal.Log) error {
-	if len(r.NotSearched) > 0 {
-		log.Infof("Not searched, since you may not read them: %s.", strings.Join(r.NotSearched, ", "))
-	}
+	LogNotSearched(log, r.NotSearched)
 	if len(r.Matches) > 0 {
 		return nil
 	}
-	log.Infof("No owner found. The value may still work: no Secret has an imported value, or your own value from before a rotation. " +
-		"If you know its owner, pipe it into kubectl apiplatform leaked KIND/NAME to end it.")
+	LogNoOwner(log)
 	return command.ErrFindings
+}
+
+// LogNotSearched says what the user may not read, if anything.
+func LogNotSearched(log *terminal.Log, notSearched []string) {
+	if len(notSearched) > 0 {
+		log.Infof("Not searched, since you may not read them: %s.", strings.Join(notSearched, ", "))
+	}
+}
+
+// LogNoOwner says that a search has found nothing, and what the user can still do.
+func LogNoOwner(log *terminal.Log) {
+	log.Infof("No owner found. The value may still work: no Secret has an imported value, or your own value from before a rotation. " +
+		"If you know its owner, pipe the bare value into kubectl apiplatform leaked KIND/NAME to end it.")
 }
 
 type search struct {
 	reader    client.Reader
 	namespace string
+	// allAccesses lists the accesses also for a user who may read all Subscriptions and ApiKeys.
+	allAccesses bool
 
 	mu          sync.Mutex
 	owners      []Owner
@@ -85,35 +97,54 @@ type search struct {
 	notSearched []string
 }
 
-// Find returns the owners of a credential. What the user may not list in all namespaces, it lists in
-// this namespace. A missing permission is no error.
+// Find returns the owners of the credentials in a text. What the user may not list in all namespaces, it
+// lists in this namespace. A missing permission is no error.
 func Find(ctx context.Context, reader client.Reader, namespace string, p Pasted) (Result, error) {
-	s := &search{reader: reader, namespace: namespace, secrets: map[client.ObjectKey]secret{}, notSearched: []string{}}
+	holders, notSearched, err := (&search{reader: reader, namespace: namespace}).run(ctx)
+	if err != nil {
+		return Result{}, err
+	}
+	r, found := Result{Matches: []Match{}, NotSearched: notSearched}, Recognize(p, holders)
+	for _, h := range holders {
+		for _, v := range h.Holds(found) {
+			r.Matches = append(r.Matches, Match{Owner: h.Owner, Value: v})
+		}
+	}
+	return r, nil
+}
+
+// Holders returns every owner that Find would search, and also the accesses that have composed nothing yet,
+// because they would send their own value later. It names what the user may not read.
+func Holders(ctx context.Context, reader client.Reader, namespace string) (holders []Holder, notSearched []string, err error) {
+	return (&search{reader: reader, namespace: namespace, allAccesses: true}).run(ctx)
+}
+
+func (s *search) run(ctx context.Context) (holders []Holder, notSearched []string, err error) {
+	s.secrets, s.notSearched = map[client.ObjectKey]secret{}, []string{}
 	var subscriptions, keys, secrets reach
 	g, listing := errgroup.WithContext(ctx)
 	g.Go(func() error { return s.list(listing, "Subscriptions", &v1alpha1.SubscriptionList{}, &subscriptions) })
 	g.Go(func() error { return s.list(listing, "ApiKeys", &v1alpha1.ApiKeyList{}, &keys) })
 	g.Go(func() error { return s.list(listing, "Secrets", &corev1.SecretList{}, &secrets) })
-	err := g.Wait()
-	if err == nil && min(subscriptions, keys) < everywhere {
+	err = g.Wait()
+	if err == nil && (s.allAccesses || min(subscriptions, keys) < everywhere) {
 		err = s.listAccesses(ctx)
 	}
 	if err == nil && secrets == nowhere {
 		err = s.getSecrets(ctx)
 	}
 	if err != nil {
-		return Result{}, err
+		return nil, nil, err
 	}
 
-	r := Result{Matches: []Match{}, NotSearched: s.notSearched}
 	for _, o := range s.owners {
-		if v, ok := p.Among(o, o.values(s.secrets)); ok {
-			r.Matches = append(r.Matches, Match{Owner: o, Value: v})
-		}
+		holders = append(holders, Holder{Owner: o, Values: o.values(s.secrets)})
 	}
-	slices.SortFunc(r.Matches, func(a, b Match) int { return cmp.Compare(a.String(), b.String()) })
-	slices.Sort(r.NotSearched)
-	return r, nil
+	slices.SortFunc(holders, func(a, b Holder) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	})
+	slices.Sort(s.notSearched)
+	return holders, s.notSearched, nil
 }
 
 // Values returns the values in an owner's Secrets, and names the Secrets that the user may not read.
@@ -182,12 +213,12 @@ func (s *search) listIn(ctx context.Context, namespace string, empty client.Obje
 	}
 }
 
-// listAccesses adds the accesses whose Subscription or ApiKey the user may not read.
+// listAccesses adds the accesses that have no Subscription or ApiKey that the user may read.
 func (s *search) listAccesses(ctx context.Context) error {
-	composed := map[Ref]bool{}
-	for _, o := range s.owners {
+	composed := map[Ref][]int{}
+	for i, o := range s.owners {
 		if o.Access != nil {
-			composed[*o.Access] = true
+			composed[*o.Access] = append(composed[*o.Access], i)
 		}
 	}
 	for what, kind := range map[string]schema.GroupVersionKind{"APIAccesses": AccessKind, "APIAccess claims": ClaimKind} {
@@ -197,7 +228,12 @@ func (s *search) listAccesses(ctx context.Context) error {
 			return err
 		}
 	}
-	s.owners = slices.DeleteFunc(s.owners, func(o Owner) bool { return composed[o.Ref] })
+	for _, access := range s.owners {
+		for _, i := range composed[access.Ref] {
+			s.owners[i].requested = Value{Role: Staged, Secret: access.OwnSecret, Key: access.ownKey}
+		}
+	}
+	s.owners = slices.DeleteFunc(s.owners, func(o Owner) bool { return len(composed[o.Ref]) > 0 })
 	return nil
 }
 
@@ -206,7 +242,7 @@ func (s *search) getSecrets(ctx context.Context) error {
 	names := map[string]bool{}
 	for _, o := range s.owners {
 		if o.Namespace == s.namespace {
-			names[o.ConnectionSecret], names[o.OwnSecret] = true, true
+			names[o.ConnectionSecret], names[o.OwnSecret], names[o.requested.Secret] = true, true, true
 		}
 	}
 	delete(names, "")

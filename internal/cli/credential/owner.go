@@ -90,6 +90,8 @@ type Owner struct {
 
 	// subscription is the name of an access's Subscription.
 	ownKey, subscription string
+	// requested is the own Secret and key that the access names. Its Subscription may not have them yet.
+	requested Value
 }
 
 // access has the fields that are read of an APIAccess or claim.
@@ -230,6 +232,7 @@ func (o Owner) values(secrets map[client.ObjectKey]secret) (values []Value) {
 		own.Role = Staged // The connection Secret gets an own value once the gateway has it.
 	}
 	add(own, secrets[client.ObjectKey{Namespace: o.Namespace, Name: o.OwnSecret}])
+	add(o.requested, secrets[client.ObjectKey{Namespace: o.Namespace, Name: o.requested.Secret}])
 	return values
 }
 
@@ -241,17 +244,56 @@ func (o Owner) LeakState(fingerprint string) v1alpha1.LeakState {
 	return ""
 }
 
-// Among returns the value that a pasted text means, of these values or else of the owner's leaks.
-func (p Pasted) Among(o Owner, values []Value) (Value, bool) {
-	for _, sum := range p {
-		if i := slices.IndexFunc(values, func(v Value) bool { return v.SHA256 == sum }); i >= 0 {
-			return values[i], true
+// Reported returns the fingerprints in the owner's status and annotation.
+func (o Owner) Reported() []string {
+	all, _ := leak.Parse(o.Leaks.Annotation() + "," + o.Object.GetAnnotations()[v1alpha1.AnnotationLeaked])
+	return all
+}
+
+// ReadsSecretOf reports whether the owner takes its own value from where another owner has its values: the
+// same key of the same own Secret, or the other's connection Secret.
+func (o Owner) ReadsSecretOf(other Owner) bool {
+	if o.OwnSecret == "" || o.Namespace != other.Namespace {
+		return false
+	}
+	return o.OwnSecret == other.OwnSecret && o.ownKey == other.ownKey ||
+		o.OwnSecret == other.ConnectionSecret && slices.ContainsFunc(connectionKeys, func(v Value) bool { return v.Key == o.ownKey })
+}
+
+// A Holder is an owner with the values in its Secrets.
+type Holder struct {
+	Owner
+
+	Values []Value
+}
+
+// Holds returns those of the holder's values and recorded leaks that have one of these fingerprints.
+func (h Holder) Holds(fingerprints []string) (held []Value) {
+	for _, v := range h.Values {
+		if slices.Contains(fingerprints, v.SHA256) {
+			held = append(held, v)
 		}
 	}
-	for _, sum := range slices.Backward(p) {
-		if state := o.LeakState(sum); state != "" {
-			return Value{Role: Leaked, SHA256: sum, Leak: state}, true
+	for _, l := range h.Leaks {
+		if slices.Contains(fingerprints, l.SHA256) && !slices.ContainsFunc(held, func(v Value) bool { return v.SHA256 == l.SHA256 }) {
+			held = append(held, Value{Role: Leaked, SHA256: l.SHA256, Leak: l.State})
 		}
 	}
-	return Value{}, false
+	return held
+}
+
+// Recognize returns the fingerprints of the holders' values and reported leaks that are in a pasted text.
+func Recognize(p Pasted, holders []Holder) []string {
+	var inSecrets, reported []string
+	for _, h := range holders {
+		for _, v := range h.Values {
+			inSecrets = append(inSecrets, v.SHA256)
+		}
+		reported = append(reported, h.Reported()...)
+	}
+	// A bare value means only itself, also if a part of it is another resource's value.
+	if whole := leak.Fingerprint(p.text); slices.Contains(inSecrets, whole) {
+		return []string{whole}
+	}
+	return p.Among(append(inSecrets, reported...))
 }

@@ -19,61 +19,23 @@ limitations under the License.
 package credential
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/signal"
-	"regexp"
-	"slices"
-	"strings"
 
 	"golang.org/x/term"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
 const maxInput = 64 << 10
 
 // ErrNone means that standard input has not a single byte.
 var ErrNone = errors.New("standard input is empty; pipe the token or key into the command")
-
-// Pasted has the fingerprints of all that a pasted text may mean: first the text as it is, then without
-// one wrapper after the other. A token may itself look like a header, so only a match tells which is meant.
-type Pasted []string
-
-// wrappers match what is copied along with a credential. Their group is the rest.
-var wrappers = []*regexp.Regexp{
-	regexp.MustCompile(`^(?:[A-Za-z][\w-]*|["'][\w-]+["']) *:(.+)$`),
-	regexp.MustCompile("^[\"'`“‘](.+)[\"'`”’][,;]?$"),
-	regexp.MustCompile(`^(?:-H|--header|>) +(.+)$`),
-	regexp.MustCompile(`^(?i:bearer) +(.+)$`),
-	regexp.MustCompile(`^(?:export +)?[A-Za-z_][\w-]*=([^=].*)$`),
-	// zsh adds % to output without a final newline. This comes last, because a token may end in % too.
-	regexp.MustCompile(`^(.+)%$`),
-}
-
-// Parse returns the readings of a pasted text. Its errors quote nothing of the text.
-func Parse(raw string) (Pasted, error) {
-	text, err := savedtext.Token(strings.ReplaceAll(raw, ":\t", ": "))
-	if err != nil {
-		return nil, fmt.Errorf("standard input has no token or key: %w", err)
-	}
-	p := Pasted{leak.Fingerprint(text)}
-	// The bound keeps a text with many colons from filling a resource's record of leaks.
-	for range 6 {
-		i := slices.IndexFunc(wrappers, func(w *regexp.Regexp) bool { return w.MatchString(text) })
-		if i < 0 {
-			break
-		}
-		text = strings.TrimSpace(wrappers[i].FindStringSubmatch(text)[1])
-		p = append(p, leak.Fingerprint(text))
-	}
-	return p, nil
-}
 
 // IsTerminal reports whether Read would ask a person.
 func IsTerminal(env *command.Env) bool {
@@ -85,7 +47,7 @@ func IsTerminal(env *command.Env) bool {
 func Read(ctx context.Context, env *command.Env) (Pasted, error) {
 	read := func() ([]byte, error) { return io.ReadAll(io.LimitReader(env.Stdin, maxInput+1)) }
 	if f, ok := env.Stdin.(*os.File); ok && IsTerminal(env) {
-		env.Log.Infof("Paste the token or key, and press Enter. It is not shown.")
+		env.Log.Infof("Paste the token or key, or the line that has it, and press Enter. It is not shown.")
 		if state, err := term.GetState(int(f.Fd())); err == nil {
 			defer term.Restore(int(f.Fd()), state) //nolint:errcheck // Nothing more can be done.
 		}
@@ -93,7 +55,9 @@ func Read(ctx context.Context, env *command.Env) (Pasted, error) {
 		var stop func()
 		ctx, stop = signal.NotifyContext(ctx, os.Interrupt)
 		defer stop()
-		read = func() ([]byte, error) { return term.ReadPassword(int(f.Fd())) }
+		read = func() ([]byte, error) {
+			return readContinued(func() ([]byte, error) { return term.ReadPassword(int(f.Fd())) })
+		}
 	} else {
 		defer env.Log.Progress("Waiting for the end of standard input", 0).End()
 	}
@@ -107,16 +71,28 @@ func Read(ctx context.Context, env *command.Env) (Pasted, error) {
 	}()
 	select {
 	case <-ctx.Done():
-		return nil, ctx.Err()
+		return Pasted{}, ctx.Err()
 	case err := <-done:
 		switch {
 		case err != nil:
-			return nil, fmt.Errorf("cannot read standard input: %w", err)
+			return Pasted{}, fmt.Errorf("cannot read standard input: %w", err)
 		case len(raw) == 0:
-			return nil, ErrNone
+			return Pasted{}, ErrNone
 		case len(raw) > maxInput:
-			return nil, errors.New("standard input has more than 64 KiB; pass only the token or key")
+			return Pasted{}, errors.New("standard input has more than 64 KiB; pass only the line that has the token or key")
 		}
 		return Parse(string(raw))
+	}
+}
+
+// readContinued reads lines up to one that does not end in a backslash. The shell would otherwise get the
+// rest of a pasted curl command, and keep the token in its history.
+func readContinued(readLine func() ([]byte, error)) (text []byte, err error) {
+	for {
+		line, err := readLine()
+		if text = append(text, line...); err != nil || !bytes.HasSuffix(line, []byte(`\`)) {
+			return text, err
+		}
+		text = append(text, '\n')
 	}
 }

@@ -106,13 +106,15 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	if err != nil {
 		return err
 	}
-	if pasted == nil {
+	if pasted == (credential.Pasted{}) {
 		return c.end(ctx, env, cluster, decideObject(owner, values, unread, c.Again))
 	}
-	r := decideUnseen(owner, pasted)
-	v, known := pasted.Among(owner, values)
-	if known {
-		r = decideValue(owner, v)
+	r, h := decideUnseen(owner, pasted.Guesses()), credential.Holder{Owner: owner, Values: values}
+	var v credential.Value
+	if held := h.Holds(credential.Recognize(pasted, []credential.Holder{h})); len(held) > 0 {
+		v, r = held[0], decideValue(owner, held[0])
+	} else if len(r.fingerprints) == 0 {
+		return errors.New("nothing is reported: any part of the text may be the token or key; pipe in the bare value")
 	}
 	if v.Secret == "" {
 		// A mistyped name must not pass for the end of another resource's value. A failed search must not

@@ -57,7 +57,7 @@ func decideValue(o credential.Owner, v credential.Value) *report {
 
 // decideUnseen returns the report of a value that the owner's Secrets lack, or that the user may not read
 // there. It has every reading of the pasted text, since a wrong guess would leave the value valid.
-func decideUnseen(o credential.Owner, pasted credential.Pasted) *report {
+func decideUnseen(o credential.Owner, pasted []string) *report {
 	return &report{owner: o, fingerprints: pasted, next: "See the resource's condition Applied for what to do next.", gaps: []string{
 		"cannot confirm that it had this value, which is in none of its Secrets that you may read; the values in those Secrets keep working, so check that the value was pasted whole",
 	}}

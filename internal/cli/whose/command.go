@@ -37,7 +37,7 @@ type Command struct {
 
 // Help has the details for --help.
 func (*Command) Help() string {
-	return `Searches all namespaces or, if you may not, that of -n. The value may have quotes, "Bearer" or a header's name around it, and is never printed. The exit code is 1 if no owner is found.
+	return `Searches all namespaces or, if you may not, that of -n. Standard input is the value, or up to 64 KiB of the text in which it was found, such as a curl command, a URL, JSON or a Secret's base64. The value is never printed. The exit code is 1 if no owner is found.
 
 Examples:
 

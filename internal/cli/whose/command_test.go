@@ -47,6 +47,8 @@ func TestWhose(t *testing.T) {
 		"OtherTeam": {stdin: "s3cret-player", team: "shop", args: []string{"-n", "shop"}, want: clitest.Result{Code: 1, Stderr: "Secrets outside namespace shop"}},
 		"JSON":      {stdin: "s3cret-key", args: []string{"-o", "json"}, want: clitest.Result{Stdout: `"sha256": "` + leak.Fingerprint("s3cret-key")}},
 		"Nobody":    {stdin: "s3cret", args: []string{"-o", "json"}, want: clitest.Result{Code: 1, Stdout: `"matches": []`, Stderr: "No owner found"}},
+		"Curl":      {stdin: "curl https://h/books \\\n\t-H 'Subscription-Key: s3cret-current' \\\n\t-v\n", want: clitest.Result{Stdout: "Subscription default/partner"}},
+		"TwoValues": {stdin: "/books?old=s3cret-previous&new=s3cret-current", want: clitest.Result{Stdout: "key token of Secret partner\nSubscription default/partner"}},
 		"NoInput":   {want: clitest.Result{Code: 2, Stderr: "standard input is empty"}},
 	}
 	for name, tc := range cases {

@@ -153,8 +153,8 @@ func findCaller(ctx context.Context, env *command.Env) (*credential.Result, erro
 		return nil, err
 	}
 	found, err := credential.Find(ctx, cluster, connect.Namespace(env), pasted)
-	if len(found.Matches) > 0 && found.Matches[0].Value.SHA256 != pasted[0] {
-		env.Log.Warnf("The input has text around the credential, such as Bearer or a header's name. The verdict is for the credential alone, sent as the line Expects says.")
+	if len(found.Matches) > 0 && !pasted.Is(found.Matches[0].Value.SHA256) {
+		env.Log.Warnf("The input is encoded, or has text around the credential, such as Bearer or a header's name. The verdict is for the credential alone, sent as the line Expects says.")
 	}
 	return &found, err
 }
