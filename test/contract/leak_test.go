@@ -20,6 +20,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -28,6 +29,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/leaked"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
@@ -126,6 +129,42 @@ func TestLeakOutlastsGitOps(t *testing.T) {
 		w.restart()
 		reconciled("a revert")
 		await(true, newToken, newKey)
+	})
+}
+
+// Two Subscriptions to two APIs read one Secret. A leak that is reported for one closes both APIs.
+//
+// contract: I2
+func TestLeakHoldsForEverySubscriptionWithTheToken(t *testing.T) {
+	inEither(t, func(t *testing.T, w *world) {
+		const token = "the-token-of-two-subscriptions"
+		w.create(&corev1.Secret{ObjectMeta: w.named("shared"), StringData: map[string]string{"token": token}})
+		apis := []string{"north", "south"}
+		for _, api := range apis {
+			w.gw.AddAPI(api)
+			s := w.subscription(api, api)
+			s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "shared"
+			w.create(s)
+			w.ready(s)
+		}
+		await := func(want bool) {
+			t.Helper()
+			for _, api := range apis {
+				w.eventually(fmt.Sprintf("the token opens %s: %t", api, want), func() error {
+					if w.gw.LetThrough(api, token) != want {
+						return errNotYet
+					}
+					return nil
+				})
+			}
+		}
+		await(true)
+
+		got := clitest.Run[leaked.Command](t, clitest.Options{Cluster: client.NewNamespacedClient(w.kube, w.ns)}, "-n", w.ns, "gwsub/north")
+		if got.Code != 0 || strings.Count(got.Stdout, "the leaked value is ended.") != len(apis) {
+			t.Fatalf("got %+v, want the value ended for both Subscriptions", got)
+		}
+		await(false)
 	})
 }
 

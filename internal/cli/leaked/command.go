@@ -53,7 +53,9 @@ type Command struct {
 
 // Help has the details for --help.
 func (*Command) Help() string {
-	return `Ends the token or key on standard input or, with KIND/NAME alone, every value in that resource's Secrets. With both, it reports the value to that resource, which ends a value that no Secret has. It annotates the resource, and waits until the gateway refuses the value.
+	return `Ends the token or key on standard input or, with KIND/NAME alone, every value in that resource's Secrets. With both, it reports the value to that resource, which ends a value that no Secret has. It annotates every resource that has the value or would send it, and waits until the gateway refuses the value for each.
+
+Standard input may be up to 64 KiB of the text in which the value was found, such as a curl command, a URL, JSON or a Secret's base64. A value that no Secret has must be given bare.
 
 A second run changes nothing: KIND/NAME alone ends no further value once the resource has had a leak, unless you pass --again.
 
@@ -75,27 +77,22 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	if err != nil {
 		return err
 	}
-	var pasted credential.Pasted
-	if name == "" || !credential.IsTerminal(env) {
-		if pasted, err = credential.Read(ctx, env); errors.Is(err, credential.ErrNone) && name != "" {
-			if isPipeOrFile(env.Stdin) {
-				// A grep that matches nothing must not end the values that did not leak.
-				return errors.New("standard input is empty; pipe the value in or, to end every value of the resource, read from /dev/null")
-			}
-		} else if err != nil {
-			return err
-		}
+	pasted, err := read(ctx, env, name != "")
+	if err != nil {
+		return err
 	}
 	if name == "" {
-		found, err := credential.Find(ctx, cluster, connect.Namespace(env), pasted)
+		holders, notSearched, err := credential.Holders(ctx, cluster, connect.Namespace(env))
 		if err != nil {
 			return err
 		}
-		var reports []*report
-		for _, m := range found.Matches {
-			reports = append(reports, decideValue(m.Owner, m.Value))
+		credential.LogNotSearched(env.Log, notSearched)
+		reports := decideHolders(nil, holders, credential.Recognize(*pasted, holders))
+		if len(reports) == 0 {
+			credential.LogNoOwner(env.Log)
+			return command.ErrFindings
 		}
-		return errors.Join(found.Report(env.Log), c.end(ctx, env, cluster, reports...))
+		return c.end(ctx, env, cluster, incident{reports: reports, partial: len(notSearched) > 0})
 	}
 
 	owner, err := getOwner(ctx, cluster, kinds, connect.Namespace(env), name)
@@ -106,23 +103,40 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	if err != nil {
 		return err
 	}
-	if pasted == (credential.Pasted{}) {
-		return c.end(ctx, env, cluster, decideObject(owner, values, unread, c.Again))
+	// A failed search must not keep this resource's value alive.
+	holders, notSearched, searchErr := credential.Holders(ctx, cluster, owner.Namespace)
+	credential.LogNotSearched(env.Log, notSearched)
+
+	var named *report
+	var fingerprints []string
+	if h := (credential.Holder{Owner: owner, Values: values}); pasted == nil {
+		named = decideObject(h, unread, c.Again)
+	} else {
+		fingerprints = credential.Recognize(*pasted, append(holders, h))
+		if named, err = decidePasted(h, fingerprints, pasted.Guesses()); err != nil {
+			return err
+		}
 	}
-	r, h := decideUnseen(owner, pasted.Guesses()), credential.Holder{Owner: owner, Values: values}
-	var v credential.Value
-	if held := h.Holds(credential.Recognize(pasted, []credential.Holder{h})); len(held) > 0 {
-		v, r = held[0], decideValue(owner, held[0])
-	} else if len(r.fingerprints) == 0 {
-		return errors.New("nothing is reported: any part of the text may be the token or key; pipe in the bare value")
+	if searchErr != nil {
+		named.gaps = append(named.gaps, fmt.Sprintf("cannot search for other resources with the value, so run this command again: %v", searchErr))
 	}
-	if v.Secret == "" {
-		// A mistyped name must not pass for the end of another resource's value. A failed search must not
-		// keep this resource's value alive.
-		found, _ := credential.Find(ctx, cluster, owner.Namespace, pasted)
-		r.gaps = append(r.gaps, stillValid(found.Matches)...)
+	return c.end(ctx, env, cluster, incident{reports: decideHolders(named, holders, fingerprints), partial: len(notSearched) > 0})
+}
+
+// read returns the text on standard input, or nil if the user means every value of the named resource.
+func read(ctx context.Context, env *command.Env, hasName bool) (*credential.Pasted, error) {
+	if hasName && credential.IsTerminal(env) {
+		return nil, nil
 	}
-	return c.end(ctx, env, cluster, r)
+	pasted, err := credential.Read(ctx, env)
+	switch {
+	case !hasName || !errors.Is(err, credential.ErrNone):
+		return &pasted, err
+	case isPipeOrFile(env.Stdin):
+		// A grep that matches nothing must not end the values that did not leak.
+		return nil, errors.New("standard input is empty; pipe the value in or, to end every value of the resource, read from /dev/null")
+	}
+	return nil, nil
 }
 
 func isPipeOrFile(stdin io.Reader) bool {
@@ -135,13 +149,13 @@ func isPipeOrFile(stdin io.Reader) bool {
 }
 
 // end delivers the reports until the gateway refuses their values, and prints the outcome.
-func (c *Command) end(ctx context.Context, env *command.Env, cluster client.Client, reports ...*report) error {
+func (c *Command) end(ctx context.Context, env *command.Env, cluster client.Client, in incident) error {
 	progress := env.Log.Progress("Waiting until the gateway refuses the value", 0)
 	// Each round annotates again, since a GitOps tool may remove the annotation before the provider has seen
 	// it. Requests do not get the deadline, so that even the shortest timeout reports the leak.
 	round := func(context.Context) (bool, error) {
 		done := true
-		for _, r := range reports {
+		for _, r := range in.reports {
 			r.deliver(ctx, cluster)
 			done = done && !r.isWorthWaiting()
 		}
@@ -151,8 +165,8 @@ func (c *Command) end(ctx context.Context, env *command.Env, cluster client.Clie
 	progress.End()
 
 	var failed, incomplete bool
-	for _, r := range reports {
-		for _, line := range r.outcome() {
+	for _, r := range in.reports {
+		for _, line := range in.outcome(r) {
 			fmt.Fprintln(env.Stdout, terminal.Safe(line))
 		}
 		for _, gap := range r.allGaps() {
@@ -161,6 +175,9 @@ func (c *Command) end(ctx context.Context, env *command.Env, cluster client.Clie
 		}
 		if !r.isEnded() {
 			env.Log.Errorf("%s: the gateway may still accept the value: %s", r.owner, r.obstacle())
+			for _, line := range r.advice(c.Again) {
+				env.Log.Infof("%s", line)
+			}
 			failed = true
 		}
 	}

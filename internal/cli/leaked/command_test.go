@@ -165,7 +165,7 @@ func TestLeaked(t *testing.T) {
 		},
 		"Unseen":     {reason: "Either reading may be the value.", stdin: "a:s3cret", args: "gwsub/own", want: want{1, "cannot confirm", []string{"Subscription own " + sums("a:s3cret", "s3cret")}}},
 		"Seen":       {reason: "A wrong reading would end the values that the provider cannot see.", stdin: "a:s3cret-current", args: "gwsub/partner", want: want{0, "is ended", current}},
-		"WrongName":  {stdin: "s3cret-key", args: "gwsub/own", want: want{1, "belongs to ApiKey default/key", []string{"Subscription own " + sums("s3cret-key")}}},
+		"WrongName":  {stdin: "s3cret-key", args: "gwsub/own", want: want{1, "cannot confirm", []string{"Subscription own " + sums("s3cret-key"), "ApiKey key " + sums("s3cret-key")}}},
 		"BlankInput": {reason: "An unset variable must not end every value.", stdin: "\n", args: "gwkey/key", want: want{2, "it is blank", nil}},
 		"AsArgument": {args: "s3cret/a", want: want{2, "belongs on standard input", nil}},
 		"NoSuchName": {args: "gwsub/none", want: want{2, "cannot read Subscription default/none", nil}},
@@ -223,7 +223,7 @@ func TestLeaked(t *testing.T) {
 			if (name == "Unseen" || name == "EarlierLeak") && (strings.Contains(got.Stdout, "is ended") || !strings.Contains(got.Stdout, "may still work")) {
 				t.Errorf("the output hides a value that stays valid: %s", got.Stdout)
 			}
-			if again := w.run(t, tc.stdin, strings.Fields(tc.args)...); again.Code != got.Code && name != "Unseen" {
+			if again := w.run(t, tc.stdin, strings.Fields(tc.args)...); again.Code != got.Code && !strings.Contains(got.Stderr, "cannot confirm") {
 				t.Errorf("the second run gave %+v", again)
 			}
 			if diff := cmp.Diff(tc.want.patches, w.patches); diff != "" {

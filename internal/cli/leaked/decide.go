@@ -35,82 +35,135 @@ type report struct {
 	// gaps describe the values that the report does not end.
 	gaps []string
 
+	// access is the owner's access as it was last read, if the owner has one.
+	access credential.Owner
 	// accessErr and err are those of the last attempt to annotate the owner's access, and the owner.
 	accessErr, err error
+	// idleRounds counts the rounds in which the provider had the report, but was not allowed to act on it.
+	idleRounds int
 }
 
-// decideValue returns the report of one of an owner's values.
-func decideValue(o credential.Owner, v credential.Value) *report {
-	r := &report{owner: o, fingerprints: []string{v.SHA256}}
-	switch {
-	case v.Role == credential.Leaked:
-		r.next = "It was reported before."
-	case v.Role == credential.Previous:
-		r.next = "It was the previous value. The current one keeps working."
-	case o.OwnSecret != "":
-		r.next = fmt.Sprintf("Put a new value into Secret %s. The provider does not accept this one again.", o.OwnSecret)
-	default:
-		r.next = fmt.Sprintf("The provider writes a new value to Secret %s. Restart the consumers that do not reload it.", o.ConnectionSecret)
+const reportedBefore = "It was reported before."
+
+// decideValues returns the report of some of an owner's values.
+func decideValues(o credential.Owner, values []credential.Value) *report {
+	r := &report{owner: o, next: reportedBefore}
+	for _, v := range values {
+		r.fingerprints = append(r.fingerprints, v.SHA256)
+	}
+	inUse := slices.IndexFunc(values, func(v credential.Value) bool { return v.Role == credential.Current || v.Role == credential.Staged })
+	if inUse < 0 {
+		if hasRole(values, credential.Previous) {
+			r.next = "It was the previous value. The current one keeps working."
+		}
+		return r
+	}
+	own := o.OwnSecret
+	if values[inUse].Secret != o.ConnectionSecret {
+		own = values[inUse].Secret // An access may name a Secret that its Subscription does not read yet.
+	}
+	r.next = fmt.Sprintf("The provider writes a new value to Secret %s. Restart the consumers that do not reload it.", o.ConnectionSecret)
+	if own != "" {
+		r.next = fmt.Sprintf("Put a new value into Secret %s. The provider does not accept this one again.", own)
 	}
 	return r
 }
 
-// decideUnseen returns the report of a value that the owner's Secrets lack, or that the user may not read
-// there. It has every reading of the pasted text, since a wrong guess would leave the value valid.
-func decideUnseen(o credential.Owner, pasted []string) *report {
-	return &report{owner: o, fingerprints: pasted, next: "See the resource's condition Applied for what to do next.", gaps: []string{
-		"cannot confirm that it had this value, which is in none of its Secrets that you may read; the values in those Secrets keep working, so check that the value was pasted whole",
-	}}
+func hasRole(values []credential.Value, role credential.Role) bool {
+	return slices.ContainsFunc(values, func(v credential.Value) bool { return v.Role == role })
 }
 
-// stillValid describes the owners of a value that have not been told of its leak.
-func stillValid(matches []credential.Match) (gaps []string) {
-	for _, m := range matches {
-		if m.Value.Leak == "" {
-			gaps = append(gaps, fmt.Sprintf("the value belongs to %s, where it stays valid; run the command without a name", m.Ref))
+// decidePasted returns the report for a named resource and a pasted text. Found are the known values in the
+// text, of any resource. Unless one of them settles which guess is right, the report has every guess, since a
+// wrong one would leave the value valid.
+func decidePasted(h credential.Holder, found, guesses []string) (*report, error) {
+	if held := h.Holds(found); len(held) > 0 {
+		return decideValues(h.Owner, held), nil
+	}
+	if len(common(found, guesses)) == 0 {
+		found = slices.Concat(found, guesses)
+	}
+	if len(found) == 0 {
+		return nil, fmt.Errorf("nothing is reported: no Secret that you may read has a value that is on standard input, so any part of the text may be the token or key; "+
+			"pipe in the bare value or, if the value itself has spaces, quotes or ://, add its SHA-256 to the annotation %s of %s", v1alpha1.AnnotationLeaked, h.Ref)
+	}
+	return &report{owner: h.Owner, fingerprints: found, next: "See the resource's condition Applied for what to do next.", gaps: []string{
+		"cannot confirm that it had this value, which is in none of its Secrets that you may read; the values in those Secrets keep working, so check the name, and that the value was pasted whole",
+	}}, nil
+}
+
+// decideHolders returns a report for each resource that has one of the leaked values, had it or would send it.
+// The leaked values are those of the named resource's report, which may be nil, and those that were found.
+func decideHolders(named *report, holders []credential.Holder, found []string) (reports []*report) {
+	if named != nil {
+		reports, found = []*report{named}, slices.Concat(named.fingerprints, found)
+		holders = slices.DeleteFunc(slices.Clone(holders), func(h credential.Holder) bool {
+			return h.Ref == named.owner.Ref || h.Access != nil && *h.Access == named.owner.Ref
+		})
+	}
+	own := make([]*report, len(holders))
+	sources := slices.Clone(reports)
+	for i, h := range holders {
+		own[i] = decideValues(h.Owner, h.Holds(found))
+		// A report that the provider has not recorded yet is only in the annotation.
+		own[i].add(common(h.Reported(), found))
+		if len(own[i].fingerprints) > 0 {
+			sources = append(sources, &report{owner: h.Owner, fingerprints: own[i].fingerprints})
 		}
 	}
-	return gaps
+	// No Secret has an own value from before a rotation, but the gateway may still have it for each resource
+	// that read it from the same Secret.
+	for _, r := range own {
+		for _, source := range sources {
+			if !r.owner.ReadsSecretOf(source.owner) {
+				continue
+			}
+			if len(r.fingerprints) == 0 {
+				r.next = fmt.Sprintf("It reads the same Secret as %s, so it may have had the value too.", source.owner)
+			}
+			r.add(source.fingerprints)
+		}
+		if len(r.fingerprints) > 0 {
+			reports = append(reports, r)
+		}
+	}
+	return reports
+}
+
+// add puts fingerprints before those that the report has, and drops the first of more than a resource records.
+func (r *report) add(fingerprints []string) {
+	all := append(missing(r.fingerprints, fingerprints), r.fingerprints...)
+	r.fingerprints = all[max(len(all)-leak.Max, 0):]
 }
 
 // decideObject returns the report of all values in an owner's Secrets. Nothing tells the replacement of a
 // leaked value from a value that leaked later, so after one leak only the user can ask for more.
-func decideObject(o credential.Owner, values []credential.Value, unread []string, again bool) *report {
-	r := &report{owner: o}
-	if len(values) > 0 {
-		r = decideValue(o, values[0])
-	}
-	r.fingerprints = nil
-	for _, v := range values {
-		r.fingerprints = append(r.fingerprints, v.SHA256)
-	}
-	if before := reported(o); len(before) > 0 && !again && len(missing(before, r.fingerprints)) > 0 {
-		return &report{owner: o, fingerprints: before, next: "It was reported before.", gaps: []string{
+//
+// The report repeats the earlier leaks, because an earlier run may not have reached all their holders.
+func decideObject(h credential.Holder, unread []string, again bool) *report {
+	r, before := decideValues(h.Owner, h.Values), h.Reported()
+	if len(before) > 0 && !again && len(missing(before, r.fingerprints)) > 0 {
+		return &report{owner: h.Owner, fingerprints: before, next: reportedBefore, gaps: []string{
 			"its Secrets have a value that stays valid, since it may be the replacement of the earlier leak; if that has leaked too, pass --again",
 		}}
 	}
+	r.add(before)
 
 	const remedy = "; to end it, pipe it into this command"
-	has := func(role credential.Role) bool {
-		return slices.ContainsFunc(values, func(v credential.Value) bool { return v.Role == role })
-	}
 	switch {
 	case len(unread) > 0:
 		r.gaps = append(r.gaps, "you may not read "+strings.Join(unread, " and ")+", so a value there may stay valid"+remedy)
-	case !has(credential.Current):
+	case !hasRole(h.Values, credential.Current):
 		r.gaps = append(r.gaps, "no Secret has its current value, as after an import, so that value is not ended"+remedy)
 	}
-	if o.Overlaps && !has(credential.Previous) {
+	if h.Overlaps && !hasRole(h.Values, credential.Previous) {
 		r.gaps = append(r.gaps, "no Secret has its value from before the last rotation, which may work until the overlap ends"+remedy)
 	}
 	return r
 }
 
-// reported returns the fingerprints in an owner's status and annotation.
-func reported(o credential.Owner) []string {
-	all, _ := leak.Parse(o.Leaks.Annotation() + "," + o.Object.GetAnnotations()[v1alpha1.AnnotationLeaked])
-	return all
-}
+// common returns the fingerprints that both lists have.
+func common(a, b []string) []string { return missing(missing(a, b), b) }
 
 // missing returns the wanted fingerprints that a list lacks.
 func missing(list, wanted []string) []string {

@@ -17,6 +17,7 @@ limitations under the License.
 package leaked
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -38,13 +39,21 @@ import (
 // fieldManager must not start with kubectl: Flux takes over the fields of such managers, and removes them.
 const fieldManager = "apiplatform-incident"
 
+// maxIdleRounds is how long the command waits for a resource that the provider may only observe. The provider
+// records a leak first, and needs a moment to ask the gateway whether the value is gone already.
+const maxIdleRounds = 8
+
 // deliver annotates the owner and its access, and reads the owner's status. The access goes first, so that
 // Crossplane does not overwrite the owner's annotation with an older one.
 func (r *report) deliver(ctx context.Context, cluster client.Client) {
 	if access := r.owner.Access; access != nil {
-		r.accessErr = annotate(ctx, cluster, &credential.Owner{Ref: *access}, r.fingerprints)
+		r.access.Ref = *access
+		r.accessErr = annotate(ctx, cluster, &r.access, r.fingerprints)
 	}
 	r.err = annotate(ctx, cluster, &r.owner, r.fingerprints)
+	if r.isRecorded() && lacksUpdate(r.owner.Object) {
+		r.idleRounds++
+	}
 }
 
 // annotate reads an owner again, and adds the fingerprints that it lacks to its annotation.
@@ -55,7 +64,7 @@ func annotate(ctx context.Context, cluster client.Client, o *credential.Owner, f
 			return err
 		}
 		*o = credential.Describe(object)
-		news := missing(reported(*o), fingerprints)
+		news := missing(o.Reported(), fingerprints)
 		if len(news) == 0 {
 			return nil
 		}
@@ -80,50 +89,106 @@ func (r *report) isUndelivered() bool {
 	return r.err != nil && (r.owner.Access == nil || r.accessErr != nil)
 }
 
+// isRecorded reports whether the owner's status has all reported values. Until then they are only in the
+// annotation, which a GitOps tool may erase.
+func (r *report) isRecorded() bool {
+	return !slices.ContainsFunc(r.fingerprints, func(f string) bool { return r.owner.LeakState(f) == "" })
+}
+
 func (r *report) isWorthWaiting() bool {
 	refused := r.isUndelivered() && (kerrors.IsForbidden(r.err) || kerrors.IsNotFound(r.err))
-	return !r.isEnded() && !refused && !meta.IsPaused(r.owner.Object)
+	return !r.isEnded() && !refused && !meta.IsPaused(r.owner.Object) && r.idleRounds < maxIdleRounds
+}
+
+func lacksUpdate(object client.Object) bool {
+	mg, ok := object.(v1alpha1.Managed)
+	if !ok {
+		return false
+	}
+	policies := mg.GetManagementPolicies()
+	return len(policies) > 0 && !slices.Contains(policies, xpv2.ManagementActionAll) && !slices.Contains(policies, xpv2.ManagementActionUpdate)
 }
 
 // obstacle says why the values are not ended.
 func (r *report) obstacle() string {
-	const stays = "; the report stays, and this command can be run again to wait"
-	switch problem := problemOf(r.owner.Object); {
+	switch problems := problemsOf(r.owner.Object); {
 	case r.isUndelivered():
 		return fmt.Sprintf("cannot annotate it: %v", r.err)
 	case meta.IsPaused(r.owner.Object):
-		return "it is paused; remove its annotation " + meta.AnnotationKeyReconciliationPaused + stays
-	case slices.ContainsFunc(r.fingerprints, func(f string) bool { return r.owner.LeakState(f) == "" }):
-		if r.err != nil || r.owner.Kind == credential.AccessKind.Kind {
-			return "the report has not reached the provider; check that Crossplane and the function run, and are as new as this plugin" + stays
-		}
-		return "the provider has not seen the report; check that it runs, and is as new as this plugin" + stays
-	case problem != "":
-		return problem + stays
+		return "it is paused; remove its annotation " + meta.AnnotationKeyReconciliationPaused
+	case !r.isRecorded() && (r.err != nil || r.owner.Kind == credential.AccessKind.Kind):
+		return "the report has not reached the provider; check that Crossplane and the function run, and are as new as this plugin"
+	case !r.isRecorded():
+		return "the provider has not seen the report; check that it runs, and is as new as this plugin"
+	case len(problems) > 0:
+		return strings.Join(problems, "; ")
+	case lacksUpdate(r.owner.Object):
+		return "the provider may not end it, because spec.managementPolicies lacks Update; add it"
 	default:
-		return "the provider has not ended it in time; check that it runs, that the resource is not paused, and that its managementPolicies allow changes" + stays
+		return "the provider has not ended it in time; check that it runs, that the resource is not paused, and that its managementPolicies allow changes"
 	}
 }
 
-// problemOf returns the message of a resource's failing condition, or "".
-func problemOf(object client.Object) (message string) {
+// problemsOf returns the messages that may say why a recorded leak is still open. Applied can be true
+// meanwhile, because the resource may work with a value that has not leaked.
+func problemsOf(object client.Object) (messages []string) {
+	add := func(message string) {
+		if message != "" && !slices.ContainsFunc(messages, func(had string) bool { return strings.Contains(had, message) }) {
+			messages = append(messages, message)
+		}
+	}
 	switch o := object.(type) {
 	case *unstructured.Unstructured:
-		message, _, _ = unstructured.NestedString(o.Object, "status", "message")
+		message, _, _ := unstructured.NestedString(o.Object, "status", "message")
+		add(message)
 	case v1alpha1.Managed:
-		for _, t := range []xpv2.ConditionType{xpv2.TypeSynced, v1alpha1.TypeApplied} {
-			if c := o.GetCondition(t); c.Status == corev1.ConditionFalse && c.Message != "" {
-				message = c.Message
-			}
+		if c := o.GetCondition(xpv2.TypeSynced); c.Status == corev1.ConditionFalse {
+			add(c.Message)
+		}
+		add(o.GetCondition(v1alpha1.TypeApplied).Message)
+		if c := o.GetCondition(v1alpha1.TypeStaleAtRouter); c.Status == corev1.ConditionTrue {
+			add(c.Message)
 		}
 	}
-	return message
+	return messages
 }
 
-// allGaps adds to the gaps what only the provider's answer shows.
+// advice returns the lines that say what to do about values that are not ended.
+func (r *report) advice(again bool) []string {
+	rerun := "run this command again"
+	if again {
+		rerun += " without --again" // The flag would also end the value that has replaced the leaked one by then.
+	}
+	if r.isRecorded() {
+		return append([]string{"  The report is recorded. To wait for its end, " + rerun + "."}, r.reminder()...)
+	}
+	return []string{
+		"  The report is not recorded yet, and a GitOps tool may erase the annotation.",
+		fmt.Sprintf("  Commit this annotation of %s, and then %s:", r.inGit(), rerun),
+		r.annotation(),
+	}
+}
+
+func (r *report) reminder() []string {
+	return []string{fmt.Sprintf("  Commit this annotation of %s, or a rebuild from Git forgets the leak:", r.inGit()), r.annotation()}
+}
+
+// inGit returns the resource that users keep in Git.
+func (r *report) inGit() credential.Ref { return *cmp.Or(r.owner.Access, &r.owner.Ref) }
+
+// annotation returns the whole annotation as a line of YAML, because it replaces the one in Git.
+func (r *report) annotation() string {
+	var ofAccess []string
+	if r.access.Object != nil {
+		ofAccess = r.access.Reported()
+	}
+	return fmt.Sprintf("    %s: %q", v1alpha1.AnnotationLeaked, leak.Join(slices.Concat(ofAccess, r.owner.Reported(), r.fingerprints)...))
+}
+
+// allGaps adds to the gaps of an ended report what only the provider's answer shows.
 func (r *report) allGaps() []string {
 	mg, ok := r.owner.Object.(v1alpha1.Managed)
-	if !ok {
+	if !ok || !r.isEnded() {
 		return r.gaps
 	}
 	gaps := slices.Clone(r.gaps)
@@ -136,24 +201,37 @@ func (r *report) allGaps() []string {
 	return gaps
 }
 
-// outcome returns the lines that describe ended values.
-func (r *report) outcome() []string {
+// An incident is the reports of one run.
+type incident struct {
+	reports []*report
+	// partial is true if the user may not read all resources and Secrets.
+	partial bool
+}
+
+// outcome returns the lines that describe a report's ended values.
+func (in incident) outcome(r *report) []string {
 	if len(r.fingerprints) == 0 || !r.isEnded() {
 		return nil
 	}
-	verdict := "the leaked value is ended. The gateway's routers refuse it within seconds."
-	if len(r.allGaps()) > 0 {
-		verdict = "the leak is recorded, but the leaked value may still work. Read the warning."
-	}
-	lines := []string{fmt.Sprintf("%s: %s", r.owner, verdict), "  " + r.next}
-	inGit := r.owner.Ref
-	if r.owner.Access != nil {
-		inGit = *r.owner.Access
-	}
+	lines := []string{fmt.Sprintf("%s: %s", r.owner, in.verdict(r)), "  " + r.next}
 	if r.accessErr != nil {
-		lines = append(lines, fmt.Sprintf("  %s was not annotated: %v", inGit, r.accessErr))
+		lines = append(lines, fmt.Sprintf("  %s was not annotated: %v", r.inGit(), r.accessErr))
 	}
-	return append(lines,
-		fmt.Sprintf("  Commit this annotation of %s, or a rebuild from Git forgets the leak:", inGit),
-		fmt.Sprintf("    %s: %q", v1alpha1.AnnotationLeaked, strings.Join(reported(r.owner), ",")))
+	return append(lines, r.reminder()...)
+}
+
+// verdict calls a value ended only if every resource with that value refuses it.
+func (in incident) verdict(r *report) string {
+	open := slices.IndexFunc(in.reports, func(other *report) bool {
+		return len(common(r.fingerprints, other.fingerprints)) > 0 && (!other.isEnded() || len(other.allGaps()) > 0)
+	})
+	switch {
+	case len(r.allGaps()) > 0:
+		return "the leak is recorded, but the leaked value may still work. Read the warning."
+	case open >= 0:
+		return fmt.Sprintf("this resource refuses the leaked value, but the value may still work for %s.", in.reports[open].owner)
+	case in.partial:
+		return "the leaked value is ended for the resources that you may read. The gateway's routers refuse it for those within seconds."
+	}
+	return "the leaked value is ended. The gateway's routers refuse it within seconds."
 }
