@@ -75,10 +75,6 @@ spec:
                 !has(self.approvals) || size(self.approvals) == 0 || !has(oldSelf.approvals) || size(oldSelf.approvals) == 0
               fieldPath: .llm.context
               message: context cannot change while there are approvals, because it is in the teams' URLs; remove the approvals, or create another product
-            # Adding two lists of the type map merges the entries that have the same keys.
-            - rule: "!has(self.approvals) || !has(self.denials) || size(self.approvals + dyn(self.denials)) == size(self.approvals) + size(self.denials)"
-              fieldPath: .denials
-              message: an entry with the same namespace, name and plan is in both approvals and denials; remove one of the two
             properties:
               providerConfigRef:
                 description: >-
@@ -398,7 +394,7 @@ spec:
                 description: >-
                   Requests that the owner declines. An access that has the plan is suspended, and one
                   that moves to it keeps its old plan. An entry covers any APIAccess or claim of that
-                  name, also one that is created again.
+                  name, also one that is created again. A denial wins over an approval.
                 type: array
                 default: []
                 maxItems: 1000

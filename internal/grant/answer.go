@@ -69,7 +69,7 @@ func (s Rules) Answer(r Request, now time.Time) Answer {
 }
 
 // answer honours a denial or an expiry even if the plan needs no approval, since the owner wrote
-// them to keep an access out.
+// them to keep an access out. For the same reason, a denial wins over an approval.
 func (s Rules) answer(r Request, manual bool, now time.Time) Answer {
 	a := Answer{Request: r}
 	if i := slices.IndexFunc(s.Denials, func(d Denial) bool { return d.Request == r }); i >= 0 {
@@ -109,7 +109,11 @@ func (a Answer) Explain(ref Ref, s Rules) string {
 
 func (a Answer) howToApprove(ref Ref, s Rules) string {
 	if other, ok := s.ModelApproval(a.Request.Namespace, a.Request.Name); ok {
-		return fmt.Sprintf("the owner of APIProduct %s has to change %s in its spec.approvals to plan %s, or this access has to set spec.plan to %s", ref, other.Request, a.Request.Plan, other.Plan)
+		change := fmt.Sprintf("the owner of APIProduct %s has to change %s in its spec.approvals to plan %s", ref, other.Request, a.Request.Plan)
+		if slices.ContainsFunc(s.Denials, func(d Denial) bool { return d.Request == other.Request }) {
+			return change
+		}
+		return change + ", or this access has to set spec.plan to " + other.Plan
 	}
 	return fmt.Sprintf("the owner of APIProduct %s has to add %s to its spec.approvals", ref, a.Request)
 }

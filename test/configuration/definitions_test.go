@@ -132,6 +132,10 @@ func TestAdmission(t *testing.T) {
 			object: product("apis: [" + api + "], plans: [{name: gold, approval: Manual}], approvals: [{namespace: shop, name: web-shop, plan: gold}], " +
 				"allowedNamespaces: {matchLabels: {a: b}, matchExpressions: [{key: c, operator: Exists}, {key: d, operator: In, values: [e]}]}"),
 		},
+		"ApprovedAndDenied": {
+			reason: "A denial needs no edit of the approvals, which another field manager may own.",
+			object: product("apis: [" + api + "], " + plans + ", approvals: [{namespace: shop, name: web-shop, plan: gold}], denials: [{namespace: shop, name: web-shop, plan: gold}]"),
+		},
 		"SelectorWithoutValues": {
 			reason: "NotIn without values would allow every namespace.",
 			object: product("apis: [" + api + "], " + plans + ", allowedNamespaces: {matchExpressions: [{key: a, operator: NotIn}]}"),

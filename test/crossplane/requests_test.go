@@ -97,9 +97,8 @@ func ownerDecides(w *world) {
 	shop := w.as("shop")
 
 	w.apply(product)
-	w.edit(product, `{"spec":{"approvals":[{"namespace":"shop","name":"cinnema","plan":"gold"}],"denials":[`+entry+`,"reason":"Not for you"}]}}`)
+	w.edit(product, `{"spec":{"approvals":[{"namespace":"shop","name":"cinnema","plan":"gold"},`+entry+`}],"denials":[`+entry+`,"reason":"Not for you"}]}}`)
 	w.refusesEdits(product, map[string]string{
-		`{"spec":{"approvals":[` + entry + `}]}}`:  "in both approvals and denials",
 		apis(`{"successor":"v3"}`):                 "must be the name of another API",
 		apis(`{"link":"https://a.org/{{ env }}"}`): "percent-encode",
 	})

@@ -37,9 +37,10 @@ func TestProductWithdraws(t *testing.T) {
 	value := w.ready(k, 1)
 
 	for change, cause := range map[string]string{
-		`approvals: []`:           "no approval",
-		`allowedNamespaces: null`: "no longer allows namespace",
-		`{approvals: [], denials: [{` + entry + `, plan: small}]}`:                     "has denied",
+		`approvals: []`:                                            "no approval",
+		`allowedNamespaces: null`:                                  "no longer allows namespace",
+		`denials: [{` + entry + `, plan: small}]`:                  "has denied",
+		`{approvals: [], denials: [{` + entry + `, plan: small}]}`: "has denied",
 		`approvals: [{` + entry + `, plan: small, expiresAt: "2020-01-01T00:00:00Z"}]`: "expired at",
 		`{removalPolicy: Suspend, plans: [{name: large, approval: Manual}]}`:           "no longer has plan",
 	} {

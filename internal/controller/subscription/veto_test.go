@@ -94,14 +94,15 @@ const (
 // contract: R10
 func TestProductWithdraws(t *testing.T) {
 	cases := map[string]struct{ change, cause string }{
-		"NamespaceClosed": {`allowedNamespaces: {matchLabels: {team: other}}`, "no longer allows namespace"},
-		"NoNamespace":     {`allowedNamespaces: null`, "no longer allows namespace"},
-		"ApprovalGone":    {`approvals: []`, `no approval for plan "gold"`},
-		"ApprovalExpired": {`approvals: [{ACCESS, plan: gold, expiresAt: "2020-01-01T00:00:00Z"}]`, "expired at 2020"},
-		"Denied":          {deniesGold, `has denied plan "gold"`},
-		"Sunset":          {pastSunset, "reached its sunset"},
-		"PlanRemoved":     {`{removalPolicy: Suspend, ` + onlyBronze + `}`, `no longer has plan "gold"`},
-		"APIRemoved":      {`{removalPolicy: Suspend, ` + onlyV2 + `}`, `no longer has API "v1"`},
+		"NamespaceClosed":   {`allowedNamespaces: {matchLabels: {team: other}}`, "no longer allows namespace"},
+		"NoNamespace":       {`allowedNamespaces: null`, "no longer allows namespace"},
+		"ApprovalGone":      {`approvals: []`, `no approval for plan "gold"`},
+		"ApprovalExpired":   {`approvals: [{ACCESS, plan: gold, expiresAt: "2020-01-01T00:00:00Z"}]`, "expired at 2020"},
+		"Denied":            {deniesGold, `has denied plan "gold"`},
+		"DeniedAndApproved": {`denials: [{ACCESS, plan: gold}]`, `has denied plan "gold"`},
+		"Sunset":            {pastSunset, "reached its sunset"},
+		"PlanRemoved":       {`{removalPolicy: Suspend, ` + onlyBronze + `}`, `no longer has plan "gold"`},
+		"APIRemoved":        {`{removalPolicy: Suspend, ` + onlyV2 + `}`, `no longer has API "v1"`},
 	}
 	for gname, g := range sorted(generations()) {
 		t.Run(gname, func(t *testing.T) {

@@ -869,7 +869,7 @@ spec:
                 description: Requests that the owner declines. An access that has
                   the plan is suspended, and one that moves to it keeps its old plan.
                   An entry covers any APIAccess or claim of that name, also one that
-                  is created again.
+                  is created again. A denial wins over an approval.
                 items:
                   properties:
                     name:
@@ -1341,11 +1341,6 @@ spec:
               rule: '!has(self.llm) || !has(oldSelf.llm) || self.llm.context == oldSelf.llm.context
                 || !has(self.approvals) || size(self.approvals) == 0 || !has(oldSelf.approvals)
                 || size(oldSelf.approvals) == 0'
-            - fieldPath: .denials
-              message: an entry with the same namespace, name and plan is in both
-                approvals and denials; remove one of the two
-              rule: '!has(self.approvals) || !has(self.denials) || size(self.approvals
-                + dyn(self.denials)) == size(self.approvals) + size(self.denials)'
           status:
             description: Observed state of the product.
             properties:
