@@ -51,6 +51,7 @@ const (
 	withheld        = `{metadata: {annotations: {` + grant.AnnotationWithheld + `: ApprovalWithdrawn}}, spec: {forProvider: {status: INACTIVE}}}`
 	suspendsRemoved = `spec: {removalPolicy: Suspend}`
 	onlyBronze      = `spec: {plans: [{name: bronze}]}`
+	alsoVIP         = `spec: {plans: [{name: vip, approval: Manual, subscriptionPlanRef: {name: books.bronze}}, {name: bronze}, {name: gold, approval: Manual}]}`
 )
 
 func (tc teamCase) run(t *testing.T, xr string) *fnv1.RunFunctionResponse {
@@ -142,6 +143,11 @@ func TestAcrossNamespaces(t *testing.T) {
 			teamCase{access: []string{wantsGold}, subscription: onGold}, outcome{Accepted: grant.ReasonApprovalWithdrawn, Gets: suspendedGold, Waits: true}},
 		"LeavingUnapprovedPlan": {"The suspension lasts as long as the gateway has the plan.",
 			teamCase{subscription: []string{hasGold, unapplied}}, outcome{Accepted: grant.ReasonApprovalWithdrawn, Gets: suspendedBronze}},
+		"LeavingPlanWithTwoNames": {"The plan at the gateway counts under the name that the product grants.",
+			teamCase{access: []string{wantsGold}, product: []string{alsoVIP, approved}, subscription: []string{specGold, unapplied}}, outcome{Accepted: reasonAccepted, Gets: gold}},
+		"LeavingPlanRefusedTwice": {"Unless the product grants it under neither.",
+			teamCase{access: []string{wantsGold}, product: []string{alsoVIP, approved, denied("bronze")}, subscription: []string{specGold, unapplied}},
+			outcome{Accepted: grant.ReasonApprovalWithdrawn, Gets: suspendedGold}},
 		"UnappliedMoveDenied": {"A plan that the gateway never got does not suspend the old plan.",
 			teamCase{access: []string{wantsGold}, product: []string{denied("gold")}, subscription: []string{specGold, unapplied}}, outcome{Accepted: grant.ReasonDenied, Gets: bronze}},
 		"UnappliedMoveUnapproved": {"Nor does the loss of its approval.",

@@ -79,14 +79,29 @@ func (c accessFacts) appliedPlan(sub *resource) appliedPlan {
 	}
 	// No SubscriptionPlan has the ID, as after a restore without status, or a change at the gateway.
 	name := text(observed, "subscriptionPlanName")
-	if of := c.productOf(*asked); of != nil {
-		for _, p := range of.Spec.Plans {
-			if name == cmp.Or(text(p.ForProvider, "planName"), planObject(asked.Product.Name, p)) {
-				return appliedPlan{Name: p.Name}
-			}
+	offered := c.offeredAs(*asked, func(p productPlan) bool {
+		return name == cmp.Or(text(p.ForProvider, "planName"), planObject(asked.Product.Name, p))
+	})
+	return appliedPlan{Name: cmp.Or(offered, name, id)}
+}
+
+// offeredAs returns the name under which a product offers a plan to this access, or "". A product can
+// offer one plan under several names.
+func (c accessFacts) offeredAs(asked target, isPlan func(productPlan) bool) string {
+	of := c.productOf(asked)
+	if of == nil {
+		return ""
+	}
+	var names []string
+	for _, p := range of.Spec.Plans {
+		if isPlan(p) {
+			names = append(names, p.Name)
 		}
 	}
-	return appliedPlan{Name: cmp.Or(name, id)}
+	if len(names) == 0 {
+		return ""
+	}
+	return of.Spec.rules().NameFor(grant.Access{Namespace: c.Namespace, Name: c.Name}, c.Now, names)
 }
 
 // planName returns the name under which a product offers, or offered, a SubscriptionPlan.
@@ -95,12 +110,8 @@ func (c accessFacts) planName(asked target, plan *unstructured.Unstructured) str
 	if object == asked.PlanObject {
 		return asked.Plan
 	}
-	if of := c.productOf(asked); of != nil {
-		for _, p := range of.Spec.Plans {
-			if planObject(asked.Product.Name, p) == object {
-				return p.Name
-			}
-		}
+	if name := c.offeredAs(asked, func(p productPlan) bool { return planObject(asked.Product.Name, p) == object }); name != "" {
+		return name
 	}
 	if plan.GetLabels()[grant.LabelProduct] == asked.Product.Name {
 		return afterLastDot(object)

@@ -101,6 +101,18 @@ func (s Rules) Permit(a Access, earlier Permission, now time.Time, plans ...stri
 	return p
 }
 
+// NameFor returns the name by which an access is judged, of the names that the product has for one plan at
+// the gateway. The gateway does not say under which name the access got the plan. A name that the product
+// grants goes first, because the access could move to that name and keep the plan. There must be a name.
+func (s Rules) NameFor(a Access, now time.Time, names []string) string {
+	for _, name := range names {
+		if _, offered := s.plan(name); offered && s.Answer(Request{Namespace: a.Namespace, Name: a.Name, Plan: name}, now).Refusal == "" {
+			return name
+		}
+	}
+	return names[0]
+}
+
 // Retirement tells a team when an API ends, and where to go.
 func (s Rules) Retirement(name string, sunset Instant, now time.Time) string {
 	message := fmt.Sprintf("API %q is deprecated", name)

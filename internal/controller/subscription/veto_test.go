@@ -241,3 +241,21 @@ func TestOldTokenOfRefusedPlan(t *testing.T) {
 		})
 	}
 }
+
+// contract: R10
+func TestLeavingPlanWithTwoNames(t *testing.T) {
+	for gname, g := range sorted(generations()) {
+		t.Run(gname, func(t *testing.T) {
+			w := newProductWorld(t, g, "bronze")
+			twoNames := fmt.Sprintf(`{plans: [{name: vip, approval: Manual}, {name: bronze}, {name: gold}], status: {plans: [{name: vip, id: %[1]q}, {name: bronze, id: %[1]q}, {name: gold, id: %q}]}}`,
+				w.plans["bronze"], w.plans["gold"])
+			w.product(twoNames)
+			w.edit("s", w.onPlan("gold"))
+			w.wantAfterReconcile(true)
+
+			// A legacy gateway keeps the plan, which the product now grants under neither name.
+			w.product(twoNames, `denials: [{ACCESS, plan: bronze}]`)
+			w.wantAfterReconcile(g == emulator.InPlace)
+		})
+	}
+}

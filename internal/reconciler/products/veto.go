@@ -111,12 +111,17 @@ func (f facts) permit(plans ...string) grant.Permission {
 // planWithID returns the name under which the access has a plan at the gateway. A product can rename a
 // shared plan, or offer it under several names, so its names count only for another plan than the spec's.
 func (f facts) planWithID(id string) string {
-	plans := f.Product.Status.Plans
-	i := slices.IndexFunc(plans, func(p planAtGateway) bool { return p.ID == id })
-	if id == "" || id == f.SpecPlanID || i < 0 || f.SpecPlanObject != "" && plans[i].Object == f.SpecPlanObject {
+	var names []string
+	inSpec := id == "" || id == f.SpecPlanID
+	for _, p := range f.Product.Status.Plans {
+		if p.ID == id {
+			names, inSpec = append(names, p.Name), inSpec || f.SpecPlanObject != "" && p.Object == f.SpecPlanObject
+		}
+	}
+	if inSpec || len(names) == 0 {
 		return f.Plan
 	}
-	return plans[i].Name
+	return f.Product.Spec.NameFor(f.Access, f.Now, names)
 }
 
 // RefusesPlan reports whether the product refuses the access a subscription on this plan, if that is known.
