@@ -245,6 +245,9 @@ type ApiKeyObservation struct { //nolint:revive // Named as the gateway names it
 	// Time from which the gateway refuses the key. Unset if the key never expires.
 	// +optional
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
+	// True if the provider has sent a new expiry that expiresAt may not show yet.
+	// +optional
+	ExpiryChanging bool `json:"expiryChanging,omitempty"`
 	// Last value of the annotation gateway.apiplatform.crossplane.io/rotate-token that the
 	// provider has finished handling.
 	// +optional

@@ -195,6 +195,7 @@ func recordedIssue(cr apiKey, s step) time.Time {
 // show fills status from the keys, and records the resource as their owner unless it only observes.
 func (e *external) show(ctx context.Context, cr apiKey, s step) error {
 	at, key := &cr.Status.AtProvider, s.keys.current()
+	at.ExpiryChanging = false
 	for _, second := range []**v1alpha1.SecondAPIKey{&at.Pending, &at.Retiring} {
 		if *second != nil && (len(s.keys.old) == 0 || named(s.location.keys, (*second).ID) == nil) {
 			*second = nil

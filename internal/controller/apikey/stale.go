@@ -78,7 +78,8 @@ func wasOverwritten(cr apiKey, k gateway.APIKey, v value) bool {
 		return k.ExternalRefID != ""
 	}
 	at := cr.Status.AtProvider
-	ownPut := k.Holder != "" && expiryOf(k).Equal(conditions.Seconds(ptr.Deref(convert.APIKeyExpiry(cr.Spec.ForProvider, recordOf(k).IssuedAt), time.Time{})))
+	inSpec := conditions.Seconds(ptr.Deref(convert.APIKeyExpiry(cr.Spec.ForProvider, recordOf(k).IssuedAt), time.Time{}))
+	ownPut := k.Holder != "" && (at.ExpiryChanging || expiryOf(k).Equal(inSpec))
 	return v.isReplacedIn(k) || hasStamp(k, at.CreationStamp) && !accessEnded(cr) && !ownPut && !at.ExpiresAt.Equal(expiryOf(k))
 }
 

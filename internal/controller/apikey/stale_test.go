@@ -24,6 +24,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -213,5 +214,44 @@ func TestSuspendedKeyOfLLMProviderStillWorks(t *testing.T) {
 	w.wantEvents("Suspended", 0)
 	if !w.passesAt(path, first) {
 		t.Error("the condition is set without a cause")
+	}
+}
+
+// Status lags behind the provider's own change of an expiry if the reconcile's last write, or the gateway's
+// response, is lost.
+//
+// contract: Y12
+func TestOwnExpiryIsNoOverwrite(t *testing.T) {
+	const path = "/llm-providers/books"
+	for name, atPut := range map[string]func(world, key) *emulator.Fault{
+		"EditedMeanwhile": func(w world, k key) *emulator.Fault { w.Edit(k, expiresIn(25)); return nil },
+		"ResponseLost":    func(world, key) *emulator.Fault { return new(emulator.Cut().After()) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := newKey(own, expiresIn(10), parent(v1alpha1.LlmProviderKind, "books"))
+			w := startWith(t, scenario.Options{Unrecorded: true}, k)
+			w.addProvider("books")
+			w.ready(k, 1)
+
+			w.Edit(k, expiresIn(30))
+			stop := w.Gateway.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {
+				if r.Method != http.MethodPut {
+					return nil
+				}
+				return atPut(w, k)
+			}))
+			w.Run(client.ObjectKeyFromObject(k))
+			stop()
+			w.Restart()
+			w.Edit(k, expiresIn(20))
+			w.wantStale(k, "")
+			if at := w.holder(first).ExpiresAt; at.Sub(w.Now()) != 20*24*time.Hour {
+				t.Errorf("the key expires at %s, want in 20 days", at)
+			}
+
+			// Only the expiry shows that another client has posted the same value.
+			w.Gateway.AddAPIKey(path, "shop", first)
+			w.wantStale(k, v1alpha1.ReasonRestartNeeded)
+		})
 	}
 }

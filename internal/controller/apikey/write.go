@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -144,6 +145,11 @@ func (e *external) putExpiry(ctx context.Context, cr apiKey, s step) (done, unkn
 	key := s.inPlace
 	if key == nil || !worksAt(e.Now())(*key) || staleEntry(cr, key.Name) != nil {
 		return false, false, nil
+	}
+	// Status misses the new expiry if the response is lost, or if an edit makes the last write of status fail.
+	// Without this record, wasOverwritten would then take the PUT for another client's POST.
+	if err := persist.RecordExpiryChanging(ctx, e.Kube, cr); err != nil {
+		return false, false, err
 	}
 	if key.Holder == "" {
 		var keys []gateway.APIKey

@@ -399,6 +399,10 @@ spec:
                       if the key never expires.
                     format: date-time
                     type: string
+                  expiryChanging:
+                    description: True if the provider has sent a new expiry that expiresAt
+                      may not show yet.
+                    type: boolean
                   gatewayId:
                     description: |-
                       ID that the gateway reports for itself. Unset until the provider has read a plan
