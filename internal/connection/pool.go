@@ -143,8 +143,8 @@ func (p *Pool) For(ctx context.Context, ref Ref, namespace string) (*Gateway, er
 	return p.connect(ctx, s)
 }
 
-// ForConfig returns a provider config's gateway for the provider config's own controller, and so
-// skips the namespace check.
+// ForConfig returns a provider config's gateway without the namespace check. It is for the provider
+// config's own controller, and for ending the tokens and keys of an excluded namespace.
 func (p *Pool) ForConfig(ctx context.Context, ref Ref) (*Gateway, error) {
 	ref, err := ref.normalise(ref.Namespace)
 	if err != nil {

@@ -121,6 +121,11 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 	c.kind.recordVeto(ctx, mg)
 	c.recordLeaks(ctx, mg)
 	external, policies, err := c.connect(ctx, mg)
+	if end := c.endingDespite(ctx, mg, err); end != nil {
+		err = c.closeExcluded(ctx, mg, *end, err)
+		recordError(ctx, err)
+		return nil, err
+	}
 	if connection.ProblemOf(err) != "" {
 		err = Blocked(err)
 	}
@@ -179,6 +184,10 @@ func (e environmentBuilder) Environment(ctx context.Context, mg resource.ModernM
 	if err != nil {
 		return Environment{}, err
 	}
+	return e.environmentAt(ctx, mg, gw), nil
+}
+
+func (e environmentBuilder) environmentAt(ctx context.Context, mg resource.ModernManaged, gw *connection.Gateway) Environment {
 	return Environment{
 		Gateway:  gw,
 		Read:     readOptionsFor(mg, e.options.MinPollInterval, stateFrom(ctx)),
@@ -187,9 +196,13 @@ func (e environmentBuilder) Environment(ctx context.Context, mg resource.ModernM
 		Kube:     e.kube,
 		Cache:    e.cache,
 		Recorder: e.recorder,
-		Policies: managed.NewManagementPoliciesResolver(e.options.Features.Enabled(feature.EnableBetaManagementPolicies), mg.GetManagementPolicies()),
+		Policies: e.policiesOf(mg),
 		Options:  e.options,
-	}, nil
+	}
+}
+
+func (e environmentBuilder) policiesOf(mg resource.ModernManaged) managed.ManagementPoliciesChecker {
+	return managed.NewManagementPoliciesResolver(e.options.Features.Enabled(feature.EnableBetaManagementPolicies), mg.GetManagementPolicies())
 }
 
 // gatewayFor returns a managed resource's gateway. A resource that is being deleted falls back to

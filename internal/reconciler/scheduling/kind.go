@@ -212,6 +212,9 @@ type Kind[T resource.ModernManaged] struct {
 	// Composable is set if APIAccesses compose this kind. Its external client has to obey Environment.Veto.
 	Composable *Composable[T]
 
+	// Closable is set if this kind has a token or key, which an excluded namespace can still end.
+	Closable *Closable[T]
+
 	// BeforeRemoval is called before a deleted managed resource loses its finalizer, also if its
 	// management policies keep the gateway's object. An error postpones the removal. Optional.
 	BeforeRemoval func(ctx context.Context, kube client.Client, mg T) error

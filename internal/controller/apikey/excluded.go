@@ -1,0 +1,119 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package apikey
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// closable lets an ApiKey be suspended while its provider config excludes its namespace.
+func (m *memory) closable() *scheduling.Closable[apiKey] {
+	return &scheduling.Closable[apiKey]{
+		Ending: decideEnding,
+		Close: func(ctx context.Context, cr apiKey, given scheduling.Environment) error {
+			env, err := rules.NewEnv(ctx, given)
+			if err != nil {
+				return err
+			}
+			return (&external{Env: env, memory: m}).closeAll(ctx, cr)
+		},
+	}
+}
+
+func decideEnding(cr apiKey, now time.Time) *scheduling.Ending {
+	if cr.Spec.Suspended {
+		return &scheduling.Ending{Reason: v1alpha1.ReasonSuspended, Cause: "spec.suspended is set"}
+	}
+	issuedAt := ptr.Deref(cr.Status.AtProvider.IssuedAt, metav1.NewTime(now))
+	if expiry := convert.APIKeyExpiry(cr.Spec.ForProvider, issuedAt.Time); expiry != nil && !expiry.After(now) {
+		return &scheduling.Ending{Reason: v1alpha1.ReasonExpired, Cause: "the key expired at " + expiry.UTC().Format(time.RFC3339)}
+	}
+	return nil
+}
+
+// closeAll deletes the resource's valid keys of the parent in status. A holder stays, as nobody knows its value.
+func (e *external) closeAll(ctx context.Context, cr apiKey) error {
+	at := &cr.Status.AtProvider
+	if !cr.Status.Deployed || !e.Target.Matches(at.Endpoint, at.GatewayID) {
+		return scheduling.Unproven()
+	}
+	s, err := e.readKeysInStatus(ctx, cr)
+	if err != nil {
+		return err
+	}
+	if err := e.recordStale(ctx, cr, s); err != nil {
+		return err
+	}
+	if keys := s.keys.all(); slices.ContainsFunc(keys, worksAt(e.Now())) {
+		if !e.mayEndAccess() {
+			return scheduling.Blocked(errors.New("deleting the key at the gateway needs Delete in spec.managementPolicies"))
+		}
+		for _, k := range keys {
+			if err := resource.Ignore(gateway.IsNotFound, e.Gateway.DeleteAPIKey(ctx, s.id.Parent, k.Name)); err != nil {
+				return err
+			}
+		}
+		s.family, s.keys = nil, keySet{}
+	}
+	if s.keys.current() == nil {
+		at.CreationStamp, at.Pending, at.Retiring = nil, nil, nil
+	}
+	// This only sets StaleAtRouter. The repair would update the parent, which an excluded namespace must not do.
+	e.planRepair(ctx, cr, s)
+	if slices.ContainsFunc(at.Stale, func(n v1alpha1.StaleAPIKey) bool { return !n.Ended }) {
+		return scheduling.Blocked(errors.New("the key is deleted, but the router may still accept it; allow the namespace again, and see the condition StaleAtRouter"))
+	}
+	return nil
+}
+
+// readKeysInStatus reads the resource's keys, whichever name and parent the spec and the annotations have.
+func (e *external) readKeysInStatus(ctx context.Context, cr apiKey) (step, error) {
+	l, _ := loadRecords(cr) // The records can only add a stale name, and must not block the deletion.
+	l.id, l.action = idInStatus(cr), manage
+	listed, err := e.Gateway.ListAPIKeys(ctx, l.id.Parent)
+	if l.parentMissing = gateway.ReasonOf(err) == gateway.ReasonMissingDependency; err != nil && !l.parentMissing {
+		return step{}, err
+	}
+	l.keys = slices.DeleteFunc(listed, func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(cr, k) })
+	l.family = l.keys
+	v, _ := e.readValue(ctx, cr, l) // The same goes for the value.
+	return step{location: l, value: v, keys: decideKeys(l, v, "")}, nil
+}
+
+// recordStale stores newly found stale names, before the deletion of the keys erases the evidence.
+func (e *external) recordStale(ctx context.Context, cr apiKey, s step) error {
+	known := encodeStale(cr)
+	if e.trackStale(cr, s); encodeStale(cr) == known || s.keys.current() == nil {
+		return nil
+	}
+	e.setBaseline(cr, s.id, s.keys.current().Name, e.issuedAt(cr, s, s.keys.current()))
+	return persist.RecordOwnership(ctx, e.Kube, cr)
+}

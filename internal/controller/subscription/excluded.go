@@ -1,0 +1,120 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+)
+
+// closable lets a Subscription be suspended or revoked while its provider config excludes its namespace.
+func (c *controller) closable() *scheduling.Closable[*v1alpha1.Subscription] {
+	return &scheduling.Closable[*v1alpha1.Subscription]{
+		Ending: decideEnding,
+		Close: func(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) error {
+			e, err := c.connect(ctx, cr, env)
+			if err != nil {
+				return err
+			}
+			return e.closeAll(ctx, cr)
+		},
+	}
+}
+
+func decideEnding(cr *v1alpha1.Subscription, now time.Time) *scheduling.Ending {
+	if spec.Expired(cr, now) {
+		return &scheduling.Ending{Reason: v1alpha1.ReasonExpired, Cause: "spec.expiresAt has passed"}
+	}
+	if status := spec.Value(cr.Spec.ForProvider.Status); (spec.Desired{Status: status}).Revokes() {
+		return &scheduling.Ending{Reason: v1alpha1.ReasonSuspended, Cause: "spec.forProvider.status is " + status}
+	}
+	return nil
+}
+
+// closeAll closes the subscription in status, and the second subscription of a replacement.
+func (e *external) closeAll(ctx context.Context, cr *v1alpha1.Subscription) error {
+	at := &cr.Status.AtProvider
+	if !cr.Status.Deployed || at.CreationStamp == nil || !e.Target.Matches(at.Endpoint, at.GatewayID) {
+		return scheduling.Unproven()
+	}
+	status, err := e.closeOne(ctx, cr, at.ID, at.CreationStamp)
+	if err == nil {
+		at.Status = status
+	}
+	if r := cr.Status.Replacement; r != nil {
+		// A failure for one subscription must not leave the other's token working.
+		if _, secondErr := e.closeOne(ctx, cr, r.SecondID, r.SecondCreationStamp); err == nil {
+			err = secondErr
+		}
+	}
+	if err == nil && mayOwnMore(cr) {
+		return scheduling.Unproven()
+	}
+	return err
+}
+
+// closeOne suspends or revokes a subscription in status, if that is active, and returns its status. One that
+// is gone counts as closed. created is nil for a second subscription that no read has shown yet.
+func (e *external) closeOne(ctx context.Context, cr *v1alpha1.Subscription, id string, created *metav1.MicroTime) (string, error) {
+	at, closed := cr.Status.AtProvider, spec.Suspended(spec.Value(cr.Spec.ForProvider.Status))
+	b := &record.Baseline{
+		ID: id, Endpoint: at.Endpoint, GatewayID: at.GatewayID, APIInternalID: at.APIInternalID,
+		Fields: spec.Desired{ApplicationID: strings.TrimSpace(at.ApplicationID)}.Fields(),
+	}
+	// A restored status may name a subscription that another resource has taken over since.
+	if lost, err := e.owners.LosesRecorded(ctx, cr, b); err != nil {
+		return "", err
+	} else if lost {
+		return "", scheduling.Unproven()
+	}
+	live, err := e.Gateway.GetSubscription(ctx, id)
+	switch {
+	case gateway.IsAbsent(err) && created != nil:
+		return closed, nil
+	case err != nil:
+		return "", err
+	case !records.MatchesBaseline(b, live), created != nil && !remote.SameMillisecond(created.Time, live.CreatedAt):
+		return "", scheduling.Unproven()
+	case live.Status != gateway.SubscriptionActive:
+		return live.Status, nil
+	}
+	after, err := e.updater.Put(ctx, id, gateway.SubscriptionUpdate{Status: closed})
+	if id == at.ID {
+		e.updater.ExpectUpdatedAt(cr, live, err)
+	}
+	if err != nil {
+		return "", err
+	}
+	return after.Status, nil
+}
+
+// mayOwnMore reports whether a create may have made a subscription that status does not name yet.
+func mayOwnMore(cr *v1alpha1.Subscription) bool {
+	b, err := records.LoadBaseline(cr)
+	return err != nil || cr.Status.CreateAttempt != nil || b != nil && b.ID != cr.Status.AtProvider.ID && b.ID != records.SecondID(cr)
+}

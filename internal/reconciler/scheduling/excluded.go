@@ -1,0 +1,94 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduling
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+)
+
+// A ClusterProviderConfig gives no external client to a namespace that it excludes. But the tokens and keys
+// that the namespace got earlier must still be able to end: one label often opens both a provider config and
+// an APIProduct, so its removal withdraws an access and excludes the namespace at once.
+
+// A Closable ends the access of a managed resource whose provider config excludes its namespace.
+type Closable[T any] struct {
+	// Ending returns why the resource's spec ends its access now, or nil.
+	Ending func(mg T, now time.Time) *Ending
+
+	// Close has the gateway refuse the resource's tokens or keys, and returns nil once it does. It must
+	// read and write only what status names, and only at the gateway in status: a tenant can write the spec
+	// and the annotations, and could reach other namespaces' objects through them.
+	Close func(ctx context.Context, mg T, env Environment) error
+}
+
+// An Ending says why access ends. Reason is for the condition Applied, and Cause follows "because".
+type Ending struct {
+	Reason xpv2.ConditionReason
+	Cause  string
+}
+
+// Unproven is the error of a Close that cannot tell from status what the resource owns.
+func Unproven() error {
+	return Blocked(errors.New("status does not prove what this resource owns at the provider config's gateway; allow the namespace again until access has ended"))
+}
+
+// endingDespite returns why a resource's access has to end, if err says that its namespace is excluded.
+// The exclusion itself ends nothing, so that a mistyped selector causes no outage.
+func (c *Connector[T]) endingDespite(ctx context.Context, mg T, err error) *Ending {
+	excluded := connection.ProblemOf(err) == connection.ProblemNotAllowed && ConfigOf(mg).Kind == v1alpha1.ClusterProviderConfigKind
+	if !excluded || c.kind.Closable == nil || !c.kind.MayOwn(mg) || !c.policiesOf(mg).ShouldUpdate() {
+		return nil
+	}
+	if meta.WasDeleted(mg) {
+		// No product judges a deleted resource, so a team could otherwise keep its token by deleting its access.
+		return &Ending{gatewayv1alpha1.ReasonSuspended, "this resource is being deleted"}
+	}
+	if cause := stateFrom(ctx).veto.Cause; cause != "" {
+		return &Ending{gatewayv1alpha1.ReasonWithdrawn, cause}
+	}
+	return c.kind.Closable.Ending(mg, c.options.Clock.Now())
+}
+
+// closeExcluded ends a resource's access, and sets the conditions. It always returns an error, which
+// includes the exclusion, because the rest of the spec is not applied.
+func (c *Connector[T]) closeExcluded(ctx context.Context, mg T, end Ending, exclusion error) error {
+	gw, err := c.options.Gateways.ForConfig(ctx, ConfigOf(mg))
+	if err == nil {
+		err = c.kind.Closable.Close(connection.ForRevocation(ctx), mg, c.environmentAt(ctx, mg, gw))
+	}
+	if err != nil {
+		// Only err decides about the back-off, so that a failed request is retried soon.
+		err = fmt.Errorf("%s; access has to end, because %s; but it may still work: %w", exclusion.Error(), end.Cause, err)
+		conditions.Set(mg, conditions.Unknown(err), xpv2.Unavailable().WithMessage("the provider could not end access; see the condition Applied"))
+		return err
+	}
+	conditions.Set(mg,
+		conditions.NotApplied(end.Reason, fmt.Sprintf("access has ended, because %s; nothing else is applied: %s", end.Cause, exclusion)),
+		xpv2.Unavailable().WithMessage("access has ended, and cannot return while the provider config excludes the namespace"))
+	return Blocked(exclusion)
+}
