@@ -70,6 +70,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		Due:              dueTimes,
 		Leaks:            func(cr *v1alpha1.Subscription) (*[]v1alpha1.Leak, bool) { return &cr.Status.Leaks, cr.Status.Deployed },
 		Composable:       composable(),
+		Closable:         c.closable(),
 		BeforeRemoval:    passSecretOn,
 		Forget:           c.forget,
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
