@@ -515,7 +515,7 @@ func throughCluster(config string) func(s *gatewayv1alpha1.Subscription) {
 }
 
 // A ClusterProviderConfig serves only the namespaces that it allows. Other namespaces can neither
-// create nor delete through it, whatever their annotations say.
+// create nor delete a subscription through it, whatever their annotations say.
 //
 // contract: C4, C5, A5, A11
 func TestAllowedNamespaces(t *testing.T) {
@@ -564,6 +564,7 @@ func TestAllowedNamespaces(t *testing.T) {
 		if k := len(w.gw.Subscriptions()); k != 3 {
 			t.Errorf("want all kept while the way is closed, got %d", k)
 		}
+		n.says(refused, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "access has ended")
 
 		// Both namespaces count as users.
 		w.delete(c)
