@@ -45,3 +45,31 @@ func (g *Gateway) lookUpAPI(handle string) *apiRow {
 	}
 	return g.store.apiByHandle(handle)
 }
+
+// BackUpCredentials copies the subscriptions and API keys. The result restores that copy and restarts the
+// gateway, as an operator does with a backup of the database. Their APIs and plans must still exist then.
+func (g *Gateway) BackUpCredentials() (restore func()) {
+	s := g.store
+	s.lock()
+	defer s.mu.Unlock()
+	var subs []subscriptionRow
+	var keys []keyRow
+	for _, row := range s.subs {
+		subs = append(subs, *row)
+	}
+	for _, row := range s.keys {
+		keys = append(keys, *row)
+	}
+	return func() {
+		s.lock()
+		defer s.mu.Unlock()
+		s.subs, s.keys, s.events.waiting = map[string]*subscriptionRow{}, nil, nil
+		for _, row := range subs {
+			s.subs[row.id] = &row
+		}
+		for _, row := range keys {
+			s.keys = append(s.keys, &row)
+		}
+		s.loadEverything()
+	}
+}
