@@ -42,8 +42,8 @@ func (c accessFacts) passLeaks(v *decision, granted *resource) {
 		annotation = granted.Object.GetAnnotations()[v1alpha1.AnnotationLeaked]
 	}
 	// Of more than leak.Max, those in the access's annotation stay.
-	all, _ := c.Status.Leaks.With(leak.Join(observed.Leaks.Annotation(), annotation), true)
-	if all, _ = all.With(c.Leaked, true); len(all) == 0 {
+	all, _ := c.Status.Leaks.With(leak.Join(observed.Leaks.Annotation(), annotation))
+	if all, _ = all.With(c.Leaked); len(all) == 0 {
 		return
 	}
 	shown := make([]any, len(all))

@@ -285,6 +285,20 @@ func (c *Client) GetAPIKeyParent(ctx context.Context, p APIKeyParent) (Params, e
 	return v.Spec, nil
 }
 
+// ParentPredates reports whether the gateway has a parent, and has had it since before a time.
+func (c *Client) ParentPredates(ctx context.Context, p APIKeyParent, t time.Time) (bool, error) {
+	type dated struct {
+		Metadata Metadata       `json:"metadata"`
+		Status   ResourceStatus `json:"status"`
+	}
+	r := resource[dated]{kind: p.Kind, path: p.Kind.ArtifactPath(), gatewayInfo: func(*dated) Outcome { return Outcome{} }, id: func(d *dated) string { return d.Metadata.Name }}
+	d, err := getOne(ctx, c, r, p.Handle)
+	if IsNotFound(err) {
+		return false, nil
+	}
+	return err == nil && d.Status.CreatedAt.Before(t), err
+}
+
 // ResendAPIKeys makes the gateway send the stored keys of a REST API to its router, which it does
 // at every update of the API. So it reads the API, and writes it back unchanged.
 func (c *Client) ResendAPIKeys(ctx context.Context, handle string) error {

@@ -65,20 +65,13 @@ func Join(annotations ...string) string {
 // A Record is the status.leaks of a Subscription or ApiKey.
 type Record []v1alpha1.Leak
 
-// With returns the record with the annotation's new fingerprints, and whether there were any.
-//
-// A resource that is not deployed has no value at the gateway, so its leaks start as removed. That keeps
-// an annotation in Git from ending a later value in each rebuild.
-func (r Record) With(annotation string, deployed bool) (_ Record, added bool) {
-	state := v1alpha1.LeakRemoved
-	if deployed {
-		state = v1alpha1.LeakReported
-	}
+// With returns the record with the annotation's new fingerprints as Reported, and whether there were any.
+func (r Record) With(annotation string) (_ Record, added bool) {
 	fingerprints, _ := Parse(annotation)
 	r = slices.Clone(r)
 	for _, f := range fingerprints {
 		if !slices.ContainsFunc(r, func(l v1alpha1.Leak) bool { return l.SHA256 == f }) {
-			r, added = append(r, v1alpha1.Leak{SHA256: f, State: state}), true
+			r, added = append(r, v1alpha1.Leak{SHA256: f, State: v1alpha1.LeakReported}), true
 		}
 	}
 	for len(r) > Max {
@@ -108,11 +101,24 @@ func (r Record) Open() Record {
 	return slices.DeleteFunc(slices.Clone(r), func(l v1alpha1.Leak) bool { return l.State == v1alpha1.LeakRemoved })
 }
 
-// SetOpen gives all open leaks a state.
-func (r Record) SetOpen(state v1alpha1.LeakState) {
+// Set gives a leak a state. Only an answer of the gateway justifies another state than Reported.
+func Set(l *v1alpha1.Leak, state v1alpha1.LeakState) {
+	l.State, l.Confirmed = state, state == v1alpha1.LeakRemoved
+}
+
+// Reopen makes all leaks Reported, because the gateway's earlier answers may no longer hold.
+func (r Record) Reopen() {
 	for i := range r {
-		if r[i].State != v1alpha1.LeakRemoved {
-			r[i].State = state
+		Set(&r[i], v1alpha1.LeakReported)
+	}
+}
+
+// ReopenUnconfirmed reopens the leaks whose state Removed is to be proved again. The release 072bba6 stored
+// that state without proof.
+func (r Record) ReopenUnconfirmed() {
+	for i, l := range r {
+		if l.State == v1alpha1.LeakRemoved && !l.Confirmed {
+			Set(&r[i], v1alpha1.LeakReported)
 		}
 	}
 }

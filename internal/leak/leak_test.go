@@ -45,25 +45,28 @@ func TestParse(t *testing.T) {
 }
 
 func TestRecord(t *testing.T) {
-	r, added := Record{}.With(Fingerprint("a")+","+Fingerprint("b\n"), true)
+	r, added := Record{}.With(Fingerprint("a") + "," + Fingerprint("b\n"))
 	if !added || !r.Has("a") || !r.Has("b") || r.Has("c") || len(r.Open()) != 2 {
 		t.Errorf("added: %t, record: %v", added, r)
 	}
-	if _, added := r.With(Fingerprint("a"), true); added {
+	if _, added := r.With(Fingerprint("a")); added {
 		t.Error("a second report adds a leak")
-	}
-	if before, _ := (Record{}).With(Fingerprint("a"), false); !before.Has("a") || len(before.Open()) > 0 {
-		t.Errorf("a resource that is not deployed has %v", before)
 	}
 
 	// A flood of reports pushes out no leak that is still open.
 	for i := range 2 * Max {
-		r, _ = r.With(Fingerprint(strconv.Itoa(i)), false)
+		r, _ = r.With(Fingerprint(strconv.Itoa(i)))
+		Set(&r[len(r)-1], v1alpha1.LeakRemoved)
 	}
 	if len(r) != Max || !r.Has("a") || r.Has("0") {
 		t.Errorf("the record has %d leaks, and %v are open", len(r), r.Open())
 	}
-	if r.SetOpen(v1alpha1.LeakRemoved); len(r.Open()) > 0 {
-		t.Errorf("still open: %v", r.Open())
+
+	r[0].State = v1alpha1.LeakRemoved
+	if r.ReopenUnconfirmed(); len(r.Open()) != 2 {
+		t.Errorf("want the two leaks without proof to be open, got %v", r.Open())
+	}
+	if r.Reopen(); len(r.Open()) != Max {
+		t.Errorf("%d leaks are open, want all", len(r.Open()))
 	}
 }

@@ -120,6 +120,10 @@ type Baseline struct {
 	// a copy at a different gateway behind the same endpoint.
 	RecreateSent bool `json:"askedAgain,omitempty"`
 
+	// SuspendedForLeak is true if the provider has suspended an imported subscription whose spec has no
+	// status. Without it, nothing would say that the subscription is to be active again after the leak.
+	SuspendedForLeak bool `json:"suspendedForLeak,omitempty"`
+
 	// Replacement and FormerIDs are copies from a Subscription's status, for a restore without it.
 	Replacement *v1alpha1.Replacement `json:"replacement,omitempty"`
 	FormerIDs   []string              `json:"formerIds,omitempty"`

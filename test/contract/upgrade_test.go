@@ -436,13 +436,14 @@ func (w *world) empty() {
 }
 
 // mayProbe returns how many creates may get a 409. Without status, a Subscription that has an
-// overlap, or was taken over under ownership Exclusive, sends such a create to find out whether its
-// token is new.
+// overlap or a generated token, or was taken over under ownership Exclusive, sends such a create to
+// find out whether the gateway has its token.
 func mayProbe(objects []unstructured.Unstructured, keepStatus bool) (n int) {
 	for _, o := range objects {
 		_, overlaps, _ := unstructured.NestedString(o.Object, "spec", "rotation", "overlap")
 		config, _, _ := unstructured.NestedString(o.Object, "spec", "providerConfigRef", "name")
-		if o.GetKind() == gatewayv1alpha1.SubscriptionKind && !keepStatus && (overlaps || config == recordedExclusive) {
+		_, own, _ := unstructured.NestedMap(o.Object, "spec", "forProvider", "subscriptionTokenSecretRef")
+		if o.GetKind() == gatewayv1alpha1.SubscriptionKind && !keepStatus && (overlaps || !own || config == recordedExclusive) {
 			n++
 		}
 	}

@@ -43,6 +43,12 @@ type Leak struct {
 	SHA256 string `json:"sha256"`
 
 	// Reported while the gateway may still accept the value. Suspended while the
-	// gateway has the value, and refuses it. Removed once the gateway no longer has it.
+	// gateway has the value, and refuses it. Removed once the gateway has shown that
+	// it no longer has the value.
 	State LeakState `json:"state"`
+
+	// True if the gateway's answers have settled the state Removed, for the provider's own
+	// use. Without this field, the next reconcile checks the state again.
+	// +optional
+	Confirmed bool `json:"confirmed,omitempty"`
 }

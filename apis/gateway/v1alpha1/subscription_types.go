@@ -413,8 +413,9 @@ type SubscriptionStatus struct {
 	// +optional
 	Replacement *Replacement `json:"replacement,omitempty"`
 
-	// IDs of subscriptions that the provider replaced: the first, and the latest. A
-	// manifest may keep any of them in the annotation crossplane.io/external-name.
+	// IDs of subscriptions that the provider replaced, or deleted after an overlap: the
+	// first, and the latest. A manifest may keep any of them in the annotation
+	// crossplane.io/external-name.
 	// +optional
 	// +listType=atomic
 	FormerIDs []string `json:"formerIds,omitempty"`
@@ -432,7 +433,7 @@ type SubscriptionStatus struct {
 	// +optional
 	ConnectionSecretName string `json:"connectionSecretName,omitempty"`
 
-	// Leaked tokens, which the provider never sends to the gateway again. They stay
+	// Leaked tokens, which the provider never applies again. They stay
 	// here when the annotation that reported them is removed. The latest 100 are kept.
 	// +optional
 	// +listType=atomic

@@ -28,7 +28,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -80,8 +79,12 @@ func (w *world) run(t *testing.T, stdin string, args ...string) clitest.Result {
 		if w.answer == "" || meta.IsPaused(o) {
 			return nil
 		}
-		record, _ := owner.Leaks.With(annotation, true)
-		record.SetOpen(w.answer)
+		record, _ := owner.Leaks.With(annotation)
+		for i, l := range record {
+			if l.State != v1alpha1.LeakRemoved {
+				leak.Set(&record[i], w.answer)
+			}
+		}
 		leaks, _ := json.Marshal(record)
 		return c.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"status":{"leaks":`+string(leaks)+`}}`)))
 	}})
@@ -182,15 +185,6 @@ func TestLeaked(t *testing.T) {
 				w.annotatePartner(t, map[string]string{meta.AnnotationKeyReconciliationPaused: "true"})
 			},
 			want: want{2, "it is paused", current},
-		},
-		"NotDeployed": {
-			stdin: "s3cret-current",
-			given: func(t *testing.T, w *world) {
-				t.Helper()
-				s := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "partner"}}
-				must(t, w.Patch(t.Context(), s, client.RawPatch(types.MergePatchType, []byte(`{"status":{"atProvider":{"id":null},"conditions":[{"type":"Applied","status":"False","reason":"Conflict"}]}}`))))
-			},
-			want: want{1, "owns nothing at the gateway", current},
 		},
 		"TwoAtOnce": {
 			reason: "Another person's report stays.", stdin: "s3cret-current",

@@ -195,9 +195,6 @@ func (r *report) allGaps() []string {
 	if c := mg.GetCondition(v1alpha1.TypeStaleAtRouter); c.Status == corev1.ConditionTrue {
 		gaps = append(gaps, c.Message)
 	}
-	if c := mg.GetCondition(v1alpha1.TypeApplied); mg.CommonStatus().ID == "" && c.Reason != "" {
-		gaps = append(gaps, "it owns nothing at the gateway, so a subscription or key from before a rebuild may still have the value; kubectl apiplatform doctor lists those without an owner")
-	}
 	return gaps
 }
 

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
@@ -61,7 +62,8 @@ type leakFinding struct {
 // decideLeaks finds the leaked keys. A fingerprint can be compared only with a value, so a key whose
 // value is not among the known ones counts as leaked unless a known value explains each open leak.
 // Regained reports whether a key has come back, as with a restored database, and so may be of any leak.
-func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Secret, regained func(gateway.APIKey) bool) leakFinding {
+// Conclusive is false if a value may pass the router although none of the keys has it.
+func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Secret, regained func(gateway.APIKey) bool, conclusive bool) leakFinding {
 	f := leakFinding{leaks: slices.Clone(recorded)}
 	for i, l := range recorded {
 		var value gateway.Secret
@@ -78,10 +80,11 @@ func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Se
 				}
 			}
 		}
-		if !found {
-			f.leaks[i].State, f.unexplained = v1alpha1.LeakRemoved, f.unexplained || open && value == ""
-		} else if value != "" {
-			f.leaks[i].State = v1alpha1.LeakReported
+		if found || !conclusive {
+			leak.Set(&f.leaks[i], v1alpha1.LeakReported)
+		} else {
+			leak.Set(&f.leaks[i], v1alpha1.LeakRemoved)
+			f.unexplained = f.unexplained || open && value == ""
 		}
 	}
 	return f
@@ -119,8 +122,16 @@ func (e *external) planWithLeaks(ctx context.Context, cr apiKey, l location, loc
 	if err != nil || s.reason == plan.Leaked {
 		return s, err
 	}
+	if len(leak.Record(cr.Status.Leaks).Open()) > 0 {
+		// The proof may be the deletion of another key, which does not enqueue this resource.
+		scheduling.KeepPolling(ctx)
+	}
 	if err = located; err == nil {
 		s, err = e.planAction(ctx, cr, l)
+	}
+	if errors.As(err, &p) && e.leakIsElsewhere {
+		p.RetryWithin = e.Options.PollInterval
+		p.Message += "; a key that is not this ApiKey's may have the leaked value, so delete that key at the gateway (kubectl apiplatform doctor lists the keys without an owner)"
 	}
 	if !errors.As(err, &p) || !cr.Status.Deployed {
 		return s, err
@@ -151,7 +162,12 @@ func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, 
 	if l.action == adopt && !slices.ContainsFunc(known, importable) {
 		l.keys = nil // The key is somebody else's.
 	}
-	f := decideLeaks(cr.Status.Leaks, l.keys, known, func(k gateway.APIKey) bool { return cr.Status.Deployed && !isInStatus(cr, k) })
+	e.trackStale(cr, step{location: l})
+	// A key of this name with another owner, or with none, may be this resource's from before a rebuild.
+	othersKey := slices.ContainsFunc(l.family, func(k gateway.APIKey) bool { return l.id.Covers(k.Name) && named(l.keys, k.Name) == nil })
+	e.leakIsElsewhere = othersKey || e.othersMayHaveLeak(ctx, cr, l, known)
+	conclusive := !e.leakIsElsewhere && !e.routerMayBeStale(cr, l)
+	f := decideLeaks(cr.Status.Leaks, l.keys, known, func(k gateway.APIKey) bool { return !isInStatus(cr, k) }, conclusive)
 	if err := e.closeLeaks(ctx, cr, l, f); err != nil || len(f.keys) == 0 {
 		return step{}, err
 	}
@@ -179,6 +195,23 @@ func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, 
 	return s, nil
 }
 
+// othersMayHaveLeak reports whether a key of the parent that is not this resource's may have a user's value
+// whose leak is open. Such a value can be older than the resource, as after a rename or a migration.
+func (e *external) othersMayHaveLeak(ctx context.Context, cr apiKey, l location, known []gateway.Secret) bool {
+	open := leak.Record(cr.Status.Leaks).Open()
+	leaked := slices.DeleteFunc(slices.Clone(known), func(v gateway.Secret) bool { return !open.Has(v.Reveal()) })
+	mayBeLeaked := func(k gateway.APIKey) bool {
+		return slices.ContainsFunc(leaked, func(v gateway.Secret) bool { return mayHave(k, v, known) })
+	}
+	if cr.Spec.ForProvider.APIKeySecretRef == nil || len(leaked) == 0 || l.parentMissing || slices.ContainsFunc(l.keys, mayBeLeaked) {
+		return false
+	}
+	all, err := e.Gateway.ListAPIKeys(ctx, l.id.Parent)
+	return err != nil || slices.ContainsFunc(all, func(k gateway.APIKey) bool {
+		return named(l.keys, k.Name) == nil && worksAt(e.Now())(k) && mayBeLeaked(k)
+	})
+}
+
 // storeStale records the stale names before a deletion erases the evidence.
 func (e *external) storeStale(ctx context.Context, cr apiKey, s step) error {
 	if e.trackStale(cr, s); len(cr.Status.AtProvider.Stale) == 0 {
@@ -204,7 +237,7 @@ func (e *external) closeLeaks(ctx context.Context, cr apiKey, l location, f leak
 		return err
 	}
 	cr.Status.Leaks = f.leaks
-	if f.unexplained && e.NewLeak && !e.deletesLeak {
+	if f.unexplained && e.NewLeak && cr.Status.AtProvider.ID != "" && !e.deletesLeak {
 		e.Recorder.Event(cr, event.Warning("LeakUnknown", errors.Errorf("the annotation %s reports a value that this ApiKey does not have, so it ends no key; "+
 			"find the value's owner with kubectl apiplatform whose", v1alpha1.AnnotationLeaked)))
 	}

@@ -225,41 +225,22 @@ func TestLeakOvertakesOtherProblems(t *testing.T) {
 	}
 }
 
+// A failed deletion must not make a key that has come back one that status knows.
+//
 // contract: Y13
-func TestLeakedValueDoesNotComeBack(t *testing.T) {
-	for name, undo := range map[string]func(w world, k key, backup *corev1.Secret, key emulator.APIKey){
-		"RestoredSecret": func(w world, _ key, backup *corev1.Secret, _ emulator.APIKey) {
-			w.editSecret("shop", func(s *corev1.Secret) { s.Data, s.Annotations = backup.Data, backup.Annotations })
-		},
-		"RestoredSecretAndEmptyGateway": func(w world, _ key, backup *corev1.Secret, key emulator.APIKey) {
-			w.Gateway.Do(http.MethodDelete, books+"/api-keys/"+key.Name, nil)
-			w.editSecret("shop", func(s *corev1.Secret) { s.Data, s.Annotations = backup.Data, nil })
-		},
-		"RestoredGateway": func(w world, k key, backup *corev1.Secret, key emulator.APIKey) {
-			w.Gateway.Do(http.MethodDelete, books+"/api-keys/"+key.Name, nil)
-			w.Gateway.Do(http.MethodPost, books+"/api-keys", map[string]string{"name": "shop-r00000000", "apiKey": string(backup.Data["apiKey"]), "externalRefId": key.ExternalRefID})
-			w.Advance(routerPoll)
-			w.wantCalls(true, string(backup.Data["apiKey"]))
-			// A failed deletion must not make the key one that status knows.
-			w.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodDelete}, emulator.Status(http.StatusServiceUnavailable, "no").Before()))
-			w.ReconcileTimes(1, k)
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			k := newKey(overlap(time.Hour))
-			w, old := startSlow(t, k)
-			backup, key := w.secret("shop"), w.holder(old)
-			w.report(k, old)
-			undo(w, k, backup, key)
-			w.Restart()
-			for range 3 {
-				w.ReconcileTimes(1, k)
-				w.Advance(routerWait)
-				w.wantEnded(old)
-			}
-			w.ready(k, 0)
-		})
-	}
+func TestLeakedKeyComesBackWhileGatewayFails(t *testing.T) {
+	k := newKey(overlap(time.Hour))
+	w, old := startSlow(t, k)
+	restore := w.Gateway.BackUpCredentials()
+	w.report(k, old)
+	restore()
+	w.wantCalls(true, old)
+	w.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodDelete}, emulator.Status(http.StatusServiceUnavailable, "no").Before()))
+	w.ReconcileTimes(1, k)
+	w.wantLeaks(k, v1alpha1.LeakReported)
+	w.Restart()
+	w.Settle(k)
+	w.wantEnded(old)
 }
 
 // contract: Y13
@@ -371,8 +352,14 @@ func TestLeakThatOnlyRestartEnds(t *testing.T) {
 	w.setOwn(second)
 	w.Edit(k, leaked(first))
 	w.wantStale(k, v1alpha1.ReasonRestartNeeded)
-	w.wantLeaks(k, v1alpha1.LeakRemoved)
+	w.wantLeaks(k, v1alpha1.LeakReported)
 	w.holder(second)
+
+	w.Gateway.Restart()
+	w.Advance(time.Minute)
+	w.Edit(k, func(k key) { k.Annotations[v1alpha1.AnnotationGatewayRestartedAt] = w.Now().Format(time.RFC3339) })
+	w.Settle(k)
+	w.wantLeaks(k, v1alpha1.LeakRemoved)
 }
 
 // From the nth write on, the API server refuses all, as if the provider had crashed there.

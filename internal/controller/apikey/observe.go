@@ -38,6 +38,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -101,6 +102,9 @@ func (e *external) planAction(ctx context.Context, cr apiKey, l location) (step,
 	if err == nil {
 		v, err = e.dropLeaked(ctx, cr, l, v)
 	}
+	if err == nil {
+		v, err = e.dropWithdrawn(ctx, cr, l, v)
+	}
 	if err != nil {
 		return step{}, err
 	}
@@ -114,6 +118,13 @@ func (e *external) planFor(ctx context.Context, cr apiKey, l location, v value) 
 	at := &cr.Status.AtProvider
 	s = step{location: l, value: v, keys: decideKeys(l, v, cmp.Or(at.ValueChecksum, l.baseline.Fields[fieldChecksum]))}
 	s.exists, e.refused = s.keys.current() != nil, v.isRefused(l.keys, e.Now())
+	if l.action == watch && connectionsecret.Name(cr) != "" {
+		// The Secret is from the time when the resource managed the key, and consumers still read it.
+		if v.connection, err = connectionsecret.Read(ctx, e.Kube, cr); err != nil {
+			return s, err
+		}
+		e.refused = v.connection != nil && metav1.IsControlledBy(v.connection, cr) && v.isRefused(l.keys, e.Now())
+	}
 	if e.staysExpired(cr, s) {
 		s.value.generate, s.keys = false, s.keys.withoutNewValue()
 	}

@@ -74,6 +74,8 @@ type external struct {
 	refused bool
 	// leaksStored and deletesLeak are true once this client has stored new leaks, and found a leaked key.
 	leaksStored, deletesLeak bool
+	// leakIsElsewhere is true if a key that the resource does not own may have its leaked value.
+	leakIsElsewhere bool
 }
 
 // Setup adds a controller for ApiKeys.
@@ -102,11 +104,8 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			m.lostPosts.Delete(uid)
 			m.announced.Delete(uid)
 		},
-		Due: dueTimes,
-		Leaks: func(cr apiKey) (*[]v1alpha1.Leak, bool) {
-			// A key that is only observed is at the gateway too.
-			return &cr.Status.Leaks, cr.Status.Deployed || cr.Status.AtProvider.CreationStamp != nil
-		},
+		Due:   dueTimes,
+		Leaks: func(cr apiKey) *[]v1alpha1.Leak { return &cr.Status.Leaks },
 		Composable: &scheduling.Composable[apiKey]{
 			Observed: func(cr apiKey) products.Observed { return products.Observed{Grant: cr.Status.Grant} },
 			SetGrant: func(cr apiKey, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },

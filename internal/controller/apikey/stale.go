@@ -129,6 +129,14 @@ func (e *external) planRepair(ctx context.Context, cr apiKey, s step) (_ step, u
 	return s, until
 }
 
+// routerMayBeStale reports whether the router may still accept an earlier value under one of the stale names.
+func (e *external) routerMayBeStale(cr apiKey, l location) bool {
+	return !l.parentMissing && slices.ContainsFunc(cr.Status.AtProvider.Stale, func(n v1alpha1.StaleAPIKey) bool {
+		key := named(l.family, n.ID)
+		return !n.Ended && (n.RestartNeeded || key == nil || !hasStamp(*key, n.RepairedStamp) || n.RepairedAt != nil && e.Now().Before(n.RepairedAt.Time))
+	})
+}
+
 // readiness keeps a key that has come back unready while the router may hold its placeholder.
 func (e *external) readiness(cr apiKey, key gateway.APIKey) xpv2.Condition {
 	n := staleEntry(cr, key.Name)

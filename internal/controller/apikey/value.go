@@ -206,6 +206,32 @@ func (e *external) latestValue(ctx context.Context, cr apiKey, l location) (v va
 	return v, nil
 }
 
+// dropWithdrawn removes the generated values from a restored connection Secret if no key has them, because
+// they may have leaked since the backup. They stay if the gateway has lost the whole parent: then nobody
+// withdrew them. It returns the desired value after that.
+func (e *external) dropWithdrawn(ctx context.Context, cr apiKey, l location, v value) (value, error) {
+	restored := v.connection != nil && metav1.GetControllerOf(v.connection) == nil
+	if !restored || v.secret == "" || cr.Spec.ForProvider.APIKeySecretRef != nil || !e.Policies.ShouldCreate() ||
+		slices.ContainsFunc(l.keys, func(k gateway.APIKey) bool { return mayHave(k, v.secret, nil) }) {
+		return v, nil
+	}
+	// A staged value is the one case in which the published value may still have a key.
+	c := connectionsecret.Change{Data: map[string][]byte{keyNext: nil}}
+	if withValue(l.keys, v.stored(keyValue)) == nil {
+		c.Data[keyValue], c.Data[keyPrevious] = nil, nil
+	} else {
+		c.Annotations = map[string]string{v1alpha1.AnnotationRotateToken: cr.Status.AtProvider.HandledRotation} // The rotation starts again.
+	}
+	if survived, err := e.Gateway.ParentPredates(ctx, l.id.Parent, recordedIssue(cr, step{location: l, value: v})); err != nil || !survived {
+		return v, rules.Unavailable(err)
+	}
+	if _, err := connectionsecret.Write(ctx, e.Kube, cr, v1alpha1.ApiKeyGroupVersionKind, v.connection, c); err != nil {
+		return v, err
+	}
+	e.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the value in the restored Secret %q, which may have leaked since the backup; a new value replaces it", connectionsecret.Name(cr))))
+	return e.readValue(ctx, cr, l)
+}
+
 // valueToSend returns the desired value, which it first generates and stores if necessary.
 func (e *external) valueToSend(ctx context.Context, cr apiKey, s step) (gateway.Secret, error) {
 	secret, change := s.value.secret, connectionsecret.Change{Data: map[string][]byte{}}

@@ -92,7 +92,7 @@ func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, giv
 	e.records = records.Writer{Env: env}
 	e.owners = owner.NewJudge(env, &c.registry, c.started)
 	e.tokens = secrets.NewKeeper(env, c.key, c.rotations, &m.tokens)
-	e.leaks = leaks.NewGuard(env, e.tokens)
+	e.leaks = leaks.NewGuard(env, e.owners, e.tokens, &m.leaks)
 	e.updater = update.NewUpdater(env, e.owners, e.tokens, &c.contests, &m.updates)
 	e.replacer = replacement.NewReplacer(env, e.owners, e.tokens, e.updater, e.leaks, c.key, &m.replacement)
 	return e, nil
@@ -106,12 +106,16 @@ func (e *external) Disconnect(context.Context) error { return nil }
 type memory struct {
 	existence   remote.Memory
 	tokens      secrets.Memory
+	leaks       leaks.Memory
 	updates     update.Memory
 	replacement replacement.Memory
 
 	refusals refusalMemory
 	// resolvedPlan is the plan ID that the spec last resolved to.
 	resolvedPlan string
+	// hadSubscription is true once this process has seen the resource's subscription at the gateway. Until
+	// then, the records may be from a backup.
+	hadSubscription bool
 }
 
 // memoryOf returns the memory of a resource, which only one reconcile at a time uses.
@@ -128,7 +132,7 @@ func (c *controller) memoryOf(cr *v1alpha1.Subscription) *memory {
 func (e *external) forgetSubscription() {
 	e.tokens.ForgetApplied()
 	e.updater.ForgetUpdatedAt()
-	e.memory.refusals = refusalMemory{}
+	e.memory.refusals, e.memory.hadSubscription = refusalMemory{}, true
 }
 
 // forget drops all state of a resource that is gone.

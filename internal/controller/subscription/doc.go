@@ -30,7 +30,7 @@ limitations under the License.
 //	references   resolves the API and the plan
 //	secrets      reads, schedules and publishes the token; publish.go has every write of a token
 //	owner        decides whether a subscription is this resource's
-//	leaks        decides which subscriptions a leaked token closes
+//	leaks        decides which subscriptions a leaked token closes, and when a leak has ended
 //	update       changes a subscription in place, and gets a revocation through
 //	replacement  changes token or plan by way of a second subscription
 package subscription

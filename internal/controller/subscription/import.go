@@ -99,6 +99,7 @@ func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscrip
 	}
 	if e.Policies.ShouldOnlyObserve() {
 		e.owners.NoteObserver(cr, live)
+		e.leaks.ObserveOnly(cr)
 		e.records.ReportObserved(ctx, cr, in, live)
 		e.updater.ReportDrift(cr, update.Change{Inputs: in, Live: *live})
 		return &observation{exists: true}, nil
@@ -126,6 +127,7 @@ func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscrip
 	if in.Desired, err = e.resolve(ctx, cr, in, e.Read.Fresh()); err != nil {
 		return nil, err
 	}
+	e.leaks.Reopen(cr)
 	o, err := e.observeExisting(ctx, cr, in, live)
 	if err != nil && late {
 		// After an error the runtime does not store the baseline, so nothing is owned yet.

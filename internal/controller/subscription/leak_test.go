@@ -19,7 +19,6 @@ package subscription
 import (
 	"context"
 	"errors"
-	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -162,13 +161,6 @@ func TestLeakedTokenEnds(t *testing.T) {
 			w.wantRecovered(current)
 			w.wantFinished()
 		})
-		t.Run("BothTokens", func(t *testing.T) {
-			w, old, current := leakWorldInOverlap(t, g, k)
-			w.report(old, current)
-			w.endLeak(old, current)
-			w.wantRecovered(old, current)
-			w.wantFinished()
-		})
 		t.Run("UnknownToken", func(t *testing.T) {
 			w := leakWorld(t, g, k)
 			writes := w.Writes()
@@ -178,35 +170,6 @@ func TestLeakedTokenEnds(t *testing.T) {
 				t.Error("the gateway was written")
 			}
 		})
-	})
-}
-
-// contract: S50
-func TestLeakedTokenNeverReturns(t *testing.T) {
-	inEachOverlap(t, func(t *testing.T, g emulator.Generation, k tokenKind) {
-		t.Helper()
-		w := leakWorld(t, g, k)
-		leaked, backup := w.published(), maps.Clone(w.secret("conn").Data)
-		w.report(leaked)
-		w.endLeak(leaked)
-		w.wantRecovered(leaked)
-		good := w.published()
-
-		w.setToken("tok", leaked)
-		if generatesToken(w.stored("s")) {
-			w.editSecret("conn", func(s *corev1.Secret) { s.Data = backup })
-		}
-		w.restart()
-		w.endLeak(leaked)
-		if !generatesToken(w.stored("s")) {
-			w.wantWorking(true, good)
-		}
-		w.finish()
-		w.wantWorking(true, w.published())
-
-		w.deleteByHand(w.only().ID)
-		w.finish()
-		w.wantWorking(false, leaked)
 	})
 }
 
@@ -341,4 +304,66 @@ func TestPastRotationDoesNotFire(t *testing.T) {
 			}
 		})
 	}
+}
+
+// An etcd snapshot keeps every UID and version, so only the gateway shows that the cluster is behind.
+//
+// contract: S53
+func TestSnapshotFromBeforeALeak(t *testing.T) {
+	for name, g := range sorted(generations()) {
+		t.Run(name, func(t *testing.T) {
+			w := leakWorld(t, g, tokenKinds()["Generated"])
+			leaked, cr, secret := w.published(), w.stored("s"), w.secret("conn")
+			w.wait(time.Minute)
+			w.report(leaked)
+			w.endLeak(leaked)
+
+			w.editSecret("conn", func(s *corev1.Secret) { s.Data, s.Annotations = secret.Data, secret.Annotations })
+			w.edit("s", func(now *v1alpha1.Subscription) { now.Annotations = cr.Annotations })
+			w.h.EditStatus(cr, func(now *v1alpha1.Subscription) {
+				now.Status = cr.Status
+				now.Status.AtProvider.Token.ResourceVersion = w.secret("conn").ResourceVersion
+			})
+			w.restart()
+			wantApplied(t, w.endLeak(leaked))
+			w.wantWorking(true, w.published())
+		})
+	}
+}
+
+// A lost database has withdrawn no token, so consumers keep theirs.
+//
+// contract: S53
+func TestRestoreOntoAnEmptyGatewayKeepsTheToken(t *testing.T) {
+	for name, lose := range map[string]func(*world){"Backup": (*world).restore, "Git": func(w *world) { w.rebuild(gitAndSecret) }} {
+		t.Run(name, func(t *testing.T) {
+			w := leakWorld(t, emulator.InPlace, tokenKinds()["Generated"])
+			token := w.published()
+			w.wait(time.Hour)
+			w.Clear()
+			w.addAPI("books")
+			lose(w)
+			w.settle("s")
+			w.wantWorking(true, token)
+		})
+	}
+}
+
+// contract: S50
+func TestLeakStaysOpenBesideAnUnownedSubscription(t *testing.T) {
+	w := leakWorld(t, emulator.InPlace, tokenKinds()["Generated"])
+	twin, leaked := w.twin(otherToken), w.published()
+
+	// A token is unique on its API, so the other subscription cannot have this one.
+	w.report(leaked)
+	wantLeaks(t, w.endLeak(leaked), v1alpha1.LeakRemoved)
+
+	w.report(otherToken)
+	cr := w.endLeak()
+	wantApplied(t, cr)
+	if open := leak.Record(cr.Status.Leaks).Open(); len(open) != 1 || !strings.Contains(cr.GetCondition(v1alpha1.TypeApplied).Message, "a leaked token may still work") {
+		t.Errorf("the open leaks are %v, and Applied is %+v", open, cr.GetCondition(v1alpha1.TypeApplied))
+	}
+	w.deleteByHand(twin)
+	wantLeaks(t, w.endLeak(otherToken), v1alpha1.LeakRemoved)
 }

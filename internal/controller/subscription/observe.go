@@ -21,11 +21,9 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -75,8 +73,11 @@ func (e *external) observeNew(ctx context.Context, cr *v1alpha1.Subscription, in
 	if in, o, err = e.observeTakeover(ctx, cr, in); o != nil || err != nil {
 		return o, err
 	}
-	if o, err = e.observeImport(ctx, cr, in); o != nil || err != nil {
+	if o, err = e.observeImport(ctx, cr, in); o != nil && o.exists || err != nil {
 		return o, err
+	}
+	if e.leaks.ObserveAbsent(ctx, cr, in); o != nil {
+		return o, nil
 	}
 	if o, err = e.recoverPending(ctx, cr, in); o != nil || err != nil {
 		return o, err
@@ -91,11 +92,18 @@ func (e *external) observeGone(ctx context.Context, cr *v1alpha1.Subscription, i
 	if step != nil || err != nil {
 		return &observation{exists: true, replace: step}, err
 	}
+	// The gateway's database may have been restored, with other subscriptions in place of this one.
+	e.leaks.Reopen(cr)
+	if e.leaks.FindRevived(ctx, cr, in); len(e.leaks.State().Revived) > 0 {
+		return &observation{exists: true, revived: true}, nil
+	}
 	keepToken, o, err := e.checkRecreate(ctx, cr, in)
+	if o != nil && o.create == nil {
+		e.leaks.ObserveAbsent(ctx, cr, in)
+	}
 	if o != nil || err != nil {
 		return o, err
 	}
-	leaks.NoteRemoved(cr)
 	if in.Baseline, err = e.followRenamedAPI(ctx, cr, in); err != nil {
 		return nil, err
 	}
@@ -108,7 +116,11 @@ func (e *external) observeGone(ctx context.Context, cr *v1alpha1.Subscription, i
 	if renamed := records.CheckExternalName(in.Baseline, cr); renamed != nil {
 		return nil, renamed
 	}
+	e.leaks.ObserveAbsent(ctx, cr, in)
 	if o, err = e.recoverPending(ctx, cr, in); o != nil || err != nil {
+		return o, err
+	}
+	if o, err = e.observeRestoredToken(ctx, cr, in); o != nil || err != nil {
 		return o, err
 	}
 	return e.prepareCreate(ctx, cr, in, keepToken)
@@ -118,23 +130,16 @@ func (e *external) observeGone(ctx context.Context, cr *v1alpha1.Subscription, i
 func (e *external) observeExisting(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (o *observation, err error) {
 	e.owners.ReportUnowned(cr, live)
 	in.Immutable = checkImmutable(in.Baseline, in.Desired, live)
+	e.memory.hadSubscription = true
 
-	if in, err = e.leaks.Observe(ctx, cr, in, live, e.replacer.PhaseIsOver(cr)); err != nil {
-		return nil, err
-	}
-	if e.leaks.State().Open {
-		// The spec's generation stays the same, but nobody has undone the last update.
-		e.contests.Settled(cr.GetUID())
-	}
-	defer func() { e.leaks.NoteSuspended(cr, live, e.replacer.SecondRefuses()) }()
-
-	if o, err = e.observeTokenCheck(ctx, cr, in, live); o != nil || err != nil {
+	if in, o, err = e.observeToken(ctx, cr, in, live); o != nil || err != nil {
 		return o, err
 	}
-	if in.RotationDue, err = e.tokens.ScheduleRotation(ctx, cr, in, live); err != nil {
+	scheduled, err := e.tokens.ScheduleRotation(ctx, cr, in, live)
+	if err != nil {
 		return nil, err
 	}
-	in.RotationDue = in.RotationDue || e.leaks.State().Replaces
+	in.RotationDue = in.RotationDue || scheduled
 
 	o = &observation{exists: true}
 	if in, o.replace, err = e.replacer.Observe(ctx, cr, in, live); o.replace != nil || err != nil {
@@ -145,23 +150,4 @@ func (e *external) observeExisting(ctx context.Context, cr *v1alpha1.Subscriptio
 	}
 	o.change, err = e.updater.Compare(ctx, cr, in, live, e.replacer.Wanted(cr))
 	return o, err
-}
-
-// observeTokenCheck is the phase for a subscription that was taken over without proof of its token.
-func (e *external) observeTokenCheck(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (*observation, error) {
-	t, err := e.tokens.ToCheck(ctx, cr, in, live)
-	if t == nil {
-		return nil, err
-	}
-	e.records.ReportOwned(ctx, cr, in, live)
-	e.replacer.ReportOverlap(cr)
-	return &observation{exists: true, check: &update.Change{Inputs: in, Live: *live, Token: *t}}, nil
-}
-
-// checkToken runs the check, and then the phases that waited for it.
-func (e *external) checkToken(ctx context.Context, cr *v1alpha1.Subscription, c update.Change) (*observation, error) {
-	if err := e.tokens.Check(ctx, cr, c.Baseline, &c.Live, c.Token, e.started); err != nil {
-		return nil, err
-	}
-	return e.observeExisting(ctx, cr, c.Inputs, &c.Live)
 }

@@ -44,7 +44,7 @@ func (e *external) checkRecreate(ctx context.Context, cr *v1alpha1.Subscription,
 		if o, err := e.recoverNamed(ctx, cr, in); o != nil || err != nil {
 			return false, o, err
 		}
-		if !e.Gateway.Exclusive() || !spec.Replaceable(cr) {
+		if !e.Gateway.Exclusive() || !e.mayHaveSuccessor(cr) {
 			// Otherwise the name may choose a successor, which the takeover checks.
 			return false, nil, renamed
 		}

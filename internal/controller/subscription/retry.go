@@ -59,8 +59,8 @@ func (c *controller) shouldRetry(ctx context.Context, cr *v1alpha1.Subscription,
 	if err != nil {
 		return false, err
 	}
-	// A suspended leak is checked at every poll, since another client may activate its subscription.
-	if cr.Status.Deployed && (owner.UnownedChanged(e.Gateway, cr) || len(leak.Record(cr.Status.Leaks).Open()) > 0) {
+	// An open leak is checked at every poll, since another client may activate or delete a subscription.
+	if cr.Status.Deployed && owner.UnownedChanged(e.Gateway, cr) || len(leak.Record(cr.Status.Leaks).Open()) > 0 {
 		return true, nil
 	}
 	// Plans come last: a list of plans that hangs must not delay a revocation.

@@ -50,7 +50,12 @@ func Setup(mgr ctrl.Manager, o scheduling.Options) error {
 
 // Kind returns the definition of a new Subscription controller.
 func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Subscription] {
-	return newKind(newController(time.Now), kube)
+	return KindWithClock(kube, time.Now)
+}
+
+// KindWithClock is Kind for tests that set the time.
+func KindWithClock(kube client.Client, now func() time.Time) *scheduling.Kind[*v1alpha1.Subscription] {
+	return newKind(newController(now), kube)
 }
 
 func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subscription] {
@@ -68,7 +73,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string { return owner.Fingerprint(ctx, kube, cr) },
 		ShouldRetry:      c.shouldRetry,
 		Due:              dueTimes,
-		Leaks:            func(cr *v1alpha1.Subscription) (*[]v1alpha1.Leak, bool) { return &cr.Status.Leaks, cr.Status.Deployed },
+		Leaks:            func(cr *v1alpha1.Subscription) *[]v1alpha1.Leak { return &cr.Status.Leaks },
 		Composable:       composable(),
 		Closable:         c.closable(),
 		BeforeRemoval:    passSecretOn,

@@ -52,7 +52,8 @@ import (
 
 // Observe decides the reconcile. It never writes to the gateway.
 func (e *external) Observe(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalObservation, error) {
-	defer e.leaks.Report(cr)
+	e.leaks.Store(ctx, cr)
+	defer e.leaks.Report(ctx, cr)
 	o, err := e.observe(ctx, cr)
 	e.memory.refusals.cause = rules.CauseOf(err)
 	if err != nil {
@@ -101,6 +102,7 @@ func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*obs
 // Create sends a create, and adopts the subscription that the create conflicts with. If Observe has found
 // the result of an earlier create, Create only records that result.
 func (e *external) Create(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalCreation, error) {
+	defer e.leaks.Report(ctx, cr)
 	return managed.ExternalCreation{}, e.reportError(cr, e.create(ctx, cr, *e.observation.create), true)
 }
 
@@ -119,12 +121,15 @@ func (e *external) create(ctx context.Context, cr *v1alpha1.Subscription, c crea
 
 // Update changes the subscription in place, or takes the next step of its replacement.
 func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (_ managed.ExternalUpdate, err error) {
-	defer e.leaks.Report(cr)
+	defer e.leaks.Report(ctx, cr)
 	o := &e.observation
 	if o.check != nil {
 		if o, err = e.checkToken(ctx, cr, *o.check); err != nil || o.check != nil || o.result().ResourceUpToDate {
 			return managed.ExternalUpdate{}, e.reportError(cr, err, false)
 		}
+	}
+	if o.ask != nil || o.revived {
+		return managed.ExternalUpdate{}, e.reportError(cr, e.prepareNext(ctx, cr, o), false)
 	}
 
 	var b *record.Baseline
@@ -323,6 +328,7 @@ func (e *external) recordCreated(cr *v1alpha1.Subscription, c creation, s *gatew
 		}
 		e.Recorder.Event(cr, events.Recreated(describeRecreated(was.ID, s.ID)))
 		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDs
+		b.SuspendedForLeak = was.SuspendedForLeak
 		if was.ID != s.ID && spec.Replaceable(cr) {
 			b.FormerIDs = records.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(cr))
 		}

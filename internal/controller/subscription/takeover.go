@@ -64,6 +64,10 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	if err != nil {
 		return in, nil, err
 	}
+	if v.Ours == nil && len(unowned) > 0 {
+		// Even if the takeover is refused below, the user learns that these may have a leaked token.
+		e.leaks.NoteUnowned(cr, unowned)
+	}
 	named, only := meta.GetExternalName(cr), spec.OnlyTakesOver(cr, e.Policies)
 	bySecret := v.Ours != nil && v.Ours.ID == secret.ID
 	namesExisting := in.Baseline == nil && slices.ContainsFunc(listed, spec.HasID(named))
@@ -114,8 +118,13 @@ func (e *external) mayHavePredecessor(cr *v1alpha1.Subscription, in spec.Inputs)
 	case in.Desired.APIProblem != nil, e.records.PendingHere(in), e.records.PendingElsewhere(cr):
 		return false
 	}
-	// Only a replacement gives a recorded subscription a successor.
-	return in.Baseline == nil || spec.Replaceable(cr)
+	return in.Baseline == nil || e.mayHaveSuccessor(cr)
+}
+
+// mayHaveSuccessor reports whether another subscription may have replaced the recorded subscription. A leak
+// causes a replacement under every policy, and records from a backup do not show it.
+func (e *external) mayHaveSuccessor(cr *v1alpha1.Subscription) bool {
+	return spec.Replaceable(cr) || e.Gateway.Exclusive() && !e.memory.hadSubscription
 }
 
 // takeOver records a subscription, and compares it with the spec. The Secret is claimed first, so that
@@ -151,6 +160,7 @@ func (e *external) takeOver(ctx context.Context, cr *v1alpha1.Subscription, in s
 	b := record.Baseline{Fields: in.Desired.Fields(), PlanChoice: in.Desired.Plan.Choice}
 	if was != nil {
 		b.LateInitialized, b.FormerIDs = was.LateInitialized, records.WithFormerID(was.FormerIDs, was.ID, named)
+		b.SuspendedForLeak = was.SuspendedForLeak
 	}
 	in.Baseline, in.Attempt = e.records.WithLocation(b, v.Ours), nil
 	if err := e.records.StoreTakeover(ctx, cr, in.Baseline); err != nil {
@@ -159,6 +169,7 @@ func (e *external) takeOver(ctx context.Context, cr *v1alpha1.Subscription, in s
 	}
 	e.owners.NoteOwner(cr, in.Baseline)
 	e.reportAdopted(cr, v.Ours)
+	e.leaks.Reopen(cr)
 	return e.observeExisting(ctx, cr, in, v.Ours)
 }
 
@@ -176,8 +187,8 @@ func (e *external) claimWith(ctx context.Context, cr *v1alpha1.Subscription, in 
 	return e.claim(ctx, cr, in, secret)
 }
 
-// claimForCreate claims a restored Secret whose subscription the gateway has lost, so that the create sends
-// the token that consumers have. It refuses a generated token that a rotation may have withdrawn.
+// claimForCreate claims a restored Secret whose subscription the gateway has lost, so that the create can
+// publish its token. It refuses a generated token that a rotation may have withdrawn.
 func (e *external) claimForCreate(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, secret records.RestoredSecret, unowned []gateway.Subscription) (spec.Inputs, error) {
 	if !secret.Abandoned() {
 		return in, nil
@@ -185,11 +196,14 @@ func (e *external) claimForCreate(ctx context.Context, cr *v1alpha1.Subscription
 	if exists, err := e.ExistsShared(ctx, e.Read, secret.ID); exists || err != nil {
 		return in, err
 	}
-	if i := slices.IndexFunc(unowned, func(s gateway.Subscription) bool { return s.CreatedAt.After(secret.IssuedAt()) }); i >= 0 && spec.GeneratesToken(cr) {
+	if i := slices.IndexFunc(unowned, secret.Predates); i >= 0 && spec.GeneratesToken(cr) {
 		return in, remote.RetryWithin(e.Options.PollInterval, rules.Problemf(v1alpha1.ReasonAdoptionRefused, "connection Secret %q names subscription %q, which the unowned subscription %q seems to have replaced; "+
-			"restore a later copy of the Secret, or name another Secret in spec.writeConnectionSecretToRef, which gets a new token", connectionsecret.Name(cr), secret.ID, unowned[i].ID))
+			"set the provider config's spec.ownership to Exclusive, restore a later copy of the Secret, or name another Secret in spec.writeConnectionSecretToRef, which gets a new token", connectionsecret.Name(cr), secret.ID, unowned[i].ID))
 	}
 	if err := records.LeaveToItsWriter(ctx, e.Kube, cr, connectionsecret.Name(cr)); err != nil {
+		return in, err
+	}
+	if dropped, err := e.dropIfWithdrawn(ctx, cr, in, secret); dropped || err != nil {
 		return in, err
 	}
 	return e.claim(ctx, cr, in, secret)

@@ -26,7 +26,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -290,11 +289,9 @@ func TestABackupFromBeforeARotationDoesNotReviveTheOldToken(t *testing.T) {
 				w.exclusive()
 				w.add(secret, cr)
 				if from == "Backup" && g == emulator.InPlace {
-					// The ID is the same, so the lost cluster may have had a check in flight.
-					if cr, _ := w.reconcile("s"); cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
-						t.Error("Ready with a withdrawn token")
+					if _, _ = w.reconcile("s"); w.published() == old {
+						t.Error("the withdrawn token is still published")
 					}
-					w.wait(2 * time.Minute)
 				}
 				w.propagate()
 				w.wantCalls(true, current, w.published())

@@ -205,9 +205,9 @@ type Kind[T resource.ModernManaged] struct {
 	Occupies func(mg T) UniqueValues
 	Awaits   func(mg T) []string
 
-	// Leaks returns a managed resource's status.leaks, and whether the resource is deployed. Connect adds the
-	// leaks that the annotation reports, and the external client ends them. Optional.
-	Leaks func(mg T) (recorded *[]gatewayv1alpha1.Leak, deployed bool)
+	// Leaks returns a managed resource's status.leaks. Connect adds the leaks that the annotation reports, and
+	// the external client ends them. Optional.
+	Leaks func(mg T) *[]gatewayv1alpha1.Leak
 
 	// Composable is set if APIAccesses compose this kind. Its external client has to obey Environment.Veto.
 	Composable *Composable[T]

@@ -33,19 +33,21 @@ func (k *Kind[T]) reportedLeaks(mg T) (_ leak.Record, added bool) {
 	if k.Leaks == nil || annotation == "" {
 		return nil, false
 	}
-	recorded, deployed := k.Leaks(mg)
-	return leak.Record(*recorded).With(annotation, deployed)
+	return leak.Record(*k.Leaks(mg)).With(annotation)
 }
 
 // recordLeaks puts new leaks into status. It needs no gateway, because a GitOps tool may remove the
 // annotation before an outage ends.
 func (c *Connector[T]) recordLeaks(ctx context.Context, mg T) {
-	all, added := c.kind.reportedLeaks(mg)
-	if added {
-		recorded, _ := c.kind.Leaks(mg)
+	if c.kind.Leaks == nil {
+		return
+	}
+	recorded := c.kind.Leaks(mg)
+	if all, added := c.kind.reportedLeaks(mg); added {
 		*recorded, stateFrom(ctx).leaked = all, true
 	}
-	if _, invalid := leak.Parse(mg.GetAnnotations()[v1alpha1.AnnotationLeaked]); invalid > 0 && c.kind.Leaks != nil {
+	leak.Record(*recorded).ReopenUnconfirmed()
+	if _, invalid := leak.Parse(mg.GetAnnotations()[v1alpha1.AnnotationLeaked]); invalid > 0 {
 		c.recorder.Event(mg, event.Warning("LeakIgnored", errors.Errorf(
 			"the annotation %s has an entry that is not a SHA-256 in hex, and that entry ends nothing; remove it, and use kubectl apiplatform leaked", v1alpha1.AnnotationLeaked)))
 	}

@@ -17,26 +17,35 @@ limitations under the License.
 package leaks
 
 import (
+	"slices"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
-// facts describe a Subscription with recorded leaks. Consumers were last given the current token. The other
+// A candidate is a token in one of the resource's Secrets. Its value is empty if the Secret has none.
+type candidate struct {
+	token.Token
+
+	Answer token.Answer
+}
+
+// facts describe a Subscription with open leaks. Consumers were last given the current token. The other
 // token is the old token of an overlap, or a new token that is not published yet.
 type facts struct {
+	Leaks     leak.Record
 	Generated bool
 	// Phase is empty if there is no other token. Due is true if its time is over anyway.
 	Phase v1alpha1.ReplacementPhase
 	Due   bool
 
-	// Open is true if the gateway may still have a leaked token.
-	Open bool
-	// SpecLeaked is true if the token in the Secret has leaked, and ExplainsOpen if no other token has.
-	SpecLeaked, ExplainsOpen bool
-	// SpecApplied is true if the gateway is known to have the token in the Secret.
-	SpecApplied bool
-	// PreviousIsSafe is true if the old token of an overlap is known, and has not leaked.
-	PreviousIsSafe bool
+	// Spec is the token that the spec names. Published and Previous are in the connection Secret.
+	Spec, Published, Previous candidate
+	// SpecIsCurrent is true if the gateway has acknowledged the spec's token, and no write has followed.
+	// SpecIsOther is true if a replacement has sent the spec's token, and has yet to publish it.
+	SpecIsCurrent, SpecIsOther bool
 }
 
 // A Response is the decision about leaks. The zero value changes nothing.
@@ -44,26 +53,108 @@ type Response struct {
 	// ClosesCurrent and ClosesOther suspend the subscription that has that token. ClosesOther also ends the
 	// phase of the replacement.
 	ClosesCurrent, ClosesOther bool
-	// Replaces is true if the current token is to be replaced, whatever spec.replacementPolicy says.
-	Replaces bool
+	// Undecided is true if the provider cannot tell yet whether the gateway has a leaked token. Ask is the
+	// token whose answer would tell, or empty if the provider cannot ask.
+	Undecided bool
+	Ask       gateway.Secret
 }
 
-// decide closes every token that is not known to be safe. The gateway reveals no token, so a leak that
-// matches no token in the Secrets may match a token that only the gateway has.
-func decide(f facts) Response {
-	if !f.Open {
-		// A restored Secret can bring back a token that the gateway no longer has.
-		return Response{Replaces: f.SpecLeaked && f.Generated}
+// A holding is what the provider knows of one subscription's token. The zero value means that the token is in
+// no Secret.
+type holding struct {
+	candidate
+
+	// known is true if the subscription has the candidate, and undecided if only an answer would show that.
+	known, undecided bool
+	// certain is true if the resource's other subscription cannot have the candidate instead.
+	certain bool
+}
+
+func (f facts) leaked(c candidate) bool { return slices.ContainsFunc(f.Leaks, c.Is) }
+
+// current finds the current token. The gateway's 409 does not say which subscription has a token, so the
+// published token goes first: the spec's token may be new, and another subscription's.
+func (f facts) current() holding {
+	if f.SpecIsCurrent || f.Generated && f.leaked(f.Spec) {
+		// A generated token that has leaked is replaced wherever it is, so no answer would change anything.
+		return holding{candidate: f.Spec, known: true, certain: f.SpecIsCurrent}
 	}
-	r := Response{ClosesCurrent: f.SpecLeaked || !f.SpecApplied}
-	r.Replaces = r.ClosesCurrent
-	switch {
-	case f.Phase == "":
-	case token.Unpublished(f.Phase), r.ClosesCurrent && (f.Due || !f.SpecLeaked):
-		r.ClosesOther = r.ClosesCurrent
-	default:
-		r.ClosesOther = !f.PreviousIsSafe && !f.ExplainsOpen
+	candidates := []candidate{f.Published}
+	if !token.Unpublished(f.Phase) {
+		candidates = append(candidates, f.Spec)
 	}
+	for _, c := range candidates {
+		suspended := slices.ContainsFunc(f.Leaks, func(l v1alpha1.Leak) bool { return c.Is(l) && l.State == v1alpha1.LeakSuspended })
+		switch {
+		case c.Value == "", c.Answer == token.Absent:
+		case c.Answer == token.Present, suspended, c.Answer == token.Refused && f.leaked(c):
+			return holding{candidate: c, known: true, certain: f.Phase == "" || f.Generated || f.SpecIsOther && c.Value != f.Spec.Value}
+		default:
+			return holding{candidate: c, undecided: true}
+		}
+	}
+	return holding{}
+}
+
+// other finds the other token.
+func (f facts) other() holding {
+	unpublished := token.Unpublished(f.Phase)
+	switch previous := f.Previous; {
+	case f.Phase == "", unpublished && f.Generated:
+		// Nobody has seen a generated token before it is published.
+		return holding{known: true, certain: true}
+	case unpublished && (f.SpecIsOther || f.leaked(f.Spec)):
+		return holding{candidate: f.Spec, known: true, certain: f.SpecIsOther}
+	case unpublished, previous.Value == "":
+	case previous.Answer == token.Present, f.leaked(previous):
+		return holding{candidate: previous, known: true, certain: true}
+	case previous.Answer == token.Unasked:
+		return holding{candidate: previous, undecided: true}
+	}
+	return holding{}
+}
+
+// isAbsent reports whether the gateway has said that no subscription to the API has a leaked token.
+func (f facts) isAbsent(l v1alpha1.Leak) bool {
+	return slices.ContainsFunc([]candidate{f.Spec, f.Published}, func(c candidate) bool { return c.Is(l) && c.Answer == token.Absent })
+}
+
+// decide closes the subscriptions that have a leaked token. The gateway reveals no token, so a token that is
+// in no Secret counts as leaked unless the tokens in the Secrets account for every open leak.
+func decide(f facts) (r Response) {
+	current, other := f.current(), f.other()
+	unexplained := slices.DeleteFunc(f.Leaks.Open(), func(l v1alpha1.Leak) bool {
+		return f.isAbsent(l) || current.certain && current.Is(l) || other.certain && other.Is(l)
+	})
+	ask := func(c candidate) {
+		if r.Undecided = true; r.Ask == "" && c.Answer == token.Unasked {
+			r.Ask = c.Value
+		}
+	}
+	endsPhase := false
+	closes := func(h holding) bool {
+		switch {
+		case h.known && f.leaked(h.candidate):
+			return true
+		case h.certain, len(unexplained) == 0:
+			return false
+		case h.known:
+			// Either subscription may have the candidate. That is settled once the replacement has ended.
+			r.Undecided, endsPhase = true, true
+			return false
+		case h.undecided:
+			ask(h.candidate)
+			return false
+		case !f.Generated && f.Spec.Answer == token.Unasked && slices.ContainsFunc(unexplained, f.Spec.Is):
+			// The user's leaked token may never have reached the gateway.
+			ask(f.Spec)
+			return false
+		}
+		return true
+	}
+	r.ClosesCurrent = closes(current)
+	// A leak of the current token does not wait for the router, nor for an overlap that is over anyway.
+	r.ClosesOther = f.Phase != "" && r.ClosesCurrent && (token.Unpublished(f.Phase) || f.Due) || closes(other) || endsPhase
 	return r
 }
 

@@ -14,29 +14,26 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package leaks ends a Subscription's leaked tokens.
+// Package leaks ends a Subscription's leaked tokens, and says how far that has come.
+//
+// A leak is Removed only on proof: the gateway has shown another token for each of the resource's
+// subscriptions, and no subscription without an owner can have the leaked token. decide.go weighs the tokens,
+// and states.go sets the states.
 package leaks
 
 import (
+	"cmp"
 	"context"
-	"slices"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 )
 
 // Pause separates the steps that end a leak.
@@ -47,127 +44,117 @@ type Guard struct {
 	*remote.Env
 
 	records records.Writer
+	owners  *owner.Judge
 	tokens  *secrets.Keeper
+	memory  *Memory
 	found   State
+
+	// unproven says why a leak stays open although no subscription of the resource has the token.
+	unproven string
+}
+
+// A Memory carries the findings about open leaks to the next reconcile.
+type Memory struct {
+	// located has the fingerprints of the leaked tokens that the resource's own subscription had. A token is
+	// unique on its API, so no other subscription has them.
+	located map[string]bool
+	// unmatched is true from a new report until that report closes a subscription.
+	unmatched bool
 }
 
 // NewGuard returns the guard for one reconcile.
-func NewGuard(env *remote.Env, tokens *secrets.Keeper) *Guard {
-	return &Guard{Env: env, records: records.Writer{Env: env}, tokens: tokens}
+func NewGuard(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, m *Memory) *Guard {
+	return &Guard{Env: env, records: records.Writer{Env: env}, owners: owners, tokens: tokens, memory: m}
 }
 
 // A State is the result of Observe. The zero value changes nothing.
 type State struct {
 	Response
 
-	// Open is true if the gateway may still have a leaked token.
-	Open bool
-	// ClosesOwned and ClosesSecond say which subscriptions are to be suspended.
-	ClosesOwned, ClosesSecond bool
+	// Replaces is true if the current token is to be replaced, whatever spec.replacementPolicy says.
+	Replaces bool
+	// ClosesOwned and ClosesSecond say which subscriptions are to be suspended. Closing is true while one
+	// of them is active.
+	ClosesOwned, ClosesSecond, Closing bool
 	// Status is the desired status of a subscription that no leak closes.
 	Status string
+	// Revived are the IDs of replaced subscriptions that are back at the gateway, and are to be deleted.
+	Revived []string
 }
 
 // State returns the result of Observe.
 func (g *Guard) State() State { return g.found }
 
-// Observe is the phase that ends leaked tokens. It suspends each subscription that may have such a token, and
-// has the later phases replace the token without the usual waits. secrets.ReadToken keeps a leaked token from ever
-// being sent again. phaseOver is true if the phase of a replacement ends now anyway.
-func (g *Guard) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription, phaseOver bool) (spec.Inputs, error) {
-	if len(cr.Status.Leaks) == 0 {
+// Store stores a new report before anything is done about it, since the annotation may go at any time. That
+// edit would also make this reconcile's last write of status fail.
+func (g *Guard) Store(ctx context.Context, cr *v1alpha1.Subscription) {
+	if g.NewLeak && cr.Status.Deployed {
+		g.memory.unmatched = true
+		_ = g.records.StoreLeaks(ctx, cr) // If this write fails, the token is closed all the same.
+	}
+}
+
+// Reopen drops all proof about the leaks, because the resource has another subscription than before, or the
+// gateway has gone back in time.
+func (g *Guard) Reopen(cr *v1alpha1.Subscription) {
+	leak.Record(cr.Status.Leaks).Reopen()
+	g.memory.located = nil
+}
+
+// Observe is the phase that ends leaked tokens. It suspends each subscription that has such a token, and has
+// the later phases replace the token without the usual waits. secrets.ReadToken keeps a leaked token from ever
+// being applied again.
+func (g *Guard) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, o Observed) (spec.Inputs, error) {
+	if g.found, g.unproven = (State{}), ""; len(cr.Status.Leaks) == 0 {
 		return in, nil
 	}
-	if g.NewLeak {
-		// The edit that removes the annotation would also make this reconcile's last write of status fail. If
-		// this write fails instead, the token is closed all the same.
-		_ = g.records.StoreLeaks(ctx, cr)
+	if !in.Desired.Revokes() || o.Owned.Status == in.Desired.Status {
+		g.FindRevived(ctx, cr, in)
 	}
-	f, err := g.gatherFacts(ctx, cr, in, live, phaseOver)
+	f, err := g.gatherFacts(ctx, cr, in, o)
 	if err != nil {
 		return in, err
 	}
-	g.found = State{Response: decide(f), Open: f.Open, Status: in.Desired.Status}
-	in.TokenLeaked = f.SpecLeaked
-	g.found.ClosesOwned, g.found.ClosesSecond = g.found.closes(cr.Status.Replacement)
-	if g.found.ClosesOwned {
-		in.Desired.Status = spec.Suspended(in.Desired.Status)
+	s := &g.found
+	if len(f.Leaks.Open()) > 0 {
+		s.Response = decide(f)
 	}
-	if f.Open && !g.found.ClosesCurrent && !g.found.ClosesOther {
-		NoteRemoved(cr)
-		if g.NewLeak {
-			g.Recorder.Event(cr, event.Warning("LeakUnknown", errors.New("the reported leak is of no token that this Subscription has now, so nothing has ended; kubectl apiplatform whose finds a token's owner")))
-		}
+	in.TokenLeaked = f.leaked(f.Spec)
+	s.Replaces = s.ClosesCurrent || f.Generated && in.TokenLeaked
+	// A good generated token stays, even if the gateway has gone back to a leaked token.
+	in.RotationDue = s.Replaces && (in.TokenLeaked || f.Spec.Value == "")
+	s.ClosesOwned, s.ClosesSecond = s.closes(cr.Status.Replacement)
+	s.Closing = s.ClosesOwned && isActive(o.Owned) || s.ClosesSecond && isActive(o.Second)
+
+	in = g.resumeImport(ctx, cr, in, o.Owned)
+	switch s.Status = in.Desired.Status; {
+	case s.ClosesOwned:
+		in.Desired.Status = spec.Suspended(cmp.Or(in.Desired.Status, o.Owned.Status))
+	case s.Undecided && !isActive(o.Owned) && !in.Desired.Revokes():
+		// The subscription may be suspended for this very leak.
+		in.Desired.Status = spec.Suspended(o.Owned.Status)
 	}
+	g.setStates(ctx, cr, in, f)
 	return in, nil
 }
 
-func (g *Guard) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription, phaseOver bool) (facts, error) {
-	leaks, f := leak.Record(cr.Status.Leaks), facts{Generated: spec.GeneratesToken(cr)}
-	var inSecret token.Token
-	if name, _ := spec.TokenSource(cr); name != "" {
-		// A Secret that cannot be read is no error, which would block a revocation. Its token is then unknown.
-		var err error
-		if inSecret, err = secrets.ReadAnyToken(ctx, g.Kube, cr); err != nil {
-			return f, err
-		}
-	}
-	last := g.tokens.LastApplied(cr, in, live)
-	for i, l := range leaks {
-		// After a rebuild or a restore, a leak starts as removed. Reopen the leak if the gateway may
-		// still have the leaked token, or if the subscription may be suspended for that leak.
-		doubtful := inSecret.Is(l) && (last == nil || token.SameVersion(last, inSecret.Version)) || last == nil && live.Status != gateway.SubscriptionActive
-		if l.State == v1alpha1.LeakRemoved && doubtful {
-			leaks[i].State = v1alpha1.LeakReported
-		}
-	}
-	open := leaks.Open()
-	f.Open, f.SpecLeaked = len(open) > 0, slices.ContainsFunc(leaks, inSecret.Is)
-	f.ExplainsOpen = !slices.ContainsFunc(open, func(l v1alpha1.Leak) bool { return !inSecret.Is(l) })
-	if !f.Open {
-		return f, nil
-	}
-	applied, err := g.tokens.Observe(ctx, cr, in, live, true)
-	if err != nil {
-		return f, err
-	}
-	f.SpecApplied = applied.State == token.Applied && inSecret.Problem == nil
-	if state := cr.Status.Replacement; state != nil {
-		f.Phase, f.Due = state.Phase, phaseOver
-	}
-	if f.Phase != "" && f.Generated {
-		s, _ := connectionsecret.Read(ctx, g.Kube, cr) // An unknown token is not safe.
-		f.PreviousIsSafe = s != nil && len(s.Data[records.KeyPreviousToken]) > 0 && !leaks.Has(string(s.Data[records.KeyPreviousToken]))
-	}
-	return f, nil
+func isActive(s *gateway.Subscription) bool {
+	return s != nil && s.Status == gateway.SubscriptionActive
 }
 
-// NoteSuspended records that the gateway refuses every token that may have leaked.
-func (g *Guard) NoteSuspended(cr *v1alpha1.Subscription, live *gateway.Subscription, secondRefuses bool) {
-	state := v1alpha1.LeakSuspended
-	if g.found.ClosesOwned && live.Status == gateway.SubscriptionActive || g.found.ClosesSecond && !secondRefuses {
-		state = v1alpha1.LeakReported
+// resumeImport has an imported subscription become active again after its leak. Its spec may have no status
+// to go back to, so the baseline records that the suspension is the provider's.
+func (g *Guard) resumeImport(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) spec.Inputs {
+	b := *in.Baseline
+	if live.Status != gateway.SubscriptionInactive {
+		b.SuspendedForLeak = g.found.ClosesOwned && isActive(live) && in.Desired.Status == ""
 	}
-	leak.Record(cr.Status.Leaks).SetOpen(state)
-}
-
-// NoteRemoved records that the gateway has no leaked token any more.
-func NoteRemoved(cr *v1alpha1.Subscription) {
-	leak.Record(cr.Status.Leaks).SetOpen(v1alpha1.LeakRemoved)
-}
-
-// Report keeps a resource from being Ready while its current token is closed or has leaked. A
-// problem that the other phases have found stays, since that problem may keep the token from being replaced.
-func (g *Guard) Report(cr *v1alpha1.Subscription) {
-	if !g.found.Replaces {
-		return
+	if b.SuspendedForLeak != in.Baseline.SuspendedForLeak && g.Policies.ShouldUpdate() {
+		in.Baseline = &b
+		_ = g.records.StoreAnnotations(ctx, cr, &b) // If this write fails, the token is closed all the same.
 	}
-	p := secrets.LeakProblem(cr)
-	if !g.Policies.ShouldUpdate() {
-		p.Message = "the token has leaked and is still valid, because spec.managementPolicies lacks Update; add it"
+	if b.SuspendedForLeak && in.Desired.Status == "" {
+		in.Desired.Status = gateway.SubscriptionActive
 	}
-	if applied := cr.GetCondition(v1alpha1.TypeApplied); applied.Status != corev1.ConditionFalse || applied.Reason == v1alpha1.ReasonReplacing {
-		conditions.Set(cr, conditions.NotApplied(p.Reason, p.Message))
-	}
-	conditions.Set(cr, xpv2.Unavailable().WithMessage(p.Message))
+	return in
 }

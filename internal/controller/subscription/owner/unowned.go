@@ -17,6 +17,7 @@ limitations under the License.
 package owner
 
 import (
+	"context"
 	"fmt"
 	"iter"
 	"net/url"
@@ -32,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
@@ -175,6 +177,36 @@ func (j *Judge) WithUnowned(cr *v1alpha1.Subscription, message string) string {
 		return warning
 	}
 	return message + "; but " + warning
+}
+
+// ListUnowned lists the subscriptions of a resource's application and API that no resource owns.
+func (j *Judge) ListUnowned(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (unowned []gateway.Subscription, err error) {
+	d, owned := in.Desired, ""
+	if in.Baseline != nil {
+		d, owned = d.WithBaseline(in.Baseline), in.Baseline.ID
+	}
+	listed, err := j.ListApplication(ctx, j.Read, d)
+	for _, s := range listed {
+		if s.ID == owned || s.ID == records.SecondID(cr) {
+			continue
+		}
+		if taken, err := j.TakenByOther(ctx, cr, in, &s); err != nil {
+			return nil, err
+		} else if !taken {
+			unowned = append(unowned, s)
+		}
+	}
+	return unowned, err
+}
+
+// DescribeUnowned names some results of ListUnowned, and says what to do about them.
+func (j *Judge) DescribeUnowned(unowned []gateway.Subscription) string {
+	var ids []string
+	for _, s := range unowned {
+		ids = append(ids, shownID(j.Gateway, s.ID))
+	}
+	slices.Sort(ids)
+	return describeUnowned(spec.ApplicationOf(&unowned[0]), ids[:min(len(ids), maxNamedIDs)])
 }
 
 func describeUnowned(application string, ids []string) string {

@@ -52,6 +52,9 @@ func (r RestoredSecret) Token() gateway.Secret { return gateway.Secret(r.secret.
 // IssuedAt returns the time that the Secret gives for its token, or zero.
 func (r RestoredSecret) IssuedAt() time.Time { return IssuedAtOf(r.secret) }
 
+// Predates reports whether a subscription was created after the Secret's token.
+func (r RestoredSecret) Predates(s gateway.Subscription) bool { return s.CreatedAt.After(r.IssuedAt()) }
+
 // ReadRestoredSecret reads the connection Secret, if that exists and names a subscription on this API.
 func (w Writer) ReadRestoredSecret(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (RestoredSecret, error) {
 	name := connectionsecret.Name(cr)
@@ -84,6 +87,14 @@ func (w Writer) ClaimSecret(ctx context.Context, cr *v1alpha1.Subscription, r Re
 		return false, nil
 	}
 	return true, GiveSecret(ctx, w.Kube, r.secret, cr)
+}
+
+// ClaimSecretWithoutToken is ClaimSecret for a Secret whose token must not be sent. It is one write, because
+// only a Secret without an owner is known to be restored.
+func (w Writer) ClaimSecretWithoutToken(ctx context.Context, cr *v1alpha1.Subscription, r RestoredSecret) error {
+	change := connectionsecret.Change{Data: map[string][]byte{KeyToken: nil, KeyPreviousToken: nil}}
+	_, err := connectionsecret.Write(ctx, w.Kube, cr, v1alpha1.SubscriptionGroupVersionKind, r.secret, change)
+	return err
 }
 
 // GiveSecret makes a Subscription the controller of a connection Secret.

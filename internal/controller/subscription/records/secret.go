@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -111,6 +112,13 @@ func issueAnnotations(cr *v1alpha1.Subscription, issuedAt time.Time) map[string]
 func IssuedAtOf(s *corev1.Secret) time.Time {
 	t, _ := time.Parse(time.RFC3339Nano, s.GetAnnotations()[v1alpha1.AnnotationTokenIssuedAt])
 	return t
+}
+
+// Commits reports whether a connection Secret has the token that a replacement, which may be nil, still calls
+// unpublished. Earlier releases gave only a generated token its time, but on a legacy gateway the ID tells too.
+func Commits(s *corev1.Secret, state *v1alpha1.Replacement) bool {
+	return state != nil && token.Unpublished(state.Phase) && len(s.Data[KeyToken]) > 0 &&
+		(IssuedAtOf(s).Equal(state.Since.Time) || string(s.Data[KeySubscriptionID]) == state.SecondID)
 }
 
 // ReportSecretWritten records in status that this resource is the writer of its connection Secret.

@@ -61,7 +61,7 @@ func (r *Replacer) Observe(ctx context.Context, cr *v1alpha1.Subscription, in sp
 		in.Attempt, f.Create, f.DeletesFirst = nil, createNone, false
 		next = decideReplacement(f)
 	}
-	if f.bridging() && live != nil {
+	if f.bridging() && live != nil && in.TokenInDoubt == nil {
 		// An external write is not answered now: the end of the overlap sends the token anyway.
 		r.updater.AcceptUpdatedAt(cr, live)
 	}
@@ -121,7 +121,6 @@ func (r *Replacer) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 		}
 		f.Phase, f.Due, f.SecondGone = state.Phase, !r.Now().Before(r.phaseEnd(cr)), step.second == nil
 		step.secondStatus = r.statusForSecond(step.status, step.second, step.Live)
-		r.secondClosed = step.secondErr == nil && (step.second == nil || step.second.Status != gateway.SubscriptionActive)
 		f.SecondStatusDiffers = step.second != nil && step.second.Status != step.secondStatus
 		f.SecondPlanDiffers = step.second != nil && step.second.SubscriptionPlanID != d.Plan.ID
 	}
@@ -206,8 +205,7 @@ func (r *Replacer) publishedToken(ctx context.Context, cr *v1alpha1.Subscription
 		return token.Token{}, false, nil
 	}
 	s, err := connectionsecret.Read(ctx, r.Kube, cr)
-	// Earlier releases gave only a generated token its time, but on a legacy gateway the ID tells too.
-	if s == nil || len(s.Data[records.KeyToken]) == 0 || !records.IssuedAtOf(s).Equal(state.Since.Time) && string(s.Data[records.KeySubscriptionID]) != state.SecondID {
+	if s == nil || !records.Commits(s, state) {
 		return token.Token{}, false, err
 	}
 	if leak.Record(cr.Status.Leaks).Has(string(s.Data[records.KeyToken])) {

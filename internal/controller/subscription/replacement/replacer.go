@@ -43,8 +43,6 @@ type Replacer struct {
 	leaks   *leaks.Guard
 	key     token.Key
 	memory  *Memory
-
-	secondClosed bool
 }
 
 // NewReplacer returns the replacer for one reconcile.

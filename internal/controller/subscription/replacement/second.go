@@ -63,9 +63,6 @@ func (r *Replacer) SecondChanged(ctx context.Context, cr *v1alpha1.Subscription,
 	return cr.Status.Replacement != nil && (second == nil || second.Status != r.statusForSecond(live.Status, second, *live))
 }
 
-// SecondRefuses reports whether the second subscription was seen to refuse calls, or to be gone.
-func (r *Replacer) SecondRefuses() bool { return r.secondClosed }
-
 // statusForBoth is the spec's status. If that is unset or may not be granted, the second
 // subscription follows the owned subscription.
 func statusForBoth(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) string {
@@ -84,6 +81,10 @@ func (r *Replacer) statusForSecond(status string, second *gateway.Subscription, 
 	}
 	if r.leaks.State().ClosesOwned && second != nil {
 		status = cmp.Or(r.leaks.State().Status, second.Status)
+	}
+	if r.leaks.State().Undecided && second != nil && status == gateway.SubscriptionActive {
+		// The second subscription may be suspended for this very leak.
+		return second.Status
 	}
 	if status != gateway.SubscriptionActive || second == nil || second.SubscriptionPlanID == owned.SubscriptionPlanID {
 		return status

@@ -40,6 +40,12 @@ import (
 
 // save stores a new state of a replacement, which may be nil.
 func (r *Replacer) save(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, state *v1alpha1.Replacement) error {
+	if was := cr.Status.Replacement; was != nil && was.Phase != v1alpha1.ReplacementPropagating && (state == nil || state.SecondID != was.SecondID) && !slices.Contains(b.FormerIDs, was.SecondID) {
+		// A restore of the gateway's database can bring this subscription back, with a token that has leaked since.
+		ended := *b
+		ended.FormerIDs = records.WithFormerID(b.FormerIDs, was.SecondID, meta.GetExternalName(cr))
+		b = &ended
+	}
 	cr.Status.Replacement = state
 	r.ReportOverlap(cr)
 	if state == nil {

@@ -18,12 +18,9 @@ package secrets
 
 import (
 	"context"
-	"crypto/hmac"
 	"fmt"
 	"slices"
 	"time"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
@@ -35,25 +32,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A tokenCheck is the state of the last check of a resource's token.
-type tokenCheck struct {
-	// mac identifies the token, unless the gateway has it.
-	mac []byte
-	// absent is true if the gateway lacks the token, and false if it refused to tell.
-	absent bool
-	// finished is false if a check may have left a subscription, or may yet create one. That check was
-	// sent at the time sent, or by an earlier process.
-	finished bool
-	sent     time.Time
-}
+// A check asks the gateway about the spec's token, and records the answer as the token's state. There are two
+// reasons for one: a takeover has no proof of the token, and a restored Secret may have a withdrawn token.
 
-// ToCheck returns the token of a subscription that was taken over without proof of that token, or nil.
+// Unproven returns the token of a subscription that was taken over without proof of that token, or nil.
 // Without the check, the resource could be Ready and publish a token that the gateway never got.
-func (k *Keeper) ToCheck(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
+func (k *Keeper) Unproven(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
 	state := cr.Status.Replacement
-	// An in-place gateway keeps the ID at a rotation, so a Secret that names the ID may still be stale.
-	reattached := k.InPlace() && spec.GeneratesToken(cr) && cr.Status.AtProvider.Origin == v1alpha1.OriginAdopted
-	allowed := (k.Gateway.Exclusive() || reattached) && k.Policies.ShouldCreate() && k.Policies.ShouldUpdate() && k.Policies.ShouldDelete()
+	allowed := k.Gateway.Exclusive() && k.MayAsk() && k.Policies.ShouldDelete()
 	known := k.memory.applied != nil || k.LastApplied(cr, in, live) != nil
 	// The new subscription of a replacement would cause the 409 itself.
 	replacing := records.PendingReplacement(in) != nil || state != nil && token.Unpublished(state.Phase)
@@ -62,92 +48,106 @@ func (k *Keeper) ToCheck(ctx context.Context, cr *v1alpha1.Subscription, in spec
 		return nil, nil
 	}
 	t, err := k.Observe(ctx, cr, in, live, false)
-	if err != nil || t.Value == "" || hmac.Equal(k.memory.checked.mac, k.key.MAC(t.Value)) {
+	if err != nil || t.Value == "" || k.Answer(t.Value) == token.Refused || k.Answer(t.Value) == token.Absent && !spec.GeneratesToken(cr) {
 		return nil, err
 	}
-	if !k.Gateway.Exclusive() && !k.mayBeWithdrawn(cr, t, live) {
+	if ignored := cr.Status.AtProvider.IgnoredUpdate; ignored != nil && token.SameVersion(ignored.Token, t.Version) {
 		return nil, nil
 	}
-	if ignored := cr.Status.AtProvider.IgnoredUpdate; ignored != nil && token.SameVersion(ignored.Token, t.Version) {
+	if t.MayBeWithdrawn = spec.GeneratesToken(cr) && !t.IssuedAt.After(k.lastTokenChange(live)); !t.MayBeWithdrawn && k.Answer(t.Value) == token.Absent {
 		return nil, nil
 	}
 	return &t, nil
 }
 
+// lastTokenChange returns the latest time at which a subscription may have got its token.
+func (k *Keeper) lastTokenChange(s *gateway.Subscription) time.Time {
+	if k.Legacy() {
+		return s.CreatedAt
+	}
+	return s.UpdatedAt
+}
+
+// MayDoubt reports whether Doubted needs the second subscription.
+func (k *Keeper) MayDoubt(cr *v1alpha1.Subscription) bool {
+	return k.InPlace() && spec.GeneratesToken(cr) && k.Policies.ShouldUpdate() && !k.memory.trusted
+}
+
+// Doubted returns a generated token that a later token may have replaced, or nil. After a restore, the
+// connection Secret can be older than the gateway, and an update would bring back a leaked token and end its
+// replacement. accepted is the updatedAt that the resource last accepted.
+func (k *Keeper) Doubted(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live, second *gateway.Subscription, accepted time.Time) (*token.Token, error) {
+	if !k.InPlace() || !spec.GeneratesToken(cr) || !k.Policies.ShouldUpdate() {
+		return nil, nil
+	}
+	t, err := k.Observe(ctx, cr, in, live, false)
+	if err != nil || t.Rotate {
+		return nil, err
+	}
+	// The usual case, also after a restart, needs no read of the Secret.
+	unchanged := accepted.IsZero() && t.State == token.Applied || remote.SameMillisecond(accepted, live.UpdatedAt)
+	if t.State == token.Applied && (k.memory.trusted || unchanged && second == nil) {
+		k.memory.trusted = true
+		return nil, nil
+	}
+	if t, err = k.Load(ctx, cr, t); err != nil || t.Value == "" {
+		return nil, err
+	}
+	at := cr.Status.AtProvider
+	f := token.DoubtFacts{
+		Trusted:         k.memory.trusted,
+		Unchanged:       unchanged,
+		Restored:        t.State != token.Applied && (at.Token == nil || at.Token.UID != t.Version.UID),
+		OlderThanStatus: at.TokenIssuedAt != nil && !t.IssuedAt.IsZero() && t.IssuedAt.Before(at.TokenIssuedAt.Time),
+		IssuedAt:        t.IssuedAt, UpdatedAt: live.UpdatedAt, Accepted: accepted,
+	}
+	if state := cr.Status.Replacement; state != nil && token.PublishedInSecond(state.Phase) && second != nil {
+		// The second subscription has the published token, and its ID is new in each overlap.
+		f.Accepted, f.UpdatedAt, f.Unchanged = time.Time{}, second.UpdatedAt, remote.SameMillisecond(second.CreatedAt, second.UpdatedAt)
+		f.Restored = f.Restored && (t.SecondID != second.ID || !f.Unchanged)
+	}
+	if t.MayBeWithdrawn = token.DecideDoubt(f); t.MayBeWithdrawn && k.Answer(t.Value) != token.Refused {
+		return &t, nil
+	}
+	k.memory.trusted = true
+	return nil, nil
+}
+
+// HoldBack returns the problem that keeps a doubted token from being sent before its check.
+func (k *Keeper) HoldBack(cr *v1alpha1.Subscription) *rules.Problem {
+	name, _ := spec.TokenSource(cr)
+	if k.MayAsk() {
+		return remote.RetryWithin(time.Second, rules.Problemf(v1alpha1.ReasonReplacing, "the provider asks the gateway whether the token in Secret %q is still current", name))
+	}
+	return rules.Problemf(v1alpha1.ReasonRefused, "the token in Secret %q is not sent, because the gateway may have a later token, as after a restore; "+
+		"add Create to spec.managementPolicies to have the token checked, or change the annotation %s to get a new token", name, v1alpha1.AnnotationRotateToken)
+}
+
 // Check asks the gateway whether it has the spec's token, and records the answer. started is when
 // this process began to reconcile.
-func (k *Keeper) Check(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, live *gateway.Subscription, t token.Token, started time.Time) error {
-	switch err := k.tryToken(ctx, b, live, t, started); {
-	case gateway.IsConflict(err):
-		k.MarkApplied(cr, t.Value, t.Version)
-		k.memory.checked, cr.Status.AtProvider.IgnoredUpdate = tokenCheck{finished: true}, nil
-		return nil
-	case remote.Rejected(err):
-		k.memory.checked = tokenCheck{mac: k.key.MAC(t.Value), finished: true}
-		return nil
-	case err != nil:
-		return err
+func (k *Keeper) Check(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, t token.Token, started time.Time) error {
+	if last := k.memory.asked; !last.finished && !t.MayBeWithdrawn {
+		// An absent token is sent next, and would conflict with the late result of an earlier check.
+		if wait := k.Target.WriteDeadline(slices.MaxFunc([]time.Time{last.sent, started}, time.Time.Compare)).Sub(k.Now()); wait > 0 {
+			return rules.WaitFor(wait, fmt.Sprintf("the check of the token of subscription %q waits until any earlier check has expired", b.ID))
+		}
 	}
-	if k.mayBeWithdrawn(cr, t, live) {
+	answer, err := k.Answer(t.Value), error(nil)
+	if answer == token.Unasked {
+		answer, err = k.Ask(ctx, Question{APIID: b.Fields[spec.FieldAPIID], SubscriptionID: b.ID, Token: t.Value})
+	}
+	switch {
+	case answer == token.Present:
+		k.MarkApplied(cr, t.Value, t.Version)
+		cr.Status.AtProvider.IgnoredUpdate = nil
+	case answer == token.Absent && t.MayBeWithdrawn:
 		// The Secret is from before a rotation, and a withdrawn token must not be sent again. The
 		// current token counts as lost.
-		k.memory.checked = tokenCheck{finished: true}
+		k.memory.withdrawn = true
 		return k.unpublishStale(ctx, cr)
 	}
-	k.memory.checked = tokenCheck{mac: k.key.MAC(t.Value), absent: true, finished: true}
-	return nil
+	return err
 }
-
-// mayBeWithdrawn reports whether a subscription may have got another token since t was generated.
-func (k *Keeper) mayBeWithdrawn(cr *v1alpha1.Subscription, t token.Token, s *gateway.Subscription) bool {
-	lastSet := s.UpdatedAt
-	if k.Legacy() {
-		lastSet = s.CreatedAt
-	}
-	return spec.GeneratesToken(cr) && !t.IssuedAt.After(lastSet)
-}
-
-// tryToken sends a create, because a gateway reveals a token only by the 409 of a create, which changes
-// nothing. A create that succeeds is deleted at once. It grants no access, and it has an application
-// of its own, by which it is found after a crash.
-func (k *Keeper) tryToken(ctx context.Context, b *record.Baseline, live *gateway.Subscription, t token.Token, started time.Time) error {
-	d := spec.Desired{APIID: b.Fields[spec.FieldAPIID], ApplicationID: "token-check-" + live.ID}
-	read := k.Read
-	if last := k.memory.checked; !last.finished {
-		// The late result of that check would cause a 409.
-		if wait := k.Target.WriteDeadline(slices.MaxFunc([]time.Time{last.sent, started}, time.Time.Compare)).Sub(k.Now()); wait > 0 {
-			return rules.WaitFor(wait, fmt.Sprintf("the check of the token of subscription %q waits until any earlier check has expired", live.ID))
-		}
-		read = read.Live()
-	}
-	left, ok := k.Gateway.SharedSubscriptions(ctx, read, d.APIID, d.ApplicationID)
-	if !ok {
-		var err error
-		if left, err = k.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: d.APIID, ApplicationID: d.ApplicationID}); err != nil {
-			return err
-		}
-	}
-	k.memory.checked = tokenCheck{sent: k.Now()}
-	for _, s := range left {
-		// Only a check's own subscription is deleted, whatever application a tenant names.
-		if s.Status != gateway.SubscriptionInactive || spec.ApplicationOf(&s) != d.ApplicationID {
-			continue
-		}
-		if err := k.Gateway.DeleteSubscription(ctx, s.ID); resource.Ignore(gateway.IsNotFound, err) != nil {
-			return err
-		}
-	}
-	s, err := k.Gateway.CreateSubscription(ctx, gateway.SubscriptionCreate{
-		APIID: d.APIID, ApplicationID: d.ApplicationID, SubscriptionToken: t.Value, Status: gateway.SubscriptionInactive,
-	})
-	if err != nil {
-		return err
-	}
-	return resource.Ignore(gateway.IsNotFound, k.Gateway.DeleteSubscription(ctx, s.ID))
-}
-
-// ResetCheck notes that no check of the token can be under way, because the resource has owned no such subscription.
-func (k *Keeper) ResetCheck() { k.memory.checked = tokenCheck{finished: true} }
 
 // CheckAgain has the token checked again once a second subscription is gone, if no create of this
 // resource sent the token: the check may have found it in that second subscription.

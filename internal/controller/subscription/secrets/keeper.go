@@ -22,6 +22,7 @@ package secrets
 
 import (
 	"context"
+	"crypto/hmac"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -57,7 +58,10 @@ type Memory struct {
 	// applied is the MAC of the last applied token, and ignored of the last token that a legacy
 	// gateway ignored.
 	applied, ignored []byte
-	checked          tokenCheck
+	asked            askMemory
+	// trusted is true once this process has known that the gateway had the generated token. withdrawn is true
+	// once it has removed a withdrawn token from the connection Secret.
+	trusted, withdrawn bool
 
 	// secretState is the state of the connection Secret when it was last known to be right.
 	secretState string
@@ -80,9 +84,14 @@ func (k *Keeper) LastApplied(cr *v1alpha1.Subscription, in spec.Inputs, live *ga
 	return records.CreateToken(cr)
 }
 
+// IsLastApplied reports whether a token that was just read is the last applied token.
+func (k *Keeper) IsLastApplied(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription, t token.Token) bool {
+	return t.Value != "" && (token.SameVersion(k.LastApplied(cr, in, live), t.Version) || hmac.Equal(k.memory.applied, k.key.MAC(t.Value)))
+}
+
 // MarkApplied records that the gateway has a token, which is in that version of its Secret.
 func (k *Keeper) MarkApplied(cr *v1alpha1.Subscription, value gateway.Secret, version *v1alpha1.TokenVersion) {
-	k.memory.applied, cr.Status.AtProvider.Token = k.key.MAC(value), version
+	k.memory.applied, k.memory.trusted, cr.Status.AtProvider.Token = k.key.MAC(value), true, version
 }
 
 // MarkUnchanged records that the applied token is also in a later version of its Secret.
@@ -93,7 +102,7 @@ func MarkUnchanged(cr *v1alpha1.Subscription, version *v1alpha1.TokenVersion) {
 // MarkCreated is MarkApplied for Create, after which the runtime stores the annotations but not status.
 func (k *Keeper) MarkCreated(cr *v1alpha1.Subscription, t token.Token) {
 	records.SetCreateToken(cr, t.Version)
-	k.memory.applied = k.key.MAC(t.Value)
+	k.memory.applied, k.memory.trusted = k.key.MAC(t.Value), true
 }
 
 // MarkIgnored remembers the token that a legacy gateway ignored, so that it is not sent again.
@@ -101,11 +110,11 @@ func (k *Keeper) MarkIgnored(t token.Token) { k.memory.ignored = k.key.MAC(t.Val
 
 // MarkUnknown records that the gateway may have any token.
 func (k *Keeper) MarkUnknown(cr *v1alpha1.Subscription) {
-	k.memory.applied, cr.Status.AtProvider.Token = nil, nil
+	k.memory.applied, k.memory.trusted, cr.Status.AtProvider.Token = nil, false, nil
 }
 
 // ForgetApplied drops the memory of a token that was applied to another subscription.
-func (k *Keeper) ForgetApplied() { k.memory.applied = nil }
+func (k *Keeper) ForgetApplied() { k.memory.applied, k.memory.trusted = nil, false }
 
 // Remember learns the MAC of an applied token after a restart. Without the MAC, the next edit
 // of its Secret could not be told from a new token but by a create.
@@ -122,7 +131,7 @@ func (k *Keeper) Remember(ctx context.Context, cr *v1alpha1.Subscription, t toke
 // without a running provider's memory.
 func (k *Keeper) Recall(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) {
 	if t, err := ReadToken(ctx, kube, cr); err == nil && token.SameVersion(t.Version, cr.Status.AtProvider.Token) && t.Uncleaned == t.Value {
-		k.memory.applied = k.key.MAC(t.Value)
+		k.memory.applied, k.memory.trusted = k.key.MAC(t.Value), true
 	}
 }
 

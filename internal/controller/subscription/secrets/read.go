@@ -49,6 +49,9 @@ func (k *Keeper) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec
 	}
 	last := k.LastApplied(cr, in, live)
 	requested := spec.GeneratesToken(cr) && (RotationRequested(cr) || in.RotationDue) && !keepToken
+	if in.TokenInDoubt != nil && !requested {
+		return token.Token{State: token.Missing, Problem: in.TokenInDoubt}, nil
+	}
 	ignored := cr.Status.AtProvider.IgnoredUpdate != nil && cr.Status.AtProvider.IgnoredUpdate.Token != nil
 	// A gateway that was wrongly taken for a legacy gateway may have applied the ignored token.
 	unsure := ignored && !k.Legacy()
@@ -69,7 +72,7 @@ func (k *Keeper) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec
 		Deployed: live != nil, Generated: spec.GeneratesToken(cr), RotationRequested: requested,
 		Missing:    t.Problem != nil,
 		Unreadable: t.Unreadable,
-		Known:      last != nil || in.Baseline != nil && !records.Imported(in.Baseline),
+		Known:      last != nil || k.memory.withdrawn || in.Baseline != nil && !records.Imported(in.Baseline),
 		Comparable: k.memory.applied != nil && !unsure,
 		Equal:      t.Problem == nil && hmac.Equal(k.memory.applied, k.key.MAC(t.Value)),
 		Ignored:    ignored,
@@ -77,7 +80,7 @@ func (k *Keeper) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec
 	if rotate || state == token.Unmanaged {
 		return token.Token{State: state, Rotate: rotate, Lost: rotate && !requested}, nil
 	}
-	if c := k.memory.checked; state == token.Unknown && c.absent && hmac.Equal(c.mac, k.key.MAC(t.Value)) {
+	if state == token.Unknown && k.Answer(t.Value) == token.Absent {
 		state = token.Changed
 	}
 	t.State = state
@@ -166,7 +169,10 @@ func ReadAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscrip
 	case err != nil:
 		return missing(rules.Problemf(reason, "key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), err))
 	}
-	return token.Token{Value: gateway.Secret(value), IssuedAt: records.IssuedAtOf(s), Uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), Version: records.VersionOf(s, key)}, nil
+	return token.Token{
+		Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), Version: records.VersionOf(s, key),
+		IssuedAt: records.IssuedAtOf(s), SecondID: s.Annotations[v1alpha1.AnnotationSecondSubscription],
+	}, nil
 }
 
 // LeakProblem says why a resource is closed, or why the token in its Secret is not used.

@@ -47,6 +47,8 @@ type Inputs struct {
 	RotationOpen bool
 	// TokenLeaked is true if the token in the spec's Secret has leaked.
 	TokenLeaked bool
+	// TokenInDoubt keeps a generated token from being sent, because a later token may have replaced it.
+	TokenInDoubt *rules.Problem
 
 	// Immutable refuses an edit of an immutable field.
 	Immutable *rules.Problem

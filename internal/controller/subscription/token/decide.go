@@ -70,6 +70,32 @@ func Decide(f Facts) (s State, rotate bool) {
 	return Changed, false
 }
 
+// DoubtFacts describe a generated token in its Secret, and the subscription that should have the token.
+type DoubtFacts struct {
+	// Trusted is true if this process has known that the gateway had the resource's token.
+	Trusted bool
+	// Unchanged is true if nobody has updated the subscription since status recorded its token.
+	Unchanged bool
+	// Restored is true if status does not know the Secret, and OlderThanStatus if status knows of a token that
+	// was issued later.
+	Restored, OlderThanStatus bool
+
+	// Accepted is the subscription's updatedAt in status, or zero.
+	IssuedAt, UpdatedAt, Accepted time.Time
+}
+
+// DecideDoubt reports whether the gateway may have a later token than the Secret.
+func DecideDoubt(f DoubtFacts) bool {
+	switch {
+	case f.OlderThanStatus:
+		return true
+	case !f.Restored && (f.Trusted || f.Unchanged):
+		return false
+	}
+	// A restored database makes the gateway older than the token or than status, and then the token is sent.
+	return !f.IssuedAt.After(f.UpdatedAt) && !f.UpdatedAt.Before(f.Accepted)
+}
+
 // IssueTime is the later of the times in the Secret and in status. A token that has neither is as
 // old as its subscription.
 func IssueTime(inSecret time.Time, inStatus *metav1.Time, created time.Time) time.Time {

@@ -42,6 +42,8 @@ type Token struct {
 	Version *v1alpha1.TokenVersion
 	// IssuedAt is the time that a connection Secret gives for its generated token, or zero.
 	IssuedAt time.Time
+	// SecondID is the second subscription that a connection Secret names, or empty.
+	SecondID string
 
 	// Rotate is true if a new token is to be generated, and Lost if no rotation was asked for.
 	Rotate, Lost bool
@@ -49,6 +51,8 @@ type Token struct {
 	Unreadable bool
 	// SentBefore is true if this is the token that a legacy gateway last ignored.
 	SentBefore bool
+	// MayBeWithdrawn is true if the token is generated, and the gateway may have got a later token.
+	MayBeWithdrawn bool
 }
 
 // Is reports whether a leak matches the token, in the form that this or an earlier release sent.
@@ -74,6 +78,17 @@ const (
 	Changed                // It is known to differ.
 	Unknown                // The last applied token is unknown.
 	Missing                // The spec names a token that cannot be had.
+)
+
+// An Answer says whether any subscription to an API has a token.
+type Answer int
+
+// The gateway's answers.
+const (
+	Unasked Answer = iota
+	Present
+	Absent
+	Refused // The gateway does not tell, or the provider may not ask.
 )
 
 // SameVersion reports whether two versions of a Secret are known and equal.

@@ -129,7 +129,7 @@ func (u *Updater) Compare(ctx context.Context, cr *v1alpha1.Subscription, in spe
 			return nil, err
 		}
 		u.ReportDrift(cr, c)
-		return nil, nil
+		return nil, u.reportUnverified(ctx, cr, c)
 	}
 	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
 	conditions.Set(cr, u.tokenCondition(cr, c, accepted, replaces))

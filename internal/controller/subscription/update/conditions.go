@@ -17,6 +17,7 @@ limitations under the License.
 package update
 
 import (
+	"context"
 	"fmt"
 	"time"
 
@@ -31,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 )
 
 // reasonForeign is a reason of the condition Contested.
@@ -77,6 +79,20 @@ func (u *Updater) ReportDrift(cr *v1alpha1.Subscription, c Change) {
 		conditions.Set(cr, xpv2.Available(), conditions.Drifted(fields).WithMessage(spec.DescribeDifferences(c.Desired, c.Live, fields)))
 		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeApplied)
 	}
+}
+
+// reportUnverified keeps a subscription that may not be updated from being Ready, if the gateway may refuse
+// its published token. After a restore of either side, only a write could tell.
+func (u *Updater) reportUnverified(ctx context.Context, cr *v1alpha1.Subscription, c Change) error {
+	restored := c.Token.State == token.Unknown && (cr.Status.AtProvider.Token == nil || cr.Status.AtProvider.Token.UID != c.Token.Version.UID)
+	if u.Legacy() || connectionsecret.Name(cr) == "" || !restored && !u.MayHaveOtherToken(u.AcceptedUpdatedAt(cr), &c.Live) {
+		return nil
+	}
+	s, err := connectionsecret.Read(ctx, u.Kube, cr)
+	if s != nil && len(s.Data[records.KeyToken]) > 0 {
+		conditions.Set(cr, xpv2.Unavailable().WithMessage("the gateway may have another token than the connection Secret; add Create and Update to spec.managementPolicies, so that the provider can check the token"))
+	}
+	return err
 }
 
 // reportContested sets the condition Contested, with an event when it becomes true.

@@ -607,13 +607,19 @@ spec:
                   description: A Leak is a token or key that the annotation gateway.apiplatform.crossplane.io/leaked
                     has reported.
                   properties:
+                    confirmed:
+                      description: |-
+                        True if the gateway's answers have settled the state Removed, for the provider's own
+                        use. Without this field, the next reconcile checks the state again.
+                      type: boolean
                     sha256:
                       description: SHA-256 of the value, in hex.
                       type: string
                     state:
                       description: |-
                         Reported while the gateway may still accept the value. Suspended while the
-                        gateway has the value, and refuses it. Removed once the gateway no longer has it.
+                        gateway has the value, and refuses it. Removed once the gateway has shown that
+                        it no longer has the value.
                       enum:
                       - Reported
                       - Suspended

@@ -749,8 +749,9 @@ spec:
                 type: boolean
               formerIds:
                 description: |-
-                  IDs of subscriptions that the provider replaced: the first, and the latest. A
-                  manifest may keep any of them in the annotation crossplane.io/external-name.
+                  IDs of subscriptions that the provider replaced, or deleted after an overlap: the
+                  first, and the latest. A manifest may keep any of them in the annotation
+                  crossplane.io/external-name.
                 items:
                   type: string
                 type: array
@@ -786,19 +787,25 @@ spec:
                 type: string
               leaks:
                 description: |-
-                  Leaked tokens, which the provider never sends to the gateway again. They stay
+                  Leaked tokens, which the provider never applies again. They stay
                   here when the annotation that reported them is removed. The latest 100 are kept.
                 items:
                   description: A Leak is a token or key that the annotation gateway.apiplatform.crossplane.io/leaked
                     has reported.
                   properties:
+                    confirmed:
+                      description: |-
+                        True if the gateway's answers have settled the state Removed, for the provider's own
+                        use. Without this field, the next reconcile checks the state again.
+                      type: boolean
                     sha256:
                       description: SHA-256 of the value, in hex.
                       type: string
                     state:
                       description: |-
                         Reported while the gateway may still accept the value. Suspended while the
-                        gateway has the value, and refuses it. Removed once the gateway no longer has it.
+                        gateway has the value, and refuses it. Removed once the gateway has shown that
+                        it no longer has the value.
                       enum:
                       - Reported
                       - Suspended

@@ -1,0 +1,194 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package leaks
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// setStates gives the open leaks the states that follow from the decision.
+func (g *Guard) setStates(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, f facts) {
+	s, m := g.found, g.memory
+	for _, l := range f.Leaks.Open() {
+		if f.SpecIsCurrent && f.Spec.Is(l) {
+			if m.located == nil {
+				m.located = map[string]bool{}
+			}
+			m.located[l.SHA256] = true
+		}
+	}
+	closes, state := s.ClosesCurrent || s.ClosesOther, v1alpha1.LeakRemoved
+	switch {
+	case s.Undecided, s.Closing, len(s.Revived) > 0, closes && !g.Policies.ShouldUpdate():
+		// Without Update, nothing would keep a suspended subscription from being activated.
+		state = v1alpha1.LeakReported
+	case closes:
+		state = v1alpha1.LeakSuspended
+	}
+	m.unmatched = m.unmatched && !closes && !in.TokenLeaked
+	g.setOpen(ctx, cr, in, state, func(l v1alpha1.Leak) bool {
+		return m.located[l.SHA256] || l.State == v1alpha1.LeakSuspended || f.isAbsent(l)
+	})
+	if m.unmatched && len(f.Leaks.Open()) == 0 {
+		m.unmatched = false
+		g.Recorder.Event(cr, event.Warning("LeakUnknown", errors.New("the reported leak is of no token that this Subscription has now, so nothing has ended; kubectl apiplatform whose finds a token's owner")))
+	}
+}
+
+// ObserveAbsent is Observe for a resource that has no subscription at the gateway.
+func (g *Guard) ObserveAbsent(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) {
+	// A pending create may yet bring a leaked token to the gateway.
+	if g.records.PendingHere(in) || in.Desired.APIProblem != nil {
+		return
+	}
+	g.setOpen(ctx, cr, in, v1alpha1.LeakRemoved, func(v1alpha1.Leak) bool { return false })
+	for i := range cr.Status.Leaks {
+		// Nothing would show that a subscription has come back, so each reconcile proves the state again.
+		cr.Status.Leaks[i].Confirmed = false
+	}
+}
+
+// setOpen gives the open leaks a state. A leak stays Reported while a subscription without an owner may have
+// its token, as after a rebuild, unless accountedFor rules that out.
+func (g *Guard) setOpen(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, state v1alpha1.LeakState, accountedFor func(v1alpha1.Leak) bool) {
+	leaks := leak.Record(cr.Status.Leaks)
+	if state != v1alpha1.LeakReported && slices.ContainsFunc(leaks.Open(), func(l v1alpha1.Leak) bool { return !accountedFor(l) }) {
+		unowned, err := g.listUnowned(ctx, cr, in)
+		if g.NoteUnowned(cr, unowned); err != nil {
+			g.unproven = "the gateway did not list the application's subscriptions; the provider retries"
+		}
+	}
+	for i, l := range leaks {
+		switch {
+		case l.State == v1alpha1.LeakRemoved:
+		case g.unproven != "" && !accountedFor(l):
+			leak.Set(&leaks[i], v1alpha1.LeakReported)
+		default:
+			leak.Set(&leaks[i], state)
+		}
+	}
+}
+
+// NoteUnowned has Report name the active subscriptions among these, if a leak is open.
+func (g *Guard) NoteUnowned(cr *v1alpha1.Subscription, unowned []gateway.Subscription) {
+	active := slices.DeleteFunc(slices.Clone(unowned), func(s gateway.Subscription) bool { return !isActive(&s) })
+	if g.unproven = ""; len(active) > 0 && len(leak.Record(cr.Status.Leaks).Open()) > 0 {
+		g.unproven = g.owners.DescribeUnowned(active)
+	}
+}
+
+// listUnowned gives up soon, because the rest of the reconcile may be a revocation.
+func (g *Guard) listUnowned(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) ([]gateway.Subscription, error) {
+	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
+	defer cancel()
+	return g.owners.ListUnowned(ctx, cr, in)
+}
+
+// FindRevived looks for subscriptions that this resource has replaced, and that a restore of the gateway's
+// database has brought back. Any of them may have a leaked token.
+func (g *Guard) FindRevived(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) {
+	b := in.Baseline
+	if len(cr.Status.Leaks) == 0 || len(b.FormerIDs) == 0 {
+		return
+	}
+	unowned, _ := g.listUnowned(ctx, cr, in) // The next reconcile lists again.
+	for _, s := range unowned {
+		if !slices.Contains(b.FormerIDs, s.ID) || !records.MatchesBaseline(b, &s) {
+			continue
+		}
+		if g.Reopen(cr); g.Policies.ShouldUpdate() && g.Policies.ShouldDelete() {
+			g.found.Revived = append(g.found.Revived, s.ID)
+		}
+	}
+}
+
+// DeleteRevived deletes the subscriptions that FindRevived has found.
+func (g *Guard) DeleteRevived(ctx context.Context, cr *v1alpha1.Subscription) error {
+	for _, id := range g.found.Revived {
+		if err := g.Gateway.DeleteSubscription(ctx, id); err != nil && !gateway.IsNotFound(err) {
+			return err
+		}
+		g.Recorder.Event(cr, event.Warning("Replaced", errors.Errorf("deleted the replaced subscription %q again: it was back at the gateway, and may have had a leaked token", id)))
+	}
+	return nil
+}
+
+// ObserveOnly follows the read of a subscription that the resource only observes, and whose token it has
+// never known.
+func (g *Guard) ObserveOnly(cr *v1alpha1.Subscription) {
+	g.Reopen(cr)
+	g.found.Undecided, g.unproven = len(cr.Status.Leaks) > 0, ""
+}
+
+// Report keeps a resource from being Ready while its current token is closed or may have leaked, and says
+// why a leak is still open. A problem that the other phases have found stays, since that problem may keep the
+// token from being replaced.
+func (g *Guard) Report(ctx context.Context, cr *v1alpha1.Subscription) {
+	if len(leak.Record(cr.Status.Leaks).Open()) > 0 {
+		// The proof may be the deletion of another subscription, which does not enqueue this resource.
+		scheduling.KeepPolling(ctx)
+	}
+	if message := g.problem(cr); message != "" {
+		if applied := cr.GetCondition(v1alpha1.TypeApplied); applied.Status != corev1.ConditionFalse || applied.Reason == v1alpha1.ReasonReplacing {
+			conditions.Set(cr, conditions.NotApplied(v1alpha1.ReasonCredentialLeaked, message))
+		}
+		conditions.Set(cr, xpv2.Unavailable().WithMessage(message))
+	}
+	if g.unproven == "" {
+		return
+	}
+	applied, note := cr.GetCondition(v1alpha1.TypeApplied), "a leaked token may still work, because "+g.unproven
+	switch {
+	case applied.Reason == "":
+		applied = conditions.NotApplied(v1alpha1.ReasonCredentialLeaked, note)
+	case applied.Message == "":
+		applied.Message = note
+	case !strings.Contains(applied.Message, g.unproven):
+		applied.Message += "; " + note
+	}
+	conditions.Set(cr, applied)
+}
+
+// problem returns the message of a resource that a leak keeps from being Ready, or "".
+func (g *Guard) problem(cr *v1alpha1.Subscription) string {
+	switch s := g.found; {
+	case (s.Replaces || s.ClosesOther || s.Undecided) && !g.Policies.ShouldUpdate():
+		return "a leaked token may still work, because spec.managementPolicies lacks Update; add Create, Update and Delete"
+	case s.Replaces:
+		return secrets.LeakProblem(cr).Message
+	case s.Undecided && s.Ask == "" && !s.ClosesOther:
+		return "a leaked token may still work, because the provider cannot ask the gateway which token the subscription has; add Create to spec.managementPolicies, or rotate the token"
+	}
+	return ""
+}

@@ -1,0 +1,174 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// The gateway never returns a token, and a restore makes the cluster's records older than the gateway. The
+// phases in this file ask the gateway before a leak counts as ended, and before an old token is sent again.
+
+// observeToken is the phase that closes leaked tokens, and finds out which token an owned subscription has.
+// It returns no observation if the later phases can go ahead. A revocation never waits for an answer.
+func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, given spec.Inputs, live *gateway.Subscription) (in spec.Inputs, _ *observation, err error) {
+	seen := leaks.Observed{Owned: live, Accepted: e.updater.AcceptedUpdatedAt(cr), PhaseOver: e.replacer.PhaseIsOver(cr)}
+	if len(cr.Status.Leaks) > 0 || e.tokens.MayDoubt(cr) {
+		if seen.Second, err = e.replacer.ReadSecond(ctx, cr, given.Baseline, given.Desired.Revokes()); err != nil {
+			// The replacement's phase reports the error. Until then, assume the worst.
+			seen.Second = &gateway.Subscription{ID: records.SecondID(cr), Status: gateway.SubscriptionActive}
+		}
+	}
+	e.tokens.ForgetOutdatedAnswers(live, seen.Second)
+	if in, err = e.leaks.Observe(ctx, cr, given, seen); err != nil {
+		return in, nil, err
+	}
+	if len(leak.Record(cr.Status.Leaks).Open()) > 0 {
+		// The spec's generation stays the same, but nobody has undone the last update.
+		e.contests.Settled(cr.GetUID())
+	}
+	found := e.leaks.State()
+	revokes := found.Closing || given.Desired.Revokes() && slices.ContainsFunc([]*gateway.Subscription{live, seen.Second}, func(s *gateway.Subscription) bool {
+		return s != nil && s.Status == gateway.SubscriptionActive
+	})
+
+	t, err := e.tokens.Doubted(ctx, cr, in, live, seen.Second, seen.Accepted)
+	if t != nil && (revokes || !e.tokens.MayAsk()) {
+		in.TokenInDoubt, t = e.tokens.HoldBack(cr), nil
+	} else if t == nil && err == nil && !revokes {
+		t, err = e.tokens.Unproven(ctx, cr, in, live)
+	}
+
+	o := &observation{exists: true}
+	switch {
+	case err != nil, revokes:
+		return in, nil, err
+	case len(found.Revived) > 0:
+		o.revived = true
+	case found.Ask != "":
+		o.ask = question(in, found.Ask)
+	case t != nil:
+		o.check = &update.Change{Inputs: given, Live: *live, Token: *t}
+	default:
+		return in, nil, nil
+	}
+	e.records.ReportReplacing(ctx, cr, in, live)
+	e.replacer.ReportOverlap(cr)
+	return in, o, nil
+}
+
+func question(in spec.Inputs, value gateway.Secret) *secrets.Question {
+	return &secrets.Question{APIID: in.Baseline.Fields[spec.FieldAPIID], SubscriptionID: in.Baseline.ID, Token: value}
+}
+
+// checkToken runs the check, and then the phases that waited for it.
+func (e *external) checkToken(ctx context.Context, cr *v1alpha1.Subscription, c update.Change) (*observation, error) {
+	if err := e.tokens.Check(ctx, cr, c.Baseline, c.Token, e.started); err != nil {
+		return nil, err
+	}
+	return e.observeExisting(ctx, cr, c.Inputs, &c.Live)
+}
+
+// prepareNext sends the requests whose result the next reconcile needs, and asks for that reconcile.
+func (e *external) prepareNext(ctx context.Context, cr *v1alpha1.Subscription, o *observation) (err error) {
+	if o.revived {
+		err = e.leaks.DeleteRevived(ctx, cr)
+	} else {
+		_, err = e.tokens.Ask(ctx, *o.ask)
+	}
+	if err == nil {
+		scheduling.ReconcileAt(ctx, e.Now().Add(leaks.Pause))
+	}
+	return err
+}
+
+// observeRestoredToken is the phase that keeps a recreate from sending a generated token that was withdrawn
+// after a backup. It returns no observation if the create is next.
+func (e *external) observeRestoredToken(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*observation, error) {
+	if e.memory.hadSubscription || !spec.GeneratesToken(cr) || in.Desired.APIProblem != nil || e.records.PendingHere(in) {
+		return nil, nil //nolint:nilerr // The create reports an API that does not resolve.
+	}
+	secret, err := e.records.ReadRestoredSecret(ctx, cr, in)
+	if err != nil || secret.ID != in.Baseline.ID || secret.Token() == "" {
+		return nil, err
+	}
+	unowned, err := e.owners.ListUnowned(ctx, cr, in)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(unowned, secret.Predates) {
+		_, err = e.dropIfWithdrawn(ctx, cr, in, secret)
+		return nil, err
+	}
+	// A later subscription has either a later token or, as after a rename, this token. The create then adopts it.
+	switch e.tokens.ForgetOutdatedAnswers(); e.tokens.Answer(secret.Token()) {
+	case token.Unasked:
+		if e.tokens.MayAsk() {
+			return &observation{exists: true, ask: question(in, secret.Token())}, nil
+		}
+	case token.Present:
+		return nil, nil
+	case token.Absent, token.Refused:
+	}
+	return nil, e.dropToken(ctx, cr, secret)
+}
+
+// dropIfWithdrawn removes the generated token from a restored Secret whose subscription the gateway lacks,
+// and reports whether it did. The token stays if the gateway has lost the whole API: then nobody withdrew it.
+func (e *external) dropIfWithdrawn(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, secret records.RestoredSecret) (bool, error) {
+	if !secret.Abandoned() || !spec.GeneratesToken(cr) || secret.Token() == "" {
+		return false, nil
+	}
+	if survived, err := e.apiSurvived(ctx, in, secret); err != nil || !survived {
+		return false, err
+	}
+	return true, e.dropToken(ctx, cr, secret)
+}
+
+// apiSurvived reports whether the gateway still has the very API that a restored token was issued for.
+func (e *external) apiSurvived(ctx context.Context, in spec.Inputs, secret records.RestoredSecret) (bool, error) {
+	if b := in.Baseline; b != nil && b.APIInternalID != "" {
+		_, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: b.APIInternalID, ApplicationID: in.Desired.ApplicationID})
+		return err == nil, resource.Ignore(gateway.IsAPIMissing, err)
+	}
+	return e.Gateway.ParentPredates(ctx, gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: in.Desired.APIID}, secret.IssuedAt())
+}
+
+func (e *external) dropToken(ctx context.Context, cr *v1alpha1.Subscription, secret records.RestoredSecret) error {
+	if err := e.records.ClaimSecretWithoutToken(ctx, cr, secret); err != nil {
+		return err
+	}
+	e.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the token in the restored Secret %q, which may have leaked since the backup; a new token replaces it", connectionsecret.Name(cr))))
+	return nil
+}
