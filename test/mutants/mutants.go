@@ -22,6 +22,7 @@ const (
 	secrets      = "internal/reconciler/gatewaysecrets"
 	gateway      = "internal/gateway"
 	scheduling   = "internal/reconciler/scheduling"
+	life         = "test/life"
 	lifecycle    = "internal/reconciler/lifecycle"
 	apiKey       = "internal/controller/apikey"
 	certificate  = "internal/controller/certificate"
@@ -84,8 +85,8 @@ var mutants = []mutant{
 	},
 	{
 		name: "token-is-not-checked", promise: "S45",
-		pkg: subscription, fn: "external.observeTokenCheck", edit: returns("nil", "nil"),
-		test: "TestABackupFromBeforeARotationDoesNotReviveTheOldToken",
+		pkg: subscription + "/secrets", fn: "Keeper.Unproven", edit: returns("nil", "nil"),
+		test: "TestABackupFromBeforeARotationDoesNotReviveTheOldToken", testPkg: subscription,
 	},
 	{
 		name: "any-policy-reattaches", promise: "S46",
@@ -471,7 +472,42 @@ var mutants = []mutant{
 	{
 		name: "leaked-token-is-sent", promise: "S50",
 		pkg: subscription + "/secrets", fn: "ReadToken", edit: forces("ContainsFunc", false),
-		test: "TestLeakedTokenNeverReturns", testPkg: subscription,
+		test: "TestShortLives", testPkg: life,
+	},
+	{
+		name: "leak-is-removed-without-proof", promise: "S50",
+		pkg: subscription + "/leaks", fn: "Guard.NoteUnowned", edit: returns(),
+		test: "TestShortLives", testPkg: life,
+	},
+	{
+		name: "old-state-is-believed", promise: "S50",
+		pkg: "internal/leak", fn: "Record.ReopenUnconfirmed", edit: returns(),
+		test: "TestShortLives", testPkg: life,
+	},
+	{
+		name: "leak-ends-good-token", promise: "S50",
+		pkg: subscription + "/leaks", fn: "facts.isAbsent", edit: returns("false"),
+		test: "TestShortLives", testPkg: life,
+	},
+	{
+		name: "revived-subscription-stays", promise: "S53",
+		pkg: subscription + "/leaks", fn: "Guard.FindRevived", edit: returns(),
+		test: "TestShortLives", testPkg: life,
+	},
+	{
+		name: "restored-token-is-sent", promise: "S53",
+		pkg: subscription + "/token", fn: "DecideDoubt", edit: returns("false"),
+		test: "TestShortLives", testPkg: life,
+	},
+	{
+		name: "restored-token-is-created", promise: "S53",
+		pkg: subscription, fn: "external.observeRestoredToken", edit: returns("nil", "nil"),
+		test: "TestShortLives", testPkg: life,
+	},
+	{
+		name: "restored-key-is-posted", promise: "S53",
+		pkg: apiKey, fn: "external.dropWithdrawn", edit: returns("$4", "nil"),
+		test: "TestShortLives", testPkg: life,
 	},
 
 	// A product's withdrawal needs only the provider.

@@ -1,0 +1,24 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package life is a model test of a credential's life. A seeded state machine does to a Subscription or an
+// ApiKey what users and outages do, and calls to the emulator's router judge the result.
+//
+// steps_test.go has the steps, and judge_test.go the invariants. A fault that needs a combination of events
+// belongs here, as a new step or invariant. To try more lives, or other ones:
+//
+//	RAPID_SEED=7 go test ./test/life -rapid.checks=2000 -timeout 1h
+package life

@@ -1,0 +1,195 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package life
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+)
+
+// judge lets the provider catch up, and checks the invariants by calls to the router.
+func (w *world) judge() {
+	if w.down {
+		return
+	}
+	w.catchUp()
+	for _, check := range w.expect {
+		check()
+	}
+	w.expect = nil
+	for _, c := range w.consumers {
+		w.wantTrueStates(c)
+		if w.deleteUnowned(c) {
+			w.catchUp()
+			w.wantTrueStates(c)
+		}
+		w.wantLeaksRefused(c)
+		w.wantReadyToWork(c)
+	}
+}
+
+func may(o object, action xpv2.ManagementAction) bool {
+	return slices.Contains(o.GetManagementPolicies(), action) || slices.Contains(o.GetManagementPolicies(), xpv2.ManagementActionAll)
+}
+
+// mayDelete is true only for the policy sets that allow every write.
+func mayDelete(o object) bool { return may(o, xpv2.ManagementActionDelete) }
+
+func isReady(o object) bool { return o.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue }
+
+func stateOf(leaks []v1alpha1.Leak, value string) v1alpha1.LeakState {
+	if i := slices.IndexFunc(leaks, func(l v1alpha1.Leak) bool { return leak.Matches(l, value) }); i >= 0 {
+		return leaks[i].State
+	}
+	return ""
+}
+
+// wantTrueStates checks that the router refuses each value that the plugin would call ended.
+func (w *world) wantTrueStates(c *consumer) {
+	leaks := w.kind.view(w.get(c)).leaks
+	for _, value := range w.values {
+		state := stateOf(leaks, value)
+		if (state == v1alpha1.LeakRemoved || state == v1alpha1.LeakSuspended) && w.passes(c, value) {
+			w.fail(c, "a value passes although its leak is "+string(state), value)
+		}
+		if state == v1alpha1.LeakRemoved {
+			c.removed[value] = true
+		}
+	}
+}
+
+// deleteUnowned does what a resource with an open leak asks of its user: it deletes the subscriptions or keys
+// that no resource owns, which the provider never does. It reports whether there were any.
+func (w *world) deleteUnowned(c *consumer) (deleted bool) {
+	o := w.get(c)
+	v, message := w.kind.view(o), o.GetCondition(v1alpha1.TypeApplied).Message
+	asks := strings.Contains(message, "no resource owns") || strings.Contains(message, "delete that key at the gateway")
+	if len(leak.Record(v.leaks).Open()) == 0 || !mayDelete(o) || !asks {
+		return false
+	}
+	for _, k := range w.Gateway.APIKeys() {
+		if k.Parent == "/rest-apis/"+c.api && !strings.HasSuffix(k.ExternalRefID, "/"+o.GetName()) {
+			w.Gateway.Do(http.MethodDelete, k.Parent+"/api-keys/"+k.Name, nil)
+			deleted = true
+		}
+	}
+	for _, s := range w.Gateway.Subscriptions() {
+		if s.APIHandle != c.api || slices.Contains(v.ids, s.ID) {
+			continue
+		}
+		if slices.Contains(v.formerIDs, s.ID) {
+			w.fail(c, "the user has to delete a subscription that the resource has replaced")
+		}
+		status, _ := w.Gateway.Do(http.MethodDelete, "/subscriptions/"+s.ID, nil)
+		deleted = deleted || status == http.StatusNoContent
+	}
+	return deleted
+}
+
+// wantLeaksRefused checks that a reported value is refused, and a value whose leak was Removed from then on.
+// A resource that may not write can only say that the leak is open, which wantTrueStates checks.
+func (w *world) wantLeaksRefused(c *consumer) {
+	o := w.get(c)
+	for _, value := range w.values {
+		switch {
+		case !w.passes(c, value):
+		case c.reported[value] && !mayDelete(o):
+		case c.removed[value]:
+			w.fail(c, "a value whose leak was Removed passes again", value)
+		case c.reported[value]:
+			w.fail(c, "a reported value passes", value)
+		}
+	}
+	// A leak that is never called ended would satisfy every other invariant.
+	if isReady(o) && mayDelete(o) && len(leak.Record(w.kind.view(o).leaks).Open()) > 0 {
+		w.fail(c, "the resource is Ready, and a leak is still open")
+	}
+}
+
+// wantReadyToWork checks that a call with the published value of a Ready resource passes.
+func (w *world) wantReadyToWork(c *consumer) {
+	o, value := w.get(c), w.published(c)
+	v := w.kind.view(o)
+	c.foundInactive = c.foundInactive && !v.active
+	switch {
+	case c.foundInactive && v.keepsStatus:
+	case !isReady(o) || v.closed && may(o, xpv2.ManagementActionUpdate):
+	case !v.active && may(o, xpv2.ManagementActionUpdate):
+		w.fail(c, "the resource is Ready, and its spec grants access, but the gateway does not")
+	case v.active && value != "" && !w.hasForeignSecret(c) && !c.reported[value] && !w.passes(c, value):
+		w.fail(c, "the resource is Ready, and its published value is refused", value)
+	}
+}
+
+// expectOthersSpared expects a report to end none of the other values in a resource's Secrets.
+func (w *world) expectOthersSpared(c *consumer, reported string) {
+	if w.hasForeignSecret(c) {
+		return
+	}
+	spared := w.inSecrets(c)
+	if slices.Contains(spared, reported) && !w.gatewayHas(c, reported) {
+		spared = w.values // The provider can ask the gateway about this value, and so knows that it is no other.
+	}
+	for _, value := range spared {
+		if value != reported && !c.reported[value] && w.passes(c, value) {
+			w.expect = append(w.expect, func() {
+				if !w.passes(c, value) {
+					w.fail(c, "the report of one value has ended another", reported, value)
+				}
+			})
+		}
+	}
+}
+
+// hasForeignSecret reports whether a resource has refused the Secret that its spec names, which it then neither
+// reads nor writes.
+func (w *world) hasForeignSecret(c *consumer) bool {
+	s := w.secret(c.api)
+	return s.Name != "" && !metav1.IsControlledBy(s, w.get(c))
+}
+
+// expectValueKept expects a restore to keep the published value, if that has not leaked and the gateway still
+// has it. was is the resource in the backup.
+func (w *world) expectValueKept(c *consumer, was object) {
+	value := w.published(c)
+	if !isReady(was) || !mayDelete(was) || c.reported[value] || !w.gatewayHas(c, value) {
+		return
+	}
+	w.expect = append(w.expect, func() {
+		if w.published(c) != value || !w.gatewayHas(c, value) {
+			w.fail(c, "the restore has replaced a good value", value)
+		}
+	})
+}
+
+// gatewayHas also finds the token of a suspended subscription.
+func (w *world) gatewayHas(c *consumer, value string) bool {
+	for _, s := range w.Gateway.Subscriptions() {
+		if s.APIHandle == c.api && w.Gateway.HoldsToken(s.ID, value) {
+			return true
+		}
+	}
+	return w.passes(c, value)
+}

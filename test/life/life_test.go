@@ -1,0 +1,96 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package life
+
+import (
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
+)
+
+// contract: S47, S50, S53, Y13
+func TestLife(t *testing.T) {
+	spectest.Runs(t, nightly.Else(2000, 50))
+	rapid.Check(t, func(t *rapid.T) {
+		w := newWorld(t, drawSetup(t))
+		actions := map[string]func(*rapid.T){"": func(*rapid.T) { w.judge() }}
+		for name, step := range steps {
+			actions[name] = func(t *rapid.T) {
+				if !step(w) {
+					t.Skip("the step does not apply")
+				}
+			}
+		}
+		t.Repeat(actions)
+	})
+}
+
+// TestShortLives keeps lives that once failed, because fifty random lives need not meet them again. Each
+// runs several times, with other choices within its steps.
+//
+// contract: S47, S50, S53, Y13
+func TestShortLives(t *testing.T) {
+	const report, unrelated = "report the latest value", "report an unrelated value"
+	for name, life := range map[string]struct {
+		setup setup
+		steps []string
+	}{
+		"Imported":                         {setup{Imported: true}, []string{"only observe", report, "upgrade", "manage all"}},
+		"ImportedOwnToken":                 {setup{Imported: true, Own: true}, []string{report, "rotate"}},
+		"RebuildWithReport":                {setup{Exclusive: true}, []string{"stop or start", report, "rebuild from Git", "stop or start"}},
+		"SharedRebuildWithReport":          {setup{}, []string{"stop or start", report, "rebuild from Git", "stop or start"}},
+		"RebuildKeyWithReport":             {setup{Keys: true}, []string{"stop or start", report, "rebuild from Git", "stop or start"}},
+		"Restore":                          {setup{}, []string{report, "restore"}},
+		"RestoreLegacy":                    {setup{Legacy: true}, []string{report, "restore"}},
+		"RestoreLegacyExclusive":           {setup{Legacy: true, Exclusive: true}, []string{report, "restore"}},
+		"RestoreSuspended":                 {setup{}, []string{"suspend or resume", "back up", "suspend or resume", report, "restore", "suspend or resume"}},
+		"RestoreSuspendedKey":              {setup{Keys: true}, []string{report, "suspend or resume", "restore"}},
+		"RestoreAfterOldLeak":              {setup{}, []string{report, "suspend or resume", "back up", "restore"}},
+		"RestoreSecrets":                   {setup{}, []string{report, "restore the Secrets", "delete at the gateway"}},
+		"RestoreLegacyGateway":             {setup{Legacy: true}, []string{report, "restore the gateway"}},
+		"RestoreGatewayIntoOverlap":        {setup{Overlap: true}, []string{"rotate", "back up", "wait", report, "restore the gateway"}},
+		"OldTokenBackDuringOverlap":        {setup{Own: true, Overlap: true}, []string{"rotate", report, "restore the Secrets"}},
+		"DeletedSubscriptionComesBack":     {setup{Own: true}, []string{report, "restore the Secrets", "delete at the gateway", "restore the gateway"}},
+		"SecretFromBeforeARecreate":        {setup{}, []string{report, "restore", "delete at the gateway", "restore the Secrets"}},
+		"RefusedTakeover":                  {setup{Legacy: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"rotate", "restore", report}},
+		"ObserverAfterGatewayRestore":      {setup{}, []string{"rotate", "only observe", "restore the gateway"}},
+		"ObserverOfKeyAfterGatewayRestore": {setup{Keys: true}, []string{"rotate", "only observe", "restore the gateway"}},
+		"RestoredObserver":                 {setup{}, []string{"only observe", "back up", "manage all", "rotate", "restore"}},
+
+		"ResumeWhileOverlapIsClosed":          {setup{Own: true, Overlap: true}, []string{"rotate", report, "back up", "expire or extend", "restore the Secrets", "expire or extend"}},
+		"UnrelatedReport":                     {setup{Legacy: true, Own: true, Unpublished: true}, []string{"restart", "label the Secrets", unrelated}},
+		"TokenThatWasNeverApplied":            {setup{Legacy: true, Own: true}, []string{"rotate", report}},
+		"UnpublishedTokenThatWasNeverApplied": {setup{Legacy: true, Own: true, Unpublished: true}, []string{"rotate", report}},
+		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			spectest.Runs(t, 10)
+			rapid.Check(t, func(t *rapid.T) {
+				w := newWorld(t, life.setup)
+				for _, step := range life.steps {
+					t.Logf("step: %s", step)
+					steps[step](w)
+					w.judge()
+				}
+			})
+		})
+	}
+}

@@ -1,0 +1,399 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package life
+
+import (
+	"cmp"
+	"maps"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"pgregory.net/rapid"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+)
+
+// steps are what users and outages do. A step that does not apply returns false, and changes nothing.
+var steps = map[string]func(*world) bool{
+	"rotate":                    (*world).rotate,
+	"revert the Secret":         (*world).revertSecret,
+	"label the Secrets":         (*world).labelSecrets,
+	"change plan":               (*world).changePlan,
+	"suspend or resume":         (*world).suspend,
+	"expire or extend":          (*world).expire,
+	"report the latest value":   func(w *world) bool { return w.report(w.values[len(w.values)-1]) },
+	"report any value":          func(w *world) bool { return w.report(w.drawValue()) },
+	"report an unrelated value": func(w *world) bool { return w.report(w.newName("unrelated")) },
+	"switch policies":           func(w *world) bool { return w.switchPolicies(w.drawPolicies()) },
+	"only observe":              func(w *world) bool { return w.switchPolicies(onlyObserve) },
+	"manage all":                func(w *world) bool { return w.switchPolicies(manageAll) },
+	"import":                    (*world).importAgain,
+	"rename":                    (*world).rename,
+	"wait":                      (*world).wait,
+	"restart":                   (*world).restart,
+	"stop or start":             (*world).stopOrStart,
+	"reconcile once":            (*world).reconcileOnce,
+	"upgrade":                   (*world).upgrade,
+	"delete at the gateway":     (*world).deleteAtGateway,
+	"restore the Secrets":       (*world).restoreSecrets,
+	"back up":                   (*world).backUp,
+	"restore":                   (*world).restore,
+	"rebuild from Git":          (*world).rebuild,
+	"restore the gateway":       (*world).restoreDatabase,
+}
+
+func (w *world) flip(name string) bool { return rapid.Bool().Draw(w.t, name) }
+
+func (w *world) drawConsumer() *consumer {
+	return w.consumers[rapid.IntRange(0, len(w.consumers)-1).Draw(w.t, "consumer")]
+}
+
+// drawValue favours the recent values.
+func (w *world) drawValue() string {
+	return w.values[max(len(w.values)-1-rapid.IntRange(0, 4).Draw(w.t, "age of the value"), 0)]
+}
+
+func annotate(key, value string) func(object) {
+	return func(o object) { meta.AddAnnotations(o, map[string]string{key: value}) }
+}
+
+func (w *world) rotate() bool {
+	if w.Own {
+		w.setOwn(w.newValue())
+	} else {
+		w.commit(w.consumers[0], annotate(v1alpha1.AnnotationRotateToken, w.newName("request")))
+	}
+	return true
+}
+
+func (w *world) revertSecret() bool {
+	if w.Own {
+		w.setOwn(w.drawValue())
+	}
+	return w.Own
+}
+
+func (w *world) setOwn(value string) {
+	s := w.secret(ownSecret)
+	s.Data[w.kind.secretKey()] = []byte(value)
+	w.must(w.Kube.Update(w.t.Context(), s))
+}
+
+func (w *world) labelSecrets() bool {
+	for _, s := range w.secrets() {
+		s.Labels = map[string]string{"label": w.newName("label")}
+		w.must(w.Kube.Update(w.t.Context(), &s))
+	}
+	return true
+}
+
+func (w *world) changePlan() bool {
+	if w.Keys {
+		return false
+	}
+	c := w.drawConsumer()
+	other := plans[1-slices.Index(plans, *asSubscription(c.git).Spec.ForProvider.SubscriptionPlanName)]
+	w.commit(c, func(o object) { asSubscription(o).Spec.ForProvider.SubscriptionPlanName = &other })
+	return true
+}
+
+func (w *world) suspend() bool {
+	c := w.drawConsumer()
+	suspended := !w.kind.view(w.get(c)).closed
+	w.commit(c, func(o object) { w.kind.suspend(o, suspended) })
+	return true
+}
+
+func (w *world) expire() bool {
+	c := w.drawConsumer()
+	var at *metav1.Time
+	if !w.kind.view(w.get(c)).closed {
+		at = new(metav1.NewTime(w.Now()))
+	}
+	w.commit(c, func(o object) { w.kind.expire(o, at) })
+	return true
+}
+
+// report annotates every resource, as the plugin does. Unless the user commits the annotation, a GitOps tool
+// removes it once the provider has seen it.
+func (w *world) report(value string) bool {
+	committed := w.down || w.flip("committed")
+	add := func(o object) {
+		annotate(v1alpha1.AnnotationLeaked, leak.Join(o.GetAnnotations()[v1alpha1.AnnotationLeaked], leak.Fingerprint(value)))(o)
+	}
+	for _, c := range w.consumers {
+		if !w.down {
+			w.expectOthersSpared(c, value)
+		}
+		if w.patch(c, add); committed {
+			add(c.git)
+		}
+		c.reported[value] = true
+	}
+	if !committed {
+		w.catchUp()
+		for _, c := range w.consumers {
+			w.patch(c, annotate(v1alpha1.AnnotationLeaked, c.git.GetAnnotations()[v1alpha1.AnnotationLeaked]))
+		}
+	}
+	return true
+}
+
+func (w *world) switchPolicies(policies xpv2.ManagementPolicies) bool {
+	w.commit(w.drawConsumer(), func(o object) { o.SetManagementPolicies(policies) })
+	return true
+}
+
+// importAgain orphans a resource, and imports its subscription or key, as after kubectl apiplatform export.
+func (w *world) importAgain() bool {
+	c := w.drawConsumer()
+	was := w.get(c)
+	if w.down || !w.kind.view(was).active {
+		return false
+	}
+	w.lose(c)
+	w.collectGarbage(was)
+	meta.SetExternalName(c.git, meta.GetExternalName(was))
+	c.git.SetManagementPolicies(w.drawPolicies())
+	w.Add(clone(c.git))
+	w.restart()
+	w.noteLostReports(c)
+	return true
+}
+
+// rename applies a manifest under another name, and then prunes the old resource.
+func (w *world) rename() bool {
+	c := w.drawConsumer()
+	old := w.get(c)
+	if w.down || !mayDelete(old) {
+		return false
+	}
+	c.git.SetName(w.newName(c.api))
+	meta.RemoveAnnotations(c.git, meta.AnnotationKeyExternalName)
+	w.Add(clone(c.git))
+	w.must(w.Kube.Delete(w.t.Context(), old))
+	key := client.ObjectKeyFromObject(old)
+	for i := 0; w.Kube.Get(w.t.Context(), key, w.kind.empty()) == nil; i++ {
+		if err := w.provider.reconcile(key); i == 12 {
+			w.t.Fatalf("%s is not deleted: %v", key, err)
+		}
+		w.Advance(round)
+	}
+	w.collectGarbage(old)
+	w.noteLostReports(c)
+	return true
+}
+
+// wait ends any overlap.
+func (w *world) wait() bool {
+	w.Advance(overlap + time.Hour)
+	return true
+}
+
+func (w *world) restart() bool {
+	w.provider.restart()
+	return true
+}
+
+// stopOrStart lets several steps happen before the provider sees any of them.
+func (w *world) stopOrStart() bool {
+	w.down = !w.down
+	return w.restart()
+}
+
+// reconcileOnce lets the next step meet work that has only begun.
+func (w *world) reconcileOnce() bool {
+	if w.down {
+		w.reconcile()
+	}
+	return w.down
+}
+
+// upgrade leaves status as the release 072bba6 may have: with every leak Removed, on no proof.
+func (w *world) upgrade() bool {
+	for _, c := range w.consumers {
+		o := w.get(c)
+		for leaks, i := w.kind.view(o).leaks, 0; i < len(leaks); i++ {
+			leaks[i].State, leaks[i].Confirmed = v1alpha1.LeakRemoved, false
+		}
+		w.must(w.Kube.Status().Update(w.t.Context(), o))
+	}
+	return w.restart()
+}
+
+// deleteAtGateway is another client's deletion of all of a consumer's subscriptions or keys.
+func (w *world) deleteAtGateway() bool {
+	c := w.drawConsumer()
+	for _, s := range w.Gateway.Subscriptions() {
+		if s.APIHandle == c.api {
+			w.Gateway.DeleteSubscription(s.ID)
+		}
+	}
+	for _, k := range w.Gateway.APIKeys() {
+		if k.Parent == "/rest-apis/"+c.api {
+			w.Gateway.Do(http.MethodDelete, k.Parent+"/api-keys/"+k.Name, nil)
+		}
+	}
+	// An hour lets the provider recreate without the pause that follows repeated deletions.
+	w.Advance(time.Hour)
+	return true
+}
+
+// restoreSecrets puts back the Secrets of the backup, and leaves the resources as they are.
+func (w *world) restoreSecrets() bool {
+	for _, s := range w.clusterBackup.secrets {
+		w.must(client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: s.Name}})))
+		w.recreate(s.DeepCopy())
+	}
+	return true
+}
+
+// A clusterBackup has the manifests too, so that Git and the restored cluster agree.
+type clusterBackup struct {
+	resources, git []object
+	secrets        []corev1.Secret
+	// caughtUp is true if the provider had no work left.
+	caughtUp bool
+}
+
+func (w *world) backUp() bool {
+	b := &clusterBackup{secrets: w.secrets(), caughtUp: !w.down}
+	for _, c := range w.consumers {
+		b.resources, b.git = append(b.resources, w.get(c)), append(b.git, clone(c.git))
+	}
+	w.clusterBackup, w.restoreGateway = b, w.Gateway.BackUpCredentials()
+	return true
+}
+
+// loseCluster leaves the gateway as it is.
+func (w *world) loseCluster() {
+	for _, c := range w.consumers {
+		w.lose(c)
+	}
+	for _, s := range w.secrets() {
+		w.must(w.Kube.Delete(w.t.Context(), &s))
+	}
+	w.restart()
+}
+
+// recreate adds an object as a backup tool does.
+func (w *world) recreate(o client.Object) {
+	o.SetUID("")
+	o.SetResourceVersion("")
+	o.SetCreationTimestamp(metav1.Time{})
+	o.SetOwnerReferences(nil)
+	w.Add(o)
+}
+
+func (w *world) restore() bool {
+	b := w.clusterBackup
+	withStatus, annotationsFirst := w.flip("with status"), w.flip("committed annotations first")
+	w.loseCluster()
+	for _, s := range b.secrets {
+		w.recreate(s.DeepCopy())
+	}
+	for i, c := range w.consumers {
+		o, committed := clone(b.resources[i]), c.git.GetAnnotations()[v1alpha1.AnnotationLeaked]
+		if c.git = clone(b.git[i]); annotationsFirst {
+			annotate(v1alpha1.AnnotationLeaked, committed)(c.git)
+			annotate(v1alpha1.AnnotationLeaked, committed)(o)
+		}
+		if !withStatus {
+			w.kind.clearStatus(o)
+		}
+		stored := clone(o)
+		w.recreate(o)
+		stored.SetUID(o.GetUID())
+		stored.SetResourceVersion(o.GetResourceVersion())
+		w.must(w.Kube.Status().Update(w.t.Context(), stored))
+		w.noteLostReports(c)
+		if b.caughtUp && !w.down {
+			w.expectValueKept(c, b.resources[i])
+		}
+	}
+	w.deleteKeysOfOtherNames()
+	return true
+}
+
+// rebuild applies Git to a new cluster. The user's own Secret comes from a vault.
+func (w *world) rebuild() bool {
+	secrets, withSecrets := w.secrets(), w.flip("with connection Secrets")
+	w.loseCluster()
+	for _, s := range secrets {
+		if withSecrets || s.Name == ownSecret {
+			w.recreate(&s)
+		}
+	}
+	w.applyGit()
+	for _, c := range w.consumers {
+		w.noteLostReports(c)
+	}
+	return true
+}
+
+func (w *world) restoreDatabase() bool {
+	w.restoreGateway()
+	w.deleteKeysOfOtherNames()
+	for _, c := range w.consumers {
+		c.foundInactive = c.foundInactive || w.hasInactive(c)
+		// Neither the cluster nor the gateway knows of such a leak any more.
+		maps.DeleteFunc(c.removed, func(value string, _ bool) bool { return !c.reported[value] })
+	}
+	return true
+}
+
+// deleteKeysOfOtherNames does what the manual asks after a restore: it deletes the keys of resources that the
+// cluster does not have, which here are those under an earlier or a later name.
+func (w *world) deleteKeysOfOtherNames() {
+	for _, k := range w.Gateway.APIKeys() {
+		owned := slices.ContainsFunc(w.consumers, func(c *consumer) bool {
+			name := cmp.Or(meta.GetExternalName(c.git), c.git.GetName())
+			return k.Parent == "/rest-apis/"+c.api && gateway.APIKeyFamily(k.Name) == name
+		})
+		if !owned {
+			w.Gateway.Do(http.MethodDelete, k.Parent+"/api-keys/"+k.Name, nil)
+		}
+	}
+}
+
+func (w *world) hasInactive(c *consumer) bool {
+	return slices.ContainsFunc(w.Gateway.Subscriptions(), func(s emulator.Subscription) bool {
+		return s.APIHandle == c.api && s.Status != string(v1alpha1.SubscriptionActive)
+	})
+}
+
+// noteLostReports follows a step that gave a consumer a new resource. It has the exception to "refused from
+// then on": nothing tells a user's own value whose report is lost from a good value.
+func (w *world) noteLostReports(c *consumer) {
+	o := w.get(c)
+	c.foundInactive = w.hasInactive(c)
+	known, _ := leak.Parse(o.GetAnnotations()[v1alpha1.AnnotationLeaked] + "," + leak.Record(w.kind.view(o).leaks).Annotation())
+	for _, value := range w.values {
+		if c.reported[value] = slices.Contains(known, leak.Fingerprint(value)); !c.reported[value] && (w.Own || w.passes(c, value)) {
+			delete(c.removed, value)
+		}
+	}
+}

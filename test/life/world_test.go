@@ -1,0 +1,344 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package life
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"pgregory.net/rapid"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+)
+
+// A setup is the part of a life that no step changes.
+type setup struct {
+	Keys, Legacy, Exclusive bool
+	// Own is true if the user supplies the value. Only then can a second resource share the value, and can
+	// a resource do without a connection Secret.
+	Own, Shared, Unpublished bool
+	Overlap                  bool
+	Replacement              v1alpha1.ReplacementPolicy
+	// Imported is true if the gateway has the first value before the resource exists.
+	Imported bool
+}
+
+func drawSetup(t *rapid.T) (s setup) {
+	flip := func(name string) bool { return rapid.Bool().Draw(t, name) }
+	s.Keys = rapid.IntRange(0, 2).Draw(t, "kind") == 2
+	s.Legacy, s.Own, s.Overlap = flip("legacy"), flip("own"), flip("overlap")
+	if s.Own {
+		s.Shared, s.Unpublished = flip("shared"), flip("unpublished")
+	}
+	if !s.Keys {
+		s.Exclusive = flip("exclusive")
+		s.Replacement = rapid.SampledFrom([]v1alpha1.ReplacementPolicy{v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime, v1alpha1.ReplaceAllowDowntime}).Draw(t, "replacement")
+	}
+	// The import of a key needs its value.
+	s.Imported = (s.Own || !s.Keys) && flip("imported")
+	return s
+}
+
+// A consumer is one resource, through all its names and clusters.
+type consumer struct {
+	api string
+	// git is the manifest that a rebuild applies.
+	git object
+
+	// reported are the values whose report the cluster has, and removed those that status has called Removed.
+	reported, removed map[string]bool
+	// foundInactive is true if the resource may have found its subscription inactive. An import whose spec
+	// has no status leaves it so.
+	foundInactive bool
+}
+
+// A world is a cluster, a gateway, and what their user remembers.
+type world struct {
+	*scenario.Env
+	setup
+
+	t         *rapid.T
+	kind      kind
+	provider  provider
+	consumers []*consumer
+
+	// values are all that the resources have had, oldest first.
+	values []string
+	// names counts the names and values that steps have made up.
+	names int
+	// down is true while the provider is stopped.
+	down bool
+
+	clusterBackup  *clusterBackup
+	restoreGateway func()
+	// expect holds the checks that the last steps have asked of the next judgement.
+	expect []func()
+}
+
+func newWorld(t *rapid.T, s setup) *world {
+	w := &world{t: t, setup: s, kind: subscriptions{}}
+	if s.Keys {
+		w.kind = keys{}
+	}
+	o := scenario.Options{Clock: scenario.NewClock(), Gateway: emulator.Options{Generation: emulator.InPlace}}
+	if o.Gateway.Now = gatewayClock(o.Clock); s.Legacy {
+		o.Gateway.Generation = emulator.Legacy
+	}
+	w.Env, w.provider = w.kind.start(w, o)
+	if s.Exclusive {
+		w.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Ownership = configv1alpha1.OwnershipExclusive })
+	}
+	for _, plan := range plans {
+		w.Gateway.AddPlan(plan)
+	}
+
+	first := w.newValue()
+	if s.Own {
+		w.Add(w.newOwnSecret(first))
+	}
+	apis := []string{"north"}
+	if s.Shared {
+		apis = append(apis, "south")
+	}
+	for i, api := range apis {
+		w.addAPI(api)
+		c := &consumer{api: api, git: w.kind.manifest(s, api), reported: map[string]bool{}, removed: map[string]bool{}}
+		c.git.SetNamespace(team)
+		c.git.SetName(api)
+		c.git.SetManagementPolicies(manageAll)
+		if !s.Unpublished {
+			c.git.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: api})
+		}
+		// A gateway accepts the value of a key only once.
+		if s.Imported && (i == 0 || !s.Keys) {
+			meta.SetExternalName(c.git, w.kind.byHand(w.Gateway, api, first))
+			c.git.SetManagementPolicies(w.drawPolicies())
+		}
+		w.consumers = append(w.consumers, c)
+	}
+	w.Advance(time.Minute)
+	w.applyGit()
+	w.judge()
+	w.backUp()
+	return w
+}
+
+// gatewayClock follows the cluster's clock, and gives each of the gateway's writes a millisecond of its own.
+func gatewayClock(cluster *scenario.Clock) func() time.Time {
+	var mu sync.Mutex
+	var last time.Time
+	return func() time.Time {
+		mu.Lock()
+		defer mu.Unlock()
+		last = slices.MaxFunc([]time.Time{last, cluster.Now()}, time.Time.Compare).Add(time.Millisecond)
+		return last
+	}
+}
+
+func (w *world) drawPolicies() xpv2.ManagementPolicies {
+	return policySets[rapid.SampledFrom(slices.Sorted(maps.Keys(policySets))).Draw(w.t, "policies")]
+}
+
+func (w *world) newName(prefix string) string {
+	w.names++
+	return fmt.Sprintf("%s-%d", prefix, w.names)
+}
+
+func (w *world) newValue() string {
+	value := w.newName("a-value-that-is-long-enough-for-a-key")
+	w.values = append(w.values, value)
+	return value
+}
+
+func (w *world) newOwnSecret(value string) *corev1.Secret {
+	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: ownSecret}, Data: map[string][]byte{w.kind.secretKey(): []byte(value)}}
+}
+
+func (w *world) must(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+func clone(o object) object {
+	copied, _ := o.DeepCopyObject().(object)
+	return copied
+}
+
+func (w *world) applyGit() {
+	for _, c := range w.consumers {
+		w.Add(clone(c.git))
+	}
+}
+
+// get returns a consumer's resource in the cluster.
+func (w *world) get(c *consumer) object {
+	o := w.kind.empty()
+	w.must(w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(c.git), o))
+	return o
+}
+
+// patch changes a resource in the cluster alone.
+func (w *world) patch(c *consumer, change func(object)) {
+	o := w.get(c)
+	change(o)
+	o.SetGeneration(o.GetGeneration() + 1)
+	w.must(w.Kube.Update(w.t.Context(), o))
+}
+
+// commit changes a resource in Git and in the cluster.
+func (w *world) commit(c *consumer, change func(object)) {
+	change(c.git)
+	w.patch(c, change)
+}
+
+func (w *world) secrets() []corev1.Secret {
+	l := &corev1.SecretList{}
+	w.must(w.Kube.List(w.t.Context(), l))
+	return l.Items
+}
+
+// secret returns a Secret, which is empty if it does not exist.
+func (w *world) secret(name string) *corev1.Secret {
+	s := &corev1.Secret{}
+	w.must(client.IgnoreNotFound(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: team, Name: name}, s)))
+	return s
+}
+
+// published returns the value in a consumer's connection Secret, or "".
+func (w *world) published(c *consumer) string {
+	return string(w.secret(c.api).Data[w.kind.secretKey()])
+}
+
+// inSecrets returns the values that a consumer's Secrets hold.
+func (w *world) inSecrets(c *consumer) (values []string) {
+	for _, name := range []string{c.api, ownSecret} {
+		data := w.secret(name).Data
+		for _, key := range []string{w.kind.secretKey(), "previousToken", "previousApiKey", "nextApiKey"} {
+			if len(data[key]) > 0 {
+				values = append(values, string(data[key]))
+			}
+		}
+	}
+	return values
+}
+
+// passes reports whether the router lets a call to a consumer's API through.
+func (w *world) passes(c *consumer, value string) bool {
+	return w.Gateway.CallWith(emulator.RestAPIs, c.api, value).Status == http.StatusOK
+}
+
+// lose removes a resource without its finalizer.
+func (w *world) lose(c *consumer) {
+	w.patch(c, func(o object) { o.SetFinalizers(nil) })
+	w.must(w.Kube.Delete(w.t.Context(), w.get(c)))
+}
+
+// collectGarbage deletes the Secrets of a resource that is gone.
+func (w *world) collectGarbage(gone object) {
+	for _, s := range w.secrets() {
+		if metav1.IsControlledBy(&s, gone) {
+			w.must(w.Kube.Delete(w.t.Context(), &s))
+		}
+	}
+}
+
+// round is longer than each of the provider's waits for the router and for an unanswered request.
+const round = 45 * time.Second
+
+// catchUp reconciles until the provider is done. It fails if a resource that is left alone goes on writing.
+func (w *world) catchUp() {
+	before, quiet := w.fingerprint(), 0
+	for range 24 {
+		w.reconcile()
+		after := w.fingerprint()
+		if quiet++; after != before {
+			before, quiet = after, 0
+		}
+		if quiet == 2 {
+			return
+		}
+	}
+	w.fail(w.consumers[0], "the provider does not stop writing")
+}
+
+// reconcile reconciles each resource once, and lets a round pass.
+func (w *world) reconcile() {
+	for _, c := range w.consumers {
+		if err := w.provider.reconcile(client.ObjectKeyFromObject(c.git)); err != nil {
+			w.t.Logf("  %s: %v", c.git.GetName(), err)
+		}
+		w.noteValues(c)
+	}
+	w.Advance(round)
+}
+
+func (w *world) noteValues(c *consumer) {
+	for _, value := range w.inSecrets(c) {
+		if !slices.Contains(w.values, value) {
+			w.values = append(w.values, value)
+		}
+	}
+}
+
+// fingerprint changes with each write to the gateway or a Secret, and with each new state of a resource. It
+// leaves out the record of a refused create, whose retries only the back-off limits.
+func (w *world) fingerprint() string {
+	all := fmt.Sprint(len(slices.DeleteFunc(w.Gateway.Requests(emulator.Match{Writes: true}), func(r emulator.Record) bool { return !r.Committed })))
+	for _, s := range w.secrets() {
+		all += " " + s.ResourceVersion
+	}
+	for _, c := range w.consumers {
+		o := w.get(c)
+		if o.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
+			o.SetResourceVersion("") // The API server in memory also counts a write that changes nothing.
+			all += w.describe(o)
+		}
+		all += fmt.Sprint(w.kind.view(o), o.GetCondition(v1alpha1.TypeApplied).Message)
+	}
+	return all
+}
+
+func (w *world) describe(o object) string {
+	text, err := json.Marshal(o)
+	w.must(err)
+	return string(text)
+}
+
+// fail ends the life, with the state that explains the failure.
+func (w *world) fail(c *consumer, problem string, values ...string) {
+	w.t.Helper()
+	w.t.Logf("setup: %+v\nresource: %s\nSecrets: %q\nsubscriptions: %+v\nkeys: %+v", w.setup, w.describe(w.get(c)), w.inSecrets(c), w.Gateway.Subscriptions(), w.Gateway.APIKeys())
+	for _, value := range values {
+		w.t.Logf("value %d is %q", slices.Index(w.values, value), value)
+	}
+	w.t.Fatalf("%s: %s", c.api, problem)
+}
