@@ -80,7 +80,7 @@ func TestLinks(t *testing.T) {
 
 // The README lists every page of the manual, and both stay short.
 func TestListed(t *testing.T) {
-	const readmeWords, manualWords = 1000, 25000
+	const readmeWords, allWords = 1000, 45700
 
 	words := func(name string) int {
 		content, err := os.ReadFile(filepath.Join(root(t), name))
@@ -113,8 +113,8 @@ func TestListed(t *testing.T) {
 	if n := words("README.md"); n > readmeWords {
 		t.Errorf("README.md has %d words; keep it under %d", n, readmeWords)
 	}
-	if total > manualWords {
-		t.Errorf("the manual has %d words of prose, with the README and without the reference; keep it under %d", total, manualWords)
+	if total += words("test/contract/SPECIFICATION.md"); total > allWords {
+		t.Errorf("the manual's prose and the specification have %d words, with the README and without the reference; keep them under %d", total, allWords)
 	}
 }
 
