@@ -285,7 +285,8 @@ func (c *Client) GetAPIKeyParent(ctx context.Context, p APIKeyParent) (Params, e
 	return v.Spec, nil
 }
 
-// ParentPredates reports whether the gateway has a parent, and has had it since before a time.
+// ParentPredates reports whether the gateway has a parent, and has had it since before a time on the
+// cluster's clock. It errs towards yes by the ten minutes that the two clocks may differ.
 func (c *Client) ParentPredates(ctx context.Context, p APIKeyParent, t time.Time) (bool, error) {
 	type dated struct {
 		Metadata Metadata       `json:"metadata"`
@@ -296,7 +297,7 @@ func (c *Client) ParentPredates(ctx context.Context, p APIKeyParent, t time.Time
 	if IsNotFound(err) {
 		return false, nil
 	}
-	return err == nil && d.Status.CreatedAt.Before(t), err
+	return err == nil && d.Status.CreatedAt.Before(t.Add(10*time.Minute)), err
 }
 
 // ResendAPIKeys makes the gateway send the stored keys of a REST API to its router, which it does

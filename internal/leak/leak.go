@@ -101,6 +101,19 @@ func (r Record) Open() Record {
 	return slices.DeleteFunc(slices.Clone(r), func(l v1alpha1.Leak) bool { return l.State == v1alpha1.LeakRemoved })
 }
 
+// Unconfirmed returns the leaks whose values the resource's own subscriptions or keys may have. Any other open
+// leak waits for something that the resource does not own, and must not end a value of the resource.
+func (r Record) Unconfirmed() Record {
+	return slices.DeleteFunc(r.Open(), func(l v1alpha1.Leak) bool { return l.Confirmed })
+}
+
+// NoteMatches marks the leaks of values that are in the resource's Secrets.
+func (r Record) NoteMatches(values ...string) {
+	for i, l := range r {
+		r[i].Matched = l.Matched || slices.ContainsFunc(values, func(v string) bool { return Matches(l, v) })
+	}
+}
+
 // Set gives a leak a state. Only an answer of the gateway justifies another state than Reported.
 func Set(l *v1alpha1.Leak, state v1alpha1.LeakState) {
 	l.State, l.Confirmed = state, state == v1alpha1.LeakRemoved

@@ -76,6 +76,7 @@ func TestShortLives(t *testing.T) {
 		"RestoredObserver":                 {setup{}, []string{"only observe", "back up", "manage all", "rotate", "restore"}},
 
 		"ResumeWhileOverlapIsClosed":          {setup{Own: true, Overlap: true}, []string{"rotate", report, "back up", "expire or extend", "restore the Secrets", "expire or extend"}},
+		"GatewayRestoredTwice":                {setup{}, []string{"rotate", "restore the gateway", "restore the gateway"}},
 		"UnrelatedReport":                     {setup{Legacy: true, Own: true, Unpublished: true}, []string{"restart", "label the Secrets", unrelated}},
 		"TokenThatWasNeverApplied":            {setup{Legacy: true, Own: true}, []string{"rotate", report}},
 		"UnpublishedTokenThatWasNeverApplied": {setup{Legacy: true, Own: true, Unpublished: true}, []string{"rotate", report}},

@@ -47,8 +47,13 @@ type Leak struct {
 	// it no longer has the value.
 	State LeakState `json:"state"`
 
-	// True if the gateway's answers have settled the state Removed, for the provider's own
-	// use. Without this field, the next reconcile checks the state again.
+	// True if the gateway has shown that none of this resource's own subscriptions or keys
+	// has the value. Without this field, the next reconcile checks the state Removed again.
 	// +optional
 	Confirmed bool `json:"confirmed,omitempty"`
+
+	// True if the value was in one of this resource's Secrets when it was reported, or later.
+	// Otherwise the value may never have been this resource's.
+	// +optional
+	Matched bool `json:"matched,omitempty"`
 }

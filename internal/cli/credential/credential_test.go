@@ -189,7 +189,7 @@ func BenchmarkAtTheLimit(b *testing.B) {
 		"JSON": fill(func(i int) string {
 			return fmt.Sprintf(`{"id":%d,"title":"Book %d","url":"https://example.org/books/%d"},`, i, i, i)
 		}),
-		"Punctuation": fill(func(int) string { return string(rune('!' + random.IntN(15))) }),
+		"Punctuation": fill(func(int) string { return string(`!"#$%&'()*+,-./`[random.IntN(15)]) }),
 	} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {

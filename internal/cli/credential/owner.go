@@ -282,6 +282,20 @@ func (h Holder) Holds(fingerprints []string) (held []Value) {
 	return held
 }
 
+// HasHad reports whether a value is in the holder's Secrets, or was there when it was reported. An access's
+// status does not say the latter, so each of its leaks counts.
+func (h Holder) HasHad(fingerprint string) bool {
+	return slices.ContainsFunc(h.Values, func(v Value) bool { return v.SHA256 == fingerprint }) ||
+		slices.ContainsFunc(h.Leaks, func(l v1alpha1.Leak) bool {
+			return l.SHA256 == fingerprint && (l.Matched || h.Kind == grant.KindAccess)
+		})
+}
+
+// IsWaiting reports whether the owner is an access that has never had a token or key.
+func (o Owner) IsWaiting() bool {
+	return o.Kind == grant.KindAccess && o.subscription == "" && o.ConnectionSecret == ""
+}
+
 // Recognize returns the fingerprints of the holders' values and reported leaks that are in a pasted text.
 func Recognize(p Pasted, holders []Holder) []string {
 	var inSecrets, reported []string

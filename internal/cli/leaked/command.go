@@ -87,7 +87,9 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 			return err
 		}
 		credential.LogNotSearched(env.Log, notSearched)
-		reports := decideHolders(nil, holders, credential.Recognize(*pasted, holders))
+		found := credential.Recognize(*pasted, holders)
+		reports := decideHolders(nil, holders, found)
+		noteUnmatched(reports, holders, found)
 		if len(reports) == 0 {
 			credential.LogNoOwner(env.Log)
 			return command.ErrFindings
@@ -103,13 +105,19 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	if err != nil {
 		return err
 	}
-	// A failed search must not keep this resource's value alive.
+	// Neither a slow search nor a failed one must keep this resource's value alive.
+	h := credential.Holder{Owner: owner, Values: values}
+	if pasted == nil {
+		decideObject(h, unread, c.Again).deliver(ctx, cluster)
+	} else if held := h.Holds(credential.Recognize(*pasted, []credential.Holder{h})); len(held) > 0 {
+		decideValues(owner, held).deliver(ctx, cluster)
+	}
 	holders, notSearched, searchErr := credential.Holders(ctx, cluster, owner.Namespace)
 	credential.LogNotSearched(env.Log, notSearched)
 
 	var named *report
 	var fingerprints []string
-	if h := (credential.Holder{Owner: owner, Values: values}); pasted == nil {
+	if pasted == nil {
 		named = decideObject(h, unread, c.Again)
 	} else {
 		fingerprints = credential.Recognize(*pasted, append(holders, h))
@@ -120,7 +128,9 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	if searchErr != nil {
 		named.gaps = append(named.gaps, fmt.Sprintf("cannot search for other resources with the value, so run this command again: %v", searchErr))
 	}
-	return c.end(ctx, env, cluster, incident{reports: decideHolders(named, holders, fingerprints), partial: len(notSearched) > 0})
+	reports := decideHolders(named, holders, fingerprints)
+	noteUnmatched(reports, append(holders, h), fingerprints)
+	return c.end(ctx, env, cluster, incident{reports: reports, partial: len(notSearched) > 0})
 }
 
 // read returns the text on standard input, or nil if the user means every value of the named resource.

@@ -43,7 +43,10 @@ type report struct {
 	idleRounds int
 }
 
-const reportedBefore = "It was reported before."
+const (
+	reportedBefore = "It was reported before."
+	unconfirmed    = "cannot confirm that it had this value, which is in none of its Secrets that you may read; the values in those Secrets keep working, and a value that no Secret has, such as an imported one, is ended; check the name, and try the value with a call"
+)
 
 // decideValues returns the report of some of an owner's values.
 func decideValues(o credential.Owner, values []credential.Value) *report {
@@ -87,9 +90,7 @@ func decidePasted(h credential.Holder, found, guesses []string) (*report, error)
 		return nil, fmt.Errorf("nothing is reported: no Secret that you may read has a value that is on standard input, so any part of the text may be the token or key; "+
 			"pipe in the bare value or, if the value itself has spaces, quotes or ://, add its SHA-256 to the annotation %s of %s", v1alpha1.AnnotationLeaked, h.Ref)
 	}
-	return &report{owner: h.Owner, fingerprints: found, next: "See the resource's condition Applied for what to do next.", gaps: []string{
-		"cannot confirm that it had this value, which is in none of its Secrets that you may read; the values in those Secrets keep working, so check the name, and that the value was pasted whole",
-	}}, nil
+	return &report{owner: h.Owner, fingerprints: found, next: "If the resource is not Ready, its condition Applied says what to do.", gaps: []string{unconfirmed}}, nil
 }
 
 // decideHolders returns a report for each resource that has one of the leaked values, had it or would send it.
@@ -130,7 +131,20 @@ func decideHolders(named *report, holders []credential.Holder, found []string) (
 	return reports
 }
 
-// add puts fingerprints before those that the report has, and drops the first of more than a resource records.
+// noteUnmatched warns of the found values that only a report names, because no resource has had them in a
+// Secret. That report may have gone to the wrong resource, and a second run must not call the value ended.
+func noteUnmatched(reports []*report, holders []credential.Holder, found []string) {
+	unmatched := slices.DeleteFunc(slices.Clone(found), func(f string) bool {
+		return slices.ContainsFunc(holders, func(h credential.Holder) bool { return h.HasHad(f) })
+	})
+	for _, r := range reports {
+		if len(r.gaps) == 0 && len(common(r.fingerprints, unmatched)) > 0 {
+			r.gaps = []string{unconfirmed}
+		}
+	}
+}
+
+// add prepends the new fingerprints, and keeps the last leak.Max.
 func (r *report) add(fingerprints []string) {
 	all := append(missing(r.fingerprints, fingerprints), r.fingerprints...)
 	r.fingerprints = all[max(len(all)-leak.Max, 0):]

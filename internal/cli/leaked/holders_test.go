@@ -88,7 +88,7 @@ func TestLeakHoldsForEveryHolder(t *testing.T) {
 	onlyNorthKnows := func(t *testing.T, w *world) {
 		t.Helper()
 		w.edit(t, "north", func(s *v1alpha1.Subscription) {
-			s.Status.Leaks = []v1alpha1.Leak{{SHA256: sums("s3cret-old"), State: v1alpha1.LeakRemoved}}
+			s.Status.Leaks = []v1alpha1.Leak{{SHA256: sums("s3cret-old"), State: v1alpha1.LeakRemoved, Matched: true}}
 		})
 	}
 	requestToken := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"tokenSecretRef":{"name":"copy"}}}`))
@@ -292,5 +292,20 @@ func TestOpenLeakIsExplained(t *testing.T) {
 				t.Errorf("got %+v after %s, want exit code 2 and %q", got, time.Since(start), tc.want)
 			}
 		})
+	}
+}
+
+// No provider settles the leaks of an access that has composed nothing.
+//
+// contract: I2
+func TestWaitingAccess(t *testing.T) {
+	w := newWorld()
+	w.answer = v1alpha1.LeakReported
+	w.addSecret(t, "shop", "later", "s3cret-later")
+	access := credential.NewRef(credential.AccessKind, "shop", "waiting").Empty()
+	must(t, w.Create(t.Context(), access))
+	must(t, w.Patch(t.Context(), access, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"tokenSecretRef":{"name":"later"}}}`))))
+	if got := w.run(t, "s3cret-later"); got.Code != 0 || !strings.Contains(got.Stdout, "has no token or key yet") {
+		t.Errorf("got %+v", got)
 	}
 }

@@ -80,7 +80,8 @@ func annotate(ctx context.Context, cluster client.Client, o *credential.Owner, f
 func (r *report) isEnded() bool {
 	return !slices.ContainsFunc(r.fingerprints, func(f string) bool {
 		state := r.owner.LeakState(f)
-		return state == "" || state == v1alpha1.LeakReported
+		// No provider settles the leaks of a waiting access. The record keeps its value from being sent later.
+		return state == "" || state == v1alpha1.LeakReported && !r.owner.IsWaiting()
 	})
 }
 
@@ -160,7 +161,7 @@ func (r *report) advice(again bool) []string {
 		rerun += " without --again" // The flag would also end the value that has replaced the leaked one by then.
 	}
 	if r.isRecorded() {
-		return append([]string{"  The report is recorded. To wait for its end, " + rerun + "."}, r.reminder()...)
+		return append([]string{"  The report is recorded. To wait until the gateway refuses the value, " + rerun + "."}, r.reminder()...)
 	}
 	return []string{
 		"  The report is not recorded yet, and a GitOps tool may erase the annotation.",
@@ -225,6 +226,8 @@ func (in incident) verdict(r *report) string {
 	switch {
 	case len(r.allGaps()) > 0:
 		return "the leak is recorded, but the leaked value may still work. Read the warning."
+	case r.owner.IsWaiting():
+		return "the leak is recorded. This access has no token or key yet, and never gets the leaked value."
 	case open >= 0:
 		return fmt.Sprintf("this resource refuses the leaked value, but the value may still work for %s.", in.reports[open].owner)
 	case in.partial:

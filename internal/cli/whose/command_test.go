@@ -42,7 +42,7 @@ func TestWhose(t *testing.T) {
 `}},
 		"Previous":  {stdin: "s3cret-previous", want: clitest.Result{Stdout: "previous, in key previousToken"}},
 		"Key":       {stdin: "s3cret-key", want: clitest.Result{Stdout: "ApiKey default/key\n  API:     books\n  State:   ACTIVE"}},
-		"Ended":     {stdin: "s3cret-ended", want: clitest.Result{Stdout: "Value:   leaked\n  Leak:    the gateway no longer has"}},
+		"Ended":     {stdin: "s3cret-ended", want: clitest.Result{Stdout: "Value:   leaked\n  Leak:    the gateway does not have"}},
 		"Team":      {stdin: "s3cret-jukebox", team: "shop", args: []string{"-n", "shop"}, want: clitest.Result{Stdout: "APIAccess shop/jukebox\n  Product: platform/music\n  API:     v1", Stderr: "Not searched"}},
 		"OtherTeam": {stdin: "s3cret-player", team: "shop", args: []string{"-n", "shop"}, want: clitest.Result{Code: 1, Stderr: "Secrets outside namespace shop"}},
 		"JSON":      {stdin: "s3cret-key", args: []string{"-o", "json"}, want: clitest.Result{Stdout: `"sha256": "` + leak.Fingerprint("s3cret-key")}},

@@ -104,7 +104,7 @@ func (e *external) readKeysInStatus(ctx context.Context, cr apiKey) (step, error
 	}
 	l.keys = slices.DeleteFunc(listed, func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(cr, k) })
 	l.family = l.keys
-	v, _ := e.readValue(ctx, cr, l) // The same goes for the value.
+	v, _ := e.readValue(ctx, cr, l) // An unreadable value must not block the deletion either.
 	return step{location: l, value: v, keys: decideKeys(l, v, "")}, nil
 }
 

@@ -62,7 +62,7 @@ func TestExpiredKeyStaysExpired(t *testing.T) {
 			tc.lose(w, k)
 			w.Restart()
 			w.Settle(k)
-			w.refused(k, 0, v1alpha1.ReasonExpired, "rotate the key")
+			w.refused(k, 0, v1alpha1.ReasonExpired, "rotate")
 			w.wantCalls(false, old)
 
 			w.requestRotation(k, second)

@@ -70,7 +70,7 @@ func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Se
 		if at := slices.IndexFunc(known, func(v gateway.Secret) bool { return leak.Matches(l, v.Reveal()) }); at >= 0 {
 			value = known[at]
 		}
-		open, found := l.State != v1alpha1.LeakRemoved, false
+		open, found := !l.Confirmed, false
 		for _, k := range keys {
 			switch {
 			case recordOf(k).IsPlaceholder():
@@ -80,9 +80,13 @@ func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Se
 				}
 			}
 		}
-		if found || !conclusive {
+		f.leaks[i].Matched = l.Matched || value != ""
+		switch {
+		case found:
 			leak.Set(&f.leaks[i], v1alpha1.LeakReported)
-		} else {
+		case !conclusive:
+			f.leaks[i].State, f.leaks[i].Confirmed = v1alpha1.LeakReported, true
+		default:
 			leak.Set(&f.leaks[i], v1alpha1.LeakRemoved)
 			f.unexplained = f.unexplained || open && value == ""
 		}
@@ -129,9 +133,10 @@ func (e *external) planWithLeaks(ctx context.Context, cr apiKey, l location, loc
 	if err = located; err == nil {
 		s, err = e.planAction(ctx, cr, l)
 	}
-	if errors.As(err, &p) && e.leakIsElsewhere {
-		p.RetryWithin = e.Options.PollInterval
-		p.Message += "; a key that is not this ApiKey's may have the leaked value, so delete that key at the gateway (kubectl apiplatform doctor lists the keys without an owner)"
+	if applied := cr.GetCondition(v1alpha1.TypeApplied); e.leakElsewhere != "" && errors.As(err, &p) {
+		p.Message, p.RetryWithin = e.leakElsewhere+"; "+p.Message, e.Options.PollInterval
+	} else if e.leakElsewhere != "" && err == nil && applied.Status == corev1.ConditionTrue {
+		conditions.Set(cr, applied.WithMessage(e.leakElsewhere))
 	}
 	if !errors.As(err, &p) || !cr.Status.Deployed {
 		return s, err
@@ -163,10 +168,8 @@ func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, 
 		l.keys = nil // The key is somebody else's.
 	}
 	e.trackStale(cr, step{location: l})
-	// A key of this name with another owner, or with none, may be this resource's from before a rebuild.
-	othersKey := slices.ContainsFunc(l.family, func(k gateway.APIKey) bool { return l.id.Covers(k.Name) && named(l.keys, k.Name) == nil })
-	e.leakIsElsewhere = othersKey || e.othersMayHaveLeak(ctx, cr, l, known)
-	conclusive := !e.leakIsElsewhere && !e.routerMayBeStale(cr, l)
+	e.leakElsewhere = e.describeOtherKeys(ctx, cr, l, known)
+	conclusive := e.leakElsewhere == "" && !e.routerMayBeStale(cr, l)
 	f := decideLeaks(cr.Status.Leaks, l.keys, known, func(k gateway.APIKey) bool { return !isInStatus(cr, k) }, conclusive)
 	if err := e.closeLeaks(ctx, cr, l, f); err != nil || len(f.keys) == 0 {
 		return step{}, err
@@ -195,21 +198,32 @@ func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, 
 	return s, nil
 }
 
-// othersMayHaveLeak reports whether a key of the parent that is not this resource's may have a user's value
-// whose leak is open. Such a value can be older than the resource, as after a rename or a migration.
-func (e *external) othersMayHaveLeak(ctx context.Context, cr apiKey, l location, known []gateway.Secret) bool {
+// describeOtherKeys returns "" unless a key that is not this resource's may have a leaked value. It does not
+// name that key, which may be another tenant's.
+func (e *external) describeOtherKeys(ctx context.Context, cr apiKey, l location, known []gateway.Secret) string {
+	const note = "a key that is not this ApiKey's may have the leaked value, so first report the leak on that key's ApiKey or, if kubectl apiplatform doctor finds no owner, delete that key at the gateway"
+	isOthers := func(k gateway.APIKey) bool { return named(l.keys, k.Name) == nil && worksAt(e.Now())(k) }
+	// A key of this name may be this resource's from before a rebuild.
+	if slices.ContainsFunc(l.family, func(k gateway.APIKey) bool { return l.id.Covers(k.Name) && isOthers(k) }) {
+		return note
+	}
+	// A user's value can be older than the resource, as after a rename or a migration.
 	open := leak.Record(cr.Status.Leaks).Open()
 	leaked := slices.DeleteFunc(slices.Clone(known), func(v gateway.Secret) bool { return !open.Has(v.Reveal()) })
 	mayBeLeaked := func(k gateway.APIKey) bool {
 		return slices.ContainsFunc(leaked, func(v gateway.Secret) bool { return mayHave(k, v, known) })
 	}
 	if cr.Spec.ForProvider.APIKeySecretRef == nil || len(leaked) == 0 || l.parentMissing || slices.ContainsFunc(l.keys, mayBeLeaked) {
-		return false
+		return ""
 	}
 	all, err := e.Gateway.ListAPIKeys(ctx, l.id.Parent)
-	return err != nil || slices.ContainsFunc(all, func(k gateway.APIKey) bool {
-		return named(l.keys, k.Name) == nil && worksAt(e.Now())(k) && mayBeLeaked(k)
-	})
+	switch {
+	case err != nil:
+		return "the gateway did not list its keys, so another key may have the leaked value"
+	case slices.ContainsFunc(all, func(k gateway.APIKey) bool { return isOthers(k) && mayBeLeaked(k) }):
+		return note
+	}
+	return ""
 }
 
 // storeStale records the stale names before a deletion erases the evidence.

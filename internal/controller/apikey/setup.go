@@ -74,8 +74,8 @@ type external struct {
 	refused bool
 	// leaksStored and deletesLeak are true once this client has stored new leaks, and found a leaked key.
 	leaksStored, deletesLeak bool
-	// leakIsElsewhere is true if a key that the resource does not own may have its leaked value.
-	leakIsElsewhere bool
+	// leakElsewhere is the note that a key which the resource does not own may have a leaked value, or "".
+	leakElsewhere string
 }
 
 // Setup adds a controller for ApiKeys.

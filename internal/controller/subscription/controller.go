@@ -116,6 +116,8 @@ type memory struct {
 	// hadSubscription is true once this process has seen the resource's subscription at the gateway. Until
 	// then, the records may be from a backup.
 	hadSubscription bool
+	// checkedBesideUnowned is true if another subscription of the application may have answered the token's check.
+	checkedBesideUnowned bool
 }
 
 // memoryOf returns the memory of a resource, which only one reconcile at a time uses.

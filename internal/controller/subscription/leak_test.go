@@ -19,6 +19,7 @@ package subscription
 import (
 	"context"
 	"errors"
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -366,4 +367,46 @@ func TestLeakStaysOpenBesideAnUnownedSubscription(t *testing.T) {
 	}
 	w.deleteByHand(twin)
 	wantLeaks(t, w.endLeak(otherToken), v1alpha1.LeakRemoved)
+}
+
+// An open leak that waits for another subscription is no reason to end this resource's tokens.
+//
+// contract: S50
+func TestLeakOfAnUnownedSubscriptionEndsNoOverlap(t *testing.T) {
+	w := leakWorld(t, emulator.InPlace, tokenKinds()["Own"], overlap(time.Hour))
+	w.twin(thirdToken)
+	w.report(thirdToken)
+	w.setToken("tok", otherToken)
+	wantLeaks(t, w.propagate(), v1alpha1.LeakReported)
+	w.wantWorking(true, secretToken, otherToken)
+}
+
+// contract: S50
+func TestLeakedOwnTokenOfAnotherApplication(t *testing.T) {
+	for name, deployed := range map[string]bool{"Deployed": true, "New": false} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.InPlace}, Unrecorded: true}, tokenSecret("tok", secretToken), subscription("s", writesTo("conn"), application("app")))
+			other := w.twin(otherToken, "applicationId", "another")
+			w.twin(thirdToken, "applicationId", "a third")
+			if deployed {
+				w.settle("s")
+			}
+			w.setToken("tok", otherToken)
+			w.report(otherToken)
+			wantLeaks(t, w.endLeak(), v1alpha1.LeakReported)
+			w.wantWorking(deployed, secretToken)
+			w.deleteByHand(other)
+			wantLeaks(t, w.endLeak(otherToken), v1alpha1.LeakRemoved)
+		})
+	}
+}
+
+// contract: S50
+func TestLeakedTokenIsClosedIfTheQuestionFails(t *testing.T) {
+	w := leakWorld(t, emulator.Legacy, tokenKinds()["Own"])
+	w.restore()
+	w.Inject(emulator.Always(emulator.Match{Method: http.MethodPost}, emulator.Status(http.StatusServiceUnavailable, "no").Before()))
+	w.report(secretToken)
+	_, _ = w.reconcile("s")
+	w.wantWorking(false, secretToken)
 }

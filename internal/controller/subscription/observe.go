@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -76,7 +77,7 @@ func (e *external) observeNew(ctx context.Context, cr *v1alpha1.Subscription, in
 	if o, err = e.observeImport(ctx, cr, in); o != nil && o.exists || err != nil {
 		return o, err
 	}
-	if e.leaks.ObserveAbsent(ctx, cr, in); o != nil {
+	if o = cmp.Or(e.observeLeaksWithout(ctx, cr, in), o); o != nil {
 		return o, nil
 	}
 	if o, err = e.recoverPending(ctx, cr, in); o != nil || err != nil {
@@ -93,8 +94,10 @@ func (e *external) observeGone(ctx context.Context, cr *v1alpha1.Subscription, i
 		return &observation{exists: true, replace: step}, err
 	}
 	// The gateway's database may have been restored, with other subscriptions in place of this one.
+	e.tokens.ForgetOutdatedAnswers()
 	e.leaks.Reopen(cr)
-	if e.leaks.FindRevived(ctx, cr, in); len(e.leaks.State().Revived) > 0 {
+	e.leaks.FindRevived(ctx, cr, in)
+	if len(e.leaks.State().Revived) > 0 {
 		return &observation{exists: true, revived: true}, nil
 	}
 	keepToken, o, err := e.checkRecreate(ctx, cr, in)
@@ -116,7 +119,9 @@ func (e *external) observeGone(ctx context.Context, cr *v1alpha1.Subscription, i
 	if renamed := records.CheckExternalName(in.Baseline, cr); renamed != nil {
 		return nil, renamed
 	}
-	e.leaks.ObserveAbsent(ctx, cr, in)
+	if o = e.observeLeaksWithout(ctx, cr, in); o != nil {
+		return o, nil
+	}
 	if o, err = e.recoverPending(ctx, cr, in); o != nil || err != nil {
 		return o, err
 	}

@@ -64,7 +64,7 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	if err != nil {
 		return in, nil, err
 	}
-	if v.Ours == nil && len(unowned) > 0 {
+	if v.Ours == nil {
 		// Even if the takeover is refused below, the user learns that these may have a leaked token.
 		e.leaks.NoteUnowned(cr, unowned)
 	}

@@ -101,14 +101,15 @@ func TestARestoredSecretThatThePolicyRefusesNamesARemedyThatKeepsTheToken(t *tes
 	}
 }
 
-// contract: S46
-func TestARestoredSecretGivesItsTokenToAGatewayThatLostTheSubscription(t *testing.T) {
+// contract: S46, S53
+func TestARestoredTokenThatTheGatewayLacksIsReplaced(t *testing.T) {
 	w, token := settled(t, emulator.Legacy, generated)
 	w.rebuild(gitAndSecret)
 	w.deleteByHand(w.only().ID)
 	w.settle("s")
 	w.wantFinished()
-	w.wantCalls(true, token)
+	w.wantEvents("TokenLost", 1)
+	w.wantCalls(false, token)
 }
 
 // contract: S46

@@ -41,7 +41,7 @@ import (
 // phases in this file ask the gateway before a leak counts as ended, and before an old token is sent again.
 
 // observeToken is the phase that closes leaked tokens, and finds out which token an owned subscription has.
-// It returns no observation if the later phases can go ahead. A revocation never waits for an answer.
+// It returns no observation if the later phases can go ahead. A revocation in the spec never waits for an answer.
 func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, given spec.Inputs, live *gateway.Subscription) (in spec.Inputs, _ *observation, err error) {
 	seen := leaks.Observed{Owned: live, Accepted: e.updater.AcceptedUpdatedAt(cr), PhaseOver: e.replacer.PhaseIsOver(cr)}
 	if len(cr.Status.Leaks) > 0 || e.tokens.MayDoubt(cr) {
@@ -67,7 +67,7 @@ func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, 
 	if t != nil && (revokes || !e.tokens.MayAsk()) {
 		in.TokenInDoubt, t = e.tokens.HoldBack(cr), nil
 	} else if t == nil && err == nil && !revokes {
-		t, err = e.tokens.Unproven(ctx, cr, in, live)
+		t, err = e.unproven(ctx, cr, in, live)
 	}
 
 	o := &observation{exists: true}
@@ -77,7 +77,7 @@ func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, 
 	case len(found.Revived) > 0:
 		o.revived = true
 	case found.Ask != "":
-		o.ask = question(in, found.Ask)
+		o.ask = question(cr, in, found.Ask)
 	case t != nil:
 		o.check = &update.Change{Inputs: given, Live: *live, Token: *t}
 	default:
@@ -88,7 +88,38 @@ func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, 
 	return in, o, nil
 }
 
-func question(in spec.Inputs, value gateway.Secret) *secrets.Question {
+// unproven returns the token to check after a takeover, or nil. Beside an unowned subscription, as one from an
+// overlap, the check's 409 may be that subscription's. So the check is repeated once that subscription is gone.
+func (e *external) unproven(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
+	if e.memory.checkedBesideUnowned {
+		if unowned, err := e.owners.ListUnowned(ctx, cr, in); err == nil && len(unowned) == 0 {
+			e.memory.checkedBesideUnowned = false
+			e.tokens.ForgetApplied()
+			e.tokens.CheckAgain(cr)
+		}
+	}
+	t, err := e.tokens.Unproven(ctx, cr, in, live)
+	if t != nil && !spec.GeneratesToken(cr) {
+		unowned, _ := e.owners.ListUnowned(ctx, cr, in) // The check goes ahead without this list.
+		e.memory.checkedBesideUnowned = len(unowned) > 0
+	}
+	return t, err
+}
+
+// observeLeaksWithout is the phase that settles the leaks of a resource without a subscription. It returns no
+// observation unless the gateway has to be asked first.
+func (e *external) observeLeaksWithout(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) *observation {
+	e.leaks.ObserveAbsent(ctx, cr, in)
+	if value := e.leaks.State().Ask; value != "" {
+		return &observation{exists: true, ask: question(cr, in, value)}
+	}
+	return nil
+}
+
+func question(cr *v1alpha1.Subscription, in spec.Inputs, value gateway.Secret) *secrets.Question {
+	if in.Baseline == nil {
+		return &secrets.Question{APIID: in.Desired.APIID, SubscriptionID: string(cr.GetUID()), Token: value}
+	}
 	return &secrets.Question{APIID: in.Baseline.Fields[spec.FieldAPIID], SubscriptionID: in.Baseline.ID, Token: value}
 }
 
@@ -131,11 +162,14 @@ func (e *external) observeRestoredToken(ctx context.Context, cr *v1alpha1.Subscr
 		_, err = e.dropIfWithdrawn(ctx, cr, in, secret)
 		return nil, err
 	}
+	if survived, err := e.apiSurvived(ctx, in, secret); err != nil || !survived {
+		return nil, err
+	}
 	// A later subscription has either a later token or, as after a rename, this token. The create then adopts it.
-	switch e.tokens.ForgetOutdatedAnswers(); e.tokens.Answer(secret.Token()) {
+	switch e.tokens.Answer(secret.Token()) {
 	case token.Unasked:
 		if e.tokens.MayAsk() {
-			return &observation{exists: true, ask: question(in, secret.Token())}, nil
+			return &observation{exists: true, ask: question(cr, in, secret.Token())}, nil
 		}
 	case token.Present:
 		return nil, nil

@@ -23,6 +23,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -77,13 +78,9 @@ func (c *Connector[T]) endingDespite(ctx context.Context, mg T, err error) *Endi
 // closeExcluded ends a resource's access, and sets the conditions. It always returns an error, which
 // includes the exclusion, because the rest of the spec is not applied.
 func (c *Connector[T]) closeExcluded(ctx context.Context, mg T, end Ending, exclusion error) error {
-	gw, err := c.options.Gateways.ForConfig(ctx, ConfigOf(mg))
-	if err == nil {
-		err = c.kind.Closable.Close(connection.ForRevocation(ctx), mg, c.environmentAt(ctx, mg, gw))
-	}
-	if err != nil {
+	if err := c.close(ctx, mg); err != nil {
 		// Only err decides about the back-off, so that a failed request is retried soon.
-		err = fmt.Errorf("%s; access has to end, because %s; but it may still work: %w", exclusion.Error(), end.Cause, err)
+		err = fmt.Errorf("the token or key may still work, although %s: %w; %s", end.Cause, err, exclusion.Error())
 		conditions.Set(mg, conditions.Unknown(err), xpv2.Unavailable().WithMessage("the provider could not end access; see the condition Applied"))
 		return err
 	}
@@ -91,4 +88,17 @@ func (c *Connector[T]) closeExcluded(ctx context.Context, mg T, end Ending, excl
 		conditions.NotApplied(end.Reason, fmt.Sprintf("access has ended, because %s; nothing else is applied: %s", end.Cause, exclusion)),
 		xpv2.Unavailable().WithMessage("access has ended, and cannot return while the provider config excludes the namespace"))
 	return Blocked(exclusion)
+}
+
+// close asks for the gateway only if status shows a deployed resource. A tenant can forge the annotations, and
+// must not learn the errors of a provider config that it may not use.
+func (c *Connector[T]) close(ctx context.Context, mg T) error {
+	if ours, ok := resource.Managed(mg).(gatewayv1alpha1.Managed); !ok || !*ours.CommonStatus().Deployed {
+		return Unproven()
+	}
+	gw, err := c.options.Gateways.ForConfig(ctx, ConfigOf(mg))
+	if err != nil {
+		return err
+	}
+	return c.kind.Closable.Close(connection.ForRevocation(ctx), mg, c.environmentAt(ctx, mg, gw))
 }

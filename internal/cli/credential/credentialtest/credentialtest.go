@@ -46,7 +46,7 @@ import (
 func Cluster() client.WithWatch {
 	partner := subscription("default", "partner")
 	partner.Status.AtProvider.Retiring = &v1alpha1.Retiring{}
-	partner.Status.Leaks = []v1alpha1.Leak{{SHA256: leak.Fingerprint("s3cret-ended"), State: v1alpha1.LeakRemoved}}
+	partner.Status.Leaks = []v1alpha1.Leak{{SHA256: leak.Fingerprint("s3cret-ended"), State: v1alpha1.LeakRemoved, Matched: true}}
 
 	// It names the Secret of partner, which the provider refuses.
 	intruder := subscription("default", "intruder")

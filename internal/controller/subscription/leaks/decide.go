@@ -46,6 +46,8 @@ type facts struct {
 	// SpecIsCurrent is true if the gateway has acknowledged the spec's token, and no write has followed.
 	// SpecIsOther is true if a replacement has sent the spec's token, and has yet to publish it.
 	SpecIsCurrent, SpecIsOther bool
+	// AskFailed is true if the last question got no answer.
+	AskFailed bool
 }
 
 // A Response is the decision about leaks. The zero value changes nothing.
@@ -87,8 +89,10 @@ func (f facts) current() holding {
 		suspended := slices.ContainsFunc(f.Leaks, func(l v1alpha1.Leak) bool { return c.Is(l) && l.State == v1alpha1.LeakSuspended })
 		switch {
 		case c.Value == "", c.Answer == token.Absent:
-		case c.Answer == token.Present, suspended, c.Answer == token.Refused && f.leaked(c):
-			return holding{candidate: c, known: true, certain: f.Phase == "" || f.Generated || f.SpecIsOther && c.Value != f.Spec.Value}
+		case c.Answer == token.Present, suspended, f.leaked(c) && (c.Answer == token.Refused || f.AskFailed):
+			// A leaked token that cannot be asked about is taken to be in use.
+			otherDiffers := f.Phase == "" || f.Generated || f.SpecIsOther && c.Value != f.Spec.Value
+			return holding{candidate: c, known: true, certain: otherDiffers}
 		default:
 			return holding{candidate: c, undecided: true}
 		}
@@ -123,11 +127,12 @@ func (f facts) isAbsent(l v1alpha1.Leak) bool {
 // in no Secret counts as leaked unless the tokens in the Secrets account for every open leak.
 func decide(f facts) (r Response) {
 	current, other := f.current(), f.other()
-	unexplained := slices.DeleteFunc(f.Leaks.Open(), func(l v1alpha1.Leak) bool {
+	unexplained := slices.DeleteFunc(f.Leaks.Unconfirmed(), func(l v1alpha1.Leak) bool {
 		return f.isAbsent(l) || current.certain && current.Is(l) || other.certain && other.Is(l)
 	})
 	ask := func(c candidate) {
-		if r.Undecided = true; r.Ask == "" && c.Answer == token.Unasked {
+		r.Undecided = true
+		if r.Ask == "" && c.Answer == token.Unasked {
 			r.Ask = c.Value
 		}
 	}
@@ -153,8 +158,10 @@ func decide(f facts) (r Response) {
 		return true
 	}
 	r.ClosesCurrent = closes(current)
-	// A leak of the current token does not wait for the router, nor for an overlap that is over anyway.
-	r.ClosesOther = f.Phase != "" && r.ClosesCurrent && (token.Unpublished(f.Phase) || f.Due) || closes(other) || endsPhase
+	// If the current token has leaked, the replacement's phase ends now, unless an overlap is still running.
+	overlapRuns := !token.Unpublished(f.Phase) && !f.Due
+	endsPhase = endsPhase || f.Phase != "" && r.ClosesCurrent && !overlapRuns
+	r.ClosesOther = closes(other) || endsPhase
 	return r
 }
 

@@ -43,14 +43,9 @@ type Observed struct {
 
 // gatherFacts reads the resource's Secrets. It first reopens the leaks whose proof may be out of date.
 func (g *Guard) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, o Observed) (f facts, err error) {
-	f = facts{Leaks: cr.Status.Leaks, Generated: spec.GeneratesToken(cr)}
-	if name, _ := spec.TokenSource(cr); name != "" {
-		// A Secret that cannot be read is no error, which would block a revocation.
-		t, err := secrets.ReadAnyToken(ctx, g.Kube, cr)
-		if err != nil {
-			return f, err
-		}
-		f.Spec = g.withAnswer(t)
+	f = facts{Leaks: cr.Status.Leaks, Generated: spec.GeneratesToken(cr), AskFailed: g.tokens.AskFailed()}
+	if f.Spec, err = g.readSpec(ctx, cr); err != nil {
+		return f, err
 	}
 	written := !g.Legacy() && !o.Accepted.IsZero() && !remote.SameMillisecond(o.Accepted, o.Owned.UpdatedAt)
 	if written && o.Owned.UpdatedAt.Before(o.Accepted) {
@@ -58,7 +53,7 @@ func (g *Guard) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in s
 	}
 	last := g.tokens.LastApplied(cr, in, o.Owned)
 	for i, l := range f.Leaks {
-		if l.State == v1alpha1.LeakRemoved && f.Spec.Is(l) && (written || last == nil || token.SameVersion(last, f.Spec.Version)) {
+		if l.Confirmed && f.Spec.Is(l) && (written || last == nil || token.SameVersion(last, f.Spec.Version)) {
 			leak.Set(&f.Leaks[i], v1alpha1.LeakReported)
 		}
 	}
@@ -80,6 +75,7 @@ func (g *Guard) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in s
 		if s, _ := connectionsecret.Read(ctx, g.Kube, cr); s != nil && records.IsConnectionSecretOf(s, cr) {
 			f.Published = g.withAnswer(token.Token{Value: gateway.Secret(s.Data[records.KeyToken])})
 			f.Previous = g.withAnswer(token.Token{Value: gateway.Secret(s.Data[records.KeyPreviousToken])})
+			f.Leaks.NoteMatches(f.Published.Value.Reveal(), f.Previous.Value.Reveal())
 			if records.Commits(s, cr.Status.Replacement) {
 				// A crash has left status behind: the published token is the one that status calls the other.
 				f.Published, f.SpecIsCurrent = candidate{}, false
@@ -87,6 +83,16 @@ func (g *Guard) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in s
 		}
 	}
 	return f, nil
+}
+
+// readSpec reads the spec's token. A Secret that cannot be read is no error, which would block a revocation.
+func (g *Guard) readSpec(ctx context.Context, cr *v1alpha1.Subscription) (candidate, error) {
+	if name, _ := spec.TokenSource(cr); name == "" {
+		return candidate{}, nil
+	}
+	t, err := secrets.ReadAnyToken(ctx, g.Kube, cr)
+	leak.Record(cr.Status.Leaks).NoteMatches(t.Value.Reveal(), t.Uncleaned.Reveal())
+	return g.withAnswer(t), err
 }
 
 func (g *Guard) withAnswer(t token.Token) candidate {

@@ -60,6 +60,8 @@ type Memory struct {
 	located map[string]bool
 	// unmatched is true from a new report until that report closes a subscription.
 	unmatched bool
+	// others describes the API's other subscriptions at the time of the last question about them.
+	others string
 }
 
 // NewGuard returns the guard for one reconcile.
@@ -85,8 +87,8 @@ type State struct {
 // State returns the result of Observe.
 func (g *Guard) State() State { return g.found }
 
-// Store stores a new report before anything is done about it, since the annotation may go at any time. That
-// edit would also make this reconcile's last write of status fail.
+// Store stores a new report before anything is done about it. If a GitOps tool removed the annotation
+// now, the last write of status would fail with a conflict, and the report would be lost.
 func (g *Guard) Store(ctx context.Context, cr *v1alpha1.Subscription) {
 	if g.NewLeak && cr.Status.Deployed {
 		g.memory.unmatched = true
@@ -105,7 +107,8 @@ func (g *Guard) Reopen(cr *v1alpha1.Subscription) {
 // the later phases replace the token without the usual waits. secrets.ReadToken keeps a leaked token from ever
 // being applied again.
 func (g *Guard) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, o Observed) (spec.Inputs, error) {
-	if g.found, g.unproven = (State{}), ""; len(cr.Status.Leaks) == 0 {
+	g.found, g.unproven = State{}, ""
+	if len(cr.Status.Leaks) == 0 {
 		return in, nil
 	}
 	if !in.Desired.Revokes() || o.Owned.Status == in.Desired.Status {
@@ -116,7 +119,7 @@ func (g *Guard) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.
 		return in, err
 	}
 	s := &g.found
-	if len(f.Leaks.Open()) > 0 {
+	if len(f.Leaks.Unconfirmed()) > 0 {
 		s.Response = decide(f)
 	}
 	in.TokenLeaked = f.leaked(f.Spec)
@@ -127,7 +130,8 @@ func (g *Guard) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.
 	s.Closing = s.ClosesOwned && isActive(o.Owned) || s.ClosesSecond && isActive(o.Second)
 
 	in = g.resumeImport(ctx, cr, in, o.Owned)
-	switch s.Status = in.Desired.Status; {
+	s.Status = in.Desired.Status
+	switch {
 	case s.ClosesOwned:
 		in.Desired.Status = spec.Suspended(cmp.Or(in.Desired.Status, o.Owned.Status))
 	case s.Undecided && !isActive(o.Owned) && !in.Desired.Revokes():

@@ -17,6 +17,7 @@ limitations under the License.
 package leaks
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -27,10 +28,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -57,54 +60,109 @@ func (g *Guard) setStates(ctx context.Context, cr *v1alpha1.Subscription, in spe
 		state = v1alpha1.LeakSuspended
 	}
 	m.unmatched = m.unmatched && !closes && !in.TokenLeaked
-	g.setOpen(ctx, cr, in, state, func(l v1alpha1.Leak) bool {
-		return m.located[l.SHA256] || l.State == v1alpha1.LeakSuspended || f.isAbsent(l)
-	})
+	g.setOpen(ctx, cr, in, f, state)
 	if m.unmatched && len(f.Leaks.Open()) == 0 {
 		m.unmatched = false
-		g.Recorder.Event(cr, event.Warning("LeakUnknown", errors.New("the reported leak is of no token that this Subscription has now, so nothing has ended; kubectl apiplatform whose finds a token's owner")))
+		g.Recorder.Event(cr, event.Warning("LeakUnknown", errors.New("the reported hash matches none of this Subscription's tokens, so no token was disabled; kubectl apiplatform whose finds a token's owner")))
 	}
 }
 
 // ObserveAbsent is Observe for a resource that has no subscription at the gateway.
 func (g *Guard) ObserveAbsent(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) {
 	// A pending create may yet bring a leaked token to the gateway.
-	if g.records.PendingHere(in) || in.Desired.APIProblem != nil {
+	if len(cr.Status.Leaks) == 0 || g.records.PendingHere(in) || in.Desired.APIProblem != nil {
 		return
 	}
-	g.setOpen(ctx, cr, in, v1alpha1.LeakRemoved, func(v1alpha1.Leak) bool { return false })
+	inSpec, err := g.readSpec(ctx, cr)
+	if err != nil {
+		return
+	}
+	g.setOpen(ctx, cr, in, facts{Leaks: cr.Status.Leaks, Generated: spec.GeneratesToken(cr), Spec: inSpec}, v1alpha1.LeakRemoved)
 	for i := range cr.Status.Leaks {
-		// Nothing would show that a subscription has come back, so each reconcile proves the state again.
+		// A restore of the gateway can bring a subscription back, so the next reconcile must check again.
 		cr.Status.Leaks[i].Confirmed = false
 	}
 }
 
-// setOpen gives the open leaks a state. A leak stays Reported while a subscription without an owner may have
-// its token, as after a rebuild, unless accountedFor rules that out.
-func (g *Guard) setOpen(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, state v1alpha1.LeakState, accountedFor func(v1alpha1.Leak) bool) {
-	leaks := leak.Record(cr.Status.Leaks)
-	if state != v1alpha1.LeakReported && slices.ContainsFunc(leaks.Open(), func(l v1alpha1.Leak) bool { return !accountedFor(l) }) {
-		unowned, err := g.listUnowned(ctx, cr, in)
-		if g.NoteUnowned(cr, unowned); err != nil {
-			g.unproven = "the gateway did not list the application's subscriptions; the provider retries"
+// setOpen gives the open leaks the state that the resource's own subscriptions justify. A leak stays Reported
+// while another subscription may have its token, as after a rebuild or a migration.
+func (g *Guard) setOpen(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, f facts, own v1alpha1.LeakState) {
+	listed := false
+	for i, l := range f.Leaks {
+		state := own
+		if l.Confirmed {
+			state = v1alpha1.LeakRemoved
 		}
-	}
-	for i, l := range leaks {
-		switch {
-		case l.State == v1alpha1.LeakRemoved:
-		case g.unproven != "" && !accountedFor(l):
-			leak.Set(&leaks[i], v1alpha1.LeakReported)
-		default:
-			leak.Set(&leaks[i], state)
+		if l.State == v1alpha1.LeakRemoved || g.found.Closing && l.Confirmed {
+			continue // A suspension does not wait for a list.
+		}
+		leak.Set(&f.Leaks[i], state)
+		if state == v1alpha1.LeakReported || g.memory.located[l.SHA256] || l.State == v1alpha1.LeakSuspended || f.isAbsent(l) {
+			continue
+		}
+		if !listed {
+			listed = true
+			g.unproven = g.describeUnowned(ctx, cr, in)
+		}
+		if g.unproven == "" && state == v1alpha1.LeakRemoved && !f.Generated && f.Spec.Is(l) {
+			g.unproven = g.describeOthers(ctx, cr, in, f.Spec.Token)
+		}
+		if g.unproven != "" {
+			f.Leaks[i].State = v1alpha1.LeakReported
 		}
 	}
 }
 
+const listFailed = "the gateway did not list the API's subscriptions; the provider retries"
+
+// describeUnowned describes the application's active subscriptions without an owner, or returns "".
+func (g *Guard) describeUnowned(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) string {
+	unowned, err := g.listUnowned(ctx, cr, in)
+	if err != nil {
+		return listFailed
+	}
+	return g.describeActive(unowned)
+}
+
+func (g *Guard) describeActive(unowned []gateway.Subscription) string {
+	active := slices.DeleteFunc(slices.Clone(unowned), func(s gateway.Subscription) bool { return !isActive(&s) })
+	if len(active) == 0 {
+		return ""
+	}
+	return g.owners.DescribeUnowned(active)
+}
+
+// describeOthers returns "" if no other active subscription to the API has a user's leaked token. Such a token
+// can be older than the resource, and be in use under another application.
+func (g *Guard) describeOthers(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, t token.Token) string {
+	d, ours := in.Desired, []string{records.SecondID(cr)}
+	if in.Baseline != nil {
+		d, ours = d.WithBaseline(in.Baseline), append(ours, in.Baseline.ID)
+	}
+	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
+	defer cancel()
+	listed, err := g.ListAPI(ctx, d.APIID)
+	if err != nil {
+		return listFailed
+	}
+	others := slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return !isActive(&s) || slices.Contains(ours, s.ID) })
+	if len(others) == 0 {
+		return ""
+	}
+	if key := (owner.Obstacles{Listed: others}).Key(); key != g.memory.others && g.tokens.Answer(t.Value) != token.Absent {
+		g.memory.others = key
+		g.tokens.ForgetAnswer(t.Value)
+	}
+	if g.withAnswer(t).Answer == token.Unasked {
+		g.found.Ask = cmp.Or(g.found.Ask, t.Value)
+	}
+	return "another subscription to the API may have it; delete that subscription, or report the leak on its Subscription, before you change the Secret"
+}
+
 // NoteUnowned has Report name the active subscriptions among these, if a leak is open.
 func (g *Guard) NoteUnowned(cr *v1alpha1.Subscription, unowned []gateway.Subscription) {
-	active := slices.DeleteFunc(slices.Clone(unowned), func(s gateway.Subscription) bool { return !isActive(&s) })
-	if g.unproven = ""; len(active) > 0 && len(leak.Record(cr.Status.Leaks).Open()) > 0 {
-		g.unproven = g.owners.DescribeUnowned(active)
+	if len(leak.Record(cr.Status.Leaks).Open()) > 0 {
+		g.unproven = g.describeActive(unowned)
 	}
 }
 
@@ -127,7 +185,8 @@ func (g *Guard) FindRevived(ctx context.Context, cr *v1alpha1.Subscription, in s
 		if !slices.Contains(b.FormerIDs, s.ID) || !records.MatchesBaseline(b, &s) {
 			continue
 		}
-		if g.Reopen(cr); g.Policies.ShouldUpdate() && g.Policies.ShouldDelete() {
+		g.Reopen(cr)
+		if g.Policies.ShouldUpdate() && g.Policies.ShouldDelete() {
 			g.found.Revived = append(g.found.Revived, s.ID)
 		}
 	}
@@ -184,11 +243,11 @@ func (g *Guard) Report(ctx context.Context, cr *v1alpha1.Subscription) {
 func (g *Guard) problem(cr *v1alpha1.Subscription) string {
 	switch s := g.found; {
 	case (s.Replaces || s.ClosesOther || s.Undecided) && !g.Policies.ShouldUpdate():
-		return "a leaked token may still work, because spec.managementPolicies lacks Update; add Create, Update and Delete"
+		return "a leaked token may still work, because spec.managementPolicies lacks Update; add Create, Update and Delete and, for a new token, spec.writeConnectionSecretToRef"
 	case s.Replaces:
 		return secrets.LeakProblem(cr).Message
 	case s.Undecided && s.Ask == "" && !s.ClosesOther:
-		return "a leaked token may still work, because the provider cannot ask the gateway which token the subscription has; add Create to spec.managementPolicies, or rotate the token"
+		return "a leaked token may still work, because the provider cannot find out which token the subscription has; rotate the token, or add Create to spec.managementPolicies if it is missing"
 	}
 	return ""
 }

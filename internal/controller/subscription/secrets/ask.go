@@ -40,7 +40,8 @@ type Question struct {
 
 // An askMemory has the gateway's answers, so that no poll repeats a question.
 type askMemory struct {
-	// answers are by the token's MAC. They hold while the resource's subscriptions are as in about.
+	// answers are by the token's MAC. They are valid until a subscription's ID or updatedAt changes, which
+	// about records.
 	answers map[string]token.Answer
 	about   string
 
@@ -48,6 +49,8 @@ type askMemory struct {
 	// sent at the time sent, or by an earlier process.
 	finished bool
 	sent     time.Time
+	// failed is true if the last question got no answer.
+	failed bool
 }
 
 // MayAsk reports whether the management policies allow a question. The delete that follows an accepted create
@@ -57,6 +60,14 @@ func (k *Keeper) MayAsk() bool { return k.Policies.ShouldCreate() && k.Policies.
 // Answer returns what the gateway has said about a token.
 func (k *Keeper) Answer(value gateway.Secret) token.Answer {
 	return k.memory.asked.answers[string(k.key.MAC(value))]
+}
+
+// AskFailed reports whether the last question got no answer.
+func (k *Keeper) AskFailed() bool { return k.memory.asked.failed }
+
+// ForgetAnswer has the gateway asked about a token again.
+func (k *Keeper) ForgetAnswer(value gateway.Secret) {
+	delete(k.memory.asked.answers, string(k.key.MAC(value)))
 }
 
 // ForgetOutdatedAnswers drops the answers if one of the resource's subscriptions may have got another token
@@ -83,6 +94,7 @@ func (k *Keeper) ForgetOutdatedAnswers(subscriptions ...*gateway.Subscription) {
 func (k *Keeper) Ask(ctx context.Context, q Question) (token.Answer, error) {
 	m, application := &k.memory.asked, "token-check-"+q.SubscriptionID
 	earlierMayLand := !m.finished
+	m.failed = true
 	if _, err := k.deleteLeftovers(ctx, q.APIID, application); err != nil {
 		return token.Unasked, err
 	}
@@ -109,7 +121,8 @@ func (k *Keeper) Ask(ctx context.Context, q Question) (token.Answer, error) {
 	if err != nil {
 		return token.Unasked, err
 	}
-	if m.finished = true; m.answers == nil {
+	m.finished, m.failed = true, false
+	if m.answers == nil {
 		m.answers = map[string]token.Answer{}
 	}
 	m.answers[string(k.key.MAC(q.Token))] = answer
@@ -139,4 +152,4 @@ func (k *Keeper) deleteLeftovers(ctx context.Context, apiID, application string)
 }
 
 // ResetCheck notes that no question can be under way, because the resource has owned no such subscription.
-func (k *Keeper) ResetCheck() { k.memory.asked = askMemory{finished: true} }
+func (k *Keeper) ResetCheck() { k.memory.asked.finished = true }

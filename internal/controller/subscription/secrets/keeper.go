@@ -114,7 +114,9 @@ func (k *Keeper) MarkUnknown(cr *v1alpha1.Subscription) {
 }
 
 // ForgetApplied drops the memory of a token that was applied to another subscription.
-func (k *Keeper) ForgetApplied() { k.memory.applied, k.memory.trusted = nil, false }
+func (k *Keeper) ForgetApplied() {
+	k.memory.applied, k.memory.trusted, k.memory.asked.answers = nil, false, nil
+}
 
 // Remember learns the MAC of an applied token after a restart. Without the MAC, the next edit
 // of its Secret could not be told from a new token but by a create.

@@ -25,6 +25,7 @@ import (
 	"context"
 	"fmt"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -174,6 +175,9 @@ func (u *Updater) upToDate(ctx context.Context, cr *v1alpha1.Subscription, c Cha
 		cr.Status.AtProvider.IgnoredUpdate = nil
 	}
 	u.reportApplied(cr)
+	if c.decision.Contested && c.Live.UpdatedAt.Before(u.AcceptedUpdatedAt(cr)) {
+		conditions.Set(cr, xpv2.Unavailable().WithMessage("the gateway has gone back to an earlier state of the subscription, and may have an earlier token; the token is sent again within ten minutes"))
+	}
 	return nil
 }
 

@@ -795,8 +795,13 @@ spec:
                   properties:
                     confirmed:
                       description: |-
-                        True if the gateway's answers have settled the state Removed, for the provider's own
-                        use. Without this field, the next reconcile checks the state again.
+                        True if the gateway has shown that none of this resource's own subscriptions or keys
+                        has the value. Without this field, the next reconcile checks the state Removed again.
+                      type: boolean
+                    matched:
+                      description: |-
+                        True if the value was in one of this resource's Secrets when it was reported, or later.
+                        Otherwise the value may never have been this resource's.
                       type: boolean
                     sha256:
                       description: SHA-256 of the value, in hex.
