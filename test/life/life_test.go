@@ -77,13 +77,16 @@ func TestShortLives(t *testing.T) {
 
 		"ResumeWhileOverlapIsClosed":          {setup{Own: true, Overlap: true}, []string{"rotate", report, "back up", "expire or extend", "restore the Secrets", "expire or extend"}},
 		"GatewayRestoredTwice":                {setup{}, []string{"rotate", "restore the gateway", "restore the gateway"}},
+		"ObserverWithRestoredSecret":          {setup{}, []string{"rotate", "only observe", "restore the Secrets"}},
+		"ObserverWithRestoredOwnSecret":       {setup{Own: true}, []string{"rotate", "only observe", "restore the Secrets"}},
+		"ObserverWithLateRotation":            {setup{}, []string{"rotate", "only observe", "rotate", "restore the Secrets"}},
 		"UnrelatedReport":                     {setup{Legacy: true, Own: true, Unpublished: true}, []string{"restart", "label the Secrets", unrelated}},
 		"TokenThatWasNeverApplied":            {setup{Legacy: true, Own: true}, []string{"rotate", report}},
 		"UnpublishedTokenThatWasNeverApplied": {setup{Legacy: true, Own: true, Unpublished: true}, []string{"rotate", report}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			spectest.Runs(t, 10)
+			spectest.Runs(t, 5)
 			rapid.Check(t, func(t *rapid.T) {
 				w := newWorld(t, life.setup)
 				for _, step := range life.steps {

@@ -84,15 +84,23 @@ func (u *Updater) ReportDrift(cr *v1alpha1.Subscription, c Change) {
 // reportUnverified keeps a subscription that may not be updated from being Ready, if the gateway may refuse
 // its published token. After a restore of either side, only a write could tell.
 func (u *Updater) reportUnverified(ctx context.Context, cr *v1alpha1.Subscription, c Change) error {
-	restored := c.Token.State == token.Unknown && (cr.Status.AtProvider.Token == nil || cr.Status.AtProvider.Token.UID != c.Token.Version.UID)
-	if u.Legacy() || connectionsecret.Name(cr) == "" || !restored && !u.MayHaveOtherToken(u.AcceptedUpdatedAt(cr), &c.Live) {
+	last := cr.Status.AtProvider.Token
+	restored := c.Token.State == token.Unknown && (last == nil || last.UID != c.Token.Version.UID)
+	unsure := restored || u.MayHaveOtherToken(u.AcceptedUpdatedAt(cr), &c.Live)
+	changed := c.Token.State == token.Changed
+	if u.Legacy() || connectionsecret.Name(cr) == "" || !unsure && !changed {
 		return nil
 	}
 	s, err := connectionsecret.Read(ctx, u.Kube, cr)
-	if s != nil && len(s.Data[records.KeyToken]) > 0 {
+	if s == nil || len(s.Data[records.KeyToken]) == 0 {
+		return err
+	}
+	// A rotation that is only requested leaves the applied token published, and a restore does not.
+	published := token.Token{Value: gateway.Secret(s.Data[records.KeyToken]), Version: records.VersionOf(s, records.KeyToken)}
+	if unsure || !u.tokens.IsLastApplied(cr, c.Inputs, &c.Live, published) {
 		conditions.Set(cr, xpv2.Unavailable().WithMessage("the gateway may have another token than the connection Secret; add Create and Update to spec.managementPolicies, so that the provider can check the token"))
 	}
-	return err
+	return nil
 }
 
 // reportContested sets the condition Contested, with an event when it becomes true.
