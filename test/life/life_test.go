@@ -80,6 +80,7 @@ func TestShortLives(t *testing.T) {
 		"ObserverWithRestoredSecret":          {setup{}, []string{"rotate", "only observe", "restore the Secrets"}},
 		"ObserverWithRestoredOwnSecret":       {setup{Own: true}, []string{"rotate", "only observe", "restore the Secrets"}},
 		"ObserverWithLateRotation":            {setup{}, []string{"rotate", "only observe", "rotate", "restore the Secrets"}},
+		"TokenOfALeftOverlap":                 {setup{Exclusive: true, Own: true, Overlap: true, Imported: true}, []string{"manage all", "rotate", "rebuild from Git", report}},
 		"UnrelatedReport":                     {setup{Legacy: true, Own: true, Unpublished: true}, []string{"restart", "label the Secrets", unrelated}},
 		"TokenThatWasNeverApplied":            {setup{Legacy: true, Own: true}, []string{"rotate", report}},
 		"UnpublishedTokenThatWasNeverApplied": {setup{Legacy: true, Own: true, Unpublished: true}, []string{"rotate", report}},

@@ -389,7 +389,8 @@ func (w *world) hasInactive(c *consumer) bool {
 // then on": nothing tells a user's own value whose report is lost from a good value.
 func (w *world) noteLostReports(c *consumer) {
 	o := w.get(c)
-	c.foundInactive = w.hasInactive(c)
+	// A restored status counts too, because a recreate keeps the status that was last seen.
+	c.foundInactive = w.hasInactive(c) || w.kind.view(o).keepsStatus && !w.kind.view(o).active
 	known, _ := leak.Parse(o.GetAnnotations()[v1alpha1.AnnotationLeaked] + "," + leak.Record(w.kind.view(o).leaks).Annotation())
 	for _, value := range w.values {
 		if c.reported[value] = slices.Contains(known, leak.Fingerprint(value)); !c.reported[value] && (w.Own || w.passes(c, value)) {

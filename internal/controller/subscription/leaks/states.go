@@ -43,8 +43,10 @@ import (
 // setStates gives the open leaks the states that follow from the decision.
 func (g *Guard) setStates(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, f facts) {
 	s, m := g.found, g.memory
+	// After a takeover, the only proof of a user's token may be a 409, and another subscription may have caused it.
+	onlyChecked := g.Gateway.Exclusive() && !f.Generated && records.CreateToken(cr) == nil
 	for _, l := range f.Leaks.Open() {
-		if f.SpecIsCurrent && f.Spec.Is(l) {
+		if f.SpecIsCurrent && f.Spec.Is(l) && !onlyChecked {
 			if m.located == nil {
 				m.located = map[string]bool{}
 			}
