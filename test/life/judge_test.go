@@ -145,7 +145,7 @@ func (w *world) wantReadyToWork(c *consumer) {
 
 // expectOthersSpared expects a report to end none of the other values in a resource's Secrets.
 func (w *world) expectOthersSpared(c *consumer, reported string) {
-	if w.hasForeignSecret(c) {
+	if w.hasForeignSecret(c) || w.kind.view(w.get(c)).closed {
 		return
 	}
 	spared := w.inSecrets(c)

@@ -81,6 +81,7 @@ func TestShortLives(t *testing.T) {
 		"ObserverWithRestoredOwnSecret":       {setup{Own: true}, []string{"rotate", "only observe", "restore the Secrets"}},
 		"ObserverWithLateRotation":            {setup{}, []string{"rotate", "only observe", "rotate", "restore the Secrets"}},
 		"TokenOfALeftOverlap":                 {setup{Exclusive: true, Own: true, Overlap: true, Imported: true}, []string{"manage all", "rotate", "rebuild from Git", report}},
+		"OldTokenBesideALeftOverlap":          {setup{Own: true, Overlap: true, Imported: true}, []string{"manage all", "rotate", "rebuild from Git", "report the first value"}},
 		"UnrelatedReport":                     {setup{Legacy: true, Own: true, Unpublished: true}, []string{"restart", "label the Secrets", unrelated}},
 		"TokenThatWasNeverApplied":            {setup{Legacy: true, Own: true}, []string{"rotate", report}},
 		"UnpublishedTokenThatWasNeverApplied": {setup{Legacy: true, Own: true, Unpublished: true}, []string{"rotate", report}},
@@ -92,7 +93,11 @@ func TestShortLives(t *testing.T) {
 				w := newWorld(t, life.setup)
 				for _, step := range life.steps {
 					t.Logf("step: %s", step)
-					steps[step](w)
+					if step == "report the first value" {
+						w.report(w.values[0])
+					} else {
+						steps[step](w)
+					}
 					w.judge()
 				}
 			})

@@ -62,6 +62,8 @@ type Memory struct {
 	unmatched bool
 	// others describes the API's other subscriptions at the time of the last question about them.
 	others string
+	// askedBesideOthers is true if another subscription may have caused a 409 that the guard relies on.
+	askedBesideOthers bool
 }
 
 // NewGuard returns the guard for one reconcile.

@@ -43,10 +43,8 @@ import (
 // setStates gives the open leaks the states that follow from the decision.
 func (g *Guard) setStates(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, f facts) {
 	s, m := g.found, g.memory
-	// After a takeover, the only proof of a user's token may be a 409, and another subscription may have caused it.
-	onlyChecked := g.Gateway.Exclusive() && !f.Generated && records.CreateToken(cr) == nil
 	for _, l := range f.Leaks.Open() {
-		if f.SpecIsCurrent && f.Spec.Is(l) && !onlyChecked {
+		if f.Spec.Is(l) && g.isAcknowledged(cr, f) {
 			if m.located == nil {
 				m.located = map[string]bool{}
 			}
@@ -62,10 +60,39 @@ func (g *Guard) setStates(ctx context.Context, cr *v1alpha1.Subscription, in spe
 		state = v1alpha1.LeakSuspended
 	}
 	m.unmatched = m.unmatched && !closes && !in.TokenLeaked
+	before := slices.Clone(f.Leaks)
 	g.setOpen(ctx, cr, in, f, state)
+	if state == v1alpha1.LeakRemoved && !g.isAcknowledged(cr, f) {
+		g.distrustAnswers(f, before)
+	}
 	if m.unmatched && len(f.Leaks.Open()) == 0 {
 		m.unmatched = false
 		g.Recorder.Event(cr, event.Warning("LeakUnknown", errors.New("the reported hash matches none of this Subscription's tokens, so no token was disabled; kubectl apiplatform whose finds a token's owner")))
+	}
+}
+
+// isAcknowledged reports whether the gateway has accepted the spec's token for this very subscription. Any other
+// proof is a 409, as after a takeover, and another subscription may have caused that.
+func (g *Guard) isAcknowledged(cr *v1alpha1.Subscription, f facts) bool {
+	return f.SpecIsCurrent && (!g.Gateway.Exclusive() || f.Generated || records.CreateToken(cr) != nil)
+}
+
+// distrustAnswers keeps leaks unconfirmed while another subscription may have caused the 409 that cleared the
+// resource's own subscription. Once that other subscription is gone, the gateway is asked again.
+func (g *Guard) distrustAnswers(f facts, before leak.Record) {
+	wasBeside := g.memory.askedBesideOthers
+	g.memory.askedBesideOthers = g.unproven != "" && (f.Spec.Answer == token.Present && !f.leaked(f.Spec) || f.Published.Answer == token.Present || f.SpecIsCurrent)
+	if !wasBeside && !g.memory.askedBesideOthers {
+		return
+	}
+	for i, l := range before {
+		if !l.Confirmed && !f.isAbsent(l) {
+			leak.Set(&f.Leaks[i], v1alpha1.LeakReported)
+		}
+	}
+	if !g.memory.askedBesideOthers {
+		g.tokens.ForgetAnswer(f.Spec.Value)
+		g.tokens.ForgetAnswer(f.Published.Value)
 	}
 }
 
