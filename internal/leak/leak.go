@@ -123,6 +123,7 @@ func Set(l *v1alpha1.Leak, state v1alpha1.LeakState) {
 func (r Record) Reopen() {
 	for i := range r {
 		Set(&r[i], v1alpha1.LeakReported)
+		r[i].Located = false
 	}
 }
 

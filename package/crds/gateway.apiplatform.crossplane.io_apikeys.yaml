@@ -612,6 +612,11 @@ spec:
                         True if the gateway has shown that none of this resource's own subscriptions or keys
                         has the value. Without this field, the next reconcile checks the state Removed again.
                       type: boolean
+                    located:
+                      description: |-
+                        True if the resource's own subscription had the token. A token is unique on its API,
+                        so no other subscription had it.
+                      type: boolean
                     matched:
                       description: |-
                         True if the value was in one of this resource's Secrets when it was reported, or later.

@@ -56,4 +56,9 @@ type Leak struct {
 	// Otherwise the value may never have been this resource's.
 	// +optional
 	Matched bool `json:"matched,omitempty"`
+
+	// True if the resource's own subscription had the token. A token is unique on its API,
+	// so no other subscription had it.
+	// +optional
+	Located bool `json:"located,omitempty"`
 }

@@ -26,6 +26,8 @@ import (
 	"context"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
@@ -51,13 +53,12 @@ type Guard struct {
 
 	// unproven says why a leak stays open although no subscription of the resource has the token.
 	unproven string
+	// applied is the condition Applied from before the reconcile.
+	applied xpv2.Condition
 }
 
 // A Memory carries the findings about open leaks to the next reconcile.
 type Memory struct {
-	// located has the fingerprints of the leaked tokens that the resource's own subscription had. A token is
-	// unique on its API, so no other subscription has them.
-	located map[string]bool
 	// unmatched is true from a new report until that report closes a subscription.
 	unmatched bool
 	// others describes the API's other subscriptions at the time of the last question about them.
@@ -92,6 +93,7 @@ func (g *Guard) State() State { return g.found }
 // Store stores a new report before anything is done about it. If a GitOps tool removed the annotation
 // now, the last write of status would fail with a conflict, and the report would be lost.
 func (g *Guard) Store(ctx context.Context, cr *v1alpha1.Subscription) {
+	g.applied = cr.GetCondition(v1alpha1.TypeApplied)
 	if g.NewLeak && cr.Status.Deployed {
 		g.memory.unmatched = true
 		_ = g.records.StoreLeaks(ctx, cr) // If this write fails, the token is closed all the same.
@@ -102,7 +104,6 @@ func (g *Guard) Store(ctx context.Context, cr *v1alpha1.Subscription) {
 // gateway has gone back in time.
 func (g *Guard) Reopen(cr *v1alpha1.Subscription) {
 	leak.Record(cr.Status.Leaks).Reopen()
-	g.memory.located = nil
 }
 
 // Observe is the phase that ends leaked tokens. It suspends each subscription that has such a token, and has

@@ -43,12 +43,11 @@ import (
 // setStates gives the open leaks the states that follow from the decision.
 func (g *Guard) setStates(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, f facts) {
 	s, m := g.found, g.memory
-	for _, l := range f.Leaks.Open() {
-		if f.Spec.Is(l) && g.isAcknowledged(cr, f) {
-			if m.located == nil {
-				m.located = map[string]bool{}
-			}
-			m.located[l.SHA256] = true
+	for i, l := range f.Leaks {
+		if l.State != v1alpha1.LeakRemoved && !l.Located && f.Spec.Is(l) && g.isAcknowledged(cr, f) {
+			// Stored at once, because the token's replacement erases the evidence.
+			f.Leaks[i].Located = true
+			_ = g.records.StoreLeaks(ctx, cr) // If this write fails, the token is closed all the same.
 		}
 	}
 	closes, state := s.ClosesCurrent || s.ClosesOther, v1alpha1.LeakRemoved
@@ -126,7 +125,7 @@ func (g *Guard) setOpen(ctx context.Context, cr *v1alpha1.Subscription, in spec.
 			continue // A suspension does not wait for a list.
 		}
 		leak.Set(&f.Leaks[i], state)
-		if state == v1alpha1.LeakReported || g.memory.located[l.SHA256] || l.State == v1alpha1.LeakSuspended || f.isAbsent(l) {
+		if state == v1alpha1.LeakReported || l.Located || l.State == v1alpha1.LeakSuspended || f.isAbsent(l) {
 			continue
 		}
 		if !listed {
@@ -264,6 +263,9 @@ func (g *Guard) Report(ctx context.Context, cr *v1alpha1.Subscription) {
 		applied.Message = note
 	case !strings.Contains(applied.Message, g.unproven):
 		applied.Message += "; " + note
+	}
+	if applied.Equal(g.applied) {
+		applied.LastTransitionTime = g.applied.LastTransitionTime // Otherwise each poll would write status.
 	}
 	conditions.Set(cr, applied)
 }
