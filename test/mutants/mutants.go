@@ -476,7 +476,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "leak-is-removed-without-proof", promise: "S50",
-		pkg: subscription + "/leaks", fn: "Guard.NoteUnowned", edit: returns(),
+		pkg: subscription + "/leaks", fn: "Guard.describeActive", edit: returns(`""`),
 		test: "TestShortLives", testPkg: life,
 	},
 	{
