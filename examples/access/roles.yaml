@@ -58,7 +58,7 @@ rules:
 # Lets a provider that Crossplane installed read products and the labels of namespaces, which a
 # package cannot ask for. The provider then suspends an access itself when its product no longer
 # grants it. Otherwise a withdrawal waits for Crossplane, which is slow and can be stalled.
-# A provider that could not read namespaces before restarts once. The Helm chart grants the same.
+# A provider that could not read namespaces before reloads itself once. The Helm chart grants the same.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

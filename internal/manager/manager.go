@@ -18,6 +18,7 @@ limitations under the License.
 package manager
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -61,17 +62,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
-const (
-	leaseDuration = 60 * time.Second
-	renewDeadline = 50 * time.Second
-	// leaderElectionID is the default name of the lease.
-	leaderElectionID = "crossplane-leader-election-provider-apiplatform"
+// workers limits the concurrent reconciles of a kind; one provider config gets an eighth of
+// them. In bursts of 1,000 creates, fewer were slower, and 384 were no faster but delayed a
+// suspension from about 1 s to 11 s.
+const workers = 96
 
-	// workers limits the concurrent reconciles of a kind; one provider config gets an eighth of
-	// them. In bursts of 1,000 creates, fewer were slower, and 384 were no faster but delayed a
-	// suspension from about 1 s to 11 s.
-	workers = 96
-)
+// ErrRestart ends a manager whose process must start again.
+var ErrRestart = errors.New("the provider restarts")
 
 // Options of a manager.
 type Options struct {
@@ -107,6 +104,10 @@ type Options struct {
 	LeaderElection          bool
 	LeaderElectionNamespace string
 	LeaderElectionID        string
+
+	// LeaseDuration is how long after the leader's last renewal another replica takes over, and
+	// RenewDeadline how long after it the leader stops. Both have defaults.
+	LeaseDuration, RenewDeadline time.Duration
 
 	// MetricsBindAddress and HealthProbeBindAddress are where metrics and probes are
 	// served; "0" serves none.
@@ -149,17 +150,24 @@ func New(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, error)
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
-	if o.LeaderElectionID == "" {
-		o.LeaderElectionID = leaderElectionID
-	}
+	o.LeaderElectionID = cmp.Or(o.LeaderElectionID, leaderElectionID)
+	o.LeaseDuration, o.RenewDeadline = cmp.Or(o.LeaseDuration, leaseDuration), cmp.Or(o.RenewDeadline, renewDeadline)
 	if o.Registerer == nil {
 		o.Registerer = ctrlmetrics.Registry
 	}
 	cfg = ratelimiter.LimitRESTConfig(cfg, o.MaxReconcileRate)
 	cfg.WarningHandlerWithContext = shims.WithoutFinalizerWarning()
+	cfg.Wrap(reconnectWatches)
+
+	lock, lost, err := newLock(cfg, o)
+	if err != nil {
+		return nil, err
+	}
+	if err := awaitAPIServer(ctx, cfg, o); err != nil {
+		return nil, err
+	}
 
 	writes, absent := &scheduling.Writes{}, &scheduling.InactiveKinds{}
-	renew, lease := renewDeadline, leaseDuration
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme:    scheme,
 		Logger:    o.Logger,
@@ -174,22 +182,25 @@ func New(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, error)
 		},
 		// Read Secrets and ConfigMaps on demand: they are confidential, or large and rarely
 		// needed.
-		Client:                        client.Options{Cache: &client.CacheOptions{DisableFor: []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}}}},
-		LeaderElection:                o.LeaderElection,
-		LeaderElectionID:              o.LeaderElectionID,
-		LeaderElectionNamespace:       o.LeaderElectionNamespace,
-		LeaderElectionReleaseOnCancel: true,
-		LeaseDuration:                 &lease,
-		RenewDeadline:                 &renew,
-		Metrics:                       server.Options{BindAddress: o.MetricsBindAddress},
-		HealthProbeBindAddress:        o.HealthProbeBindAddress,
-		PprofBindAddress:              o.PprofBindAddress,
+		Client:                              client.Options{Cache: &client.CacheOptions{DisableFor: []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}}}},
+		LeaderElection:                      o.LeaderElection,
+		LeaderElectionID:                    o.LeaderElectionID,
+		LeaderElectionResourceLockInterface: lock,
+		LeaderElectionReleaseOnCancel:       true,
+		LeaseDuration:                       &o.LeaseDuration,
+		RenewDeadline:                       &o.RenewDeadline,
+		RetryPeriod:                         new(retryPeriod),
+		Metrics:                             server.Options{BindAddress: o.MetricsBindAddress},
+		HealthProbeBindAddress:              o.HealthProbeBindAddress,
+		PprofBindAddress:                    o.PprofBindAddress,
 		// Fill the caches of a standby replica before it becomes the leader.
 		Controller: config.Controller{SkipNameValidation: &o.SkipNameValidation, EnableWarmup: new(true)},
 	})
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot create the manager")
 	}
+	//nolint:staticcheck // Leader election takes only the older kind of recorder.
+	lock.LockConfig.EventRecorder = mgr.GetEventRecorderFor(lock.Identity())
 	// Readiness does not depend on a gateway, whose outage must not take the provider out of
 	// service.
 	if err := errors.Join(mgr.AddHealthzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("ping", healthz.Ping)); err != nil {
@@ -200,12 +211,15 @@ func New(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, error)
 	if err != nil {
 		return nil, err
 	}
-	return &orderlyManager{Manager: mgr, startup: ko.Startup}, setup(ctx, mgr, ko, changes)
+	return &orderlyManager{Manager: mgr, startup: ko.Startup, leaseLost: lost}, setup(ctx, mgr, ko, changes)
 }
 
 // trimForCache drops managed fields from every object. It also drops the labels and the resource
 // reference of a ProviderConfigUsage, because there is one usage per managed resource. That kind
 // cannot have its own cache options, because its CRD may not be installed yet.
+//
+// crossplane-runtime 2.5 writes cached usages back, and gives them a finalizer. With that upgrade,
+// pass NewNopProviderConfigUsageCleaner to the reconcilers.
 func trimForCache(o any) (any, error) {
 	if u, ok := o.(*v1alpha1.ProviderConfigUsage); ok {
 		u.Labels, u.ResourceReference = nil, xpv2.TypedReference{}
@@ -225,14 +239,17 @@ func versionOnly(o any) (any, error) {
 	}}, nil
 }
 
-// An orderlyManager delays its shutdown until no controller is being added.
+// An orderlyManager delays its shutdown until no controller is being added, unless it has lost
+// its Lease.
 type orderlyManager struct {
 	ctrl.Manager
 
-	startup *scheduling.Startup
+	startup   *scheduling.Startup
+	leaseLost <-chan struct{}
 }
 
-// Start runs the manager until the context is done.
+// Start runs the manager until the context is done. If the Lease is lost, Start returns
+// ErrRestart without waiting for reconciles, and the caller must end the process.
 func (m *orderlyManager) Start(ctx context.Context) error {
 	running, end := context.WithCancel(context.WithoutCancel(ctx))
 	defer end()
@@ -241,7 +258,14 @@ func (m *orderlyManager) Start(ctx context.Context) error {
 		end()
 	})
 	defer stop()
-	return m.Manager.Start(running)
+	ended := make(chan error, 1)
+	go func() { ended <- m.Manager.Start(running) }()
+	select {
+	case err := <-ended:
+		return err
+	case <-m.leaseLost:
+		return errors.Wrap(ErrRestart, "cannot renew the Lease; if the API server is only slow, raise --leader-election-renew-deadline and --leader-election-lease-duration")
+	}
 }
 
 func newScheme() (*runtime.Scheme, error) {
@@ -265,9 +289,6 @@ func hasOwnStatus(o client.Object) bool {
 
 func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *scheduling.Writes, absent *scheduling.InactiveKinds) (scheduling.Options, *providerconfig.Changes, error) {
 	log := logging.NewLogrLogger(o.Logger)
-	if err := awaitPermissions(ctx, mgr.GetClient(), o.Logger); err != nil {
-		return scheduling.Options{}, nil, err
-	}
 	if o.ClusterID == "" {
 		id, err := clusterID(ctx, mgr.GetAPIReader(), o.Packaged)
 		if err != nil {

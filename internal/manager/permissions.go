@@ -28,6 +28,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
@@ -36,6 +37,8 @@ import (
 const (
 	// permissionInterval is how often the provider checks for the permissions that it needs.
 	permissionInterval = time.Second
+	// permissionTimeout ends a check that the API server does not answer.
+	permissionTimeout = 10 * time.Second
 	// permissionReminder is how often the provider logs that it is waiting for them.
 	permissionReminder = 30 * time.Second
 	// optionalPermissionInterval is how often the provider checks for optional permissions.
@@ -73,31 +76,41 @@ func mayWatchNamespaces(ctx context.Context, c client.Client) (bool, error) {
 	return may(ctx, c, corev1.GroupName, "namespaces", watchVerbs...)
 }
 
-// awaitPermissions waits until the provider may read ClusterProviderConfigs. Crossplane binds a
-// package's roles only after its Deployment exists, so the pod may start first. Until then,
-// checks of other permissions would wrongly fail.
-func awaitPermissions(ctx context.Context, c client.Client, log logr.Logger) error {
+// awaitPermissions waits until the API server says that the provider may read
+// ClusterProviderConfigs. Crossplane binds a package's roles only after its Deployment exists, so
+// the pod may start first. Until then, checks of other permissions would wrongly fail.
+func awaitPermissions(ctx context.Context, cfg *rest.Config, log logr.Logger) error {
+	cfg = rest.CopyConfig(cfg)
+	cfg.Timeout = permissionTimeout
+	c, err := client.New(cfg, client.Options{})
+	if err != nil {
+		return errors.Wrap(err, "cannot create a client for the API server")
+	}
 	ticker := time.NewTicker(permissionInterval)
 	defer ticker.Stop()
 	var reminded time.Time
 	for {
 		allowed, err := may(ctx, c, v1alpha1.Group, "clusterproviderconfigs", watchVerbs...)
-		if err != nil || allowed {
-			return err
+		if allowed {
+			return nil
 		}
 		if time.Since(reminded) > permissionReminder {
-			log.Info("Waiting for permission to read ClusterProviderConfigs; Crossplane's RBAC manager grants it to a package, and other installations need examples/cluster/rbac.yaml")
+			if err != nil {
+				log.Info("Waiting for the API server", "error", err.Error())
+			} else {
+				log.Info("Waiting for permission to read ClusterProviderConfigs; Crossplane's RBAC manager grants it to a package, and other installations need examples/cluster/rbac.yaml")
+			}
 			reminded = time.Now()
 		}
 		select {
 		case <-ctx.Done():
-			return errors.Wrap(ctx.Err(), "the provider may not read ClusterProviderConfigs")
+			return errors.Wrap(ctx.Err(), "the provider was stopped before it could read ClusterProviderConfigs")
 		case <-ticker.C:
 		}
 	}
 }
 
-// awaitNamespaces returns an error once the provider may watch namespaces, because only a restart
+// awaitNamespaces returns ErrRestart once the provider may watch namespaces, because only a restart
 // adds that watch. It returns nil when the context is done.
 func awaitNamespaces(ctx context.Context, c client.Client, log logr.Logger) error {
 	ticker := time.NewTicker(optionalPermissionInterval)
@@ -112,7 +125,7 @@ func awaitNamespaces(ctx context.Context, c client.Client, log logr.Logger) erro
 		case err != nil && ctx.Err() == nil:
 			log.Error(err, "Cannot check the permission to watch namespaces")
 		case allowed:
-			return errors.New("the provider was granted permission to watch namespaces, and must restart to use it")
+			return errors.Wrap(ErrRestart, "permission to watch namespaces was granted")
 		}
 	}
 }

@@ -25,6 +25,7 @@ import (
 	"os"
 	"regexp"
 	"runtime/debug"
+	"syscall"
 	"time"
 
 	"github.com/alecthomas/kong"
@@ -55,6 +56,8 @@ type options struct {
 	LeaderElection           bool          `help:"Elect a leader, so that only one replica reconciles at a time." env:"LEADER_ELECTION"`
 	LeaderElectionNamespace  string        `help:"Namespace of the Lease for leader election. Default: the provider's namespace." env:"LEADER_ELECTION_NAMESPACE" placeholder:"NAMESPACE"`
 	LeaderElectionID         string        `help:"Name of the Lease for leader election. Separate installations in one namespace need different names. Default: crossplane-leader-election-provider-apiplatform." name:"leader-election-id" env:"LEADER_ELECTION_ID" placeholder:"NAME"`
+	LeaseDuration            time.Duration `help:"How long after the leader last renewed the Lease another replica takes over, in whole seconds." name:"leader-election-lease-duration" default:"15s" env:"LEADER_ELECTION_LEASE_DURATION"`
+	RenewDeadline            time.Duration `help:"How long the leader works on while it cannot renew the Lease. At least a second less than the Lease's duration." name:"leader-election-renew-deadline" default:"10s" env:"LEADER_ELECTION_RENEW_DEADLINE"`
 	MetricsBindAddress       string        `help:"Address that serves /metrics; 0 turns it off." default:":8080" env:"METRICS_BIND_ADDRESS"`
 	HealthProbeBindAddress   string        `help:"Address that serves /healthz and /readyz; 0 turns it off." default:":8081" env:"HEALTH_PROBE_BIND_ADDRESS"`
 	PprofBindAddress         string        `help:"Address that serves /debug/pprof, without authentication; 0 turns it off." default:"0" env:"PPROF_BIND_ADDRESS"`
@@ -84,6 +87,12 @@ func (o *options) Validate() error {
 		return errors.New("--resync must not be shorter than --poll")
 	case o.MaxReconcileRate < 1:
 		return errors.New("--max-reconcile-rate must be 1 or more")
+	case o.RenewDeadline < 2*time.Second:
+		return errors.New("--leader-election-renew-deadline must be 2s or more")
+	case o.LeaseDuration%time.Second != 0:
+		return errors.New("--leader-election-lease-duration must be a whole number of seconds")
+	case o.LeaseDuration < o.RenewDeadline+time.Second:
+		return errors.Errorf("--leader-election-lease-duration (%s) must be at least 1s longer than --leader-election-renew-deadline (%s)", o.LeaseDuration, o.RenewDeadline)
 	case o.ClusterID != "" && !clusterID.MatchString(o.ClusterID):
 		return errors.New("--cluster-id must be letters, digits, dots, hyphens and underscores, 253 at most")
 	}
@@ -104,7 +113,23 @@ func Main(version string, args []string) {
 		k.FatalIfErrorf(printCRDs(os.Stdout))
 		return
 	}
-	k.FatalIfErrorf(o.run(ctrl.SetupSignalHandler(), version))
+	ctx := ctrl.SetupSignalHandler()
+	err = o.run(ctx, version)
+	if errors.Is(err, manager.ErrRestart) && ctx.Err() == nil {
+		ctrl.Log.Info("Restarting", "cause", err.Error())
+		err = restart()
+	}
+	k.FatalIfErrorf(err)
+}
+
+// restart replaces the process with a new provider, which ends all requests at once. An exit would
+// look like a crash, and the kubelet would delay each further start by up to five minutes.
+func restart() error {
+	binary, err := os.Executable()
+	if err == nil {
+		err = syscall.Exec(binary, os.Args, os.Environ()) //nolint:gosec // This program, as it was started.
+	}
+	return errors.Wrap(err, "cannot restart")
 }
 
 // printCRDs writes one YAML stream: each file begins with a document separator.
@@ -161,6 +186,8 @@ func (o *options) run(ctx context.Context, version string) error {
 		LeaderElection:          o.LeaderElection,
 		LeaderElectionNamespace: o.LeaderElectionNamespace,
 		LeaderElectionID:        o.LeaderElectionID,
+		LeaseDuration:           o.LeaseDuration,
+		RenewDeadline:           o.RenewDeadline,
 		MetricsBindAddress:      o.MetricsBindAddress,
 		HealthProbeBindAddress:  o.HealthProbeBindAddress,
 		PprofBindAddress:        o.PprofBindAddress,
@@ -173,7 +200,7 @@ func (o *options) run(ctx context.Context, version string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Wrap(mgr.Start(ctx), "the manager ended")
+	return mgr.Start(ctx)
 }
 
 // changeLogger connects to the change log service, if that is asked for.

@@ -20,9 +20,14 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -30,16 +35,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
 )
 
-// handOver is how long it may take until another replica works when the one that led
-// ends. Without its having let go of the lease it would be a minute.
-const handOver = 20 * time.Second
-
 // Of two replicas only the leader works. When the leader stops, the other replica takes over soon
 // and loses no state.
 func TestReplicas(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.reconfigure(func(o *manager.Options) {
-			o.LeaderElection, o.LeaderElectionNamespace = true, w.ns
+			// The other replica would wait an hour for a Lease that is not released.
+			o.LeaderElection, o.LeaderElectionNamespace, o.LeaseDuration, o.RenewDeadline = true, w.ns, time.Hour, time.Minute
 		})
 		s := w.subscribed("s")
 		end := w.stop
@@ -62,7 +64,6 @@ func TestReplicas(t *testing.T) {
 		}
 		before := s.GetResourceVersion()
 		end()
-		began := time.Now()
 		looks := looks(w.gw, s.Status.AtProvider.ID)
 		seen := w.gw.Count(looks)
 		w.eventually("the other replica reads the gateway", func() error {
@@ -71,9 +72,6 @@ func TestReplicas(t *testing.T) {
 			}
 			return nil
 		})
-		if took := time.Since(began); took > handOver {
-			t.Errorf("the other replica works after %s", took)
-		}
 		if err := w.get(s); err != nil || s.GetResourceVersion() != before {
 			t.Errorf("the other replica wrote to what is settled: %v", err)
 		}
@@ -82,6 +80,93 @@ func TestReplicas(t *testing.T) {
 			t.Errorf("%d updates, want 2", n)
 		}
 	})
+}
+
+// A new replica does not wait for a Lease whose holder died long ago.
+//
+// contract: A16
+func TestExpiredLease(t *testing.T) {
+	in(t, emulator.InPlace, func(t *testing.T, w *world) {
+		l := &coordinationv1.Lease{
+			ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "leader"},
+			Spec:       coordinationv1.LeaseSpec{HolderIdentity: ptr("dead"), LeaseDurationSeconds: ptr[int32](3600)},
+		}
+		w.create(l)
+		// The API server ignores an update of only the time.
+		l.ManagedFields[0].Manager, l.ManagedFields[0].Time = "dead", &metav1.Time{Time: time.Now().Add(-2 * time.Hour)}
+		if err := w.kube.Update(t.Context(), l); err != nil {
+			t.Fatal(err)
+		}
+		w.reconfigure(func(o *manager.Options) {
+			o.LeaderElection, o.LeaderElectionNamespace, o.LeaderElectionID = true, w.ns, l.Name
+		})
+		w.subscribed("s")
+	})
+}
+
+// A leader stops when its requests for the Lease hang, and when another replica has the Lease. On
+// its own, client-go would first try to release the Lease, or wait for the renew deadline.
+//
+// contract: A16
+func TestLeaderStops(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		renewDeadline time.Duration
+		hangs         bool
+	}{
+		"RequestsHang": {renewDeadline: 3 * time.Second, hangs: true},
+		"LeaseIsTaken": {renewDeadline: time.Hour},
+	} {
+		t.Run(name, func(t *testing.T) {
+			in(t, emulator.InPlace, func(t *testing.T, w *world) {
+				w.stop()
+				cfg, o := w.providerOptions(w.ns)
+				o.LeaderElection, o.LeaderElectionNamespace, o.LeaderElectionID = true, w.ns, "leader"
+				o.LeaseDuration, o.RenewDeadline = 2*time.Hour, tc.renewDeadline
+				var hanging atomic.Bool
+				cfg.Wrap(func(next http.RoundTripper) http.RoundTripper {
+					return hangingLeases{next, &hanging, t.Context().Done()}
+				})
+				mgr, err := manager.New(t.Context(), cfg, o)
+				if err != nil {
+					t.Fatal(err)
+				}
+				ended := make(chan error, 1)
+				go func() { ended <- mgr.Start(t.Context()) }()
+				<-mgr.Elected()
+
+				hanging.Store(tc.hangs)
+				if !tc.hangs {
+					l := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "leader"}}
+					if err := w.kube.Patch(t.Context(), l, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"holderIdentity":"another"}}`))); err != nil {
+						t.Fatal(err)
+					}
+				}
+				select {
+				case err := <-ended:
+					if !errors.Is(err, manager.ErrRestart) {
+						t.Errorf("the leader ended with: %v", err)
+					}
+				case <-time.After(patience):
+					t.Error("the leader works on")
+				}
+			})
+		})
+	}
+}
+
+// hangingLeases holds requests for Leases until the test ends, so that no timeout helps the leader.
+type hangingLeases struct {
+	next    http.RoundTripper
+	hanging *atomic.Bool
+	until   <-chan struct{}
+}
+
+func (h hangingLeases) RoundTrip(r *http.Request) (*http.Response, error) {
+	if h.hanging.Load() && strings.Contains(r.URL.Path, "/leases/") {
+		<-h.until
+	}
+	return h.next.RoundTrip(r)
 }
 
 // Two providers that reconcile the same resources get in each other's way, but create nothing twice

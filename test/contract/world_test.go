@@ -37,6 +37,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis"
@@ -185,10 +186,8 @@ func newWorldIn(t *testing.T, plane *controlplane.ControlPlane, kube client.Clie
 	return w
 }
 
-// start starts a provider that reconciles the given namespaces.
-func (w *world) start(namespaces ...string) {
-	w.t.Helper()
-	ctx, cancel := context.WithCancel(context.Background())
+// providerOptions returns the settings of a provider that reconciles the given namespaces.
+func (w *world) providerOptions(namespaces ...string) (*rest.Config, manager.Options) {
 	o := manager.Options{
 		Poll:                   poll,
 		Resync:                 time.Hour,
@@ -211,6 +210,14 @@ func (w *world) start(namespaces ...string) {
 	if !w.wide {
 		cfg = narrow.Config(cfg, w.ns)
 	}
+	return cfg, o
+}
+
+// start starts a provider that reconciles the given namespaces.
+func (w *world) start(namespaces ...string) {
+	w.t.Helper()
+	ctx, cancel := context.WithCancel(context.Background())
+	cfg, o := w.providerOptions(namespaces...)
 	mgr, err := manager.New(ctx, cfg, o)
 	if err != nil {
 		cancel()

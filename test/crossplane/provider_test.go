@@ -210,6 +210,9 @@ spec:
 		w.says(plan, synced, "examples/cluster/namespaces.yaml")
 		w.play("docs/install.md#allow-namespace-reads")
 		w.has(ready, plan)
+		if pod := w.pod(providerName); pod.Restarts != 0 {
+			w.t.Errorf("the provider exited to use the permission: %+v", pod)
+		}
 		w.delete(plan)
 		w.gone(plan)
 		w.delete(config)

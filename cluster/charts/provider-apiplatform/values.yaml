@@ -46,6 +46,10 @@ provider:
   leaderElectionNamespace: ""
   # Name of the leader election Lease. Releases that share a Lease namespace need different names. Default: the name of the Deployment.
   leaderElectionId: ""
+  # Time after the leader's last renewal of the Lease at which another pod takes over. Default: `15s`.
+  leaderElectionLeaseDuration: ""
+  # Time for which the leader works on while it cannot renew the Lease. It must be shorter than the Lease's duration. Default: `10s`.
+  leaderElectionRenewDeadline: ""
   # Address that serves metrics. `"0"` disables metrics.
   metricsBindAddress: :8080
   # Address that serves /healthz and /readyz. `"0"` disables both, and removes the pod's probes.

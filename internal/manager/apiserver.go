@@ -1,0 +1,79 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package manager
+
+import (
+	"context"
+	"net"
+	"net/http"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/client-go/rest"
+)
+
+// reconnectInterval is how often a watch tries to reach an API server that is down.
+const reconnectInterval = time.Second
+
+type roundTripper func(*http.Request) (*http.Response, error)
+
+// RoundTrip calls the function.
+func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+// reconnectWatches repeats a watch request until the API server answers it. An informer backs off
+// for up to a minute instead, and that cannot be configured. After an outage, the provider would
+// not see a revocation for that long.
+func reconnectWatches(next http.RoundTripper) http.RoundTripper {
+	return roundTripper(func(r *http.Request) (*http.Response, error) {
+		for {
+			rsp, err := next.RoundTrip(r)
+			if network := new(net.OpError); !errors.As(err, &network) || r.URL.Query().Get("watch") != "true" {
+				return rsp, err
+			}
+			select {
+			case <-r.Context().Done():
+				return nil, err
+			case <-time.After(reconnectInterval):
+			}
+		}
+	})
+}
+
+// awaitAPIServer waits until the API server answers and has granted the provider its permissions.
+// Meanwhile the provider is alive but not ready. If it exited instead, the kubelet would restart
+// it with a back-off of up to five minutes.
+func awaitAPIServer(ctx context.Context, cfg *rest.Config, o Options) error {
+	if address := o.HealthProbeBindAddress; address != "" && address != "0" {
+		listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
+		if err != nil {
+			return errors.Wrap(err, "cannot serve the probes; choose another --health-probe-bind-address")
+		}
+		// The manager needs the address next. Closing the server is not enough if it has not
+		// begun to serve.
+		defer listener.Close() //nolint:errcheck // Usually closed already.
+		probes := &http.Server{Handler: http.HandlerFunc(aliveButNotReady), ReadHeaderTimeout: time.Minute}
+		defer probes.Close() //nolint:errcheck // Nothing is lost with a probe.
+		go func() { _ = probes.Serve(listener) }()
+	}
+	return awaitPermissions(ctx, cfg, o.Logger)
+}
+
+func aliveButNotReady(w http.ResponseWriter, r *http.Request) {
+	if r.URL.Path != "/healthz" {
+		http.Error(w, "waiting for the API server", http.StatusServiceUnavailable)
+	}
+}
