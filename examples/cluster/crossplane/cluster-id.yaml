@@ -14,3 +14,14 @@ spec:
           containers:
           - name: package-runtime
             args: [--cluster-id=my-cluster]
+            # Without the probe, a Pod that exits on a mistyped flag replaces a good one.
+            readinessProbe:
+              httpGet: {path: /readyz, port: 8081}
+              periodSeconds: 2
+            # Meets the Pod Security Standard "restricted".
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities: {drop: [ALL]}
+              readOnlyRootFilesystem: true
+              runAsNonRoot: true
+              seccompProfile: {type: RuntimeDefault}
