@@ -160,6 +160,23 @@ test-long: tools ## Run every crash point and every field value, where make test
 	$(TESTENV) CRASH_ALL=1 go $(GOTEST) -count=1 -v -timeout 4h $(TESTFLAGS) ./test/crash
 	$(TESTENV) WALK_ALL=1 go $(GOTEST) -count=1 -timeout 1h -run '^TestWalk' $(TESTFLAGS) ./test/contract
 
+# The release from which test-cluster upgrades.
+OLD_RELEASE  := 072bba6
+OLD_PACKAGES := _output/$(OLD_RELEASE)/packages
+
+$(OLD_PACKAGES):
+	mkdir -p $(@D) && git archive $(OLD_RELEASE) | tar -x -C $(@D)
+	ARCHITECTURES=$$(go env GOARCH) VERSION=v0.1.0 REVISION=$(OLD_RELEASE) SOURCE_DATE_EPOCH=0 $(@D)/hack/xpkg.sh build built
+	mv $(@D)/built $@
+
+.PHONY: test-cluster
+test-cluster: tools $(OLD_PACKAGES) ## Install the packages as Pods by the manual, on a new node or in CLUSTER_KUBECONFIG=… with REGISTRY=… (see test/cluster/doc.go)
+	@# The node without Docker has no network.
+	@go mod download
+	@if [[ -n "$(CLUSTER_KUBECONFIG)" ]]; then cluster="env CLUSTER_KUBECONFIG=$(abspath $(CLUSTER_KUBECONFIG))"; \
+	elif docker info >/dev/null 2>&1; then cluster=hack/cluster/kind.sh; else cluster=hack/cluster/node.sh; fi; \
+	OLD_PACKAGES=$(abspath $(OLD_PACKAGES)) $(TESTENV) $$cluster go $(GOTEST) -count=1 -v -timeout 90m $(TESTFLAGS) ./test/cluster
+
 .PHONY: bench
 bench: tools ## Benchmark the provider with N=1000 subscriptions (ARGS=-quick uses small numbers; BENCH_STRICT=1 fails on a regression; see docs/performance.md)
 	go run ./test/bench -n $(N) $(ARGS)
@@ -185,6 +202,10 @@ lint: ## Run actionlint and golangci-lint
 	@# Without the optional external linters, so that the result is the same on every machine.
 	@linter=$$($(TOOL) actionlint) && set -x && "$$linter" -shellcheck= -pyflakes= .github/workflows/*.yml
 	@linter=$$($(TOOL) golangci-lint) && set -x && "$$linter" run $(ARGS)
+
+.PHONY: vulncheck
+vulncheck: ## Fail if the programs call code with a known vulnerability (needs the Go vulnerability database)
+	@checker=$$($(TOOL) govulncheck) && set -x && "$$checker" $(ARGS) ./cmd/...
 
 .PHONY: check-diff
 check-diff: generate ## Generate, and fail if that changes anything

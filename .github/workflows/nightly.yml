@@ -23,6 +23,10 @@ jobs:
           run: make fuzz
         - name: test-long
           run: make test-long
+        - name: test-cluster
+          run: make test-cluster
+        - name: vulncheck
+          run: make vulncheck
         - name: mutants
           run: make tools mutants
         - name: upgrade-from-42fa501

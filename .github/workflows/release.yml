@@ -33,6 +33,7 @@ jobs:
         check-latest: true
         # Nothing that another run has cached goes into a release.
         cache: false
+    - run: make vulncheck
     - name: Log in to ghcr.io
       env:
         GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}

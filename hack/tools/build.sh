@@ -17,7 +17,7 @@ case "$name" in
   etcd | kube-apiserver | kube-controller-manager | kubectl) exec go -C "$here/../.." run ./hack/binaries "$name" ;;
 
   # These have no module here: fetch.sh installs them.
-  cosign | mkdocs | mermaid) module= ;;
+  cosign | mkdocs | mermaid | node) module= ;;
 
   golangci-lint)           module=golangci-lint; package=github.com/golangci/golangci-lint/v2/cmd/golangci-lint ;;
   crossplane-core)         module=crossplane-core; package=github.com/crossplane/crossplane/v2/cmd/crossplane ;;
@@ -30,6 +30,7 @@ case "$name" in
   crane)                   module=crane;         package=github.com/google/go-containerregistry/cmd/crane ;;
   xpkg)                    module=xpkg;          package=. ;;
   helm)                    module=helm;          package=helm.sh/helm/v4/cmd/helm ;;
+  govulncheck)             module=govulncheck;   package=golang.org/x/vuln/cmd/govulncheck ;;
   actionlint)              module=actionlint;    package=github.com/rhysd/actionlint/cmd/actionlint ;;
   *) echo "build.sh: no tool named $name under hack/tools" >&2; exit 2 ;;
 esac

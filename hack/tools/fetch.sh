@@ -2,13 +2,15 @@
 # Prints the path of a tool that a package manager installs, and installs the tool first
 # if it is not cached. hack/tools/build.sh runs this script.
 #
-# usage: hack/tools/fetch.sh cosign|mkdocs|mermaid CACHE
+# usage: hack/tools/fetch.sh cosign|mkdocs|mermaid|node CACHE
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
 name=${1:?usage: fetch.sh TOOL CACHE} cache=${2:?usage: fetch.sh TOOL CACHE}
 
 cosign_version=3.0.4
+node_conda=(kubernetes-server=1.34 kubernetes-node=1.34 kubernetes-client=1.34 etcd=3.4 coredns)
+node_debian=(containerd runc containernetworking-plugins nftables libnftables1 catatonit)
 
 fail() { echo "fetch.sh: $*" >&2; exit 1; }
 
@@ -37,10 +39,23 @@ install_mermaid() {
   (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund)
 }
 
+# install_node collects the programs of a Kubernetes node. Debian's packages, and the libraries
+# that this machine lacks, are only unpacked, so that nothing changes on the machine.
+install_node() {
+  from_conda_forge "${node_conda[@]}"
+  local package apt=(apt-get -qq -o Dir::State::Lists="$folder/apt/lists" -o Dir::Cache="$folder/apt" -o Debug::NoLocking=1 -o APT::Sandbox::User=root)
+  mkdir -p "$folder"/apt/{lists,archives}/partial
+  "${apt[@]}" update
+  "${apt[@]}" install --download-only --reinstall --no-install-recommends --yes "${node_debian[@]}"
+  for package in "$folder"/apt/archives/*.deb; do dpkg-deb --extract "$package" "$folder"; done
+  rm -r "$folder/apt"
+}
+
 case "$name" in
   cosign)  pins=$cosign_version;               file=bin/cosign ;;
   mkdocs)  pins=$(<mkdocs/requirements.txt);   file=bin/mkdocs ;;
   mermaid) pins=$(<mermaid/package-lock.json); file=node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js ;;
+  node)    pins="${node_conda[*]} ${node_debian[*]}"; file=. ;;
   *) fail "no tool named $name" ;;
 esac
 folder=$cache/$name-$(echo "$pins $(uname -sm)" | { sha256sum 2>/dev/null || shasum -a 256; } | cut -c1-16)
