@@ -472,7 +472,7 @@ var mutants = []mutant{
 	{
 		name: "leaked-token-is-sent", promise: "S50",
 		pkg: subscription + "/secrets", fn: "ReadToken", edit: forces("ContainsFunc", false),
-		test: "TestLeak", testPkg: subscription,
+		test: "TestLeakedTokenIsNeverSent", testPkg: subscription,
 	},
 	{
 		name: "leak-is-removed-without-proof", promise: "S50",

@@ -174,6 +174,29 @@ func TestLeakedTokenEnds(t *testing.T) {
 	})
 }
 
+// The model test judges only once the provider has caught up. A leaked token that is sent and then
+// suspended would pass it.
+//
+// contract: S50
+func TestLeakedTokenIsNeverSent(t *testing.T) {
+	for name, g := range sorted(generations()) {
+		t.Run(name, func(t *testing.T) {
+			w := leakWorld(t, g, tokenKinds()["Own"], zeroDowntime)
+			w.report(secretToken)
+			w.endLeak(secretToken)
+			w.wantRecovered(secretToken)
+			w.finish()
+
+			w.setToken("tok", secretToken)
+			w.endLeak(secretToken)
+			w.wantWorking(true, thirdToken)
+			w.deleteByHand(w.only().ID)
+			w.restart()
+			w.endLeak(secretToken)
+		})
+	}
+}
+
 // The provider never saw an imported token, so any reported leak may be that token.
 //
 // contract: S50
