@@ -166,7 +166,7 @@ func TestGettingStarted(t *testing.T) {
 	w.play("docs/self-service.md#see-who-has-access")
 	w.play("docs/self-service.md#end-an-access")
 	t.Run("Further", func(t *testing.T) {
-		for name, story := range map[string]func(*world){"Owner": ownerDecides, "Models": teamsGetModels} {
+		for name, story := range map[string]func(*world){"Owner": ownerDecides, "Models": teamsGetModels, "Git": entriesLeaveGit} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
 				story(&world{t: t, core: w.core, kube: kube, gw: w.gw, kubeconfig: w.kubeconfig})

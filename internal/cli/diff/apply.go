@@ -38,16 +38,22 @@ type fields = map[string]any
 // applied returns a stored object after an apply of a manifest: fields that the previous manifest
 // had and this one lacks are gone, and fields that the provider or a patch added stay.
 func applied(stored client.Object, manifest fields) (fields, error) {
-	raw, err := manifests.JSON(stored.DeepCopyObject())
+	out, err := storedFields(stored)
 	if err != nil {
-		return nil, err
-	}
-	var out fields
-	if err := utiljson.Unmarshal(raw, &out); err != nil {
 		return nil, err
 	}
 	previous := previousManifest(stored, out)
 	return merge(out, writable(previous), writable(manifest)), nil
+}
+
+func storedFields(o client.Object) (fields, error) {
+	raw, err := manifests.JSON(o.DeepCopyObject())
+	if err != nil {
+		return nil, err
+	}
+	var out fields
+	err = utiljson.Unmarshal(raw, &out)
+	return out, err
 }
 
 // writable returns the part of a manifest that an apply can change.

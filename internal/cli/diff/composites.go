@@ -222,12 +222,12 @@ func (p *preview) applyComposite(ctx context.Context, c *composite, m manifest) 
 		if applyKeepsFields(stored, c.object, func(o fields) { schema.OfComposite(c.name.group, c.Kind).Admit(ctx, o) }) {
 			p.env.Log.Warnf(keptByApply, c.name)
 		}
-		merged, err := applied(stored, c.object)
+		merged, kept, err := deployed(stored, c.object)
 		if err != nil {
 			p.env.Log.Errorf("%s", m.doc.Errorf("", "cannot merge the manifest with %s: %v", c.name, err))
 			return false
 		}
-		c.object = merged
+		c.object, c.Notes = merged, append(c.Notes, kept...)
 	}
 	admitted := true
 	for _, problem := range schema.OfComposite(c.name.group, c.Kind).Admit(ctx, c.object) {
@@ -301,9 +301,15 @@ func (p *preview) relabelledNamespaces(ctx context.Context) sets.Set[string] {
 			continue
 		}
 		// An access that needs an unreadable namespace says so.
-		if after, before, err := p.readNamespace(ctx, name.key.Name); err == nil && before != nil && !maps.Equal(after.GetLabels(), before.GetLabels()) {
+		after, before, err := p.readNamespace(ctx, name.key.Name)
+		if err != nil || before == nil {
+			continue
+		}
+		if !maps.Equal(after.GetLabels(), before.GetLabels()) {
 			found.Insert(name.key.Name)
 		}
+		_, kept, _ := deployed(before, p.change.objects[name].Object()) // readNamespace had no error with it.
+		p.warnOfKept(kindNamespace+" "+name.key.Name, kept)
 	}
 	return found
 }
@@ -319,7 +325,7 @@ func (p *preview) readNamespace(ctx context.Context, namespace string) (after, b
 		after = before.DeepCopy()
 	}
 	if doc := p.change.objects[name]; doc != nil {
-		if after.Object, err = applied(after, doc.Object()); err != nil {
+		if after.Object, _, err = deployed(after, doc.Object()); err != nil {
 			return nil, nil, err
 		}
 	}

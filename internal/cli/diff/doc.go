@@ -19,7 +19,8 @@ limitations under the License.
 // It decides nothing itself: it runs each controller's Observe, which never writes to a gateway, on
 // the cluster as it would be after the apply.
 //
-//   - manifests.go reads the files, and apply.go merges each manifest with its stored resource.
+//   - manifests.go reads the files, and apply.go merges each manifest with its stored resource. kept.go
+//     puts back what other field managers own, and argocd.go warns of annotations that hold revocations back.
 //   - tree.go compares the files with their base, and prune.go finds what leaves the cluster.
 //   - composites.go chooses the products and accesses. compose.go and parts.go play Crossplane with
 //     function.go, and verdict.go sums up the outcomes of what they compose.

@@ -83,7 +83,7 @@ func firstResource(all []manifest) *manifest {
 
 // readManifests reports each bad document, and returns the others.
 func (t *tree) readManifests(ctx context.Context, env *command.Env, paths []string) []manifest {
-	l := loader{tree: t, namespace: connect.Namespace(env), onlyNamespace: env.Namespace, first: map[objectName]int{}, ignored: sets.New[string]()}
+	l := loader{tree: t, namespace: connect.Namespace(env), onlyNamespace: env.Namespace, first: map[objectName]int{}, ignored: sets.New[string](), hazards: map[string][]string{}}
 	files := input.Reader{Stdin: env.Stdin, Concerns: concernsDiff, Kustomize: true, Warn: func(e *input.Error) { env.Log.Warnf("%s", e) }}
 	for doc, err := range files.Read(paths) {
 		if err == nil {
@@ -100,6 +100,11 @@ func (t *tree) readManifests(ctx context.Context, env *command.Env, paths []stri
 	if len(l.ignored) > 0 && !t.isBase {
 		env.Log.Infof("Ignored the objects of these kinds: %s", strings.Join(sets.List(l.ignored), ", "))
 	}
+	if !t.isBase {
+		for _, warning := range slices.Sorted(maps.Keys(l.hazards)) {
+			env.Log.Warnf("%s %s", warning, firstOf(l.hazards[warning]))
+		}
+	}
 	return l.all
 }
 
@@ -113,6 +118,8 @@ type loader struct {
 	// first has indexes of all.
 	first   map[objectName]int
 	ignored sets.Set[string]
+	// hazards has the objects that each warning of argoCDHazards is about.
+	hazards map[string][]string
 }
 
 func (l *loader) add(ctx context.Context, doc *input.Document) error {
@@ -128,6 +135,9 @@ func (l *loader) add(ctx context.Context, doc *input.Document) error {
 	}
 	if err := checkGroup(ctx, doc); err != nil {
 		return err
+	}
+	for _, warning := range argoCDHazards(doc) {
+		l.hazards[warning] = append(l.hazards[warning], m.kind+" "+m.key.String())
 	}
 	if isComposite, err := l.tree.record(m, l.onlyNamespace); isComposite {
 		return err
@@ -208,11 +218,13 @@ func (p *preview) applyResource(ctx context.Context, m manifest) {
 		if applyKeepsFields(stored, object, func(o fields) { schema.Admit(ctx, o) }) {
 			p.env.Log.Warnf(keptByApply, m.kind+" "+m.key.String())
 		}
-		var err error
-		if object, err = applied(stored, object); err != nil {
+		merged, kept, err := deployed(stored, object)
+		if err != nil {
 			p.env.Log.Errorf("%s", m.doc.Errorf("", "cannot merge the manifest with %s %s: %v", m.kind, m.key, err))
 			return
 		}
+		object = merged
+		p.warnOfKept(m.kind+" "+m.key.String(), kept)
 	}
 	status := object["status"]
 	problems := schema.Admit(ctx, object)

@@ -40,7 +40,8 @@ type check struct {
 func checks() []check {
 	return []check{
 		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"contexts", checkContexts},
-		{"access", checkAccess}, {"permissions", checkPermissions}, {"expiry", checkExpiry}, {"fields", checkFields}, {"owners", checkOwners},
+		{"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
+		{"expiry", checkExpiry}, {"fields", checkFields}, {"owners", checkOwners},
 	}
 }
 

@@ -26,6 +26,8 @@ import (
 	"sync"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
@@ -38,7 +40,7 @@ type Command struct {
 
 	Output string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
 	Days   uint16   `default:"30" help:"Report what expires within this many days."`
-	Skip   []string `enum:"access,owners,policies,contexts,startup,capacity,expiry,fields,permissions" help:"Checks to leave out: access, owners, policies, contexts, startup, capacity, expiry, fields or permissions." placeholder:"CHECK"`
+	Skip   []string `enum:"access,owners,policies,contexts,startup,capacity,expiry,fields,permissions,approvals" help:"Checks to leave out: access, owners, policies, contexts, startup, capacity, expiry, fields, permissions or approvals." placeholder:"CHECK"`
 }
 
 // Help has the details for --help.
@@ -72,6 +74,10 @@ type facts struct {
 	// installations is incomplete if installationsErr is set.
 	installations    installations
 	installationsErr error
+
+	// products is empty if productsErr is set.
+	products    []unstructured.Unstructured
+	productsErr error
 
 	now, soon time.Time
 }
@@ -129,6 +135,9 @@ func (c *Command) gather(ctx context.Context, env *command.Env, gw *connect.Gate
 	}
 	if !slices.Contains(c.Skip, "permissions") {
 		f.installations, f.installationsErr = readInstallations(ctx, env)
+	}
+	if !slices.Contains(c.Skip, "approvals") {
+		f.products, f.productsErr = readProducts(ctx, env)
 	}
 	return f, ctx.Err()
 }

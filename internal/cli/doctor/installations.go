@@ -75,7 +75,7 @@ func readInstallations(ctx context.Context, env *command.Env) (found installatio
 		return found, err
 	}
 	// Every user may discover kinds, but few may read XRDs. A refused list shows that the kind exists.
-	products := listOf(schema.GroupVersionKind{Group: accessGroup, Version: "v1alpha1", Kind: "APIProduct"})
+	products := listOf(productKind())
 	switch err := reader.List(ctx, products, client.Limit(1)); {
 	case meta.IsNoMatchError(err):
 		return found, nil
@@ -96,6 +96,26 @@ func readInstallations(ctx context.Context, env *command.Env) (found installatio
 	return found, err
 }
 
+func productKind() schema.GroupVersionKind {
+	return schema.GroupVersionKind{Group: accessGroup, Version: "v1alpha1", Kind: "APIProduct"}
+}
+
+// readProducts returns none if there is no cluster, or if it does not serve APIProducts.
+func readProducts(ctx context.Context, env *command.Env) ([]unstructured.Unstructured, error) {
+	reader, err := connect.Cluster(env)
+	if errors.Is(err, connect.ErrNoCluster) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	products, err := listAll[unstructured.Unstructured](ctx, reader, productKind())
+	if meta.IsNoMatchError(err) {
+		return nil, nil
+	}
+	return products, err
+}
+
 func listOf(kind schema.GroupVersionKind) *unstructured.UnstructuredList {
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
@@ -103,7 +123,7 @@ func listOf(kind schema.GroupVersionKind) *unstructured.UnstructuredList {
 }
 
 // listAll lists a kind that the plugin's scheme lacks, in all namespaces.
-func listAll[T appsv1.Deployment | rbacv1.ClusterRole | rbacv1.ClusterRoleBinding](ctx context.Context, reader client.Reader, kind schema.GroupVersionKind) ([]T, error) {
+func listAll[T appsv1.Deployment | rbacv1.ClusterRole | rbacv1.ClusterRoleBinding | unstructured.Unstructured](ctx context.Context, reader client.Reader, kind schema.GroupVersionKind) ([]T, error) {
 	var all []T
 	for next := ""; ; {
 		page := listOf(kind)

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -137,14 +138,12 @@ func (c *Cluster) list(ctx context.Context, reader client.Reader, kind gateway.K
 }
 
 func (c *Cluster) add(kind gateway.Kind, mg v1alpha1.Managed) {
-	// Managed fields are half of an object's memory, and diff needs only those of a server-side apply.
-	var applied []metav1.ManagedFieldsEntry
-	for _, entry := range mg.GetManagedFields() {
-		if entry.Operation == metav1.ManagedFieldsOperationApply {
-			applied = append(applied, entry)
-		}
+	// Managed fields are half of an object's memory, and diff needs them only after a server-side apply.
+	var kept []metav1.ManagedFieldsEntry
+	if all := mg.GetManagedFields(); slices.ContainsFunc(all, func(e metav1.ManagedFieldsEntry) bool { return e.Operation == metav1.ManagedFieldsOperationApply }) {
+		kept = slices.DeleteFunc(all, func(e metav1.ManagedFieldsEntry) bool { return e.Subresource != "" })
 	}
-	mg.SetManagedFields(applied)
+	mg.SetManagedFields(kept)
 	r := describe(mg)
 	r.Managed, r.Kind = mg, kind
 	c.Resources = append(c.Resources, &r)

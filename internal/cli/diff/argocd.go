@@ -1,0 +1,44 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+)
+
+const (
+	replacedByArgoCD = "the annotation argocd.argoproj.io/sync-options has Replace=true or Force=true, with which a sync undoes a revocation by kubectl and can lose a token or leave it behind; remove the option from"
+	waveOfArgoCD     = "the annotation argocd.argoproj.io/sync-wave lets one unhealthy resource hold back later commits, revocations too; the provider needs no order, so remove the annotation from"
+)
+
+// argoCDHazards returns a warning for each annotation of the provider's kinds that lets Argo CD hold back or undo a revocation.
+func argoCDHazards(doc *input.Document) (warnings []string) {
+	if !strings.HasSuffix(groupOf(doc), "apiplatform.crossplane.io") {
+		return nil
+	}
+	options := strings.Split(strings.ReplaceAll(doc.Text("metadata", "annotations", "argocd.argoproj.io/sync-options"), " ", ""), ",")
+	if slices.Contains(options, "Replace=true") || slices.Contains(options, "Force=true") {
+		warnings = append(warnings, replacedByArgoCD)
+	}
+	if wave := doc.Text("metadata", "annotations", "argocd.argoproj.io/sync-wave"); wave != "" && wave != "0" {
+		warnings = append(warnings, waveOfArgoCD)
+	}
+	return warnings
+}

@@ -1,0 +1,87 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
+)
+
+// requiredField returns the path of a field that every whole manifest of a kind has.
+func requiredField(kind string) []string {
+	switch kind {
+	case kindProduct:
+		return []string{"spec", "plans"}
+	case kindAccess, kindClaimed:
+		return []string{"spec", "productRef"}
+	case kindNamespace:
+		return []string{"metadata", "labels"}
+	}
+	return []string{"spec", "forProvider"}
+}
+
+// deployed is applied for a user's manifest. If a tool deploys the object by server-side apply, what other
+// field managers own stays too, and the notes say so.
+func deployed(stored client.Object, manifest fields) (after fields, notes []string, err error) {
+	if after, err = applied(stored, manifest); err != nil {
+		return nil, nil, err
+	}
+	managers := fieldmanager.Of(stored, requiredField(textAt(manifest, "kind"))...)
+	if managers == nil {
+		return after, nil, nil
+	}
+	before, err := storedFields(stored)
+	if err != nil {
+		return nil, nil, err
+	}
+	after, kept := managers.Keep(before, manifest, after)
+	for len(kept) > 0 {
+		// The entries of one list share a note, because there may be a thousand.
+		first, entries := kept[0], []string{}
+		kept = slices.DeleteFunc(kept, func(k fieldmanager.Kept) bool {
+			same := k.Path == first.Path && slices.Equal(k.Owners, first.Owners)
+			if same {
+				entries = append(entries, k.Entry)
+			}
+			return same
+		})
+		notes = append(notes, keptNote(first, entries))
+	}
+	return after, notes, nil
+}
+
+func keptNote(k fieldmanager.Kept, entries []string) string {
+	why := "no applied manifest had it"
+	if len(k.Owners) > 0 {
+		why = "the field manager " + strings.Join(k.Owners, " and ") + " owns it"
+	}
+	if k.Entry == "" {
+		return fmt.Sprintf("%s stays although the manifest lacks it, because %s; give the field a value in the manifest, or remove it with kubectl edit", k.Path, why)
+	}
+	return fmt.Sprintf("in %s, %s stays although the manifest lacks it, because %s; after the apply, remove the entry with kubectl edit", k.Path, firstOf(entries), why)
+}
+
+func (p *preview) warnOfKept(object string, notes []string) {
+	for _, note := range notes {
+		p.env.Log.Warnf("%s: %s", object, note)
+	}
+}

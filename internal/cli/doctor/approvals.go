@@ -1,0 +1,73 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctor
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
+)
+
+// checkApprovals finds the approvals and denials that a product's manifest lacks. A server-side apply leaves
+// them in force, while the GitOps tool reports that the product is in sync.
+func checkApprovals(out findings, f *facts) {
+	if f.productsErr != nil {
+		out.skip("whether APIProducts have approvals or denials that their manifests lack", f.productsErr.Error(), nil)
+	}
+	for _, product := range f.products {
+		managers := fieldmanager.Of(&product, "spec", "plans")
+		if managers == nil {
+			continue
+		}
+		for _, noun := range []string{"approval", "denial"} {
+			list, _, _ := unstructured.NestedSlice(product.Object, "spec", noun+"s")
+			// The last entry comes first, so that its removal does not move the entries of the later commands.
+			for _, stray := range slices.Backward(managers.Strays(list, "spec", noun+"s")) {
+				fields, _ := list[stray.Index].(map[string]any)
+				text := func(name string) string { s, _ := fields[name].(string); return s }
+				e := entry{path: fmt.Sprintf("/spec/%ss/%d", noun, stray.Index), namespace: text("namespace"), name: text("name"), plan: text("plan")}
+				out.add(Warning,
+					fmt.Sprintf("APIProduct %s/%s keeps the %s of plan %q for %s/%s, which the manifest that %s applies lacks; its field manager is %s",
+						product.GetNamespace(), product.GetName(), noun, e.plan, e.namespace, e.name, managers.Deployer, cmp.Or(strings.Join(stray.Owners, " and "), "unknown")),
+					fmt.Sprintf("Add the %s to the manifest, or remove it with: %s", noun, e.removal(&product)), nil)
+			}
+		}
+	}
+}
+
+// An entry is an approval or a denial, at a JSON pointer in its product.
+type entry struct{ path, namespace, name, plan string }
+
+// removal returns the shell command that removes the entry. The command fails if another entry has taken its place.
+func (e entry) removal(product *unstructured.Unstructured) string {
+	type operation struct {
+		Op    string `json:"op"`
+		Path  string `json:"path"`
+		Value string `json:"value,omitempty"`
+	}
+	patch, _ := json.Marshal([]operation{ // Strings always have an encoding.
+		{"test", e.path + "/namespace", e.namespace}, {"test", e.path + "/name", e.name}, {"test", e.path + "/plan", e.plan}, {Op: "remove", Path: e.path},
+	})
+	// The schema allows any character in an entry, and a single quote would end the shell's string.
+	return fmt.Sprintf("kubectl -n %s patch apiproduct %s --type json -p '%s'", product.GetNamespace(), product.GetName(), strings.ReplaceAll(string(patch), "'", `\u0027`))
+}

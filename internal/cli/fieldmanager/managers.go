@@ -1,0 +1,216 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package fieldmanager reads an object's managed fields, to say what a server-side apply leaves behind.
+//
+// An apply removes a field or a list entry only if no other field manager owns it. So an approval that
+// kubectl patch added outlasts its removal from Git:
+// https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management
+package fieldmanager
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// The field managers of Argo CD and Flux.
+const (
+	argoCD = "argocd-controller"
+	flux   = "kustomize-controller"
+)
+
+// Prefixes of the keys in a set. The key self says that the manager owns the parent itself.
+const (
+	prefixField = "f:"
+	prefixEntry = "k:"
+	prefixValue = "v:"
+	self        = "."
+)
+
+// A set is the decoded form of FieldsV1.
+type set map[string]set
+
+// A role says where a manager's fields come from.
+type role int
+
+const (
+	// editor is a patch, a controller, or a tool that deployed the object in the past.
+	editor role = iota
+	// deployer applies the object's manifest.
+	deployer
+	// contributor applies a manifest of its own that has only some fields, such as approvals.
+	contributor
+	// absorbed is an editor whose fields the deployer takes over before each apply.
+	absorbed
+)
+
+type manager struct {
+	name   string
+	role   role
+	fields set
+}
+
+// managers are the managers of one field, each with what it owns below that field.
+type managers []manager
+
+// Managers are the field managers of an object that a tool deploys by server-side apply.
+type Managers struct {
+	// Deployer is the field manager of that tool.
+	Deployer string
+
+	all managers
+}
+
+// Of returns an object's managers, or nil if no tool deploys it by server-side apply. Required is the
+// path of a field that every whole manifest has, which tells the deployer from Crossplane.
+func Of(o metav1.Object, required ...string) *Managers {
+	var all managers
+	var chosen *metav1.ManagedFieldsEntry
+	chosenIndex := 0
+	for _, entry := range o.GetManagedFields() {
+		m := manager{name: entry.Manager}
+		if entry.Subresource != "" || entry.FieldsV1 == nil || json.Unmarshal(entry.FieldsV1.GetRawBytes(), &m.fields) != nil {
+			continue
+		}
+		m.fields = m.fields.normalized()
+		switch {
+		case entry.Operation != metav1.ManagedFieldsOperationApply:
+		case len(managers{m}.at(required)) == 0:
+			m.role = contributor
+		case chosen == nil || deploysNow(entry, *chosen):
+			chosen, chosenIndex = &entry, len(all)
+		}
+		all = append(all, m)
+	}
+	if chosen == nil {
+		return nil
+	}
+	all[chosenIndex].role = deployer
+	for i, m := range all {
+		// Flux undoes what kubectl wrote:
+		// https://github.com/fluxcd/kustomize-controller/blob/main/internal/controller/kustomization_controller.go
+		if chosen.Manager == flux && (strings.HasPrefix(m.name, "kubectl") || m.name == "before-first-apply") {
+			all[i].role = absorbed
+		}
+	}
+	return &Managers{Deployer: chosen.Manager, all: all}
+}
+
+// deploysNow chooses between two managers that have applied a whole manifest: a GitOps tool, or else the later one.
+func deploysNow(a, b metav1.ManagedFieldsEntry) bool {
+	if isA, isB := a.Manager == argoCD || a.Manager == flux, b.Manager == argoCD || b.Manager == flux; isA != isB {
+		return isA
+	}
+	return b.Time.Before(a.Time)
+}
+
+// normalized spells the keys of list entries as entryKey does, because JSON has several spellings of a string.
+func (s set) normalized() set {
+	out := make(set, len(s))
+	for key, below := range s {
+		var value any
+		if (strings.HasPrefix(key, prefixEntry) || strings.HasPrefix(key, prefixValue)) && json.Unmarshal([]byte(key[len(prefixEntry):]), &value) == nil {
+			key = key[:len(prefixEntry)] + encode(value)
+		}
+		out[key] = below.normalized()
+	}
+	return out
+}
+
+func encode(value any) string {
+	text, _ := json.Marshal(value) // It was decoded from JSON.
+	return string(text)
+}
+
+func (ms managers) below(key string) (out managers) {
+	for _, m := range ms {
+		if fields, ok := m.fields[key]; ok {
+			out = append(out, manager{m.name, m.role, fields})
+		}
+	}
+	return out
+}
+
+func (ms managers) at(path []string) managers {
+	for _, name := range path {
+		ms = ms.below(prefixField + name)
+	}
+	return ms
+}
+
+// child returns the key of any part of the field, or "" if the field is owned as a whole.
+func (ms managers) child() string {
+	for _, m := range ms {
+		for key := range m.fields {
+			if key != self {
+				return key
+			}
+		}
+	}
+	return ""
+}
+
+// owners returns the managers with one of the roles that own the field itself, and not only a part of it.
+func (ms managers) owners(roles ...role) (names []string) {
+	for _, m := range ms {
+		if _, owns := m.fields[self]; (owns || len(m.fields) == 0) && slices.Contains(roles, m.role) {
+			names = append(names, cmp.Or(m.name, "unknown"))
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(names)))
+}
+
+// entryKey returns the function that gives an entry of this list its key in a set.
+func (ms managers) entryKey() func(entry any) string {
+	var example map[string]json.RawMessage
+	if text, ok := strings.CutPrefix(ms.child(), prefixEntry); !ok || json.Unmarshal([]byte(text), &example) != nil {
+		return func(entry any) string { return prefixValue + encode(entry) }
+	}
+	return func(entry any) string {
+		fields, _ := entry.(object)
+		key := object{}
+		for name := range example {
+			key[name] = fields[name]
+		}
+		return prefixEntry + encode(key)
+	}
+}
+
+// A Stray is a list entry that is in no applied manifest.
+type Stray struct {
+	Index int
+	// Owners are the field managers that wrote the entry. There may be none.
+	Owners []string
+}
+
+// Strays returns the entries of the list at a path that no applied manifest has.
+func (m *Managers) Strays(list []any, path ...string) (strays []Stray) {
+	ms := m.all.at(path)
+	if ms.child() == "" && len(ms.owners(deployer, contributor)) > 0 {
+		return nil // The list is owned as a whole.
+	}
+	keyOf := ms.entryKey()
+	for i, entry := range list {
+		if of := ms.below(keyOf(entry)); len(of.owners(deployer, contributor)) == 0 {
+			strays = append(strays, Stray{i, of.owners(editor, absorbed)})
+		}
+	}
+	return strays
+}
