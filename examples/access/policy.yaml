@@ -3,9 +3,9 @@
 # Apply it with roles.yaml, which cannot restrict single fields. It needs Kubernetes 1.30 or later.
 # See docs/security.md#self-service.
 #
-# It exempts whoever may update the status of an APIAccess: Crossplane, the garbage collector,
-# cluster administrators, and those with the role crossplane-edit. So let a GitOps tool apply a
-# team's manifests as that team.
+# The first policy exempts whoever may update the status of an APIAccess: Crossplane, the garbage
+# collector, cluster administrators, and those with the role crossplane-edit. So let a GitOps tool apply
+# a team's manifests as that team.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -85,4 +85,33 @@ metadata:
   name: apiplatform-accesses
 spec:
   policyName: apiplatform-accesses
+  validationActions: [Deny]
+---
+# This policy exempts nobody. kubectl replace and Argo CD's Replace=true drop a claim's spec.resourceRef.
+# Crossplane would then make a second composite resource, and the first one's token would outlive the claim.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: apiplatform-claims
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [legacy.apiplatform.crossplane.io]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [apiaccesses]
+  validations:
+  - expression: "has(object.spec.resourceRef) || !has(oldObject.spec.resourceRef)"
+    message: >-
+      without spec.resourceRef, Crossplane would lose track of this claim's subscription, whose token would
+      stay valid: use apply or patch instead of replace, and remove Argo CD's option Replace=true
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: apiplatform-claims
+spec:
+  policyName: apiplatform-claims
   validationActions: [Deny]

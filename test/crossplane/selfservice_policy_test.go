@@ -77,6 +77,18 @@ func (w *world) policyAdmits(ask *unstructured.Unstructured) {
 	} {
 		w.judged("a team's edit "+patch, team.kube.Patch(ctx, ask.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(patch)), client.DryRunAll), message)
 	}
+	if withoutFinalizer != "" {
+		replaced := ask.DeepCopy()
+		w.eventually("the platform team's replace meets no other write", func() error {
+			replaced.SetResourceVersion(w.get(ask).GetResourceVersion())
+			err := w.kube.Update(ctx, replaced, client.DryRunAll)
+			if kerrors.IsConflict(err) {
+				return err
+			}
+			w.judged("the platform team's replace", err, "Replace=true")
+			return nil
+		})
+	}
 	w.judged("a GitOps tool's apply", team.kube.Apply(ctx, client.ApplyConfigurationFromUnstructured(ask.DeepCopy()), client.FieldOwner("gitops"), client.ForceOwnership, client.DryRunAll), "")
 
 	orphan := client.PropagationPolicy(metav1.DeletePropagationOrphan)
