@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	replacedByArgoCD = "the annotation argocd.argoproj.io/sync-options has Replace=true or Force=true, with which a sync undoes a revocation by kubectl and can lose a token or leave it behind; remove the option from"
+	replacedByArgoCD = "the annotation argocd.argoproj.io/sync-options has Replace=true, with which a sync undoes a revocation by kubectl and can leave a claim's token behind; remove the option from"
 	waveOfArgoCD     = "the annotation argocd.argoproj.io/sync-wave lets one unhealthy resource hold back later commits, revocations too; the provider needs no order, so remove the annotation from"
 )
 
@@ -34,7 +34,7 @@ func argoCDHazards(doc *input.Document) (warnings []string) {
 		return nil
 	}
 	options := strings.Split(strings.ReplaceAll(doc.Text("metadata", "annotations", "argocd.argoproj.io/sync-options"), " ", ""), ",")
-	if slices.Contains(options, "Replace=true") || slices.Contains(options, "Force=true") {
+	if slices.Contains(options, "Replace=true") {
 		warnings = append(warnings, replacedByArgoCD)
 	}
 	if wave := doc.Text("metadata", "annotations", "argocd.argoproj.io/sync-wave"); wave != "" && wave != "0" {

@@ -221,7 +221,7 @@ func TestPatchedThenRemovedFromGit(t *testing.T) {
 func TestArgoCDHazards(t *testing.T) {
 	w := newWorld(t, emulator.InPlace)
 	for annotation, want := range map[string]string{
-		"sync-options: 'Prune=false, Replace=true'": "Replace=true or Force=true",
+		"sync-options: 'Prune=false, Replace=true'": "has Replace=true",
 		"sync-wave: '1'":              "sync-wave lets",
 		"sync-wave: '0'":              "",
 		"sync-options: Replace=false": "",

@@ -39,7 +39,8 @@ func checkApprovals(out findings, f *facts) {
 		if managers == nil {
 			continue
 		}
-		for _, noun := range []string{"approval", "denial"} {
+		for _, of := range []struct{ noun, effect string }{{"approval", "withdraw the access"}, {"denial", "allow the access again"}} {
+			noun := of.noun
 			list, _, _ := unstructured.NestedSlice(product.Object, "spec", noun+"s")
 			// The last entry comes first, so that its removal does not move the entries of the later commands.
 			for _, stray := range slices.Backward(managers.Strays(list, "spec", noun+"s")) {
@@ -49,7 +50,7 @@ func checkApprovals(out findings, f *facts) {
 				out.add(Warning,
 					fmt.Sprintf("APIProduct %s/%s keeps the %s of plan %q for %s/%s, which the manifest that %s applies lacks; its field manager is %s",
 						product.GetNamespace(), product.GetName(), noun, e.plan, e.namespace, e.name, managers.Deployer, cmp.Or(strings.Join(stray.Owners, " and "), "unknown")),
-					fmt.Sprintf("Add the %s to the manifest, or remove it with: %s", noun, e.removal(&product)), nil)
+					fmt.Sprintf("To keep the %s, add it to the manifest. To %s, remove it with: %s", noun, of.effect, e.removal(&product)), nil)
 			}
 		}
 	}
