@@ -32,6 +32,7 @@ nav:
     - models.md
     - compositions.md
   - Operate:
+    - gitops.md
     - rotation.md
     - leaks.md
     - refused.md

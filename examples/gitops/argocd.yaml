@@ -1,20 +1,14 @@
-# Argo CD health checks for the provider's kinds, and an example Application.
-# See docs/operations.md#gitops.
+# Argo CD health checks for the provider's kinds. This file is a patch, so that the ConfigMap
+# argocd-cm keeps its other keys:
+#
+#   kubectl -n argocd patch configmap argocd-cm --patch-file examples/gitops/argocd.yaml
+#
+# If argocd-cm already has the key resource.customizations, copy its entries into this file first.
+# The Applications are in argocd-applications.yaml. See docs/gitops.md.
 #
 # Argo CD's built-in check for *.crossplane.io reads only Ready and Synced. These checks
 # also wait until an edit is reconciled, a revocation reaches the gateway, and a requested
 # token is published. They distinguish errors that need your action from temporary errors.
-#
-# If this cluster alone manages the gateway, set spec.ownership to Exclusive on the provider
-# config. A new cluster then takes over plans and subscriptions; see docs/backup.md.
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  namespace: argocd
-  name: argocd-cm
-  labels:
-    app.kubernetes.io/name: argocd-cm
-    app.kubernetes.io/part-of: argocd
 data:
   resource.customizations: |
     gateway.apiplatform.crossplane.io/*:
@@ -181,33 +175,3 @@ data:
           end
         end
         return health
----
-apiVersion: argoproj.io/v1alpha1
-kind: Application
-metadata:
-  namespace: argocd
-  name: apis
-  annotations:
-    # Needs Argo CD 2.10. With ServerSideApply alone, the comparison does not know the defaults
-    # of CRDs, and can report resources as OutOfSync that are not.
-    argocd.argoproj.io/compare-options: ServerSideDiff=true
-spec:
-  project: default
-  source:
-    repoURL: https://git.example.org/apis.git
-    targetRevision: main
-    path: production
-  destination:
-    server: https://kubernetes.default.svc
-    namespace: default
-  # Do not ignore differences under /spec: an edit in Git, such as a revocation, would
-  # never be applied. Fields that an import fills in do not count as differences.
-  syncPolicy:
-    automated:
-      selfHeal: true
-      # Removing a manifest from Git deletes neither the resource nor its gateway object.
-      prune: false
-    syncOptions:
-    # In the foreground, a pruned Subscription loses its token before its new name inherits it.
-    - PrunePropagationPolicy=background
-    - ServerSideApply=true

@@ -1,7 +1,7 @@
 # Health checks for Flux 2.5 or later. Flux waits until every resource is applied on the
 # gateway, and fails at once on an error that needs your action. For temporary errors,
 # such as a missing API or an unreachable gateway, and for those that another object of the
-# same commit may mend, Flux waits until the timeout. See docs/operations.md#gitops.
+# same commit may mend, Flux waits until the timeout. See docs/gitops.md.
 #
 # While Flux waits, it applies no further commit of that Kustomization. Subscriptions, keys and
 # accesses therefore have their own, so that a blocked API does not delay a revocation.

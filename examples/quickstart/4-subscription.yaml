@@ -25,7 +25,8 @@ spec:
     subscriptionPlanIdRef:
       name: bronze
     applicationId: web-shop
-    status: ACTIVE
+    # No status: the default is ACTIVE. With "status: ACTIVE" in Git, a GitOps tool would
+    # undo a revocation by kubectl.
     subscriptionTokenSecretRef:
       name: web-shop-token
   # Consumers read the token from this Secret, which gets a new token only after the gateway.

@@ -26,6 +26,5 @@ spec:
     subscriptionPlanIdRef:
       name: bronze
     applicationId: mobile-app
-    status: ACTIVE
     subscriptionTokenSecretRef:
       name: mobile-app-token

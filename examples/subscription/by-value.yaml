@@ -22,6 +22,5 @@ spec:
     subscriptionPlanName: Gold
     applicationId: reseller
     billingCustomerId: "4711"
-    status: ACTIVE
     subscriptionTokenSecretRef:
       name: reseller-token

@@ -16,6 +16,5 @@ spec:
     subscriptionPlanIdRef:
       name: gold
     applicationId: mobile-app
-    status: ACTIVE
     subscriptionTokenSecretRef:
       name: mobile-app-token

@@ -21,6 +21,5 @@ spec:
     subscriptionPlanIdRef:
       name: bronze
     applicationId: reports
-    status: ACTIVE
   writeConnectionSecretToRef:
     name: reports-connection

@@ -19,6 +19,5 @@ spec:
     subscriptionPlanIdRef:
       name: bronze
     applicationId: reports
-    status: ACTIVE
   writeConnectionSecretToRef:
     name: reports-connection

@@ -21,6 +21,5 @@ spec:
     subscriptionPlanIdRef:
       name: bronze
     applicationId: partner
-    status: ACTIVE
   writeConnectionSecretToRef:
     name: partner-connection

@@ -108,7 +108,6 @@ spec:
     apiIdRef:
       name: weather-eu
     applicationId: web-shop
-    status: ACTIVE
     subscriptionTokenSecretRef:
       name: weather-token
 ---
@@ -127,6 +126,5 @@ spec:
     apiIdRef:
       name: weather-us
     applicationId: web-shop
-    status: ACTIVE
     subscriptionTokenSecretRef:
       name: weather-token

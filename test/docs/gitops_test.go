@@ -101,7 +101,7 @@ func says(condition, status, reason string) func(map[string]map[string]any) bool
 }
 
 // The example health checks for Argo CD and Flux rate real objects as
-// docs/operations.md#gitops says.
+// docs/gitops.md#health says.
 func TestHealth(t *testing.T) {
 	w, ctx := theWorld(t), t.Context()
 	if err := w.clean(ctx); err != nil {
@@ -283,9 +283,9 @@ func TestHealth(t *testing.T) {
 // of the kinds that they are meant to be.
 func TestOtherTools(t *testing.T) {
 	for file, want := range map[string][]string{
-		"gitops/argocd.yaml": {"v1 ConfigMap argocd/argocd-cm", "argoproj.io/v1alpha1 Application argocd/apis"},
-		"gitops/flux.yaml":   {"kustomize.toolkit.fluxcd.io/v1 Kustomization flux-system/apis", "kustomize.toolkit.fluxcd.io/v1 Kustomization flux-system/subscriptions"},
-		"backup/velero.yaml": {"velero.io/v1 Schedule velero/apis", "velero.io/v1 Restore velero/apis"},
+		"gitops/argocd-applications.yaml": {"argoproj.io/v1alpha1 Application argocd/apis", "argoproj.io/v1alpha1 Application argocd/subscriptions"},
+		"gitops/flux.yaml":                {"kustomize.toolkit.fluxcd.io/v1 Kustomization flux-system/apis", "kustomize.toolkit.fluxcd.io/v1 Kustomization flux-system/subscriptions"},
+		"backup/velero.yaml":              {"velero.io/v1 Schedule velero/apis", "velero.io/v1 Restore velero/apis"},
 	} {
 		content, err := os.ReadFile(filepath.Join(root(t), "examples", filepath.FromSlash(file)))
 		if err != nil {

@@ -39,8 +39,6 @@ var ignoreSetting = regexp.MustCompile(`(?i)` + strings.Join([]string{
 func TestNoExampleIgnoresSpec(t *testing.T) {
 	check := func(path string, firstLine int, lines []string) {
 		for i, line := range lines {
-			// This option changes how Argo CD compares, and ignores nothing.
-			line = strings.TrimSuffix(line, "argocd.argoproj.io/compare-options: ServerSideDiff=true")
 			if found := ignoreSetting.FindString(line); found != "" && !strings.HasPrefix(strings.TrimSpace(line), "#") {
 				t.Errorf("%s:%d: %s keeps edits in Git from being applied; remove it", path, firstLine+i, found)
 			}

@@ -100,7 +100,7 @@ func TestFluxDoesNotDelayRevocations(t *testing.T) {
 			}
 		}
 	}
-	matches(t, "docs/operations.md", "(Never set `force: true`)")
+	matches(t, "docs/gitops.md", "(Never set `force: true`)")
 }
 
 // An annotation does not change metadata.generation, so the conditions look current while a rotation is open.
@@ -167,12 +167,60 @@ func TestHealthAwaitsRotation(t *testing.T) {
 	}
 }
 
-// With ServerSideApply alone, Argo CD's comparison does not know the defaults of CRDs:
-// https://github.com/argoproj/argo-cd/blob/master/docs/user-guide/diff-strategies.md
-func TestArgoCDComparesOnTheServer(t *testing.T) {
-	for _, app := range ofKind[metav1.PartialObjectMetadata](t, exampleText(t, "gitops/argocd.yaml"), "Application") {
-		if options := app.Annotations["argocd.argoproj.io/compare-options"]; !slices.Contains(strings.Split(options, ","), "ServerSideDiff=true") {
-			t.Errorf("Application %s has the compare options %q, want ServerSideDiff=true", app.Name, options)
+// Each of these settings held a revocation back under Argo CD 3.5.1.
+func TestArgoCDDoesNotDelayRevocations(t *testing.T) {
+	type application struct {
+		Metadata metav1.ObjectMeta `json:"metadata"`
+		Spec     struct {
+			SyncPolicy struct {
+				Options []string `json:"syncOptions"`
+				Retry   struct {
+					Refresh bool `json:"refresh"`
+					Backoff struct {
+						MaxDuration metav1.Duration `json:"maxDuration"`
+					} `json:"backoff"`
+				} `json:"retry"`
+			} `json:"syncPolicy"`
+		} `json:"spec"`
+	}
+	for _, app := range ofKind[application](t, exampleText(t, "gitops/argocd-applications.yaml"), "Application") {
+		name, policy := app.Metadata.Name, app.Spec.SyncPolicy
+		if options := app.Metadata.Annotations["argocd.argoproj.io/compare-options"]; options != "" {
+			t.Errorf("%s has the compare options %q; with ServerSideDiff, one refused edit stops all later commits", name, options)
+		}
+		if want := []string{"PrunePropagationPolicy=background", "ServerSideApply=true"}; !slices.Equal(policy.Options, want) {
+			t.Errorf("%s has the sync options %v, want %v", name, policy.Options, want)
+		}
+		if longest := policy.Retry.Backoff.MaxDuration.Duration; !policy.Retry.Refresh || longest == 0 || longest > 20*time.Second {
+			t.Errorf("%s has the retry %+v, so a new commit waits for a failing one", name, policy.Retry)
+		}
+	}
+}
+
+// If the health checks were a whole ConfigMap, applying them would delete the other keys of argocd-cm.
+func TestArgoCDHealthChecksAreAPatch(t *testing.T) {
+	var patch struct {
+		Data map[string]string `json:"data"`
+	}
+	if err := yaml.UnmarshalStrict([]byte(exampleText(t, "gitops/argocd.yaml")), &patch); err != nil || len(patch.Data) != 1 {
+		t.Errorf("want only data with one key, got %d keys: %v", len(patch.Data), err)
+	}
+}
+
+// A GitOps tool puts back each field that Git has, and so would undo a revocation by kubectl.
+func TestNoExamplePinsAnActiveSubscription(t *testing.T) {
+	type subscription struct {
+		Metadata metav1.ObjectMeta `json:"metadata"`
+		Spec     struct {
+			Policies    []string `json:"managementPolicies"`
+			ForProvider struct {
+				Status string `json:"status"`
+			} `json:"forProvider"`
+		} `json:"spec"`
+	}
+	for _, s := range ofKind[subscription](t, strings.Join(matches(t, "examples/*/*.yaml", "(?s)(.+)"), "\n---\n"), "Subscription") {
+		if s.Spec.ForProvider.Status == "ACTIVE" && !slices.Equal(s.Spec.Policies, []string{"Observe"}) {
+			t.Errorf("Subscription %s has status: ACTIVE, which is the default; remove it", s.Metadata.Name)
 		}
 	}
 }

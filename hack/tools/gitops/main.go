@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Gitops says what Argo CD and Flux would say of the health of objects, given a file with
-// Argo CD's ConfigMap argocd-cm, or with Kustomizations of Flux. It evaluates their
+// a patch of Argo CD's argocd-cm, or with Kustomizations of Flux. It evaluates their
 // scripts and expressions as they do: Lua with gopher-lua and the few libraries that Argo
 // CD lets a script have, CEL with Flux's own package.
 //
@@ -105,14 +105,14 @@ func judgeIn(content string) (judge, error) {
 		if err := yaml.Unmarshal([]byte(document), &t); err != nil {
 			return nil, err
 		}
-		switch t.Kind {
-		case "ConfigMap":
+		switch {
+		case strings.Contains(document, "\n  resource.customizations:"):
 			m := &corev1.ConfigMap{}
 			if err := yaml.UnmarshalStrict([]byte(document), m); err != nil {
 				return nil, err
 			}
 			return newArgo(m)
-		case kustomizev1.KustomizationKind:
+		case t.Kind == kustomizev1.KustomizationKind:
 			var k kustomizev1.Kustomization
 			if err := yaml.UnmarshalStrict([]byte(document), &k); err != nil {
 				return nil, err
@@ -121,7 +121,7 @@ func judgeIn(content string) (judge, error) {
 		}
 	}
 	if len(kustomizations) == 0 {
-		return nil, errors.New("it has neither a ConfigMap nor a Kustomization")
+		return nil, errors.New("it has neither a patch of argocd-cm nor a Kustomization")
 	}
 	return newFlux(kustomizations)
 }
