@@ -61,7 +61,7 @@ func entriesLeaveGit(w *world) {
 		w.t.Errorf("doctor would remove entries that the manifest has: %q", commands)
 	}
 
-	predicted := clitest.Run[diff.Command](w.t, clitest.Options{Cluster: w.kube, Stdin: manifest}, "-f", "-", "--fail-on", "suspend")
+	predicted := clitest.Run[diff.Command](w.t, clitest.Options{Env: map[string]string{"KUBECONFIG": w.kubeconfig}, Stdin: manifest}, "-f", "-", "--fail-on", "suspend")
 	if predicted.Code != 0 || strings.Count(predicted.Stdout, "because the field manager kubectl-patch owns it") != 2 {
 		w.t.Errorf("want diff to say that the approvals and the denial stay, got %+v", predicted)
 	}
@@ -89,7 +89,7 @@ func entriesLeaveGit(w *world) {
 func (w *world) removals(product string) (commands []string) {
 	w.t.Helper()
 	var report doctor.Report
-	run := clitest.Run[doctor.Command](w.t, clitest.Options{Cluster: w.kube}, "-o", "json")
+	run := clitest.Run[doctor.Command](w.t, clitest.Options{Env: map[string]string{"KUBECONFIG": w.kubeconfig}}, "-o", "json")
 	if err := json.Unmarshal([]byte(run.Stdout), &report); err != nil {
 		w.t.Fatalf("%v: %+v", err, run)
 	}
