@@ -37,7 +37,7 @@ type Kept struct {
 // Keep corrects after, which is the stored object merged with a manifest as if the deployer were its only
 // manager. It puts back what a server-side apply leaves, and changes none of its arguments. Of the fields
 // that it puts back, it reports only those that the previous manifest had.
-func (m *Managers) Keep(stored, manifest, after object) (object, []Kept) {
+func (m *Managers) Keep(stored, manifest, after map[string]any) (map[string]any, []Kept) {
 	var k keeper
 	after = k.object("", m.all, stored, manifest, after)
 	return after, k.kept
