@@ -105,7 +105,7 @@ spec:
   - expression: "has(object.spec.resourceRef) || !has(oldObject.spec.resourceRef)"
     message: >-
       without spec.resourceRef, Crossplane would lose track of this claim's subscription, whose token would
-      stay valid: use apply or patch instead of replace, and remove Argo CD's option Replace=true
+      stay valid: use apply instead of replace or Argo CD's option Replace=true, or copy spec.resourceRef into the manifest
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -20,14 +20,23 @@ import (
 	"context"
 	"net"
 	"net/http"
+	"net/url"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/go-logr/logr"
+	"golang.org/x/time/rate"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/transport"
 )
 
-// reconnectInterval is how often a watch tries to reach an API server that is down.
-const reconnectInterval = time.Second
+const (
+	// reconnectInterval is how often the provider tries to reach an API server that is down.
+	reconnectInterval = time.Second
+	// reminderInterval is how often the provider logs that it waits for the API server or a permission.
+	reminderInterval = 30 * time.Second
+)
 
 type roundTripper func(*http.Request) (*http.Response, error)
 
@@ -37,20 +46,36 @@ func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { retur
 // reconnectWatches repeats a watch request until the API server answers it. An informer backs off
 // for up to a minute instead, and that cannot be configured. After an outage, the provider would
 // not see a revocation for that long.
-func reconnectWatches(next http.RoundTripper) http.RoundTripper {
-	return roundTripper(func(r *http.Request) (*http.Response, error) {
-		for {
-			rsp, err := next.RoundTrip(r)
-			if network := new(net.OpError); !errors.As(err, &network) || r.URL.Query().Get("watch") != "true" {
-				return rsp, err
+func reconnectWatches(log logr.Logger) transport.WrapperFunc {
+	reminder := &rate.Sometimes{Interval: reminderInterval}
+	return func(next http.RoundTripper) http.RoundTripper {
+		return roundTripper(func(r *http.Request) (*http.Response, error) {
+			for {
+				rsp, err := next.RoundTrip(r)
+				if network := new(net.OpError); !errors.As(err, &network) || r.URL.Query().Get("watch") != "true" {
+					return rsp, err
+				}
+				reminder.Do(func() { log.Info("Waiting for the API server", "error", err.Error()) })
+				select {
+				case <-r.Context().Done():
+					return nil, err
+				case <-time.After(reconnectInterval):
+				}
 			}
-			select {
-			case <-r.Context().Done():
-				return nil, err
-			case <-time.After(reconnectInterval):
-			}
-		}
-	})
+		})
+	}
+}
+
+// restartIfOutage turns an error of the start into a RestartError if the API server failed again
+// after awaitAPIServer.
+func restartIfOutage(err error) error {
+	if request := new(url.Error); !errors.As(err, &request) && !kerrors.IsServiceUnavailable(err) && !kerrors.IsInternalError(err) &&
+		!kerrors.IsTimeout(err) && !kerrors.IsTooManyRequests(err) {
+		return err
+	}
+	// If the failure lasts, the restarts must not become a busy loop.
+	time.Sleep(reconnectInterval)
+	return RestartError{err}
 }
 
 // awaitAPIServer waits until the API server answers and has granted the provider its permissions.

@@ -19,14 +19,19 @@ package manager
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"syscall"
 	"testing"
 	"testing/synctest"
 
+	"github.com/go-logr/logr"
 	"github.com/go-logr/logr/funcr"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 )
 
@@ -46,7 +51,7 @@ func TestReconnectWatches(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				sent := 0
-				rsp, err := reconnectWatches(roundTripper(func(*http.Request) (*http.Response, error) {
+				rsp, err := reconnectWatches(logr.Discard())(roundTripper(func(*http.Request) (*http.Response, error) {
 					if sent++; sent < 100 {
 						return nil, tc.err
 					}
@@ -57,6 +62,27 @@ func TestReconnectWatches(t *testing.T) {
 				}
 				if sent != tc.want {
 					t.Errorf("%s Sent %d requests, want %d; error: %v", tc.reason, sent, tc.want, err)
+				}
+			})
+		})
+	}
+}
+
+// contract: A16
+func TestRestartIfOutage(t *testing.T) {
+	for name, tc := range map[string]struct {
+		err  error
+		want bool
+	}{
+		"Refused":     {&url.Error{Op: "Post", Err: syscall.ECONNREFUSED}, true},
+		"Unavailable": {kerrors.NewServiceUnavailable("starting"), true},
+		"Forbidden":   {kerrors.NewForbidden(schema.GroupResource{Resource: "namespaces"}, "kube-system", errors.New("no role")), false},
+		"PortInUse":   {&net.OpError{Op: "listen", Err: syscall.EADDRINUSE}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				if err := restartIfOutage(fmt.Errorf("cannot start: %w", tc.err)); errors.As(err, &RestartError{}) != tc.want {
+					t.Errorf("want a restart to be %t, got %#v", tc.want, err)
 				}
 			})
 		})

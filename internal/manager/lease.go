@@ -20,7 +20,6 @@ import (
 	"context"
 	"net/http"
 	"os"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -56,7 +55,7 @@ const (
 //     expired as free.
 //   - A leader that cannot renew tries to release the Lease before it stops, and one that was
 //     frozen works on for a whole renew deadline. Both can outlast the Lease. So the channel lost
-//     is closed as soon as the leader cannot be sure that it leads.
+//     gets the cause as soon as the leader cannot be sure that it leads.
 //
 // See Run, renew and tryAcquireOrRenew in
 // https://github.com/kubernetes/client-go/blob/v0.37.4/tools/leaderelection/leaderelection.go.
@@ -68,16 +67,15 @@ type lease struct {
 	// serverTime is the Date header of the API server's last response.
 	serverTime atomic.Pointer[time.Time]
 
-	lost chan struct{}
-	lose func()
-	// deadline calls lose. It is nil unless this replica leads. The election sends one request at
+	lost chan error
+	// deadline ends the leadership. It is nil unless this replica leads. The election sends one request at
 	// a time, so it needs no lock.
 	deadline *time.Timer
 }
 
-// newLock returns the lock for leader election, and a channel that is closed when the leader must
+// newLock returns the lock for leader election, and a channel that says why the leader must
 // stop at once. Without leader election, neither is used.
-func newLock(cfg *rest.Config, o Options) (*resourcelock.LeaseLock, <-chan struct{}, error) {
+func newLock(cfg *rest.Config, o Options) (*resourcelock.LeaseLock, <-chan error, error) {
 	if !o.LeaderElection {
 		return &resourcelock.LeaseLock{}, nil, nil
 	}
@@ -93,8 +91,7 @@ func newLock(cfg *rest.Config, o Options) (*resourcelock.LeaseLock, <-chan struc
 	if err != nil {
 		return nil, nil, errors.Wrap(err, "cannot get the host name, which names this replica in the Lease")
 	}
-	l := &lease{identity: host + "_" + string(uuid.NewUUID()), renewDeadline: o.RenewDeadline, lost: make(chan struct{})}
-	l.lose = sync.OnceFunc(func() { close(l.lost) })
+	l := &lease{identity: host + "_" + string(uuid.NewUUID()), renewDeadline: o.RenewDeadline, lost: make(chan error, 1)}
 
 	cfg = rest.AddUserAgent(rest.CopyConfig(cfg), "leader-election")
 	// One request that hangs must leave time for another.
@@ -136,7 +133,7 @@ func (l *lease) Get(ctx context.Context, name string, o metav1.GetOptions) (*coo
 		return got, err
 	}
 	if l.deadline != nil {
-		l.lose()
+		l.lose(errors.Errorf("the Lease %s has passed to %q", name, ptr.Deref(got.Spec.HolderIdentity, "")))
 	}
 	if hasExpired(got, *l.serverTime.Load()) {
 		got.Spec.HolderIdentity = nil
@@ -166,9 +163,18 @@ func (l *lease) write(request func() (*coordinationv1.Lease, error)) (*coordinat
 		l.deadline = nil
 	}
 	if l.holds(written) {
-		l.deadline = time.AfterFunc(l.renewDeadline-time.Since(sent), l.lose)
+		l.deadline = time.AfterFunc(l.renewDeadline-time.Since(sent), func() {
+			l.lose(errors.Errorf("cannot renew the Lease %s; if the API server is only slow, raise --leader-election-renew-deadline and --leader-election-lease-duration", written.Name))
+		})
 	}
 	return written, nil
+}
+
+func (l *lease) lose(cause error) {
+	select {
+	case l.lost <- cause:
+	default:
+	}
 }
 
 func (l *lease) holds(in *coordinationv1.Lease) bool {
@@ -177,7 +183,8 @@ func (l *lease) holds(in *coordinationv1.Lease) bool {
 
 // hasExpired reports whether a Lease was last written more than its duration ago. Both times are
 // from the API server's clock, because spec.renewTime is from the holder's, which can be wrong.
-// They are rounded down to seconds, so a difference of exactly the duration proves nothing.
+// Several API servers must agree on the time, within the gap between renew deadline and duration.
+// The times are rounded down to seconds, so a difference of exactly the duration proves nothing.
 func hasExpired(l *coordinationv1.Lease, serverTime time.Time) bool {
 	var written time.Time
 	for _, f := range l.ManagedFields {

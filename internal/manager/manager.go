@@ -67,8 +67,8 @@ import (
 // suspension from about 1 s to 11 s.
 const workers = 96
 
-// ErrRestart ends a manager whose process must start again.
-var ErrRestart = errors.New("the provider restarts")
+// A RestartError says why the provider's process must start again.
+type RestartError struct{ error }
 
 // Options of a manager.
 type Options struct {
@@ -141,8 +141,13 @@ type Options struct {
 	SkipNameValidation bool
 }
 
-// New returns a manager that runs the controllers of all kinds.
+// New returns a manager that runs the controllers of all kinds. It waits for the API server.
 func New(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, error) {
+	mgr, err := build(ctx, cfg, o)
+	return mgr, restartIfOutage(err)
+}
+
+func build(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, error) {
 	scheme, err := newScheme()
 	if err != nil {
 		return nil, err
@@ -157,7 +162,7 @@ func New(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, error)
 	}
 	cfg = ratelimiter.LimitRESTConfig(cfg, o.MaxReconcileRate)
 	cfg.WarningHandlerWithContext = shims.WithoutFinalizerWarning()
-	cfg.Wrap(reconnectWatches)
+	cfg.Wrap(reconnectWatches(o.Logger))
 
 	lock, lost, err := newLock(cfg, o)
 	if err != nil {
@@ -245,11 +250,11 @@ type orderlyManager struct {
 	ctrl.Manager
 
 	startup   *scheduling.Startup
-	leaseLost <-chan struct{}
+	leaseLost <-chan error
 }
 
 // Start runs the manager until the context is done. If the Lease is lost, Start returns
-// ErrRestart without waiting for reconciles, and the caller must end the process.
+// a RestartError without waiting for reconciles, and the caller must end the process.
 func (m *orderlyManager) Start(ctx context.Context) error {
 	running, end := context.WithCancel(context.WithoutCancel(ctx))
 	defer end()
@@ -263,8 +268,8 @@ func (m *orderlyManager) Start(ctx context.Context) error {
 	select {
 	case err := <-ended:
 		return err
-	case <-m.leaseLost:
-		return errors.Wrap(ErrRestart, "cannot renew the Lease; if the API server is only slow, raise --leader-election-renew-deadline and --leader-election-lease-duration")
+	case cause := <-m.leaseLost:
+		return RestartError{cause}
 	}
 }
 

@@ -39,8 +39,6 @@ const (
 	permissionInterval = time.Second
 	// permissionTimeout ends a check that the API server does not answer.
 	permissionTimeout = 10 * time.Second
-	// permissionReminder is how often the provider logs that it is waiting for them.
-	permissionReminder = 30 * time.Second
 	// optionalPermissionInterval is how often the provider checks for optional permissions.
 	optionalPermissionInterval = 10 * time.Second
 )
@@ -94,7 +92,7 @@ func awaitPermissions(ctx context.Context, cfg *rest.Config, log logr.Logger) er
 		if allowed {
 			return nil
 		}
-		if time.Since(reminded) > permissionReminder {
+		if time.Since(reminded) > reminderInterval {
 			if err != nil {
 				log.Info("Waiting for the API server", "error", err.Error())
 			} else {
@@ -110,7 +108,7 @@ func awaitPermissions(ctx context.Context, cfg *rest.Config, log logr.Logger) er
 	}
 }
 
-// awaitNamespaces returns ErrRestart once the provider may watch namespaces, because only a restart
+// awaitNamespaces returns a RestartError once the provider may watch namespaces, because only a restart
 // adds that watch. It returns nil when the context is done.
 func awaitNamespaces(ctx context.Context, c client.Client, log logr.Logger) error {
 	ticker := time.NewTicker(optionalPermissionInterval)
@@ -125,7 +123,7 @@ func awaitNamespaces(ctx context.Context, c client.Client, log logr.Logger) erro
 		case err != nil && ctx.Err() == nil:
 			log.Error(err, "Cannot check the permission to watch namespaces")
 		case allowed:
-			return errors.Wrap(ErrRestart, "permission to watch namespaces was granted")
+			return RestartError{errors.New("permission to watch namespaces was granted")}
 		}
 	}
 }

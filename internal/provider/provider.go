@@ -115,7 +115,7 @@ func Main(version string, args []string) {
 	}
 	ctx := ctrl.SetupSignalHandler()
 	err = o.run(ctx, version)
-	if errors.Is(err, manager.ErrRestart) && ctx.Err() == nil {
+	if errors.As(err, &manager.RestartError{}) && ctx.Err() == nil {
 		ctrl.Log.Info("Restarting", "cause", err.Error())
 		err = restart()
 	}

@@ -21,7 +21,8 @@ limitations under the License.
 // nodes must run Linux on this machine's CPU architecture. These variables describe the cluster:
 //
 //	CLUSTER_KUBECONFIG  the kubeconfig of an administrator; the test is skipped without it
-//	REGISTRY            a private registry as host/path, with REGISTRY_USER and REGISTRY_PASSWORD
+//	REGISTRY            a private registry as host/path, with REGISTRY_USER and REGISTRY_PASSWORD;
+//	                    the test pushes below host/path/apiplatform-test
 //	SERVE_REGISTRY      instead of REGISTRY, the address at which the test serves a registry
 //	STOP_API_SERVER     a shell command; without it and START_API_SERVER, the outage is skipped
 //	OLD_PACKAGES        a folder with the packages of the release from which to upgrade

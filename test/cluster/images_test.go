@@ -32,7 +32,7 @@ import (
 )
 
 // podImage is the image of test/cluster/pod, in a shell script.
-const podImage = "$REGISTRY/apiplatform-test:$RUN"
+const podImage = "$REGISTRY/pod:$RUN"
 
 // registry returns the variables that describe a private registry. It starts one if none is given.
 func (w *world) registry() []string {
@@ -46,7 +46,8 @@ func (w *world) registry() []string {
 				w.t.Fatalf("%s is not set; with CLUSTER_KUBECONFIG, set REGISTRY, REGISTRY_USER and REGISTRY_PASSWORD to a registry that the cluster can reach", name)
 			}
 		}
-		return []string{run}
+		// The test pushes the manual's tags, which must not replace real packages.
+		return []string{run, "REGISTRY=" + os.Getenv("REGISTRY") + "/apiplatform-test"}
 	}
 
 	// crane's registry has no login, so a proxy asks for one.

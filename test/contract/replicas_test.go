@@ -144,7 +144,7 @@ func TestLeaderStops(t *testing.T) {
 				}
 				select {
 				case err := <-ended:
-					if !errors.Is(err, manager.ErrRestart) {
+					if !errors.As(err, &manager.RestartError{}) {
 						t.Errorf("the leader ended with: %v", err)
 					}
 				case <-time.After(patience):

@@ -39,8 +39,8 @@ func requiredField(kind string) []string {
 	return []string{"spec", "forProvider"}
 }
 
-// deployed is applied for a user's manifest. If a tool deploys the object by server-side apply, what other
-// field managers own stays too, and the notes say so.
+// deployed returns the stored object after a user's manifest is applied. If a tool deploys the object by
+// server-side apply, the fields of other field managers stay, and the notes name them.
 func deployed(stored client.Object, manifest fields) (after fields, notes []string, err error) {
 	if after, err = applied(stored, manifest); err != nil {
 		return nil, nil, err
@@ -71,8 +71,10 @@ func deployed(stored client.Object, manifest fields) (after fields, notes []stri
 
 func keptNote(k fieldmanager.Kept, entries []string) string {
 	why := "no applied manifest had it"
-	if len(k.Owners) > 0 {
-		why = "the field manager " + strings.Join(k.Owners, " and ") + " owns it"
+	if len(k.Owners) == 1 {
+		why = "the field manager " + k.Owners[0] + " owns it"
+	} else if len(k.Owners) > 1 {
+		why = "the field managers " + strings.Join(k.Owners, " and ") + " own it"
 	}
 	if k.Entry == "" {
 		return fmt.Sprintf("%s stays although the manifest lacks it, because %s; give the field a value in the manifest, or remove it with kubectl edit", k.Path, why)

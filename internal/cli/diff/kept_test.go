@@ -22,6 +22,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -150,6 +151,28 @@ func TestServerSideApply(t *testing.T) {
 				t.Errorf("the notes are %q, want %q", notes, tc.note)
 			}
 		})
+	}
+}
+
+// A tool that applies one label does not deploy a Namespace that kubectl applies on the client side.
+//
+// contract: G5
+func TestClientSideApplyBesideAnotherManager(t *testing.T) {
+	manifest := fields{"apiVersion": "v1", "kind": kindNamespace, "metadata": fields{"name": "team"}}
+	got, notes, err := deployed(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
+		Name:        "team",
+		Labels:      map[string]string{"tier": "one", "mesh": "on"},
+		Annotations: map[string]string{corev1.LastAppliedConfigAnnotation: `{"metadata":{"name":"team","labels":{"tier":"one"}}}`},
+		ManagedFields: []metav1.ManagedFieldsEntry{
+			{Manager: "kubectl-client-side-apply", Operation: metav1.ManagedFieldsOperationUpdate, FieldsV1: metav1.NewFieldsV1(`{"f:metadata":{"f:labels":{"f:tier":{}}}}`)},
+			{Manager: "mesh", Operation: metav1.ManagedFieldsOperationApply, FieldsV1: metav1.NewFieldsV1(`{"f:metadata":{"f:labels":{"f:mesh":{}}}}`)},
+		},
+	}}, manifest)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if tier := textAt(got, "metadata", "labels", "tier"); tier != "" || len(notes) > 0 {
+		t.Errorf("the label tier is predicted to be %q, with the notes %q", tier, notes)
 	}
 }
 

@@ -27,6 +27,7 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
@@ -100,6 +101,10 @@ func Of(o metav1.Object, required ...string) *Managers {
 		all = append(all, m)
 	}
 	if chosen == nil {
+		return nil
+	}
+	// After a client-side apply, an unknown manager has more likely applied a single label or field.
+	if _, clientSide := o.GetAnnotations()[corev1.LastAppliedConfigAnnotation]; clientSide && chosen.Manager != argoCD && chosen.Manager != flux && chosen.Manager != "kubectl" {
 		return nil
 	}
 	all[chosenIndex].role = deployer
