@@ -35,8 +35,6 @@ import (
 
 // entriesLeaveGit has an approval and a denial made by kubectl patch, recorded in a manifest, and then removed
 // from the manifest. Both stay: diff says so, and doctor's commands end them.
-//
-// contract: G3, G5
 func entriesLeaveGit(w *world) {
 	example, err := w.example("access/teams/2-product.yaml")[0].MarshalJSON()
 	if err != nil {
