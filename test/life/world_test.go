@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"regexp"
 	"slices"
 	"sync"
 	"time"
@@ -309,6 +310,8 @@ func (w *world) noteValues(c *consumer) {
 	}
 }
 
+var transitionTime = regexp.MustCompile(`"lastTransitionTime":"[^"]*"`)
+
 // fingerprint changes with each write to the gateway or a Secret, and with each new state of a resource. It
 // leaves out the record of a refused create, whose retries only the back-off limits.
 func (w *world) fingerprint() string {
@@ -320,7 +323,8 @@ func (w *world) fingerprint() string {
 		o := w.get(c)
 		if o.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
 			o.SetResourceVersion("") // The API server in memory also counts a write that changes nothing.
-			all += w.describe(o)
+			// The manager's client skips a write that changes only these times, which are from the real clock.
+			all += transitionTime.ReplaceAllString(w.describe(o), "")
 		}
 		all += fmt.Sprint(w.kind.view(o), o.GetCondition(v1alpha1.TypeApplied).Message)
 	}

@@ -19,7 +19,9 @@ package shims
 import (
 	"context"
 	"reflect"
+	"slices"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -75,7 +77,30 @@ func (w skippingWriter) unchanged(ctx context.Context, o client.Object) (bool, e
 	}
 	// This update writes only status, so changes to the rest of o in memory do not matter.
 	was, is := StatusOf(cached), StatusOf(o)
-	return was.IsValid() && is.IsValid() && equality.Semantic.DeepEqual(was.Interface(), is.Interface()), nil
+	if !was.IsValid() || !is.IsValid() {
+		return false, nil
+	}
+	keepTransitionTimes(conditionsOf(was), conditionsOf(is))
+	return equality.Semantic.DeepEqual(was.Interface(), is.Interface()), nil
+}
+
+// keepTransitionTimes gives each condition that is as it was its stored time. A condition that one
+// step of a reconcile sets and a later step sets back would otherwise be written at every poll.
+func keepTransitionTimes(stored, next []xpv2.Condition) {
+	for i := range next {
+		if j := slices.IndexFunc(stored, next[i].Equal); j >= 0 {
+			next[i].LastTransitionTime = stored[j].LastTransitionTime
+		}
+	}
+}
+
+func conditionsOf(status reflect.Value) []xpv2.Condition {
+	field := status.FieldByName("Conditions")
+	if !field.IsValid() {
+		return nil
+	}
+	conditions, _ := reflect.TypeAssert[[]xpv2.Condition](field)
+	return conditions
 }
 
 // StatusOf returns the Status field, which every kind of the provider has.

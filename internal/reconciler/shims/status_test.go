@@ -19,6 +19,7 @@ package shims
 import (
 	"context"
 	"testing"
+	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -40,8 +41,13 @@ func TestUnchangedStatusIsNotWritten(t *testing.T) {
 		change func(o *gatewayv1alpha1.Subscription)
 		writes int
 	}{
-		"Equal":        {reason: "Nothing changed.", change: func(*gatewayv1alpha1.Subscription) {}},
-		"SetAgain":     {reason: "A condition that says the same is no change.", change: ready},
+		"Equal":    {reason: "Nothing changed.", change: func(*gatewayv1alpha1.Subscription) {}},
+		"SetAgain": {reason: "A condition that says the same is no change.", change: ready},
+		"SetBack": {reason: "A condition that one step changes and another sets back has only a new time.", change: func(o *gatewayv1alpha1.Subscription) {
+			later := xpv2.Available()
+			later.LastTransitionTime.Time = later.LastTransitionTime.Add(time.Hour)
+			o.SetConditions(xpv2.Unavailable(), later)
+		}},
 		"OnlySpec":     {reason: "A status write does not write spec.", change: func(o *gatewayv1alpha1.Subscription) { o.Spec.ForProvider.APIID = new("x") }},
 		"OnlyMetadata": {reason: "Nor metadata.", change: func(o *gatewayv1alpha1.Subscription) { o.Annotations = map[string]string{"a": "b"} }},
 		"Condition":    {reason: "Another condition is a change.", change: func(o *gatewayv1alpha1.Subscription) { o.SetConditions(xpv2.Unavailable()) }, writes: 1},

@@ -26,7 +26,6 @@ import (
 	"context"
 	"time"
 
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
@@ -53,8 +52,6 @@ type Guard struct {
 
 	// unproven says why a leak stays open although no subscription of the resource has the token.
 	unproven string
-	// applied is the condition Applied from before the reconcile.
-	applied xpv2.Condition
 }
 
 // A Memory carries the findings about open leaks to the next reconcile.
@@ -93,7 +90,6 @@ func (g *Guard) State() State { return g.found }
 // Store stores a new report before anything is done about it. If a GitOps tool removed the annotation
 // now, the last write of status would fail with a conflict, and the report would be lost.
 func (g *Guard) Store(ctx context.Context, cr *v1alpha1.Subscription) {
-	g.applied = cr.GetCondition(v1alpha1.TypeApplied)
 	if g.NewLeak && cr.Status.Deployed {
 		g.memory.unmatched = true
 		_ = g.records.StoreLeaks(ctx, cr) // If this write fails, the token is closed all the same.

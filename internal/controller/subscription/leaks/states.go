@@ -264,9 +264,6 @@ func (g *Guard) Report(ctx context.Context, cr *v1alpha1.Subscription) {
 	case !strings.Contains(applied.Message, g.unproven):
 		applied.Message += "; " + note
 	}
-	if applied.Equal(g.applied) {
-		applied.LastTransitionTime = g.applied.LastTransitionTime // Otherwise each poll would write status.
-	}
 	conditions.Set(cr, applied)
 }
 
