@@ -80,7 +80,7 @@ func replacementJourneys() []journey {
 		},
 		{
 			name: "LeakInOverlap", shape: shapes(generated, policy(zeroDowntime), overlap(longOverlap)),
-			prepare: startOverlap, act: reportLeak, settled: leakReplaced, finish: resumeAndEndOverlap,
+			prepare: startOverlap, act: reportLeak, settled: leakReplacedInOverlap, finish: resumeAndEndOverlap,
 		},
 		{
 			name: "OverlapDelete", anyGeneration: !shared.all, shape: shapes(generated, policy(zeroDowntime), overlap(longOverlap)),
@@ -161,6 +161,21 @@ func leakReplaced(c *scene) error {
 	}
 	if leaks := leak.Record(c.s.Status.Leaks); len(leaks) != 1 || len(leaks.Open()) > 0 || c.gw.LetThrough(c.s.Status.AtProvider.APIID, c.oldToken) {
 		return fmt.Errorf("the leaked token has not ended: %v", leaks)
+	}
+	return nil
+}
+
+// A kill between the deletion of the leaked subscription and the next create ends the overlap. With both
+// subscriptions gone, the gateway looks restored, so nothing proves that the twin lacks the leaked token.
+func leakReplacedInOverlap(c *scene) error {
+	if _, overlaps := c.gw.Subscription(c.oldID); overlaps {
+		return leakReplaced(c)
+	}
+	if err := all(c.fresh(), c.ready(), c.tokenApplied()); err != nil {
+		return err
+	}
+	if s := c.s.Status; len(s.Leaks) != 1 || !s.Leaks[0].Confirmed || c.gw.LetThrough(s.AtProvider.APIID, c.oldToken) {
+		return fmt.Errorf("the resource's own subscriptions may have the leaked token: %v", s.Leaks)
 	}
 	return nil
 }
