@@ -24,9 +24,11 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"strings"
 	"syscall"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/go-logr/logr"
 	"github.com/go-logr/logr/funcr"
@@ -86,6 +88,16 @@ func TestRestartIfOutage(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+func TestRefusedCredentialsAreNoOutage(t *testing.T) {
+	apiServer := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) }))
+	defer apiServer.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	if err := awaitAPIServer(ctx, &rest.Config{Host: apiServer.URL}, Options{}); err == nil || !strings.Contains(err.Error(), "credentials") {
+		t.Errorf("the wait ended with %v", err)
 	}
 }
 

@@ -92,6 +92,9 @@ func awaitPermissions(ctx context.Context, cfg *rest.Config, log logr.Logger) er
 		if allowed {
 			return nil
 		}
+		if kerrors.IsUnauthorized(err) {
+			return errors.Errorf("the API server at %s refuses the provider's credentials; check the kubeconfig or the ServiceAccount's token", cfg.Host)
+		}
 		if time.Since(reminded) > reminderInterval {
 			if err != nil {
 				log.Info("Waiting for the API server", "error", err.Error())

@@ -89,8 +89,8 @@ func (o *options) Validate() error {
 		return errors.New("--max-reconcile-rate must be 1 or more")
 	case o.RenewDeadline < 2*time.Second:
 		return errors.New("--leader-election-renew-deadline must be 2s or more")
-	case o.LeaseDuration%time.Second != 0:
-		return errors.New("--leader-election-lease-duration must be a whole number of seconds")
+	case o.LeaseDuration%time.Second != 0 || o.LeaseDuration > time.Hour:
+		return errors.New("--leader-election-lease-duration must be a whole number of seconds, and 1h at most")
 	case o.LeaseDuration < o.RenewDeadline+time.Second:
 		return errors.Errorf("--leader-election-lease-duration (%s) must be at least 1s longer than --leader-election-renew-deadline (%s)", o.LeaseDuration, o.RenewDeadline)
 	case o.ClusterID != "" && !clusterID.MatchString(o.ClusterID):
@@ -115,6 +115,9 @@ func Main(version string, args []string) {
 	}
 	ctx := ctrl.SetupSignalHandler()
 	err = o.run(ctx, version)
+	if ctx.Err() != nil && errors.Is(err, context.Canceled) {
+		return // A signal ended the wait for the API server.
+	}
 	if errors.As(err, &manager.RestartError{}) && ctx.Err() == nil {
 		ctrl.Log.Info("Restarting", "cause", err.Error())
 		err = restart()

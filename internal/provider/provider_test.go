@@ -53,6 +53,7 @@ func TestValidate(t *testing.T) {
 		"LongerLease":      {reason: "A slow API server needs more time.", args: []string{"--leader-election-lease-duration=1m", "--leader-election-renew-deadline=50s"}},
 		"LeaseTooShort":    {reason: "The next leader would start before the last one stops.", args: []string{"--leader-election-lease-duration=10s"}, want: "--leader-election-renew-deadline (10s)"},
 		"LeaseFraction":    {reason: "A Lease stores seconds.", args: []string{"--leader-election-lease-duration=15500ms"}, want: "whole number"},
+		"LeaseTooLong":     {reason: "A Lease stores 32 bits.", args: []string{"--leader-election-lease-duration=1000000h"}, want: "1h at most"},
 		"RenewTooShort":    {reason: "The leader renews once a second.", args: []string{"--leader-election-renew-deadline=1s"}, want: "--leader-election-renew-deadline"},
 		"ClusterID":        {reason: "A name is one.", args: []string{"--cluster-id=prod_eu-1.example"}},
 		"ClusterIDSlash":   {reason: "A slash ends a part of a mark.", args: []string{"--cluster-id=prod/eu"}, want: "--cluster-id"},

@@ -50,8 +50,9 @@ func (k *keeper) object(prefix string, ms managers, stored, manifest, after obje
 	maps.Copy(out, after)
 	for _, name := range slices.Sorted(maps.Keys(stored)) {
 		of, path := ms.below(prefixField+name), prefix+name
-		// A null in the manifest takes the field from its other managers.
-		if value, ok := manifest[name]; len(of) == 0 || ok && value == nil {
+		// A null in the manifest takes a field from its other managers, but not the entries of a list.
+		_, isList := stored[name].([]any)
+		if value, ok := manifest[name]; len(of) == 0 || ok && value == nil && (!isList || of.child() == "") {
 			continue
 		}
 		next, present := after[name]
