@@ -89,7 +89,7 @@ func awaitAPIServer(ctx context.Context, cfg *rest.Config, o Options) error {
 		}
 		// The manager needs the address next. Closing the server is not enough if it has not
 		// begun to serve.
-		defer listener.Close() //nolint:errcheck // Usually closed already.
+		defer listener.Close()
 		probes := &http.Server{Handler: http.HandlerFunc(aliveButNotReady), ReadHeaderTimeout: time.Minute}
 		defer probes.Close() //nolint:errcheck // Nothing is lost with a probe.
 		go func() { _ = probes.Serve(listener) }()
