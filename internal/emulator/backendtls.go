@@ -17,12 +17,8 @@ limitations under the License.
 package emulator
 
 import (
-	"crypto/x509"
 	"fmt"
-	"net/http"
-	"net/url"
 	"strings"
-	"time"
 )
 
 // tlsSettings are the tls block of an upstream definition, which gateways store as it was sent.
@@ -98,92 +94,4 @@ func (s *store) tlsWarnings(definitions *[]upstreamDefinition) (warnings []warni
 		}
 	}
 	return warnings
-}
-
-// A Backend is the TLS side of an upstream. Certificates are PEM, and are verified at Options.Now.
-type Backend struct {
-	// Certificate is the backend's chain, leaf first. Empty stands for a certificate of a public CA.
-	Certificate string
-	// ClientCAs, if set, make the backend demand a client certificate that one of them has issued.
-	ClientCAs string
-}
-
-// SetBackend makes the router verify the TLS handshake of each HTTPS call to a host. The host has a
-// port if the upstream's URL has one. Other hosts accept every identity, and are always trusted.
-func (g *Gateway) SetBackend(host string, b Backend) {
-	g.store.lock()
-	defer g.store.mu.Unlock()
-	g.store.backends[host] = b
-}
-
-// connect completes the answer for a call that goes to its upstream, and reports whether it arrives.
-// The router's last resort, the certificate of its own listener, counts as no identity.
-func (s *store) connect(a *Answer, settings tlsSettings) bool {
-	to, err := url.Parse(a.UpstreamURL)
-	if err != nil || to.Scheme != "https" {
-		return true
-	}
-	loaded := s.trust.loaded
-	h := handshake{settings: settings, identity: loaded.ofRole(roleDefault), trusted: loaded.ofUsage(usageUpstream)}
-	if settings.Identity != "" {
-		h.identity = loaded.ofUsage(usageIdentity).named(settings.Identity)
-	}
-	if settings.TrustedCAs != nil {
-		h.trusted = h.trusted.named(settings.TrustedCAs...)
-	}
-	backend, known := s.backends[to.Host]
-	if err = h.loaded(); err == nil && known {
-		err = h.verifyBackend(backend, to.Hostname(), s.now())
-	}
-	if err == nil && (!known || backend.ClientCAs != "") {
-		a.Identity = h.identity.bundle()
-		err = backend.verifyClient(a.Identity, s.now())
-	}
-	if err != nil {
-		a.Status, a.TLSError, a.UpstreamURL, a.UpstreamHeader = http.StatusServiceUnavailable, err.Error(), "", nil
-	}
-	return err == nil
-}
-
-// A handshake has the router's certificates for one upstream.
-type handshake struct {
-	settings          tlsSettings
-	identity, trusted pool
-}
-
-// loaded fails if a route has outlasted a certificate that it names.
-func (h handshake) loaded() error {
-	if h.settings.Identity != "" && len(h.identity) == 0 {
-		return fmt.Errorf("the router lacks the identity %s", h.settings.Identity)
-	}
-	for _, name := range h.settings.TrustedCAs {
-		if len(h.trusted.named(name)) == 0 {
-			return fmt.Errorf("the router lacks the CA %s", name)
-		}
-	}
-	return nil
-}
-
-func (h handshake) verifyBackend(b Backend, host string, now time.Time) error {
-	if b.Certificate == "" && h.settings.TrustedCAs == nil {
-		return nil
-	}
-	leaf, err := verifyPeer(b.Certificate, h.trusted.bundle(), x509.ExtKeyUsageServerAuth, now)
-	if err == nil && h.settings.verifiesHostName() {
-		err = leaf.VerifyHostname(host)
-	}
-	if err != nil {
-		return fmt.Errorf("the router does not trust the backend: %w", err)
-	}
-	return nil
-}
-
-func (b Backend) verifyClient(identity string, now time.Time) error {
-	if b.ClientCAs == "" {
-		return nil
-	}
-	if _, err := verifyPeer(identity, b.ClientCAs, x509.ExtKeyUsageClientAuth, now); err != nil {
-		return fmt.Errorf("the backend refuses the router's identity: %w", err)
-	}
-	return nil
 }

@@ -37,7 +37,10 @@ type Call struct {
 	// Body is read only by the emulated vendor.
 	Body []byte
 	// Certificate is the caller's chain as PEM, leaf first. The caller counts as having its key.
+	// The router sees the chain only if it asks the connection for one.
 	Certificate string
+	// ServerName is the SNI of the caller's connection.
+	ServerName string
 
 	// Provider is the name of the additional provider that a policy of an LLM proxy selects for
 	// the call. Empty selects the default provider.
@@ -66,6 +69,8 @@ type Answer struct {
 	// Identity is the chain that the router presented to the upstream, as PEM. TLSError says why the
 	// handshake failed. See SetBackend.
 	Identity, TLSError string
+	// AskedForCertificate is true if the router asked the caller's connection for a client certificate.
+	AskedForCertificate bool
 	// JWKS is true if the router answered with its own public keys.
 	JWKS bool
 	// Header has what policies add to the response, and the vendor's Content-Encoding.
@@ -106,7 +111,10 @@ func (s *store) call(c Call, hops int) Answer {
 
 	// A malformed query only lacks the key that a policy looks for.
 	query, _ := url.ParseQuery(strings.TrimPrefix(rawQuery, "?"))
-	p := passage{router: s.router, now: s.now(), route: twin, sent: header.Clone(), header: header, query: query, answer: &a, certificate: c.Certificate, pool: s.trust.loaded}
+	p := passage{router: s.router, now: s.now(), route: twin, sent: header.Clone(), header: header, query: query, answer: &a, pool: s.trust.loaded}
+	if a.AskedForCertificate = s.asksForCertificate(c.ServerName); a.AskedForCertificate {
+		p.certificate = c.Certificate
+	}
 	chain := slices.DeleteFunc(slices.Clone(twin.chain), func(s step) bool { return differs(s.provider, twin.provider(c.Provider).name) })
 	for _, step := range chain {
 		if a.Status = p.run(step); a.Status != 0 {
@@ -215,6 +223,7 @@ func (r *route) callWith(credential string) Call {
 		Method: r.method, Host: strings.ReplaceAll(r.vhost, "*", "any"), Header: http.Header{},
 		Path: r.context + pathParameter.ReplaceAllString(strings.ReplaceAll(r.path, "*", "any"), "any"),
 	}
+	c.ServerName = withoutPort(c.Host)
 	for _, h := range r.headers {
 		c.Header.Set(h.Name, h.Value)
 	}
@@ -240,7 +249,10 @@ func (g *Gateway) Router() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		// The vendor takes an incomplete body for an empty one.
 		body, _ := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
-		a := g.Call(Call{Method: r.Method, Host: r.Host, Path: r.URL.RequestURI(), Header: r.Header, Body: body, Certificate: encodeCertificates(value(r.TLS).PeerCertificates)})
+		a := g.Call(Call{
+			Method: r.Method, Host: r.Host, Path: r.URL.RequestURI(), Header: r.Header, Body: body,
+			Certificate: encodeCertificates(value(r.TLS).PeerCertificates), ServerName: value(r.TLS).ServerName,
+		})
 		if a.JWKS {
 			writeJWKS(w)
 			return

@@ -44,6 +44,8 @@ type Certificate struct {
 
 	// PEM is stored as it was sent, and never returned.
 	PEM string `json:"-"`
+	// key is the private key of an identity.
+	key string
 }
 
 // A trustStore has the stored bundles, newest first, and the bundles that the router trusts. The

@@ -17,13 +17,11 @@ limitations under the License.
 package emulator
 
 import (
-	"bytes"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 )
 
 const blockCertificate = "CERTIFICATE"
@@ -54,15 +52,12 @@ func encodeCertificates(chain []*x509.Certificate) string {
 	return string(text)
 }
 
-// issued reports whether a CA has signed a certificate other than its own.
-func issued(ca, c *x509.Certificate) bool {
-	return !ca.Equal(c) && bytes.Equal(c.RawIssuer, ca.RawSubject) && c.CheckSignatureFrom(ca) == nil
-}
-
-// endsOf returns the certificates that have issued none of the others. One chain has one end.
+// endsOf returns the certificates that have signed no other. One chain has one end. A gateway goes by
+// signatures and positions, so a repeated root has signed its copy, and a repeated end counts twice.
 func endsOf(bundle []*x509.Certificate) (ends []*x509.Certificate) {
-	for _, ca := range bundle {
-		if !slices.ContainsFunc(ends, ca.Equal) && !slices.ContainsFunc(bundle, func(c *x509.Certificate) bool { return issued(ca, c) }) {
+	for i, ca := range bundle {
+		others := slices.Delete(slices.Clone(bundle), i, i+1)
+		if !slices.ContainsFunc(others, func(c *x509.Certificate) bool { return c.CheckSignatureFrom(ca) == nil }) {
 			ends = append(ends, ca)
 		}
 	}
@@ -77,17 +72,9 @@ func bottomOf(chain []*x509.Certificate) *x509.Certificate {
 	return chain[0]
 }
 
-// verifyPeer verifies a peer's chain, leaf first, against a bundle of CAs, and returns the leaf.
-func verifyPeer(presented, trusted string, usage x509.ExtKeyUsage, now time.Time) (*x509.Certificate, error) {
-	chain, err := parseCertificates(presented)
-	if err != nil {
-		return nil, err
-	}
-	options := x509.VerifyOptions{Roots: x509.NewCertPool(), Intermediates: x509.NewCertPool(), CurrentTime: now, KeyUsages: []x509.ExtKeyUsage{usage}}
-	options.Roots.AppendCertsFromPEM([]byte(trusted))
-	for _, c := range chain[1:] {
-		options.Intermediates.AddCert(c)
-	}
-	_, err = chain[0].Verify(options)
-	return chain[0], err
+// certPool is never nil, which would stand for the system's CAs.
+func certPool(text string) *x509.CertPool {
+	p := x509.NewCertPool()
+	p.AppendCertsFromPEM([]byte(text))
+	return p
 }

@@ -21,6 +21,7 @@ import (
 	"crypto/sha256"
 	"crypto/x509"
 	"fmt"
+	"net"
 	"net/http"
 	"net/url"
 	"slices"
@@ -73,13 +74,44 @@ func (p *passage) authenticate(s step) int {
 	if accepts == nil {
 		accepts = p.pool.acceptAll()
 	}
-	for _, a := range accepts {
-		leaf, err := verifyPeer(p.certificate, p.pool.ofRole(roleClient).named(a.CA).bundle(), x509.ExtKeyUsageClientAuth, p.now)
-		if err == nil && a.admits(leaf) {
-			return 0
-		}
+	chain, err := parseCertificates(p.certificate)
+	if err == nil && slices.ContainsFunc(accepts, func(a accept) bool { return p.verifies(chain, a.CA) && a.admits(chain[0]) }) {
+		return 0
 	}
 	return cmp.Or(recast[mtlsParams](s.params).OnFailureStatusCode, http.StatusUnauthorized)
+}
+
+// verifies reports whether a caller's chain leads to any certificate of a client CA. The certificates
+// of all client CAs serve as intermediates.
+func (p *passage) verifies(chain []*x509.Certificate, ca string) bool {
+	clientCAs := p.pool.ofRole(roleClient)
+	_, err := chain[0].Verify(x509.VerifyOptions{
+		Roots: certPool(clientCAs.named(ca).bundle()), Intermediates: certPool(p.certificate + "\n" + clientCAs.bundle()),
+		CurrentTime: p.now, KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth},
+	})
+	return err == nil && !chain[0].IsCA
+}
+
+// asksForCertificate reports whether the HTTPS listener asks a connection for a client certificate.
+// The listener decides in the handshake, so by the server name, and before it knows the request.
+func (s *store) asksForCertificate(serverName string) bool {
+	hasRelay := len(s.trust.loaded.ofRole(roleRelay)) > 0
+	return len(s.router.routesWhere(func(o ownedRoute) bool {
+		host := withoutPort(o.vhost)
+		return o.owner.deployed && o.owner.kind == RestAPIs && o.runs(policyMTLS) && (hasRelay || !isServerName(host) || hostRank(host, serverName) != nil)
+	})) > 0
+}
+
+// isServerName reports whether the listener can match a host with the server name of a handshake.
+func isServerName(host string) bool {
+	return net.ParseIP(host) == nil && !strings.HasSuffix(host, ".") && !strings.Contains(strings.TrimPrefix(host, "*."), "*")
+}
+
+func withoutPort(host string) string {
+	if name, _, err := net.SplitHostPort(host); err == nil {
+		return name
+	}
+	return host
 }
 
 func (a accept) admits(leaf *x509.Certificate) bool {

@@ -144,7 +144,7 @@ func (s *store) written(a *apiRow) restAPI {
 		accepts, remarks := s.trust.stored.spellOut(use.field()+".params.accept", acceptsOf(*p.Params))
 		(*p.Params)["accept"], warnings = accepts, append(warnings, remarks...)
 	}
-	if len(uses) > 0 && unlessBlank(value(doc.Spec.Vhosts).Main, defaultHost) == defaultHost {
+	if len(uses) > 0 && !isServerName(withoutPort(unlessBlank(value(doc.Spec.Vhosts).Main, defaultHost))) {
 		warnings = append(warnings, warning{"MTLS_HOSTNAME_NOT_SCOPED", "spec.vhosts.main", "the API has no host of its own, so every caller is asked for a certificate"})
 	}
 	doc.Status.Warnings = slices.Concat(warnings, s.tlsWarnings(a.built.UpstreamDefinitions))

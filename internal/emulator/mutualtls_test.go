@@ -18,6 +18,7 @@ package emulator
 
 import (
 	"crypto/sha256"
+	"crypto/x509"
 	"encoding/pem"
 	"fmt"
 	"net/http"
@@ -55,6 +56,7 @@ func TestCallersCertificate(t *testing.T) {
 		"NoCertificate":   {"", "", 401},
 		"OwnStatus":       {"onFailureStatusCode: 403", "", 403},
 		"Expired":         {"", certtest.Issued("partners", "shop", notBefore), 401},
+		"CAAsCaller":      {"", certtest.CA("partners"), 401},
 		"CAOfBackends":    {"", issuedBy("backends", "shop"), 401},
 		"CAOfARelay":      {"", issuedBy("relays", "shop"), 401},
 		"AnotherClientCA": {"accept: [{ca: staff}]", shop, 401},
@@ -79,30 +81,87 @@ func TestCallersCertificate(t *testing.T) {
 	}
 }
 
+func TestChainOfAClientCA(t *testing.T) {
+	root, issuing, sibling := certtest.CA("root"), certtest.Intermediate("root", "issuing", notAfter), certtest.Intermediate("root", "sibling", notAfter)
+	for name, tc := range map[string]struct {
+		entry  string
+		stored bool
+	}{
+		"Chain":       {issuing + root, true},
+		"RootFirst":   {root + issuing, true},
+		"Repeated":    {root + root, false},
+		"RepeatedEnd": {issuing + issuing + root, false},
+		"Renewed":     {root + certtest.Until("root", notAfter), false},
+		"Siblings":    {issuing + sibling + root, false},
+		"Unrelated":   {root + certtest.CA("other"), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := New(Options{Version: Version2026100})
+			if stored := g.AddClientCA("partners", tc.entry); stored != tc.stored {
+				t.Fatalf("stored is %t", stored)
+			}
+			if !tc.stored {
+				return
+			}
+			apply(t, g, RestAPIs, "a", behindMTLS(""))
+			if got := g.CallWith(RestAPIs, "a", "", WithCertificate(issuedBy("sibling", "shop")+sibling)).Status; got != http.StatusOK {
+				t.Errorf("the caller of a sibling CA gets %d", got)
+			}
+		})
+	}
+}
+
+func TestListenerAsksByServerName(t *testing.T) {
+	g := New(Options{Version: Version2026100})
+	g.AddClientCA("partners", certtest.CA("partners"))
+	apply(t, g, RestAPIs, "public", "context: /public, "+oneRoute)
+	want := func(serverName string, status int, asksAll bool) {
+		t.Helper()
+		got := g.Call(Call{Host: "a.example.org", Path: "/a/", ServerName: serverName, Certificate: issuedBy("partners", "shop")})
+		if asked := g.CallWith(RestAPIs, "public", "").AskedForCertificate; got.Status != status || asked != asksAll {
+			t.Errorf("with the server name %q: %+v; another API's caller is asked: %t", serverName, got, asked)
+		}
+	}
+	apply(t, g, RestAPIs, "a", behindMTLS(""))
+	want("", http.StatusOK, true)
+
+	send(t, g, http.MethodPut, RestAPIs, "a", behindMTLS("")+", vhosts: {main: a.example.org}")
+	want("A.example.org", http.StatusOK, false)
+	want("b.example.org", http.StatusUnauthorized, false)
+	want("", http.StatusUnauthorized, false)
+}
+
+func backendOf(ca, host, clientCAs string) Backend {
+	return Backend{Certificate: issuedBy(ca, host), PrivateKey: certtest.Key(host), ClientCAs: clientCAs}
+}
+
 func TestBackendsHandshake(t *testing.T) {
 	const untrusted, refused = "does not trust the backend", "refuses the router's identity"
-	server, named, fallback := issuedBy("backends", "backend"), issuedBy("gateways", "named"), issuedBy("defaults", "fallback")
+	named, fallback := issuedBy("gateways", "named"), issuedBy("defaults", "fallback")
+	server := certtest.IssuedFor("gateways", "server", notAfter, x509.ExtKeyUsageServerAuth)
 	for name, tc := range map[string]struct {
 		settings          string
 		backend           Backend
 		failure, identity string
 	}{
-		"GatewayWideTrust":  {backend: Backend{Certificate: server}},
+		"GatewayWideTrust":  {backend: backendOf("backends", "backend", "")},
 		"PublicCA":          {},
 		"PublicCAReplaced":  {settings: "trustedCAs: [backends]", failure: untrusted},
-		"TrustReplaced":     {settings: "trustedCAs: [others]", backend: Backend{Certificate: server}, failure: untrusted},
-		"CAOfCallers":       {backend: Backend{Certificate: issuedBy("partners", "backend")}, failure: untrusted},
-		"AnotherHost":       {backend: Backend{Certificate: issuedBy("backends", "other")}, failure: untrusted},
-		"HostNotVerified":   {settings: "verifyHostName: false", backend: Backend{Certificate: issuedBy("backends", "other")}},
-		"NamedIdentity":     {settings: "identity: named, trustedCAs: [backends]", backend: Backend{server, certtest.CA("gateways")}, identity: named},
-		"DefaultIdentity":   {backend: Backend{server, certtest.CA("defaults")}, identity: fallback},
-		"IdentityOfOtherCA": {settings: "identity: named", backend: Backend{server, certtest.CA("defaults")}, failure: refused, identity: named},
+		"TrustReplaced":     {settings: "trustedCAs: [others]", backend: backendOf("backends", "backend", ""), failure: untrusted},
+		"CAOfCallers":       {backend: backendOf("partners", "backend", ""), failure: untrusted},
+		"AnotherHost":       {backend: backendOf("backends", "other", ""), failure: untrusted},
+		"HostNotVerified":   {settings: "verifyHostName: false", backend: backendOf("backends", "other", "")},
+		"NamedIdentity":     {settings: "identity: named, trustedCAs: [backends]", backend: backendOf("backends", "backend", certtest.CA("gateways")), identity: named},
+		"DefaultIdentity":   {backend: backendOf("backends", "backend", certtest.CA("defaults")), identity: fallback},
+		"NotForClients":     {settings: "identity: server", backend: backendOf("backends", "backend", certtest.CA("gateways")), failure: refused, identity: server},
+		"IdentityOfOtherCA": {settings: "identity: named", backend: backendOf("backends", "backend", certtest.CA("defaults")), failure: refused, identity: named},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := New(Options{Version: Version2026100})
 			g.AddCertificate("backends", certtest.CA("backends"))
 			g.AddCertificate("others", certtest.CA("others"))
 			g.AddClientCA("partners", certtest.CA("partners"))
+			g.AddIdentity("server", server, certtest.Key("server"))
 			g.AddIdentity("named", named, certtest.Key("named"))
 			g.Do(http.MethodPost, "/certificates", upload{Name: "fallback", Usage: usageIdentity, Role: roleDefault, Certificate: fallback, PrivateKey: certtest.Key("fallback")})
 			g.SetBackend("backend:8443", tc.backend)

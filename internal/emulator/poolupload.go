@@ -41,7 +41,7 @@ var (
 	privateKeyBlock     = regexp.MustCompile(`-----BEGIN [A-Z0-9 ]*PRIVATE KEY`)
 )
 
-// An upload is the body of a write of a certificate. The private key is checked, and not stored.
+// An upload is the body of a write of a certificate.
 type upload struct {
 	Name        string         `json:"name"`
 	Certificate string         `json:"certificate"`
@@ -78,6 +78,7 @@ func (g *Gateway) readUpload(w http.ResponseWriter, req *http.Request, replaced 
 		return c, false
 	}
 	c.ID, c.Name, c.Role, c.Match = value(replaced).ID, u.Name, u.Role, recast[*SANs](u.Match)
+	c.key = u.PrivateKey
 	if c.Usage == usageDownstream {
 		c.Role = cmp.Or(c.Role, roleClient)
 	}

@@ -18,6 +18,7 @@ package emulator
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/ecdsa"
 	"crypto/elliptic"
@@ -186,7 +187,7 @@ func (s *Server) RotateCA() error {
 	if err != nil {
 		return err
 	}
-	cert, err := ca.serverCertificate()
+	cert, err := ca.serverCertificate("localhost")
 	if err != nil {
 		return err
 	}
@@ -225,18 +226,18 @@ func (s *Server) tlsConfig(clients bool) *tls.Config {
 }
 
 // RouterTLS returns the settings of an HTTPS listener for Gateway.Router on this machine, and the
-// listener's new CA as PEM. The listener asks every caller for a certificate, and leaves the verdict
-// to the policy mtls-auth.
+// listener's new CA as PEM. The listener has a certificate for any server name. It asks every caller
+// for a certificate, which the router ignores where a gateway would not have asked.
 func RouterTLS() (_ *tls.Config, caPEM []byte, _ error) {
 	ca, err := newAuthority()
 	if err != nil {
 		return nil, nil, err
 	}
-	cert, err := ca.serverCertificate()
-	if err != nil {
-		return nil, nil, err
+	forName := func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+		cert, err := ca.serverCertificate(cmp.Or(hello.ServerName, "localhost"))
+		return &cert, err
 	}
-	return &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{cert}, ClientAuth: tls.RequestClientCert}, ca.pem, nil
+	return &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: forName, ClientAuth: tls.RequestClientCert}, ca.pem, nil
 }
 
 // authority is a certificate authority.
@@ -279,8 +280,8 @@ func newAuthority() (*authority, error) {
 	return &authority{cert: cert, key: key, pem: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})}, nil
 }
 
-func (a *authority) serverCertificate() (tls.Certificate, error) {
-	cert, key, err := a.issue("127.0.0.1", x509.ExtKeyUsageServerAuth)
+func (a *authority) serverCertificate(name string) (tls.Certificate, error) {
+	cert, key, err := a.issue(name, x509.ExtKeyUsageServerAuth)
 	if err != nil {
 		return tls.Certificate{}, err
 	}
@@ -301,7 +302,7 @@ func (a *authority) issue(name string, usage x509.ExtKeyUsage) (cert, keyPEM []b
 		Subject:      pkix.Name{CommonName: name},
 		NotBefore:    notBefore, NotAfter: notAfter,
 		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{usage},
-		DNSNames:    []string{"localhost"},
+		DNSNames:    []string{name},
 		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback},
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, a.cert, &key.PublicKey, a.key)

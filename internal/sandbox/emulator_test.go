@@ -23,6 +23,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
 )
@@ -46,7 +47,7 @@ func TestCurlLogsInWithACertificate(t *testing.T) {
 		args := []string{"-sS", "--noproxy", "*", "-o", os.DevNull, "-w", "%{http_code}", "--cacert", s.RouterCA, s.RouterTLS + "/orders"}
 		if caller != "" {
 			file := filepath.Join(s.dir, caller+".pem")
-			if err := os.WriteFile(file, []byte(certtest.CA(caller)+certtest.Key(caller)), 0o600); err != nil {
+			if err := os.WriteFile(file, []byte(certtest.Issued(caller, "shop", time.Now().Add(time.Hour))+certtest.Key("shop")), 0o600); err != nil {
 				t.Fatal(err)
 			}
 			args = append(args, "--cert", file)

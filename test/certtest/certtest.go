@@ -14,7 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package certtest makes certificates for tests.
+// Package certtest makes certificates for tests. A name decides on the key, and up to a # it is the
+// common name too: "ca#2" is the CA "ca" with a new key.
 package certtest
 
 import (
@@ -26,8 +27,11 @@ import (
 	"encoding/asn1"
 	"encoding/pem"
 	"math/big"
+	"strings"
 	"time"
 )
+
+var longAgo = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // CA returns a self-signed certificate that is valid until 2100, as PEM.
 func CA(name string) string {
@@ -36,33 +40,50 @@ func CA(name string) string {
 
 // Until returns a self-signed certificate as PEM. The same arguments give the same bytes.
 func Until(name string, notAfter time.Time) string {
-	return Between(name, time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC), notAfter)
+	return Between(name, longAgo, notAfter)
 }
 
 // Between is Until with a start of validity.
 func Between(name string, notBefore, notAfter time.Time) string {
-	key := keyOf(name)
-	template := &x509.Certificate{
-		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: name}, SubjectKeyId: []byte{1},
-		NotBefore: notBefore, NotAfter: notAfter,
+	return issueCA(name, name, notBefore, notAfter)
+}
+
+// Intermediate returns a CA that the CA issuer has signed, as PEM.
+func Intermediate(issuer, name string, notAfter time.Time) string {
+	return issueCA(issuer, name, longAgo, notAfter)
+}
+
+func issueCA(issuer, name string, notBefore, notAfter time.Time) string {
+	return issue(issuer, name, &x509.Certificate{
+		SerialNumber: big.NewInt(1), SubjectKeyId: []byte{1}, NotBefore: notBefore, NotAfter: notAfter,
 		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
-	}
-	// Ed25519 signs without randomness.
-	der, err := x509.CreateCertificate(nil, template, template, key.Public(), key)
-	return encode("CERTIFICATE", der, err)
+	})
 }
 
 // Issued returns a certificate for clients and for the host name, as PEM. CA(issuer) has signed it,
 // and Key(name) is its private key.
 func Issued(issuer, name string, notAfter time.Time) string {
-	template := &x509.Certificate{
-		SerialNumber: big.NewInt(2), Subject: pkix.Name{CommonName: name}, DNSNames: []string{name},
-		NotBefore: time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC), NotAfter: notAfter,
-		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth, x509.ExtKeyUsageServerAuth},
-	}
-	parent := &x509.Certificate{Subject: pkix.Name{CommonName: issuer}}
-	der, err := x509.CreateCertificate(nil, template, parent, keyOf(name).Public(), keyOf(issuer))
+	return IssuedFor(issuer, name, notAfter, x509.ExtKeyUsageClientAuth, x509.ExtKeyUsageServerAuth)
+}
+
+// IssuedFor is Issued with other extended key usages.
+func IssuedFor(issuer, name string, notAfter time.Time, usages ...x509.ExtKeyUsage) string {
+	return issue(issuer, name, &x509.Certificate{
+		SerialNumber: big.NewInt(2), DNSNames: []string{name}, NotBefore: longAgo, NotAfter: notAfter,
+		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: usages,
+	})
+}
+
+func issue(issuer, name string, template *x509.Certificate) string {
+	template.Subject = subjectOf(name)
+	// Ed25519 signs without randomness.
+	der, err := x509.CreateCertificate(nil, template, &x509.Certificate{Subject: subjectOf(issuer)}, keyOf(name).Public(), keyOf(issuer))
 	return encode("CERTIFICATE", der, err)
+}
+
+func subjectOf(name string) pkix.Name {
+	commonName, _, _ := strings.Cut(name, "#")
+	return pkix.Name{CommonName: commonName}
 }
 
 // NegativeSerial is CA with the serial number -1, which crypto/x509 does not issue. Its signature is wrong.

@@ -72,7 +72,7 @@ func TestRenewalOfNamedCA(t *testing.T) {
 	for usage, spec := range map[v1alpha1.CertificateUsage]string{v1alpha1.CertificateUsageDownstream: acceptsCA, v1alpha1.CertificateUsageUpstream: trustsCA} {
 		t.Run(string(usage), func(t *testing.T) {
 			w := newMutualWorld(t)
-			w.Gateway.SetBackend("backend.test", emulator.Backend{Certificate: leaf("backend.test")})
+			w.Gateway.SetBackend("backend.test", emulator.Backend{Certificate: leaf("backend.test"), PrivateKey: certtest.Key("backend.test")})
 			as := func(mg cert) { mg.Spec.ForProvider.Usage = usage }
 			mg := w.add("a", first, as)
 			follow := func() { w.deploy("orders", fmt.Sprintf(spec, w.Get(mg).Status.AtProvider.Name)) }

@@ -58,7 +58,9 @@ func start(t *testing.T, version emulator.Version) *world {
 	p := scenario.NewProvider(t, scenario.Options{Gateway: emulator.Options{Version: version, RouterPoll: 3 * time.Second}},
 		scenario.ControllerOf(certificate.Kind), scenario.ControllerOf(restapi.Kind), scenario.ControllerOf(agent.Kind))
 	p.EditConfig(func(c *config.ClusterProviderConfig) { c.Spec.Certificates = "Allow" })
-	p.Gateway.SetBackend(backendHost, emulator.Backend{Certificate: certtest.Issued("backends", backendHost, in(2090)), ClientCAs: certtest.CA("gateways")})
+	p.Gateway.SetBackend(backendHost, emulator.Backend{
+		Certificate: certtest.Issued("backends", backendHost, in(2090)), PrivateKey: certtest.Key(backendHost), ClientCAs: certtest.CA("gateways"),
+	})
 	return &world{Provider: p, t: t, always: func() {}}
 }
 
