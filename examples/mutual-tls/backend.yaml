@@ -1,4 +1,6 @@
-# The gateway logs in to a backend with the Secret ledger-client, as cert-manager writes it.
+# The gateway logs in to a backend with the Secret ledger-client, and trusts the backend
+# through the ConfigMap ledger-ca. ../cert-manager/backend.yaml fills both, from a Bundle and a CA
+# with rotationPolicy: Never.
 # Needs gateway 2026.10.0, and certificates: Allow in the provider config.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Certificate
@@ -18,9 +20,8 @@ metadata:
   name: ledger-ca
 spec:
   forProvider:
-    certificateSecretRef:
-      name: ledger-client
-      key: ca.crt
+    certificateConfigMapRef:
+      name: ledger-ca
 ---
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi

@@ -17,7 +17,6 @@ limitations under the License.
 package convert
 
 import (
-	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"crypto/tls"
@@ -26,7 +25,6 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -83,43 +81,13 @@ func (b Bundle) PEM() string {
 	return out.String()
 }
 
-// Expiry returns when the next certificate expires, or when the last one expired. It also returns
-// the number of expired certificates.
-func (b Bundle) Expiry(now time.Time) (notAfter time.Time, expired int) {
-	ends := make([]time.Time, len(b))
-	for i, c := range b {
-		ends[i] = c.NotAfter
-		if !c.NotAfter.After(now) {
-			expired++
-		}
-	}
-	slices.SortFunc(ends, time.Time.Compare)
-	return ends[min(expired, len(ends)-1)].UTC(), expired
-}
-
-// Start returns when the next certificate becomes valid, and the number of those that are not valid yet.
-func (b Bundle) Start(now time.Time) (notBefore time.Time, early int) {
-	for _, c := range b {
-		if c.NotBefore.After(now) && c.NotAfter.After(now) {
-			if early++; early == 1 || c.NotBefore.Before(notBefore) {
-				notBefore = c.NotBefore.UTC()
-			}
-		}
-	}
-	return notBefore, early
-}
-
 // Principal returns the certificate by which the gateway describes a bundle with a usage: the lowest
 // in the chain of a downstream CA, and otherwise the first.
 func (b Bundle) Principal(usage string) *x509.Certificate {
-	if usage != gateway.UsageDownstream {
-		return b[0]
+	if usage == gateway.UsageDownstream {
+		return b.lowest()[0]
 	}
-	return b[max(0, slices.IndexFunc(b, func(c *x509.Certificate) bool {
-		return !slices.ContainsFunc(b, func(other *x509.Certificate) bool {
-			return !other.Equal(c) && bytes.Equal(other.RawIssuer, c.RawSubject)
-		})
-	}))]
+	return b[0]
 }
 
 // Resembles reports whether everything that the gateway shows of a bundle matches b.

@@ -18,10 +18,15 @@ package convert
 
 import (
 	"encoding/base64"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"pgregory.net/rapid"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
 )
@@ -64,15 +69,30 @@ func TestParseBundle(t *testing.T) {
 	}
 }
 
-func TestBundleExpiry(t *testing.T) {
+// contract: X5
+func TestValidity(t *testing.T) {
 	year := func(y int) time.Time { return time.Date(y, time.January, 1, 0, 0, 0, 0, time.UTC) }
-	b, err := ParseBundle(certtest.Until("late", year(2040)) + certtest.Until("early", year(2030)))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, tc := range []struct{ now, want, expired int }{{2020, 2030, 0}, {2030, 2040, 1}, {2050, 2040, 2}} {
-		if got, expired := b.Expiry(year(tc.now)); !got.Equal(year(tc.want)) || expired != tc.expired {
-			t.Errorf("in %d: %s and %d expired; want %d and %d", tc.now, got, expired, tc.want, tc.expired)
+	root, issuing := certtest.Until("root", year(2040)), certtest.Intermediate("root", "issuing", year(2030))
+	for name, tc := range map[string]struct {
+		usage, text    string
+		now, next, end int
+	}{
+		"BeforeAll":       {gateway.UsageUpstream, root + issuing, 2020, 2030, 2040},
+		"Between":         {gateway.UsageUpstream, root + issuing, 2030, 2040, 2040},
+		"AfterAll":        {gateway.UsageUpstream, root + issuing, 2050, 2040, 2040},
+		"Renewed":         {gateway.UsageUpstream, root + certtest.Until("root", year(2050)), 2020, 2050, 2050},
+		"NewKey":          {gateway.UsageUpstream, root + certtest.Until("root#2", year(2050)), 2020, 2040, 2050},
+		"IssuingCA":       {gateway.UsageDownstream, root + issuing, 2035, 2030, 2030},
+		"SignedEachOther": {gateway.UsageDownstream, certtest.Intermediate("issuing", "root", year(2040)) + issuing, 2020, 2030, 2040},
+		"SelfSigned":      {gateway.UsageIdentity, root, 2020, 2040, 2040},
+		"IdentityInALoop": {gateway.UsageIdentity, certtest.Issued("root", "leaf", year(2050)) + certtest.Intermediate("issuing", "root", year(2040)) + issuing, 2020, 2030, 2030},
+	} {
+		b, err := ParseBundle(tc.text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if v := b.Validity(tc.usage, year(tc.now)); !v.Next.Equal(year(tc.next)) || !v.End().Equal(year(tc.end)) {
+			t.Errorf("%s: the next expiry is %s and the end %s; want %d and %d", name, v.Next, v.End(), tc.next, tc.end)
 		}
 	}
 }
@@ -113,4 +133,29 @@ func TestPrincipal(t *testing.T) {
 			t.Errorf("usage %q: got %s, want %s", usage, got, want)
 		}
 	}
+}
+
+// The emulator has the gateway's rule for one entry, and must take each chain of any source.
+//
+// contract: X10
+func TestGatewayTakesEveryChain(t *testing.T) {
+	names, end := rapid.SampledFrom([]string{"a", "a#2", "b", "c", "d"}), time.Date(2090, time.January, 1, 0, 0, 0, 0, time.UTC)
+	anyCA := rapid.Custom(func(t *rapid.T) string {
+		return certtest.Intermediate(names.Draw(t, "issuer"), names.Draw(t, "name"), end.AddDate(rapid.IntRange(0, 1).Draw(t, "renewal"), 0, 0))
+	})
+	rapid.Check(t, func(t *rapid.T) {
+		b, err := ParseBundle(strings.Join(rapid.SliceOfN(anyCA, 1, 6).Draw(t, "source"), ""))
+		if err != nil {
+			t.Fatal(err)
+		}
+		g, chains := emulator.New(emulator.Options{Version: emulator.Version2026100}), b.Distinct().Chains()
+		for i, chain := range chains {
+			if !g.AddClientCA(strconv.Itoa(i), chain.PEM()) {
+				t.Fatalf("the gateway refuses %v", chain.Authorities())
+			}
+		}
+		if all := slices.Concat(chains...); len(all) != len(b.Distinct()) || len(all.Distinct()) != len(all) {
+			t.Fatalf("the chains have %d of %d certificates", len(all), len(b.Distinct()))
+		}
+	})
 }

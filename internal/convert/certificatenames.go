@@ -20,13 +20,17 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// policyMutualTLS lets callers log in with a client certificate.
-const policyMutualTLS = "mtls-auth"
+// PolicyMutualTLS lets callers log in with a client certificate.
+const PolicyMutualTLS = "mtls-auth"
+
+// NameSeparator stands between the names of one Certificate's entries in the annotation with an API's inputs.
+const NameSeparator = ","
 
 // RenameCertificates replaces each name of a certificate in the spec of an artifact. The spec is that of
 // the gateway or a spec.forProvider, typed or not: all have these names in the same fields.
@@ -56,6 +60,23 @@ func CertificateNames(spec gateway.AnySpec) (names []string) {
 		return name
 	})
 	return names
+}
+
+// NamesCertificate reports whether an artifact names a certificate. It also reads the provider's
+// annotation, because a gateway replica without mutual TLS leaves the tls blocks out of its answers.
+func NamesCertificate(a gateway.AnyArtifact, name string) bool {
+	for _, names := range ReadInputs(a.Metadata.Annotations).Objects {
+		if slices.Contains(strings.Split(names, NameSeparator), name) {
+			return true
+		}
+	}
+	return slices.Contains(CertificateNames(a.Spec), name)
+}
+
+// AcceptsEveryCA reports whether a spec has the policy mtls-auth without an accept list.
+func AcceptsEveryCA(spec gateway.AnySpec) bool {
+	tree, _ := specTree(spec) // The spec was decoded from JSON.
+	return slices.ContainsFunc(mutualTLSParams(tree), func(params map[string]any) bool { return params["accept"] == nil })
 }
 
 func specTree[S any](spec S) (tree map[string]any, err error) {
@@ -90,16 +111,25 @@ func visitCertificates(spec map[string]any, rename func(name, usage string) stri
 			trusted[i] = renamed(trusted[i], gateway.UsageUpstream)
 		}
 	}
-	for _, parent := range append(objectsOf(spec["operations"]), spec) {
-		for _, policy := range objectsOf(parent["policies"]) {
-			params, _ := policy["params"].(map[string]any)
-			for _, entry := range objectsOf(params["accept"]) {
-				if ca, ok := entry["ca"]; ok && policy["name"] == policyMutualTLS {
-					entry["ca"] = renamed(ca, gateway.UsageDownstream)
-				}
+	for _, params := range mutualTLSParams(spec) {
+		for _, entry := range objectsOf(params["accept"]) {
+			if ca, ok := entry["ca"]; ok {
+				entry["ca"] = renamed(ca, gateway.UsageDownstream)
 			}
 		}
 	}
+}
+
+// mutualTLSParams returns the params of each mtls-auth policy, which are nil if it has none.
+func mutualTLSParams(spec map[string]any) (all []map[string]any) {
+	for _, parent := range append(objectsOf(spec["operations"]), spec) {
+		for _, policy := range objectsOf(parent["policies"]) {
+			if params, _ := policy["params"].(map[string]any); policy["name"] == PolicyMutualTLS {
+				all = append(all, params)
+			}
+		}
+	}
+	return all
 }
 
 // objectsOf returns the objects in a JSON list.

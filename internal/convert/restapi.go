@@ -17,6 +17,7 @@ limitations under the License.
 package convert
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -35,21 +36,23 @@ func RestAPI(handle string, p v1alpha1.RestApiParameters, plans []string, owner 
 
 const subscriptionPolicy = "subscription-validation"
 
-// UnknownSubscriptionPolicy returns a version of the policy subscription-validation in an API that
-// is not known to enforce the limits of plans, or "". The drafts of v2 leave those to another policy.
+// UnknownSubscriptionPolicy describes a version of the policy subscription-validation in an API that is
+// not known to enforce the limits of plans, or returns "". The drafts of v2 leave those to another policy.
 func UnknownSubscriptionPolicy(s gateway.RestAPISpec) string {
 	policies := slices.Clone(s.Policies)
 	for _, o := range s.Operations {
 		policies = append(policies, o.Policies...)
 	}
 	for _, p := range policies {
-		// No version means the latest in the gateway's image, which is v1 in every release.
-		if p.Name == subscriptionPolicy && !slices.Contains([]string{"", "v0", "v1"}, p.Version) && !strings.Contains(p.Version, ExpressionStart) {
-			return p.Version
+		if p.Name == subscriptionPolicy && p.Version != "v0" && p.Version != "v1" && !strings.Contains(p.Version, ExpressionStart) {
+			return cmp.Or(p.Version, NoPolicyVersion)
 		}
 	}
 	return ""
 }
+
+// NoPolicyVersion describes a policy that follows the newest version in the gateway's image.
+const NoPolicyVersion = "no version"
 
 // ChecksSubscriptions reports whether every operation of an API has the policy
 // subscription-validation, without which the gateway checks neither tokens nor limits, and whether

@@ -94,6 +94,7 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 		return nil, fail
 	}
 	if resp.StatusCode >= 200 && resp.StatusCode <= 299 {
+		reportWarnings(req, limited, func() redactor { return c.redactor(req, body, content) })
 		return &response{client: c, call: call, status: resp.StatusCode, body: limited, deprecated: fail.deprecated}, nil
 	}
 	c.describeFailure(fail, resp, limited, c.redactor(req, body, content))

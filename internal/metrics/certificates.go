@@ -34,7 +34,7 @@ type certificates struct {
 
 func newCertificates() *certificates {
 	return &certificates{expiry: prometheus.V2.NewDesc(namespace+"_certificate_expiry_timestamp_seconds",
-		"Unix time at which the next certificate in a Certificate's bundle at the gateway expires, or at which the last one expired.",
+		"Unix time of the next expiry in a Certificate that makes calls fail, or at which the Certificate expired.",
 		prometheus.UnconstrainedLabels{"certificate_namespace", "certificate_name"}, nil, prometheus.WithUnit("seconds"))}
 }
 

@@ -52,7 +52,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Certificate gives a gateway the CAs of backends, a CA of callers, or an identity to
+          A Certificate gives a gateway the CAs of backends, the CAs of callers, or an identity to
           present to backends. A CA can affect every API on the gateway, so the provider
           config must set certificates to Allow. The bundle's name on the gateway starts with
           the base name: the crossplane.io/external-name annotation or, if that is unset,
@@ -253,6 +253,36 @@ spec:
               atProvider:
                 description: State of the bundle as observed on the gateway.
                 properties:
+                  authorities:
+                    description: |-
+                      The CAs in the source that the gateway has. The gateway trusts each CA, and all CAs
+                      that it has issued. The list is empty for an identity, and for a bundle that another client uploaded.
+                    items:
+                      description: |-
+                        A CertificateAuthority is a CA that a Certificate makes the gateway trust. Certificates
+                        with the same subject and public key are renewals of one CA.
+                      properties:
+                        issuer:
+                          description: Issuer of the CA. It is absent for a root CA.
+                          type: string
+                        keyFingerprint:
+                          description: The first 16 hex digits of the SHA-256 of the
+                            CA's public key.
+                          type: string
+                        notAfter:
+                          description: Time when the last certificate of the CA expires.
+                          format: date-time
+                          type: string
+                        subject:
+                          description: Subject of the CA.
+                          type: string
+                      required:
+                      - keyFingerprint
+                      - notAfter
+                      - subject
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   count:
                     description: Number of certificates in the bundle.
                     format: int64
@@ -261,6 +291,26 @@ spec:
                     description: Management API endpoint of the gateway that has the
                       bundle.
                     type: string
+                  entries:
+                    description: |-
+                      All entries on the gateway, if the source of a client CA has several chains. The fields
+                      id, name, subject and issuer then describe the first entry.
+                    items:
+                      description: A CertificateEntry is one entry of the gateway's
+                        list of certificates.
+                      properties:
+                        id:
+                          description: ID that the gateway assigned to the entry.
+                          type: string
+                        name:
+                          description: Name of the entry on the gateway.
+                          type: string
+                      required:
+                      - id
+                      - name
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   fingerprint:
                     description: |-
                       SHA-256 of an identity's leaf certificate, in hex. It is set only if this resource
@@ -280,9 +330,8 @@ spec:
                     type: string
                   notAfter:
                     description: |-
-                      Time when the next certificate of the bundle expires, or when the last one
-                      expired. For a bundle that another client uploaded, the gateway reports only the
-                      expiry of the first certificate.
+                      Time of the next expiry that makes calls fail, and at the latest validUntil. For a
+                      bundle that another client uploaded, the gateway reports the expiry of only one certificate.
                     format: date-time
                     type: string
                   origin:
@@ -290,12 +339,51 @@ spec:
                       How this resource came to own a bundle: Created, or Imported (by the
                       crossplane.io/external-name annotation).
                     type: string
+                  removedAuthorities:
+                    description: The CAs that have left the source in the last seven
+                      days.
+                    items:
+                      description: A RemovedCertificateAuthority is a CA that left
+                        a Certificate's source before it expired.
+                      properties:
+                        issuer:
+                          description: Issuer of the CA. It is absent for a root CA.
+                          type: string
+                        keyFingerprint:
+                          description: The first 16 hex digits of the SHA-256 of the
+                            CA's public key.
+                          type: string
+                        notAfter:
+                          description: Time when the last certificate of the CA expires.
+                          format: date-time
+                          type: string
+                        removedAt:
+                          description: Time when the provider noticed the removal.
+                          format: date-time
+                          type: string
+                        subject:
+                          description: Subject of the CA.
+                          type: string
+                      required:
+                      - keyFingerprint
+                      - notAfter
+                      - removedAt
+                      - subject
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   subject:
                     description: Subject of the bundle's first certificate.
                     type: string
                   usage:
                     description: 'What the gateway uses the bundle for: upstream,
                       downstream or identity.'
+                    type: string
+                  validUntil:
+                    description: |-
+                      Time from which the Certificate counts as expired: when the last CA expires, or the first
+                      certificate of an identity's chain. It is absent for a bundle that another client uploaded.
+                    format: date-time
                     type: string
                 type: object
               conditions:

@@ -58,7 +58,7 @@ func (f killSequence) String() string {
 // with exactly the desired objects: no duplicate, no orphan, no need for a human, and no change to
 // a foreign object.
 //
-// contract: S8, S11, S12, S18, S19, S23, S27, S33, S37, S38, S39, S40, S45, S46, S47, R1, R2, P1, P4, P5, K3, K4, L3, L8, X2, Y1, Y3, Y9, A11
+// contract: S8, S11, S12, S18, S19, S23, S27, S33, S37, S38, S39, S40, S45, S46, S47, R1, R2, P1, P4, P5, K3, K4, L3, L8, X2, X8, X10, Y1, Y3, Y9, A11
 func TestKill(t *testing.T) {
 	t.Parallel()
 	for _, j := range slices.Concat(journeys(), apiKeyJourneys(), certificateJourneys(), credentialJourneys(), aiJourneys(), replacementJourneys(), takeoverJourneys()) {

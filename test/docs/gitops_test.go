@@ -285,7 +285,15 @@ func TestOtherTools(t *testing.T) {
 	for file, want := range map[string][]string{
 		"gitops/argocd-applications.yaml": {"argoproj.io/v1alpha1 Application argocd/apis", "argoproj.io/v1alpha1 Application argocd/subscriptions"},
 		"gitops/flux.yaml":                {"kustomize.toolkit.fluxcd.io/v1 Kustomization flux-system/apis", "kustomize.toolkit.fluxcd.io/v1 Kustomization flux-system/subscriptions"},
-		"backup/velero.yaml":              {"velero.io/v1 Schedule velero/apis", "velero.io/v1 Restore velero/apis"},
+		"cert-manager/callers.yaml": {
+			"cert-manager.io/v1 Issuer cert-manager/partners-bootstrap", "cert-manager.io/v1 Certificate cert-manager/partners-1",
+			"trust.cert-manager.io/v1alpha1 Bundle /partners-ca", "cert-manager.io/v1 ClusterIssuer /partners",
+		},
+		"cert-manager/backend.yaml": {
+			"cert-manager.io/v1 Issuer cert-manager/ledger-bootstrap", "cert-manager.io/v1 Certificate cert-manager/ledger-1",
+			"trust.cert-manager.io/v1alpha1 Bundle /ledger-ca", "cert-manager.io/v1 ClusterIssuer /ledger", "cert-manager.io/v1 Certificate default/ledger-client",
+		},
+		"backup/velero.yaml": {"velero.io/v1 Schedule velero/apis", "velero.io/v1 Restore velero/apis"},
 	} {
 		content, err := os.ReadFile(filepath.Join(root(t), "examples", filepath.FromSlash(file)))
 		if err != nil {

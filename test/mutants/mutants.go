@@ -429,6 +429,11 @@ var mutants = []mutant{
 		test: "TestRenewalOfNamedCA",
 	},
 	{
+		name: "older-replica-deletes-ca-in-use", promise: "X7",
+		pkg: "internal/convert", fn: "NamesCertificate", edit: returns("false"),
+		test: "TestOlderReplicaDeletesNothingInUse", testPkg: "internal/reconciler/mutualtls",
+	},
+	{
 		name: "deletion-leaves-plan", promise: "S33",
 		pkg: lifecycle, fn: "external.confirmGone", edit: returns("nil"),
 		test: "TestLifecycle/DeletedDuringPendingCreate", testPkg: plan,

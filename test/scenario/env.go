@@ -91,6 +91,9 @@ type Env struct {
 	// Products are the APIProducts that the provider has seen. A restart empties them.
 	Products *products.Products
 
+	// Events are those of all kinds. They survive a restart.
+	Events *Events
+
 	// DriftInterval takes effect at the next restart.
 	DriftInterval time.Duration
 
@@ -114,7 +117,7 @@ func newEnv(t TB, o Options) *Env {
 	if o.Clock == nil {
 		o.Clock = NewClock()
 	}
-	return &Env{Clock: o.Clock, DriftInterval: o.DriftInterval, t: t, provider: &providerClient{}, recording: newRecording(o.Clock), populate: o.Populate}
+	return &Env{Clock: o.Clock, Events: &Events{}, DriftInterval: o.DriftInterval, t: t, provider: &providerClient{}, recording: newRecording(o.Clock), populate: o.Populate}
 }
 
 func (e *Env) start(o Options, index func(client.FieldIndexer) error) {

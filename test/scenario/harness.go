@@ -45,8 +45,7 @@ type Harness[T resource.ModernManaged] struct {
 	// Kind has the provider's memory. A restart replaces it.
 	Kind *scheduling.Kind[T]
 
-	// Events and Metrics survive a restart.
-	Events  *Events
+	// Metrics survive a restart.
 	Metrics *metrics.Metrics
 
 	// PollInterval is the provider's flag; a minute at first.
@@ -61,7 +60,7 @@ type Harness[T resource.ModernManaged] struct {
 // New returns a harness that lasts as long as the test. It calls newKind again at each restart.
 func New[T resource.ModernManaged](t TB, newKind func(client.Client) *scheduling.Kind[T], o Options, objects ...client.Object) *Harness[T] {
 	t.Helper()
-	h := &Harness[T]{Env: newEnv(t, o), Events: &Events{}, Metrics: metrics.New("test"), PollInterval: time.Minute, newKind: newKind}
+	h := &Harness[T]{Env: newEnv(t, o), Metrics: metrics.New("test"), PollInterval: time.Minute, newKind: newKind}
 	h.Kind = newKind(h.provider)
 	h.start(o, func(i client.FieldIndexer) error { return h.Kind.AddIndexes(t.Context(), i) })
 	if !o.Unrecorded {

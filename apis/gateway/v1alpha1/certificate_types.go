@@ -43,7 +43,7 @@ type CertificateUsage string
 const (
 	// CertificateUsageUpstream is a bundle of CAs with which the gateway verifies backends.
 	CertificateUsageUpstream CertificateUsage = "upstream"
-	// CertificateUsageDownstream is a CA with which the gateway verifies callers.
+	// CertificateUsageDownstream is a bundle of CAs with which the gateway verifies callers.
 	CertificateUsageDownstream CertificateUsage = "downstream"
 	// CertificateUsageIdentity is a certificate that the gateway presents to backends.
 	CertificateUsageIdentity CertificateUsage = "identity"
@@ -117,6 +117,36 @@ type CertificateParameters struct {
 	TLSSecretRef *TLSSecretReference `json:"tlsSecretRef,omitempty"`
 }
 
+// A CertificateEntry is one entry of the gateway's list of certificates.
+type CertificateEntry struct {
+	// ID that the gateway assigned to the entry.
+	ID string `json:"id"`
+	// Name of the entry on the gateway.
+	Name string `json:"name"`
+}
+
+// A CertificateAuthority is a CA that a Certificate makes the gateway trust. Certificates
+// with the same subject and public key are renewals of one CA.
+type CertificateAuthority struct {
+	// Subject of the CA.
+	Subject string `json:"subject"`
+	// Issuer of the CA. It is absent for a root CA.
+	// +optional
+	Issuer string `json:"issuer,omitempty"`
+	// The first 16 hex digits of the SHA-256 of the CA's public key.
+	KeyFingerprint string `json:"keyFingerprint"`
+	// Time when the last certificate of the CA expires.
+	NotAfter metav1.Time `json:"notAfter"`
+}
+
+// A RemovedCertificateAuthority is a CA that left a Certificate's source before it expired.
+type RemovedCertificateAuthority struct {
+	CertificateAuthority `json:",inline"`
+
+	// Time when the provider noticed the removal.
+	RemovedAt metav1.Time `json:"removedAt"`
+}
+
 // CertificateObservation is the state of a bundle of certificates on the gateway.
 type CertificateObservation struct {
 	// ID that the gateway assigned to the bundle. Each renewal of a CA changes the ID.
@@ -126,6 +156,20 @@ type CertificateObservation struct {
 	// resource, and a hash of the certificates. An identity keeps its name when it is renewed.
 	// +optional
 	Name string `json:"name,omitempty"`
+	// All entries on the gateway, if the source of a client CA has several chains. The fields
+	// id, name, subject and issuer then describe the first entry.
+	// +optional
+	// +listType=atomic
+	Entries []CertificateEntry `json:"entries,omitempty"`
+	// The CAs in the source that the gateway has. The gateway trusts each CA, and all CAs
+	// that it has issued. The list is empty for an identity, and for a bundle that another client uploaded.
+	// +optional
+	// +listType=atomic
+	Authorities []CertificateAuthority `json:"authorities,omitempty"`
+	// The CAs that have left the source in the last seven days.
+	// +optional
+	// +listType=atomic
+	RemovedAuthorities []RemovedCertificateAuthority `json:"removedAuthorities,omitempty"`
 	// What the gateway uses the bundle for: upstream, downstream or identity.
 	// +optional
 	Usage CertificateUsage `json:"usage,omitempty"`
@@ -142,11 +186,14 @@ type CertificateObservation struct {
 	// Number of certificates in the bundle.
 	// +optional
 	Count int64 `json:"count,omitempty"`
-	// Time when the next certificate of the bundle expires, or when the last one
-	// expired. For a bundle that another client uploaded, the gateway reports only the
-	// expiry of the first certificate.
+	// Time of the next expiry that makes calls fail, and at the latest validUntil. For a
+	// bundle that another client uploaded, the gateway reports the expiry of only one certificate.
 	// +optional
 	NotAfter *metav1.Time `json:"notAfter,omitempty"`
+	// Time from which the Certificate counts as expired: when the last CA expires, or the first
+	// certificate of an identity's chain. It is absent for a bundle that another client uploaded.
+	// +optional
+	ValidUntil *metav1.Time `json:"validUntil,omitempty"`
 	// Management API endpoint of the gateway that has the bundle.
 	// +optional
 	Endpoint string `json:"endpoint,omitempty"`
@@ -154,6 +201,14 @@ type CertificateObservation struct {
 	// crossplane.io/external-name annotation).
 	// +optional
 	Origin Origin `json:"origin,omitempty"`
+}
+
+// AllEntries returns the entries that the status shows, whether there is one or several.
+func (at CertificateObservation) AllEntries() []CertificateEntry {
+	if len(at.Entries) > 0 || at.Name == "" {
+		return at.Entries
+	}
+	return []CertificateEntry{{ID: at.ID, Name: at.Name}}
 }
 
 // A CertificateSpec is the desired state of a Certificate.
@@ -182,7 +237,7 @@ type CertificateStatus struct {
 	AtProvider CertificateObservation `json:"atProvider,omitempty"`
 }
 
-// A Certificate gives a gateway the CAs of backends, a CA of callers, or an identity to
+// A Certificate gives a gateway the CAs of backends, the CAs of callers, or an identity to
 // present to backends. A CA can affect every API on the gateway, so the provider
 // config must set certificates to Allow. The bundle's name on the gateway starts with
 // the base name: the crossplane.io/external-name annotation or, if that is unset,

@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -48,4 +49,44 @@ func TestNewIdentity(t *testing.T) {
 	want(secret, "Certificate default/gateway: create", "RestApi default/billing: create")
 	want("{apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: issued}, spec: {secretName: tls}}",
 		"Certificate default/gateway: cannot be compared", "comes from Certificate issued", "RestApi default/billing: cannot be compared")
+}
+
+// contract: X10, X11
+func TestRolloverIsPredicted(t *testing.T) {
+	w := newWorld(t, emulator.InPlace)
+	w.Gateway.SetVersion(emulator.Version2026100)
+	old, renewed := certtest.CA("partners"), certtest.CA("partners#2")
+	manifests := func(source string) string {
+		return resourceYAML("Certificate", "partners", "", "forProvider: {usage: downstream, certificateSecretRef: {name: ca}}") +
+			resourceYAML("RestApi", "billing", "", apiSpec("billing", ", policies: [{name: mtls-auth, params: {accept: [{ca: partners}]}}]")) +
+			fmt.Sprintf("\n---\n{apiVersion: v1, kind: Secret, metadata: {name: ca}, stringData: {ca.crt: %q}}", source)
+	}
+	for _, step := range []struct {
+		source           string
+		certificate, api Action
+		locksOut         bool
+	}{
+		{old, Create, Create, false},
+		{old + renewed, Update, Update, false},
+		{renewed + old, Unchanged, Unchanged, false},
+		{renewed, Update, Update, true},
+		{certtest.Until("partners#2", time.Now().AddDate(1, 0, 0)), Replace, Update, false},
+		{old, Replace, Update, true},
+	} {
+		got := w.predict(manifests(step.source))
+		c, api := got["Certificate/partners"], got["RestApi/billing"]
+		if c.Action != step.certificate || api.Action != step.api || strings.Contains(strings.Join(c.Notes, ""), "has left the source") != step.locksOut {
+			t.Fatalf("want %s and %s, and a lock-out: %t; got %+v", step.certificate, step.api, step.locksOut, got)
+		}
+		w.apply(manifests(step.source))
+		w.settle()
+		w.settle() // The former entry waits for the router.
+	}
+
+	// Only trust-manager knows what an edited Bundle makes of the Secret.
+	bundle := "{apiVersion: trust.cert-manager.io/v1alpha1, kind: Bundle, metadata: {name: ca}, spec: {sources: [], target: {secret: {key: ca.crt}}}}"
+	run := clitest.Run[Command](t, clitest.Options{Cluster: w.Kube, Stdin: bundle}, "-f", "-", "--endpoint", w.Gateway.URL())
+	if !strings.Contains(run.Stdout, "Certificate default/partners: cannot be compared") || !strings.Contains(run.Stdout, "removes a CA") {
+		t.Errorf("got %+v", run)
+	}
 }

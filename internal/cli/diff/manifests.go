@@ -148,6 +148,13 @@ func (l *loader) add(ctx context.Context, doc *input.Document) error {
 	}
 	switch i, twice := l.first[m.objectName]; {
 	case len(made) > 0:
+	case isBundle(doc):
+		// A Bundle's target has its name, in any namespace.
+		for field, kind := range map[string]string{"configMap": kindConfigMap, "secret": kindSecret} {
+			if input.Field(doc.Root, "spec", "target", field) != nil {
+				l.all = append(l.all, manifest{doc: doc, objectName: objectName{kind, client.ObjectKey{Name: m.key.Name}}, source: true})
+			}
+		}
 	case m.isNamespace():
 		m.key.Namespace = ""
 		l.all = append(l.all, m)

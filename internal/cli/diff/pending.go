@@ -56,7 +56,8 @@ type unknowns struct {
 	open, opaque bool
 }
 
-// applySource records a Secret that a controller makes of a sealed or external secret.
+// applySource records a Secret or ConfigMap that a controller makes of another object. The target of a
+// cluster-scoped object is recorded without a namespace.
 func (p *preview) applySource(ctx context.Context, m manifest) {
 	object, stored := m.doc.Object(), &unstructured.Unstructured{}
 	stored.SetAPIVersion(m.doc.Text("apiVersion"))
@@ -104,7 +105,7 @@ func (p *preview) pendingFor(mg managedResource) map[valueRef]pendingKeys {
 	}
 	found := map[valueRef]pendingKeys{}
 	for _, ref := range valuesReadBy(mg) {
-		for _, pending := range p.pending[ref.objectName] {
+		for _, pending := range slices.Concat(p.pending[ref.objectName], p.pending[objectName{ref.kind, client.ObjectKey{Name: ref.key.Name}}]) {
 			if pending.keys == nil || slices.Contains(pending.keys, ref.dataKey) {
 				found[ref] = pending
 			}
@@ -242,6 +243,9 @@ func (p *preview) admitUnknowns(it *item) {
 			it.Notes, it.unique, it.frees, it.result = nil, nil, nil, nil
 		}
 		it.Action, it.Reason, it.failed = Unknown, "", false
+	}
+	if c, ok := it.stored.(*v1alpha1.Certificate); ok && len(c.Status.AtProvider.Authorities) > 0 && it.Action == Unknown {
+		it.note("if the change removes a CA or gives it a new key, calls that depend on that CA fail")
 	}
 	it.Notes = slices.Concat(u.notes, it.Notes)
 }

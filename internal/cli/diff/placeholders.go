@@ -126,6 +126,11 @@ func takePlaceholders(object fields, pattern *regexp.Regexp, stored map[string]s
 
 const certManagerGroup = "cert-manager.io"
 
+// isBundle reports whether an object is a Bundle of trust-manager.
+func isBundle(doc *input.Document) bool {
+	return groupOf(doc) == "trust."+certManagerGroup && doc.Text("kind") == "Bundle"
+}
+
 // secretsMadeBy returns the names of the Secrets that another controller makes of an object.
 func secretsMadeBy(doc *input.Document) (names []string) {
 	name := doc.Text("metadata", "name")

@@ -181,8 +181,8 @@ func checkPolicies(out findings, f *facts) {
 		"Add {name: subscription-validation, version: v1} to the policies of each API. Calls without a valid token then fail.", open)
 	out.group(Warning, "APIs that have subscriptions or plans, and check tokens and limits only under a condition",
 		"Remove the executionCondition of subscription-validation, unless the calls that do not meet it are meant to be public.", conditional)
-	out.group(Warning, "APIs with a version of subscription-validation that is not known to enforce the limits of plans",
-		"Use version v1, or check that a call over the limit fails.", unlimited)
+	out.group(Warning, "APIs whose subscription-validation has no version, or a version that is not known to enforce the limits of plans",
+		"Set version: v1, or check that a call over the limit fails.", unlimited)
 }
 
 // isDeployed prefers status, because a create ignores spec.deploymentState.
@@ -209,9 +209,12 @@ func checkExpiry(out findings, f *facts) {
 	var bundles []Object
 	for _, c := range f.Certificates {
 		o := Object{Kind: gateway.KindCertificate, Name: c.Name}
-		if next := nextExpiry(f.cluster.Owner(gateway.KindCertificate, c.ID, time.Time{})); next != nil {
-			c.NotAfter = *next
-		} else if c.Count > 1 {
+		switch at := statusOf(f.cluster.Owner(gateway.KindCertificate, c.ID, time.Time{})); {
+		case at.NotAfter != nil && at.ID != c.ID:
+			continue // The Certificate's first entry stands for all.
+		case at.NotAfter != nil:
+			c.NotAfter = at.NotAfter.Time
+		case c.Count > 1:
 			bundles = append(bundles, o)
 		}
 		if c.Usage == gateway.UsageIdentity {
@@ -221,7 +224,7 @@ func checkExpiry(out findings, f *facts) {
 		}
 	}
 	if len(bundles) > 0 {
-		out.skip("the expiry of the further certificates in these bundles", "the gateway shows only the first", bundles)
+		out.skip("the expiry of the further certificates in these bundles", "the gateway shows only one of each", bundles)
 	}
 	for _, k := range f.Keys {
 		add(&keys, Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}, k.ExpiresAt)
@@ -249,13 +252,12 @@ func checkExpiry(out findings, f *facts) {
 	out.group(Warning, "Subscriptions"+when, "If access is to go on, set a later spec.expiresAt.", subscriptions)
 }
 
-// nextExpiry returns the expiry in the status of a Certificate, which knows the whole bundle, or nil.
-func nextExpiry(owner *inventory.Resource) *time.Time {
-	if owner == nil {
-		return nil
+// statusOf returns the status of a Certificate, which knows all its certificates, or a zero status.
+func statusOf(owner *inventory.Resource) (at gatewayv1alpha1.CertificateObservation) {
+	if owner != nil {
+		if mg, ok := owner.Managed.(*gatewayv1alpha1.Certificate); ok {
+			return mg.Status.AtProvider
+		}
 	}
-	if mg, ok := owner.Managed.(*gatewayv1alpha1.Certificate); ok && mg.Status.AtProvider.NotAfter != nil {
-		return &mg.Status.AtProvider.NotAfter.Time
-	}
-	return nil
+	return at
 }

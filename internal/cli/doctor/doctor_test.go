@@ -220,6 +220,26 @@ func TestOwnersAndExpiry(t *testing.T) {
 	f.want(lines)
 }
 
+// The gateway's list has one date for each entry, and a Certificate's status knows which expiry makes calls fail.
+//
+// contract: X5
+func TestExpiryOfABundle(t *testing.T) {
+	f := newFixture(t, emulator.Options{Version: emulator.Version2026100})
+	soon := time.Now().Add(72 * time.Hour).Truncate(time.Second)
+	f.gw.AddClientCA("old", certtest.Until("partners", soon))
+	f.gw.AddClientCA("renewed", certtest.CA("partners"))
+	stored := f.gw.Certificates()
+	for notAfter, want := range map[time.Time][]string{soon.AddDate(1, 0, 0): nil, soon: {"expiry warning renewed"}} {
+		mg := &gatewayv1alpha1.Certificate{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "partners"}}
+		mg.Status.Deployed, mg.Status.AtProvider = true, gatewayv1alpha1.CertificateObservation{
+			ID: stored[0].ID, NotAfter: new(metav1.NewTime(notAfter)), Entries: []gatewayv1alpha1.CertificateEntry{{ID: stored[0].ID}, {ID: stored[1].ID}},
+		}
+		f.Cluster = fake.NewClientBuilder().WithScheme(manifest.Scheme()).WithObjects(mg).WithInterceptorFuncs(failing(map[string]error{"APIProduct": &meta.NoKindMatchError{}})).Build()
+		_, lines := f.check(len(want))
+		f.want(lines, want...)
+	}
+}
+
 func TestAccess(t *testing.T) {
 	f := newFixture(t, emulator.Options{Users: []emulator.User{{Name: "dev", Password: "SECRET", Roles: []emulator.Role{emulator.RoleDeveloper}}}})
 	about, lines := f.check(2)
@@ -282,6 +302,7 @@ func TestVersionOfSubscriptionPolicy(t *testing.T) {
 	f := newFixture(t, emulator.Options{Policies: map[string][]string{"subscription-validation": {"v1", "v2"}}})
 	f.addAPI("known", "/known", validated)
 	f.addAPI("later", "/later", fields{"policies": []any{fields{"name": "subscription-validation", "version": "v2"}}})
+	f.addAPI("newest", "/newest", fields{"policies": []any{fields{"name": "subscription-validation"}}})
 	_, lines := f.check(1)
-	f.want(lines, "policies warning later")
+	f.want(lines, "policies warning later newest")
 }

@@ -154,6 +154,13 @@ func (c *Cluster) add(kind gateway.Kind, mg v1alpha1.Managed) {
 		second.stamp = s.Status.Replacement.SecondCreationStamp
 		c.byID[id] = append(c.byID[id], &second)
 	}
+	if cert, ok := mg.(*v1alpha1.Certificate); ok {
+		for _, entry := range cert.Status.AtProvider.Entries {
+			if id := (objectID{kind, entry.ID}); entry.ID != r.ID {
+				c.byID[id] = append(c.byID[id], &r)
+			}
+		}
+	}
 	if key, ok := mg.(*v1alpha1.ApiKey); ok {
 		for _, k := range []*v1alpha1.SecondAPIKey{key.Status.AtProvider.Pending, key.Status.AtProvider.Retiring} {
 			if k != nil {

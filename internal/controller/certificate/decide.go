@@ -18,14 +18,16 @@ package certificate
 
 import (
 	"slices"
+	"time"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // writes are the requests of one reconcile, in the order in which they are sent.
 type writes struct {
-	upload *gateway.CertificateWrite
+	upload []gateway.CertificateWrite
 	// renew is the identity that gets the desired chain and key.
 	renew  *gateway.Certificate
 	remove []gateway.Certificate
@@ -35,21 +37,23 @@ type writes struct {
 
 func (w writes) isEmpty() bool { return !w.sendsBundle() && len(w.remove) == 0 && !w.reload }
 
-func (w writes) sendsBundle() bool { return w.upload != nil || w.renew != nil }
+func (w writes) sendsBundle() bool { return len(w.upload) > 0 || w.renew != nil }
 
 // facts are what a reconcile knows about a Certificate and its gateway.
 type facts struct {
+	now                time.Time
 	base, owner, usage string
 	recorded           baseline
 	listed             []gateway.Certificate
 
-	// desired is nil if the spec names no usable bundle.
-	desired convert.Bundle
-	// key belongs to the desired bundle of an identity.
-	key gateway.Secret
+	source source
+	// desired has the certificates of each entry that the gateway is to have. Only a client CA has several entries.
+	desired []convert.Bundle
 
-	// published is the ID in the stored status, from which APIs learn the bundle's name.
-	published string
+	// published is the stored status, from which APIs learn the names of the entries.
+	published v1alpha1.CertificateObservation
+	// mayBeNamed is false only on a gateway without mutual TLS, where no API names a bundle.
+	mayBeNamed bool
 	// retired is true once no API and no router needs the superseded bundles.
 	retired bool
 }
@@ -57,7 +61,7 @@ type facts struct {
 // uploadedBy returns the bundles that an owner uploaded, newest first.
 func (f facts) uploadedBy(owner string) []gateway.Certificate {
 	want := convert.BundleOwnerHash(owner)
-	return slices.DeleteFunc(slices.Clone(f.listed), func(c gateway.Certificate) bool { return convert.BundleOwner(c.Name) != want })
+	return where(f.listed, func(c gateway.Certificate) bool { return convert.BundleOwner(c.Name) == want })
 }
 
 // owned returns the bundles that the resource may delete. No annotation can add a bundle that
@@ -78,20 +82,29 @@ func (f facts) isImported(c gateway.Certificate) bool {
 
 // unowned returns the bundle whose whole name is the base name, unless a Certificate uploaded it.
 func (f facts) unowned() []gateway.Certificate {
-	return slices.DeleteFunc(slices.Clone(f.listed), func(c gateway.Certificate) bool { return c.Name != f.base || convert.BundleOwner(c.Name) != "" })
+	return where(f.listed, func(c gateway.Certificate) bool { return c.Name == f.base && convert.BundleOwner(c.Name) == "" })
 }
 
-// hasDesiredName reports whether a bundle is the one that the resource keeps.
+// hasDesiredName reports whether a bundle is one that the resource keeps.
 func (f facts) hasDesiredName(c gateway.Certificate) bool {
-	return f.desired != nil && convert.IsBundleName(c.Name, f.base, f.owner, f.usage, f.desired)
+	return slices.ContainsFunc(f.desired, func(b convert.Bundle) bool { return f.isEntryFor(b, c) })
 }
 
-// isDesired reports whether a bundle has the desired certificates. The name proves that for a CA.
+// isDesired reports whether a bundle has desired certificates. The name proves that for a CA.
 func (f facts) isDesired(c gateway.Certificate) bool {
-	return f.hasDesiredName(c) && (f.usage != gateway.UsageIdentity || f.fingerprint(c) != "" && f.recorded.identity.chain == digest(f.desired.PEM()))
+	return f.hasDesiredName(c) && (f.usage != gateway.UsageIdentity || f.fingerprint(c) != "" && f.recorded.identity.chain == digest(f.desired[0].PEM()))
 }
 
-// superseded returns the resource's bundles that the desired bundle replaces.
+// areDesired reports whether the bundles are all the desired entries, and no others.
+func (f facts) areDesired(bundles []gateway.Certificate) bool {
+	return len(bundles) > 0 && len(bundles) >= len(f.desired) && len(where(bundles, f.isDesired)) == len(bundles)
+}
+
+func (f facts) isPublished(c gateway.Certificate) bool {
+	return slices.ContainsFunc(f.published.AllEntries(), func(e v1alpha1.CertificateEntry) bool { return e.ID == c.ID })
+}
+
+// superseded returns the resource's bundles that the desired entries replace.
 func (f facts) superseded() []gateway.Certificate {
 	if f.desired == nil {
 		return nil
@@ -106,7 +119,7 @@ func (f facts) differences(bundles []gateway.Certificate) []string {
 		// An empty spec.forProvider observes a bundle of any usage.
 		case c.EffectiveUsage() != f.usage && (f.desired != nil || f.usage != gateway.UsageUpstream):
 			return []string{"usage"}
-		case f.desired != nil && !f.isDesired(c) && (convert.BundleOwner(c.Name) != "" || !f.desired.Resembles(c)):
+		case f.desired != nil && !f.areDesired(bundles) && (convert.BundleOwner(c.Name) != "" || !f.source.certificates.Resembles(c)):
 			return []string{f.sourceField()}
 		}
 	}
@@ -120,27 +133,46 @@ func (f facts) sourceField() string {
 	return "certificate"
 }
 
-// decide returns the next writes towards a gateway that has the desired bundle, and no other bundle
+// decide returns the next writes towards a gateway that has the desired entries, and no other bundle
 // of this resource. An imported bundle is replaced too, because its content cannot be read.
 func (f facts) decide(mayUpdate bool) writes {
 	owned := f.owned()
+	// A create that failed halfway is completed, also without the management policy Update.
+	completes := f.recorded.reload && len(f.superseded()) == 0 && f.recorded.identity.fingerprint == ""
 	var w writes
-	switch kept := slices.IndexFunc(owned, f.hasDesiredName); {
-	case f.desired == nil:
-	case kept < 0 && (len(owned) == 0 || mayUpdate):
-		w.upload = &gateway.CertificateWrite{Name: convert.BundleName(f.base, f.owner, f.usage, f.desired), PEM: f.desired.PEM(), PrivateKey: f.key}
-		if f.usage != gateway.UsageUpstream {
-			w.upload.Usage = f.usage
+	for _, b := range f.desired {
+		switch kept := slices.IndexFunc(owned, func(c gateway.Certificate) bool { return f.isEntryFor(b, c) }); {
+		case len(owned) > 0 && !mayUpdate && !completes:
+		case kept < 0:
+			w.upload = append(w.upload, f.uploadOf(b))
+		case !f.isDesired(owned[kept]):
+			w.renew = &owned[kept]
 		}
-	// Sending an identity again also completes a create whose response was lost.
-	case kept >= 0 && !f.isDesired(owned[kept]) && (mayUpdate || f.recorded.reload && f.recorded.identity.fingerprint == ""):
-		w.renew = &owned[kept]
 	}
 	if mayUpdate && (f.retired || !f.isRetiring()) {
 		w.remove = f.superseded()
 	}
 	w.reload = f.recorded.reload && w.isEmpty()
 	return w
+}
+
+func (f facts) uploadOf(b convert.Bundle) gateway.CertificateWrite {
+	upload := gateway.CertificateWrite{Name: convert.BundleName(f.base, f.owner, f.usage, b), PEM: b.PEM(), PrivateKey: f.source.key}
+	if f.usage != gateway.UsageUpstream {
+		upload.Usage = f.usage
+	}
+	return upload
+}
+
+// after returns the facts once the gateway has acknowledged uploads or a renewal, and has thereby loaded all its bundles.
+func (f facts) after(stored []gateway.Certificate) facts {
+	others := where(f.listed, func(c gateway.Certificate) bool { return c.Name != stored[0].Name })
+	f.listed, f.recorded.reload, f.recorded.identity = slices.Concat(stored, others), false, f.receiptFor(stored[0])
+	return f
+}
+
+func where(bundles []gateway.Certificate, keep func(gateway.Certificate) bool) []gateway.Certificate {
+	return slices.DeleteFunc(slices.Clone(bundles), func(c gateway.Certificate) bool { return !keep(c) })
 }
 
 // decideDeletion returns the writes after which the gateway trusts no bundle of this resource.

@@ -19,6 +19,7 @@ package certificate
 import (
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
@@ -35,6 +36,8 @@ type receipt struct {
 	// summary and notAfter reveal that another client has replaced the certificate.
 	summary  string
 	notAfter time.Time
+	// serverOnly is true if the leaf is not issued for client authentication.
+	serverOnly bool
 }
 
 // receiptFor returns the receipt for the response to a write of the desired bundle. A CA needs none.
@@ -42,8 +45,16 @@ func (f facts) receiptFor(stored gateway.Certificate) receipt {
 	if f.usage != gateway.UsageIdentity {
 		return receipt{}
 	}
-	b := f.desired
-	return receipt{fingerprint: leafFingerprint(b), chain: digest(b.PEM()), summary: summaryOf(stored), notAfter: b[0].NotAfter}
+	b := f.desired[0]
+	return receipt{fingerprint: leafFingerprint(b), chain: digest(b.PEM()), summary: summaryOf(stored), notAfter: b[0].NotAfter, serverOnly: !b.IsForClients()}
+}
+
+// hasIdentityForClients reports whether the gateway has a valid identity of this resource that is issued for client authentication.
+func (f facts) hasIdentityForClients() bool {
+	r, validUntil := f.recorded.identity, f.published.ValidUntil
+	// A receipt from an earlier release lacks serverOnly, so it may be about the source's own certificate.
+	return !r.serverOnly && r.fingerprint != leafFingerprint(f.source.certificates) && r.notAfter.After(f.now) && (validUntil == nil || validUntil.After(f.now)) &&
+		slices.ContainsFunc(f.owned(), func(c gateway.Certificate) bool { return f.fingerprint(c) != "" })
 }
 
 func leafFingerprint(b convert.Bundle) string { return fmt.Sprintf("%x", sha256.Sum256(b[0].Raw)) }

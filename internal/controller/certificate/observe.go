@@ -32,7 +32,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -72,9 +71,10 @@ func (e *external) observeDeleted(ctx context.Context, mg certificate) (managed.
 	if err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	if e.choose(mg, f, f.decideDeletion()); !e.plan.Has(plan.Delete) {
+	if e.facts, e.writes = f, f.decideDeletion(); e.writes.isEmpty() {
 		return managed.ExternalObservation{}, e.awaitUpload(f.recorded)
 	}
+	e.plan = plan.Plan{ID: f.planID(), Steps: []plan.Step{{Action: plan.Delete, Reason: plan.ResourceDeleted}}}
 	return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, nil
 }
 
@@ -92,14 +92,14 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 	if err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	var unusable error
-	f.desired, f.key, unusable = readSource(ctx, e.Kube, mg, e.Now())
+	s, unusable := readSource(ctx, e.Kube, mg)
+	f = f.withSource(s)
+	unusable = cmp.Or(unusable, f.unsendable())
 	if misfiled := f.misfiled(); len(misfiled) > 0 {
-		return e.observeMisfiled(mg, f, misfiled)
+		return e.observeMisfiled(ctx, mg, f, misfiled)
 	}
 	if !e.ObserveOnly() {
-		imported := slices.DeleteFunc(slices.Clone(f.listed), func(c gateway.Certificate) bool { return !f.isImported(c) })
-		if err := e.checkFit(f, append(imported, f.uploadedBy(f.owner)...)); err != nil {
+		if err := e.checkFit(f, append(where(f.listed, f.isImported), f.uploadedBy(f.owner)...)); err != nil {
 			return managed.ExternalObservation{}, err
 		}
 	}
@@ -112,7 +112,7 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 	if len(bundles) == 0 && e.ObserveOnly() {
 		bundles = f.unowned()
 	}
-	e.show(ctx, mg, f, bundles)
+	e.show(ctx, mg, f, f.decideShown(bundles, unusable == nil && e.Policies.ShouldUpdate()))
 	if unusable != nil {
 		return managed.ExternalObservation{}, unusable
 	}
@@ -121,13 +121,13 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 
 // planWrites decides on the writes for a resource whose source is usable.
 func (e *external) planWrites(ctx context.Context, mg certificate, f facts, bundles []gateway.Certificate) (_ managed.ExternalObservation, err error) {
-	if f.retired, err = e.observeRetirement(ctx, mg, f); err != nil {
+	if f, err = e.observeRetirement(ctx, mg, f); err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	e.choose(mg, f, f.decide(e.Policies.ShouldUpdate()))
+	e.choose(f, f.decide(e.Policies.ShouldUpdate()))
 	if e.writes.renew == nil {
 		e.contests.Settled(mg.GetUID())
-	} else if e.contests.FieldsPaused(mg.GetUID(), mg.GetGeneration(), []string{digest(f.desired.PEM())}, e.Now()) {
+	} else if e.contests.FieldsPaused(mg.GetUID(), mg.GetGeneration(), []string{digest(f.desired[0].PEM())}, e.Now()) {
 		return managed.ExternalObservation{}, rules.Contested(conditions.Contested([]string{f.sourceField()}))
 	}
 	if e.writes.sendsBundle() && len(e.plan.Steps) > 0 {
@@ -149,11 +149,12 @@ func (e *external) read(ctx context.Context, mg certificate, how connection.Read
 		return facts{}, err
 	}
 	f := facts{
+		now:       e.Now(),
 		base:      cmp.Or(meta.GetExternalName(mg), recorded.base, mg.GetName()),
 		owner:     e.OwnerOf(mg).String(),
 		usage:     string(mg.Spec.ForProvider.Usage.OrDefault()),
 		recorded:  recorded,
-		published: mg.Status.AtProvider.ID,
+		published: mg.Status.AtProvider,
 	}
 	lagging := e.lag.Pending(mg.GetUID(), e.Now())
 	if lagging != nil {
@@ -162,6 +163,7 @@ func (e *external) read(ctx context.Context, mg certificate, how connection.Read
 	if f.listed, err = e.Gateway.ObserveCertificates(ctx, how); err != nil {
 		return f, rules.Unavailable(err)
 	}
+	f.mayBeNamed = slices.ContainsFunc(f.listed, func(c gateway.Certificate) bool { return c.Usage != "" })
 	if lagging != nil && len(f.owned()) == 0 {
 		return f, lagging
 	}
@@ -218,6 +220,9 @@ func (e *external) baselineFor(f facts) baseline {
 	if next.owner != f.owner {
 		next.importedID, next.identity = "", receipt{}
 	}
+	if b := f.source.certificates; b != nil && next.identity.fingerprint == leafFingerprint(b) {
+		next.identity.serverOnly = !b.IsForClients() // Earlier releases did not record it.
+	}
 	if next.endpoint != e.Target.Endpoint || e.Target.GatewayID != "" {
 		next.gatewayID = e.Target.GatewayID
 	}
@@ -226,57 +231,6 @@ func (e *external) baselineFor(f facts) baseline {
 	}
 	next.base, next.owner, next.endpoint = f.base, f.owner, e.Target.Endpoint
 	return next
-}
-
-// decideShown returns the bundle that status names, and that APIs therefore use: the desired bundle if
-// the gateway has loaded it, or else the bundle in status, or else the newest.
-func (f facts) decideShown(bundles []gateway.Certificate) gateway.Certificate {
-	desired := slices.IndexFunc(bundles, f.isDesired)
-	published := slices.IndexFunc(bundles, func(c gateway.Certificate) bool { return c.ID == f.published })
-	if published >= 0 && (desired < 0 || f.recorded.reload && f.isRetiring()) {
-		return bundles[published]
-	}
-	return bundles[max(0, desired)]
-}
-
-// nextExpiry returns the next expiry in the desired bundle. A chain is unusable once its lowest
-// certificate expires.
-func (f facts) nextExpiry(now time.Time) time.Time {
-	next, _ := f.desired.Expiry(now)
-	if end := f.desired.Principal(f.usage).NotAfter; f.usage != gateway.UsageUpstream && end.Before(next) {
-		return end.UTC()
-	}
-	return next
-}
-
-// show fills status.
-func (e *external) show(ctx context.Context, mg certificate, f facts, bundles []gateway.Certificate) {
-	was := mg.Status.AtProvider
-	if len(bundles) == 0 {
-		mg.Status.AtProvider = v1alpha1.CertificateObservation{}
-		return
-	}
-	c := f.decideShown(bundles)
-	notAfter := c.NotAfter
-	switch {
-	case f.isDesired(c):
-		if notAfter = f.nextExpiry(e.Now()); notAfter.After(e.Now()) {
-			scheduling.ReconcileAt(ctx, notAfter)
-		}
-	case was.ID == c.ID && was.NotAfter != nil && c.Usage != gateway.UsageIdentity:
-		// The source no longer has this bundle, and the gateway reports only its first certificate.
-		notAfter = was.NotAfter.Time
-	}
-	origin := v1alpha1.OriginCreated
-	if f.recorded.importedID != "" || convert.BundleOwner(c.Name) == "" {
-		origin = v1alpha1.OriginImported
-	}
-	mg.Status.Deployed = mg.Status.Deployed || !e.ObserveOnly()
-	mg.Status.AtProvider = v1alpha1.CertificateObservation{
-		ID: c.ID, Name: c.Name, Subject: c.Subject, Issuer: c.Issuer, Count: c.Count,
-		Usage: v1alpha1.CertificateUsage(c.EffectiveUsage()), Fingerprint: f.fingerprint(c),
-		NotAfter: conditions.Seconds(notAfter), Endpoint: e.Target.Endpoint, Origin: origin,
-	}
 }
 
 func (e *external) reportAbsent(mg certificate, f facts) (managed.ExternalObservation, error) {
@@ -314,23 +268,14 @@ func (e *external) compare(ctx context.Context, mg certificate, f facts, bundles
 }
 
 func (e *external) reportApplied(ctx context.Context, mg certificate, f facts) {
+	notes := f.notes(mg.Status.AtProvider)
+	applied := conditions.Applied(strings.Join(notes, "; "))
 	if f.isRetiring() && !f.retired && e.Policies.ShouldUpdate() {
-		conditions.Set(mg, xpv2.Available())
-		e.reportRetiring(ctx, mg, f.superseded())
+		applied = e.whileRetiring(ctx, mg, f.superseded(), notes)
+	}
+	if expired := f.expired(); expired != nil {
+		expired.SetConditions(mg)
 		return
 	}
-	var invalid []string
-	if f.desired != nil {
-		if _, expired := f.desired.Expiry(e.Now()); expired > 0 {
-			invalid = append(invalid, conditions.Count(expired, "expired certificate"))
-		}
-		if _, early := f.desired.Start(e.Now()); early > 0 {
-			invalid = append(invalid, conditions.Count(early, "certificate")+" whose validity has not begun")
-		}
-	}
-	note := ""
-	if len(invalid) > 0 {
-		note = fmt.Sprintf("the bundle contains %s; the others are valid", strings.Join(invalid, " and "))
-	}
-	conditions.Set(mg, conditions.Applied(note), xpv2.Available())
+	conditions.Set(mg, applied, xpv2.Available())
 }

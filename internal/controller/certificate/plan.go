@@ -17,13 +17,13 @@ limitations under the License.
 package certificate
 
 import (
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"slices"
+
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 )
 
 var _ plan.Planner[certificate] = (*external)(nil)
@@ -31,61 +31,88 @@ var _ plan.Planner[certificate] = (*external)(nil)
 // Plan implements plan.Planner.
 func (e *external) Plan(mg certificate) plan.Plan {
 	p, f := e.plan, e.facts
-	if len(p.Steps) == 0 || !e.writes.sendsBundle() {
+	if p.Has(plan.Delete) || p.Problem != nil {
 		return p
 	}
-	// The APIs that name this Certificate are compared with its status after the write.
-	after := mg.DeepCopy()
-	at := &after.Status.AtProvider
-	at.Usage, at.Endpoint, at.NotAfter = v1alpha1.CertificateUsage(f.usage), e.Target.Endpoint, conditions.Seconds(f.nextExpiry(e.Now()))
-	if w := e.writes; w.upload != nil {
-		at.Name = w.upload.Name
-	} else {
-		at.Name = w.renew.Name
+	removed := f.removedNow()
+	if len(p.Steps) == 0 && f.changesEntries(mg.Status.AtProvider) {
+		// A removal starts with the APIs, so this reconcile writes only status.
+		p.Steps = []plan.Step{{Action: plan.Update, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + f.sourceField()}}}}
 	}
-	if f.usage == gateway.UsageIdentity {
-		at.Fingerprint = leafFingerprint(f.desired)
+	if len(p.Steps) == 0 || p.Steps[0].Reason == plan.InProgress {
+		return p
 	}
-	p.Result = &plan.Result{Resource: after}
+	step := p.Steps[0]
+	switch {
+	case len(removed) > 0:
+		step.Notes = append(step.Notes, f.describeRemoval(removed))
+	case step.Action == plan.Replace && f.published.Authorities == nil && f.usage != gateway.UsageIdentity:
+		step.Notes = append(step.Notes, "status does not show the present CAs; if the source lacks the key of one of them, that CA's "+f.peers()+" are locked out")
+	}
+	step.Notes = append(step.Notes, f.sourceNotes()...)
+	p.Steps = []plan.Step{step}
+	if e.writes.sendsBundle() {
+		// The APIs that name this Certificate are compared with its status after the write.
+		after, f := mg.DeepCopy(), f.after(f.predict(e.writes))
+		after.Status.AtProvider = f.observation(where(f.owned(), f.isDesired))
+		after.Status.AtProvider.Endpoint = e.Target.Endpoint
+		p.Result = &plan.Result{Resource: after}
+	}
 	return p
 }
 
-// decidePlan names the writes as a step, unless the management policies forbid them.
-func (f facts) decidePlan(w writes, deleting bool, may managed.ManagementPoliciesChecker) (p plan.Plan) {
-	owned := f.owned()
-	if len(owned) > 0 {
-		p.ID = owned[0].ID
+// changesEntries reports whether a new status names other entries than the stored status.
+func (f facts) changesEntries(at v1alpha1.CertificateObservation) bool {
+	was := f.published.AllEntries()
+	return f.isRetiring() && len(was) > 0 && !slices.Equal(was, at.AllEntries())
+}
+
+// predict returns the bundles as the gateway would describe them after the writes, without new IDs.
+func (f facts) predict(w writes) (stored []gateway.Certificate) {
+	if w.renew != nil {
+		stored = append(stored, *w.renew)
 	}
-	switch {
-	case w.isEmpty():
-	case deleting:
-		p.Steps = []plan.Step{{Action: plan.Delete, Reason: plan.ResourceDeleted}}
-	case len(owned) == 0 && may.ShouldCreate():
-		p.Steps = []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
-	case len(owned) == 0:
-	case w.renew != nil && may.ShouldUpdate():
-		p.Steps = []plan.Step{{
-			Action: plan.Update, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + f.sourceField()}},
-			Notes: []string{"the identity keeps its name, and gets the certificate and private key in the Secret"},
-		}}
-	case !w.reload && w.renew == nil:
-		p.Steps = []plan.Step{{
-			Action: plan.Replace, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + f.sourceField()}},
-			Notes: []string{"the bundle is uploaded before the one at the gateway is deleted"},
-		}}
-		if f.usage == gateway.UsageDownstream {
-			p.Steps[0].Notes = append(p.Steps[0].Notes, "if the CA has a new key, the gateway refuses the callers' current certificates; to change the key, add a second Certificate")
+	for _, upload := range w.upload {
+		stored = append(stored, gateway.Certificate{Name: upload.Name, Usage: f.usage})
+	}
+	if f.usage == gateway.UsageIdentity {
+		stored[0].NotAfter = f.source.certificates[0].NotAfter
+	}
+	return stored
+}
+
+func (f facts) planID() string {
+	if owned := f.owned(); len(owned) > 0 {
+		return owned[0].ID
+	}
+	return ""
+}
+
+// decideSteps names the writes as a step, unless the management policies forbid them.
+func (f facts) decideSteps(w writes, may managed.ManagementPoliciesChecker) []plan.Step {
+	changes := []plan.Change{{Path: plan.ForProvider + f.sourceField()}}
+	switch owns := len(f.owned()) > 0; {
+	case w.isEmpty(), !owns && !may.ShouldCreate():
+	case !owns:
+		return []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
+	case !may.ShouldUpdate():
+		if may.ShouldCreate() {
+			// The create is not complete until the gateway trusts all bundles.
+			return []plan.Step{{Action: plan.Create, Reason: plan.InProgress}}
 		}
-	case may.ShouldUpdate():
-		p.Steps = []plan.Step{{Action: plan.Update, Reason: plan.InProgress}}
-	case may.ShouldCreate():
-		// The create is not complete until the gateway trusts the bundle.
-		p.Steps = []plan.Step{{Action: plan.Create, Reason: plan.InProgress}}
+	case w.reload:
+		return []plan.Step{{Action: plan.Update, Reason: plan.InProgress}}
+	case w.renew != nil:
+		return []plan.Step{{Action: plan.Update, Reason: plan.Differs, Changes: changes, Notes: []string{"the identity keeps its name, and gets the certificate and private key in the Secret"}}}
+	case len(f.superseded()) == 0:
+		return []plan.Step{{Action: plan.Update, Reason: plan.Differs, Changes: changes, Notes: []string{"the new CAs are trusted beside the present ones"}}}
+	default:
+		return []plan.Step{{Action: plan.Replace, Reason: plan.Differs, Changes: changes, Notes: []string{"the bundle is uploaded before the one at the gateway is deleted"}}}
 	}
-	return p
+	return nil
 }
 
 // choose sets the writes of this reconcile.
-func (e *external) choose(mg certificate, f facts, w writes) {
-	e.facts, e.writes, e.plan = f, w, f.decidePlan(w, meta.WasDeleted(mg), e.Policies)
+func (e *external) choose(f facts, w writes) {
+	e.facts, e.writes, e.plan = f, w, plan.Plan{ID: f.planID(), Steps: f.decideSteps(w, e.Policies)}
 }

@@ -41,6 +41,7 @@ const (
 	fieldChain       = "chain"
 	fieldSummary     = "summary"
 	fieldNotAfter    = "notAfter"
+	fieldServerOnly  = "serverOnly"
 )
 
 // A baseline is the content of the baseline annotation. The zero value means no annotation.
@@ -72,7 +73,10 @@ func readBaseline(mg certificate) (baseline, error) {
 	return baseline{
 		base: stored.ID, owner: stored.Owner, endpoint: stored.Endpoint, gatewayID: stored.GatewayID,
 		importedID: stored.Fields[fieldImportedID], reload: stored.Fields[fieldReload] != "", uploadSent: sent,
-		identity: receipt{fingerprint: stored.Fields[fieldFingerprint], chain: stored.Fields[fieldChain], summary: stored.Fields[fieldSummary], notAfter: notAfter},
+		identity: receipt{
+			fingerprint: stored.Fields[fieldFingerprint], chain: stored.Fields[fieldChain], summary: stored.Fields[fieldSummary],
+			notAfter: notAfter, serverOnly: stored.Fields[fieldServerOnly] != "",
+		},
 	}, nil
 }
 
@@ -102,6 +106,9 @@ func (b baseline) fields() map[string]string {
 	if r := b.identity; r.fingerprint != "" {
 		fields[fieldFingerprint], fields[fieldChain], fields[fieldSummary] = r.fingerprint, r.chain, r.summary
 		fields[fieldNotAfter] = r.notAfter.UTC().Format(time.RFC3339)
+	}
+	if b.identity.serverOnly {
+		fields[fieldServerOnly] = "true"
 	}
 	if b.reload {
 		fields[fieldReload] = "pending"

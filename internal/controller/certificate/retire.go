@@ -17,16 +17,16 @@ limitations under the License.
 package certificate
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -44,8 +44,6 @@ const (
 	// The APIs are listed every quickCheck during switchTime, and every slowCheck afterwards.
 	quickCheck = 3 * time.Second
 	slowCheck  = 30 * time.Second
-
-	maxNamedAPIs = 5
 )
 
 // A retirement is the wait before bundles are deleted. The gateway allows the deletion once its database
@@ -77,15 +75,20 @@ func (r retirement) nextCheck(now time.Time) time.Time {
 	}
 }
 
-func (r retirement) describeUsers() string {
-	switch n := len(r.users); {
-	case n == 0:
-		return "deployed APIs"
-	case n > maxNamedAPIs:
-		return fmt.Sprintf("%d APIs (%s and others)", n, strings.Join(r.users[:maxNamedAPIs], ", "))
-	default:
-		return fmt.Sprintf("%s (%s)", conditions.Count(n, "API"), strings.Join(r.users, ", "))
+// observe notes the APIs that need the bundles now.
+func (r *retirement) observe(users []string, atRouter time.Time) {
+	if len(users) > 0 {
+		r.users, r.blocked, r.freeAt = users, true, time.Time{}
+	} else if r.freeAt.IsZero() {
+		r.blocked, r.freeAt = false, atRouter
 	}
+}
+
+func describeAPIs(handles []string) string {
+	if len(handles) == 0 {
+		return "deployed APIs"
+	}
+	return fmt.Sprintf("%s (%s)", conditions.Count(len(handles), "API"), listSome(handles))
 }
 
 // retirements has the current retirement of each resource.
@@ -108,54 +111,59 @@ func (rs *retirements) of(uid types.UID, bundles []gateway.Certificate, now time
 	return r
 }
 
+func (rs *retirements) has(uid types.UID) bool {
+	_, ok := rs.byUID.Load(uid)
+	return ok
+}
+
 func (rs *retirements) forget(uid types.UID) { rs.byUID.Delete(uid) }
 
 // isRetiring reports whether superseded bundles have to wait.
-func (f facts) isRetiring() bool { return mayBeNamed(f.superseded()) }
+func (f facts) isRetiring() bool { return f.mayBeNamed && len(f.superseded()) > 0 }
 
-// mayBeNamed is false on a gateway without usages, where no API names a bundle.
-func mayBeNamed(bundles []gateway.Certificate) bool {
-	return slices.ContainsFunc(bundles, func(c gateway.Certificate) bool { return c.Usage != "" })
-}
-
-// observeRetirement reports whether the superseded bundles may be deleted now.
-func (e *external) observeRetirement(ctx context.Context, mg certificate, f facts) (bool, error) {
-	// APIs switch only once the stored status names the successor.
-	published := slices.ContainsFunc(f.owned(), func(c gateway.Certificate) bool { return c.ID == f.published && f.isDesired(c) })
-	if !published || !f.isRetiring() || !e.Policies.ShouldUpdate() {
+// observeRetirement returns the facts that say whether the superseded bundles may be deleted now.
+func (e *external) observeRetirement(ctx context.Context, mg certificate, f facts) (facts, error) {
+	former := f.superseded()
+	if len(former) == 0 || !e.Policies.ShouldUpdate() {
 		e.retirements.forget(mg.GetUID())
-		return false, nil
+		return f, nil
 	}
-	return e.isUnused(ctx, mg, f.superseded())
-}
-
-// isUnused reports whether no deployed API has named the bundles for as long as the router can lag.
-func (e *external) isUnused(ctx context.Context, mg certificate, bundles []gateway.Certificate) (bool, error) {
-	users, err := e.listUsers(ctx, bundles)
+	// APIs switch only once the stored status names the successors.
+	published := f.areDesired(where(f.owned(), f.isPublished))
+	if f.mayBeNamed && !published {
+		e.retirements.forget(mg.GetUID())
+		return f, nil
+	}
+	users, err := e.listUsers(ctx, former, false)
 	if err != nil {
-		return false, rules.Unavailable(err)
+		return f, err
 	}
-	r, poll := e.retirements.of(mg.GetUID(), bundles, e.Now()), e.Target.EventPoll()
-	if len(users) > 0 {
-		r.users, r.blocked, r.freeAt = users, true, time.Time{}
-	} else if r.freeAt.IsZero() {
-		r.blocked, r.freeAt = false, timing.AtRouter(e.Now(), poll, e.Gateway.RouterBacklog(poll))
+	// A list without usages may have come from one older replica, so the APIs have the last word.
+	if f.mayBeNamed = f.mayBeNamed || len(users) > 0 || e.retirements.has(mg.GetUID()); f.mayBeNamed && published {
+		r := e.retirements.of(mg.GetUID(), former, e.Now())
+		r.observe(users, e.atRouter())
+		f.retired = r.isOver(e.Now())
 	}
-	return r.isOver(e.Now()), nil
+	return f, nil
 }
 
-// listUsers reads the APIs themselves, because the gateway does not count the users of an upstream CA.
-func (e *external) listUsers(ctx context.Context, bundles []gateway.Certificate) (handles []string, err error) {
-	isListed := func(name string) bool {
-		return slices.ContainsFunc(bundles, func(c gateway.Certificate) bool { return c.Name == name })
-	}
+// atRouter returns when the router has every write that the gateway has acknowledged.
+func (e *external) atRouter() time.Time {
+	poll := e.Target.EventPoll()
+	return timing.AtRouter(e.Now(), poll, e.Gateway.RouterBacklog(poll))
+}
+
+// listUsers returns the handles of the deployed APIs that name the bundles, and optionally of those that accept
+// every client CA. It reads the APIs themselves, because the gateway does not count the users of an upstream CA.
+func (e *external) listUsers(ctx context.Context, bundles []gateway.Certificate, withAcceptAll bool) (handles []string, err error) {
 	for _, kind := range gateway.RoutedKinds() {
 		artifacts, err := e.Gateway.ListArtifacts(ctx, kind)
 		if err != nil && !gateway.IsHidden(err) {
-			return nil, err
+			return nil, rules.Unavailable(err)
 		}
 		for _, a := range artifacts {
-			if slices.ContainsFunc(convert.CertificateNames(a.Spec), isListed) && a.Routed().Deployed {
+			names := slices.ContainsFunc(bundles, func(c gateway.Certificate) bool { return convert.NamesCertificate(a, c.Name) })
+			if (names || withAcceptAll && convert.AcceptsEveryCA(a.Spec)) && a.Routed().Deployed {
 				handles = append(handles, a.Metadata.Name)
 			}
 		}
@@ -171,9 +179,9 @@ func isInUse(err error) bool {
 // quotedHandle matches the API in a field error of the gateway's 409.
 var quotedHandle = regexp.MustCompile(`'([^']+)'`)
 
-// noteRefusal postpones the next deletion after the gateway's 409. The gateway also knows users that no
-// spec names, such as the APIs that accept every client CA.
-func (e *external) noteRefusal(mg certificate, refusal *gateway.Error) {
+// noteRefusal postpones the next deletion after the gateway's 409. The gateway also knows users that
+// the provider cannot list.
+func (r *retirement) noteRefusal(refusal *gateway.Error) {
 	var users []string
 	for _, field := range refusal.FieldErrors {
 		if m := quotedHandle.FindStringSubmatch(field.Message); m != nil {
@@ -181,38 +189,24 @@ func (e *external) noteRefusal(mg certificate, refusal *gateway.Error) {
 		}
 	}
 	slices.Sort(users)
-	r := e.retirements.of(mg.GetUID(), e.writes.remove, e.Now())
 	r.users, r.blocked, r.freeAt = slices.Compact(users), true, time.Time{}
 }
 
-func reportsInUse(mg certificate) bool {
-	return mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonCertificateInUse
-}
-
-// reportRetiring sets Applied while the gateway has superseded bundles beside the desired bundle.
-func (e *external) reportRetiring(ctx context.Context, mg certificate, former []gateway.Certificate) {
+// whileRetiring returns Applied while the gateway has superseded bundles beside the desired entries.
+func (e *external) whileRetiring(ctx context.Context, mg certificate, former []gateway.Certificate, notes []string) xpv2.Condition {
 	r := e.retirements.of(mg.GetUID(), former, e.Now())
 	scheduling.ReconcileAt(ctx, r.nextCheck(e.Now()))
-	if reportsInUse(mg) && len(r.users) > 0 || r.blocked && (reportsInUse(mg) || r.isOverdue(e.Now())) {
-		conditions.Set(mg, conditions.NotApplied(v1alpha1.ReasonCertificateInUse, fmt.Sprintf(
-			"the gateway still uses the former certificate %q for %s; check the conditions of those APIs, and in APIs that no resource manages, replace that name by %q",
-			former[0].Name, r.describeUsers(), mg.Status.AtProvider.Name)))
-		return
+	// A restart begins the wait again, which must not make the condition flap.
+	reported := mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonCertificateInUse
+	if reported && len(r.users) > 0 || r.blocked && (reported || r.isOverdue(e.Now())) {
+		var names []string
+		for _, entry := range mg.Status.AtProvider.AllEntries() {
+			names = append(names, strconv.Quote(entry.Name))
+		}
+		return conditions.NotApplied(v1alpha1.ReasonCertificateInUse, fmt.Sprintf(
+			"the gateway still uses the former certificate %q for %s; check the conditions of those APIs, and in APIs that no resource manages, replace that name by %s",
+			former[0].Name, describeAPIs(r.users), listSome(names)))
 	}
-	conditions.Set(mg, conditions.Applied(fmt.Sprintf("the gateway keeps the former certificate %q until all APIs have switched", former[0].Name)))
-}
-
-// reportDeletionBlocked returns the error with which a deleted resource waits for its APIs.
-func (e *external) reportDeletionBlocked(mg certificate) error {
-	r := e.retirements.of(mg.GetUID(), e.writes.remove, e.Now())
-	if !r.blocked && len(r.users) == 0 {
-		return scheduling.RetryAfter(errors.New("the deletion waits a few seconds, because the gateway's router may still use the certificate"), r.nextCheck(e.Now()).Sub(e.Now()))
-	}
-	remedy := "remove the certificate from those APIs, or delete them"
-	if e.facts.usage == gateway.UsageDownstream {
-		remedy += "; an API whose mtls-auth has no accept list needs another client CA first"
-	}
-	message := fmt.Sprintf("the gateway needs the certificate %q for %s, and the provider no longer renews it; %s", cmp.Or(mg.Status.AtProvider.Name, e.facts.base), r.describeUsers(), remedy)
-	conditions.Set(mg, conditions.NotApplied(v1alpha1.ReasonCertificateInUse, message))
-	return scheduling.RetryAfter(errors.New(message), r.nextCheck(e.Now()).Sub(e.Now()))
+	waits := fmt.Sprintf("the gateway keeps the former certificate %q until all APIs have switched", former[0].Name)
+	return conditions.Applied(strings.Join(append([]string{waits}, notes...), "; "))
 }

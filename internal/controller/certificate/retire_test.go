@@ -143,8 +143,7 @@ func TestDeletionInUse(t *testing.T) {
 			w.deploy("billing", spec(ca))
 			w.Advance(routerPoll)
 			w.Delete(mg)
-			w.serves(mg, 6) // The deletion first waits for the router.
-			for range 8 {
+			for range 2 {
 				w.serves(mg, 1)
 				if c := w.Get(mg).GetCondition(v1alpha1.TypeApplied); c.Reason != v1alpha1.ReasonCertificateInUse || !strings.Contains(c.Message, "2 APIs (billing, orders)") {
 					t.Fatalf("Applied is %+v", c)
@@ -152,7 +151,8 @@ func TestDeletionInUse(t *testing.T) {
 			}
 			w.deploy("orders", plainAPI)
 			w.Gateway.DeleteAPI("billing")
-			w.serves(mg, 7)
+			w.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodDelete}, emulator.Status(http.StatusConflict, "in use")))
+			w.serves(mg, 14)
 			w.has()
 			w.ReconcileUntilGone(mg)
 		})

@@ -21,8 +21,9 @@ limitations under the License.
 // reconcile derives its work from the list alone (decide.go), and an interrupted rotation needs no
 // record. The baseline annotation keeps only what the list cannot show (record.go).
 //
-// A gateway with mutual TLS adds three things. A bundle has a usage, which older gateways drop (usage.go).
-// An identity is renewed in place (identity.go). APIs name bundles, so a deletion has to wait (retire.go).
+// A gateway with mutual TLS adds four things. A bundle has a usage, which older gateways drop (usage.go).
+// An identity is renewed in place (identity.go). A source of client CAs needs one bundle for each chain
+// (desired.go). APIs name bundles, so a deletion has to wait (retire.go, delete.go).
 package certificate
 
 import (
@@ -59,9 +60,10 @@ const (
 
 // A memory lasts as long as the process.
 type memory struct {
-	contests    flapping.Tracker
-	lag         rules.ReadLag
-	retirements retirements
+	contests flapping.Tracker
+	lag      rules.ReadLag
+	// retirements are about superseded bundles, and deletions about all bundles of a deleted resource.
+	retirements, deletions retirements
 }
 
 // Setup adds a controller for Certificates.
@@ -98,6 +100,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Certificate] {
 			m.contests.Forget(uid)
 			m.lag.End(uid)
 			m.retirements.forget(uid)
+			m.deletions.forget(uid)
 		},
 	}
 	followConfigMaps(k, kube)

@@ -30,7 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// Create uploads the first bundle.
+// Create uploads the first bundles.
 func (e *external) Create(ctx context.Context, mg certificate) (managed.ExternalCreation, error) {
 	f := e.facts
 	if _, err := e.write(ctx, mg, f, e.writes); err != nil {
@@ -44,55 +44,39 @@ func (e *external) Create(ctx context.Context, mg certificate) (managed.External
 		// The original of a copied resource may still exist, and need its bundle.
 		e.Recorder.Event(mg, events.LeftBehind(fmt.Errorf("the gateway still trusts the certificate %q, which this resource uploaded under another cluster ID, namespace or name; "+
 			"delete it at the gateway unless the original resource still exists", former[0].Name)))
-	case mg.Status.Deployed && e.writes.upload != nil:
+	case mg.Status.Deployed && len(e.writes.upload) > 0 && len(f.owned()) == 0:
 		e.contests.Recreated(mg.GetUID(), e.Now())
 		e.Recorder.Event(mg, events.Recreated(noun))
 	}
 	return managed.ExternalCreation{}, nil
 }
 
-// Update rotates the bundle.
+// Update uploads, renews and deletes bundles.
 func (e *external) Update(ctx context.Context, mg certificate) (managed.ExternalUpdate, error) {
+	return managed.ExternalUpdate{}, rules.Report(mg, e.update(ctx, mg))
+}
+
+func (e *external) update(ctx context.Context, mg certificate) error {
 	f := e.facts
-	uploaded, err := e.write(ctx, mg, f, e.writes)
-	if uploaded != nil {
-		f.recorded.identity = f.receiptFor(*uploaded)
-		e.show(ctx, mg, f, []gateway.Certificate{*uploaded})
+	stored, err := e.write(ctx, mg, f, e.writes)
+	if len(stored) > 0 {
+		f = f.after(stored)
+		e.show(ctx, mg, f, f.decideShown(f.owned(), true))
 		if e.writes.renew != nil {
 			e.contests.Wrote(mg.GetUID(), mg.GetGeneration(), []string{f.recorded.identity.chain}, e.Now())
 		}
 	}
 	switch {
-	case isInUse(err) && f.retired:
-		e.noteRefusal(mg, gateway.AsError(err))
-		f.retired = false
+	case isInUse(err) && e.plan.Problem == nil:
+		e.retirements.of(mg.GetUID(), e.writes.remove, e.Now()).noteRefusal(gateway.AsError(err))
+		f.mayBeNamed, f.retired = true, false
 	case err != nil:
-		return managed.ExternalUpdate{}, rules.Report(mg, err)
+		return err
 	case e.plan.Problem != nil:
-		return managed.ExternalUpdate{}, rules.Report(mg, &rules.Problem{Reason: e.plan.Problem.Reason, Message: e.plan.Problem.Message, RetryWithin: e.Options.PollInterval})
+		return &rules.Problem{Reason: e.plan.Problem.Reason, Message: e.plan.Problem.Message, RetryWithin: e.Options.PollInterval}
 	}
 	e.reportApplied(ctx, mg, f)
-	return managed.ExternalUpdate{}, nil
-}
-
-// Delete deletes all bundles of the resource. It succeeds only if no other can appear.
-func (e *external) Delete(ctx context.Context, mg certificate) (managed.ExternalDelete, error) {
-	if mayBeNamed(e.writes.remove) || reportsInUse(mg) && len(e.writes.remove) > 0 {
-		switch unused, err := e.isUnused(ctx, mg, e.writes.remove); {
-		case err != nil:
-			return managed.ExternalDelete{}, rules.Report(mg, err)
-		case !unused:
-			return managed.ExternalDelete{}, e.reportDeletionBlocked(mg)
-		}
-	}
-	switch _, err := e.write(ctx, mg, e.facts, e.writes); {
-	case isInUse(err):
-		e.noteRefusal(mg, gateway.AsError(err))
-		return managed.ExternalDelete{}, e.reportDeletionBlocked(mg)
-	case err != nil:
-		return managed.ExternalDelete{}, rules.Report(mg, err)
-	}
-	return managed.ExternalDelete{}, e.awaitUpload(e.facts.recorded)
+	return nil
 }
 
 // awaitUpload returns an error while an upload whose response was lost may still take effect.
@@ -103,14 +87,14 @@ func (e *external) awaitUpload(b baseline) error {
 	return rules.WaitFor(e.Target.WriteDeadline(b.uploadSent).Sub(e.Now()), "waiting for an earlier upload: its response was lost, and it may still take effect")
 }
 
-// write sends the writes, and returns the bundle that it uploaded. The baseline says that the
+// write sends the writes, and returns the bundles that it stored. The baseline says that the
 // writes are pending until the gateway has acknowledged them.
-func (e *external) write(ctx context.Context, mg certificate, f facts, w writes) (*gateway.Certificate, error) {
+func (e *external) write(ctx context.Context, mg certificate, f facts, w writes) ([]gateway.Certificate, error) {
 	done := e.baselineFor(f)
 	done.reload = false
 	pending := done
 	pending.reload = true
-	if w.upload != nil {
+	if len(w.upload) > 0 {
 		pending.uploadSent, pending.identity = e.Now(), receipt{}
 	}
 	if w.renew != nil {
@@ -121,15 +105,15 @@ func (e *external) write(ctx context.Context, mg certificate, f facts, w writes)
 	}
 
 	uploaded, changed, err := e.send(ctx, f, w)
-	if uploaded != nil {
-		done.identity = f.receiptFor(*uploaded)
+	if len(uploaded) > 0 {
+		done.identity = f.receiptFor(uploaded[0])
 	}
 	switch {
 	case err == nil:
 		return uploaded, done.store(ctx, e.Kube, mg)
 	case !changed:
 		pending = f.recorded
-	case uploaded != nil:
+	case len(uploaded) > 0 && len(uploaded) >= len(w.upload):
 		pending.uploadSent, pending.identity = done.uploadSent, done.identity
 	}
 	if storeErr := pending.store(ctx, e.Kube, mg); storeErr != nil {
@@ -143,27 +127,29 @@ func (e *external) write(ctx context.Context, mg certificate, f facts, w writes)
 
 // send stops at the first error, so that no bundle is deleted before its successor is stored.
 // changed is false if the gateway is known to be as it was.
-func (e *external) send(ctx context.Context, f facts, w writes) (uploaded *gateway.Certificate, changed bool, err error) {
+func (e *external) send(ctx context.Context, f facts, w writes) (uploaded []gateway.Certificate, changed bool, _ error) {
 	if w.reload {
 		return nil, true, e.Gateway.ReloadCertificates(ctx)
 	}
-	if w.upload != nil {
-		if uploaded, err = e.Gateway.CreateCertificate(ctx, *w.upload); err != nil {
-			return nil, gateway.MayHaveBeenApplied(err), err
+	for _, upload := range w.upload {
+		c, err := e.Gateway.CreateCertificate(ctx, upload)
+		if err != nil {
+			return uploaded, changed || gateway.MayHaveBeenApplied(err), err
 		}
-		if f.lostUsage(*uploaded) {
-			if err := e.Gateway.DeleteCertificate(ctx, uploaded.ID); err != nil {
-				return nil, true, err
+		if f.lostUsage(*c) {
+			if err := e.Gateway.DeleteCertificate(ctx, c.ID); err != nil {
+				return uploaded, true, err
 			}
-			return nil, false, unsupported(f.usage)
+			return uploaded, changed, unsupported(f.usage)
 		}
-		changed = true
+		uploaded, changed = append(uploaded, *c), true
 	}
 	if w.renew != nil {
-		if uploaded, err = e.Gateway.RenewIdentity(ctx, w.renew.ID, f.desired.PEM(), f.key); err != nil {
+		c, err := e.Gateway.RenewIdentity(ctx, w.renew.ID, f.desired[0].PEM(), f.source.key)
+		if err != nil {
 			return nil, gateway.MayHaveBeenApplied(err), err
 		}
-		changed = true
+		uploaded, changed = append(uploaded, *c), true
 	}
 	for _, c := range w.remove {
 		// A 404 is an error too, because the gateway also sends it when its database fails.

@@ -47,9 +47,9 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 }
 
-// Assess reports a shared route, and notes a policy that no caller can satisfy.
+// Assess reports calls that fail, and notes a policy that no caller can satisfy.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
-	if p := a.Overlap(ctx, observed); p != nil {
+	if p := a.CallsFail(ctx, observed); p != nil {
 		return "", p
 	}
 	if convert.GraphQLAPIAsksForToken(desired.Spec) {

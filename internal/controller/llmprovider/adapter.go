@@ -112,9 +112,9 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 	a.shared.SetAtProvider(mg, observed, p)
 }
 
-// Assess reports a shared route, and notes an LLM provider that everybody can call, or whose budget can be evaded.
+// Assess reports calls that fail, and notes an LLM provider that everybody can call, or whose budget can be evaded.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
-	if p := a.Overlap(ctx, observed); p != nil {
+	if p := a.CallsFail(ctx, observed); p != nil {
 		return "", p
 	}
 	if convert.LLMProviderIsOpen(desired.Spec) {

@@ -50,9 +50,9 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 }
 
-// Assess reports a shared route, and notes an MCP proxy that lends its credential to everybody.
+// Assess reports calls that fail, and notes an MCP proxy that lends its credential to everybody.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
-	if p := a.Overlap(ctx, observed); p != nil {
+	if p := a.CallsFail(ctx, observed); p != nil {
 		return "", p
 	}
 	if convert.MCPIsOpen(desired.Spec) {

@@ -36,6 +36,8 @@ func TestVersionOfSubscriptionPolicy(t *testing.T) {
 	mg := fixture.Resource(version("v2"))
 	s := fixture.StartWith(t, scenario.Options{Gateway: emulator.Options{Policies: map[string][]string{"subscription-validation": {"v1", "v2"}}}}, mg)
 	s.WantCondition(s.SettleReady(mg), v1alpha1.TypeApplied, corev1.ConditionTrue, "subscription-validation v2", "limits")
+	s.Edit(mg, func(mg *v1alpha1.RestApi) { mg.Spec.ForProvider.Policies[0].Version = nil })
+	s.WantCondition(s.SettleReady(mg), v1alpha1.TypeApplied, corev1.ConditionTrue, "has no version", "set version: v1")
 	s.Edit(mg, version("v1"))
 	if note := s.SettleReady(mg).GetCondition(v1alpha1.TypeApplied).Message; note != "" {
 		t.Errorf("Applied says %q", note)

@@ -133,6 +133,8 @@ func openToAll(s gateway.RestAPISpec) string {
 		return "the gateway lets everybody call it, or some of its operations, with or without a subscription: the policy subscription-validation is missing"
 	case len(s.SubscriptionPlans) > 0 && !everyCall:
 		return "calls that do not meet the executionCondition of the policy subscription-validation need no subscription; remove the condition to check every call"
+	case version == convert.NoPolicyVersion:
+		return "the policy subscription-validation has no version, so an upgrade of the gateway can switch to a version that enforces no limits of plans; set version: v1"
 	case version != "":
 		return "the policy subscription-validation " + version + " is not known to enforce the limits of plans; use v1, or check that a call over the limit fails"
 	}

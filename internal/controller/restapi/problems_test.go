@@ -23,7 +23,7 @@ import (
 )
 
 func TestOpenToAll(t *testing.T) {
-	checks, other := []gateway.Policy{{Name: "subscription-validation"}}, []gateway.Policy{{Name: "set-headers"}}
+	checks, other := []gateway.Policy{{Name: "subscription-validation", Version: "v1"}}, []gateway.Policy{{Name: "set-headers"}}
 	cases := map[string]struct {
 		reason string
 		s      gateway.RestAPISpec

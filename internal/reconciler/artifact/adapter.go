@@ -95,9 +95,19 @@ func (a Adapter[M, P, S]) routes() routes.Guard[S] {
 // RoutesChanged implements lifecycle.RouteWatcher.
 func (a Adapter[M, P, S]) RoutesChanged() bool { return a.routes().Changed() }
 
-// Overlap returns a problem if the object shares a route with another, for Assess.
-func (a Adapter[M, P, S]) Overlap(ctx context.Context, observed *gateway.Artifact[S]) *rules.Problem {
-	return a.routes().Assess(ctx, observed)
+// CallsFail returns a problem, for Assess, if the object shares a route with another or has the policy
+// mtls-auth. The gateway stores that policy on any kind, but asks only a REST API's callers for a certificate.
+func (a Adapter[M, P, S]) CallsFail(ctx context.Context, observed *gateway.Artifact[S]) *rules.Problem {
+	if p := a.routes().Assess(ctx, observed); p != nil || observed == nil || !observed.Routed().Deployed {
+		return p
+	}
+	for _, o := range observed.Spec.Served() {
+		if slices.ContainsFunc(o.Policies, func(p gateway.Policy) bool { return p.Name == convert.PolicyMutualTLS }) {
+			return rules.Problemf(v1alpha1.ReasonRefused, "the policy mtls-auth is supported only on a RestApi, and can refuse callers of this %s who have a valid certificate; "+
+				"replace the policy with another, such as api-key-auth or jwt-auth", a.Noun)
+		}
+	}
+	return nil
 }
 
 // Get implements lifecycle.Adapter.

@@ -20,6 +20,8 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -54,7 +56,7 @@ func isBorrowed(at v1alpha1.CertificateObservation) bool {
 
 // deployed is the mutual TLS of the gateway's API. It is zero before a create.
 type deployed struct {
-	// names has the gateway's name for each Certificate of the last write, by inputKey.
+	// names has the gateway's names for each Certificate of the last write, by inputKey.
 	names map[string]string
 	// backends are the definitions with a tls block.
 	backends  []gateway.UpstreamDefinition
@@ -79,7 +81,7 @@ func deployedOf[S gateway.ArtifactSpec[S]](observed *gateway.Artifact[S]) (d dep
 	}
 	for _, o := range observed.Spec.Served() {
 		for _, p := range o.Policies {
-			if p.Name != policyName {
+			if p.Name != convert.PolicyMutualTLS {
 				continue
 			}
 			accept := parseParams(p.Params).accept
@@ -107,22 +109,44 @@ func decideWidening(policies []authPolicy, d deployed) *rules.Problem {
 // inputKey stands for a Certificate in the gateway annotation that lists an API's inputs. The format is permanent.
 func (r reference) inputKey() string { return v1alpha1.CertificateKind + "/" + r.name }
 
-// decideKept returns the name that a reference keeps while its Certificate is unusable, or "". Keeping
-// the name lets other edits through, above all those that end a caller's access.
-func decideKept(r reference, d deployed) string {
-	name := d.names[r.inputKey()]
-	if r.usage != v1alpha1.CertificateUsageIdentity {
-		if name == "" && slices.Contains(d.cas, r.name) {
-			return r.name // The annotation leaves out a Certificate that has the gateway's name.
+// decideKept returns the names that a reference keeps while its Certificate is unusable, or nil. Keeping
+// the names lets other edits through, above all those that end a caller's access.
+func decideKept(r reference, d deployed) []string {
+	recorded := d.names[r.inputKey()]
+	switch {
+	case r.usage == v1alpha1.CertificateUsageIdentity:
+		if recorded == "" || !slices.ContainsFunc(d.backends, func(b gateway.UpstreamDefinition) bool { return b.TLS.Identity == recorded && sameURLs(r.backend, b) }) {
+			return nil
 		}
-		return name
+	case recorded == "" && slices.Contains(d.cas, r.name):
+		return []string{r.name} // The annotation leaves out a Certificate that has the gateway's name.
+	case recorded == "":
+		return nil
+	case r.usage == v1alpha1.CertificateUsageDownstream:
+		return strings.Split(recorded, convert.NameSeparator)
 	}
-	for _, backend := range d.backends {
-		if backend.TLS.Identity == name && sameURLs(r.backend, backend) {
-			return name
-		}
+	return []string{recorded}
+}
+
+// decideNotes returns the warnings about the mtls-auth policies of a spec.
+func decideNotes(policies []authPolicy, hosts *v1alpha1.VirtualHosts) (notes []string) {
+	if i := slices.IndexFunc(policies, func(p authPolicy) bool { return p.accept == nil }); i >= 0 {
+		notes = append(notes, policies[i].field+": mtls-auth admits the callers of every client CA on the gateway, from any namespace; name your CAs in params.accept")
 	}
-	return ""
+	if len(policies) > 0 && (hosts == nil || hosts.Main == "*") {
+		notes = append(notes, "the API has mtls-auth and no host of its own, so the gateway asks every connection for a client certificate, also those to other APIs; "+
+			"set spec.forProvider.vhosts.main to a host name that callers send as SNI")
+	}
+	return notes
+}
+
+// expiryOf returns when the calls that depend on a Certificate fail, or nil if that is unknown.
+func expiryOf(at v1alpha1.CertificateObservation) *metav1.Time {
+	// The gateway shows only the first certificate of another client's bundle, and any other may be in use.
+	if at.ValidUntil != nil || at.Usage == v1alpha1.CertificateUsageUpstream && at.Count > 1 {
+		return at.ValidUntil
+	}
+	return at.NotAfter
 }
 
 // sameURLs is false for a URL with an expression, whose value can change while its text stays.

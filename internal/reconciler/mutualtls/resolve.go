@@ -21,6 +21,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -72,18 +73,16 @@ func Resolve[S gateway.ArtifactSpec[S]](ctx context.Context, env lifecycle.Env, 
 	}
 
 	for _, ref := range s.references() {
-		name, err := r.gatewayName(ctx, ref)
+		names, err := r.gatewayNames(ctx, ref)
 		if err != nil {
 			return Findings{}, err
 		}
-		if name != ref.name {
-			ref.rename(name)
-			set.Input(ref.inputKey(), name)
+		if joined := strings.Join(names, convert.NameSeparator); joined != ref.name {
+			ref.rename(names)
+			set.Input(ref.inputKey(), joined)
 		}
 	}
-	if i := slices.IndexFunc(policies, func(p authPolicy) bool { return p.accept == nil }); i >= 0 {
-		r.notes = append(r.notes, policies[i].field+": mtls-auth admits the callers of every client CA on the gateway, from any namespace; name your CAs in params.accept")
-	}
+	r.notes = append(r.notes, decideNotes(policies, s.Hosts)...)
 	return r.Findings, nil
 }
 
@@ -111,31 +110,37 @@ func (r *resolver) checkSupport(ctx context.Context, field string) error {
 	return p
 }
 
-func (r *resolver) gatewayName(ctx context.Context, ref reference) (string, error) {
+func (r *resolver) gatewayNames(ctx context.Context, ref reference) (names []string, _ error) {
 	c := &v1alpha1.Certificate{}
 	if err := r.Kube.Get(ctx, types.NamespacedName{Namespace: r.namespace, Name: ref.name}, c); kerrors.IsNotFound(err) {
 		c = nil
 	} else if err != nil {
-		return "", errors.Wrapf(err, "cannot get Certificate %q", ref.name)
+		return nil, errors.Wrapf(err, "cannot get Certificate %q", ref.name)
 	}
 
 	problem := decideUsable(ref, c, r.Target.Endpoint)
 	if problem == nil || !r.writes && c != nil && c.Status.AtProvider.Name != "" {
 		r.checkExpiry(ctx, ref, c.Status.AtProvider)
-		return c.Status.AtProvider.Name, nil
+		for _, entry := range c.Status.AtProvider.AllEntries() {
+			names = append(names, entry.Name)
+		}
+		return names, nil
 	}
 	if c == nil && ref.usage == v1alpha1.CertificateUsageDownstream && r.deployed.names[ref.inputKey()] == "" && r.writes {
 		if exists, err := r.isUnmanagedClientCA(ctx, ref.name); exists || err != nil {
 			r.notes = append(r.notes, fmt.Sprintf("%s: this namespace has no Certificate %q, so the API uses the gateway's client CA of that name", ref.field, ref.name))
-			return ref.name, err
+			return []string{ref.name}, err
 		}
 		problem.RetryWithin = r.Options.PollInterval
 	}
-	if kept := decideKept(ref, r.deployed); kept != "" || !r.writes {
-		r.unresolved = cmp.Or(r.unresolved, problem)
-		return cmp.Or(kept, ref.name), nil
+	if names = decideKept(ref, r.deployed); names == nil {
+		if r.writes {
+			return nil, problem
+		}
+		names = []string{ref.name}
 	}
-	return "", problem
+	r.unresolved = cmp.Or(r.unresolved, problem)
+	return names, nil
 }
 
 // isUnmanagedClientCA reports whether a client CA of this name was uploaded without the provider. An API
@@ -154,10 +159,10 @@ func (r *resolver) isUnmanagedClientCA(ctx context.Context, name string) (bool, 
 }
 
 func (r *resolver) checkExpiry(ctx context.Context, ref reference, at v1alpha1.CertificateObservation) {
-	switch {
-	case at.NotAfter == nil:
-	case r.Now().Before(at.NotAfter.Time):
-		scheduling.ReconcileAt(ctx, at.NotAfter.Time)
+	switch expiry := expiryOf(at); {
+	case expiry == nil:
+	case r.Now().Before(expiry.Time):
+		scheduling.ReconcileAt(ctx, expiry.Time)
 	default:
 		r.unusable = cmp.Or(r.unusable, rules.Problemf(v1alpha1.ReasonCertificateExpired,
 			"%s: Certificate %q has expired, so the calls that depend on it fail; renew the certificate, or name another Certificate", ref.field, ref.name))

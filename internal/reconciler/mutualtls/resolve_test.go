@@ -92,10 +92,7 @@ func TestClientCAFromOutside(t *testing.T) {
 // contract: M2
 func TestRenewalsRefuseNoCall(t *testing.T) {
 	w, api := start(t, emulator.Version2026100), toLedger(payments(accept("partners")))
-	planner := &v1alpha1.Agent{ObjectMeta: named("planner")}
-	p := &planner.Spec.ForProvider
-	p.DisplayName, p.Version, p.Context, p.Upstream.Ref, p.UpstreamDefinitions = "Planner", "v1.0", new("/planner"), new("ledger"), ledger()
-	p.A2A.ProtocolVersion, p.A2A.OperationConfigs.Transports = "1.0", []v1alpha1.A2ATransport{{ProtocolBinding: "JSONRPC"}}
+	planner := planner()
 	identity, secret := w.identity()
 	partners, backends := ca("partners", forCallers), ca("backends", forBackends)
 	w.apply(api, planner, identity, partners, backends)
@@ -252,4 +249,31 @@ func TestRemovingTheLastCAAdmitsNoStranger(t *testing.T) {
 		api.Spec.ForProvider.Policies[0], api.Spec.ForProvider.DeploymentState = accept("partners"), new(v1alpha1.DeploymentStateUndeployed)
 	})
 	w.wantCall("partners", http.StatusNotFound)
+}
+
+// contract: M6
+func TestWarningsOfAnAPI(t *testing.T) {
+	w, _, api := startWithCallers(t, certtest.CA("partners"))
+	w.wantNote(api, "spec.forProvider.vhosts.main", "every connection")
+	w.wantWarning("spec.forProvider.vhosts.main: the API has no host of its own, so every caller is asked for a certificate (MTLS_HOSTNAME_NOT_SCOPED)")
+
+	w.edit(api, func() {
+		api.Spec.ForProvider.Vhosts = &v1alpha1.VirtualHosts{Main: "payments.example.org"}
+		api.Spec.ForProvider.Policies = []v1alpha1.Policy{{Name: "jwt-auth", Version: new("v1")}, accept("partners")}
+	})
+	w.wantNoNote(api)
+	w.wantWarning("MTLS_AUTH_NOT_FIRST")
+	w.wantCall("partners", http.StatusOK)
+}
+
+// contract: M6
+func TestPolicyOnAnotherKind(t *testing.T) {
+	w, agent := start(t, emulator.Version2026100), planner()
+	agent.Spec.ForProvider.A2A.OperationConfigs.Policies = []v1alpha1.Policy{accept("partners")}
+	identity, _ := w.identity()
+	w.apply(identity, ca("backends", forBackends), ca("partners", forCallers), agent)
+	if got := w.Gateway.CallWith(emulator.Agents, "planner", "", emulator.WithCertificate(certtest.Issued("partners", "caller", in(2090)))); got.Status != http.StatusUnauthorized {
+		t.Errorf("the agent answers %+v", got)
+	}
+	w.wantProblem(agent, v1alpha1.ReasonRefused, "only on a RestApi")
 }

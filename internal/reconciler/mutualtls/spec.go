@@ -21,6 +21,7 @@ package mutualtls
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -31,14 +32,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// policyName is the policy that lets callers log in with a client certificate.
-const policyName = "mtls-auth"
-
 // A Spec has the parts of a spec.forProvider that can name a Certificate.
 type Spec struct {
 	Definitions []v1alpha1.UpstreamDefinition
 	Policies    []v1alpha1.Policy
 	Operations  []v1alpha1.Operation
+	// Hosts decide which connections the gateway asks for a client certificate.
+	Hosts *v1alpha1.VirtualHosts
 }
 
 // A reference is a field that names a Certificate.
@@ -47,8 +47,8 @@ type reference struct {
 	usage       v1alpha1.CertificateUsage
 	// backend is the definition that an identity is presented to.
 	backend v1alpha1.UpstreamDefinition
-	// rename replaces the name in the spec.
-	rename func(name string)
+	// rename replaces the name in the spec. Only a client CA has several names at the gateway.
+	rename func(names []string)
 }
 
 // Certificates declares a kind's references to Certificates.
@@ -68,7 +68,7 @@ func Certificates[M resource.ModernManaged](specOf func(M) Spec) rules.Reference
 				return ""
 			}
 			at := c.Status.AtProvider
-			return strings.Join([]string{at.ID, at.Name, string(at.Usage), at.Endpoint, at.Fingerprint, fmt.Sprint(at.NotAfter)}, " ")
+			return fmt.Sprintln(at.AllEntries(), at.Usage, at.Endpoint, at.Fingerprint, at.NotAfter, at.ValidUntil)
 		},
 	}
 }
@@ -81,13 +81,13 @@ func (s Spec) references() (all []reference) {
 		if d.TLS.Identity != "" {
 			all = append(all, reference{
 				field: tlsField(i) + ".identity", name: d.TLS.Identity, usage: v1alpha1.CertificateUsageIdentity, backend: d,
-				rename: func(name string) { d.TLS.Identity = name },
+				rename: func(names []string) { d.TLS.Identity = names[0] },
 			})
 		}
 		for j, ca := range d.TLS.TrustedCAs {
 			all = append(all, reference{
 				field: fmt.Sprintf("%s.trustedCAs[%d]", tlsField(i), j), name: ca, usage: v1alpha1.CertificateUsageUpstream,
-				rename: func(name string) { d.TLS.TrustedCAs[j] = name },
+				rename: func(names []string) { d.TLS.TrustedCAs[j] = names[0] },
 			})
 		}
 	}
@@ -97,7 +97,7 @@ func (s Spec) references() (all []reference) {
 			if ca := entry.ca(); ca != "" && !strings.Contains(ca, convert.ExpressionStart) {
 				all = append(all, reference{
 					field: fmt.Sprintf("%s.params.accept[%d].ca", p.field, i), name: ca, usage: v1alpha1.CertificateUsageDownstream,
-					rename: func(name string) { *p.raw = p.withCA(i, name) },
+					rename: func(names []string) { *p.raw = p.setCAs(i, names) },
 				})
 			}
 		}
@@ -126,13 +126,13 @@ func (s Spec) authPolicies() (all []authPolicy) {
 		all = append(all, found)
 	}
 	for i, p := range s.Policies {
-		if p.Name == policyName {
+		if p.Name == convert.PolicyMutualTLS {
 			add(p, fmt.Sprintf("spec.forProvider.policies[%d]", i))
 		}
 	}
 	for i, o := range s.Operations {
 		for j, p := range o.Policies {
-			if p.Name == policyName {
+			if p.Name == convert.PolicyMutualTLS {
 				add(p, fmt.Sprintf("spec.forProvider.operations[%d].policies[%d]", i, j))
 			}
 		}
@@ -161,9 +161,15 @@ func (e acceptEntry) ca() (name string) {
 	return name
 }
 
-// withCA changes the CA of one entry, and returns the params. Decoded JSON always encodes.
-func (p params) withCA(entry int, name string) []byte {
-	p.accept[entry]["ca"], _ = json.Marshal(name)
+// setCAs makes one entry accept several CAs, and returns the params. The copies of the entry go to the
+// end, so that the gateway's messages have the indexes of the manifest. Decoded JSON always encodes.
+func (p *params) setCAs(entry int, names []string) []byte {
+	p.accept[entry]["ca"], _ = json.Marshal(names[0])
+	for _, name := range names[1:] {
+		further := maps.Clone(p.accept[entry])
+		further["ca"], _ = json.Marshal(name)
+		p.accept = append(p.accept, further)
+	}
 	p.fields["accept"], _ = json.Marshal(p.accept)
 	raw, _ := json.Marshal(p.fields)
 	return raw

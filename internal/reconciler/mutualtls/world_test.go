@@ -55,6 +55,7 @@ type world struct {
 
 func start(t *testing.T, version emulator.Version) *world {
 	t.Helper()
+	t.Parallel()
 	p := scenario.NewProvider(t, scenario.Options{Gateway: emulator.Options{Version: version, RouterPoll: 3 * time.Second}},
 		scenario.ControllerOf(certificate.Kind), scenario.ControllerOf(restapi.Kind), scenario.ControllerOf(agent.Kind))
 	p.EditConfig(func(c *config.ClusterProviderConfig) { c.Spec.Certificates = "Allow" })
@@ -89,7 +90,7 @@ func (w *world) settle() {
 	w.t.Helper()
 	for _, seconds := range []time.Duration{0, 0, 0, 1, 1, 2, 10, 30, 30} {
 		for _, mg := range w.resources {
-			w.Reconcile[reflect.TypeOf(mg).Elem().Name()](client.ObjectKeyFromObject(mg))
+			w.Reconcile[reflect.TypeOf(mg).Elem().Name()](keyOf(mg))
 			w.always()
 		}
 		w.Advance(seconds * time.Second)
@@ -98,7 +99,7 @@ func (w *world) settle() {
 
 func (w *world) edit(o client.Object, change func()) {
 	w.t.Helper()
-	w.must(w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(o), o))
+	w.must(w.Kube.Get(w.t.Context(), keyOf(o), o))
 	change()
 	o.SetGeneration(o.GetGeneration() + 1)
 	w.must(w.Kube.Update(w.t.Context(), o))
@@ -116,7 +117,7 @@ func (w *world) orphan(c *v1alpha1.Certificate) {
 func (w *world) wantReady(resources ...resource.ModernManaged) {
 	w.t.Helper()
 	for _, mg := range resources {
-		w.must(w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(mg), mg))
+		w.must(w.Kube.Get(w.t.Context(), keyOf(mg), mg))
 		if ready := mg.GetCondition(xpv2.TypeReady); ready.Status != corev1.ConditionTrue {
 			w.t.Fatalf("%s is not Ready: %+v, %+v", mg.GetName(), ready, mg.GetCondition(xpv2.TypeSynced))
 		}
@@ -125,11 +126,40 @@ func (w *world) wantReady(resources ...resource.ModernManaged) {
 
 func (w *world) wantProblem(mg resource.ModernManaged, reason xpv2.ConditionReason, text string) {
 	w.t.Helper()
-	w.must(w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(mg), mg))
+	w.must(w.Kube.Get(w.t.Context(), keyOf(mg), mg))
 	applied, ready := mg.GetCondition(v1alpha1.TypeApplied), mg.GetCondition(xpv2.TypeReady)
 	if applied.Reason != reason || !strings.Contains(applied.Message, text) || ready.Status == corev1.ConditionTrue {
 		w.t.Fatalf("%s has %+v and Ready=%s, want %s with %q", mg.GetName(), applied, ready.Status, reason, text)
 	}
+}
+
+// wantNote checks that a resource is Ready, and that the message of Applied has the texts.
+func (w *world) wantNote(mg resource.ModernManaged, texts ...string) {
+	w.t.Helper()
+	w.wantReady(mg)
+	for _, text := range texts {
+		if note := mg.GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(note, text) {
+			w.t.Fatalf("%s has the note %q, want %q", mg.GetName(), note, text)
+		}
+	}
+}
+
+func (w *world) wantNoNote(mg resource.ModernManaged) {
+	w.t.Helper()
+	if w.wantReady(mg); mg.GetCondition(v1alpha1.TypeApplied).Message != "" {
+		w.t.Fatalf("%s has the note %q", mg.GetName(), mg.GetCondition(v1alpha1.TypeApplied).Message)
+	}
+}
+
+// wantWarning checks that an event has passed a warning of the gateway on.
+func (w *world) wantWarning(text string) {
+	w.t.Helper()
+	for _, e := range w.Events.All() {
+		if e.Reason == "GatewayWarning" && strings.Contains(e.Message, text) {
+			return
+		}
+	}
+	w.t.Fatalf("no warning has %q: %v", text, w.Events.All())
 }
 
 // wantCall calls the API with a client certificate from a CA, or with none.
@@ -145,6 +175,8 @@ func (w *world) wantCall(issuer string, status int) emulator.Answer {
 	}
 	return got
 }
+
+func keyOf(o client.Object) client.ObjectKey { return client.ObjectKeyFromObject(o) }
 
 func named(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "team", Name: name} }
 
@@ -173,6 +205,14 @@ func payments(policies ...v1alpha1.Policy) *v1alpha1.RestApi {
 	p.DisplayName, p.Version, p.Context, p.Policies = "Payments", "v1.0", "/payments", policies
 	p.Upstream.Main.URL = new("http://plain.example.org")
 	p.Operations = []v1alpha1.Operation{{Method: new(v1alpha1.HTTPMethod("GET")), Path: new("/")}}
+	return mg
+}
+
+func planner() *v1alpha1.Agent {
+	mg := &v1alpha1.Agent{ObjectMeta: named("planner")}
+	p := &mg.Spec.ForProvider
+	p.DisplayName, p.Version, p.Context, p.Upstream.Ref, p.UpstreamDefinitions = "Planner", "v1.0", new("/planner"), new("ledger"), ledger()
+	p.A2A.ProtocolVersion, p.A2A.OperationConfigs.Transports = "1.0", []v1alpha1.A2ATransport{{ProtocolBinding: "JSONRPC"}}
 	return mg
 }
 

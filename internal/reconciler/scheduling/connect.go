@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
@@ -135,7 +136,7 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 		conditions.Set(mg, conditions.Unknown(err))
 		return nil, err
 	}
-	return &recordingClient[T]{TypedExternalClient: external, policies: policies, freshClient: c.freshClient, onConflict: func() {
+	return &recordingClient[T]{TypedExternalClient: external, policies: policies, recorder: c.recorder, freshClient: c.freshClient, onConflict: func() {
 		c.options.Metrics.Conflicted(gateway.Kind(c.kind.GroupVersionKind.Kind))
 	}}, nil
 }
@@ -233,6 +234,7 @@ type recordingClient[T resource.ModernManaged] struct {
 	managed.TypedExternalClient[T]
 
 	policies managed.ManagementPoliciesChecker
+	recorder event.Recorder
 
 	// freshClient returns a client that makes fresh reads, or nil if the wrapped client already
 	// does.
@@ -276,10 +278,15 @@ func (n *recordingClient[T]) observeFresh(ctx context.Context, mg T, o managed.E
 	return c.Observe(ctx, mg)
 }
 
+// withWarnings turns the gateway's warnings about writes into events.
+func (n *recordingClient[T]) withWarnings(ctx context.Context, mg T) context.Context {
+	return gateway.OnWarnings(ctx, func(all []gateway.Warning) { n.recorder.Event(mg, events.GatewayWarning(all)) })
+}
+
 // Create records the error, and whether an object was created.
 func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.ExternalCreation, error) {
 	defer n.countConflict(mg, conditions.HasConflict(mg))
-	c, err := n.TypedExternalClient.Create(ctx, mg)
+	c, err := n.TypedExternalClient.Create(n.withWarnings(ctx, mg), mg)
 	recordError(ctx, err)
 	stateFrom(ctx).Created = err == nil
 	return c, err
@@ -288,14 +295,14 @@ func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.External
 // Update records the error.
 func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.ExternalUpdate, error) {
 	defer n.countConflict(mg, conditions.HasConflict(mg))
-	u, err := n.TypedExternalClient.Update(ctx, mg)
+	u, err := n.TypedExternalClient.Update(n.withWarnings(ctx, mg), mg)
 	recordError(ctx, err)
 	return u, err
 }
 
 // Delete records the error.
 func (n *recordingClient[T]) Delete(ctx context.Context, mg T) (managed.ExternalDelete, error) {
-	d, err := n.TypedExternalClient.Delete(ctx, mg)
+	d, err := n.TypedExternalClient.Delete(n.withWarnings(ctx, mg), mg)
 	recordError(ctx, err)
 	return d, err
 }

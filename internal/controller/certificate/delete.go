@@ -1,0 +1,113 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package certificate
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// Delete deletes all bundles of the resource once no API needs them. It succeeds only if no other can appear.
+func (e *external) Delete(ctx context.Context, mg certificate) (managed.ExternalDelete, error) {
+	if err := e.awaitUsers(ctx, mg); err != nil {
+		return managed.ExternalDelete{}, err
+	}
+	switch _, err := e.write(ctx, mg, e.facts, e.writes); {
+	case isInUse(err):
+		r := e.deletions.of(mg.GetUID(), e.writes.remove, e.Now())
+		r.noteRefusal(gateway.AsError(err))
+		return managed.ExternalDelete{}, e.reportDeletionBlocked(mg, r, nil)
+	case err != nil:
+		return managed.ExternalDelete{}, rules.Report(mg, err)
+	}
+	return managed.ExternalDelete{}, e.awaitUpload(e.facts.recorded)
+}
+
+// awaitUsers returns an error until no API has needed the bundles for as long as the router can lag.
+func (e *external) awaitUsers(ctx context.Context, mg certificate) error {
+	if len(e.writes.remove) == 0 {
+		return nil
+	}
+	users, err := e.listUsers(ctx, e.writes.remove, e.facts.hasLastClientCAs())
+	if err != nil {
+		return rules.Report(mg, err)
+	}
+	if len(users) == 0 && !e.facts.mayBeNamed && !e.deletions.has(mg.GetUID()) {
+		return nil
+	}
+	r := e.deletions.of(mg.GetUID(), e.writes.remove, e.Now())
+	switch r.observe(users, e.atRouter()); {
+	case len(users) > 0:
+		return e.reportDeletionBlocked(mg, r, e.renewWhileDeleting(ctx, mg))
+	case r.isOver(e.Now()):
+		return nil
+	case len(r.users) > 0 || r.blocked:
+		// Until the gateway has confirmed the deletion, it may know of users that no list shows.
+		return e.reportDeletionBlocked(mg, r, nil)
+	}
+	return scheduling.RetryAfter(errors.New("the deletion waits a few seconds, because the gateway's router may still use the certificate"), r.nextCheck(e.Now()).Sub(e.Now()))
+}
+
+// hasLastClientCAs reports whether the resource has the gateway's only client CAs. The gateway keeps the
+// last entry for APIs without an accept list, but would let the resource's other entries go.
+func (f facts) hasLastClientCAs() bool {
+	return f.usage == gateway.UsageDownstream && !slices.ContainsFunc(f.listed, func(c gateway.Certificate) bool {
+		return f.fits(c) && !slices.Contains(f.owned(), c)
+	})
+}
+
+// renewWhileDeleting does what Observe and Update do for a resource that is not being deleted, so that no
+// certificate expires while APIs use it. The conditions stay those of the deletion.
+func (e *external) renewWhileDeleting(ctx context.Context, mg certificate) error {
+	if !e.Policies.ShouldUpdate() {
+		return errors.New("spec.managementPolicies lacks Update")
+	}
+	kept := slices.Clone(mg.Status.Conditions)
+	defer func() { mg.Status.Conditions = kept }()
+	live := &external{Env: e.Env, memory: e.memory}
+	live.Read = e.Read.Live()
+	if _, err := live.observe(ctx, mg); err != nil || !live.plan.Has(plan.Update) && !live.plan.Has(plan.Replace) {
+		return err
+	}
+	return live.update(ctx, mg)
+}
+
+// reportDeletionBlocked returns the error with which a deleted resource waits for its APIs.
+func (e *external) reportDeletionBlocked(mg certificate, r *retirement, renewal error) error {
+	message := fmt.Sprintf("the gateway needs the certificate %q for %s; remove the certificate from those APIs, or delete them",
+		cmp.Or(mg.Status.AtProvider.Name, e.facts.base), describeAPIs(r.users))
+	if e.facts.usage == gateway.UsageDownstream {
+		message += "; an API whose mtls-auth has no accept list needs another client CA first"
+	}
+	if renewal != nil {
+		message += "; meanwhile the provider cannot renew the certificate: " + renewal.Error()
+	}
+	conditions.Set(mg, conditions.NotApplied(v1alpha1.ReasonCertificateInUse, message))
+	return scheduling.RetryAfter(errors.New(message), r.nextCheck(e.Now()).Sub(e.Now()))
+}

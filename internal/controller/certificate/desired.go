@@ -1,0 +1,100 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package certificate
+
+import (
+	"slices"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+// withSource returns the facts with a source, and the entries that the gateway is to have for it.
+func (f facts) withSource(s source) facts {
+	switch f.source = s; {
+	case s.certificates == nil:
+	case f.usage == gateway.UsageIdentity:
+		f.desired = []convert.Bundle{s.certificates.Path(f.now)}
+	case f.usage == gateway.UsageUpstream, f.hasEntryFor(s.certificates):
+		f.desired = []convert.Bundle{s.certificates}
+	default:
+		f.desired = f.clientCAs(s.certificates)
+	}
+	return f
+}
+
+// clientCAs returns one entry for each chain. The gateway refuses the upload of an expired CA, but an
+// entry that the gateway already has may stay as it is, so that an expiry updates no API.
+func (f facts) clientCAs(all convert.Bundle) (entries []convert.Bundle) {
+	for _, chain := range all.Distinct().Chains() {
+		if f.hasEntryFor(chain) {
+			entries = append(entries, chain)
+		} else {
+			entries = append(entries, chain.Unexpired(f.now).Chains()...)
+		}
+	}
+	return entries
+}
+
+func (f facts) isEntryFor(b convert.Bundle, c gateway.Certificate) bool {
+	return convert.IsBundleName(c.Name, f.base, f.owner, f.usage, b)
+}
+
+func (f facts) hasEntryFor(b convert.Bundle) bool {
+	return slices.ContainsFunc(f.owned(), func(c gateway.Certificate) bool { return f.isEntryFor(b, c) })
+}
+
+func (f facts) validity() convert.Validity { return f.source.certificates.Validity(f.usage, f.now) }
+
+// unsendable returns a problem if the gateway is better off with the certificates that it has.
+func (f facts) unsendable() error {
+	if f.source.certificates == nil {
+		return nil
+	}
+	expired, start := f.expired(), f.validity().Start
+	switch {
+	// The root above an expired issuing CA still admits callers, so that root is sent.
+	case expired != nil && (f.usage != gateway.UsageDownstream || len(f.source.certificates.Unexpired(f.now)) == 0):
+		return expired
+	case start.After(f.now):
+		p := rules.Problemf(v1alpha1.ReasonCertificateNotYetValid, "%s is not valid before %s, and is not sent until then; wait, or use a certificate that is valid now", f.source.field, start.Format(time.RFC3339))
+		p.RetryWithin = start.Sub(f.now)
+		return p
+	case f.usage == gateway.UsageIdentity && !f.source.certificates.IsForClients() && f.hasIdentityForClients():
+		p := rules.Problemf(v1alpha1.ReasonRefused, "the certificate in %s is not issued for client authentication, so most backends would refuse it; the gateway keeps its certificate until that expires; "+
+			"have the certificate issued with the usage client auth", f.source.field)
+		p.RetryWithin = f.recorded.identity.notAfter.Sub(f.now)
+		return p
+	}
+	return nil
+}
+
+// expired returns a problem if the calls that depend on the source fail.
+func (f facts) expired() *rules.Problem {
+	if f.source.certificates == nil {
+		return nil
+	}
+	v := f.validity()
+	if v.End().After(f.now) {
+		return nil
+	}
+	return rules.Problemf(v1alpha1.ReasonCertificateExpired, "the certificate %q in %s expired at %s; replace it by a certificate that is valid, or remove it if calls do not need it",
+		v.Last.Subject, f.source.field, v.End().Format(time.RFC3339))
+}
