@@ -18,6 +18,7 @@ package convert
 
 import (
 	"encoding/base64"
+	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -158,4 +159,14 @@ func TestGatewayTakesEveryChain(t *testing.T) {
 			t.Fatalf("the chains have %d of %d certificates", len(all), len(b.Distinct()))
 		}
 	})
+}
+
+func TestEntriesOfOneCertificateGetOneName(t *testing.T) {
+	spec := func(accept string) json.RawMessage {
+		return json.RawMessage(`{"policies":[{"name":"mtls-auth","params":{"accept":[` + accept + `]}}]}`)
+	}
+	got, err := RenameCertificates(spec(`{"ca":"a-1"},{"ca":"b-1"},{"ca":"a-2"}`), func(name, _ string) string { return name[:1] })
+	if want := spec(`{"ca":"a"},{"ca":"b"}`); err != nil || string(got) != string(want) {
+		t.Errorf("got %s and %v, want %s", got, err, want)
+	}
 }

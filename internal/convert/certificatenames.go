@@ -20,6 +20,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -48,8 +49,22 @@ func RenameCertificates[S any](spec S, rename func(name, usage string) string) (
 	if !changed {
 		return spec, nil
 	}
+	for _, params := range mutualTLSParams(tree) {
+		dropRepeatedAccepts(params)
+	}
 	err = copyAsJSON(tree, &renamed)
 	return renamed, err
+}
+
+// dropRepeatedAccepts leaves one entry for a Certificate that has several client CAs at the gateway.
+func dropRepeatedAccepts(params map[string]any) {
+	accept, _ := params["accept"].([]any)
+	for i := len(accept) - 1; i > 0; i-- {
+		if slices.ContainsFunc(accept[:i], func(earlier any) bool { return reflect.DeepEqual(earlier, accept[i]) }) {
+			accept = slices.Delete(accept, i, i+1)
+			params["accept"] = accept
+		}
+	}
 }
 
 // CertificateNames returns the names of the certificates in the spec of an artifact.

@@ -49,7 +49,7 @@ func (b Bundle) Early(now time.Time) Bundle {
 
 // A Validity says when calls that depend on a bundle pass.
 type Validity struct {
-	// Start is in the past, unless no call passes yet.
+	// Start is when the first call can pass.
 	Start time.Time
 	// Next is the next expiry that makes some calls fail, and at the latest that of Last.
 	Next time.Time

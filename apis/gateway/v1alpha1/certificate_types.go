@@ -190,8 +190,9 @@ type CertificateObservation struct {
 	// bundle that another client uploaded, the gateway reports the expiry of only one certificate.
 	// +optional
 	NotAfter *metav1.Time `json:"notAfter,omitempty"`
-	// Time from which the Certificate counts as expired: when the last CA expires, or the first
-	// certificate of an identity's chain. It is absent for a bundle that another client uploaded.
+	// Time from which the Certificate counts as expired: when the last CA of backends, the last
+	// issuing CA of callers, or any certificate in an identity's chain but the root expires.
+	// It is absent for a bundle that another client uploaded.
 	// +optional
 	ValidUntil *metav1.Time `json:"validUntil,omitempty"`
 	// Management API endpoint of the gateway that has the bundle.

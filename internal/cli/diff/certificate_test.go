@@ -75,7 +75,7 @@ func TestRolloverIsPredicted(t *testing.T) {
 	} {
 		got := w.predict(manifests(step.source))
 		c, api := got["Certificate/partners"], got["RestApi/billing"]
-		if c.Action != step.certificate || api.Action != step.api || strings.Contains(strings.Join(c.Notes, ""), "has left the source") != step.locksOut {
+		if c.Action != step.certificate || api.Action != step.api || strings.Contains(strings.Join(c.Notes, ""), "the source has lost") != step.locksOut {
 			t.Fatalf("want %s and %s, and a lock-out: %t; got %+v", step.certificate, step.api, step.locksOut, got)
 		}
 		w.apply(manifests(step.source))

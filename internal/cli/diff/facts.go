@@ -22,6 +22,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -230,12 +231,13 @@ func notePolicies(ctx context.Context, it *item, spec []byte) {
 			s.policies = map[policy]bool{}
 			for _, d := range documents {
 				for _, used := range policiesIn(d.Spec) {
-					s.policies[used] = true
+					s.policies[used], s.policies[policy{name: used.name}] = true, true // No version stands for any.
 				}
 			}
 		}
 		if !s.policies[wanted] {
-			it.note(fmt.Sprintf("no object at the gateway uses the policy %q %s; check its name and version, since the gateway refuses a policy that it lacks", wanted.name, wanted.version))
+			it.note(fmt.Sprintf("no object at the gateway uses the policy %s; check its name and version, since the gateway refuses a policy that it lacks",
+				strings.TrimSpace(strconv.Quote(wanted.name)+" "+wanted.version)))
 		}
 	}
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package certificate
 
 import (
+	"crypto/x509"
 	"slices"
 	"time"
 
@@ -28,7 +29,8 @@ import (
 
 // withSource returns the facts with a source, and the entries that the gateway is to have for it.
 func (f facts) withSource(s source) facts {
-	switch f.source = s; {
+	f.source = s
+	switch {
 	case s.certificates == nil:
 	case f.usage == gateway.UsageIdentity:
 		f.desired = []convert.Bundle{s.certificates.Path(f.now)}
@@ -68,22 +70,49 @@ func (f facts) unsendable() error {
 	if f.source.certificates == nil {
 		return nil
 	}
-	expired, start := f.expired(), f.validity().Start
+	expired, start := f.expired(), f.start()
 	switch {
-	// The root above an expired issuing CA still admits callers, so that root is sent.
-	case expired != nil && (f.usage != gateway.UsageDownstream || len(f.source.certificates.Unexpired(f.now)) == 0):
+	case expired != nil && !f.servesDespiteExpiry():
 		return expired
 	case start.After(f.now):
-		p := rules.Problemf(v1alpha1.ReasonCertificateNotYetValid, "%s is not valid before %s, and is not sent until then; wait, or use a certificate that is valid now", f.source.field, start.Format(time.RFC3339))
+		p := rules.Problemf(v1alpha1.ReasonCertificateNotYetValid, "a certificate in %s is not valid before %s, so nothing is sent until then; wait, or use a certificate that is valid now", f.source.field, start.Format(time.RFC3339))
 		p.RetryWithin = start.Sub(f.now)
 		return p
 	case f.usage == gateway.UsageIdentity && !f.source.certificates.IsForClients() && f.hasIdentityForClients():
-		p := rules.Problemf(v1alpha1.ReasonRefused, "the certificate in %s is not issued for client authentication, so most backends would refuse it; the gateway keeps its certificate until that expires; "+
+		p := rules.Problemf(v1alpha1.ReasonRefused, "the certificate in %s is not issued for client authentication, so most backends would refuse it, and it is sent only when the former certificate expires; "+
 			"have the certificate issued with the usage client auth", f.source.field)
 		p.RetryWithin = f.recorded.identity.notAfter.Sub(f.now)
 		return p
 	}
 	return nil
+}
+
+// servesDespiteExpiry reports whether some calls can pass with a source that counts as expired.
+func (f facts) servesDespiteExpiry() bool {
+	unexpired := f.source.certificates.Unexpired(f.now)
+	if f.usage != gateway.UsageIdentity {
+		// The root above an expired issuing CA still admits callers.
+		return len(unexpired) > 0
+	}
+	// A backend may not need the expired issuer, but a valid identity is not given up for that chance.
+	return slices.Contains(unexpired, f.source.certificates[0]) && (f.published.ValidUntil == nil || !f.published.ValidUntil.After(f.now))
+}
+
+// start returns when the source can be sent. A CA's renewal waits for its start also beside other CAs, or
+// that CA's calls would fail until then.
+func (f facts) start() time.Time {
+	all, start := f.source.certificates, f.validity().Start
+	begun := slices.DeleteFunc(all.Unexpired(f.now), func(c *x509.Certificate) bool { return c.NotBefore.After(f.now) })
+	for _, c := range all.Early(f.now) {
+		ca := convert.Bundle{c}.Authorities()[0]
+		renews := slices.ContainsFunc(f.published.Authorities, func(was v1alpha1.CertificateAuthority) bool {
+			return convert.SameAuthority(was, ca) && was.NotAfter.After(f.now) && !was.NotAfter.Equal(&ca.NotAfter)
+		})
+		if renews && !hasAuthority(begun.Authorities(), ca) && c.NotBefore.After(start) {
+			start = c.NotBefore.UTC()
+		}
+	}
+	return start
 }
 
 // expired returns a problem if the calls that depend on the source fail.

@@ -46,9 +46,13 @@ func (f facts) authorities() []v1alpha1.CertificateAuthority {
 	return f.source.certificates.Authorities()
 }
 
+func (f facts) trusted() []v1alpha1.CertificateAuthority {
+	return f.source.certificates.Unexpired(f.now).Authorities()
+}
+
 // removedNow returns the CAs in the stored status that have left the source. An expired CA has no calls to lose.
 func (f facts) removedNow() (removed []removal) {
-	trusted := f.source.certificates.Unexpired(f.now).Authorities()
+	trusted := f.trusted()
 	for _, ca := range f.published.Authorities {
 		if ca.NotAfter.After(f.now) && !hasAuthority(trusted, ca) {
 			removed = append(removed, removal{CertificateAuthority: ca, RemovedAt: *conditions.Seconds(f.now)})
@@ -59,7 +63,7 @@ func (f facts) removedNow() (removed []removal) {
 
 // removedEarlier returns the removals in the stored status that are recent, and have not been undone.
 func (f facts) removedEarlier() []removal {
-	trusted := f.source.certificates.Unexpired(f.now).Authorities()
+	trusted := f.trusted()
 	return slices.DeleteFunc(slices.Clone(f.published.RemovedAuthorities), func(r removal) bool {
 		return f.now.Sub(r.RemovedAt.Time) >= removalNoteTime || hasAuthority(trusted, r.CertificateAuthority)
 	})
@@ -85,12 +89,12 @@ func (f facts) describeRemoval(removed []removal) string {
 		if parent := f.trustedParent(r, removed); parent == "" {
 			ended = append(ended, name)
 		} else if len(texts) < maxNamed {
-			texts = append(texts, fmt.Sprintf("the CA %s has left the source, but its %s are still trusted through %q; to lock them out, remove that CA too", name, f.peers(), parent))
+			texts = append(texts, fmt.Sprintf("the CA %s has left the source, but its %s may still be trusted through %q; if their calls pass and should not, remove that CA too", name, f.peers(), parent))
 		}
 	}
 	if len(ended) > 0 {
-		texts = slices.Insert(texts, 0, fmt.Sprintf("the CA %s has left the source, which ends this Certificate's trust in its %s; if they still need the CA, put it back beside the others",
-			listSome(ended), f.peers()))
+		texts = slices.Insert(texts, 0, fmt.Sprintf("the source has lost %s, so once all APIs are updated, this Certificate no longer admits the %s that depend on %s; if that is not intended, keep the certificates beside the others",
+			conditions.Count(len(ended), "CA"), f.peers(), listSome(ended)))
 	}
 	return strings.Join(texts, "; ")
 }
@@ -98,7 +102,7 @@ func (f facts) describeRemoval(removed []removal) string {
 // trustedParent returns the subject of a CA in the source that is above a removed CA, or "". Status
 // has no signatures, so it goes by names, and a parent that was removed too does not count.
 func (f facts) trustedParent(r removal, removed []removal) string {
-	trusted := f.source.certificates.Unexpired(f.now).Authorities()
+	trusted := f.trusted()
 	for range removed { // CAs can have signed each other.
 		parent := slices.IndexFunc(removed, func(other removal) bool { return other.Subject == r.Issuer })
 		if parent >= 0 {
@@ -130,7 +134,7 @@ func (f facts) sourceNotes() (notes []string) {
 	case f.usage == gateway.UsageIdentity && !all.IsForClients():
 		notes = append(notes, "the certificate is not issued for client authentication, so most backends refuse it; have it issued with the usage client auth")
 	case f.usage == gateway.UsageDownstream:
-		if parents := all.Unexpired(f.now).Parents(); len(parents) > 0 {
+		if parents := all.Parents().Unexpired(f.now); len(parents) > 0 {
 			notes = append(notes, fmt.Sprintf("the gateway admits the callers of every CA under %s, also of CAs that are not in the source; to admit fewer callers, give only the issuing CAs", subjects(parents)))
 		}
 	}

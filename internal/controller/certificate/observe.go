@@ -112,7 +112,11 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 	if len(bundles) == 0 && e.ObserveOnly() {
 		bundles = f.unowned()
 	}
-	e.show(ctx, mg, f, f.decideShown(bundles, unusable == nil && e.Policies.ShouldUpdate()))
+	shown := f.decideShown(bundles, unusable == nil && e.Policies.ShouldUpdate())
+	e.show(ctx, mg, f, shown)
+	if p := (*rules.Problem)(nil); errors.As(unusable, &p) && len(shown) > 0 && !f.areDesired(shown) {
+		p.Message += "; meanwhile the gateway goes on using the former certificates"
+	}
 	if unusable != nil {
 		return managed.ExternalObservation{}, unusable
 	}
@@ -274,6 +278,7 @@ func (e *external) reportApplied(ctx context.Context, mg certificate, f facts) {
 		applied = e.whileRetiring(ctx, mg, f.superseded(), notes)
 	}
 	if expired := f.expired(); expired != nil {
+		expired.Message = strings.Join(append([]string{expired.Message}, notes...), "; ")
 		expired.SetConditions(mg)
 		return
 	}

@@ -21,7 +21,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -139,7 +138,8 @@ func (e *external) observeRetirement(ctx context.Context, mg certificate, f fact
 		return f, err
 	}
 	// A list without usages may have come from one older replica, so the APIs have the last word.
-	if f.mayBeNamed = f.mayBeNamed || len(users) > 0 || e.retirements.has(mg.GetUID()); f.mayBeNamed && published {
+	f.mayBeNamed = f.mayBeNamed || len(users) > 0 || e.retirements.has(mg.GetUID())
+	if f.mayBeNamed && published {
 		r := e.retirements.of(mg.GetUID(), former, e.Now())
 		r.observe(users, e.atRouter())
 		f.retired = r.isOver(e.Now())
@@ -199,13 +199,17 @@ func (e *external) whileRetiring(ctx context.Context, mg certificate, former []g
 	// A restart begins the wait again, which must not make the condition flap.
 	reported := mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonCertificateInUse
 	if reported && len(r.users) > 0 || r.blocked && (reported || r.isOverdue(e.Now())) {
-		var names []string
-		for _, entry := range mg.Status.AtProvider.AllEntries() {
-			names = append(names, strconv.Quote(entry.Name))
+		at := mg.Status.AtProvider
+		successor := fmt.Sprintf("%q", at.Name)
+		if len(at.Entries) > 0 {
+			successor = "the names in status.atProvider.entries"
 		}
-		return conditions.NotApplied(v1alpha1.ReasonCertificateInUse, fmt.Sprintf(
-			"the gateway still uses the former certificate %q for %s; check the conditions of those APIs, and in APIs that no resource manages, replace that name by %s",
-			former[0].Name, describeAPIs(r.users), listSome(names)))
+		message := fmt.Sprintf("the gateway still uses the former certificate %q for %s; check the conditions of those APIs, and in APIs that no resource manages, replace that name by %s",
+			former[0].Name, describeAPIs(r.users), successor)
+		if len(at.RemovedAuthorities) > 0 {
+			message += "; until then, calls can still pass with a CA that has left the source"
+		}
+		return conditions.NotApplied(v1alpha1.ReasonCertificateInUse, message)
 	}
 	waits := fmt.Sprintf("the gateway keeps the former certificate %q until all APIs have switched", former[0].Name)
 	return conditions.Applied(strings.Join(append([]string{waits}, notes...), "; "))

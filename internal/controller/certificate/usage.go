@@ -85,11 +85,14 @@ func (f facts) misfiled() []gateway.Certificate {
 
 // observeMisfiled has Update end the gateway's trust in the misfiled bundles, unless APIs need them. The
 // answer may have come from one older replica, while the others serve those APIs.
-func (e *external) observeMisfiled(ctx context.Context, mg certificate, f facts, misfiled []gateway.Certificate) (managed.ExternalObservation, error) {
-	// An API without an accept list needs the bundles that the gateway has acknowledged as client CAs.
-	users, err := e.listUsers(ctx, misfiled, f.published.Usage == v1alpha1.CertificateUsageDownstream)
-	if err != nil {
-		return managed.ExternalObservation{}, err
+func (e *external) observeMisfiled(ctx context.Context, mg certificate, f facts, misfiled []gateway.Certificate) (_ managed.ExternalObservation, err error) {
+	var users []string
+	// A newer replica shows the usage that is stored, so its answer is proof.
+	if misfiled[0].Usage == "" {
+		// An API without an accept list needs the bundles that the gateway has acknowledged as client CAs.
+		if users, err = e.listUsers(ctx, misfiled, f.published.Usage == v1alpha1.CertificateUsageDownstream); err != nil {
+			return managed.ExternalObservation{}, err
+		}
 	}
 	if len(users) > 0 {
 		p := rules.Problemf(v1alpha1.ReasonRefused, "the gateway answered as a version before %s, which trusts the certificate %q for backends; the certificate is kept for %s; "+

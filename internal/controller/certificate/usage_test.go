@@ -172,3 +172,18 @@ func TestOrphanOfEarlierRelease(t *testing.T) {
 		t.Errorf("%d writes", w.GatewayWrites())
 	}
 }
+
+// contract: X7
+func TestMisfiledCAGoesDespiteAnAPIWithoutAccept(t *testing.T) {
+	w := newMutualWorld(t)
+	mg := w.add("a", first, downstream)
+	name := w.ready(mg).Status.AtProvider.Name
+	w.deploy("orders", plainAPI+`, "policies": [{"name": "mtls-auth", "version": "v1"}]`)
+	// An older replica has stored a later upload without its usage.
+	w.Gateway.AddCertificate(name[:len(name)-16]+strings.Repeat("0", 16), second)
+	w.Advance(2 * time.Minute)
+	w.ReconcileTimes(1, mg)
+	if w.ready(mg); w.Gateway.Trusts(second) || !w.Gateway.TrustsClients(first) {
+		t.Errorf("the gateway has %+v", w.Gateway.Certificates())
+	}
+}

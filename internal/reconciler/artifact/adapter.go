@@ -103,7 +103,7 @@ func (a Adapter[M, P, S]) CallsFail(ctx context.Context, observed *gateway.Artif
 	}
 	for _, o := range observed.Spec.Served() {
 		if slices.ContainsFunc(o.Policies, func(p gateway.Policy) bool { return p.Name == convert.PolicyMutualTLS }) {
-			return rules.Problemf(v1alpha1.ReasonRefused, "the policy mtls-auth is supported only on a RestApi, and can refuse callers of this %s who have a valid certificate; "+
+			return rules.Problemf(v1alpha1.ReasonRefused, "the %s at the gateway has the policy mtls-auth, which is supported only on a RestApi, and can refuse callers with a valid certificate; "+
 				"replace the policy with another, such as api-key-auth or jwt-auth", a.Noun)
 		}
 	}

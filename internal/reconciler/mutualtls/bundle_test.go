@@ -127,6 +127,7 @@ func TestBundleOutlastsLoss(t *testing.T) {
 		w.wantCall("two", http.StatusOK)
 	}
 	w.setSource(partners, "no PEM")
+	w.wantProblem(partners, v1alpha1.ReasonRefused, "goes on using the former certificates")
 	w.must(w.Kube.Get(t.Context(), keyOf(partners), partners))
 	partners.Status = v1alpha1.CertificateStatus{}
 	w.must(w.Kube.Status().Update(t.Context(), partners))
@@ -146,7 +147,7 @@ func TestRemovedKeyIsAnnounced(t *testing.T) {
 			w.wantNoNote(c)
 
 			w.setSource(c, certtest.CA("partners#2"))
-			w.wantNote(c, "has left", `"CN=partners"`)
+			w.wantNote(c, "has lost 1 CA", `"CN=partners"`)
 			w.setSource(c, certtest.CA("partners#2")+certtest.CA("partners"))
 			w.wantNoNote(c)
 
@@ -185,7 +186,7 @@ func TestChainAdmitsSiblings(t *testing.T) {
 	// The root still vouches for the issuing CA.
 	w.setSource(partners, root)
 	w.wantChain("root", "issuing", http.StatusOK)
-	w.wantNote(partners, `"CN=issuing"`, `still trusted through "CN=root"`)
+	w.wantNote(partners, `"CN=issuing"`, `still be trusted through "CN=root"`)
 
 	w.setSource(partners, issuing)
 	w.wantChain("root", "issuing", http.StatusOK)
@@ -251,10 +252,34 @@ func TestExpiredIssuingCA(t *testing.T) {
 		w.wantCall("issuing", http.StatusUnauthorized)
 		w.wantCall("root", http.StatusOK)
 		w.wantProblem(api, v1alpha1.ReasonCertificateExpired, `"partners"`)
+		w.wantProblem(partners, v1alpha1.ReasonCertificateExpired, `every CA under "CN=root"`)
 		if w.wantProblem(partners, v1alpha1.ReasonCertificateExpired, `"CN=issuing"`); !partners.Status.AtProvider.NotAfter.Time.Equal(end) {
 			t.Errorf("status is %+v", partners.Status.AtProvider)
 		}
 	}
+}
+
+// contract: X4
+func TestEarlyRenewalInABundleWaits(t *testing.T) {
+	w, partners, _ := startWithCallers(t, certtest.CA("one")+certtest.CA("two"))
+	w.always = func() { w.wantCall("one", http.StatusOK) }
+	renewed := certtest.Between("one", w.Now().Add(time.Hour), in(2110))
+	w.setSource(partners, renewed+certtest.CA("two"))
+	w.wantProblem(partners, v1alpha1.ReasonCertificateNotYetValid, "not valid before")
+	w.Advance(time.Hour)
+	if w.settle(); !w.Gateway.TrustsClients(renewed) {
+		t.Error("the renewal is not sent at its start")
+	}
+}
+
+// contract: X11
+func TestRemovalThatAnAPIHoldsUpIsReported(t *testing.T) {
+	w, partners, api := startWithCallers(t, certtest.CA("stolen")+certtest.CA("good"))
+	w.edit(api, func() { api.Annotations["crossplane.io/paused"] = "true" })
+	w.setSource(partners, certtest.CA("good"))
+	w.settle()
+	w.wantCall("stolen", http.StatusOK)
+	w.wantNote(partners, "1 API (payments)", "calls can still pass")
 }
 
 // contract: X10

@@ -133,11 +133,15 @@ func decideNotes(policies []authPolicy, hosts *v1alpha1.VirtualHosts) (notes []s
 	if i := slices.IndexFunc(policies, func(p authPolicy) bool { return p.accept == nil }); i >= 0 {
 		notes = append(notes, policies[i].field+": mtls-auth admits the callers of every client CA on the gateway, from any namespace; name your CAs in params.accept")
 	}
-	if len(policies) > 0 && (hosts == nil || hosts.Main == "*") {
+	if len(policies) > 0 && (hosts == nil || slices.ContainsFunc(strings.Split(hosts.Main, ";"), isAnyHost)) {
 		notes = append(notes, "the API has mtls-auth and no host of its own, so the gateway asks every connection for a client certificate, also those to other APIs; "+
 			"set spec.forProvider.vhosts.main to a host name that callers send as SNI")
 	}
 	return notes
+}
+
+func isAnyHost(host string) bool {
+	return slices.Contains([]string{"*", "_gateway_default_"}, strings.TrimSpace(host))
 }
 
 // expiryOf returns when the calls that depend on a Certificate fail, or nil if that is unknown.

@@ -79,6 +79,20 @@ func TestIdentityExpiresAsItsBackendSees(t *testing.T) {
 }
 
 // contract: X8
+func TestRenewalWithAnExpiredIssuer(t *testing.T) {
+	w, identity, _, issue := startWithIdentity(t)
+	// The backend trusts the CA gateways itself, and so needs no cross-signed copy.
+	crossSigned := certtest.Intermediate("former", "gateways", w.Now().Add(time.Hour))
+	issue(certtest.Issued("gateways", "leaf", in(2080)) + crossSigned)
+	w.Advance(time.Hour)
+	renewed := certtest.Issued("gateways", "leaf", in(2090)) + crossSigned
+	if issue(renewed); w.wantCall("", http.StatusOK).Identity != renewed {
+		t.Error("an expired issuer holds the renewal back")
+	}
+	w.wantProblem(identity, v1alpha1.ReasonCertificateExpired, "remove it if calls do not need it")
+}
+
+// contract: X8
 func TestRenewalWithoutClientAuthWaits(t *testing.T) {
 	w, identity, api, issue := startWithIdentity(t)
 	serverOnly := func(year int) string {

@@ -381,8 +381,9 @@ spec:
                     type: string
                   validUntil:
                     description: |-
-                      Time from which the Certificate counts as expired: when the last CA expires, or the first
-                      certificate of an identity's chain. It is absent for a bundle that another client uploaded.
+                      Time from which the Certificate counts as expired: when the last CA of backends, the last
+                      issuing CA of callers, or any certificate in an identity's chain but the root expires.
+                      It is absent for a bundle that another client uploaded.
                     format: date-time
                     type: string
                 type: object
