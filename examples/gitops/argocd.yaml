@@ -117,6 +117,8 @@ data:
           health.status, health.message = "Healthy", "is in force at the gateway"
           if applied ~= nil and applied.reason == "Expired" then
             health.message = "has expired"
+          elseif applied ~= nil and applied.reason == "Withdrawn" then
+            health.message = "is suspended by its APIProduct"
           end
         end
         return health

@@ -139,7 +139,7 @@ spec:
       status.conditions.exists(c, c.type == 'Applied' && c.status == 'False' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
       !c.reason.endsWith('Missing') && !(c.reason in ['PlanPending', 'Replacing', 'RouteConflict',
-      'Expired', 'Suspended', 'CertificateNotYetValid', 'KeyExpired', 'AuthHeaderMismatch']))
+      'Expired', 'Suspended', 'Withdrawn', 'CertificateNotYetValid', 'KeyExpired', 'AuthHeaderMismatch']))
     # A generated key that may be updated waits until a requested value is published.
     inProgress: >-
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True') &&
@@ -147,13 +147,13 @@ spec:
       !has(spec.forProvider.apiKeySecretRef) && spec.?managementPolicies.orValue(['*']).exists(p, p in ['*', 'Update']) &&
       !(metadata.?annotations[?'gateway.apiplatform.crossplane.io/rotate-token'].orValue('') in
       ['', status.?atProvider.?handledRotation.orValue('')])
-    # An expired or suspended key is not Ready. Its access has ended once the gateway lacks
-    # the key, or has expired it, unless the router may still accept it.
+    # An expired, suspended or withdrawn key is not Ready. Its access has ended once the gateway
+    # lacks the key, or has expired it, unless the router may still accept it.
     current: >-
       !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False') &&
       !status.conditions.exists(c, c.type == 'Applied' && c.reason == 'Replacing') &&
       status.conditions.exists(c, c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
-      (c.type == 'Ready' && c.status == 'True' || c.type == 'Applied' && c.reason in ['Expired', 'Suspended'] &&
+      (c.type == 'Ready' && c.status == 'True' || c.type == 'Applied' && c.reason in ['Expired', 'Suspended', 'Withdrawn'] &&
       !status.conditions.exists(s, s.type == 'StaleAtRouter' && s.status == 'True') &&
       (!status.?atProvider.?creationStamp.hasValue() ||
       has(status.atProvider.expiresAt) && status.atProvider.expiresAt <= c.lastTransitionTime)))

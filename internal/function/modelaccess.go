@@ -79,7 +79,7 @@ func (c accessFacts) modelTarget(key *resource) (*target, condition) {
 	}
 	if _, offered := c.Product.Spec.plan(t.Plan); !offered {
 		return t, condition{Type: TypeAccepted, Status: isTrue, Reason: reasonWithdrawn, Message: fmt.Sprintf(
-			"the APIProduct %s no longer has plan %q (it offers %s); this access keeps its budget until the product's owner approves another plan", ref, t.Plan, list(planNames(c.Product.Spec)))}
+			"the APIProduct %s no longer has plan %q (it offers %s); the removal does not suspend this access, which keeps its budget until the product's owner approves another plan", ref, t.Plan, list(planNames(c.Product.Spec)))}
 	}
 	return t, condition{Type: TypeAccepted, Status: isTrue, Reason: reasonAccepted}
 }

@@ -92,10 +92,13 @@ func appliedReasons(t *testing.T, comment string) []string {
 // A report is the condition of an object that has a reason.
 type report struct{ condition, status, reason string }
 
+// endings are the reasons of the condition Applied that say that access has ended as intended.
+var endings = []string{"Expired", "Suspended", "Withdrawn"}
+
 // reporting returns an object that was healthy, and now has this condition.
 func reporting(apiGroup, kind string, r report, atProvider map[string]any) map[string]any {
 	reports := map[string]report{"Ready": {"Ready", "True", "Available"}, "Synced": {"Synced", "True", "ReconcileSuccess"}, r.condition: r}
-	switch ended := r.reason == "Expired" || r.reason == "Suspended"; {
+	switch ended := slices.Contains(endings, r.reason); {
 	case apiGroup != group, r.status == "True", r.reason == "Replacing":
 	case r.status == "Unknown":
 		reports["Synced"] = report{"Synced", "False", "ReconcileError"}
@@ -124,7 +127,7 @@ func reporting(apiGroup, kind string, r report, atProvider map[string]any) map[s
 // applied returns the condition Applied that a kind has with a reason.
 func applied(kind, reason string) report {
 	switch {
-	case reason == "Applied", kind != "ApiKey" && (reason == "Expired" || reason == "Suspended"):
+	case reason == "Applied", kind != "ApiKey" && slices.Contains(endings, reason):
 		return report{"Applied", "True", reason}
 	case slices.Contains([]string{"GatewayUnavailable", "ReconcileError", "Creating", "Pending"}, reason):
 		return report{"Applied", "Unknown", reason}
@@ -199,7 +202,7 @@ func TestHealthOfEveryReason(t *testing.T) {
 
 	// A key that is still at the gateway has ended only if the gateway has expired it.
 	const past, future = "2030-01-01T00:00:00Z", "2030-01-03T00:00:00Z"
-	for _, reason := range []string{"Expired", "Suspended"} {
+	for _, reason := range endings {
 		add(group, "ApiKey", applied("ApiKey", reason), map[string]any{"creationStamp": past, "expiresAt": past}, reason)
 		add(group, "ApiKey", applied("ApiKey", reason), map[string]any{"creationStamp": past, "expiresAt": future}, "Pending")
 		add(group, "ApiKey", applied("ApiKey", reason), map[string]any{"creationStamp": past}, "Pending")

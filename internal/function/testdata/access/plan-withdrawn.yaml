@@ -21,7 +21,8 @@ args:
 want:
   conditions:
   - message: the APIProduct "books" no longer has plan "bronze" (it offers gold);
-      this access keeps it until its owner chooses another one
+      the removal does not suspend this access, which keeps it until its owner chooses
+      another one
     reason: Withdrawn
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
