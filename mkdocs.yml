@@ -47,6 +47,7 @@ nav:
 - Reference:
   - glossary.md
   - Fields of every kind: reference.md
+  - annotations.md
   - plugin.md
   - operations.md
 

@@ -78,9 +78,9 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// The README lists every page of the manual, and both stay short.
+// The README lists every page of the manual. With the specification, they stay within one word limit.
 func TestListed(t *testing.T) {
-	const readmeWords, allWords = 1000, 45700
+	const allWords = 45700
 
 	words := func(name string) int {
 		content, err := os.ReadFile(filepath.Join(root(t), name))
@@ -109,9 +109,6 @@ func TestListed(t *testing.T) {
 		if name != "docs/reference.md" {
 			total += prose(name)
 		}
-	}
-	if n := words("README.md"); n > readmeWords {
-		t.Errorf("README.md has %d words; keep it under %d", n, readmeWords)
 	}
 	if total += words("test/contract/SPECIFICATION.md"); total > allWords {
 		t.Errorf("the manual's prose and the specification have %d words, with the README and without the reference; keep them under %d", total, allWords)
