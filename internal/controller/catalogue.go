@@ -41,8 +41,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// Kinds returns all kinds, each after the kinds that it refers to. The exception is ApiKey, which
-// precedes LlmProxy: a proxy can use an LLM provider's key, and can have keys of its own.
+// Kinds returns all kinds in dependency order: a kind comes after the kinds that it refers to. ApiKey and
+// LlmProxy can refer to each other, and ApiKey comes first.
 //
 // After adding a kind, run the test in test/kinds: it names the other places that need the kind.
 func Kinds() []Kind {

@@ -27,7 +27,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// A Preview observes the managed resources of one kind. Its functions take only that kind.
+// A Preview runs the Observe of one kind's controller for kubectl apiplatform diff. Its functions accept
+// only managed resources of that kind.
 type Preview struct {
 	Kind string
 	New  func() v1alpha1.Managed
@@ -37,7 +38,7 @@ type Preview struct {
 	Plan func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment, before Before) (Planned, error)
 }
 
-// Before is the cluster before an edit. Resource is nil if the edit adds it.
+// Before is the state of the cluster before the previewed edit. Resource is nil if the edit creates the resource.
 type Before struct {
 	Kube     client.Reader
 	Resource v1alpha1.Managed
@@ -47,11 +48,12 @@ type Before struct {
 type Planned struct {
 	plan.Plan
 
-	// Observed is true if the resource's status now shows its object.
+	// Observed is true if the external resource exists, so that status.atProvider is now filled in.
 	Observed bool
 }
 
-// A recaller is a client that decides by what a running provider remembers of a resource's token.
+// A recaller is an external client whose decisions depend on what the running provider remembers about a
+// resource's token. A preview has no such memory, so RecallToken rebuilds it from the cluster.
 type recaller[T any] interface {
 	RecallToken(ctx context.Context, kube client.Reader, mg T)
 }

@@ -78,11 +78,11 @@ const (
 
 // accessFacts are the input of decideAccess.
 type accessFacts struct {
-	// Name and Namespace are those of the APIAccess, or of its claim. Namespace is empty if a
-	// legacy composite has no claim.
+	// Name and Namespace identify the APIAccess, or its claim. Namespace is empty if a legacy composite has
+	// no claim.
 	Name, Namespace string
-	// CompositeName is the name of the composite resource: the APIAccess itself, or the
-	// one that Crossplane made for the claim.
+	// CompositeName is the name of the composite resource: the APIAccess itself, or the XAPIAccess that
+	// Crossplane made for the claim.
 	CompositeName string
 	Spec          accessSpec
 	Status        accessStatus
@@ -93,11 +93,11 @@ type accessFacts struct {
 	// Product is the referenced APIProduct, or nil if it is missing or not looked up yet.
 	Product  *product
 	LookedUp bool
-	// CurrentProduct is the Subscription's product, if the spec refers to another.
+	// CurrentProduct is the product of the existing Subscription or ApiKey, if the spec now refers to
+	// another product.
 	CurrentProduct *product
-	// DeployedAPI is the RestApi that the subscription belongs to at the gateway, if the spec
-	// refers to another. That happens when the spec changes while the outcome of a create is
-	// unknown.
+	// DeployedAPI is the RestApi that the subscription belongs to at the gateway, if the Subscription's spec refers
+	// to another RestApi. That happens when the spec changes while the outcome of a create is unknown.
 	DeployedAPI *unstructured.Unstructured
 	// Plans are the SubscriptionPlans of the product's namespace, if needsPlanLookup.
 	Plans []*unstructured.Unstructured
@@ -105,7 +105,8 @@ type accessFacts struct {
 	Proxy *resource
 	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
-	// TakesOver is true if the access has a resource of takeOverFormer. That is not in Observed.
+	// TakesOver is true if takeOverFormer has composed a Subscription or ApiKey that has found nothing yet.
+	// That resource is left out of Observed.
 	TakesOver bool
 	Now       time.Time
 }
@@ -127,8 +128,8 @@ func (c accessFacts) productOf(t target) *product {
 	return c.CurrentProduct
 }
 
-// hasProductOf reports whether c.Product is the target's product, and open to this access. It is
-// not after a refused move to another product.
+// hasProductOf reports whether c.Product is the target's product, and allows this access's namespace. It is
+// false after a refused move, when the spec names the new product and the target still has the old product.
 func (c accessFacts) hasProductOf(t target) bool {
 	return c.Product != nil && !c.Product.Excluded && t.Product == c.Spec.ProductRef
 }
@@ -162,12 +163,12 @@ func decideAccess(c accessFacts) decision {
 	return v
 }
 
-// waits reports whether nothing but the owner's approval is missing for the requested plan.
+// waits reports whether the requested plan is waiting only for the approval of the product's owner.
 func (c accessFacts) waits(accepted condition) bool {
 	return grant.Answer{Refusal: accepted.Reason}.Waits() || accepted.Status == isTrue && c.answer().Waits()
 }
 
-// decideSubscription decides about the Subscription.
+// decideSubscription returns the decision for an access to an API: its Subscription, status and conditions.
 func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condition) decision {
 	secret, token, refused := c.secrets(sub, t)
 	if refused != nil && accepted.Status == isTrue {
@@ -177,7 +178,8 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 		return noAccess(accepted)
 	}
 
-	// The gateway keeps the earlier plan until a change is applied, which a legacy gateway may refuse.
+	// Check the permission for both the requested plan and the plan at the gateway. The old plan stays in
+	// force until the change is applied, and a legacy gateway may refuse the change.
 	p := c.decidePermission(*t, sub, t.Plan, cmp.Or(c.appliedPlan(sub).Name, t.Plan))
 	accepted = c.withPermission(accepted, *t, p)
 	spec, unchanged, cleared := c.forProvider(*t, p, sub)
@@ -223,8 +225,9 @@ func isVetoed(r *resource) bool {
 	return r != nil && text(r.Object.Object, "status", "grant", "withdrawn") != ""
 }
 
-// nameAccess tells the provider which access a Subscription or ApiKey is for. It comes after the
-// comparison with the observed resource, so that adding it to an earlier release's makes no access unready.
+// nameAccess annotates the Subscription or ApiKey with the name of its access, for the provider. Call it
+// after the comparison with the observed resource. A resource from an earlier release lacks the annotation,
+// and would otherwise make its access unready.
 func (c accessFacts) nameAccess(v *decision) {
 	for _, name := range []string{nameSubscription, nameKey} {
 		if r, ok := v.Composed[name]; ok && c.Name != "" {
@@ -272,12 +275,12 @@ func published(secret string, own bool, sub *resource) condition {
 		p.Message = fmt.Sprintf("Secret %q has token, header, subscriptionId, apiId and, where the gateway's address is known, url and apiUrl. If it is deleted it is written again; %s", secret, onDelete)
 		return p
 	}
-	p.Message = fmt.Sprintf("Secret %q does not have token, subscriptionId and apiId yet; it is written once the gateway has the subscription, and again after it was deleted; %s", secret, onDelete)
+	p.Message = fmt.Sprintf("Secret %q does not have token, subscriptionId and apiId yet; it is written once the gateway has the subscription. If it is deleted it is written again; %s", secret, onDelete)
 	return p
 }
 
-// tokenInForce copies the Subscription's TokenInForce condition. It always returns a
-// condition, because Crossplane would otherwise keep that of a deleted Subscription.
+// tokenInForce copies the Subscription's TokenInForce condition. It always returns a condition, because
+// Crossplane would otherwise keep showing the last condition of a deleted Subscription.
 func tokenInForce(sub *resource) condition {
 	if sub != nil {
 		if c, ok := conditionOf(sub.Object, TypeTokenInForce); ok {

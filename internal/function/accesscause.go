@@ -18,15 +18,16 @@ package function
 
 import "slices"
 
-// prefixCause starts the name of the ConfigMap of showCause, which no team's own ConfigMap is likely to have.
+// prefixCause is the generateName of the ConfigMap that showCause composes. It is unlikely to collide with
+// a team's own ConfigMaps.
 const prefixCause = "apiplatform-access-"
 
 // showCause puts an access's first problem where people look: into status.reason, which is a
 // column of kubectl get, and into the condition Ready, which crossplane resource trace prints.
 //
-// A function cannot set Ready. Crossplane's message for it lists the composition names of the
-// unready resources, so an access with a lasting problem composes an unready ConfigMap under the
-// name of the reason.
+// A function cannot set the message of Ready. Crossplane's message lists the composition names of the
+// unready resources. So an access with a lasting problem composes an unready ConfigMap, whose composition
+// name is the problem's reason.
 func (c accessFacts) showCause(v *decision) {
 	i := slices.IndexFunc(v.Conditions, func(k condition) bool {
 		return k.Status != isTrue && k.Type != TypeTokenInForce && k.Type != TypeDeprecated

@@ -25,13 +25,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// takeOverFormer looks after the credential that a refused access had before its cluster was rebuilt from
-// Git. It composes a Subscription or ApiKey that creates nothing, and takes over the former one if the
-// provider is certain of that. From then on the access is no longer new: the product suspends it, or lets it
-// use a deprecated API until the sunset.
+// takeOverFormer handles an access that its product refuses, but that may have had a credential before the
+// cluster was rebuilt from Git. That credential would otherwise keep working with no resource to end it.
+// takeOverFormer composes a Subscription or ApiKey that creates nothing, and adopts the old credential if
+// the provider is sure of the match. The access then counts as existing: the product suspends it, or lets
+// it use a deprecated API until the sunset.
 func (c accessFacts) takeOverFormer(v *decision, refusal condition) {
 	byOwner := slices.Contains([]string{grant.ReasonApprovalPending, grant.ReasonApprovalExpired, grant.ReasonDenied, reasonAPIDeprecated}, refusal.Reason)
-	// An ApiKey that is about to be used stays, because the next one has the same name.
+	// Keep the takeover ApiKey while an approved access waits for its proxy. The real ApiKey will have the
+	// same name, so dropping it now would delete an object that is needed again at once.
 	if !byOwner && !(c.TakesOver && refusal.Reason == reasonProductNotReady && c.isModelAccess()) {
 		return
 	}
@@ -46,12 +48,14 @@ func (c accessFacts) takeOverFormer(v *decision, refusal condition) {
 	}
 }
 
-// formerSubscription returns nil unless the API has a subscription to take over.
+// formerSubscription returns a Subscription that may adopt but not create. It returns nil unless the
+// product reports unowned subscriptions to the API.
 func (c accessFacts) formerSubscription(t target) map[string]any {
 	if cmp.Or(c.chooseAPI(&t, nil), c.choosePlan(&t, nil), c.resolveIDs(&t, nil)) != nil || partOf(c.Product.Status.APIs, t.APIObject).UnownedSubscriptions == 0 {
 		return nil
 	}
-	// A request that waits may be a migration from a hand-made subscription, which must work meanwhile.
+	// Do not take over a subscription only to suspend it for a missing approval. A team may be migrating
+	// from a hand-made subscription, which must keep working while the request waits.
 	if c.decidePermission(t, nil, t.Plan).Withheld == grant.ReasonApprovalWithdrawn {
 		return nil
 	}
@@ -62,15 +66,16 @@ func (c accessFacts) formerSubscription(t target) map[string]any {
 	return with(desired, "spec", with(fields(desired, "spec"), "managementPolicies", []any{"Observe", "Update", "Delete", "LateInitialize"}))
 }
 
-// formerKey returns a suspended ApiKey, which deletes the keys that the gateway has under its name. Their
-// proxy has lost its approval, so nothing else shows whether there are any.
+// formerKey returns a suspended ApiKey, which deletes any keys that the gateway has under its name. It is
+// composed without checking for such keys: without an approval there is no LlmProxy that could report them.
 func (c accessFacts) formerKey(t target) map[string]any {
 	t.APIID = proxyName(cmp.Or(t.Product.Namespace, c.Namespace), t.Product.Name, c.requestFor(""))
 	c.Spec.Suspended = true
 	return c.apiKey(t, c.decidePermission(t, nil, t.Plan), nil)
 }
 
-// onlyTakesOver reports whether a resource of takeOverFormer has found nothing so far, and so is no access.
+// onlyTakesOver reports whether takeOverFormer composed this Subscription or ApiKey, and it has adopted
+// nothing so far. Such a resource does not count as an access.
 func onlyTakesOver(o *unstructured.Unstructured) bool {
 	return o.GetAnnotations()[AnnotationTakeoverOnly] != "" && !flag(o.Object, "status", "deployed")
 }

@@ -25,13 +25,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
-// passLeaks tells the Subscription or ApiKey of all leaks that it or the access knows of, and shows their
-// states. The access's status outlasts both an annotation that a GitOps tool removes, and the composed
-// resource. Like nameAccess, it comes after the comparison with the observed resource.
+// passLeaks merges the leaks that the access and its Subscription or ApiKey know of. It writes them to the
+// composed resource's annotation, and with their states to the access's status. Status keeps them if a
+// GitOps tool removes the access's annotation, or the composed resource is deleted. Call it after the
+// comparison with the observed resource, so that a new leak does not make the access unready.
 func (c accessFacts) passLeaks(v *decision, granted *resource) {
 	if _, invalid := leak.Parse(c.Leaked); invalid > 0 {
 		v.Events = append(v.Events, event{Reason: "LeakIgnored", Message: "the annotation " + v1alpha1.AnnotationLeaked +
-			" has an entry that is not a SHA-256 in hex, and that entry ends nothing; remove it, and use kubectl apiplatform leaked"})
+			" has an entry that is not a SHA-256 in hex, so that entry is ignored and revokes nothing; remove it, and report the leak with kubectl apiplatform leaked"})
 	}
 	var observed struct {
 		Leaks leak.Record `json:"leaks"`
@@ -41,7 +42,7 @@ func (c accessFacts) passLeaks(v *decision, granted *resource) {
 		_ = decode(fields(granted.Object.Object, "status"), &observed) // The API server has checked the types.
 		annotation = granted.Object.GetAnnotations()[v1alpha1.AnnotationLeaked]
 	}
-	// Of more than leak.Max, those in the access's annotation stay.
+	// Add the access's own annotation last, so that its leaks are kept if there are more than leak.Max.
 	all, _ := c.Status.Leaks.With(leak.Join(observed.Leaks.Annotation(), annotation))
 	if all, _ = all.With(c.Leaked); len(all) == 0 {
 		return
@@ -61,7 +62,8 @@ func (c accessFacts) passLeaks(v *decision, granted *resource) {
 	}
 }
 
-// explainLeak says what a team does about a Subscription that is closed because its token has leaked.
+// explainLeak returns the message, with a remedy for the team, for a Subscription that the provider has
+// suspended because its token leaked.
 func explainLeak(sub *resource, detail string) string {
 	ref := fields(sub.Object.Object, "spec", "forProvider", "subscriptionTokenSecretRef")
 	if ref == nil {

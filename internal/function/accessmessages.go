@@ -54,7 +54,8 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 		object = fmt.Sprintf("Subscription %q", sub.Object.GetName())
 	}
 	if applied.Reason == string(v1alpha1.ReasonWithdrawn) && p.Withheld != "" {
-		// The provider and the function agree, and the condition Accepted has the cause.
+		// The function has suspended the access too, so report an ordinary suspension. The condition
+		// Accepted gives the cause.
 		applied.Reason, detail = string(v1alpha1.ReasonApplied), ""
 	}
 	switch xpv2.ConditionReason(applied.Reason) {
@@ -62,10 +63,10 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 		applied.Message = fmt.Sprintf("application %q has access to API %q of product %s under plan %q", c.Spec.Application, t.API, t.Product, t.Plan)
 		if p.Withheld != "" {
 			applied.Reason = reasonSuspended
-			applied.Message = "suspended by the product: the gateway refuses calls with its token; the condition " + TypeAccepted + " says why" + c.productWarning(t)
+			applied.Message = "suspended by the product: the gateway refuses calls with this access's token; the condition " + TypeAccepted + " says why" + c.productWarning(t)
 		} else if c.Spec.Suspended {
 			applied.Reason = reasonSuspended
-			applied.Message = "suspended: the gateway refuses calls with its token; set spec.suspended to false to let them through again" + c.productWarning(t)
+			applied.Message = "suspended: the gateway refuses calls with this access's token; set spec.suspended to false to allow calls again" + c.productWarning(t)
 		}
 		if open := stillOpen(sub); open != "" {
 			applied.Message += open
@@ -73,16 +74,17 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 			applied.Message += "; " + detail
 		}
 	case v1alpha1.ReasonWithdrawn:
-		// Only the provider knows the cause, or it has yet to see that the product grants the access again.
+		// The provider suspends an access that the function would grant. Either only the provider knows the cause,
+		// or it has not yet seen that the product grants the access again. Keep the provider's message.
 		applied.Status, applied.Reason = isFalse, reasonSuspended
 	case v1alpha1.ReasonExpired:
-		applied.Message = "expired: the gateway refuses calls with its token; " + c.howToRenew(p) + c.productWarning(t) + stillOpen(sub)
+		applied.Message = "expired: the gateway refuses calls with this access's token; " + c.howToRenew(p) + c.productWarning(t) + stillOpen(sub)
 	case v1alpha1.ReasonReplacing:
 		applied.Message = "the token or plan is being replaced, which needs no action; keep using the token in the Secret"
 	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused:
 		if sub != nil && sub.Object.GetAnnotations()[v1alpha1.AnnotationCreateAttempt] == "" {
 			// No create was refused: the Subscription waits for a choice among existing subscriptions.
-			applied.Message = fmt.Sprintf("the platform team has to decide, on %s: %s", object, applied.Message)
+			applied.Message = fmt.Sprintf("the platform team has to resolve this on %s: %s", object, applied.Message)
 			break
 		}
 		// The Subscription's own message suggests edits that the owner of an access cannot
@@ -105,7 +107,7 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 	case v1alpha1.ReasonLegacyGateway:
 		applied.Message = c.explainLegacy(t, sub, detail)
 	case v1alpha1.ReasonAmbiguousAttempt, v1alpha1.ReasonGatewayChanged, v1alpha1.ReasonNewerBaseline:
-		applied.Message = fmt.Sprintf("the platform team has to decide, on %s: %s", object, detail)
+		applied.Message = fmt.Sprintf("the platform team has to resolve this on %s: %s", object, detail)
 	default:
 		applied.Message = detail
 	}
@@ -115,16 +117,17 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 	return applied
 }
 
-// howToRenew names the way out of an expiry.
+// howToRenew returns the remedy for an expired access, which depends on whether the product or
+// spec.expiresAt ended it.
 func (c accessFacts) howToRenew(p grant.Permission) string {
 	if p.Ends().HasPassed(c.Now) || p.Ends() == c.expiry(p) && p.Ends() != "" {
 		return "the product has ended this access, and the condition " + TypeAccepted + " says why"
 	}
-	return "set a later spec.expiresAt, or remove the field, to let them through again"
+	return "set a later spec.expiresAt, or remove the field, to allow calls again"
 }
 
-// stillOpen returns the warning that the application can call the API although its Subscription denies
-// access, or "".
+// stillOpen returns a warning if the Subscription is not active, but the application can still call the API
+// through an unowned subscription. Otherwise it returns "".
 func stillOpen(sub *resource) string {
 	if sub == nil || text(sub.Object.Object, "status", "atProvider", "status") == string(v1alpha1.SubscriptionActive) {
 		return ""

@@ -30,8 +30,8 @@ func (c accessFacts) answer() grant.Answer {
 	return c.Product.Spec.rules().Answer(c.requestFor(c.Spec.Plan), c.Now)
 }
 
-// decidePermission decides whether, and until when, the target's product grants an access that has these
-// plans. Without the product, the permission that the Subscription or ApiKey records stands.
+// decidePermission decides whether, and until when, the target's product grants this access the given plans. If the
+// product is missing, it returns the last permission, which the annotations of the Subscription or ApiKey record.
 func (c accessFacts) decidePermission(t target, granted *resource, plans ...string) grant.Permission {
 	var earlier grant.Permission
 	if granted != nil {
@@ -45,8 +45,8 @@ func (c accessFacts) decidePermission(t target, granted *resource, plans ...stri
 	return of.Spec.rules().Permit(access, earlier, c.Now, plans...)
 }
 
-// undoRefusedMove takes back a change of plan that the gateway does not have yet, if the product now refuses
-// the new plan and still grants the old one. Otherwise it returns the target as it is.
+// undoRefusedMove reverts a change of plan that has not reached the gateway, if the product now refuses the
+// new plan and still grants the old plan. Otherwise it returns the target unchanged.
 func (c accessFacts) undoRefusedMove(t *target, sub *resource, accepted condition) (*target, condition) {
 	applied := c.appliedPlan(sub)
 	if t == nil || applied.Object == "" || applied.Name == t.Plan {
@@ -68,8 +68,8 @@ func (c accessFacts) undoRefusedMove(t *target, sub *resource, accepted conditio
 	return &back, refused
 }
 
-// withPermission returns the condition Accepted of an access, which a suspension by its product
-// overrides.
+// withPermission returns the condition Accepted. If the product suspends the access, the cause of the
+// suspension replaces the given condition.
 func (c accessFacts) withPermission(accepted condition, t target, p grant.Permission) condition {
 	if p.Cause == "" {
 		return accepted
@@ -77,12 +77,12 @@ func (c accessFacts) withPermission(accepted condition, t target, p grant.Permis
 	message := "this access is suspended, because " + p.Cause
 	if isAboutPlan := p.Withheld != grant.ReasonNamespaceNotAllowed && p.Withheld != grant.ReasonSunset; isAboutPlan && accepted.Status != isTrue && c.Spec.Plan != t.Plan {
 		// The team has tried to move to another plan, and needs to know why that failed.
-		message += "; the move has not happened: " + accepted.Message
+		message += "; the change of plan has not been made: " + accepted.Message
 	}
 	return notAccepted(p.Withheld, message)
 }
 
-// expiry returns when an access ends, by its own spec or by its product's.
+// expiry returns when an access ends: at spec.expiresAt, or when the product's permission ends if that is earlier.
 func (c accessFacts) expiry(p grant.Permission) grant.Instant {
 	return grant.Earliest(grant.ParseInstant(c.Spec.ExpiresAt), p.Ends())
 }

@@ -32,12 +32,13 @@ func usedProduct(ref grant.Ref) map[string]any {
 	return map[string]any{"apiVersion": compositeAPIVersion, "kind": grant.KindProduct, "resourceRef": resourceRef}
 }
 
-// request tells the product about an access that waits for approval. It is a Usage, because
-// teams cannot write those, and because the product can then watch the waiting accesses alone.
+// request returns the Usage that tells the product about an access that waits for approval. Teams cannot write
+// Usages, so they cannot forge a request. The product can also watch these Usages without watching every access.
 func (c accessFacts) request() (name string, object map[string]any) {
 	ref := c.Spec.ProductRef
 	namespace := cmp.Or(ref.Namespace, c.Namespace)
-	// The name has no plan: a Usage that is dropped stays until its using resource is gone.
+	// Leave the plan out of the composition name. A change of plan would otherwise drop the old Usage, and
+	// Crossplane keeps a dropped Usage until its using resource is gone.
 	return fmt.Sprintf("%s%s/%s", prefixRequest, namespace, ref.Name), map[string]any{
 		"apiVersion": usageAPIVersion,
 		"kind":       usageKind,
@@ -48,8 +49,8 @@ func (c accessFacts) request() (name string, object map[string]any) {
 		},
 		"spec": map[string]any{
 			"of": usedProduct(ref),
-			// A Usage across namespaces needs a using resource. A waiting access always has the
-			// ConfigMap of showCause, and perhaps nothing else.
+			// A Usage across namespaces needs a using resource. Select the ConfigMap that showCause
+			// composes, the only other resource that a waiting access is sure to have.
 			"by":     map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "resourceSelector": map[string]any{"matchControllerRef": true}},
 			"reason": fmt.Sprintf("APIAccess %q waits for approval; delete that APIAccess first, or stop allowing its namespace", c.Name),
 		},

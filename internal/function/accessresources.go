@@ -79,11 +79,10 @@ const (
 	fieldClear
 )
 
-// resolveImmutable chooses the value of an immutable field of a deployed Subscription. A value
-// that differs from the gateway's blocks every change but a suspension, so the Subscription's
-// current value normally stays. If that value changed while the outcome of a create was
-// unknown, the provider reports ImmutableField, and the requested value is accepted as the
-// correction.
+// resolveImmutable chooses the value of an immutable field of a deployed Subscription. It normally keeps the
+// Subscription's current value, because a value that differs from the gateway's blocks every change but a
+// suspension. The exception is a Subscription that already reports ImmutableField, because the field changed while
+// the outcome of a create was unknown. The requested value is then accepted as the correction.
 func resolveImmutable(field, asked string, sub *resource) (value string, d fieldAction) {
 	o := sub.Object.Object
 	current, observed := text(o, "spec", "forProvider", field), text(o, "status", "atProvider", field)
@@ -98,7 +97,8 @@ func resolveImmutable(field, asked string, sub *resource) (value string, d field
 	case !mismatch && (asked == "" || asked != observed):
 		return current, fieldKeep
 	case current != "" && asked != "":
-		// The API server refuses a direct change, and with it the whole update.
+		// Clear the field first. The API server refuses a change from one value to another, and would
+		// reject the whole update.
 		return "", fieldClear
 	default:
 		return asked, fieldSet
@@ -113,7 +113,7 @@ func (c accessFacts) secrets(sub *resource, t *target) (name string, token map[s
 	if sub != nil {
 		o := sub.Object.Object
 		currentRef = fields(o, "spec", "forProvider", "subscriptionTokenSecretRef")
-		// The claim may be gone, and its name with it.
+		// If the claim is gone, c.Name is empty, so keep the Secret that the Subscription has.
 		name = cmp.Or(name, text(o, "spec", "writeConnectionSecretToRef", "name"))
 	}
 	ref := c.Spec.TokenSecretRef
@@ -143,8 +143,8 @@ const ownTokensAllow = "Allow"
 
 const ownTokenDenied = "the APIProduct %s does not allow own tokens; remove spec.tokenSecretRef to get a generated token, or ask the platform team to set spec.ownTokens of the product to " + ownTokensAllow
 
-// invocation returns the Subscription's spec.invocation, from which the provider writes apiUrl and
-// header. It stays as it is while the product does not report the API.
+// invocation returns the Subscription's spec.invocation, from which the provider writes the keys apiUrl and
+// header of the Secret. While the product's status lacks the API, the Subscription keeps its current value.
 func (c accessFacts) invocation(t target, sub *resource) map[string]any {
 	if c.hasProductOf(t) {
 		if api := partOf(c.Product.Status.APIs, t.APIObject); api.Context != "" {
@@ -187,9 +187,9 @@ func (c accessFacts) subscription(t target, p grant.Permission, settings, forPro
 	}
 }
 
-// adoptionPolicy keeps a request for access from taking over another team's subscription: IDs are not
-// secret, and adoption replaces the token. A Subscription that an earlier release deployed keeps Never
-// until that stops it, so that an upgrade rewrites no access.
+// adoptionPolicy returns IfExclusive, so that an access cannot take over another team's subscription: IDs
+// are not secret, and an adoption replaces the token. A Subscription that an earlier release deployed with
+// Never keeps that policy until it reports AdoptionRefused, so that an upgrade rewrites no Subscription.
 func adoptionPolicy(sub *resource) v1alpha1.SubscriptionAdoptionPolicy {
 	if deployed(sub) && text(sub.Object.Object, "spec", "adoptionPolicy") == string(v1alpha1.SubscriptionAdoptNever) {
 		if applied, _ := conditionOf(sub.Object, string(v1alpha1.TypeApplied)); applied.Reason != string(v1alpha1.ReasonAdoptionRefused) {
@@ -199,7 +199,7 @@ func adoptionPolicy(sub *resource) v1alpha1.SubscriptionAdoptionPolicy {
 	return v1alpha1.SubscriptionAdoptIfExclusive
 }
 
-// metadata returns that of a Subscription or ApiKey.
+// metadata returns the namespace, labels and annotations of the composed Subscription or ApiKey.
 func (c accessFacts) metadata(t target, p grant.Permission) map[string]any {
 	annotations := p.Annotations()
 	annotations[grant.AnnotationAPI], annotations[grant.AnnotationPlan], annotations[v1alpha1.AnnotationRotateToken] = t.API, t.Plan, c.RotateToken

@@ -27,8 +27,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// rotationSpec returns a Subscription's replacementPolicy and rotation. Without its
-// product, a Subscription keeps the product's settings.
+// rotationSpec returns a Subscription's replacementPolicy and rotation, from its product. If the product is
+// missing or closed to the access, the Subscription keeps its current settings.
 //
 // Durations are parsed, and left out if the Subscription's CRD would refuse them.
 func (c accessFacts) rotationSpec(t target, sub *resource, ownToken bool) map[string]any {
@@ -42,7 +42,8 @@ func (c accessFacts) rotationSpec(t target, sub *resource, ownToken bool) map[st
 		policy, r = text(spec, "replacementPolicy"), rotation{Overlap: text(spec, "rotation", "overlap"), Every: text(spec, "rotation", "every")}
 	}
 	if ownToken {
-		// The API server would refuse the Subscription, and with it a suspension.
+		// The CRD forbids rotation.every with a team's own token. The API server would reject every update
+		// of the Subscription, including a suspension.
 		r.Every = ""
 	}
 
@@ -75,15 +76,16 @@ func writtenBy(id string, subscription *unstructured.Unstructured) bool {
 	case slices.Contains(ids, id):
 		return true
 	}
-	// After a delete and create, the Secret has an ID that no status has announced. The
-	// provider's record of the Secret's name stands in until it has reported the outcome.
+	// A replacement by delete and create puts a new ID into the Secret before status shows that ID. Until
+	// the provider reports the outcome, accept the Secret that status.connectionSecretName names.
 	applied, reported := conditionOf(subscription, TypeApplied)
 	name := text(o, "status", "connectionSecretName")
 	return (!reported || applied.Reason == reasonReplacing) && flag(o, "status", "deployed") &&
 		name != "" && name == text(o, "spec", "writeConnectionSecretToRef", "name")
 }
 
-// explainLegacy says who can do what about a change that a legacy gateway cannot make in place.
+// explainLegacy returns the message for a change that a legacy gateway cannot make in place. It gives the
+// remedies for the product's owner and for the access's owner.
 func (c accessFacts) explainLegacy(t target, sub *resource, detail string) string {
 	inForce, _ := conditionOf(sub.Object, TypeTokenInForce)
 	plan := c.appliedPlan(sub).Name
@@ -101,9 +103,9 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 	case newToken:
 		return allow("a token", v1alpha1.ReplaceZeroDowntime) + "; until then, the earlier token stays valid"
 	case plan == t.Plan:
-		return fmt.Sprintf("the owner of APIProduct %s has to decide: %s", t.Product, detail)
+		return fmt.Sprintf("the owner of APIProduct %s has to resolve this: %s", t.Product, detail)
 	case policy == v1alpha1.ReplaceAllowDowntime:
-		return fmt.Sprintf("this legacy gateway can change a plan only by replacing the subscription, and the provider is not sure of the token: the owner of this access has to rotate the token, or set spec.plan back to %q", plan)
+		return fmt.Sprintf("this legacy gateway can change a plan only by replacing the subscription, and the provider cannot confirm which token the gateway has: the owner of this access has to rotate the token, or set spec.plan back to %q", plan)
 	case policy == v1alpha1.ReplaceZeroDowntime:
 		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access rotates the token, or sets spec.plan back to %q", plan)
 	default:

@@ -38,14 +38,16 @@ const stateExpired = "EXPIRED"
 
 // An appliedPlan is the plan that a subscription has at the gateway.
 type appliedPlan struct {
-	// Name in the product. Empty if there is no subscription, or it has no plan.
+	// Name is the plan's name in the product. It is empty if there is no subscription, or the subscription
+	// has no plan.
 	Name string
 	// Object is the SubscriptionPlan's name, empty if the namespace has none for the plan.
 	Object string
 }
 
-// needsPlanLookup is true if a Subscription may have another plan at the gateway than in its spec.
-// Its status gives only the plan's ID, which the namespace's SubscriptionPlans resolve.
+// needsPlanLookup reports whether the plan at the gateway may differ from the plan in a Subscription's
+// spec. The function then needs the product namespace's SubscriptionPlans, to find the plan by the ID in
+// the Subscription's status.
 func needsPlanLookup(sub *resource) bool {
 	return deployed(sub) && !isTrueNow(sub, TypeApplied)
 }
@@ -119,8 +121,9 @@ func (c accessFacts) planName(asked target, plan *unstructured.Unstructured) str
 	return object
 }
 
-// appliedSecret returns the Secret that consumers read, and the source of the token that the
-// gateway has. Until a change of either is applied, they stay what the status last said.
+// appliedSecret returns the name of the Secret that consumers read, and whether the gateway's token is the
+// team's own or generated. While a change of either is not applied yet, it returns the value from the
+// access's last status.
 func (c accessFacts) appliedSecret(sub *resource, askedName string, askedOwn bool) (name, token string) {
 	source := map[bool]string{true: tokenOwn, false: tokenGenerated}
 	name, token = askedName, source[askedOwn]

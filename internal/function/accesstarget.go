@@ -76,7 +76,8 @@ func (c accessFacts) requestedTarget(sub *resource) (*target, condition) {
 	accepted := condition{Type: TypeAccepted, Status: isTrue, Reason: reasonAccepted}
 	var notes, withdrawn []string
 	if atGateway && len(current.ProviderConfigRef) > 0 && !(isSubset(current.ProviderConfigRef, t.ProviderConfigRef) && isSubset(t.ProviderConfigRef, current.ProviderConfigRef)) {
-		// At another gateway the subscription could be neither found nor suspended.
+		// Keep the Subscription's provider config. At the product's new gateway, the provider could neither
+		// find nor suspend the subscription.
 		accepted.Reason = reasonGatewayKept
 		notes = append(notes, fmt.Sprintf("the APIProduct %s names %s now; this access stays with %s, where its subscription is",
 			ref, configName(t.ProviderConfigRef), configName(current.ProviderConfigRef)))
@@ -105,11 +106,12 @@ func (c accessFacts) checkProduct(current *target, atGateway bool) *condition {
 	ref := c.Spec.ProductRef
 	switch {
 	case c.Namespace == "":
-		return refusal(reasonClaimMissing, "this object belongs to no claim, so there is no namespace to compose in; create a claim, an APIAccess of the group %s, instead", legacyGroup)
+		return refusal(reasonClaimMissing, "this XAPIAccess belongs to no claim, so there is no namespace for its resources; replace it with a claim, which is an APIAccess of the group %s", legacyGroup)
 	case c.Product == nil && ref.Namespace == "":
 		return refusal(reasonProductMissing, "there is no APIProduct %q in namespace %q; name an existing product and its namespace in spec.productRef, or ask the platform team to create it", ref.Name, c.Namespace)
 	case c.Product == nil || c.Product.Excluded:
-		// The same words for both, so that a namespace learns nothing about products closed to it.
+		// Use the same message for a missing product and for a product that excludes this namespace, so
+		// that a team cannot probe for products.
 		return refusal(reasonProductMissing, "there is no APIProduct %s that namespace %q may use; correct spec.productRef, or ask the platform team to offer the product to this namespace", ref, c.Namespace)
 	case c.Product.Deleting && current == nil:
 		return refusal(reasonProductDeleting, "the APIProduct %s is being deleted and takes no new accesses; name another one in spec.productRef", ref)
@@ -144,7 +146,8 @@ func (c accessFacts) chooseAPI(t *target, sub *resource) *condition {
 	case current == nil || same && t.APIObject == current.APIObject:
 		return nil
 	case current.APIID != "" || t.Product.Namespace != "":
-		// A create may be on its way, and the API server refuses another apiId after it.
+		// Refuse the change for a product in another namespace even before the Subscription is deployed. A
+		// create may be in flight, and afterwards the API server refuses a change of apiId.
 	case !atGateway || t.APIObject == current.APIObject || t.APIObject == deployedAPIHandle(sub):
 		return nil
 	}
@@ -168,8 +171,8 @@ func (c accessFacts) choosePlan(t *target, sub *resource) *condition {
 	return nil
 }
 
-// checkConfig refuses a ProviderConfig for another namespace, where its name would mean the
-// team's own ProviderConfig.
+// checkConfig refuses a product in another namespace that uses a namespaced ProviderConfig. The
+// Subscription is in the team's namespace, where the same name would select the team's own ProviderConfig.
 func checkConfig(t target) *condition {
 	if t.Product.Namespace == "" || text(t.ProviderConfigRef, "kind") != "ProviderConfig" {
 		return nil
@@ -186,8 +189,8 @@ func (c accessFacts) checkApproval(current *target) *condition {
 	return new(notAccepted(a.Refusal, a.Explain(c.Spec.ProductRef, c.Product.Spec.rules())))
 }
 
-// resolveIDs sets the IDs for a product in another namespace. They come from the product's status
-// and not from its names, which may be taken at the gateway by another product's API or plan.
+// resolveIDs sets the API's and the plan's IDs for a product in another namespace. It takes them from the product's
+// status. IDs derived from the names could belong to another product's API or plan at the gateway.
 func (c accessFacts) resolveIDs(t, current *target) *condition {
 	if t.Product.Namespace == "" {
 		return nil
@@ -206,9 +209,9 @@ func (c accessFacts) resolveIDs(t, current *target) *condition {
 		t.API, t.Plan, t.Product, TypeAPIsReady, TypePlansReady)
 }
 
-// planInUse returns the SubscriptionPlan for a plan name that the Subscription has in its spec
-// or at the gateway. The latter lets a user revert an unapplied change, even to a withdrawn
-// plan.
+// planInUse returns the SubscriptionPlan for a plan name that the Subscription has in its spec or at the
+// gateway. Accepting the plan at the gateway lets a user revert a change that is not applied yet, even if
+// the product has withdrawn that plan.
 func planInUse(name string, asked *target, applied appliedPlan) (object string, ok bool) {
 	if asked != nil && asked.Plan == name {
 		return asked.PlanObject, true

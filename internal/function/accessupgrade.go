@@ -18,12 +18,13 @@ package function
 
 import "strings"
 
-// prefixUsage starts the composition name of the Usage with which, in earlier releases, each access
-// protected its product.
+// prefixUsage starts the composition name of a Usage from earlier releases, in which each access composed
+// its own Usage to protect its product.
 const prefixUsage = "usage-of-"
 
-// retireUsages removes those Usages. Crossplane keeps a deleted Usage, and polls it, for as long as its
-// using resource exists. So a Usage is first pointed at a resource that does not exist, and then dropped.
+// retireUsages removes the Usages of earlier releases in two steps. Crossplane keeps a deleted Usage, and
+// polls it, for as long as its using resource exists. So one reconcile points spec.by at a resource that
+// does not exist, and the next drops the Usage.
 func (c accessFacts) retireUsages(v *decision) {
 	for name, usage := range c.Observed {
 		o, nothing := usage.Object, usage.Object.GetName()

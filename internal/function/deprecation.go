@@ -68,8 +68,9 @@ func (c productFacts) deprecatedAt(observed *resource) grant.Instant {
 	return cmp.Or(grant.ParseInstant(observed.Object.GetAnnotations()[AnnotationDeprecatedAt]), grant.InstantOf(c.Now))
 }
 
-// withDeprecationHeaders returns the forProvider of a deprecated API, whose responses get the headers
-// of RFC 9745 and RFC 8594. Responses pass the policies in reverse, so the first policy has the last word.
+// withDeprecationHeaders returns the forProvider of a deprecated API, with policies that add the response
+// headers of RFC 9745 and RFC 8594. These policies come first: responses pass the policies in reverse
+// order, so the API's own policies cannot overwrite the headers.
 func (c productFacts) withDeprecationHeaders(a productAPI, since grant.Instant) map[string]any {
 	sunset := a.Deprecation.End()
 	headers := []any{header("Deprecation", fmt.Sprintf("@%d", grant.Earliest(since, sunset).Time().Unix()))}
@@ -83,13 +84,14 @@ func (c productFacts) withDeprecationHeaders(a productAPI, since grant.Instant) 
 		links = append(links, fmt.Sprintf(`<%s>; rel="deprecation"`, a.Deprecation.Link))
 	}
 	successor := c.Spec.api(a.Deprecation.Successor)
-	// Only the gateway can evaluate a template expression, and a path cannot name another host.
+	// Link to the successor only if its path is known and on the same host. Only the gateway can evaluate a
+	// template expression.
 	if path := strings.ReplaceAll(text(successor.ForProvider, "context"), "$version", text(successor.ForProvider, "version")); strings.HasPrefix(path, "/") &&
 		!strings.Contains(path, "{{") && text(successor.ForProvider, "vhosts", "main") == text(a.ForProvider, "vhosts", "main") {
 		links = append(links, fmt.Sprintf(`<%s>; rel="successor-version"`, (&url.URL{Path: path}).EscapedPath()))
 	}
 	if len(links) > 0 {
-		// The backend's own Link header stays, since callers may page by it.
+		// Append to the backend's own Link header, which callers may need for pagination.
 		policies = append(policies, policy(headersPolicy, map[string]any{"mode": "append", "response": map[string]any{"headers": []any{header("Link", list(links))}}}))
 	}
 
@@ -97,8 +99,9 @@ func (c productFacts) withDeprecationHeaders(a productAPI, since grant.Instant) 
 	return with(a.ForProvider, "policies", append(policies, own...))
 }
 
-// explainDeprecation gives the way out if the gateway refuses the policy for the header Link, whose
-// mode the set-headers of gateway 1.1.0 lacks. Without the mode, the backend's Link would be lost.
+// explainDeprecation replaces the gateway's validation error with a remedy if the gateway refuses the
+// policy for the header Link. That policy needs mode: append to keep the backend's own Link header, and
+// set-headers on gateway 1.1.0 has no mode.
 func explainDeprecation(d *grant.Deprecation, p part) part {
 	if d != nil && d.Link+d.Successor != "" && strings.Contains(p.message, "Additional property mode is not allowed") {
 		p.message = "the gateway refuses the API, because its policy set-headers cannot append the header Link, as on gateway 1.1.0; " +

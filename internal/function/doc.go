@@ -34,7 +34,7 @@ limitations under the License.
 // decideProduct and decideAccess are pure functions of the facts that lookup.go reads from
 // the request. They do not use protocol buffers.
 //
-// They must never drop a Subscription: Crossplane deletes any resource that is missing from
+// The function must never drop a Subscription: Crossplane deletes any resource that is missing from
 // the desired state, and the gateway then refuses the token. An existing Subscription
 // therefore stays desired even if its product or plan is gone, or the APIAccess requests
 // something impossible. It keeps its API and plan, and conditions say what was refused and who

@@ -35,19 +35,20 @@ import (
 // How long a response stays valid. If Crossplane watches the required resources, it calls the
 // function as soon as one changes; otherwise it calls after this time.
 const (
-	// ttlSettled can be long, because the provider ends an access by its own clock.
+	// ttlSettled can be long, because the provider ends an expired access without waiting for the function.
 	ttlSettled = time.Hour
 	// ttlWaiting also bounds how long an approval takes if Crossplane does not watch the product.
 	ttlWaiting = time.Minute
-	// ttlUnresponsive applies while Crossplane drops a composite's events, including a
-	// suspension. A few quick edits make it do so for five minutes.
+	// ttlUnresponsive applies while Crossplane's circuit breaker drops a composite's watch events, which
+	// could hide an edit such as a suspension. A few quick edits open the breaker for five minutes.
 	ttlUnresponsive = 10 * time.Second
-	// ttlSoon waits for Crossplane's cache of Secrets, whose changes trigger no reconcile.
+	// ttlSoon applies while Crossplane's cache does not show the connection Secret yet. A change of a
+	// Secret triggers no reconcile.
 	ttlSoon = 5 * time.Second
 )
 
-// unresponsiveFor is how long Crossplane drops events, with a margin. The condition Responsive
-// stays False beyond that, until the next event.
+// unresponsiveFor is how long the circuit breaker stays open, with a margin. The condition Responsive
+// cannot tell when the breaker closes, because it stays False until the next event.
 const unresponsiveFor = 6 * time.Minute
 
 // A Function composes APIProducts and APIAccesses.
@@ -174,9 +175,9 @@ func setComposite(rsp *fnv1.RunFunctionResponse, composite *unstructured.Unstruc
 	if _, ok := desired["apiVersion"]; !ok {
 		desired["apiVersion"], desired["kind"] = composite.GetAPIVersion(), composite.GetKind()
 	}
-	// Crossplane applies this status together with the conditions in its cache. While its watch
-	// lags, two versions would overwrite each other without end. With a resourceVersion, the API
-	// server refuses the outdated one: https://github.com/crossplane/crossplane/issues/7062
+	// Crossplane applies this status together with the conditions from its cache. While that cache lags, an
+	// old and a new status would overwrite each other without end. With a resourceVersion, the API server
+	// refuses the outdated write: https://github.com/crossplane/crossplane/issues/7062
 	(&unstructured.Unstructured{Object: desired}).SetResourceVersion(composite.GetResourceVersion())
 	s, err := structpb.NewStruct(desired)
 	if err != nil {
@@ -205,7 +206,8 @@ func decideTTL(v decision, responsive condition, now time.Time) time.Duration {
 	}
 }
 
-// shorten returns a TTL that ends no later than a second after an instant that is still to come.
+// shorten caps a TTL, so that Crossplane calls the function again within a second after until. It ignores
+// an until that is empty or has passed.
 func shorten(ttl time.Duration, until grant.Instant, now time.Time) time.Duration {
 	if left := until.Time().Sub(now); until != "" && left > 0 && left < ttl {
 		return left.Truncate(time.Second) + time.Second

@@ -169,7 +169,7 @@ func TestOwnTokenStaysWithItsProduct(t *testing.T) {
 // That everybody can call an API is told by its product, and by an access whose suspension
 // keeps nobody out.
 func TestOpenToAll(t *testing.T) {
-	const warning = "the gateway lets everybody call it"
+	const warning = "the gateway lets everybody call the API"
 	tells := func(condition string, args testArgs) map[string]any {
 		t.Helper()
 		got, err := (&Function{}).RunFunction(t.Context(), request(t, args))

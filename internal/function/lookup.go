@@ -49,7 +49,7 @@ const (
 	requirePlanPrefix     = "plan-"
 )
 
-// gatewayAPIVersion is that of the managed resources.
+// gatewayAPIVersion is the apiVersion of the managed resources.
 const gatewayAPIVersion = v1alpha1.Group + "/" + v1alpha1.Version
 
 // A lookup asks Crossplane for resources. Crossplane calls the function again with the results,
@@ -103,8 +103,9 @@ func (l lookup) require(requirement, namespace string, s *fnv1.ResourceSelector)
 	return all, known
 }
 
-// withoutBookkeeping converts a required resource, apart from the fields that are most of its size and that
-// nothing here reads. Each access receives its whole product, and a product all its Subscriptions.
+// withoutBookkeeping converts a required resource to a map, without metadata.managedFields and
+// spec.crossplane. These fields are most of its size, and the function never reads them. The saving
+// matters, because each access receives its whole product, and each product all its Subscriptions.
 func withoutBookkeeping(s *structpb.Struct) map[string]any {
 	unread := map[string]string{"metadata": "managedFields", "spec": "crossplane"}
 	o := make(map[string]any, len(s.GetFields()))
@@ -139,7 +140,7 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 	if c.Spec.LLM != nil {
 		kind = v1alpha1.ApiKeyKind
 	}
-	// Crossplane answers all requirements together.
+	// Crossplane answers all requirements together, so one LookedUp covers the lookups of accesses and requests.
 	var elsewhere []*unstructured.Unstructured
 	if c.needsAccessLookup() {
 		// Require all Subscriptions of the namespace: one that uses an API or plan may not be
@@ -220,13 +221,15 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 		c.Plans, _ = l.byLabels(requirePlans, gatewayAPIVersion, v1alpha1.SubscriptionPlanKind, cmp.Or(current.Product.Namespace, namespace), nil)
 	}
 	if current.Product != c.Spec.ProductRef && current.Product.Name != "" {
-		// Naming another product must not free a subscription from its own product's decisions.
+		// Look up the Subscription's current product too. Otherwise a team could escape a denial or a
+		// sunset by naming another product in the spec.
 		c.CurrentProduct, _, err = l.product(requireCurrentProduct, current.Product, namespace)
 	}
 	return c, err
 }
 
-// withModel adds the proxy of an access to a model, and the product of its key.
+// withModel adds the facts of an access to a model: its LlmProxy, and its ApiKey's product if the spec now
+// names another product.
 func (l lookup) withModel(c accessFacts) (_ accessFacts, err error) {
 	ref, key := c.Spec.ProductRef, c.Observed[nameKey]
 	if key != nil {
@@ -242,8 +245,8 @@ func (l lookup) withModel(c accessFacts) (_ accessFacts, err error) {
 	return c, err
 }
 
-// product returns a product as an access in this namespace sees it, or nil, and whether the
-// lookup is complete.
+// product looks up a product, and whether it allows accesses from this namespace. It returns nil if the
+// product is missing, and false while the lookup is incomplete.
 func (l lookup) product(requirement string, ref grant.Ref, namespace string) (*product, bool, error) {
 	found, known := l.byName(requirement, compositeAPIVersion, grant.KindProduct, cmp.Or(ref.Namespace, namespace), ref.Name)
 	if found == nil {
@@ -273,10 +276,10 @@ func (l lookup) product(requirement string, ref grant.Ref, namespace string) (*p
 // contextUnwatched is a key of the pipeline's context, which lasts for one reconcile.
 const contextUnwatched = grant.Group + "/unwatched"
 
-// unwatched reports whether Crossplane may miss a change of the required resources, such as a
-// product's withdrawal. Crossplane watches them from 2.4 on, but tells a function neither that nor
-// its version. It does send the resources that it watches with the first call of a reconcile, so
-// a first call without them leaves a mark for the calls that follow.
+// unwatched reports whether Crossplane may miss a change of a required resource, such as a withdrawn
+// approval. Crossplane watches required resources from 2.4 on, but does not tell a function its version. A
+// Crossplane that watches them sends them with the first call of a reconcile. So if that call has none,
+// unwatched sets a key in the pipeline's context for the later calls.
 func unwatched(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) bool {
 	if len(req.GetRequiredResources()) == 0 && len(rsp.GetRequirements().GetResources()) > 0 {
 		response.SetContextKey(rsp, contextUnwatched, structpb.NewBoolValue(true))

@@ -55,8 +55,8 @@ func keyTarget(key *resource) *target {
 	}
 }
 
-// modelTarget returns the ApiKey's target and the Accepted condition. The proxy has the budget of the
-// approved plan, so that is the plan of an existing key, whichever plan the access asks for.
+// modelTarget returns the ApiKey's target and the Accepted condition. An existing key's plan is the approved plan,
+// even if the access asks for another, because the proxy enforces the approved plan's budget.
 func (c accessFacts) modelTarget(key *resource) (*target, condition) {
 	t, ref := keyTarget(key), c.Spec.ProductRef
 	if t != nil && c.productOf(*t) != nil {
@@ -84,7 +84,8 @@ func (c accessFacts) modelTarget(key *resource) (*target, condition) {
 	return t, condition{Type: TypeAccepted, Status: isTrue, Reason: reasonAccepted}
 }
 
-// budgetedPlan returns the plan whose budget the proxy has, which is not that of a mistyped approval.
+// budgetedPlan returns the plan whose budget the proxy enforces. That differs from the approval's plan if
+// the approval names a plan that the product does not offer.
 func (c accessFacts) budgetedPlan(t target) string {
 	if c.Proxy == nil {
 		return t.Plan
@@ -113,14 +114,15 @@ func (c accessFacts) checkModel(current *target) *condition {
 	if refused := checkConfig(target{Product: s.ProductRef, ProviderConfigRef: c.Product.Spec.ProviderConfigRef}); refused != nil {
 		return refused
 	}
-	// Until the proxy owns its handle, a key could be for another client's proxy.
+	// Wait until the LlmProxy owns its handle at the gateway. Otherwise the key could be issued for
+	// somebody else's proxy with that handle.
 	if c.Proxy == nil || !flag(c.Proxy.Object.Object, "status", "deployed") || text(c.Proxy.Object.Object, "status", "atProvider", "id") == "" {
 		return refusal(reasonProductNotReady, "the proxy of this access is not at the gateway yet; if this persists, the owner of APIProduct %s has to look at its condition %s", s.ProductRef, TypeModelReady)
 	}
 	return nil
 }
 
-// decideKey decides about the ApiKey of an access to a model.
+// decideKey returns the decision for an access to a model: its ApiKey, status and conditions.
 func (c accessFacts) decideKey(t *target, key *resource, accepted condition) decision {
 	if t == nil {
 		return noAccess(accepted)
@@ -141,7 +143,7 @@ func (c accessFacts) decideKey(t *target, key *resource, accepted condition) dec
 
 	v := decision{
 		Composed: map[string]desiredResource{
-			// A key that is suspended on request is as the spec asks, and may never have had a Secret.
+			// Do not wait for the Secret of a suspended or expired key, which may never have had a Secret.
 			nameKey: {Object: desired, Ready: ready && (published.Status == isTrue || applied.Reason != string(v1alpha1.ReasonApplied))},
 		},
 		Conditions: []condition{accepted, applied, published, {Type: TypeTokenInForce, Status: isUnknown, Reason: reasonUnknown, Message: "an access to a model has a key in place of a token; see the condition " + TypeApplied}},
@@ -162,7 +164,8 @@ func (c accessFacts) decideKey(t *target, key *resource, accepted condition) dec
 
 // apiKey returns the desired ApiKey.
 func (c accessFacts) apiKey(t target, p grant.Permission, key *resource) map[string]any {
-	// A claim and an APIAccess of one name share the approval, and so the proxy, but not the key.
+	// A claim and an APIAccess with the same name share one approval and one proxy. The last argument gives
+	// them different keys.
 	name, had := keyObjectName(c.Name, t.APIID, strconv.FormatBool(c.Name != c.CompositeName)), map[string]any(nil)
 	if key != nil {
 		name, had = key.Object.GetName(), fields(key.Object.Object, "spec")
@@ -194,7 +197,8 @@ func (c accessFacts) keyState(desired map[string]any, t target, p grant.Permissi
 	applied.Message = inModelsTerms.Replace(applied.Message)
 	if applied.Reason == string(v1alpha1.ReasonWithdrawn) {
 		if applied.Reason = reasonSuspended; p.Withheld == "" {
-			// Only the provider knows the cause, or it has yet to see that the product grants the access again.
+			// The provider suspends a key that the function would grant. Either only the provider knows the cause,
+			// or it has not yet seen that the product grants the access again. Keep the provider's message.
 			return false, applied
 		}
 	}
@@ -203,15 +207,15 @@ func (c accessFacts) keyState(desired map[string]any, t target, p grant.Permissi
 	}
 	switch proxyReady, proxy := managedState(nil, c.Proxy); {
 	case (applied.Reason == reasonSuspended || applied.Reason == reasonExpired) && isTrueNow(key, string(v1alpha1.TypeStaleAtRouter)):
-		// The ApiKey's message says that the router may still accept the key.
+		// Keep the ApiKey's message, which warns that the router may still accept the key.
 	case applied.Reason == reasonSuspended && keyWorks(key, c.Now):
 		applied.Reason, applied.Message = reasonPending, "not suspended yet, the key is still accepted"
 	case applied.Reason == reasonSuspended && p.Withheld != "":
-		applied.Status, applied.Message = isTrue, "suspended by the product: the gateway refuses calls with its key; the condition "+TypeAccepted+" says why"
+		applied.Status, applied.Message = isTrue, "suspended by the product: the gateway refuses calls with this access's key; the condition "+TypeAccepted+" says why"
 	case applied.Reason == reasonSuspended:
-		ready, applied.Status, applied.Message = true, isTrue, "suspended: the gateway refuses calls with its key; set spec.suspended to false to let them through again"
+		ready, applied.Status, applied.Message = true, isTrue, "suspended: the gateway refuses calls with this access's key; set spec.suspended to false to allow calls again"
 	case applied.Reason == reasonExpired:
-		applied.Message = "expired: the gateway refuses calls with its key; " + c.howToRenew(p)
+		applied.Message = "expired: the gateway refuses calls with this access's key; " + c.howToRenew(p)
 	case applied.Status == isTrue && (!proxyReady || proxy.Status == isFalse):
 		ready, applied.Status, applied.Reason = proxyReady && ready, isFalse, reasonProductNotReady
 		applied.Message = fmt.Sprintf("the proxy of this access is not ready; if this persists, the owner of APIProduct %s has to look at its condition %s", t.Product, TypeModelReady)

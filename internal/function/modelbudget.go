@@ -31,8 +31,8 @@ const (
 	dollarsPolicy = "llm-cost-based-ratelimit"
 )
 
-// policies returns the globalPolicies of a proxy with this budget. The key is checked first, so that
-// strangers spend nothing.
+// policies returns the globalPolicies of a proxy with this budget. api-key-auth comes first, so that calls
+// without a valid key do not use up the budget.
 func (b budget) policies() []any {
 	limits := func(all []allowance, field string) []any {
 		var entries []any
@@ -43,8 +43,8 @@ func (b budget) policies() []any {
 	}
 	all := []any{policy(keyPolicy, map[string]any{"key": "Authorization", "in": "header", "valuePrefix": "Bearer "})}
 	if len(b.Requests) > 0 {
-		// With basic-ratelimit, or without the constant and the status code, this limit would share its
-		// counter in Redis, and its entry in the router's cache, with the limit on tokens.
+		// Use advanced-ratelimit with a constant key and an explicit status code. Otherwise this limit
+		// would share its counter in Redis, and its entry in the router's cache, with the limit on tokens.
 		all = append(all, policy("advanced-ratelimit", map[string]any{
 			"quotas": []any{map[string]any{
 				"name":          "requests",
@@ -64,8 +64,8 @@ func (b budget) policies() []any {
 	return all
 }
 
-// uncompressed makes a proxy with a limit on tokens or dollars ask for answers without compression.
-// These limits do not count an answer in deflate or zstd, and can corrupt one in gzip.
+// uncompressed adds a policy that asks the LLM for uncompressed responses, if the policies limit tokens or
+// dollars. These limits do not count a response in deflate or zstd, and can corrupt a response in gzip.
 func uncompressed(policies []any) []any {
 	has := func(name string) bool {
 		return slices.ContainsFunc(policies, func(p any) bool {
@@ -93,10 +93,10 @@ func (b budget) String() string {
 	return list(terms)
 }
 
-// warning names the way around a budget, if there is one.
+// warning returns a message if callers can evade the budget, or "".
 func (b budget) warning() string {
 	if len(b.Requests) > 0 {
 		return ""
 	}
-	return "a streamed answer that reports no usage costs no tokens, so nothing limits such calls; add budget.requests"
+	return "a streamed answer that reports no token usage does not count against the budget, so nothing limits such calls; add budget.requests"
 }

@@ -44,9 +44,9 @@ const (
 // maxProblems bounds the proxies that a condition names.
 const maxProblems = 3
 
-// decideModel decides about a product with spec.llm. The gateway cannot count by key, so each
-// approval gets an LlmProxy with its plan's budget. The proxies share one key of the LlmProvider,
-// because the gateway allows ten.
+// decideModel returns the decision for a product with spec.llm. The gateway cannot count usage for each
+// key, so each approval gets its own LlmProxy with its plan's budget. The proxies share one key for the
+// LlmProvider, because the gateway allows only ten keys.
 func (c productFacts) decideModel() decision {
 	v := decision{Composed: map[string]desiredResource{}}
 	provider := c.Spec.LLM.ProviderRef.Name
@@ -75,7 +75,8 @@ func (c productFacts) decideModel() decision {
 	}
 	model := cmp.Or(c.checkProvider(), new(modelCondition(parts)))
 	for name := range c.Observed {
-		// The gateway's proxies send a former LlmProvider's key until they have moved.
+		// After a change of spec.llm.providerRef, keep the old LlmProvider's ApiKey until ModelReady is
+		// True. Proxies that are not updated yet still send that key.
 		if former, ok := strings.CutPrefix(name, prefixProviderKey); ok && former != provider && model.Status != isTrue {
 			v.Composed[name] = desiredResource{Object: c.providerKey(former), Ready: true}
 		}
@@ -99,13 +100,14 @@ func (c productFacts) providerKey(provider string) map[string]any {
 	return c.object(v1alpha1.ApiKeyKind, name, spec)
 }
 
-// canBeAccess is false for a mistyped name, which must not become part of a path or a template.
+// canBeAccess reports whether an approval's namespace and name are valid for an APIAccess. They become part
+// of the proxy's path, where other characters could change the route or form a template expression.
 func canBeAccess(r grant.Request) bool {
 	return len(validation.IsDNS1123Label(r.Namespace)) == 0 && len(validation.IsDNS1123Subdomain(r.Name)) == 0 && len(r.Name) <= validation.LabelValueMaxLength
 }
 
-// proxy returns the LlmProxy for an approval. If the product does not offer its plan, a proxy keeps
-// the budget that it has, and there is no new one.
+// proxy returns the LlmProxy for an approval. If the product does not offer the approval's plan, an
+// existing proxy keeps its budget, and no new proxy is composed.
 func (c productFacts) proxy(r grant.Request, key string, observed *resource) map[string]any {
 	plan, offered := c.Spec.plan(r.Plan)
 	if !offered && observed == nil {
@@ -123,7 +125,7 @@ func (c productFacts) proxy(r grant.Request, key string, observed *resource) map
 
 	name, spec := proxyName(c.Namespace, c.Name, r), c.managed("")
 	spec["forProvider"] = map[string]any{
-		// The gateway counts by display name.
+		// The gateway keeps its rate limit counters by display name, so each proxy needs a unique name.
 		"displayName": name,
 		"version":     "v1.0",
 		"context":     fmt.Sprintf("%s/%s/%s", c.Spec.LLM.Context, r.Namespace, r.Name),
@@ -170,7 +172,7 @@ func (c productFacts) checkProvider() *condition {
 		return problem(isFalse, reasonProviderOpen, "LlmProvider %q does not demand an API key for every call, so teams may be able to call it directly, without a budget; "+
 			"add the policy %s to its globalPolicies, with a header's name in params.key and without an executionCondition", name, keyPolicy)
 	case drifted:
-		return problem(isFalse, reasonNotReady, "LlmProvider %q differs from the gateway's, which may be open to everybody; see its condition Drifted", name)
+		return problem(isFalse, reasonNotReady, "LlmProvider %q has drifted, so the gateway may let everybody call it without a key; see its condition Drifted", name)
 	case !ready || applied.Status == isFalse:
 		// The gateway may still have an earlier spec, without the key policy.
 		return problem(isFalse, reasonNotReady, "LlmProvider %q: %s: %s", name, applied.Reason, applied.Message)
@@ -178,7 +180,7 @@ func (c productFacts) checkProvider() *condition {
 	return nil
 }
 
-// modelCondition returns ModelReady by the provider's key and the proxies.
+// modelCondition derives ModelReady from the state of the LlmProvider's ApiKey and of the proxies.
 func modelCondition(all []part) condition {
 	parts := slices.DeleteFunc(slices.Clone(all), func(p part) bool { return p.ready && p.reason == "" })
 	if len(parts) == 0 {
@@ -198,8 +200,9 @@ func modelCondition(all []part) condition {
 	return c
 }
 
-// modelReady returns ModelReady for parts that are all ready. It stays true if a budget counts nothing,
-// because the teams' calls pass. All proxies have one template, so the first proxy speaks for the others.
+// modelReady returns ModelReady when all parts are ready. If a dollar budget is not enforced, the condition
+// has the reason CostNotCounted but stays True, because the teams' calls still work. All proxies use the
+// same template, so the message names only the first proxy with that reason.
 func modelReady(parts []part) condition {
 	for _, p := range parts {
 		if applied, _ := conditionOf(p.observed.Object, TypeApplied); applied.Reason == string(v1alpha1.ReasonCostNotCounted) {

@@ -29,9 +29,9 @@ import (
 // generates.
 const keptPrefixLength = 50
 
-// avoidInvalidNames gives the composed resources that Crossplane names a prefix without dots, if it
-// would cut the composite's name. Where it cuts right after a dot, the result is not a valid name.
-// A resource that exists keeps its name.
+// avoidInvalidNames sets a generateName without dots on the composed resources that Crossplane would name.
+// Crossplane shortens a long composite name to make the prefix, and a cut right after a dot gives an
+// invalid name. Existing resources keep their names.
 func avoidInvalidNames(composite string, composed map[string]desiredResource) {
 	if len(composite) <= keptPrefixLength || !strings.Contains(composite, ".") {
 		return
@@ -49,8 +49,9 @@ var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
 // maxReadable leaves room in a key's 63 characters for a hash, and for the suffix of a rotation.
 const maxReadable = 36
 
-// keyObjectName returns a name for an ApiKey that depends only on Git, since the gateway records a
-// key's owner by name. A readable part is followed by a hash of the parts that make the name unique.
+// keyObjectName returns a name for an ApiKey: a readable part, and a hash of the parts that make it unique.
+// The name depends only on the manifests, so it is the same after a rebuild from Git. That matters because
+// the gateway records a key's owner by name.
 func keyObjectName(readable string, unique ...string) string {
 	readable = notInNames.ReplaceAllString(readable, "-")
 	sum := sha256.Sum256([]byte(strings.Join(unique, "/")))

@@ -65,9 +65,9 @@ type productFacts struct {
 	Now             time.Time
 	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
-	// Accesses are the Subscriptions or ApiKeys with the product's label. While an API or plan is
-	// withdrawn, they are all Subscriptions of the namespace, and those elsewhere to its products.
-	// LookedUp covers Requests too.
+	// Accesses are the Subscriptions or ApiKeys with the product's label. While an API or plan is withdrawn, the
+	// list is wider: all Subscriptions in the product's namespace, and those in other namespaces that belong to any
+	// product of this namespace. LookedUp is true once Crossplane has looked up Accesses and Requests.
 	Accesses []*unstructured.Unstructured
 	LookedUp bool
 	// Plans holds the referenced SubscriptionPlans that exist, by their names in the product.
@@ -122,15 +122,15 @@ func (c productFacts) decideProtection(v *decision) condition {
 }
 
 // protectWhileInUse blocks the product's deletion while it has an access, because the gateway deletes
-// subscriptions together with their API. One Usage serves all accesses: Crossplane updates the product for
-// each Usage at every poll.
+// subscriptions together with their API. It composes one Usage for all accesses, because Crossplane updates
+// the product once for each Usage at every poll.
 func (c productFacts) protectWhileInUse(v *decision) {
 	if len(c.granted()) == 0 && (c.LookedUp || c.Observed[nameInUse] == nil) {
 		return
 	}
 	c.protect(v, nameInUse, compositeAPIVersion, grant.KindProduct, c.Name, fmt.Sprintf(
 		"It has APIAccesses, which have to be deleted first; find them with: kubectl get gwsub,gwkey -A -l %s=%s", grant.LabelProduct, c.Name))
-	// The first access does not make the product unready.
+	// Mark the Usage ready at once, so that the product does not turn unready when it gets its first access.
 	v.Composed[nameInUse] = desiredResource{Object: v.Composed[nameInUse].Object, Ready: true}
 }
 
@@ -147,7 +147,8 @@ func (c productFacts) restAPI(a productAPI, planRefs []any) map[string]any {
 	return object
 }
 
-// decideAPIs decides about the APIs and plans of a product.
+// decideAPIs returns the decision for a product with spec.apis: its RestApis, SubscriptionPlans, status and
+// conditions.
 func (c productFacts) decideAPIs() decision {
 	v := decision{Composed: map[string]desiredResource{}}
 	withdrawn := c.withdrawn()
@@ -281,8 +282,8 @@ func (c productFacts) managed(adoptionPolicy string) map[string]any {
 	return spec
 }
 
-// observedSpec returns the same fields as managed, unchanged, for a resource that the product
-// no longer defines.
+// observedSpec returns the current providerConfigRef and adoptionPolicy of a resource that the product
+// keeps, but no longer defines.
 func (c productFacts) observedSpec(r *resource) map[string]any {
 	spec := map[string]any{}
 	if ref := fields(r.Object.Object, "spec", "providerConfigRef"); ref != nil {

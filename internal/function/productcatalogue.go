@@ -36,7 +36,8 @@ const (
 // validHeader matches the names that a Subscription's spec.invocation.header admits.
 var validHeader = regexp.MustCompile(`^[-A-Za-z0-9_.]{1,255}$`)
 
-// apiDetails returns what an access needs to know of a RestApi.
+// apiDetails returns the fields of status.apis that accesses read: a RestApi's handle, context path and
+// token header.
 func apiDetails(api map[string]any) map[string]string {
 	id, context := text(api, "status", "atProvider", "id"), text(api, "status", "atProvider", "context")
 	if id == "" || len(context) > v1alpha1.MaxInvocationPath {
@@ -62,7 +63,7 @@ func tokenHeader(api map[string]any) string {
 	return header
 }
 
-// planDetails returns what an access needs to know of a SubscriptionPlan.
+// planDetails returns the field of status.plans that accesses read: a SubscriptionPlan's ID.
 func planDetails(plan map[string]any) map[string]string {
 	return map[string]string{"id": text(plan, "status", "atProvider", "id")}
 }

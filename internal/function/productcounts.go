@@ -29,8 +29,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// Each change of a product's status reconciles all of its accesses. So new counts wait until no
-// access has arrived for countsQuiet, and are at least countsEvery apart.
+// Each change of a product's status reconciles all of its accesses. So the counts in status are updated
+// only once no access has been added for countsQuiet, and at most every countsEvery.
 const (
 	countsQuiet = 10 * time.Second
 	countsEvery = 30 * time.Second
@@ -47,7 +47,7 @@ const (
 	reasonUnowned   = "Unowned"
 )
 
-// An accessCounts is what a product's status says about its accesses.
+// accessCounts holds the numbers about accesses in a product's status.
 type accessCounts struct {
 	// total, apis and plans count the accesses that the product does not suspend.
 	total       int
@@ -124,7 +124,7 @@ func onlyListed(counts map[string]int, parts []map[string]any) map[string]int {
 	return counts
 }
 
-// publishedCounts reads the status back.
+// publishedCounts returns the counts that the product's status shows now.
 func (c productFacts) publishedCounts() accessCounts {
 	counts := func(parts []partStatus, of func(partStatus) int) map[string]int {
 		all := map[string]int{}
@@ -142,9 +142,9 @@ func (c productFacts) publishedCounts() accessCounts {
 	}
 }
 
-// countsDue returns when the status may show new counts. An access may be about to follow a new
-// composed resource, so that counts as an arrival too. An arrival lasts until Ready, which in a
-// large burst is long after the creation.
+// countsDue returns when the status may show new counts. The quiet period restarts when an access, a request or one
+// of the product's composed resources is created, and again when its Ready condition changes, which in a large
+// burst is much later. Composed resources count because new accesses often follow a new API or plan.
 func (c productFacts) countsDue() grant.Instant {
 	due, arrivals := grant.ParseInstant(c.Status.CountedAt).Time().Add(countsEvery), slices.Concat(c.granted(), c.Requests)
 	for _, r := range c.Observed {
@@ -192,7 +192,8 @@ func (c productFacts) showCounts(v *decision) {
 	c.showUnowned(v, n)
 }
 
-// showUnowned warns of the tokens that no decision of the product reaches.
+// showUnowned sets the condition SubscriptionsOwned. It warns about subscriptions without a Subscription,
+// whose tokens the product cannot suspend.
 func (c productFacts) showUnowned(v *decision, n accessCounts) {
 	var apis []string
 	for _, name := range slices.Sorted(maps.Keys(n.unowned)) {
@@ -201,8 +202,8 @@ func (c productFacts) showUnowned(v *decision, n accessCounts) {
 	switch {
 	case len(apis) > 0:
 		v.Conditions = append(v.Conditions, condition{Type: TypeSubscriptionsOwned, Status: isFalse, Reason: reasonUnowned, Message: fmt.Sprintf(
-			"the gateway has ACTIVE subscriptions that no resource owns, so no withdrawal or sunset ends their tokens: %s; after a rebuild from Git they can belong to accesses that are now refused; "+
-				"once all of Git is applied, import each with a Subscription, or delete it at the gateway; kubectl apiplatform doctor lists them", list(apis))})
+			"the gateway has ACTIVE subscriptions that no resource owns, so their tokens keep working after a withdrawal or a sunset: %s. After a rebuild from Git, they may belong to accesses that the product now refuses. "+
+				"Once all manifests are applied, list these subscriptions with kubectl apiplatform doctor, and import each with a Subscription or delete it at the gateway", list(apis))})
 	case c.Status.Conditions.has(TypeSubscriptionsOwned):
 		v.Conditions = append(v.Conditions, condition{Type: TypeSubscriptionsOwned, Status: isTrue, Reason: reasonOwned})
 	}

@@ -26,8 +26,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// maxWaiting bounds status.waiting. Every access receives the whole product, and is reconciled when the
-// product's status changes. So showCounts, which delays its updates, counts the further requests.
+// maxWaiting limits the length of status.waiting, because every access receives the whole product, and is
+// reconciled when the product's status changes. Further requests are only counted, by showCounts, which
+// delays its updates.
 const maxWaiting = 20
 
 // waiting returns the Usages of the requests that wait for approval, oldest first.

@@ -128,8 +128,8 @@ func (c productFacts) users(uses func(s map[string]any) bool) int {
 	return n
 }
 
-// usesAPI matches Subscriptions that name the API in their spec, at the gateway or in a
-// pending create. These can differ, and each would be lost with the API.
+// usesAPI matches Subscriptions that name the API in their spec, at the gateway or in a pending create.
+// These three can name different APIs, and deleting any of them could delete the subscription.
 func usesAPI(object string) func(s map[string]any) bool {
 	return func(s map[string]any) bool {
 		return text(s, "spec", "forProvider", "apiIdRef", "name") == object ||
@@ -140,8 +140,8 @@ func usesAPI(object string) func(s map[string]any) bool {
 	}
 }
 
-// usesPlan matches Subscriptions that have the plan in their spec or at the gateway. The
-// plan's ID and name at the gateway are known only if the product composed it, as r.
+// usesPlan matches Subscriptions that have the plan in their spec or at the gateway. r is the composed
+// SubscriptionPlan. It is nil for a referenced plan, which is then matched only by the SubscriptionPlan's name.
 func usesPlan(object string, r *resource) func(s map[string]any) bool {
 	var id, name string
 	if r != nil {

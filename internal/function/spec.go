@@ -35,13 +35,14 @@ const (
 	kindLegacyAccess = "XAPIAccess"
 )
 
-// compositeAPIVersion is that of APIProduct and APIAccess.
+// compositeAPIVersion is the apiVersion of APIProduct and APIAccess.
 const compositeAPIVersion = grant.Group + "/" + grant.Version
 
-// Labels and annotations of composed resources. Package grant has those that the provider reads.
+// Labels and annotations of composed resources. The labels and annotations that the provider reads too are
+// in package grant.
 const (
-	// AnnotationPlanObject names the SubscriptionPlan of a Subscription that cannot refer to it,
-	// because it is in another namespace.
+	// AnnotationPlanObject names a Subscription's SubscriptionPlan if the plan is in another namespace,
+	// which subscriptionPlanIdRef cannot reach.
 	AnnotationPlanObject = grant.Group + "/subscription-plan"
 	// AnnotationTakeoverOnly marks a Subscription or ApiKey of a refused access; see takeOverFormer.
 	AnnotationTakeoverOnly = grant.Group + "/takeover-only"
@@ -167,8 +168,8 @@ type conditionList []struct {
 	Type string `json:"type"`
 }
 
-// has reports whether a condition was ever set. Crossplane removes none, so the function has to
-// keep such a condition current.
+// has reports whether a condition was ever set. Crossplane never removes a condition, so the function must
+// keep setting it, or its last value would stay for ever.
 func (l conditionList) has(conditionType string) bool {
 	for _, c := range l {
 		if c.Type == conditionType {

@@ -119,7 +119,7 @@ type decision struct {
 	// Waiting shortens the response's TTL while a change is expected. Soon shortens it
 	// further, for a change that triggers no reconcile.
 	Waiting, Soon bool
-	// Until is when the decision changes by itself, or empty.
+	// Until is when the decision changes without any edit, as at an expiry. It is empty if there is no such time.
 	Until grant.Instant
 }
 
@@ -292,5 +292,5 @@ func nonEmpty(entries map[string]string) map[string]any {
 
 // annotate sets an annotation of a desired object.
 func annotate(object map[string]any, name, value string) {
-	_ = unstructured.SetNestedField(object, value, "metadata", "annotations", name) // Only a metadata that is no map fails.
+	_ = unstructured.SetNestedField(object, value, "metadata", "annotations", name) // It fails only if metadata is not a map.
 }

@@ -33,8 +33,8 @@ import (
 // Version of the records this build writes and understands.
 const Version = 1
 
-// ErrNewer means that a later version of the provider wrote a record. This version cannot
-// interpret the record, so it must not write on its basis.
+// ErrNewer means that a later version of the provider wrote a record. This version cannot interpret the
+// record, so it must not change anything at the gateway for that resource.
 var ErrNewer = errors.New("this resource was last reconciled by a newer version of the provider; run that version or a later one")
 
 // An Outcome is the known result of a create. It is empty once the create is acknowledged.
@@ -42,7 +42,7 @@ type Outcome string
 
 // The outcomes.
 const (
-	// Pending means that the create is pending: it may have succeeded.
+	// Pending means that no response has settled the create: it may or may not have succeeded.
 	Pending Outcome = "open"
 	// Refused means that the create is known to have created nothing.
 	Refused Outcome = "refused"
@@ -65,8 +65,8 @@ type Attempt struct {
 	PlanID                string `json:"planId,omitempty"`
 	BillingCustomerID     string `json:"billingCustomerId,omitempty"`
 	BillingSubscriptionID string `json:"billingSubscriptionId,omitempty"`
-	// Known has the IDs of the matching objects that existed before the create. It is nil, not
-	// empty, if the gateway was known not to choose IDs.
+	// Known has the IDs of the matching objects that existed before the create, so that none of them is mistaken
+	// for its result. It is nil if the gateway was known not to choose IDs, and empty if nothing matched.
 	Known []string `json:"known,omitzero"`
 
 	Outcome Outcome `json:"outcome,omitempty"`
@@ -86,13 +86,14 @@ type Replaces struct {
 	// Rotation is the value of the annotation rotate-token.
 	Rotation string `json:"rotation,omitempty"`
 
-	// DeletesFirst is true once the replaced subscription may have been deleted. PlanID is its
-	// plan, which a second create restores if the first is refused.
+	// DeletesFirst is true once the old subscription may have been deleted. PlanID is the old subscription's plan.
+	// If the gateway refuses the new plan, the subscription is created again with the old plan.
 	DeletesFirst bool   `json:"deletesFirst,omitempty"`
 	PlanID       string `json:"planId,omitempty"`
 }
 
-// MayHavePlan reports whether the result of the create can have a plan.
+// MayHavePlan reports whether the subscription that this create made can have the plan with this ID: the
+// requested plan, or the old plan after a refused replacement.
 func (a *Attempt) MayHavePlan(id string) bool {
 	return id == a.PlanID || a.Replaces != nil && a.Replaces.DeletesFirst && id == a.Replaces.PlanID
 }
@@ -100,7 +101,7 @@ func (a *Attempt) MayHavePlan(id string) bool {
 // A Baseline records the gateway object that a managed resource owns.
 type Baseline struct {
 	Version int `json:"v"`
-	// ID at the gateway: what GET, PUT and DELETE take.
+	// ID is the object's ID in the URLs of the gateway's management API.
 	ID string `json:"id"`
 	// Endpoint and GatewayID identify the gateway that has the object.
 	Endpoint  string `json:"endpoint,omitempty"`
@@ -120,11 +121,12 @@ type Baseline struct {
 	// a copy at a different gateway behind the same endpoint.
 	RecreateSent bool `json:"askedAgain,omitempty"`
 
-	// SuspendedForLeak is true if the provider has suspended an imported subscription whose spec has no
-	// status. Without it, nothing would say that the subscription is to be active again after the leak.
+	// SuspendedForLeak is true if the provider suspended an imported subscription because of a leak, and the spec
+	// sets no status. It tells the provider to activate the subscription again once the leak has ended.
 	SuspendedForLeak bool `json:"suspendedForLeak,omitempty"`
 
-	// Replacement and FormerIDs are copies from a Subscription's status, for a restore without it.
+	// Replacement and FormerIDs are copied from a Subscription's status, because a restore from backup can
+	// lose status.
 	Replacement *v1alpha1.Replacement `json:"replacement,omitempty"`
 	FormerIDs   []string              `json:"formerIds,omitempty"`
 }
@@ -163,8 +165,9 @@ func MayOwn(o metav1.Object, status *v1alpha1.CreateAttempt) bool {
 	return err != nil || a != nil && a.Outcome == Pending || ReadConfirmedAttempt(o, status) != nil
 }
 
-// AttemptStatus returns the status.createAttempt that confirms the create-attempt annotation, or nil if
-// there is no readable annotation.
+// AttemptStatus returns the value of status.createAttempt for the create-attempt annotation, or nil if the
+// annotation is missing or unreadable. Users can edit annotations but not status, so this copy confirms
+// that the provider wrote the annotation.
 func AttemptStatus(o metav1.Object) *v1alpha1.CreateAttempt {
 	a, err := ReadAttempt(o)
 	if err != nil || a == nil {
@@ -184,8 +187,8 @@ func AttemptStatus(o metav1.Object) *v1alpha1.CreateAttempt {
 // the object's creation time on the gateway's clock.
 const maxCreateSkew = 10 * time.Minute
 
-// CreatedNear reports whether an object with the given creation time can be the result of the create v.
-// An unknown time rules nothing out.
+// CreatedNear reports whether an object's creation time is within maxCreateSkew of the time when the create
+// v was sent. It also returns true if either time is unknown.
 func CreatedNear(v *v1alpha1.CreateAttempt, created time.Time) bool {
 	return v != nil && (v.Time == nil || created.IsZero() || created.Sub(v.Time.Time).Abs() <= maxCreateSkew)
 }
@@ -204,14 +207,15 @@ func LastSent(o metav1.Object, status *v1alpha1.CreateAttempt) *v1alpha1.CreateA
 	return noted
 }
 
-// Stale reports whether the create in status is so old that its resource must have found the
-// result by now, even through another endpoint of the gateway.
+// Stale reports whether the create in status was sent more than an hour ago. If the create had made an
+// object, its resource would have found that object by now, even through another endpoint of the gateway.
 func Stale(v *v1alpha1.CreateAttempt, now time.Time) bool {
 	return v != nil && v.Time != nil && now.Sub(v.Time.Time) > time.Hour
 }
 
-// ReadConfirmedAttempt returns the pending create that status confirms, or nil. Removing the annotation
-// does not cancel the create, unless there is a baseline, which may be the create's result.
+// ReadConfirmedAttempt returns the pending create that status.createAttempt confirms, or nil. If the
+// create-attempt annotation was removed, the create still counts as pending, unless the resource has a
+// baseline: the create may then have succeeded, and the baseline records its result.
 func ReadConfirmedAttempt(o metav1.Object, status *v1alpha1.CreateAttempt) *Attempt {
 	if status == nil || status.Record == "" {
 		return nil
@@ -280,15 +284,15 @@ func decode(raw string, into any) (bool, error) {
 	return json.Unmarshal([]byte(raw), into) == nil, nil
 }
 
-// WriteAttempt into the annotations of an object, in memory. Equal attempts are
-// written byte for byte alike.
+// WriteAttempt sets the create-attempt annotation in memory. Equal attempts give identical text, which
+// ReadConfirmedAttempt relies on when it compares the annotation with status.
 func WriteAttempt(o metav1.Object, a Attempt) {
 	a.Version = Version
 	write(o, v1alpha1.AnnotationCreateAttempt, a)
 }
 
-// WriteBaseline into the annotations of an object, in memory. Equal baselines
-// are written byte for byte alike.
+// WriteBaseline sets the baseline annotation in memory. Equal baselines give identical text, so an
+// unchanged baseline does not change the resource.
 func WriteBaseline(o metav1.Object, b Baseline) {
 	b.Version = Version
 	write(o, v1alpha1.AnnotationBaseline, b)

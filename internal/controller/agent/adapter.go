@@ -56,7 +56,8 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	return mutualtls.AddFindings(desired, findings), err
 }
 
-// Assess reports calls that fail, and notes an agent that lends its credential to everybody.
+// Assess reports a problem if calls to the agent fail. It warns if the agent has an upstream credential but
+// no policy that authenticates callers.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
 	if p := a.CallsFail(ctx, observed); p != nil {
 		return "", p

@@ -28,10 +28,11 @@ import (
 // writes are the requests of one reconcile, in the order in which they are sent.
 type writes struct {
 	upload []gateway.CertificateWrite
-	// renew is the identity that gets the desired chain and key.
+	// renew is the identity whose certificate chain and private key are replaced in place, or nil.
 	renew  *gateway.Certificate
 	remove []gateway.Certificate
-	// reload is needed only without another write: each of those reloads the trust store too.
+	// reload makes the gateway reload its trust store. It is set only if there is no other write, because
+	// uploads, renewals and deletions reload the trust store too.
 	reload bool
 }
 
@@ -47,12 +48,13 @@ type facts struct {
 	listed             []gateway.Certificate
 
 	source source
-	// desired has the certificates of each entry that the gateway is to have. Only a client CA has several entries.
+	// desired has one bundle for each entry that the gateway should have. Only the usage downstream can
+	// need several entries.
 	desired []convert.Bundle
 
 	// published is the stored status, from which APIs learn the names of the entries.
 	published v1alpha1.CertificateObservation
-	// mayBeNamed is false only on a gateway without mutual TLS, where no API names a bundle.
+	// mayBeNamed is true if APIs can refer to bundles by name, which needs a gateway with mutual TLS.
 	mayBeNamed bool
 	// retired is true once no API and no router needs the superseded bundles.
 	retired bool
@@ -64,8 +66,8 @@ func (f facts) uploadedBy(owner string) []gateway.Certificate {
 	return where(f.listed, func(c gateway.Certificate) bool { return convert.BundleOwner(c.Name) == want })
 }
 
-// owned returns the bundles that the resource may delete. No annotation can add a bundle that
-// another Certificate uploaded.
+// owned returns the bundles that this Certificate uploaded or imported, and so may delete. A forged
+// baseline annotation cannot add a bundle that another Certificate uploaded.
 func (f facts) owned() []gateway.Certificate {
 	owned := f.uploadedBy(f.owner)
 	for _, c := range f.listed {
@@ -80,17 +82,19 @@ func (f facts) isImported(c gateway.Certificate) bool {
 	return c.ID == f.recorded.importedID && f.recorded.owner == f.owner && convert.BundleOwner(c.Name) == ""
 }
 
-// unowned returns the bundle whose whole name is the base name, unless a Certificate uploaded it.
+// unowned returns the candidates for an import: bundles that are named exactly f.base, and that no
+// Certificate uploaded.
 func (f facts) unowned() []gateway.Certificate {
 	return where(f.listed, func(c gateway.Certificate) bool { return c.Name == f.base && convert.BundleOwner(c.Name) == "" })
 }
 
-// hasDesiredName reports whether a bundle is one that the resource keeps.
+// hasDesiredName reports whether a bundle at the gateway has the name of one of the desired entries.
 func (f facts) hasDesiredName(c gateway.Certificate) bool {
 	return slices.ContainsFunc(f.desired, func(b convert.Bundle) bool { return f.isEntryFor(b, c) })
 }
 
-// isDesired reports whether a bundle has desired certificates. The name proves that for a CA.
+// isDesired reports whether a bundle at the gateway holds the desired certificates. A CA bundle's name has
+// a hash of its content, so the name is enough. An identity also needs a matching receipt.
 func (f facts) isDesired(c gateway.Certificate) bool {
 	return f.hasDesiredName(c) && (f.usage != gateway.UsageIdentity || f.fingerprint(c) != "" && f.recorded.identity.chain == digest(f.desired[0].PEM()))
 }
@@ -133,8 +137,8 @@ func (f facts) sourceField() string {
 	return "certificate"
 }
 
-// decide returns the next writes towards a gateway that has the desired entries, and no other bundle
-// of this resource. An imported bundle is replaced too, because its content cannot be read.
+// decide returns the next writes: upload or renew the desired entries, and delete the Certificate's other
+// bundles. An imported bundle is always replaced, because the gateway never returns its PEM for comparison.
 func (f facts) decide(mayUpdate bool) writes {
 	owned := f.owned()
 	// A create that failed halfway is completed, also without the management policy Update.
@@ -164,7 +168,8 @@ func (f facts) uploadOf(b convert.Bundle) gateway.CertificateWrite {
 	return upload
 }
 
-// after returns the facts once the gateway has acknowledged uploads or a renewal, and has thereby loaded all its bundles.
+// after returns the facts as they are after the gateway has acknowledged uploads or a renewal. Such a write
+// also reloads the trust store, so no reload is pending any more.
 func (f facts) after(stored []gateway.Certificate) facts {
 	others := where(f.listed, func(c gateway.Certificate) bool { return c.Name != stored[0].Name })
 	f.listed, f.recorded.reload, f.recorded.identity = slices.Concat(stored, others), false, f.receiptFor(stored[0])

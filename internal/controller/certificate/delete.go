@@ -33,7 +33,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// Delete deletes all bundles of the resource once no API needs them. It succeeds only if no other can appear.
+// Delete deletes all bundles of the Certificate once no API needs them. It returns an error while an upload
+// whose response was lost may still add a bundle, which would be left behind.
 func (e *external) Delete(ctx context.Context, mg certificate) (managed.ExternalDelete, error) {
 	if err := e.awaitUsers(ctx, mg); err != nil {
 		return managed.ExternalDelete{}, err
@@ -49,7 +50,8 @@ func (e *external) Delete(ctx context.Context, mg certificate) (managed.External
 	return managed.ExternalDelete{}, e.awaitUpload(e.facts.recorded)
 }
 
-// awaitUsers returns an error until no API has needed the bundles for as long as the router can lag.
+// awaitUsers returns an error while an API needs the bundles, and afterwards until the gateway's router has
+// caught up. An earlier deletion would make the router refuse calls.
 func (e *external) awaitUsers(ctx context.Context, mg certificate) error {
 	if len(e.writes.remove) == 0 {
 		return nil
@@ -68,22 +70,24 @@ func (e *external) awaitUsers(ctx context.Context, mg certificate) error {
 	case r.isOver(e.Now()):
 		return nil
 	case len(r.users) > 0 || r.blocked:
-		// Until the gateway has confirmed the deletion, it may know of users that no list shows.
+		// Keep reporting CertificateInUse until the DELETE succeeds. The gateway may know of APIs that the
+		// provider cannot list.
 		return e.reportDeletionBlocked(mg, r, nil)
 	}
 	return scheduling.RetryAfter(errors.New("the deletion waits a few seconds, because the gateway's router may still use the certificate"), r.nextCheck(e.Now()).Sub(e.Now()))
 }
 
-// hasLastClientCAs reports whether the resource has the gateway's only client CAs. The gateway keeps the
-// last entry for APIs without an accept list, but would let the resource's other entries go.
+// hasLastClientCAs reports whether all of the gateway's client CAs belong to this Certificate. APIs without
+// an accept list then depend on them. The gateway refuses only the deletion of the last entry, so deleting
+// the others would lock their callers out.
 func (f facts) hasLastClientCAs() bool {
 	return f.usage == gateway.UsageDownstream && !slices.ContainsFunc(f.listed, func(c gateway.Certificate) bool {
 		return f.fits(c) && !slices.Contains(f.owned(), c)
 	})
 }
 
-// renewWhileDeleting does what Observe and Update do for a resource that is not being deleted, so that no
-// certificate expires while APIs use it. The conditions stay those of the deletion.
+// renewWhileDeleting keeps applying renewed certificates while APIs block the deletion, so that no
+// certificate expires in use. It runs the normal observe and update, and then restores the conditions.
 func (e *external) renewWhileDeleting(ctx context.Context, mg certificate) error {
 	if !e.Policies.ShouldUpdate() {
 		return errors.New("spec.managementPolicies lacks Update")
@@ -98,7 +102,8 @@ func (e *external) renewWhileDeleting(ctx context.Context, mg certificate) error
 	return live.update(ctx, mg)
 }
 
-// reportDeletionBlocked returns the error with which a deleted resource waits for its APIs.
+// reportDeletionBlocked reports that APIs block the deletion, and returns an error that requeues the
+// Certificate. renewal is the error of renewWhileDeleting, if any.
 func (e *external) reportDeletionBlocked(mg certificate, r *retirement, renewal error) error {
 	message := fmt.Sprintf("the gateway needs the certificate %q for %s; remove the certificate from those APIs, or delete them",
 		cmp.Or(mg.Status.AtProvider.Name, e.facts.base), describeAPIs(r.users))

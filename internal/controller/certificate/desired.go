@@ -27,7 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// withSource returns the facts with a source, and the entries that the gateway is to have for it.
+// withSource returns a copy of the facts with the source, and with the desired entries that follow from it.
 func (f facts) withSource(s source) facts {
 	f.source = s
 	switch {
@@ -42,8 +42,9 @@ func (f facts) withSource(s source) facts {
 	return f
 }
 
-// clientCAs returns one entry for each chain. The gateway refuses the upload of an expired CA, but an
-// entry that the gateway already has may stay as it is, so that an expiry updates no API.
+// clientCAs returns one entry for each certificate chain. It leaves expired CAs out of a new entry, because
+// the gateway would refuse the upload. An existing entry keeps its expired CAs, because a changed entry
+// gets a new name, and every API that uses it would have to be updated.
 func (f facts) clientCAs(all convert.Bundle) (entries []convert.Bundle) {
 	for _, chain := range all.Distinct().Chains() {
 		if f.hasEntryFor(chain) {
@@ -65,7 +66,8 @@ func (f facts) hasEntryFor(b convert.Bundle) bool {
 
 func (f facts) validity() convert.Validity { return f.source.certificates.Validity(f.usage, f.now) }
 
-// unsendable returns a problem if the gateway is better off with the certificates that it has.
+// unsendable returns a problem if the source must not be sent: it has expired, is not valid yet, or would
+// replace a working identity with a certificate that is not issued for client authentication.
 func (f facts) unsendable() error {
 	if f.source.certificates == nil {
 		return nil
@@ -79,7 +81,7 @@ func (f facts) unsendable() error {
 		p.RetryWithin = start.Sub(f.now)
 		return p
 	case f.usage == gateway.UsageIdentity && !f.source.certificates.IsForClients() && f.hasIdentityForClients():
-		p := rules.Problemf(v1alpha1.ReasonRefused, "the certificate in %s is not issued for client authentication, so most backends would refuse it, and it is sent only when the former certificate expires; "+
+		p := rules.Problemf(v1alpha1.ReasonRefused, "the certificate in %s is not issued for client authentication, so most backends would refuse it; the gateway keeps the former certificate until it expires; "+
 			"have the certificate issued with the usage client auth", f.source.field)
 		p.RetryWithin = f.recorded.identity.notAfter.Sub(f.now)
 		return p
@@ -87,19 +89,22 @@ func (f facts) unsendable() error {
 	return nil
 }
 
-// servesDespiteExpiry reports whether some calls can pass with a source that counts as expired.
+// servesDespiteExpiry reports whether a source that counts as expired should be sent anyway, because some
+// calls can still succeed with it.
 func (f facts) servesDespiteExpiry() bool {
 	unexpired := f.source.certificates.Unexpired(f.now)
 	if f.usage != gateway.UsageIdentity {
 		// The root above an expired issuing CA still admits callers.
 		return len(unexpired) > 0
 	}
-	// A backend may not need the expired issuer, but a valid identity is not given up for that chance.
+	// If only an issuer has expired, some backends may still accept the leaf. Send it only if the gateway
+	// has no valid identity to lose.
 	return slices.Contains(unexpired, f.source.certificates[0]) && (f.published.ValidUntil == nil || !f.published.ValidUntil.After(f.now))
 }
 
-// start returns when the source can be sent. A CA's renewal waits for its start also beside other CAs, or
-// that CA's calls would fail until then.
+// start returns the earliest time at which the source can be sent. If a CA's renewal is not valid yet, the
+// whole source waits, even if its other CAs are valid. Otherwise calls that depend on the renewed CA would
+// fail until then.
 func (f facts) start() time.Time {
 	all, start := f.source.certificates, f.validity().Start
 	begun := slices.DeleteFunc(all.Unexpired(f.now), func(c *x509.Certificate) bool { return c.NotBefore.After(f.now) })
@@ -115,7 +120,7 @@ func (f facts) start() time.Time {
 	return start
 }
 
-// expired returns a problem if the calls that depend on the source fail.
+// expired returns a problem if the source has expired, so that the calls that depend on it fail.
 func (f facts) expired() *rules.Problem {
 	if f.source.certificates == nil {
 		return nil

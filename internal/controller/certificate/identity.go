@@ -26,10 +26,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// A receipt is the gateway's acknowledgement of an identity's last write. An identity keeps its name,
-// so only the receipt tells which certificate it has. Nothing in a receipt comes from the private key.
+// A receipt records the last write of an identity that the gateway acknowledged. An identity keeps its name when it
+// is renewed, so only the receipt says which certificate the gateway has. No field is derived from the private key.
 type receipt struct {
-	// fingerprint is that of the leaf.
+	// fingerprint is the SHA-256 of the leaf certificate.
 	fingerprint string
 	// chain is the digest of all certificates. It is empty while a renewal is unacknowledged.
 	chain string
@@ -52,7 +52,8 @@ func (f facts) receiptFor(stored gateway.Certificate) receipt {
 // hasIdentityForClients reports whether the gateway has a valid identity of this resource that is issued for client authentication.
 func (f facts) hasIdentityForClients() bool {
 	r, validUntil := f.recorded.identity, f.published.ValidUntil
-	// A receipt from an earlier release lacks serverOnly, so it may be about the source's own certificate.
+	// Receipts from earlier releases lack serverOnly. Compare the fingerprints too, or a server-only
+	// certificate that is already at the gateway would count as a working identity.
 	return !r.serverOnly && r.fingerprint != leafFingerprint(f.source.certificates) && r.notAfter.After(f.now) && (validUntil == nil || validUntil.After(f.now)) &&
 		slices.ContainsFunc(f.owned(), func(c gateway.Certificate) bool { return f.fingerprint(c) != "" })
 }
@@ -65,8 +66,9 @@ func summaryOf(c gateway.Certificate) string {
 
 func digest(text string) string { return fmt.Sprintf("%.16x", sha256.Sum256([]byte(text))) }
 
-// fingerprint returns "" unless this resource uploaded the key that an identity has. The name is
-// checked too, because a tenant can write a receipt for any identity into the annotation.
+// fingerprint returns the leaf's fingerprint from the receipt if this Certificate uploaded the identity's
+// current certificate, and "" otherwise. It also checks the owner hash in the identity's name, because a
+// tenant can forge a receipt in the baseline annotation.
 func (f facts) fingerprint(c gateway.Certificate) string {
 	r := f.recorded.identity
 	if c.Usage != gateway.UsageIdentity || convert.BundleOwner(c.Name) != convert.BundleOwnerHash(f.owner) ||

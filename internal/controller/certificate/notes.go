@@ -30,7 +30,8 @@ import (
 )
 
 const (
-	// removalNoteTime is how long Applied names a removed CA. Its event is gone after an hour.
+	// removalNoteTime is how long the condition Applied names a removed CA. The event about the removal is
+	// not enough, because Kubernetes deletes events after an hour.
 	removalNoteTime = 7 * 24 * time.Hour
 
 	maxNamed = 5
@@ -50,7 +51,8 @@ func (f facts) trusted() []v1alpha1.CertificateAuthority {
 	return f.source.certificates.Unexpired(f.now).Authorities()
 }
 
-// removedNow returns the CAs in the stored status that have left the source. An expired CA has no calls to lose.
+// removedNow returns the CAs that the stored status lists and the source no longer has. It skips expired
+// CAs, whose removal locks nobody out.
 func (f facts) removedNow() (removed []removal) {
 	trusted := f.trusted()
 	for _, ca := range f.published.Authorities {
@@ -73,7 +75,7 @@ func hasAuthority(all []v1alpha1.CertificateAuthority, ca v1alpha1.CertificateAu
 	return slices.ContainsFunc(all, func(other v1alpha1.CertificateAuthority) bool { return convert.SameAuthority(ca, other) })
 }
 
-// peers names those whom the CAs verify.
+// peers returns the word that messages use for the TLS peers that the CAs verify.
 func (f facts) peers() string {
 	if f.usage == gateway.UsageDownstream {
 		return "callers"
@@ -81,7 +83,8 @@ func (f facts) peers() string {
 	return "backends"
 }
 
-// describeRemoval says whom the removal of CAs locks out, and whom it does not.
+// describeRemoval returns the warning about removed CAs: which callers or backends are locked out, and
+// which may still be trusted through a parent CA.
 func (f facts) describeRemoval(removed []removal) string {
 	var ended, texts []string
 	for _, r := range removed {
@@ -93,17 +96,17 @@ func (f facts) describeRemoval(removed []removal) string {
 		}
 	}
 	if len(ended) > 0 {
-		texts = slices.Insert(texts, 0, fmt.Sprintf("the source has lost %s, so once all APIs are updated, this Certificate no longer admits the %s that depend on %s; if that is not intended, keep the certificates beside the others",
+		texts = slices.Insert(texts, 0, fmt.Sprintf("the source has lost %s, so once all APIs are updated, this Certificate no longer admits the %s that depend on %s; if that is not intended, add the removed certificates to the source again",
 			conditions.Count(len(ended), "CA"), f.peers(), listSome(ended)))
 	}
 	return strings.Join(texts, "; ")
 }
 
-// trustedParent returns the subject of a CA in the source that is above a removed CA, or "". Status
-// has no signatures, so it goes by names, and a parent that was removed too does not count.
+// trustedParent returns the subject of a CA in the source that issued a removed CA, directly or through
+// other removed CAs, or "". It matches issuer and subject names, because status has no signatures.
 func (f facts) trustedParent(r removal, removed []removal) string {
 	trusted := f.trusted()
-	for range removed { // CAs can have signed each other.
+	for range removed { // The loop is bounded, because CAs can have signed each other.
 		parent := slices.IndexFunc(removed, func(other removal) bool { return other.Subject == r.Issuer })
 		if parent >= 0 {
 			r = removed[parent]
@@ -114,7 +117,7 @@ func (f facts) trustedParent(r removal, removed []removal) string {
 	return ""
 }
 
-// notes returns the warnings about a source that the gateway has, for the condition Applied.
+// notes returns the warnings for the condition Applied: recently removed CAs, and those of sourceNotes.
 func (f facts) notes(at v1alpha1.CertificateObservation) (notes []string) {
 	if len(at.RemovedAuthorities) > 0 {
 		notes = append(notes, f.describeRemoval(at.RemovedAuthorities))

@@ -46,7 +46,7 @@ type external struct {
 
 	*memory
 
-	// facts, writes and plan are the result of Observe, which Crossplane has no way to pass on.
+	// Observe sets facts, writes and plan for Create, Update and Delete. Crossplane cannot pass them on.
 	facts  facts
 	writes writes
 	plan   plan.Plan
@@ -86,7 +86,7 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 	}
 	f, err := e.read(ctx, mg, e.Read)
 	if err == nil && len(f.owned()) == 0 && !e.ObserveOnly() {
-		// An import or an upload must not rest on an old list.
+		// The cached list may be stale, so read the gateway again before an import or an upload.
 		f, err = e.read(ctx, mg, e.Read.Live())
 	}
 	if err != nil {
@@ -145,8 +145,8 @@ func (e *external) planWrites(ctx context.Context, mg certificate, f facts, bund
 	return e.compare(ctx, mg, f, bundles), nil
 }
 
-// read lists the certificates. It fails if the resource's bundle is absent because the list lags
-// behind its upload, or the provider config now leads to another gateway.
+// read lists the gateway's certificates. It returns an error if the Certificate's bundles only seem to be missing:
+// the list may not show a recent upload yet, or the provider config may now lead to another gateway.
 func (e *external) read(ctx context.Context, mg certificate, how connection.ReadOptions) (facts, error) {
 	recorded, err := readBaseline(mg)
 	if err != nil {
@@ -184,8 +184,8 @@ func (e *external) read(ctx context.Context, mg certificate, how connection.Read
 	return f, nil
 }
 
-// recordOwnership imports the bundle that the external name of a new resource names, and brings the
-// annotations of an owner up to date. It returns the baseline that is stored afterwards.
+// recordOwnership imports an existing bundle if a new Certificate names it in its external name. If the
+// Certificate already owns bundles, it brings the annotations up to date. It returns the stored baseline.
 func (e *external) recordOwnership(ctx context.Context, mg certificate, f facts) (baseline, error) {
 	owns, candidates := len(f.owned()) > 0, f.unowned()
 	imports := !owns && len(candidates) > 0 && meta.GetExternalName(mg) != "" && !f.recorded.exists() && !mg.Status.Deployed
@@ -225,7 +225,7 @@ func (e *external) baselineFor(f facts) baseline {
 		next.importedID, next.identity = "", receipt{}
 	}
 	if b := f.source.certificates; b != nil && next.identity.fingerprint == leafFingerprint(b) {
-		next.identity.serverOnly = !b.IsForClients() // Earlier releases did not record it.
+		next.identity.serverOnly = !b.IsForClients() // Earlier releases did not record serverOnly.
 	}
 	if next.endpoint != e.Target.Endpoint || e.Target.GatewayID != "" {
 		next.gatewayID = e.Target.GatewayID

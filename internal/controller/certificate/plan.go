@@ -36,7 +36,8 @@ func (e *external) Plan(mg certificate) plan.Plan {
 	}
 	removed := f.removedNow()
 	if len(p.Steps) == 0 && f.changesEntries(mg.Status.AtProvider) {
-		// A removal starts with the APIs, so this reconcile writes only status.
+		// When a CA is removed, this reconcile only drops its entry from status. The APIs then stop using
+		// the entry, and a later reconcile deletes it. Show that as an update.
 		p.Steps = []plan.Step{{Action: plan.Update, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + f.sourceField()}}}}
 	}
 	if len(p.Steps) == 0 || p.Steps[0].Reason == plan.InProgress {
@@ -47,12 +48,12 @@ func (e *external) Plan(mg certificate) plan.Plan {
 	case len(removed) > 0:
 		step.Notes = append(step.Notes, f.describeRemoval(removed))
 	case step.Action == plan.Replace && f.published.Authorities == nil && f.usage != gateway.UsageIdentity:
-		step.Notes = append(step.Notes, "status does not show the present CAs; if the source lacks the key of one of them, that CA's "+f.peers()+" are locked out")
+		step.Notes = append(step.Notes, "status does not list the CAs that the gateway trusts now, so this preview cannot tell whether the source drops a CA, which would lock out that CA's "+f.peers())
 	}
 	step.Notes = append(step.Notes, f.sourceNotes()...)
 	p.Steps = []plan.Step{step}
 	if e.writes.sendsBundle() {
-		// The APIs that name this Certificate are compared with its status after the write.
+		// Predict the status after the write, because diff needs it for the APIs that refer to this Certificate.
 		after, f := mg.DeepCopy(), f.after(f.predict(e.writes))
 		after.Status.AtProvider = f.observation(where(f.owned(), f.isDesired))
 		after.Status.AtProvider.Endpoint = e.Target.Endpoint
@@ -88,7 +89,8 @@ func (f facts) planID() string {
 	return ""
 }
 
-// decideSteps names the writes as a step, unless the management policies forbid them.
+// decideSteps returns the plan step that describes the writes, or nil if there are no writes or the
+// management policies forbid them.
 func (f facts) decideSteps(w writes, may managed.ManagementPoliciesChecker) []plan.Step {
 	changes := []plan.Change{{Path: plan.ForProvider + f.sourceField()}}
 	switch owns := len(f.owned()) > 0; {

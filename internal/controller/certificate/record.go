@@ -50,8 +50,9 @@ type baseline struct {
 
 	// importedID names a bundle that another client uploaded, and that the resource now owns.
 	importedID string
-	// reload is true from before a write until the gateway acknowledges it. A write that fails can
-	// change the list and leave the trust store as it was.
+	// reload is set before each write, and cleared when the gateway acknowledges the write. A failed write
+	// can change the gateway's list of certificates without reloading its trust store, so a later reconcile
+	// has to request the reload.
 	reload bool
 	// uploadSent is the time of the last upload that the gateway did not acknowledge.
 	uploadSent time.Time
@@ -68,8 +69,8 @@ func readBaseline(mg certificate) (baseline, error) {
 		return baseline{}, err
 	}
 	stored := r.Baseline
-	sent, _ := time.Parse(time.RFC3339, stored.Fields[fieldUploadSent])   // No time means no pending upload.
-	notAfter, _ := time.Parse(time.RFC3339, stored.Fields[fieldNotAfter]) // No time matches no identity.
+	sent, _ := time.Parse(time.RFC3339, stored.Fields[fieldUploadSent])   // A zero time means that no upload is pending.
+	notAfter, _ := time.Parse(time.RFC3339, stored.Fields[fieldNotAfter]) // A zero time never matches an identity.
 	return baseline{
 		base: stored.ID, owner: stored.Owner, endpoint: stored.Endpoint, gatewayID: stored.GatewayID,
 		importedID: stored.Fields[fieldImportedID], reload: stored.Fields[fieldReload] != "", uploadSent: sent,

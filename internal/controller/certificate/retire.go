@@ -45,9 +45,9 @@ const (
 	slowCheck  = 30 * time.Second
 )
 
-// A retirement is the wait before bundles are deleted. The gateway allows the deletion once its database
-// has no API that names them, but its router learns of an API's update later, and would refuse calls.
-// A restart begins the wait again, so nothing is stored.
+// A retirement tracks the wait before bundles are deleted. The gateway allows the DELETE as soon as no API
+// in its database names the bundles. Its router gets the updated APIs later, and would refuse calls until
+// then. A retirement is kept only in memory: after a restart, the wait begins again.
 type retirement struct {
 	ids   []string
 	began time.Time
@@ -74,7 +74,7 @@ func (r retirement) nextCheck(now time.Time) time.Time {
 	}
 }
 
-// observe notes the APIs that need the bundles now.
+// observe records the APIs that need the bundles now. Once there are none, the wait ends at atRouter.
 func (r *retirement) observe(users []string, atRouter time.Time) {
 	if len(users) > 0 {
 		r.users, r.blocked, r.freeAt = users, true, time.Time{}
@@ -93,8 +93,8 @@ func describeAPIs(handles []string) string {
 // retirements has the current retirement of each resource.
 type retirements struct{ byUID sync.Map }
 
-// of returns a new retirement unless the resource's current one is about the same bundles. Only the
-// resource's reconciles use the result, one at a time.
+// of returns the Certificate's retirement for these bundles, and starts a new retirement if the bundles
+// have changed. The result needs no lock, because a resource's reconciles never run concurrently.
 func (rs *retirements) of(uid types.UID, bundles []gateway.Certificate, now time.Time) *retirement {
 	ids := make([]string, len(bundles))
 	for i, c := range bundles {
@@ -117,17 +117,18 @@ func (rs *retirements) has(uid types.UID) bool {
 
 func (rs *retirements) forget(uid types.UID) { rs.byUID.Delete(uid) }
 
-// isRetiring reports whether superseded bundles have to wait.
+// isRetiring reports whether there are superseded bundles that APIs may still name, so that their deletion
+// has to wait.
 func (f facts) isRetiring() bool { return f.mayBeNamed && len(f.superseded()) > 0 }
 
-// observeRetirement returns the facts that say whether the superseded bundles may be deleted now.
+// observeRetirement sets f.retired if the superseded bundles may be deleted now.
 func (e *external) observeRetirement(ctx context.Context, mg certificate, f facts) (facts, error) {
 	former := f.superseded()
 	if len(former) == 0 || !e.Policies.ShouldUpdate() {
 		e.retirements.forget(mg.GetUID())
 		return f, nil
 	}
-	// APIs switch only once the stored status names the successors.
+	// APIs switch to the new bundles only once the stored status names those bundles.
 	published := f.areDesired(where(f.owned(), f.isPublished))
 	if f.mayBeNamed && !published {
 		e.retirements.forget(mg.GetUID())
@@ -137,7 +138,8 @@ func (e *external) observeRetirement(ctx context.Context, mg certificate, f fact
 	if err != nil {
 		return f, err
 	}
-	// A list without usages may have come from one older replica, so the APIs have the last word.
+	// A list of certificates without usages may come from an old replica of a partly upgraded gateway. If
+	// an API names the bundles, wait anyway.
 	f.mayBeNamed = f.mayBeNamed || len(users) > 0 || e.retirements.has(mg.GetUID())
 	if f.mayBeNamed && published {
 		r := e.retirements.of(mg.GetUID(), former, e.Now())
@@ -153,8 +155,9 @@ func (e *external) atRouter() time.Time {
 	return timing.AtRouter(e.Now(), poll, e.Gateway.RouterBacklog(poll))
 }
 
-// listUsers returns the handles of the deployed APIs that name the bundles, and optionally of those that accept
-// every client CA. It reads the APIs themselves, because the gateway does not count the users of an upstream CA.
+// listUsers returns the handles of the deployed APIs that name the bundles. With withAcceptAll, it adds the
+// APIs that accept every client CA. It searches the APIs' specs, because the gateway does not track which
+// APIs use an upstream CA.
 func (e *external) listUsers(ctx context.Context, bundles []gateway.Certificate, withAcceptAll bool) (handles []string, err error) {
 	for _, kind := range gateway.RoutedKinds() {
 		artifacts, err := e.Gateway.ListArtifacts(ctx, kind)
@@ -179,8 +182,8 @@ func isInUse(err error) bool {
 // quotedHandle matches the API in a field error of the gateway's 409.
 var quotedHandle = regexp.MustCompile(`'([^']+)'`)
 
-// noteRefusal postpones the next deletion after the gateway's 409. The gateway also knows users that
-// the provider cannot list.
+// noteRefusal restarts the wait after the gateway has refused a deletion with 409. It takes the blocking
+// APIs from the response, because the provider may be unable to list them.
 func (r *retirement) noteRefusal(refusal *gateway.Error) {
 	var users []string
 	for _, field := range refusal.FieldErrors {
@@ -192,11 +195,12 @@ func (r *retirement) noteRefusal(refusal *gateway.Error) {
 	r.users, r.blocked, r.freeAt = slices.Compact(users), true, time.Time{}
 }
 
-// whileRetiring returns Applied while the gateway has superseded bundles beside the desired entries.
+// whileRetiring returns the condition Applied for a Certificate whose superseded bundles are still at the gateway.
 func (e *external) whileRetiring(ctx context.Context, mg certificate, former []gateway.Certificate, notes []string) xpv2.Condition {
 	r := e.retirements.of(mg.GetUID(), former, e.Now())
 	scheduling.ReconcileAt(ctx, r.nextCheck(e.Now()))
-	// A restart begins the wait again, which must not make the condition flap.
+	// Keep a CertificateInUse that is already reported. A restart resets the retirement's timer, and the
+	// condition would otherwise flap.
 	reported := mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonCertificateInUse
 	if reported && len(r.users) > 0 || r.blocked && (reported || r.isOverdue(e.Now())) {
 		at := mg.Status.AtProvider

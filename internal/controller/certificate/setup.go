@@ -58,11 +58,12 @@ const (
 	indexConfigMap = "certificate.configMap"
 )
 
-// A memory lasts as long as the process.
+// memory is shared by all reconciles of Certificates, and lost on a restart.
 type memory struct {
 	contests flapping.Tracker
 	lag      rules.ReadLag
-	// retirements are about superseded bundles, and deletions about all bundles of a deleted resource.
+	// retirements tracks the waits before superseded bundles are deleted. deletions tracks the same wait
+	// for the bundles of a deleted Certificate.
 	retirements, deletions retirements
 }
 
@@ -107,7 +108,8 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Certificate] {
 	return k
 }
 
-// followConfigMaps does for ConfigMaps what Kind.Secrets does for Secrets.
+// followConfigMaps reconciles a Certificate when the ConfigMap that it reads changes. Kind.Secrets does the
+// same for Secrets.
 func followConfigMaps(k *scheduling.Kind[certificate], kube client.Client) {
 	metadata := func() client.Object {
 		m := &metav1.PartialObjectMetadata{}

@@ -36,10 +36,12 @@ import (
 // annotationIssuedBy is on each Secret that cert-manager writes.
 const annotationIssuedBy = "cert-manager.io/certificate-name"
 
-// maxClientCAs keeps out a bundle of public CAs, whose customers would all be admitted.
+// maxClientCAs limits the number of client CAs in a source. It catches a bundle of public CAs, which would
+// admit anybody who has a certificate from one of them.
 const maxClientCAs = 64
 
-// A source is the content that a spec names. It is zero if the spec names none.
+// A source holds the certificates that a spec gives inline, or in a Secret or ConfigMap. It is zero if the
+// spec gives none.
 type source struct {
 	// field describes the source in messages.
 	field        string
@@ -50,7 +52,7 @@ type source struct {
 	fromCertManager bool
 }
 
-// readSource returns a zero source with an error.
+// readSource reads and parses the certificates that the spec names. On an error, the source is zero.
 func readSource(ctx context.Context, kube client.Reader, mg certificate) (source, error) {
 	p := mg.Spec.ForProvider
 	if p.TLSSecretRef != nil && p.Usage == v1alpha1.CertificateUsageIdentity {
@@ -72,7 +74,8 @@ func parseSource(field, text string) (source, error) {
 	return source{field: field, certificates: b}, nil
 }
 
-// readIdentity reads the Secret once, so that the chain and the key are of the same renewal.
+// readIdentity takes the certificate chain and the private key from a single read of the Secret. With two
+// reads, a renewal in between would give a key that does not match.
 func readIdentity(ctx context.Context, kube client.Reader, name client.ObjectKey) (source, error) {
 	const field = "spec.forProvider.tlsSecretRef"
 	secret := &corev1.Secret{}

@@ -31,8 +31,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// decideShown returns the bundles that status names, and that APIs therefore use. Status moves to the
-// desired entries only once the gateway has loaded them all, so that no caller is locked out meanwhile.
+// decideShown returns the bundles to name in status, from which APIs take the names. Status switches to the
+// desired entries only once the gateway has loaded all of them, so that no caller is locked out meanwhile.
 func (f facts) decideShown(bundles []gateway.Certificate, mayWithdraw bool) []gateway.Certificate {
 	published, desired := where(bundles, f.isPublished), where(bundles, f.isDesired)
 	withdraws := len(where(published, f.isDesired)) < len(published)
@@ -51,7 +51,7 @@ func (f facts) decideShown(bundles []gateway.Certificate, mayWithdraw bool) []ga
 
 // observation returns the status for the bundles that are shown, without the endpoint.
 func (f facts) observation(shown []gateway.Certificate) v1alpha1.CertificateObservation {
-	// The order of a source's CAs is no reason to update its APIs.
+	// Sort by name, so that reordering the CAs in the source does not change status and update every API.
 	shown = slices.SortedFunc(slices.Values(shown), func(a, b gateway.Certificate) int { return strings.Compare(a.Name, b.Name) })
 	first, was := shown[0], f.published
 	at := v1alpha1.CertificateObservation{
@@ -73,7 +73,8 @@ func (f facts) observation(shown []gateway.Certificate) v1alpha1.CertificateObse
 		at.NotAfter, at.ValidUntil, at.Authorities = conditions.Seconds(v.Next), conditions.Seconds(v.End()), f.authorities()
 		at.RemovedAuthorities = append(f.removedEarlier(), f.removedNow()...)
 	case f.isPublished(first) && (first.Usage != gateway.UsageIdentity || at.Fingerprint != "" && at.Fingerprint == was.Fingerprint):
-		// The source no longer has these certificates, and the gateway describes only one of each bundle.
+		// Keep the values of the stored status. They cannot be computed again: the source no longer has
+		// these certificates, and the gateway describes only one certificate of each bundle.
 		at.NotAfter, at.ValidUntil, at.Authorities, at.RemovedAuthorities = was.NotAfter, was.ValidUntil, was.Authorities, was.RemovedAuthorities
 	case len(shown) > 1:
 		last := slices.MaxFunc(shown, func(a, b gateway.Certificate) int { return a.NotAfter.Compare(b.NotAfter) })
@@ -82,7 +83,7 @@ func (f facts) observation(shown []gateway.Certificate) v1alpha1.CertificateObse
 	return at
 }
 
-// show fills status, and announces the CAs that thereby lose their trust.
+// show fills status.atProvider, and records a warning event if the new status drops a trusted CA.
 func (e *external) show(ctx context.Context, mg certificate, f facts, shown []gateway.Certificate) {
 	if len(shown) == 0 {
 		mg.Status.AtProvider = v1alpha1.CertificateObservation{}

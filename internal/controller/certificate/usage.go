@@ -29,12 +29,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// fits reports whether an upload of this resource would serve the same purpose as a bundle.
+// fits reports whether a bundle at the gateway has this Certificate's usage, and no role that an upload would lose.
 func (f facts) fits(c gateway.Certificate) bool {
 	return c.EffectiveUsage() == f.usage && !c.HasSpecialRole()
 }
 
-// checkFit refuses to take a bundle over, if replacing the bundle would change its purpose.
+// checkFit refuses to manage a bundle with another usage or a special role. The provider would replace the
+// bundle with its own upload, and so change what the gateway trusts it for.
 func (e *external) checkFit(f facts, bundles []gateway.Certificate) error {
 	for _, c := range bundles {
 		if f.fits(c) {
@@ -51,7 +52,8 @@ func (e *external) checkFit(f facts, bundles []gateway.Certificate) error {
 	return nil
 }
 
-// checkSupport asks before each upload, because an older gateway drops the usage without an error.
+// checkSupport returns a problem if the usage needs mutual TLS and the gateway lacks it. It runs before
+// each upload, because an older gateway ignores the usage and trusts the certificate for backends.
 func (e *external) checkSupport(ctx context.Context, usage string) error {
 	if usage == gateway.UsageUpstream {
 		return nil
@@ -75,27 +77,29 @@ func (f facts) lostUsage(c gateway.Certificate) bool {
 	return f.usage != gateway.UsageUpstream && c.EffectiveUsage() == gateway.UsageUpstream
 }
 
-// misfiled returns the uploads that have lost their usage. Without a baseline, a bundle may instead be
-// the orphan of an earlier Certificate with this name and another usage.
+// misfiled returns this Certificate's uploads that the gateway trusts for backends by mistake. Without a
+// baseline, only bundles with a desired name count. Any other bundle may have been left by an earlier
+// Certificate with the same name and the usage upstream.
 func (f facts) misfiled() []gateway.Certificate {
 	return slices.DeleteFunc(f.uploadedBy(f.owner), func(c gateway.Certificate) bool {
 		return !f.lostUsage(c) || !f.recorded.exists() && !f.hasDesiredName(c)
 	})
 }
 
-// observeMisfiled has Update end the gateway's trust in the misfiled bundles, unless APIs need them. The
-// answer may have come from one older replica, while the others serve those APIs.
+// observeMisfiled plans an Update that deletes the misfiled bundles, unless APIs use them. In that case the
+// list may have come from one old replica, while the upgraded replicas need the bundles for those APIs.
 func (e *external) observeMisfiled(ctx context.Context, mg certificate, f facts, misfiled []gateway.Certificate) (_ managed.ExternalObservation, err error) {
 	var users []string
-	// A newer replica shows the usage that is stored, so its answer is proof.
+	// Only an old replica lists no usage. If the list has a usage, the bundle really is stored with the
+	// wrong one, and is deleted whichever APIs name it.
 	if misfiled[0].Usage == "" {
-		// An API without an accept list needs the bundles that the gateway has acknowledged as client CAs.
+		// If status shows the bundles as client CAs, APIs without an accept list depend on them too.
 		if users, err = e.listUsers(ctx, misfiled, f.published.Usage == v1alpha1.CertificateUsageDownstream); err != nil {
 			return managed.ExternalObservation{}, err
 		}
 	}
 	if len(users) > 0 {
-		p := rules.Problemf(v1alpha1.ReasonRefused, "the gateway answered as a version before %s, which trusts the certificate %q for backends; the certificate is kept for %s; "+
+		p := rules.Problemf(v1alpha1.ReasonRefused, "at least one replica of the gateway is older than %s, and so trusts the certificate %q for backends by mistake; the certificate is not deleted, because it is used by %s; "+
 			"upgrade every replica of the gateway, or remove mutual TLS from those APIs", gateway.MutualTLSSince, misfiled[0].Name, describeAPIs(users))
 		p.RetryWithin = slowCheck
 		return managed.ExternalObservation{}, p
@@ -109,8 +113,8 @@ func (e *external) observeMisfiled(ctx context.Context, mg certificate, f facts,
 	return e.withdraw(mg, f, writes{remove: misfiled}), nil
 }
 
-// observeUnsupported reports a gateway without usages. If a misfiled bundle was deleted without an
-// acknowledgement, the gateway may still trust it, so the reload goes first.
+// observeUnsupported reports a gateway without mutual TLS. If a reload is pending, it plans the reload
+// first: after an unacknowledged DELETE of a misfiled bundle, the gateway may still trust that bundle.
 func (e *external) observeUnsupported(mg certificate, f facts, problem error) (managed.ExternalObservation, error) {
 	if _, refused := errors.AsType[*rules.Problem](problem); refused && f.recorded.reload && e.Policies.ShouldUpdate() {
 		return e.withdraw(mg, f, writes{reload: true}), nil

@@ -37,11 +37,12 @@ func (e *external) Create(ctx context.Context, mg certificate) (managed.External
 		return managed.ExternalCreation{}, rules.Report(mg, err)
 	}
 	e.lag.Start(mg.GetUID(), e.Now())
-	// Only now, because an external name without a baseline asks for an import.
+	// Set the external name only after the upload. An external name without a baseline would be read as a
+	// request to import.
 	meta.SetExternalName(mg, f.base)
 	switch former := f.uploadedBy(f.recorded.owner); {
 	case f.recorded.owner != f.owner && len(former) > 0:
-		// The original of a copied resource may still exist, and need its bundle.
+		// Warn, and do not delete the bundle: this Certificate may be a copy, whose original still needs it.
 		e.Recorder.Event(mg, events.LeftBehind(fmt.Errorf("the gateway still trusts the certificate %q, which this resource uploaded under another cluster ID, namespace or name; "+
 			"delete it at the gateway unless the original resource still exists", former[0].Name)))
 	case mg.Status.Deployed && len(e.writes.upload) > 0 && len(f.owned()) == 0:
@@ -87,8 +88,8 @@ func (e *external) awaitUpload(b baseline) error {
 	return rules.WaitFor(e.Target.WriteDeadline(b.uploadSent).Sub(e.Now()), "waiting for an earlier upload: its response was lost, and it may still take effect")
 }
 
-// write sends the writes, and returns the bundles that it stored. The baseline says that the
-// writes are pending until the gateway has acknowledged them.
+// write sends the writes, and returns the bundles that the gateway stored. It first marks the writes as pending in
+// the baseline annotation, so that the next reconcile knows of them after a crash or a lost response.
 func (e *external) write(ctx context.Context, mg certificate, f facts, w writes) ([]gateway.Certificate, error) {
 	done := e.baselineFor(f)
 	done.reload = false
@@ -125,8 +126,8 @@ func (e *external) write(ctx context.Context, mg certificate, f facts, w writes)
 	return uploaded, rules.Unavailable(err)
 }
 
-// send stops at the first error, so that no bundle is deleted before its successor is stored.
-// changed is false if the gateway is known to be as it was.
+// send stops at the first error, so that no bundle is deleted before its replacement is stored. changed is
+// false if the requests are known to have changed nothing at the gateway.
 func (e *external) send(ctx context.Context, f facts, w writes) (uploaded []gateway.Certificate, changed bool, _ error) {
 	if w.reload {
 		return nil, true, e.Gateway.ReloadCertificates(ctx)

@@ -47,7 +47,8 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 }
 
-// Assess reports calls that fail, and notes a policy that no caller can satisfy.
+// Assess reports a problem if calls to the API fail. It warns about the policy subscription-validation,
+// which no caller can pass, because a GraphQL API has no subscriptions.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
 	if p := a.CallsFail(ctx, observed); p != nil {
 		return "", p

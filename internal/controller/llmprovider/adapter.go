@@ -112,7 +112,8 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 	a.shared.SetAtProvider(mg, observed, p)
 }
 
-// Assess reports calls that fail, and notes an LLM provider that everybody can call, or whose budget can be evaded.
+// Assess reports a problem if calls to the LLM provider fail. It warns if anybody can call the provider, or
+// if callers can evade its budget.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
 	if p := a.CallsFail(ctx, observed); p != nil {
 		return "", p
@@ -123,9 +124,10 @@ func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *
 	return convert.BudgetNote(desired.Spec.LLMPolicies), nil
 }
 
-// CheckDelete keeps an LLM provider that a proxy names. The gateway would delete its keys before it
-// refuses, or, for an additional provider, delete it and then fail at its next start. The list is
-// read live, and its failure blocks the deletion too.
+// CheckDelete blocks the deletion of an LLM provider that an LLM proxy uses. For a proxy's default
+// provider, the gateway refuses the DELETE, but only after it has deleted the provider's keys. It does
+// delete an additional provider, and then fails at its next start. The proxies are listed live, and a
+// failed list blocks the deletion too.
 func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
 	users, err := a.users(ctx, observed)
 	if err != nil || len(users) == 0 {
@@ -134,7 +136,7 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 	err = fmt.Errorf("the LLM provider is in use by LLM proxies at the gateway: %s; delete them or give them another provider, "+
 		"or keep the LLM provider: create an LlmProvider with the annotation crossplane.io/external-name: %s in this namespace, or remove Delete from spec.managementPolicies",
 		strings.Join(users, ", "), observed.Metadata.Name)
-	// Nothing announces the end of a proxy that has no managed resource.
+	// Poll, because no watch event reports the deletion of a proxy that has no managed resource.
 	return nil, scheduling.RetryAfter(err, a.Options.PollInterval)
 }
 

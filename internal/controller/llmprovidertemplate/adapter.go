@@ -87,8 +87,8 @@ func (adapter) UnknownFieldsPolicy(mg managed) v1alpha1.UnknownFieldsPolicy {
 	return mg.Spec.UnknownFields
 }
 
-// Get refuses a built-in template to a resource that may write, before the resource can come to
-// own it. The gateway would accept the write, and undo it at its next start.
+// Get returns a problem for a built-in template unless the resource only observes, so that no resource can
+// adopt such a template. The gateway would accept an update, and undo it at its next start.
 func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
 	observed, err := a.Gateway.ObserveLLMProviderTemplate(ctx, read, handle)
 	if convert.IsBuiltInTemplate(handle, observed) && !a.ObserveOnly() {
@@ -121,7 +121,7 @@ func (a adapter) Validate(_ context.Context, mg managed, desired body, observed 
 			"restore the value, or create another LlmProviderTemplate with another handle", field, want, has)
 	}
 	if desired.Spec.ManagedBy == convert.BuiltInManager {
-		// The template would pass for a built-in one as soon as it lost its owner annotation.
+		// If the template lost its owner annotation, the provider would mistake it for a built-in template.
 		return rules.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.managedBy is %q, which marks the gateway's built-in templates; remove the field, or choose another value", convert.BuiltInManager)
 	}
 	path, err := convert.LLMProviderTemplateExpression(desired.Spec)
@@ -132,8 +132,8 @@ func (a adapter) Validate(_ context.Context, mg managed, desired body, observed 
 	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: convert.ExpressionDenied(path, config.Kind, config.Name)}
 }
 
-// CheckDelete keeps a template that an LLM provider names. The gateway would delete the template,
-// and then fail at its next start. The list is read live, and its failure blocks the deletion too.
+// CheckDelete blocks the deletion of a template that an LLM provider uses. The gateway would delete the template,
+// and then fail at its next start. The LLM providers are listed live, and a failed list blocks the deletion too.
 func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
 	users, err := a.users(ctx, observed)
 	if err != nil || len(users) == 0 {
@@ -141,7 +141,7 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 	}
 	err = fmt.Errorf("the template is in use by LLM providers at the gateway: %s; delete them or give them another template, "+
 		"or remove Delete from spec.managementPolicies to leave the template at the gateway", strings.Join(users, ", "))
-	// Nothing announces the end of an LLM provider that has no managed resource.
+	// Poll, because no watch event reports the deletion of an LLM provider that has no managed resource.
 	return nil, scheduling.RetryAfter(err, a.Options.PollInterval)
 }
 

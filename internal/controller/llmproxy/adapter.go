@@ -83,7 +83,7 @@ func providerField(n int) string {
 	return fmt.Sprintf("spec.forProvider.additionalProviders[%d]", n-1)
 }
 
-// auths returns the auths in a spec, each under the number of its provider.
+// auths yields each auth in a spec with the index of its LLM provider, as providerField counts them.
 func auths(p *v1alpha1.LlmProxyParameters) iter.Seq2[int, *v1alpha1.ProviderAuth] {
 	return func(yield func(int, *v1alpha1.ProviderAuth) bool) {
 		more := p.Provider.Auth == nil || yield(0, p.Provider.Auth)
@@ -130,7 +130,8 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 	a.shared.SetAtProvider(mg, observed, p)
 }
 
-// Assess reports calls that fail, and notes an LLM proxy that everybody can call, or whose budget can be evaded.
+// Assess reports a problem if calls to the LLM proxy fail. It warns if anybody can call the proxy, or if
+// callers can evade its budget.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
 	if p := a.CallsFail(ctx, observed); p != nil {
 		return "", p

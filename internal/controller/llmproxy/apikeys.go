@@ -71,7 +71,8 @@ func isAbsent(key *v1alpha1.ApiKey) bool {
 	return at.ID == "" || at.CreationStamp == nil && key.GetCondition(xpv2.TypeReady).Status == corev1.ConditionFalse
 }
 
-// secretOf returns where an ApiKey has its value. The name is empty if it has none.
+// secretOf returns the Secret and the key in it that hold an ApiKey's value. The name is empty if the
+// ApiKey has no Secret.
 func secretOf(key *v1alpha1.ApiKey) v1alpha1.SecretKeyReference {
 	if ref := key.GetWriteConnectionSecretToReference(); ref != nil {
 		return v1alpha1.SecretKeyReference{Name: ref.Name, Key: v1alpha1.DefaultAPIKeyKey}
@@ -82,7 +83,8 @@ func secretOf(key *v1alpha1.ApiKey) v1alpha1.SecretKeyReference {
 	return v1alpha1.SecretKeyReference{}
 }
 
-// authValue returns the value of the auth for the LLM provider with a handle.
+// authValue returns the credential that the proxy sends to an LLM provider, as a reference to a gateway
+// secret. provider is the LLM provider's handle.
 func (a adapter) authValue(ctx context.Context, mg managed, set *gatewaysecrets.Set, field string, auth *v1alpha1.ProviderAuth, provider string) (string, error) {
 	if auth.APIKeyRef == nil || !a.Policies.ShouldCreate() && !a.Policies.ShouldUpdate() {
 		return set.Auth(ctx, field, &auth.Auth), nil
@@ -107,8 +109,8 @@ func (a adapter) authValue(ctx context.Context, mg managed, set *gatewaysecrets.
 	return set.AuthFromSecret(field, auth.ValuePrefix, secretOf(key)), nil
 }
 
-// watchKeySecrets enqueues the proxies that use an ApiKey when its Secret is edited. The ApiKey's
-// status does not show a second rotation within one second.
+// watchKeySecrets enqueues the proxies that use an ApiKey when the ApiKey's Secret changes. Watching the
+// ApiKey is not enough: its status has times in seconds, and so hides a second rotation in the same second.
 func watchKeySecrets(k *scheduling.Kind[managed], kube client.Reader) {
 	users := func(ctx context.Context, secret client.Object) []reconcile.Request {
 		return artifact.Requests(ctx, kube, k, func(mg managed) bool {

@@ -26,14 +26,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// hasExpired reports whether the router refuses an ApiKey's key for its age. A key that the provider
-// may not delete has the reason Expired too, while it is still valid.
+// hasExpired reports whether an ApiKey's key has expired at the gateway. The reason Expired alone is not
+// enough: an ApiKey also has that reason while the provider may not delete a key that is still valid.
 func (a adapter) hasExpired(key *v1alpha1.ApiKey) bool {
 	at := key.Status.AtProvider.ExpiresAt
 	return key.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonExpired && at != nil && !at.After(a.Options.Clock.Now())
 }
 
-// expiredKey returns the name of the ApiKey for a proxy's nth provider, if that has expired.
+// expiredKey returns the name of the ApiKey that a proxy sends to its nth provider if that key has expired,
+// and "" otherwise.
 func (a adapter) expiredKey(ctx context.Context, mg managed, n int) (string, error) {
 	for i, auth := range auths(&mg.Spec.ForProvider) {
 		if i != n || auth.APIKeyRef == nil {
@@ -51,5 +52,5 @@ func (a adapter) expiredKey(ctx context.Context, mg managed, n int) (string, err
 }
 
 func expiredMessage(field, name string) string {
-	return fmt.Sprintf("%s: ApiKey %q has expired, so the LLM provider refuses this proxy's calls; renew it as its condition Applied says, or name another", field, name)
+	return fmt.Sprintf("%s: ApiKey %q has expired, so the LLM provider refuses this proxy's calls; renew the key as the ApiKey's condition Applied describes, or name another ApiKey", field, name)
 }

@@ -32,8 +32,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// checkReach adds to a desired state what keeps the proxy's calls from its LLM providers. The gateway
-// sends them through its own router, and sets the Host header for the default provider only.
+// checkReach adds a note or a problem to the desired state for each reason why the proxy's calls would not
+// reach its LLM providers. The gateway sends these calls through its own router, and sets the Host header
+// for the default provider only.
 func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desired[body], handles []string, set *gatewaysecrets.Set) error {
 	var first *gateway.LLMProvider
 	for n, handle := range handles {
@@ -49,11 +50,11 @@ func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desire
 			d.Unresolved = rules.Problemf(v1alpha1.ReasonRefused, "%s: calls cannot reach the LLM provider %q, because its vhost differs from that of the default provider %q; "+
 				"give both the same vhost or none, or use an LlmProxy for each", providerField(n), handle, handles[0])
 			d.Unresolved.RetryWithin = a.Options.PollInterval
-			// A resource that only observes shows the note instead.
+			// An observe-only resource does not report Unresolved, so add the message as a note too.
 			d.Notes = append(d.Notes, d.Unresolved.Message)
 		}
 		if field := providerField(n) + ".auth"; set.HasScheme(field) && strings.TrimSpace(convert.KeyPrefix(p)) != "" {
-			d.Notes = append(d.Notes, fmt.Sprintf("%s sends a scheme, and the gateway adds another: the valuePrefix of the policy api-key-auth of the LLM provider %q; "+
+			d.Notes = append(d.Notes, fmt.Sprintf("%s sends a scheme such as Bearer, and the gateway adds another scheme, from the valuePrefix of the policy api-key-auth of the LLM provider %q; "+
 				"remove this auth's valuePrefix, or the scheme from its value", field, handle))
 		}
 		a.CheckCost(ctx, mg, d, d.State.Spec.LLMPolicies, p.Spec.Template)
@@ -63,7 +64,8 @@ func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desire
 		}
 		if why, reason := decideRefusal(d.State.Spec, n, p, expired); why != "" {
 			d.Notes = append(d.Notes, why)
-			// Calls pass without an additional provider.
+			// Only a refusal by the default provider makes the proxy unready. Calls to the default provider
+			// still work if an additional provider refuses.
 			if reason != "" && n == 0 {
 				d.Unusable = &rules.Problem{Reason: reason, Message: why}
 			}
@@ -72,8 +74,8 @@ func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desire
 	return nil
 }
 
-// readProvider reads from the shared list, which announces the changes of one provider to a proxy. A
-// proxy with several has to poll.
+// readProvider reads one of a proxy's LLM providers. The gateway cache can enqueue a proxy for the changes
+// of only one provider, so a proxy with several providers reads them live and keeps polling.
 func (a adapter) readProvider(ctx context.Context, handle string, several bool) (*gateway.LLMProvider, error) {
 	if !several {
 		return a.Gateway.ObserveProviderOfProxy(ctx, a.Read, handle)
@@ -82,8 +84,9 @@ func (a adapter) readProvider(ctx context.Context, handle string, several bool) 
 	return a.Gateway.LLMProviders().Get(ctx, handle)
 }
 
-// decideRefusal returns why a proxy's nth provider refuses its calls, if it does. There is no reason
-// if the spec leaves the key to callers or to a policy. expired names an ApiKey that has expired.
+// decideRefusal returns a message if a proxy's nth provider will refuse the proxy's calls. The condition
+// reason is empty if calls may still succeed, because a caller or a policy can supply the key. expired is
+// the name of the proxy's ApiKey if that key has expired.
 func decideRefusal(proxy gateway.LLMProxySpec, n int, p *gateway.LLMProvider, expired string) (why string, reason xpv2.ConditionReason) {
 	field, auth, sent := providerField(n)+".auth", proxy.Providers()[n].Auth, convert.HeadersSetBy(proxy.LLMPolicies)
 	if auth != nil && auth.Header != "" {
@@ -100,7 +103,7 @@ func decideRefusal(proxy gateway.LLMProxySpec, n int, p *gateway.LLMProvider, ex
 	case !missing, auth.HasPolicy(): // Only the policy knows which header it sets.
 		return "", ""
 	case auth != nil && auth.Header == "" && !convert.ReadsOwnKey(proxy, place):
-		return fmt.Sprintf("%s sends no key, so a call reaches the LLM provider %q only if its caller or a policy puts one in %s", field, p.Metadata.Name, place), ""
+		return fmt.Sprintf("%s sends no key, so a call reaches the LLM provider %q only if its caller or a policy puts a key in %s", field, p.Metadata.Name, place), ""
 	case place.InQuery:
 		return fmt.Sprintf("%s: %s, and a proxy sends its key in a header; let the provider's policy api-key-auth read a header, and name that header here", field, refuses), v1alpha1.ReasonAuthHeaderMismatch
 	case auth != nil && auth.Header != "":

@@ -57,7 +57,8 @@ func (a *adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[ob
 		p.DisplayName = notInDisplayName.ReplaceAllString(in.Handle, "-")
 	}
 	var value gatewaysecrets.Value
-	// A secret without an owner is not compared, which would let a user test guesses of its value.
+	// Without the management policy Update, do not compare the value of a secret that has no owner. The
+	// condition Drifted would let a user test guesses of that value.
 	if p.ValueSecretRef != nil && (in.Observed == nil || a.Policies.ShouldUpdate() || a.Identify(in.Observed).Owner != "") {
 		var err error
 		if value, err = gatewaysecrets.Read(ctx, a.Kube, mg.GetNamespace(), valueField, *p.ValueSecretRef); err != nil {
@@ -96,8 +97,8 @@ func (*adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenan
 	}
 }
 
-// Get keeps a resource away from the secrets that belong to artifacts, and reports a retired secret
-// as absent.
+// Get refuses the handles that the provider reserves for the secrets of APIs and other artifacts. It reports a
+// retired secret as absent: such a secret was overwritten with a random value in place of a deletion.
 func (a *adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
 	if strings.HasPrefix(strings.ToLower(handle), convert.OwnSecretPrefix) { // SQL Server ignores case.
 		return nil, &gateway.Error{
@@ -112,7 +113,7 @@ func (a *adapter) Get(ctx context.Context, read connection.ReadOptions, handle s
 	return observed, err
 }
 
-// Create replaces a retired secret.
+// Create creates the secret. If a retired secret has the handle, Create overwrites that secret instead.
 func (a *adapter) Create(ctx context.Context, desired body) (*object, error) {
 	created, err := a.Gateway.CreateManagedSecret(ctx, desired)
 	if !gateway.IsConflict(err) {
@@ -137,7 +138,8 @@ func (a *adapter) Update(ctx context.Context, mg managed, desired body, observed
 	return a.Gateway.UpdateManagedSecret(ctx, desired.Name, desired)
 }
 
-// CheckDelete keeps a secret that an artifact uses. A failed list blocks the deletion too.
+// CheckDelete blocks the deletion of a secret that an artifact uses, because the gateway could not start
+// without the secret. A failed list of the artifacts blocks the deletion too.
 func (a *adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
 	documents, err := a.Gateway.ListDocuments(ctx)
 	if err != nil {

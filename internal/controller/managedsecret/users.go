@@ -42,8 +42,8 @@ import (
 
 var userKinds = rules.KindsThatAre[v1alpha1.SecretUser]()
 
-// awaitBackends keeps a new value back while a user of the secret has a new backend in its spec and
-// not at the gateway. The gateway's next restart would send the value to the former backend.
+// awaitBackends delays a new value while a resource that uses the secret has an upstream change that is not
+// applied yet. Otherwise a restart of the gateway would send the new value to the old upstream.
 func (a *adapter) awaitBackends(ctx context.Context, mg managed, handle string) error {
 	for _, kind := range userKinds {
 		l := kind.NewList()
@@ -99,7 +99,7 @@ func backends(s gateway.Summary) []string {
 	return urls
 }
 
-// desiredBackends is backends for the spec of a resource.
+// desiredBackends returns the upstream URLs in a resource's spec, in the same order as backends.
 func desiredBackends(user v1alpha1.SecretUser) []string {
 	upstream, definitions := user.SecretBackends()
 	urls := []string{ptr.Deref(upstream.URL, ""), ptr.Deref(upstream.Ref, "")}
@@ -111,8 +111,8 @@ func desiredBackends(user v1alpha1.SecretUser) []string {
 	return urls
 }
 
-// retryWithUsers retries a refused ManagedSecret as soon as a possible user in its namespace is
-// applied. The new upstream gets the former value until then.
+// retryWithUsers retries a ManagedSecret that awaitBackends has refused as soon as a resource in its
+// namespace that can use secrets is applied. Until that retry, the new upstream receives the old value.
 func retryWithUsers(k *scheduling.Kind[managed], kube client.Reader) {
 	for _, kind := range userKinds {
 		k.Needs = append(k.Needs, kind.GroupVersionKind)

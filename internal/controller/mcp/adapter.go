@@ -50,7 +50,8 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	return gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 }
 
-// Assess reports calls that fail, and notes an MCP proxy that lends its credential to everybody.
+// Assess reports a problem if calls to the MCP proxy fail. It warns if the proxy has an upstream credential
+// but no policy that authenticates callers.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
 	if p := a.CallsFail(ctx, observed); p != nil {
 		return "", p

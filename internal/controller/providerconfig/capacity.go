@@ -28,8 +28,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
 )
 
-// withCapacity adds the condition HasCapacity to the conditions that are about to be set, of which
-// Ready is the first. A full gateway is not Ready, since its router takes no change.
+// withCapacity appends the condition HasCapacity to cs, whose first element must be Ready. It sets Ready to
+// False if the gateway is full, because the router of a full gateway accepts no more changes.
 func withCapacity(pc config, cs []xpv2.Condition, size capacity.Size, settled bool) []xpv2.Condition {
 	c, ok := decideCapacity(pc.GetCondition(v1alpha1.TypeHasCapacity), size, settled)
 	if !ok {
@@ -41,9 +41,9 @@ func withCapacity(pc config, cs []xpv2.Condition, size capacity.Size, settled bo
 	return append(cs, c.WithObservedGeneration(pc.GetGeneration()))
 }
 
-// decideCapacity returns the condition HasCapacity. A provider config has none before its first
-// warning, since the estimate may lack objects and so cannot promise room. An estimate that has not
-// settled, as after a restart, does not take a warning back.
+// decideCapacity returns the condition HasCapacity, and whether to set it. The condition first appears with
+// a warning: the size estimate may miss objects, so it cannot promise that there is room. An estimate that
+// has not settled, as after a restart, never clears or softens a warning.
 func decideCapacity(was xpv2.Condition, size capacity.Size, settled bool) (xpv2.Condition, bool) {
 	warnings := size.Warnings()
 	full := slices.ContainsFunc(warnings, func(w capacity.Warning) bool { return w.Full })

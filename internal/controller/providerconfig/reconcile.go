@@ -221,9 +221,9 @@ func conditions(generation int64, h connection.Health, cause error) []xpv2.Condi
 	}
 }
 
-// withoutUninformed drops each Unknown condition without a message that would overwrite a known
-// result for the current generation. That result is from before a restart, or from another
-// provider instance that shares the ClusterProviderConfig.
+// withoutUninformed drops the conditions that this process knows nothing about yet (Unknown, without a
+// message), if status has a result for the current generation. They would overwrite a result from before a
+// restart, or from another provider instance that shares the ClusterProviderConfig.
 func withoutUninformed(pc config, cs []xpv2.Condition) []xpv2.Condition {
 	return slices.DeleteFunc(cs, func(c xpv2.Condition) bool {
 		was := pc.GetCondition(c.Type)

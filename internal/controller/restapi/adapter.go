@@ -166,7 +166,8 @@ func asObserved(api *gateway.RestAPI, err error) (*connection.ObservedRestAPI, e
 	return &connection.ObservedRestAPI{RestAPI: *api}, nil
 }
 
-// CheckDelete warns that the gateway silently deletes an API's subscriptions and keys with it.
+// CheckDelete returns a warning if the API has subscriptions, because the gateway deletes them, and the
+// API's keys, together with the API.
 func (a adapter) CheckDelete(ctx context.Context, observed *connection.ObservedRestAPI) (warning *event.Event, _ error) {
 	// A failed list must not block the deletion.
 	if listed, err := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: observed.Metadata.Name}); err == nil && len(listed) > 0 {

@@ -54,7 +54,8 @@ func (a adapter) checkExpressions(mg *v1alpha1.RestApi, desired gateway.RestAPIW
 	if !a.Target.ExpressionsDenied {
 		return nil
 	}
-	// The desired state also has the provider's own expressions, for Secrets.
+	// Check only what the user wrote. The desired state also contains the expressions that the provider
+	// adds for Secrets, which are allowed.
 	written, err := convert.RestAPI(desired.Name, mg.Spec.ForProvider, desired.Spec.SubscriptionPlans, "")
 	if err != nil {
 		return err
@@ -67,8 +68,8 @@ func (a adapter) checkExpressions(mg *v1alpha1.RestApi, desired gateway.RestAPIW
 	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: convert.ExpressionDenied(path, config.Kind, config.Name)}
 }
 
-// Assess reports an API that the gateway does not serve or that shares a route, and notes one that is
-// open to everybody.
+// Assess reports a problem if the gateway does not serve the API, or if another artifact has the same
+// route. It warns if the API can be called without a subscription.
 func (a adapter) Assess(ctx context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (string, *rules.Problem) {
 	overlap := a.routes().Assess(ctx, apiOf(observed))
 	if !a.Policies.ShouldUpdate() {
@@ -77,7 +78,7 @@ func (a adapter) Assess(ctx context.Context, _ *v1alpha1.RestApi, desired gatewa
 	return openToAll(desired.Spec), cmp.Or(a.notServed(desired.Spec), overlap)
 }
 
-// Diagnose explains a 409 that is not about the handle.
+// Diagnose explains a 409 for a free handle: another API has the same display name and version.
 func (a adapter) Diagnose(_ context.Context, _ *v1alpha1.RestApi, _ *connection.ObservedRestAPI, err error) *rules.Problem {
 	if !gateway.IsConflict(err) {
 		return nil
@@ -87,11 +88,11 @@ func (a adapter) Diagnose(_ context.Context, _ *v1alpha1.RestApi, _ *connection.
 
 func (adapter) nameTaken() *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonConflict,
-		"the gateway has another API with this displayName and version; change one of them, or set the annotation crossplane.io/external-name to that API's handle if this object is to replace or import it").Because(lifecycle.CauseNameTaken)
+		"the gateway has another API with this displayName and version; change the displayName or the version, or set the annotation crossplane.io/external-name to that API's handle if this object is to replace or import it").Because(lifecycle.CauseNameTaken)
 }
 
-// NameIsFree is never true for a name with a template expression: the gateway compares evaluated
-// names, which its list does not show.
+// NameIsFree reports whether no API at the gateway has the spec's display name and version. It returns false if
+// either contains a template expression: the gateway compares the evaluated values, which its list does not show.
 func (a adapter) NameIsFree(ctx context.Context, mg *v1alpha1.RestApi) (bool, error) {
 	p := mg.Spec.ForProvider
 	if strings.Contains(p.DisplayName+p.Version, convert.ExpressionStart) {
@@ -117,20 +118,21 @@ func (a adapter) notServed(s gateway.RestAPISpec) *rules.Problem {
 		// Unless it is configured otherwise, the gateway's default main host is *.
 		for host := range strings.SplitSeq(cmp.Or(v.Main, "*"), ";") {
 			if strings.TrimSpace(host) == v.Sandbox {
-				return rules.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.vhosts.sandbox is %q, which is also in vhosts.main; the gateway accepts that and does not serve the API; choose another sandbox host, or remove spec.forProvider.upstream.sandbox", v.Sandbox)
+				return rules.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.vhosts.sandbox is %q, which is also in vhosts.main; the gateway would store the API but not serve it; choose another sandbox host, or remove spec.forProvider.upstream.sandbox", v.Sandbox)
 			}
 		}
 	}
 	return nil
 }
 
-// openToAll returns a note for an API that offers plans but lacks the only policy that makes the
-// gateway check tokens and limits, or that has a version of that policy which may not.
+// openToAll returns a warning if an API offers plans, but the policy subscription-validation does not check
+// every call. No other policy checks tokens and limits. It also warns about a version of that policy that
+// may not enforce limits.
 func openToAll(s gateway.RestAPISpec) string {
 	everyOperation, everyCall := convert.ChecksSubscriptions(s)
 	switch version := convert.UnknownSubscriptionPolicy(s); {
 	case len(s.SubscriptionPlans) > 0 && !everyOperation:
-		return "the gateway lets everybody call it, or some of its operations, with or without a subscription: the policy subscription-validation is missing"
+		return "the gateway lets everybody call the API, or some of its operations, without a subscription, because the policy subscription-validation is missing; add that policy to spec.forProvider.policies"
 	case len(s.SubscriptionPlans) > 0 && !everyCall:
 		return "calls that do not meet the executionCondition of the policy subscription-validation need no subscription; remove the condition to check every call"
 	case version == convert.NoPolicyVersion:

@@ -53,9 +53,9 @@ func planReferences() rules.Reference[*v1alpha1.RestApi] {
 	}
 }
 
-// resolvePlans returns the names of an API's plans, and the first reference that leads nowhere.
-// A SubscriptionPlan counts only once it is at the gateway, since another plan may have its name
-// until then.
+// resolvePlans returns the names of an API's plans, and a problem for the first reference that cannot be
+// resolved. A SubscriptionPlan resolves only once it is at the gateway. Until then, its planName may belong
+// to somebody else's plan.
 func resolvePlans(ctx context.Context, kube client.Reader, mg *v1alpha1.RestApi, endpoint string) (names []string, unresolved *rules.Problem, err error) {
 	for _, name := range mg.Spec.ForProvider.SubscriptionPlans {
 		names = append(names, string(name))
@@ -74,7 +74,7 @@ func resolvePlans(ctx context.Context, kube client.Reader, mg *v1alpha1.RestApi,
 		case at.ID == "" || at.PlanName == "":
 			fail(v1alpha1.ReasonPlanPending, "SubscriptionPlan %q is not at the gateway yet")
 		case at.Endpoint != endpoint:
-			fail(v1alpha1.ReasonRefused, "SubscriptionPlan %q is on another gateway")
+			fail(v1alpha1.ReasonRefused, "SubscriptionPlan %q is on another gateway; refer to a plan on this API's gateway")
 		default:
 			names = append(names, at.PlanName)
 		}

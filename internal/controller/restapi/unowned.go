@@ -27,7 +27,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// Reports tells the count of unowned subscriptions which APIs to count for, and what they report now.
+// Reports returns the function with which the connection pool finds a provider config's RestApis when it
+// counts unowned subscriptions. Each report has the API's handle, and the count that its status shows now.
 func Reports(all iter.Seq[*v1alpha1.RestApi]) connection.APIReports {
 	return func(config connection.Ref) (reports []connection.APIReport) {
 		for mg := range all {
@@ -39,7 +40,8 @@ func Reports(all iter.Seq[*v1alpha1.RestApi]) connection.APIReports {
 	}
 }
 
-// retryOnNewCount lets a RestApi report a new count although its update is refused.
+// retryOnNewCount ends the back-off of a blocked RestApi when its number of unowned subscriptions changes.
+// Otherwise status would keep the old number while the API's update is refused.
 func retryOnNewCount(k *scheduling.Kind[*v1alpha1.RestApi]) *scheduling.Kind[*v1alpha1.RestApi] {
 	otherwise := k.ShouldRetry
 	k.ShouldRetry = func(ctx context.Context, mg *v1alpha1.RestApi, env scheduling.Environment) (bool, error) {

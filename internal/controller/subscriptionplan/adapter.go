@@ -45,10 +45,11 @@ var (
 	_ lifecycle.NameChecker[*v1alpha1.SubscriptionPlan]                                 = adapter{}
 )
 
-// desired is a spec, and how to read the fields that it leaves out.
+// desired is a plan's spec, with the rules for the fields that the spec leaves out.
 type desired struct {
 	spec v1alpha1.SubscriptionPlanParameters
-	// imported plans keep their values for fields that have a default.
+	// imported is true for an imported plan. A field that the spec leaves out then keeps its value at the
+	// gateway, and is not reset to its default.
 	imported bool
 	// clear are the limits to remove at the gateway.
 	clear []string
@@ -65,7 +66,7 @@ func (a adapter) Desired(_ context.Context, mg *v1alpha1.SubscriptionPlan, in li
 	switch {
 	case !in.Enforced, a.generation == connection.GenerationLegacy, a.ignored.has(mg, a.generation):
 	case in.Origin == v1alpha1.OriginCreated:
-		// A plan that the provider created has no limits but those in its spec.
+		// The provider created this plan, so clear every limit that the spec does not set.
 		d.clear = convert.UnspecifiedLimits(d.spec, in.Observed)
 	default:
 		d.clear = convert.RemovedLimits(mg.Status.ClearOnRemoval, d.spec, in.Observed)
@@ -83,7 +84,7 @@ func (adapter) Diff(d desired, observed *gateway.SubscriptionPlan) ([]string, er
 
 func (adapter) Describe(mg *v1alpha1.SubscriptionPlan, d desired, observed *gateway.SubscriptionPlan) lifecycle.Description[gateway.SubscriptionPlan] {
 	if observed == nil {
-		// Any unique ID will do for the one that the gateway chooses.
+		// The gateway chooses the real ID. For a preview, any unique placeholder will do.
 		body := convert.Plan(d.spec)
 		return lifecycle.Description[gateway.SubscriptionPlan]{After: &gateway.SubscriptionPlan{ID: "new-" + string(mg.UID), PlanName: body.PlanName, Status: body.Status}}
 	}
@@ -124,8 +125,9 @@ func (adapter) LateInitialize(mg *v1alpha1.SubscriptionPlan, observed *gateway.S
 	return convert.LateInitializePlan(&mg.Spec.ForProvider, observed)
 }
 
-// Inherit keeps a rename from changing how absent fields are read, or which count as removed. A
-// late-initialised field was in no manifest, so the new manifest does not remove it.
+// Inherit copies origin and clearOnRemoval from the SubscriptionPlan that mg replaces, so that renaming the
+// resource does not change which limits are cleared. It leaves out late-initialised fields: they were never
+// in a manifest, so their absence from the new manifest is not a removal.
 func (adapter) Inherit(mg, predecessor *v1alpha1.SubscriptionPlan, lateInitialized []string) {
 	mg.Status.AtProvider.Origin = predecessor.Status.AtProvider.Origin
 	mg.Status.ClearOnRemoval = slices.DeleteFunc(slices.Clone(predecessor.Status.ClearOnRemoval), func(f string) bool { return slices.Contains(lateInitialized, f) })
@@ -162,7 +164,7 @@ func (a adapter) Delete(ctx context.Context, observed *gateway.SubscriptionPlan)
 	if gateway.ReasonOf(err) != gateway.ReasonInUse {
 		return err
 	}
-	// A legacy gateway gives the same response to any failure of its database, so count them.
+	// A legacy gateway answers any database failure like a plan in use, so count the subscriptions to be sure.
 	n, listErr := a.countSubscriptions(ctx, observed)
 	if listErr != nil || n == 0 {
 		return cmp.Or(listErr, err)

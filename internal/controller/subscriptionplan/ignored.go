@@ -25,9 +25,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 )
 
-// ignoredClears remember the plans for which a gateway accepted a request to clear a field and
-// kept the value. Only that response shows whether a gateway can. The request is sent again after
-// an edit of the spec, an upgrade of the gateway or a restart of the provider.
+// ignoredClears records the plans for which the gateway accepted a request to clear a limit or expiry time,
+// but kept the value. Only the response shows that a gateway cannot clear these fields, and without this
+// record every reconcile would repeat the request. It is sent again after an edit of the spec, an upgrade
+// of the gateway or a restart of the provider.
 type ignoredClears struct {
 	mu sync.Mutex
 	m  map[types.UID]ignoredClear

@@ -59,7 +59,8 @@ func (a adapter) Assess(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d de
 	return strings.Join(notes, "; "), p
 }
 
-// Diagnose explains two errors that a gateway reports like any failure of its database.
+// Diagnose recognises two errors that the gateway reports like any database failure: a rename to a name
+// that is taken, and a throttleLimitCount that does not fit into a 32-bit column.
 func (a adapter) Diagnose(ctx context.Context, mg *v1alpha1.SubscriptionPlan, observed *gateway.SubscriptionPlan, err error) *rules.Problem {
 	spec := mg.Spec.ForProvider
 	if gateway.IsConflict(err) && observed != nil && observed.PlanName != spec.PlanName {
@@ -68,8 +69,8 @@ func (a adapter) Diagnose(ctx context.Context, mg *v1alpha1.SubscriptionPlan, ob
 		}
 	}
 	if f := gateway.AsError(err); overflows(spec.ThrottleLimitCount) && f != nil && f.Envelope && f.HTTPStatus == http.StatusInternalServerError {
-		// The list shows that the database is up. Any plan with such a limit, even the result of
-		// this write, would show that its column is wide enough.
+		// Blame the limit only if the list succeeds, so the database is up, and no plan has such a large
+		// limit, so the column may be too narrow.
 		if fits, err := a.anyPlan(ctx, func(p gateway.SubscriptionPlan) bool { return overflows(p.ThrottleLimitCount) }); err == nil && !fits {
 			return rules.Problemf(v1alpha1.ReasonRefused,
 				"spec.forProvider.throttleLimitCount is %d, and the gateway fails to store it; on Postgres and SQL Server it can be at most %d, so lower it or choose a shorter throttleLimitUnit",

@@ -29,18 +29,19 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// CheckCost adds a warning to a desired state if its policies have a budget in dollars, and the template
-// with a handle does not let the gateway price a call.
+// CheckCost adds a warning to the desired state if the policies have a budget in dollars, and the LLM
+// provider's template does not let the gateway price a call. template is the template's handle.
 func (a Adapter[M, P, S]) CheckCost(ctx context.Context, mg M, d *lifecycle.Desired[gateway.ArtifactWrite[S]], policies gateway.LLMPolicies, template string) {
 	if !convert.HasDollarBudget(policies) || convert.IsBuiltInTemplate(template, nil) || strings.Contains(template, convert.ExpressionStart) {
 		return
 	}
-	// Nothing announces a change of a template that has no managed resource.
+	// Poll, because no watch event reports a change of a template that has no managed resource.
 	scheduling.KeepPolling(ctx)
 	note := fmt.Sprintf("the template %q does not say where to find both the tokens and the model of a call, so the budget in dollars counts nothing "+
 		"with llm-cost v1.2.0 or later, as on gateway 2026.10.0; set promptTokens, completionTokens and responseModel in the template", template)
-	// A failed read must neither hold back a write, such as a new key's, nor end an earlier warning.
-	warn := strings.Contains(mg.GetCondition(v1alpha1.TypeApplied).Message, note)
+	// If the template cannot be read, keep the last verdict. Returning the error would block writes, such
+	// as that of a rotated key, and dropping the warning would make the condition flap.
+	warn := mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonCostNotCounted
 	if t, err := a.Gateway.GetLLMProviderTemplate(ctx, template); err == nil {
 		warn = !convert.CountsCost(t.Spec)
 	}

@@ -75,7 +75,7 @@ type NameAdapter[M resource.ModernManaged, O, D any] interface {
 	Inherit(mg, predecessor M, lateInitialized []string)
 }
 
-// Input is what the desired state may depend on beside the spec.
+// Input holds the values other than the spec on which the desired state may depend.
 type Input[O any] struct {
 	// Handle and Owner are the ID and the owner annotation to send, for a kind that is identified
 	// by handle. An empty Owner means no owner annotation.
@@ -95,32 +95,36 @@ type Input[O any] struct {
 type Desired[D any] struct {
 	State D
 
-	// Unresolved is set while a reference leads nowhere. No object is then created or adopted.
-	// An owned object is still updated, so State must keep its observed values for the reference.
+	// Unresolved is set while a reference cannot be resolved. No object is then created or adopted. An
+	// object that the resource already owns is still updated, so State must keep the observed values of the
+	// fields that the reference would fill.
 	Unresolved *rules.Problem
 
-	// Unusable is set if calls fail although the object has its State. It holds no write back.
+	// Unusable is set if calls to the object will fail even once State is applied. It makes the resource
+	// unready, but blocks no write.
 	Unusable *rules.Problem
 
 	// Notes are shown in the Applied condition, before an Assessor's note. Optional.
 	Notes []string
 
-	// NoteReason replaces the reason of a true Applied condition, for a note that programs look for. Optional.
+	// NoteReason replaces the reason of the condition Applied while that condition is True, so that
+	// programs can detect a note without reading the message. Optional.
 	NoteReason xpv2.ConditionReason
 
 	// Companions are written before the object. Optional.
 	Companions Companions
 
-	// Inputs changes whenever State changes without an edit of the spec, such as with the version
-	// of a Secret. Companions report their own inputs. Optional.
+	// Inputs is a fingerprint of the sources of State other than the spec, such as the version of a Secret.
+	// It keeps repeated rotations from counting as a contest. Companions report their own inputs. Optional.
 	Inputs string
 }
 
-// A Description is the outcome of a write that has not been sent.
+// A Description predicts the outcome of a write, for kubectl apiplatform diff.
 type Description[O any] struct {
 	plan.Write
 
-	// After is the object as the gateway would return it, as far as references to it can tell.
+	// After is the object as the gateway would return it after the write. Only the fields that other
+	// resources read through references have to be right.
 	After *O
 }
 
@@ -143,7 +147,8 @@ type Provenance struct {
 	Endpoint, GatewayID string
 	Origin              v1alpha1.Origin
 
-	// CreatedAt is from the last read. The response to an update rounds it differently, or lacks it.
+	// CreatedAt comes from the last read, because the response to an update rounds the creation time
+	// differently or omits it.
 	CreatedAt time.Time
 }
 
@@ -157,35 +162,37 @@ type Validator[M resource.ModernManaged, O, D any] interface {
 
 // An Assessor examines an object that no update would change.
 type Assessor[M resource.ModernManaged, O, D any] interface {
-	// Assess returns the message for the Applied condition, and a problem if the resource is not
-	// ready all the same.
+	// Assess returns a note for the condition Applied, and a problem if the resource is not ready although
+	// its object matches the spec.
 	Assess(ctx context.Context, mg M, desired D, observed *O) (note string, p *rules.Problem)
 }
 
 // A Diagnoser explains errors that are particular to its kind.
 type Diagnoser[M resource.ModernManaged, O any] interface {
-	// Diagnose returns a problem if it knows why a write failed, and that the write changed
+	// Diagnose returns a problem only if it knows why a write failed, and is sure that the write changed
 	// nothing. Observed is nil for a create.
 	Diagnose(ctx context.Context, mg M, observed *O, err error) *rules.Problem
 }
 
-// CauseNameTaken marks the problem of a unique name that another object has.
+// CauseNameTaken marks a problem that arises because another object has the unique name in the spec.
 const CauseNameTaken rules.Cause = "nameTaken"
 
-// A NameChecker lets a resource whose unique name was taken go on as soon as the name is free.
+// A NameChecker ends the back-off of a resource whose unique name was taken, as soon as the name is free.
 type NameChecker[M resource.ModernManaged] interface {
 	// NameIsFree is asked while the resource is blocked by a problem with CauseNameTaken.
 	NameIsFree(ctx context.Context, mg M) (bool, error)
 }
 
-// A RouteWatcher lets a resource whose route was taken go on as soon as the route may be free.
+// A RouteWatcher ends the back-off of a resource whose route was taken, as soon as the route may be free.
 type RouteWatcher interface {
 	RoutesChanged() bool
 }
 
-// A Replacer updates an object by replacing it, which erases the fields that only a newer gateway knows.
+// A Replacer is the adapter of a kind whose update replaces the whole object. Such an update erases the
+// fields that this provider does not know, such as those of a newer gateway.
 type Replacer[M resource.ModernManaged, O any] interface {
-	// UnknownFields returns the paths of those fields, and of the opt-in fields that the resource does not manage.
+	// UnknownFields returns the paths of the fields that an update would erase: unknown fields, and opt-in
+	// fields that the resource does not manage.
 	UnknownFields(mg M, observed *O) []string
 	// UnknownFieldsPolicy returns spec.unknownFields.
 	UnknownFieldsPolicy(mg M) v1alpha1.UnknownFieldsPolicy
@@ -203,7 +210,8 @@ type UseChecker[O any] interface {
 	InUse(ctx context.Context, observed *O) (bool, error)
 }
 
-// A NamesakeFinder lets a successor find the object without being given its handle.
+// A NamesakeFinder lets a renamed resource find its predecessor's object by the unique name in the spec, so
+// that the user need not set the external name.
 type NamesakeFinder[M resource.ModernManaged, O any] interface {
 	// Namesake returns the object that has the unique name in a spec, or nil.
 	Namesake(ctx context.Context, mg M) (*O, error)

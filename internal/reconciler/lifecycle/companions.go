@@ -26,10 +26,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// Companions are gateway objects that exist only for a resource's own object: the secrets that
-// hold its credentials. Package credentials implements the interface.
+// Companions are the gateway secrets that hold the credentials of a resource's object, and that nothing
+// else uses. Package gatewaysecrets implements the interface.
 type Companions interface {
-	// Write runs before the object is created or updated. It returns the context for that request.
+	// Write runs before the object is created or updated. It returns the context for that request,
+	// which redacts the secrets' values from errors.
 	Write(ctx context.Context) (context.Context, error)
 
 	// Prune removes former companions, once the object matches the desired state.
@@ -71,8 +72,8 @@ func mayHaveCompanions(mg resource.Managed) bool {
 	return mg.GetAnnotations()[v1alpha1.AnnotationSecrets] != ""
 }
 
-// contestKey tells a write that was undone from a write with new inputs, so that several rotations
-// in a row do not count as a contest.
+// contestKey identifies an update, to detect that another client keeps undoing it. The key includes the
+// inputs, so that several rotations in a row, which change the same fields, do not count as a contest.
 func (d Desired[D]) contestKey(differences []string) []string {
 	key := append(slices.Clone(differences), d.Inputs)
 	if d.Companions != nil {
@@ -84,15 +85,16 @@ func (d Desired[D]) contestKey(differences []string) []string {
 // dependencyLocks has a *sync.RWMutex for each endpoint, shared by all kinds.
 var dependencyLocks sync.Map //nolint:gochecknoglobals // The kinds share no other memory.
 
-// dependencyLock keeps the provider from giving a secret or template a new user between the search
-// for its users and its deletion. The gateway would allow both, and fail at its next start.
+// dependencyLock returns the lock that keeps writes of artifacts apart from deletions of secrets and
+// templates. Without it, an artifact could start to use a secret or template after CheckDelete has found no
+// users. The gateway would still allow the deletion, and fail at its next start.
 func dependencyLock(endpoint string) *sync.RWMutex {
 	stored, _ := dependencyLocks.LoadOrStore(endpoint, &sync.RWMutex{})
 	lock, _ := stored.(*sync.RWMutex)
 	return lock
 }
 
-// excludeNewUsers takes that lock for the deletion of a dependency.
+// excludeNewUsers takes dependencyLock exclusively while a secret or template is deleted.
 func (e *external[M, O, D]) excludeNewUsers() (done func()) {
 	if !e.def.Dependency {
 		return func() {}

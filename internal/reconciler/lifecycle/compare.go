@@ -34,13 +34,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
-// compare shows an object in status, and finds out whether it needs an update.
+// compare copies the observed object into status, and finds out whether the object needs an update.
 func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, O], origin v1alpha1.Origin) (step[M, O, D], error) {
 	mayUpdate := e.Policies.ShouldUpdate()
 	in := e.input(mg, o, origin)
 	in.Enforced = mayUpdate
 	if !mayUpdate {
-		// The owner annotation cannot be set, so it is no difference.
+		// Without the management policy Update the owner annotation cannot be written, so do not report it
+		// as drift.
 		in.Owner = o.identity.Owner
 	}
 	desired, err := e.adapter.Desired(ctx, mg, in)
@@ -59,7 +60,8 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 
 	if !mayUpdate {
 		drift := slices.Concat(differences, asDifferences(e.inheritedUnknownFields(mg, o, origin)))
-		// The annotation records a write, and this resource makes none.
+		// Only a write sets the annotation that lists the managed opt-in fields. This resource never
+		// updates, so that annotation is not drift.
 		drift = slices.DeleteFunc(drift, func(path string) bool { return path == convert.FieldsAnnotationPath })
 		conditions.Set(mg, xpv2.Available(), conditions.Drifted(drift))
 		if len(drift) > 0 {
@@ -68,7 +70,8 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 		}
 		note, problem := e.assess(ctx, mg, desired, o.object)
 		if problem != nil && problem.Reason == v1alpha1.ReasonRouteConflict {
-			// Ready says only that the object exists, but its callers are affected all the same.
+			// Without the management policy Update, Ready says only that the object exists. Report the
+			// route conflict in Applied, because it affects the object's callers.
 			conditions.Set(mg, conditions.NotApplied(problem.Reason, problem.Message))
 			return s, nil
 		}
@@ -118,7 +121,7 @@ func (e *external[M, O, D]) showObject(mg M, o observation[M, O], origin v1alpha
 	if !*status.Deployed {
 		return
 	}
-	// The baseline is stored, so the evidence that stood in for it can go.
+	// The baseline annotation now proves ownership, so status.createAttempt is no longer needed.
 	*status.CreateAttempt = nil
 	e.memory.lastOwners.Set(mg.GetUID(), ownership.Object{ID: o.identity.ID, Endpoint: o.gateway.Endpoint})
 	if !e.Confirming { // Right after a create, the cache may not show the baseline yet.

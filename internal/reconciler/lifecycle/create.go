@@ -32,7 +32,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// prepareCreate records the create in an annotation. Crossplane stores that before it calls Create.
+// prepareCreate records the coming create in the create-attempt annotation. Crossplane stores the
+// annotations before it calls Create.
 func (e *external[M, O, D]) prepareCreate(ctx context.Context, mg M, o observation[M, O]) (step[M, O, D], error) {
 	if !e.Policies.ShouldCreate() {
 		e.reportMissing(mg, e.words().notCreatable(o.key))
@@ -53,14 +54,15 @@ func (e *external[M, O, D]) prepareCreate(ctx context.Context, mg M, o observati
 	return s, nil
 }
 
-// prepareAdoption lets Create adopt the object, or Update if the management policies allow no
-// create. Without a write to the gateway, storing the baseline is all there is to do.
+// prepareAdoption prepares the adoption of an existing object. Create carries it out, or Update if the management
+// policies allow no create. If the adoption needs neither, prepareAdoption stores the baseline at once.
 func (e *external[M, O, D]) prepareAdoption(ctx context.Context, mg M, o observation[M, O]) (step[M, O, D], error) {
 	if err := e.awaitOtherCreate(o); err != nil {
 		return step[M, O, D]{}, err
 	}
 	if o.inherits {
-		// The baseline comes before any update: the predecessor goes once it sees a new owner.
+		// Store the baseline before any update. The predecessor drops its finalizer only once it sees that
+		// the object has a new owner, so a refused update must not delay that.
 		e.scheme.inherit(mg, o)
 		o.attempt = nil
 		return e.manage(ctx, mg, o)
@@ -89,8 +91,8 @@ func (e *external[M, O, D]) adoption(o observation[M, O], desired Desired[D]) (s
 	return step[M, O, D]{observation: o, desired: desired, differences: differences}, err
 }
 
-// desiredInFull returns the desired state for a create or an adoption. Both wait for all
-// references, because an object without them might allow more than the spec does.
+// desiredInFull returns the desired state for a create or an adoption, or a problem while a reference is
+// unresolved. An incomplete object might allow more than the spec does: an API without plans allows every plan.
 func (e *external[M, O, D]) desiredInFull(ctx context.Context, mg M, o observation[M, O], origin v1alpha1.Origin) (Desired[D], error) {
 	desired, err := e.adapter.Desired(ctx, mg, e.input(mg, o, origin))
 	if err != nil {
@@ -107,7 +109,8 @@ func (e *external[M, O, D]) recordAttempt(mg M, o observation[M, O]) {
 	record.WriteAttempt(mg, e.scheme.beginCreate(mg, o))
 }
 
-// Create creates or adopts the object. Crossplane stores the annotations whatever happens next.
+// Create creates or adopts the object. Crossplane stores the annotations afterwards, even if Create returns
+// an error.
 func (e *external[M, O, D]) Create(ctx context.Context, mg M) (managed.ExternalCreation, error) {
 	return managed.ExternalCreation{}, e.report(mg, e.create(ctx, mg, e.next))
 }
@@ -127,8 +130,8 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 		return e.adopt(ctx, mg, s)
 	}
 
-	// Status confirms the create right before it is sent. Users cannot remove that record, and it
-	// never names a create that was not sent.
+	// Record the create in status too, right before the request. Users can remove the annotation but not
+	// status, and a record written this late does not describe a create that an earlier step stopped.
 	if err := persist.RecordCreateInStatus(ctx, e.Kube, mg, e.def.Status(mg).CreateAttempt, e.Now()); err != nil {
 		if !e.scheme.keepsAttempt(s.observation, s.earlierCreate) {
 			e.giveUp(mg, s)
@@ -152,8 +155,8 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 	return nil
 }
 
-// resolveConflict handles a 409 by observing again. The response does not say which value is
-// taken, or by whom: the object may come from this resource's own earlier create.
+// resolveConflict handles a 409 by observing again. The response does not say which value is taken, or which
+// resource owns the existing object. That object may be the result of this resource's own earlier create.
 func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M, O, D], conflict error) error {
 	earlierCreate := e.scheme.noteConflict(mg, s.observation, s.earlierCreate)
 	o, err := e.observe(ctx, mg, s.gateway, s.read.Live())
@@ -177,7 +180,7 @@ func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M,
 	case create:
 		p := e.diagnose(ctx, mg, nil, conflict)
 		if p == nil {
-			return errors.Errorf("the gateway says that the %s exists, but does not list it", e.def.Noun)
+			return errors.Errorf("the gateway refused to create the %s because it already exists, but does not list it; the provider retries", e.def.Noun)
 		}
 		e.closeUnlessKept(mg, s)
 		return p.WhileCreating(true)
@@ -212,8 +215,9 @@ func (e *external[M, O, D]) adopt(ctx context.Context, mg M, s step[M, O, D]) er
 	return nil
 }
 
-// rollBack deletes an object that was recreated at what turns out to be another gateway. An
-// empty gateway reveals its ID only in the response to a create.
+// rollBack deletes an object that was just recreated, because the response shows that the endpoint now
+// leads to another gateway. That cannot be checked earlier: an empty gateway reveals its ID only in the
+// response to a create.
 func (e *external[M, O, D]) rollBack(ctx context.Context, mg M, s step[M, O, D], created *O) error {
 	switch id := e.adapter.Identify(created); {
 	case !e.Policies.ShouldDelete() || e.adapter.Delete(ctx, created) != nil:
@@ -224,7 +228,8 @@ func (e *external[M, O, D]) rollBack(ctx context.Context, mg M, s step[M, O, D],
 	return rules.GatewayChanged(e.def.Noun)
 }
 
-// acknowledge records in memory that the create ended with the resource owning an object.
+// acknowledge marks the create as complete, and sets the baseline and the external name. It changes the
+// annotations only in memory.
 func (e *external[M, O, D]) acknowledge(mg M, o observation[M, O], id Identity) {
 	record.Acknowledge(mg)
 	setBaseline(mg, e.scheme.baseline(mg, o, id))
@@ -233,7 +238,8 @@ func (e *external[M, O, D]) acknowledge(mg M, o observation[M, O], id Identity) 
 // closeAttempt records that the pending create made nothing.
 func (s scope[M]) closeAttempt(mg M) { record.Refuse(mg, s.def.Status(mg).CreateAttempt) }
 
-// closeUnlessKept closes a create that made nothing, unless an earlier create needs the record.
+// closeUnlessKept records that this create made nothing. It leaves the attempt pending if an earlier
+// create, which shares the record, may have made an object.
 func (e *external[M, O, D]) closeUnlessKept(mg M, s step[M, O, D]) {
 	if !e.scheme.keepsAttempt(s.observation, s.earlierCreate) {
 		e.closeAttempt(mg)

@@ -71,8 +71,8 @@ type Definition[M resource.ModernManaged] struct {
 	// RemoveCompanions removes all Companions of a deleted resource, after its object. Optional.
 	RemoveCompanions func(ctx context.Context, env Env, mg resource.Managed) error
 
-	// Dependency is true if the gateway cannot start while an object that others use is missing.
-	// The adapter's CheckDelete then runs while no object with Companions is being written.
+	// Dependency is true for secrets and templates: the gateway cannot start if an artifact uses such an
+	// object and the object is missing. CheckDelete and Delete then run under dependencyLock.
 	Dependency bool
 
 	// Users are the kinds that can block the deletion of an object. Optional.
@@ -99,19 +99,21 @@ type Status struct {
 	UpdatedAt     *metav1.Time
 }
 
-// Env is what an adapter works with during one reconcile.
+// Env holds the clients and settings that an adapter uses during one reconcile.
 type Env struct {
 	rules.Env
 
 	whenGone *sync.Map
 }
 
-// WhenGone calls a function once a resource is gone. It replaces the resource's earlier function.
+// WhenGone registers a function to call once the resource with this UID is gone from the cluster. It
+// replaces any function registered earlier for that UID.
 func (e Env) WhenGone(uid types.UID, call func()) { e.whenGone.Store(uid, call) }
 
 // memory is shared by all reconciles of a kind, and lost on a restart.
 type memory struct {
-	// started is when this process first reconciled the kind. A replica starts once it leads.
+	// started is when this process first reconciled the kind. For a standby replica, that is after it
+	// became the leader.
 	started time.Time
 	start   sync.Once
 
@@ -124,7 +126,7 @@ type memory struct {
 	causes sync.Map
 }
 
-// A scope is what the life cycle and the identity schemes share during one reconcile.
+// A scope holds the state that the life cycle and the identity schemes share during one reconcile.
 type scope[M resource.ModernManaged] struct {
 	Env
 
@@ -190,7 +192,7 @@ func newKind[M resource.ModernManaged, O, D any](
 			}
 			return e.shouldRetry(ctx, mg)
 		},
-		// A record from a later version of the provider counts as ownership.
+		// If a later version of the provider wrote the baseline, assume that the resource owns an object.
 		MayOwn: func(mg M) bool {
 			b, err := readBaseline(orStatus, mg, def.Status(mg))
 			return err != nil || b != nil || record.MayOwn(mg, *def.Status(mg).CreateAttempt) || mayHaveCompanions(mg)

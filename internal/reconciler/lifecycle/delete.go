@@ -53,7 +53,8 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 		return err
 	}
 	if s.foundBy == byAttempt {
-		// From now on, an object that matches the pending create belongs to someone else.
+		// The result of the pending create is now deleted. Close the attempt, so that a later object with
+		// the same name is not mistaken for that result.
 		e.closeAttempt(mg)
 		return persist.RecordDeleted(ctx, e.Kube, mg)
 	}

@@ -49,7 +49,8 @@ func ByHandle[M resource.ModernManaged, O, D any](kube client.Client, def Defini
 		if !*status.Deployed {
 			return nil
 		}
-		// A successor may have both from the moment that the owner is deleted.
+		// A successor may take over the handle and the name as soon as the owner has a deletion timestamp.
+		// Putting that into the values enqueues the resources that wait for them.
 		deleted := strconv.FormatBool(meta.WasDeleted(mg))
 		return scheduling.UniqueValues{"handle/" + status.ID: deleted, "name/" + status.Name: deleted}
 	}
@@ -73,7 +74,8 @@ type handleScheme[M resource.ModernManaged, O, D any] struct {
 	adapter Adapter[M, O, D]
 }
 
-// handleBaseline prefers status to a baseline that was removed or edited: a handle never changes.
+// handleBaseline returns the baseline that status implies if the annotation was removed or names another
+// handle. A handle never changes, so such an annotation must have been edited.
 func handleBaseline(_ metav1.Object, status Status, b *record.Baseline) *record.Baseline {
 	if implied := statusBaseline(status); implied != nil && (b == nil || b.ID != implied.ID) {
 		return implied
@@ -86,8 +88,8 @@ func handleOf(mg metav1.Object, b *record.Baseline, a *record.Attempt) (handle s
 	name, deleting := meta.GetExternalName(mg), meta.WasDeleted(mg)
 	switch {
 	case b != nil && (deleting || name == ""):
-		// The owned object is deleted whatever the annotation says by now, and a removed
-		// annotation is restored.
+		// Use the handle in the baseline. A deletion must remove the owned object even if the external name
+		// was edited, and a removed external name is restored.
 		return b.ID, a != nil && a.Preset
 	case deleting && pending(a):
 		return a.RequestedID, a.Preset
@@ -140,7 +142,8 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 		f.sameGateway = f.sameGateway || seen
 	}
 	if o.baseline != nil && f.ownedBy != self && !seen {
-		// Nothing shows that this is still the gateway in the baseline, so ask for its ID.
+		// No object proves that the endpoint still leads to the gateway in the baseline, so ask the gateway
+		// for its ID.
 		if err := o.gateway.Identify(ctx, s.Gateway, o.baseline.GatewayID); err != nil {
 			return o, rules.Unavailable(err)
 		}
@@ -150,8 +153,9 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 	return o, nil
 }
 
-// chooseHandle keeps the handle of a pending create if that create made an object, although the
-// user has asked for another handle since. Until that is known, the other handle waits.
+// chooseHandle returns the handle to reconcile. If the user changed the handle while a create was pending,
+// and that create made an object, the old handle stays, so that the object is not orphaned. While the
+// create may still take effect, chooseHandle returns an error that requeues the resource.
 func (s handleScheme[M, O, D]) chooseHandle(ctx context.Context, mg M, o observation[M, O]) (handle string, preset bool, err error) {
 	if handle, err = s.inheritedHandle(ctx, mg, o); handle != "" || err != nil {
 		return handle, false, err
@@ -174,12 +178,13 @@ func (s handleScheme[M, O, D]) chooseHandle(ctx context.Context, mg M, o observa
 // read adds the object with the handle to an observation.
 func (s handleScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, O]) (observation[M, O], error) {
 	lagging := s.memory.lag.Pending(mg.GetUID(), s.Now())
-	// A gateway ID that is about to be recorded may be newer than the shared list.
+	// Read live before recording a new gateway ID. The cached list may still come from the previous gateway.
 	newGatewayID := o.baseline != nil && o.gateway.GatewayID != "" && o.baseline.GatewayID != o.gateway.GatewayID
 	if lagging != nil || newGatewayID {
 		o.read = o.read.Live()
 	}
-	// Before a first create, absence needs no proof: the gateway would refuse a taken handle.
+	// Before the first create, trust a cached list that lacks the handle. If the list is stale, the gateway
+	// refuses the create with 409, and nothing is lost.
 	read := o.read
 	read.TrustList = o.baseline == nil && o.attempt == nil && s.Policies.ShouldCreate()
 	object, err := s.adapter.Get(ctx, read, o.key)
@@ -207,7 +212,8 @@ func (s handleScheme[M, O, D]) records(mg M, o observation[M, O]) (records, erro
 	r.current = recorded(mg, stored, was, want) && was.Owner == want.Owner &&
 		(want.GatewayID == "" || was.GatewayID == want.GatewayID) && !pending(o.attempt)
 	if o.attempt == nil {
-		// Once the provider sets the external name, only this record says whether the user chose it.
+		// Record whether the user chose the handle. That cannot be told later, because the provider sets
+		// the external name too.
 		r.attempt = &record.Attempt{RequestedID: o.key, Preset: o.preset, Endpoint: o.gateway.Endpoint, Outcome: record.Refused}
 	}
 	switch {
@@ -240,8 +246,8 @@ func (s handleScheme[M, O, D]) isOriginal(mg M, o observation[M, O]) bool {
 	return ownership.Candidate{ObjectCreatedAt: s.def.Status(mg).CreationStamp}.HasObserved(o.identity.CreatedAt)
 }
 
-// loseToOwner stores a baseline that only status had, or that status confirms under another
-// endpoint of the same gateway.
+// loseToOwner saves in the baseline annotation what only status knows, before the caller clears status: the
+// whole baseline if the annotation was removed or edited, or a new endpoint of the same gateway.
 func (s handleScheme[M, O, D]) loseToOwner(ctx context.Context, mg M, o observation[M, O]) error {
 	stored, err := record.ReadBaseline(mg)
 	if err != nil || o.baseline == nil {

@@ -26,7 +26,8 @@ func (s handleScheme[M, O, D]) adoptsInObserve() bool { return !s.Policies.Shoul
 
 func (s handleScheme[M, O, D]) beginCreate(mg M, o observation[M, O]) record.Attempt {
 	if o.action == create && o.baseline != nil {
-		// The baseline may come from status, which a failed create can lose.
+		// Write the baseline annotation. The baseline may be known only from status, which a failed create
+		// can lose.
 		setBaseline(mg, *o.baseline)
 	}
 	return nextAttempt(o.attempt, record.Attempt{RequestedID: o.key, Preset: o.preset, AbsentBefore: o.action == create, Endpoint: o.gateway.Endpoint})

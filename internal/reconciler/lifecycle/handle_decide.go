@@ -30,11 +30,12 @@ const (
 	nobody ownedBy = "nobody"
 	self   ownedBy = "self"
 	other  ownedBy = "other"
-	// formerSelf is the resource before it was moved or restored, or the cluster ID changed.
+	// formerSelf means that the annotation names this resource as it was before a move, a restore or a
+	// change of the cluster ID.
 	formerSelf ownedBy = "formerSelf"
 )
 
-// classify an owner annotation. Recorded is the annotation that the baseline says was sent.
+// classify says whose an object's owner annotation is. recorded is the owner in the resource's baseline.
 func classify(annotation string, me rules.Owner, recorded string) ownedBy {
 	switch annotation {
 	case "":
@@ -60,9 +61,10 @@ type handleFacts struct {
 	// present is true if the gateway has an object with the handle.
 	present bool
 	ownedBy ownedBy
-	// rival is true if another resource in this cluster owns the object, or did until it was deleted externally.
+	// rival is true if another resource in this cluster owns the object, or owned it until the object was
+	// deleted at the gateway.
 	rival bool
-	// succeeds is true if the rival is deleted, and the object passes to this resource.
+	// succeeds is true if the rival is being deleted, and this resource takes over its object.
 	succeeds bool
 	// sameCreation is false if the creation time shows that the object was replaced.
 	sameCreation bool
@@ -140,8 +142,8 @@ func (f handleFacts) decideObserveOnly() decision {
 	return decision{action: watch}
 }
 
-// decideDeleting deletes an owned object even if it lost its owner annotation, but not an object
-// that someone created in its place.
+// decideDeleting deletes an owned object even if its owner annotation was erased. It leaves alone an object
+// that somebody else has since created with the same handle.
 func (f handleFacts) decideDeleting() decision {
 	switch {
 	case f.ownedBy == self || f.ownedBy == nobody && f.recorded != "" && f.sameGateway && f.sameCreation && !f.rival:
@@ -155,7 +157,7 @@ func (f handleFacts) decideDeleting() decision {
 
 // checkHandle says why a handle cannot be used, or returns "".
 func checkHandle(handle string) string {
-	const remedy = "; set the annotation crossplane.io/external-name to another one"
+	const remedy = "; set the annotation crossplane.io/external-name to a valid handle"
 	forbidden := func(r rune) bool { return r < 0x20 || strings.ContainsRune("/\\} \x7f\u0085\u00a0\u2028\u2029", r) }
 	switch {
 	case handle == "." || handle == "..":

@@ -28,8 +28,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// hasRival reports whether another resource in this cluster owns the handle. Not even a takeover
-// takes an object from such a resource.
+// hasRival reports whether another resource in this cluster owns the handle. Even adoptionPolicy: Takeover
+// does not take an object from such a resource.
 func (s handleScheme[M, O, D]) hasRival(ctx context.Context, mg M, o observation[M, O]) (bool, error) {
 	if named, err := s.annotationNamesRival(ctx, mg, o.identity); err != nil || named {
 		return named, err
@@ -52,8 +52,9 @@ func (s handleScheme[M, O, D]) annotationNamesRival(ctx context.Context, mg M, i
 	return err != nil || b != nil && b.ID == id.ID || handle == id.ID, nil //nolint:nilerr // A record from a later version of the provider counts as ownership.
 }
 
-// baselineNamesRival ranks the resources whose baselines name the handle, since any user can
-// write a baseline. A resource that has seen this very object wins, under whichever endpoint.
+// baselineNamesRival reports whether another resource's baseline has the better claim to the handle. Any
+// user can write a baseline annotation, so the claims are ranked by evidence. A resource whose status has
+// this object's creation time wins, even if it reached the gateway through another endpoint.
 func (s handleScheme[M, O, D]) baselineNamesRival(ctx context.Context, mg M, o observation[M, O]) (bool, error) {
 	candidates, err := s.list(ctx, indexOwns, o.key)
 	if err != nil {
@@ -88,7 +89,7 @@ func (s handleScheme[M, O, D]) baselineNamesRival(ctx context.Context, mg M, o o
 	return ownership.Loses(me, rivals, s.memory.lastOwners.Of(object)), nil
 }
 
-// claimant returns the object that a resource's records name, with the evidence for them.
+// claimant returns the resource's claim to the object in its baseline, with the evidence from its status.
 func (s handleScheme[M, O, D]) claimant(mg M) (ownership.Candidate, bool) {
 	status := s.def.Status(mg)
 	b, err := readBaseline(handleBaseline, mg, status)
@@ -104,8 +105,8 @@ func (s handleScheme[M, O, D]) claimant(mg M) (ownership.Candidate, bool) {
 	}, true
 }
 
-// hasSeen reports whether status confirms a resource's baseline and has the object's creation
-// time to the microsecond, which cannot be guessed.
+// hasSeen reports whether a resource has observed this very object before: its status matches its baseline,
+// and has the object's creation time to the microsecond, which a user cannot guess.
 func (s handleScheme[M, O, D]) hasSeen(mg M, id Identity) bool {
 	c, ok := s.claimant(mg)
 	return ok && c.InStatus && c.HasObserved(id.CreatedAt)

@@ -27,8 +27,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// succeeds reports whether an object passes to mg from a deleted resource that cannot delete it.
-// This ends a deadlock when a resource is renamed in Git: the old resource waits for the object's
+// succeeds reports whether mg takes over an object from a deleted resource, which cannot delete the object because
+// it is in use. This ends a deadlock when a resource is renamed in Git: the old resource waits for the object's
 // users to leave, the users wait for the new resource, and the new resource waits for the handle.
 func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation[M, O], object *O) (bool, error) {
 	checker, ok := s.adapter.(UseChecker[O])
@@ -47,7 +47,7 @@ func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation
 	if !s.isDeleting(predecessor, mg, id.ID, o.gateway.Endpoint) {
 		return false, nil
 	}
-	// An unused object is about to be deleted, which frees the handle.
+	// If the object is unused, the predecessor is about to delete it, which frees the handle.
 	used, err := checker.InUse(ctx, object)
 	if err != nil {
 		return false, rules.Unavailable(err)
@@ -55,13 +55,15 @@ func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation
 	return used, nil
 }
 
-// maySucceed reports whether a resource has no object yet, and may write another's owner annotation.
+// maySucceed reports whether a resource can take over a predecessor's object: it has no object yet, is not
+// being deleted, and may send the update that changes the owner annotation.
 func (s handleScheme[M, O, D]) maySucceed(mg M, o observation[M, O]) bool {
 	return o.baseline == nil && !meta.WasDeleted(mg) && s.Policies.ShouldUpdate()
 }
 
-// inheritedHandle returns the handle of the object that has the unique name in mg's spec, if that
-// object passes to mg, or did so before the cluster was rebuilt. Otherwise it returns "".
+// inheritedHandle looks for the object that has the unique name in mg's spec. It returns that object's
+// handle if mg takes it over from a predecessor, or if its owner annotation already names mg, as after a
+// rebuild of the cluster. Otherwise it returns "".
 func (s handleScheme[M, O, D]) inheritedHandle(ctx context.Context, mg M, o observation[M, O]) (string, error) {
 	finder, ok := s.adapter.(NamesakeFinder[M, O])
 	if !ok || !s.maySucceed(mg, o) || meta.GetExternalName(mg) != "" {

@@ -55,15 +55,16 @@ func (w words) handleTaken(handle string) string {
 }
 
 func (w words) takeoverNeedsUpdate(handle string) string {
-	return fmt.Sprintf("the %[1]s %[2]q at the gateway has another owner annotation, and a takeover has to replace the %[1]s; add Update to spec.managementPolicies, or choose another handle with the annotation crossplane.io/external-name", w.noun, handle)
+	return fmt.Sprintf("the %[1]s %[2]q at the gateway has another owner, and a takeover has to update the %[1]s to change its owner annotation; add Update to spec.managementPolicies, or choose another handle with the annotation crossplane.io/external-name", w.noun, handle)
 }
 
 func (w words) formerOwner(handle string) string {
-	return fmt.Sprintf("the %[1]s %[2]q at the gateway names this object as its owner, but with another cluster, namespace or --cluster-id; set spec.adoptionPolicy to Takeover to manage it from here, "+
+	return fmt.Sprintf("the %[1]s %[2]q at the gateway still has the owner annotation from before this object moved to another cluster or namespace, or before --cluster-id changed; set spec.adoptionPolicy to Takeover to manage the %[1]s from here, "+
 		"or run the provider with the --cluster-id that the %[1]s's annotation apiplatform.crossplane.io/owner begins with", w.noun, handle)
 }
 
-// takenOver asks for a step by hand, because two clusters would otherwise take turns for ever.
+// takenOver asks the user to remove the baseline by hand. If Takeover alone were enough, two clusters would
+// take the object from each other for ever.
 func (w words) takenOver(handle string) string {
 	return fmt.Sprintf("another owner has taken over the %s %q at the gateway; to take it back, set spec.adoptionPolicy to Takeover and remove the annotation gateway.apiplatform.crossplane.io/baseline of this object", w.noun, handle)
 }
@@ -73,10 +74,10 @@ func (w words) takenAtOtherGateway(handle string) string {
 		"or set the provider config's annotation apiplatform.crossplane.io/accept-gateway to the new endpoint", w.noun, handle)
 }
 
-// notImportable is the same for an object that is missing, has another name or has another
+// notImportable returns the same message whether the object is missing, has another name or has another
 // owner, so that a tenant cannot probe for other tenants' objects.
 func (w words) notImportable(id, name string) string {
-	return fmt.Sprintf("there is no %[1]s with the ID %[2]q and the name %[3]q at the gateway that this object can import; correct %[4]s or the annotation crossplane.io/external-name, or remove the annotation to have a %[1]s created", w.noun, id, name, w.nameField)
+	return fmt.Sprintf("cannot import the %[1]s with the ID %[2]q and the name %[3]q: the gateway has no such %[1]s, or another resource owns it; correct %[4]s or the annotation crossplane.io/external-name, or remove the annotation to have a %[1]s created", w.noun, id, name, w.nameField)
 }
 
 func (w words) nameTaken(name string) string {

@@ -35,7 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// indexCreates finds resources by the name in the pending create that their status confirms.
+// indexCreates finds resources by the object name in their status.createAttempt.
 const indexCreates = "lifecycle.creates"
 
 // ByName returns a kind whose objects have an ID that the gateway chooses, a unique name, and no
@@ -46,7 +46,8 @@ func ByName[M resource.ModernManaged, O, D any](kube client.Client, def Definiti
 		a := newAdapter(s.Env)
 		return a, nameScheme[M, O, D]{scope: s, adapter: a}
 	})
-	// A successor may have the name from the moment that the owner is deleted.
+	// A successor may take over the name as soon as the owner has a deletion timestamp. Putting that into
+	// the value enqueues the resources that wait for the name.
 	k.Occupies = func(mg M) scheduling.UniqueValues {
 		status := def.Status(mg)
 		if !*status.Deployed {
@@ -76,8 +77,9 @@ type nameScheme[M resource.ModernManaged, O, D any] struct {
 	adapter NameAdapter[M, O, D]
 }
 
-// nameBaseline prefers status to a baseline that was removed, or edited without the external
-// name: the provider writes the two annotations only together.
+// nameBaseline returns the baseline that status implies if the annotation was removed, or if it names
+// another ID than both status and the external name. The provider always writes the baseline and the
+// external name together, so such an annotation must have been edited.
 func nameBaseline(mg metav1.Object, status Status, b *record.Baseline) *record.Baseline {
 	if implied := statusBaseline(status); b == nil || implied != nil && implied.ID != b.ID && implied.ID == meta.GetExternalName(mg) {
 		return implied
@@ -108,7 +110,8 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 	}
 	s.memory.lag.End(mg.GetUID())
 	if a := o.attempt; a != nil && o.foundBy != byAttempt && a.RequestedID != o.key && s.otherCreate(mg, o) <= 0 {
-		// The create under the former name made nothing, and no longer can.
+		// The spec's name has changed. The create with the old name made nothing and can no longer take
+		// effect, so release that name.
 		s.memory.reservations.Release(mg.GetUID(), nameReservation(a.RequestedID, o.gateway))
 	}
 	f.gatewayFacts = o.gatewayFacts()
@@ -117,7 +120,8 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 		return o, err
 	}
 	if o.foundBy == byAttempt && f.rival {
-		// The object has another owner, so the pending create did not make it. Search without it.
+		// The object has another owner, so the pending create did not make it. Search again as if that
+		// create had been refused.
 		closed := *o.attempt
 		closed.Outcome = record.Refused
 		o.attempt = &closed
@@ -146,15 +150,15 @@ func (s nameScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, O]
 	}
 
 	if b := statusBaseline(s.def.Status(mg)); b != nil && o.baseline != nil && b.ID != id && b.Endpoint == o.gateway.Endpoint {
-		// Either the baseline was edited, or status predates a recreation. In the second case the
-		// object in status is gone.
+		// Status and the baseline name different IDs. If the object in status still exists, the baseline
+		// was edited, and status wins. If that object is gone, it was recreated, and the baseline is right.
 		if found, err := s.readByID(ctx, o, b.ID); err != nil || found.object != nil {
 			found.baseline = b
 			return found, err
 		}
 	}
 	if o.baseline == nil && id != "" && pending(o.attempt) {
-		// An import must not orphan the result of a pending create.
+		// Look for the result of the pending create first. Importing another object would orphan it.
 		found, err := s.readByName(ctx, mg, o)
 		if err != nil || found.foundBy == byAttempt {
 			return found, err
@@ -162,7 +166,8 @@ func (s nameScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, O]
 		o.gateway = found.gateway
 	}
 	if id != "" {
-		// If the recorded ID is gone, a recreation whose response was lost may have replaced it.
+		// If no object has the recorded ID, go on to search by name. The provider may have recreated the
+		// object, and lost the response.
 		if found, err := s.readByID(ctx, o, id); err != nil || found.object != nil || o.baseline == nil {
 			return found, err
 		}
@@ -215,7 +220,7 @@ func (s nameScheme[M, O, D]) readByName(ctx context.Context, mg M, o observation
 		return nil
 	}
 	if object := first(func(id Identity) bool { return o.baseline != nil && id.ID == o.baseline.ID }); object != nil {
-		return s.found(o, object, byID), nil // The read by ID lagged.
+		return s.found(o, object, byID), nil // The read by ID was stale, and missed the object.
 	}
 	if object := first(func(id Identity) bool { return s.madeByAttempt(mg, o, id) }); object != nil {
 		return s.found(o, object, byAttempt), nil
@@ -288,8 +293,9 @@ func (s nameScheme[M, O, D]) records(mg M, o observation[M, O]) (records, error)
 	return r, nil
 }
 
-// recordsForDeletion restore a baseline that was edited, or names another endpoint. Once the
-// object is deleted, no other object may be mistaken for it.
+// recordsForDeletion returns the baseline to store before the object is deleted: the ID and endpoint at
+// which it was just found. With an edited baseline, or one for another endpoint, the next reconcile could
+// mistake another object for the deleted one.
 func (s nameScheme[M, O, D]) recordsForDeletion(o observation[M, O], stored *record.Baseline) records {
 	var r records
 	switch {
@@ -322,7 +328,8 @@ func (s nameScheme[M, O, D]) isOriginal(_ M, o observation[M, O]) bool {
 	return o.object != nil && o.identity.ID == o.baseline.ID
 }
 
-// loseToOwner notes the refusal in status, so that the baseline ranks last from now on.
+// loseToOwner records the lost object's ID in status.refusedId, so that this resource's claim to the object
+// ranks last from now on.
 func (s nameScheme[M, O, D]) loseToOwner(_ context.Context, mg M, o observation[M, O]) error {
 	if o.baseline != nil && o.foundBy == byID {
 		*s.def.Status(mg).RefusedID = o.baseline.ID

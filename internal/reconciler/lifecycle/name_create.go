@@ -24,7 +24,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// adoptsInObserve prefers Create even if no update may follow, because Create reserves the object.
+// adoptsInObserve is true only if neither Create nor Update may run. Create is preferred even if it sends
+// no update, because it reserves the object against other resources.
 func (s nameScheme[M, O, D]) adoptsInObserve() bool {
 	return !s.Policies.ShouldUpdate() && !s.Policies.ShouldCreate()
 }
@@ -43,8 +44,9 @@ func (nameScheme[M, O, D]) keepsAttempt(o observation[M, O], _ bool) bool {
 	return pendingAt(o.attempt, o.gateway.Endpoint)
 }
 
-// noteConflict closes the refused create, which would otherwise pass for proof of ownership. An
-// earlier create cannot take effect while another object has the name.
+// noteConflict marks the create as refused, unless an earlier create needs the record. A pending attempt
+// would make the existing object look like this resource's own. It returns false, because no earlier create
+// can take effect while another object has the name.
 func (s nameScheme[M, O, D]) noteConflict(mg M, o observation[M, O], earlierCreate bool) bool {
 	if !s.keepsAttempt(o, earlierCreate) {
 		s.closeAttempt(mg)
@@ -80,7 +82,8 @@ func objectReservation(id Identity, at gatewayidentity.Target) ownership.Object 
 	return ownership.Object{ID: id.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.GatewayID, CreatedAt: id.CreatedAt}
 }
 
-// nameReservation stands for an object whose ID is not known yet.
+// nameReservation returns the reservation for an object that is about to be created, and so has a name but
+// no ID yet.
 func nameReservation(name string, at gatewayidentity.Target) ownership.Object {
 	return objectReservation(Identity{ID: "name/" + name}, at)
 }

@@ -26,7 +26,7 @@ type nameFacts struct {
 	gatewayFacts
 
 	name string
-	// externalName without a baseline asks for an import.
+	// externalName is the ID of the object to import, if the resource has no baseline.
 	externalName string
 
 	foundBy foundBy
@@ -61,8 +61,9 @@ func (f nameFacts) decide() decision {
 	}
 }
 
-// decidePassive decides for a resource that only observes, or is being deleted. It neither shows
-// nor deletes another owner's object, or an object that it merely names.
+// decidePassive decides for a resource that only observes, or is being deleted. Such a resource ignores an
+// object that has another owner. A deleted resource also ignores an object that its spec or external name
+// matches, but that it never owned.
 func (f nameFacts) decidePassive() decision {
 	switch {
 	case f.foundBy == byName && f.deleting && f.elsewhere():

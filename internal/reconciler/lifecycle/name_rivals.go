@@ -30,10 +30,11 @@ import (
 )
 
 const (
-	// olderPatience is how long a resource waits for an older one to find the result of a pending
-	// create. It counts from when that create can no longer take effect, or this process started.
+	// olderPatience applies when the pending creates of two resources may both have made an object. It is
+	// how long the younger resource waits for the older resource to claim the object. It counts from the
+	// deadline of the younger resource's create, or from the start of this process if that is later.
 	olderPatience = 10 * time.Minute
-	// olderPoll is how often a deleted resource checks whether the older one has done so.
+	// olderPoll is how often a deleted resource checks whether the older resource has claimed the object.
 	olderPoll = 10 * time.Second
 )
 
@@ -67,7 +68,8 @@ func (s nameScheme[M, O, D]) ownedByRival(mg M, o observation[M, O], owners []M)
 		return true
 	}
 	me, hasBaseline := s.claimant(mg, o.identity)
-	// This resource's pending create outranks a bare baseline, but not a confirmed one.
+	// If this resource's pending create may have made the object, a rival's baseline annotation alone is
+	// not enough. The rival's status, or this process's memory, has to confirm it.
 	mayBeMine := !(hasBaseline && me.ID == object.ID) && s.mayHaveCreatedHere(mg, o)
 
 	var rivals []ownership.Candidate
@@ -90,9 +92,9 @@ func (s nameScheme[M, O, D]) ownedByRival(mg M, o observation[M, O], owners []M)
 	return ownership.LosesAt(o.gateway.Endpoint, created, me, rivals, s.memory.lastOwners.Of)
 }
 
-// createdByRival reports whether another resource is about to create an object of this name, or
-// has a create in its status that may have made the object. If this resource's pending create may
-// have made it too, an acknowledged create wins, and otherwise the older resource goes first.
+// createdByRival reports whether another resource is about to create an object of this name, or may have created
+// the observed object. If this resource's pending create may have made the object too, the rival wins if the
+// gateway acknowledged the rival's create. If both creates are pending, the older resource goes first.
 func (s nameScheme[M, O, D]) createdByRival(ctx context.Context, mg M, o observation[M, O]) (bool, error) {
 	if s.memory.reservations.Reserved(nameReservation(o.identity.Name, o.gateway), mg.GetUID(), s.Now()) {
 		return true, nil
@@ -116,15 +118,15 @@ func (s nameScheme[M, O, D]) createdByRival(ctx context.Context, mg M, o observa
 		}
 	}
 	if waits && meta.WasDeleted(mg) {
-		// If the object is not the rival's, it has to be deleted with this resource.
+		// Keep the finalizer. If the older resource does not claim the object, this resource has to delete it.
 		return false, scheduling.RetryAfter(errors.Errorf("waiting for an older %s, whose unconfirmed create may have made this %s", s.def.GroupVersionKind.Kind, s.def.Noun), olderPoll)
 	}
 	return waits, nil
 }
 
-// goesFirst reports whether an older resource, whose create was still pending when this one's
-// was sent, gets the first chance to find the object. The wait is limited however often the older
-// resource retries, because it may be unable to read the gateway.
+// goesFirst reports whether the rival gets the first chance to claim the object: it is older than mg, and
+// its create could still take effect when mg's create was sent. olderPatience limits the wait, however
+// often the rival retries, because the rival may be unable to read the gateway.
 func (s nameScheme[M, O, D]) goesFirst(rival, mg M) bool {
 	if !ownership.Older(rival, mg) || meta.IsPaused(rival) || s.Target.WriteDeadline(s.sentAt(rival)).Before(s.sentAt(mg)) {
 		return false
@@ -139,7 +141,7 @@ func (s nameScheme[M, O, D]) sentAt(mg M) time.Time {
 	return time.Time{}
 }
 
-// claimant returns the object that a resource's records name, with the evidence for them.
+// claimant returns the resource's claim to the object in its baseline, with the evidence from its status.
 func (s nameScheme[M, O, D]) claimant(mg M, id Identity) (ownership.Candidate, bool) {
 	status := s.def.Status(mg)
 	b, err := readBaseline(nameBaseline, mg, status)
@@ -162,13 +164,14 @@ func (s nameScheme[M, O, D]) claimant(mg M, id Identity) (ownership.Candidate, b
 	return c, true
 }
 
-// matches reports whether a create in status has an object's name, and about its creation time.
+// matches reports whether a create in status asked for an object's name, and was sent at about the object's
+// creation time.
 func matches(a *v1alpha1.CreateAttempt, id Identity) bool {
 	return a != nil && a.ID == id.Name && record.CreatedNear(a, id.CreatedAt)
 }
 
-// mayHaveCreated reports whether an object can be the result of the create in a resource's status:
-// that create is pending, or was acknowledged with this ID and status does not show it yet.
+// mayHaveCreated reports whether the create in a resource's status.createAttempt may have made an object.
+// That create must either be pending, or have put the object's ID into the baseline.
 func (s nameScheme[M, O, D]) mayHaveCreated(mg M, id Identity) bool {
 	status := s.def.Status(mg)
 	if !matches(*status.CreateAttempt, id) {

@@ -31,9 +31,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// predecessor returns the deleted resource whose object passes to mg. This ends a deadlock when
-// a resource is renamed in Git: the old resource waits for the object's users to leave, the users
-// wait for the new resource, and the new resource waits for the name.
+// predecessor returns the deleted resource whose object mg takes over. This ends a deadlock when a resource
+// is renamed in Git: the old resource waits for the object's users to leave, the users wait for the new
+// resource, and the new resource waits for the name.
 func (s nameScheme[M, O, D]) predecessor(ctx context.Context, mg M, o observation[M, O], owners []M) (predecessor M, ok bool, err error) {
 	if s.ObserveOnly() || meta.WasDeleted(mg) || o.identity.Name != o.key {
 		return predecessor, false, nil
@@ -45,7 +45,7 @@ func (s nameScheme[M, O, D]) predecessor(ctx context.Context, mg M, o observatio
 		if o.baseline != nil && o.baseline.ID == o.identity.ID {
 			return owner, true, nil
 		}
-		// An unused object is about to be deleted, which frees the name.
+		// If the object is unused, the predecessor is about to delete it, which frees the name.
 		used, err := s.adapter.InUse(ctx, o.object)
 		return owner, used && err == nil, err
 	}
@@ -66,7 +66,8 @@ func (s nameScheme[M, O, D]) inherit(mg M, o observation[M, O]) {
 	s.adapter.Inherit(mg, o.predecessor, lateInitialized)
 }
 
-// enqueuePredecessors lets a deleted resource go as soon as a successor's status names its object.
+// enqueuePredecessors enqueues a deleted resource as soon as a successor's status names its object, so that
+// the deleted resource drops its finalizer without waiting for its back-off.
 func enqueuePredecessors[M resource.ModernManaged](kube client.Reader, def *Definition[M]) handler.EventHandler {
 	idOf := func(o client.Object) string {
 		if mg, ok := o.(M); ok {

@@ -45,7 +45,7 @@ type external[M resource.ModernManaged, O, D any] struct {
 	scheme   scheme[M, O]
 	orStatus fallback
 
-	// next is the result of Observe, which Crossplane has no way to pass on.
+	// Observe sets next for Create, Update and Delete. Crossplane cannot pass it on.
 	next step[M, O, D]
 }
 
@@ -62,8 +62,8 @@ type step[M resource.ModernManaged, O, D any] struct {
 	// lateInitialized is true if Observe has filled in fields of the spec.
 	lateInitialized bool
 
-	// earlierCreate is true if an earlier create, whose response was lost, may still take
-	// effect whatever the response to this one.
+	// earlierCreate is true if the response to an earlier create was lost, and that create may still take
+	// effect. A refusal of the current create then does not prove that no object will appear.
 	earlierCreate bool
 }
 
@@ -95,7 +95,8 @@ func (e *external[M, O, D]) observe(ctx context.Context, mg M, at gatewayidentit
 		return observation[M, O]{}, err
 	}
 	if pending(r.Attempt) {
-		// A list from earlier in a burst may lack the create's late result.
+		// Do not reuse a list that was read earlier in a burst of changes. The pending create may have
+		// taken effect since.
 		read.Since = time.Time{}
 	}
 	return e.scheme.locate(ctx, mg, observation[M, O]{gateway: at, read: read, baseline: e.orStatus(mg, status, r.Baseline), attempt: r.Attempt})
@@ -128,7 +129,7 @@ func (e *external[M, O, D]) act(ctx context.Context, mg M, o observation[M, O]) 
 func (e *external[M, O, D]) refuse(ctx context.Context, mg M, o observation[M, O]) error {
 	switch {
 	case o.reason == v1alpha1.ReasonConflict, o.reason == v1alpha1.ReasonAdoptionRefused:
-		// Another owner's object must not show in status, where references would follow it.
+		// Clear status, or resources that refer to this resource would use the other owner's object.
 		if err := e.scheme.loseToOwner(ctx, mg, o); err != nil {
 			return err
 		}
@@ -139,7 +140,8 @@ func (e *external[M, O, D]) refuse(ctx context.Context, mg M, o observation[M, O
 	return o.problem()
 }
 
-// confirmGone returns nil once a deleted resource can leave nothing behind.
+// confirmGone returns an error until a deleted resource can drop its finalizer without leaving anything at
+// the gateway: no pending create can still take effect, and its companions are removed.
 func (e *external[M, O, D]) confirmGone(ctx context.Context, mg M, o observation[M, O]) error {
 	if a := o.attempt; pending(a) && (o.object == nil || cmp.Or(o.identity.Name, o.identity.ID) != a.RequestedID) {
 		if err := rules.WaitFor(e.createWindow(mg), "waiting for an earlier create: its response was lost, and it may still take effect"); err != nil {
@@ -162,14 +164,15 @@ func (e *external[M, O, D]) clearStatus(mg M) {
 	*e.def.Status(mg).Deployed = false
 }
 
-// manage records the resource as the owner of the object, and then compares the two.
+// manage records the resource as the owner of the object, and then compares the object with the spec.
 func (e *external[M, O, D]) manage(ctx context.Context, mg M, o observation[M, O]) (step[M, O, D], error) {
 	if o.baseline == nil && o.foundBy != byAttempt && !meta.WasDeleted(mg) {
 		if err := e.awaitOtherCreate(o); err != nil {
 			return step[M, O, D]{}, err
 		}
 	}
-	// Also before a deletion: the baseline says where the object has to be gone.
+	// Store the baseline even if the resource is being deleted. It names the gateway at which later
+	// reconciles must confirm that the object is gone.
 	origin, lateInitialized, err := e.storeOwnership(ctx, mg, o)
 	if err != nil {
 		return step[M, O, D]{}, err

@@ -26,14 +26,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
-// planFacts are known once an action is decided, and an object that stays is compared with the spec.
+// planFacts are the input of decideSteps: the action, and the result of comparing the object with the spec.
 type planFacts struct {
 	action   action
 	deleting bool
 	// differs is true if an update would change the object.
 	differs, mayUpdate bool
-	// acquires is true if the resource was not the owner of the object before this reconcile. Takeover
-	// is true if only the provider config's ownership lets it become the owner.
+	// acquires is true if the resource did not own the object before this reconcile. takeover is true if
+	// only the provider config's ownership: Exclusive allows the adoption.
 	acquires, takeover bool
 }
 
@@ -69,8 +69,8 @@ func (e *external[M, O, D]) planned(mg M, s step[M, O, D]) step[M, O, D] {
 	return s
 }
 
-// result has Crossplane call the method that carries out the plan. Create adopts an object, or
-// Update if the management policies allow no create.
+// result returns the ExternalObservation that makes Crossplane call the right method for the plan. An
+// adoption runs in Create, or in Update if the management policies allow no create.
 func (s step[M, O, D]) result(mayCreate bool) managed.ExternalObservation {
 	switch {
 	case s.plan.Has(plan.Create), s.action == adopt && mayCreate:
@@ -82,7 +82,8 @@ func (s step[M, O, D]) result(mayCreate bool) managed.ExternalObservation {
 	return managed.ExternalObservation{ResourceExists: s.object != nil, ResourceUpToDate: true, ResourceLateInitialized: s.lateInitialized}
 }
 
-// Plan implements plan.Planner. It adds the details that no reconcile needs, and so should not pay for.
+// Plan implements plan.Planner. It adds the details that only kubectl apiplatform diff needs, so that
+// reconciles do not spend time on them.
 func (e *external[M, O, D]) Plan(mg M) plan.Plan {
 	s, p := e.next, e.next.plan
 	writes := p.Has(plan.Create) || p.Has(plan.Update)
@@ -118,7 +119,7 @@ func (e *external[M, O, D]) notes(mg M, s step[M, O, D], d Description[O]) (note
 	}
 	notes = append(notes, d.Notes...)
 	newOwner := s.action == adopt || s.object != nil && e.adapter.Identify(d.After).Owner != s.identity.Owner
-	if newOwner && s.plan.Steps[0].Reason != plan.Takeover { // That reason says so itself.
+	if newOwner && s.plan.Steps[0].Reason != plan.Takeover { // The reason Takeover already implies a new owner.
 		notes = append(notes, plan.OwnerNote)
 	}
 	return notes

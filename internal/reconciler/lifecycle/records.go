@@ -32,11 +32,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A fallback returns the record of the object that a resource owns, or nil, given its baseline
-// annotation. Each scheme falls back on status in its own way.
+// A fallback returns a resource's effective baseline, or nil. It chooses between the baseline annotation and the
+// baseline that status implies, because users can edit or remove the annotation. Each scheme has its own rule.
 type fallback func(mg metav1.Object, status Status, annotated *record.Baseline) *record.Baseline
 
-// readBaseline returns a resource's baseline without changing the resource, which may be the cache's.
+// readBaseline returns a resource's effective baseline. It does not change the resource, so it is safe for
+// objects from the informer cache.
 func readBaseline(orStatus fallback, mg metav1.Object, status Status) (*record.Baseline, error) {
 	b, err := record.ReadBaseline(mg)
 	if err != nil {
@@ -53,8 +54,8 @@ func statusBaseline(status Status) *record.Baseline {
 	return &record.Baseline{ID: status.ID, Endpoint: status.Endpoint, GatewayID: status.GatewayID}
 }
 
-// confirms reports whether status names the object of a baseline. The endpoint must match too,
-// because the same ID may have been earned at another gateway.
+// confirms reports whether status names the same object as a baseline. The endpoint must match too, because
+// status may have got the same ID from an object at another gateway.
 func (s Status) confirms(b *record.Baseline) bool { return s.ID == b.ID && s.Endpoint == b.Endpoint }
 
 // records are the annotations that make a resource the owner of an existing object.
@@ -63,7 +64,8 @@ type records struct {
 	current bool
 
 	baseline record.Baseline
-	// attempt replaces the record of the last create, if set. It preserves the origin.
+	// attempt, if set, replaces the create-attempt annotation. It records whether the object was created,
+	// adopted or imported, in case status is lost.
 	attempt *record.Attempt
 	origin  v1alpha1.Origin
 
@@ -77,14 +79,14 @@ type records struct {
 	acquired acquisition
 }
 
-// recorded reports whether the annotations already name an object and its endpoint. Stored is
-// the baseline annotation, and loaded the baseline after status has had its say.
+// recorded reports whether the annotations already name the wanted object and its endpoint. stored is the
+// baseline annotation, and loaded is the effective baseline, which may come from status.
 func recorded(mg metav1.Object, stored, loaded *record.Baseline, want record.Baseline) bool {
 	return stored != nil && loaded != nil && stored.ID == want.ID && loaded.ID == want.ID && loaded.Endpoint == want.Endpoint &&
 		meta.GetExternalName(mg) == want.ID && !meta.ExternalCreateIncomplete(mg)
 }
 
-// An acquisition says which event reports a new ownership.
+// An acquisition says how a resource came to own its object, and so which event to record.
 type acquisition int
 
 const (

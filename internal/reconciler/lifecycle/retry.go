@@ -42,7 +42,7 @@ func (e *external[M, O, D]) shouldRetry(ctx context.Context, blocked M) (bool, e
 		return false, nil
 	}
 
-	// observe may restore annotations, and the resource is the cache's.
+	// Copy the resource, because observe may restore annotations, and blocked belongs to the informer cache.
 	mg, ok := blocked.DeepCopyObject().(M)
 	if !ok {
 		return false, errors.Errorf("cannot copy a %T", blocked)
@@ -60,7 +60,7 @@ func (e *external[M, O, D]) shouldRetry(ctx context.Context, blocked M) (bool, e
 	}
 }
 
-// report is rules.Report, and keeps the problem's cause for shouldRetry.
+// report calls rules.Report, and remembers the problem's cause for shouldRetry.
 func (e *external[M, O, D]) report(mg M, err error) error {
 	if cause := rules.CauseOf(err); cause != "" {
 		e.memory.causes.Store(mg.GetUID(), cause)

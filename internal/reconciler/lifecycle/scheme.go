@@ -32,10 +32,11 @@ import (
 
 // A scheme finds a resource's object at the gateway and decides which resource owns it.
 type scheme[M resource.ModernManaged, O any] interface {
-	// locate completes an observation that has only the resource's records.
+	// locate reads the gateway and decides on an action. The observation that it is given has only the
+	// resource's baseline and attempt, and the gateway to read.
 	locate(ctx context.Context, mg M, o observation[M, O]) (observation[M, O], error)
 
-	// baseline returns the record of owning the object with an identity.
+	// baseline returns the baseline that makes the resource the owner of the object with this identity.
 	baseline(mg M, o observation[M, O], id Identity) record.Baseline
 
 	// records returns the annotations that make the resource the owner of the observed object.
@@ -47,16 +48,16 @@ type scheme[M resource.ModernManaged, O any] interface {
 	// isOriginal reports whether the observed object is the one in the baseline, not a recreation.
 	isOriginal(mg M, o observation[M, O]) bool
 
-	// loseToOwner prepares a resource that lost its object to another owner for the loss of its
-	// status.atProvider.
+	// loseToOwner runs when the object turns out to have another owner, before status.atProvider is
+	// cleared. It saves whatever the scheme still needs from status.
 	loseToOwner(ctx context.Context, mg M, o observation[M, O]) error
 
 	createRules[M, O]
 }
 
-// createRules are the steps of a create or an adoption in which the schemes differ. If objects name
-// no owner at the gateway, two resources could both get the same object, and only the record of
-// a pending create can find its result.
+// createRules are the steps of a create or an adoption in which the schemes differ. ByName needs more of
+// them, because its objects have no owner annotation: two resources could claim the same object, and only
+// the create-attempt annotation can identify the result of a create whose response was lost.
 type createRules[M resource.ModernManaged, O any] interface {
 	// adoptsInObserve reports whether the management policies leave nothing for Create or Update
 	// to do in an adoption.
@@ -74,19 +75,20 @@ type createRules[M resource.ModernManaged, O any] interface {
 	reserveObject(mg M, o observation[M, O]) error
 	release(mg M, o observation[M, O])
 
-	// keepsAttempt reports whether the record of a pending create must outlive a create that made
-	// nothing. For earlierCreate, see step.
+	// keepsAttempt reports whether the attempt must stay pending although the current create made nothing,
+	// because an earlier create may have made an object. See step.earlierCreate.
 	keepsAttempt(o observation[M, O], earlierCreate bool) bool
 
-	// noteConflict prepares the records for observing again after a 409. It returns earlierCreate
-	// for an adoption that follows.
+	// noteConflict updates the create-attempt annotation after a 409, before the gateway is observed again.
+	// It returns the value of earlierCreate for an adoption that follows.
 	noteConflict(mg M, o observation[M, O], earlierCreate bool) bool
 
-	// conflictProblem explains a 409 whose object the resource may not have.
+	// conflictProblem returns the problem to report after a 409, if the resource may not adopt the existing object.
 	conflictProblem(o observation[M, O]) *rules.Problem
 }
 
-// An observation is all that one reconcile found out. It is passed by value.
+// An observation holds the resource's records, the object at the gateway and the decision of one reconcile.
+// It is passed by value.
 type observation[M resource.ModernManaged, O any] struct {
 	// gateway includes the ID that the gateway reported in this reconcile.
 	gateway gatewayidentity.Target
@@ -107,11 +109,11 @@ type observation[M resource.ModernManaged, O any] struct {
 	identity Identity
 	foundBy  foundBy
 
-	// otherCreate is how much longer a create under another name, or at another endpoint, may
-	// take effect. Its record must not be overwritten until then.
+	// otherCreate is how much longer a create under another name, or at another endpoint, may take effect.
+	// Until then a new create must not overwrite its record, or its result would be orphaned.
 	otherCreate time.Duration
 
-	// predecessor is the deleted resource whose object passes to this one, if inherits is true.
+	// predecessor is the deleted resource whose object this resource takes over, if inherits is true.
 	predecessor M
 	inherits    bool
 
@@ -140,8 +142,8 @@ type gatewayFacts struct {
 	accepted bool
 }
 
-// elsewhere reports whether the object is at another gateway that nobody has confirmed leaving.
-// Its absence from this gateway is then no proof that it is gone.
+// elsewhere reports whether the provider config now leads to another gateway than the one in the baseline, and the
+// annotation accept-gateway does not confirm the change. The object may then still exist at the old gateway.
 func (f gatewayFacts) elsewhere() bool { return f.recorded != "" && !f.sameGateway && !f.accepted }
 
 func (o observation[M, O]) gatewayFacts() gatewayFacts {
@@ -163,7 +165,7 @@ const (
 	manage action = "manage"
 	// watch an object without owning or changing it.
 	watch action = "watch"
-	// ignore any object there is: for this resource there is none.
+	// ignore means that the resource treats the object as absent, even if the gateway has one.
 	ignore action = "ignore"
 	// refuse to act until something changes.
 	refuse action = "refuse"
@@ -197,8 +199,8 @@ func pendingElsewhere(a *record.Attempt, endpoint string) bool {
 	return pending(a) && a.AbsentBefore && a.Endpoint != endpoint
 }
 
-// nextAttempt returns the record of the create that is about to be sent. A pending create for
-// the same key keeps its record, which says whether the key was free before the first request.
+// nextAttempt returns the record of the create that is about to be sent. A retry of a pending create keeps the
+// earlier record, because that record says whether the handle or name was free before the first request.
 func nextAttempt(earlier *record.Attempt, next record.Attempt) record.Attempt {
 	if pendingAt(earlier, next.Endpoint) && earlier.RequestedID == next.RequestedID && earlier.Preset == next.Preset {
 		return *earlier

@@ -37,11 +37,12 @@ func (e *external[M, O, D]) unknownFields(mg M, object *O) []string {
 	return nil
 }
 
-// inheritedUnknownFields returns the unknown fields of an object that the resource has not written
-// yet. Those of its own object are defaults of the gateway, or drift. They must hold no write back,
-// or an upgrade of the gateway would stop every rotation.
+// inheritedUnknownFields returns the unknown fields of an object that this resource has never written. It
+// returns nil for the resource's own object, whose unknown fields are gateway defaults or drift. If such
+// fields blocked updates, a gateway upgrade that adds a default would stop every rotation.
 func (e *external[M, O, D]) inheritedUnknownFields(mg M, o observation[M, O], origin v1alpha1.Origin) []string {
-	// A created object is the resource's own also after another client's update has removed the owner.
+	// An object that this resource created stays its own, even if another client's update has erased the
+	// owner annotation.
 	if o.identity.Owner == e.OwnerOf(mg).String() || origin == v1alpha1.OriginCreated && o.action == manage {
 		return nil
 	}
@@ -57,13 +58,13 @@ func (e *external[M, O, D]) checkErasure(mg M, o observation[M, O], origin v1alp
 	}
 	p := rules.Problemf(v1alpha1.ReasonRefused, "the %s %q at the gateway has fields that the spec does not set, and that an update would erase: %s; "+
 		"add them to spec.forProvider if this provider supports them, or set spec.unknownFields to Erase if the %[1]s can do without them", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))
-	// Nothing announces that someone has removed the fields at the gateway.
+	// Poll, because no watch event reports that somebody has removed the fields at the gateway.
 	p.RetryWithin = e.Options.PollInterval
 	return p
 }
 
-// sendUpdate updates the object. The warning comes first, because an update whose response is lost
-// erases the fields too, and leaves no trace of them for the next reconcile.
+// sendUpdate updates the object, and warns first if the update erases unknown fields. A warning after the request
+// could be lost: if the response never arrives, the fields are gone, and the next reconcile cannot name them.
 func (e *external[M, O, D]) sendUpdate(ctx context.Context, mg M, s step[M, O, D]) (*O, error) {
 	if paths := e.unknownFields(mg, s.object); len(paths) > 0 {
 		e.Recorder.Event(mg, event.Warning("ErasesFields", fmt.Errorf("the update of the %s %q erases fields that were set at the gateway: %s; "+
@@ -72,9 +73,9 @@ func (e *external[M, O, D]) sendUpdate(ctx context.Context, mg M, s step[M, O, D
 	return e.adapter.Update(ctx, mg, s.desired.State, s.object)
 }
 
-// CheckOptIns returns a problem if the gateway has dropped an opt-in field from an update. It then
-// shows the time of the update in status. Otherwise the update would pass for another client's, and
-// end the back-off at every poll.
+// CheckOptIns returns a problem if the gateway accepted an update but dropped an opt-in field. It then also
+// stores the update's time in status. Otherwise shouldRetry would mistake the update for another client's
+// write, and end the back-off at every poll.
 func CheckOptIns[S any](desired, written S, id Identity, updatedAt **metav1.Time) error {
 	why := convert.DroppedOptIns(desired, written)
 	if why == "" {

@@ -91,7 +91,7 @@ func (e *external[M, O, D]) rejection(err error) *rules.Problem {
 	if failure == nil || !slices.Contains([]gateway.Reason{gateway.ReasonInvalid, gateway.ReasonUnsafeID, gateway.ReasonMissingDependency}, failure.Reason) {
 		return nil
 	}
-	// Name the fields as the user wrote them.
+	// Translate the gateway's field paths to those of the managed resource.
 	renamed := *failure
 	renamed.FieldErrors = slices.Clone(failure.FieldErrors)
 	for i, f := range renamed.FieldErrors {

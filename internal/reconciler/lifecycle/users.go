@@ -32,8 +32,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// A User declares a kind whose resources can block the deletion of an object. When one of them
-// stops using its object, the blocked deletions are retried at once.
+// A User declares a kind whose resources can block the deletion of an object. When such a resource is
+// deleted or stops using an object, the blocked deletions are retried at once.
 type User struct {
 	GroupVersionKind schema.GroupVersionKind
 	New              func() client.Object

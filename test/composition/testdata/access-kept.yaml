@@ -40,8 +40,8 @@ status:
     type: Applied
   - lastTransitionTime: "2024-01-01T00:00:00Z"
     message: Secret "web-shop" does not have token, subscriptionId and apiId yet;
-      it is written once the gateway has the subscription, and again after it was
-      deleted; a new token then replaces the old token, which on a legacy gateway
+      it is written once the gateway has the subscription. If it is deleted it is
+      written again; a new token then replaces the old token, which on a legacy gateway
       needs the product's spec.replacementPolicy
     reason: NotPublished
     status: "False"

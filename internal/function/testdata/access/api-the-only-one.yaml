@@ -25,8 +25,8 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
   - message: Secret "web-shop" does not have token, subscriptionId and apiId yet;
-      it is written once the gateway has the subscription, and again after it was
-      deleted; a new token then replaces the old token, which on a legacy gateway
+      it is written once the gateway has the subscription. If it is deleted it is
+      written again; a new token then replaces the old token, which on a legacy gateway
       needs the product's spec.replacementPolicy
     reason: NotPublished
     status: STATUS_CONDITION_FALSE

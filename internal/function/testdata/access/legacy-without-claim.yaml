@@ -6,9 +6,8 @@ args:
   xr: legacyAccess
 want:
   conditions:
-  - message: this object belongs to no claim, so there is no namespace to compose
-      in; create a claim, an APIAccess of the group legacy.apiplatform.crossplane.io,
-      instead
+  - message: this XAPIAccess belongs to no claim, so there is no namespace for its
+      resources; replace it with a claim, which is an APIAccess of the group legacy.apiplatform.crossplane.io
     reason: ClaimMissing
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -35,9 +34,9 @@ want:
         apiVersion: legacy.apiplatform.crossplane.io/v1alpha1
         kind: XAPIAccess
         status:
-          message: this object belongs to no claim, so there is no namespace to compose
-            in; create a claim, an APIAccess of the group legacy.apiplatform.crossplane.io,
-            instead
+          message: this XAPIAccess belongs to no claim, so there is no namespace for
+            its resources; replace it with a claim, which is an APIAccess of the group
+            legacy.apiplatform.crossplane.io
           reason: ClaimMissing
           summary: 'no access: ClaimMissing'
   meta:

@@ -26,8 +26,8 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
   - message: Secret "connection" does not have token, subscriptionId and apiId yet;
-      it is written once the gateway has the subscription, and again after it was
-      deleted; the token stays the same
+      it is written once the gateway has the subscription. If it is deleted it is
+      written again; the token stays the same
     reason: NotPublished
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM

@@ -29,8 +29,8 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: 'suspended: the gateway refuses calls with its token; set spec.suspended
-      to false to let them through again'
+  - message: 'suspended: the gateway refuses calls with this access''s token; set
+      spec.suspended to false to allow calls again'
     reason: Suspended
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
