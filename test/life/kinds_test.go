@@ -29,7 +29,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -84,9 +83,7 @@ type view struct {
 type subscriptions struct{}
 
 func (subscriptions) start(w *world, o scenario.Options) (*scenario.Env, provider) {
-	return providerOf(scenario.New(w.t, func(kube client.Client) *scheduling.Kind[*v1alpha1.Subscription] {
-		return subscription.KindWithClock(kube, o.Clock.Now)
-	}, o))
+	return providerOf(scenario.New(w.t, subscription.Kind, o))
 }
 
 func (subscriptions) empty() object     { return &v1alpha1.Subscription{} }

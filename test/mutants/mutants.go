@@ -501,7 +501,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "restored-token-is-sent", promise: "S53",
-		pkg: subscription + "/token", fn: "DecideDoubt", edit: returns("false"),
+		pkg: subscription + "/secrets", fn: "decideDoubt", edit: returns("false"),
 		test: "TestShortLives", testPkg: life,
 	},
 	{

@@ -27,15 +27,15 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	jsonpatch "github.com/evanphx/json-patch/v5"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/jsonmergepatch"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	jsonpatch "github.com/evanphx/json-patch/v5"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
@@ -88,13 +88,13 @@ func newWorld(t *testing.T, generation emulator.Generation) *world {
 	return &world{Provider: p, t: t, resources: map[string][]string{}, added: map[string]int{}}
 }
 
-// subscriptionKind does not wait for a poll before it looks for a missing API again. That controller
-// goes by the real clock, which a test cannot advance.
+// subscriptionKind does not wait for a poll before it looks for a missing API again. It goes by the real
+// clock, as diff does.
 func subscriptionKind(kube client.Client) *scheduling.Kind[*v1alpha1.Subscription] {
 	k := subscription.Kind(kube)
 	connect := k.Client
 	k.Client = func(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
-		env.Options.PollInterval = time.Nanosecond
+		env.Options.PollInterval, env.Options.Clock = time.Nanosecond, clock.RealClock{}
 		return connect(ctx, cr, env)
 	}
 	return k

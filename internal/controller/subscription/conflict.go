@@ -39,71 +39,71 @@ import (
 
 // prove reserves a candidate, and sends it an update with the token. The gateway accepts that only for the
 // subscription that has this token already. A refused update changes nothing.
-func (e *external) prove(ctx context.Context, cr *v1alpha1.Subscription, c creation, t token.Token, candidate *gateway.Subscription) (bool, error) {
-	if !e.owners.Reserve(cr, candidate) {
+func (e *external) prove(ctx context.Context, c creation, t token.Token, candidate *gateway.Subscription) (bool, error) {
+	if !e.owners.Reserve(candidate) {
 		return false, nil
 	}
 	_, err := e.Gateway.UpdateSubscription(ctx, candidate.ID, update.Full(c.Desired, t))
 	if remote.Rejected(err) || gateway.IsNotFound(err) {
-		e.owners.Release(cr, candidate)
+		e.owners.Release(candidate)
 		return false, nil
 	}
 	return err == nil, err
 }
 
 // recordAdopted records an adoption. t is nil if the subscription's token is unknown.
-func (e *external) recordAdopted(cr *v1alpha1.Subscription, c creation, s *gateway.Subscription, t *token.Token) {
-	e.reportAdopted(cr, s)
-	e.recordCreated(cr, c, s, c.Desired.Fields(), v1alpha1.OriginAdopted, t)
+func (e *external) recordAdopted(c creation, s *gateway.Subscription, t *token.Token) {
+	e.reportAdopted(s)
+	e.recordCreated(c, s, c.Desired.Fields(), v1alpha1.OriginAdopted, t)
 }
 
-func (e *external) reportAdopted(cr *v1alpha1.Subscription, s *gateway.Subscription) {
+func (e *external) reportAdopted(s *gateway.Subscription) {
 	e.Options.Metrics.Adopted(gateway.KindSubscription)
-	e.Recorder.Event(cr, events.Adopted(fmt.Sprintf("subscription %q", s.ID)))
+	e.Recorder.Event(e.CR, events.Adopted(fmt.Sprintf("subscription %q", s.ID)))
 }
 
 // checkMissedRead ends a recreate that has collided with the very subscription that it was to replace.
-func (e *external) checkMissedRead(cr *v1alpha1.Subscription, c creation, there owner.Obstacles) error {
+func (e *external) checkMissedRead(c creation, there owner.Obstacles) error {
 	b := c.Baseline
 	if b == nil || c.earlierInFlight || !slices.ContainsFunc(there.Listed, func(s gateway.Subscription) bool { return s.ID == b.ID && e.records.AsRecorded(b, &s) }) {
 		return nil
 	}
-	e.closeAttempt(cr, c)
+	e.closeAttempt(c)
 	e.memory.refusals.fingerprint = ""
 	return scheduling.RetryAfter(errors.Errorf("a read missed subscription %q, but the gateway still has it; reading it again", b.ID), owner.LockPause)
 }
 
 // refuseConflict records and reports a 409 that led to no adoption.
-func (e *external) refuseConflict(cr *v1alpha1.Subscription, c creation, t token.Token, there owner.Obstacles) error {
-	e.memory.refusals.fingerprint = e.conflictFingerprint(cr, t, there)
+func (e *external) refuseConflict(c creation, t token.Token, there owner.Obstacles) error {
+	e.memory.refusals.fingerprint = e.conflictFingerprint(t, there)
 	if !c.earlierInFlight {
-		records.SetConflict(cr, *c.Attempt, e.memory.refusals.fingerprint)
+		records.SetConflict(e.CR, *c.Attempt, e.memory.refusals.fingerprint)
 	}
-	e.closeAttempt(cr, c)
-	return e.owners.ConflictWith(cr, c.Inputs, there)
+	e.closeAttempt(c)
+	return e.owners.ConflictWith(c.Inputs, there)
 }
 
 // checkKnownConflict returns the fingerprint of a create. It refuses to repeat a create with an
 // externalRefId that got a 409 under the same fingerprint.
-func (e *external) checkKnownConflict(ctx context.Context, cr *v1alpha1.Subscription, c creation, t token.Token) (string, error) {
+func (e *external) checkKnownConflict(ctx context.Context, c creation, t token.Token) (string, error) {
 	e.memory.refusals.fingerprint = cmp.Or(e.memory.refusals.fingerprint, c.Attempt.Conflict)
 	if c.Desired.ExternalRefID == "" || e.memory.refusals.fingerprint == "" {
-		return e.conflictFingerprint(cr, t, owner.Obstacles{}), nil
+		return e.conflictFingerprint(t, owner.Obstacles{}), nil
 	}
-	there, err := e.owners.FindObstacles(ctx, cr, c.Inputs)
+	there, err := e.owners.FindObstacles(ctx, c.Inputs)
 	if err != nil {
 		return "", err
 	}
 	e.memory.refusals.obstacles = there.Key()
-	if fingerprint := e.conflictFingerprint(cr, t, there); fingerprint != e.memory.refusals.fingerprint {
+	if fingerprint := e.conflictFingerprint(t, there); fingerprint != e.memory.refusals.fingerprint {
 		return fingerprint, nil
 	}
-	return "", e.owners.ConflictWith(cr, c.Inputs, there)
+	return "", e.owners.ConflictWith(c.Inputs, there)
 }
 
 // conflictFingerprint covers everything that could cure a 409. It is a hash, since it is recorded
 // and may cover any number of IDs. It includes the version of a Secret, never its content.
-func (e *external) conflictFingerprint(cr *v1alpha1.Subscription, t token.Token, o owner.Obstacles) string {
-	sum := sha256.Sum256(fmt.Append(nil, cr.GetGeneration(), t.Version, e.Gateway.ConfigVersion(), o.Key()))
+func (e *external) conflictFingerprint(t token.Token, o owner.Obstacles) string {
+	sum := sha256.Sum256(fmt.Append(nil, e.CR.GetGeneration(), t.Version, e.Gateway.ConfigVersion(), o.Key()))
 	return hex.EncodeToString(sum[:8])
 }

@@ -34,7 +34,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
 )
@@ -50,14 +52,13 @@ type controller struct {
 	mu       sync.Mutex
 	memories map[types.UID]*memory
 
-	now func() time.Time
 	// started is the time of the first reconcile, which in a replica follows its election.
 	started time.Time
 	start   sync.Once
 }
 
-func newController(now func() time.Time) *controller {
-	return &controller{rotations: timing.NewPacer(), key: token.NewKey(), memories: map[types.UID]*memory{}, now: now}
+func newController() *controller {
+	return &controller{rotations: timing.NewPacer(), key: token.NewKey(), memories: map[types.UID]*memory{}}
 }
 
 // An external is the external client for one reconcile of one Subscription.
@@ -81,12 +82,13 @@ type external struct {
 }
 
 func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, given scheduling.Environment) (*external, error) {
-	c.start.Do(func() { c.started = c.now() })
-	m := c.memoryOf(cr)
-	env, err := remote.NewEnv(ctx, given, c.now, &c.gateways, &m.existence)
+	base, err := rules.NewEnv(ctx, given)
 	if err != nil {
 		return nil, err
 	}
+	c.start.Do(func() { c.started = base.Now() })
+	env := remote.NewEnv(base, cr, &c.gateways)
+	m := c.memoryOf(env)
 	e := &external{Env: env, contests: &c.contests, memory: m, started: c.started}
 	e.references = references.Resolver{Env: env}
 	e.records = records.Writer{Env: env}
@@ -104,11 +106,20 @@ func (e *external) Disconnect(context.Context) error { return nil }
 // A memory carries the state of one resource from reconcile to reconcile. A restart loses it, which
 // costs at most one request that changes nothing, or restarts a replacement.
 type memory struct {
-	existence   remote.Memory
+	// now is the clock for forget, which has no reconcile to take one from.
+	now func() time.Time
+
 	tokens      secrets.Memory
 	leaks       leaks.Memory
 	updates     update.Memory
 	replacement replacement.Memory
+
+	// created is the response to a create, which stands in for the first read. createSent is when the last
+	// successful create was sent, or zero once its API was deleted.
+	created    *gateway.Subscription
+	createSent time.Time
+	// deleted is true if the gateway acknowledged the delete of the owned subscription.
+	deleted bool
 
 	refusals refusalMemory
 	// resolvedPlan is the plan ID that the spec last resolved to.
@@ -121,13 +132,14 @@ type memory struct {
 }
 
 // memoryOf returns the memory of a resource, which only one reconcile at a time uses.
-func (c *controller) memoryOf(cr *v1alpha1.Subscription) *memory {
+func (c *controller) memoryOf(env *remote.Env) *memory {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.memories[cr.GetUID()] == nil {
-		c.memories[cr.GetUID()] = &memory{updates: update.NewMemory(cr)}
+	uid := env.CR.GetUID()
+	if c.memories[uid] == nil {
+		c.memories[uid] = &memory{now: env.Options.Clock.Now, updates: update.NewMemory(env.CR.Status.Deployed && !env.Previous.Applied)}
 	}
-	return c.memories[cr.GetUID()]
+	return c.memories[uid]
 }
 
 // forgetSubscription drops the memory that does not hold for a subscription that the resource newly owns.
@@ -139,15 +151,17 @@ func (e *external) forgetSubscription() {
 
 // forget drops all state of a resource that is gone.
 func (c *controller) forget(uid types.UID) {
-	c.registry.Forget(uid, c.now())
 	c.gateways.Forget(uid)
 	c.contests.Forget(uid)
 	c.rotations.Forget(uid)
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if m := c.memories[uid]; m != nil {
+		c.registry.Forget(uid, m.now())
+	}
 	delete(c.memories, uid)
 }
 
-func (c *controller) surveyOf(all iter.Seq[*v1alpha1.Subscription]) owner.Survey {
-	return owner.Survey{Registry: &c.registry, Now: c.now, Resources: all}
+func (c *controller) surveyOf(all iter.Seq[*v1alpha1.Subscription], now func() time.Time) owner.Survey {
+	return owner.Survey{Registry: &c.registry, Now: now, Resources: all}
 }

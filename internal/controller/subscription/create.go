@@ -24,7 +24,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -60,13 +60,13 @@ type creation struct {
 
 // prepareCreate is the last phase. It checks that a create can be sent, and records it in the
 // annotations, which the runtime stores before it calls Create.
-func (e *external) prepareCreate(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, keepToken bool) (*observation, error) {
+func (e *external) prepareCreate(ctx context.Context, in spec.Inputs, keepToken bool) (*observation, error) {
 	c := creation{
-		status:         spec.StatusForCreate(cr, in),
+		status:         spec.StatusForCreate(e.CR, in),
 		keepToken:      keepToken,
-		earlierPending: e.records.PendingHere(in) || e.records.PendingElsewhere(cr),
+		earlierPending: e.records.PendingHere(in) || e.records.PendingElsewhere(),
 		// Unless status confirms a record, it is unknown whether anything was sent.
-		earlierInFlight: e.records.PendingHere(in) && records.ConfirmedCreate(cr) != nil && e.Now().Before(e.Target.WriteDeadline(records.SentAt(cr))),
+		earlierInFlight: e.records.PendingHere(in) && records.ConfirmedCreate(e.CR) != nil && e.Now().Before(e.Target.WriteDeadline(records.SentAt(e.CR))),
 	}
 	if p := cmp.Or(in.Desired.APIProblem, in.Desired.Plan.Problem); p != nil {
 		return nil, p
@@ -75,38 +75,38 @@ func (e *external) prepareCreate(ctx context.Context, cr *v1alpha1.Subscription,
 	if err != nil {
 		return nil, err
 	}
-	if c.lockFreeAt, err = e.owners.AwaitLock(ctx, cr, in.Desired); err != nil {
+	if c.lockFreeAt, err = e.owners.AwaitLock(ctx, in.Desired); err != nil {
 		return nil, err
 	}
 	// A first create that is still pending may yet take effect, with the published token.
-	t, err := e.tokens.PublishBeforeCreate(ctx, cr, in, keepToken || in.Baseline == nil && c.earlierPending)
+	t, err := e.tokens.PublishBeforeCreate(ctx, in, keepToken || in.Baseline == nil && c.earlierPending)
 	if err != nil {
 		return nil, err
 	}
-	id, preset, p := requestedID(cr, in.Baseline)
+	id, preset, p := requestedID(e.CR, in.Baseline)
 	if p != nil {
 		return nil, p
 	}
-	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil && !e.Read.IsFresh() {
+	if name := e.CR.Spec.ForProvider.SubscriptionPlanName; name != nil && !e.Read.IsFresh() {
 		// A legacy gateway cannot change the plan later, so the name needs a fresh read.
 		if in.Desired.Plan = e.references.PlanNamed(ctx, e.Read.Fresh(), *name); in.Desired.Plan.Problem != nil {
 			return nil, in.Desired.Plan.Problem
 		}
 	}
-	a, err := e.newAttempt(ctx, cr, in, c, t, record.Attempt{RequestedID: id, Preset: preset})
+	a, err := e.newAttempt(ctx, in, c, t, record.Attempt{RequestedID: id, Preset: preset})
 	if err != nil {
 		return nil, err
 	}
 
-	if e.records.PendingElsewhere(cr) {
-		e.Recorder.Event(cr, events.LeftElsewhere(events.BecauseGatewayChanged, "subscription", in.Attempt))
+	if e.records.PendingElsewhere() {
+		e.Recorder.Event(e.CR, events.LeftElsewhere(events.BecauseGatewayChanged, "subscription", in.Attempt))
 	}
-	c.Inputs, c.toSend = records.SetAttempt(cr, in, a, t.Version), t
+	c.Inputs, c.toSend = records.SetAttempt(e.CR, in, a, t.Version), t
 	return &observation{create: &c}, nil
 }
 
 // newAttempt completes the record of a create. The caller has set the requested ID.
-func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, c creation, t token.Token, a record.Attempt) (*record.Attempt, error) {
+func (e *external) newAttempt(ctx context.Context, in spec.Inputs, c creation, t token.Token, a record.Attempt) (*record.Attempt, error) {
 	d, earlier := in.Desired, in.Attempt
 	a.Endpoint, a.Outcome = e.Target.Endpoint, record.Pending
 	a.APIID, a.ApplicationID, a.PlanID = d.APIID, d.ApplicationID, d.Plan.ID
@@ -115,12 +115,12 @@ func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in
 		a.Conflict = earlier.Conflict
 	}
 	if c.earlierPending {
-		same := sameRequest(*earlier, a) && (e.InPlace() || token.SameVersion(records.CreateToken(cr), t.Version))
+		same := sameRequest(*earlier, a) && (e.Gateway.AcceptsIDs() || token.SameVersion(records.CreateToken(e.CR), t.Version))
 		if same && c.earlierInFlight {
 			return earlier, nil
 		}
 		// On an in-place gateway, two creates of the same ID make one subscription.
-		if wait := e.records.UntilSettled(cr); wait > 0 && !(same && e.InPlace()) {
+		if wait := e.records.UntilSettled(); wait > 0 && !(same && e.Gateway.AcceptsIDs()) {
 			return nil, scheduling.RetryAfter(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the next create waits until that create has expired", earlier.RequestedID), wait)
 		}
 	}
@@ -130,7 +130,7 @@ func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in
 		read = read.Live()
 	}
 	// No subscription has the resource's UID as its ID before the resource's first create.
-	a.AbsentBefore = a.RequestedID == string(cr.GetUID()) && earlier == nil && in.Baseline == nil
+	a.AbsentBefore = a.RequestedID == string(e.CR.GetUID()) && earlier == nil && in.Baseline == nil
 	if !a.AbsentBefore {
 		exists, err := e.ExistsShared(ctx, read, a.RequestedID)
 		if err != nil {
@@ -139,7 +139,7 @@ func (e *external) newAttempt(ctx context.Context, cr *v1alpha1.Subscription, in
 		a.AbsentBefore = !exists
 	}
 	var err error
-	if !e.InPlace() {
+	if !e.Gateway.AcceptsIDs() {
 		a.Known, err = e.owners.ExistingIDs(ctx, read, d)
 	}
 	return &a, err
@@ -154,41 +154,41 @@ func sameRequest(a, b record.Attempt) bool {
 
 // beforePost reserves the requested ID, reads the token, and confirms the create in status. It
 // returns the token, and the fingerprint to remember should the create get a 409.
-func (e *external) beforePost(ctx context.Context, cr *v1alpha1.Subscription, c creation) (t token.Token, fingerprint string, err error) {
-	if taken, err := e.owners.IDTaken(ctx, cr, c.Attempt); err != nil {
+func (e *external) beforePost(ctx context.Context, c creation) (t token.Token, fingerprint string, err error) {
+	if taken, err := e.owners.Loses(ctx, c.Inputs, owner.Requested, nil); err != nil {
 		return t, "", err
-	} else if taken || !e.owners.ReserveID(cr, c.Attempt) {
-		return t, "", e.owners.Conflict(cr, c.Attempt)
+	} else if taken || !e.owners.ReserveID(c.Attempt) {
+		return t, "", e.owners.Conflict(c.Attempt)
 	}
-	if t, err = e.tokens.Load(ctx, cr, c.toSend); err != nil {
+	if t, err = e.tokens.Load(ctx, c.toSend); err != nil {
 		return t, "", err
 	}
 	if t.Problem != nil {
 		return t, "", t.Problem
 	}
-	if fingerprint, err = e.checkKnownConflict(ctx, cr, c, t); err != nil {
+	if fingerprint, err = e.checkKnownConflict(ctx, c, t); err != nil {
 		return t, "", err
 	}
-	if err := e.owners.ReserveAndLock(cr, c.Attempt, c.lockFreeAt); err != nil {
+	if err := e.owners.ReserveAndLock(c.Attempt, c.lockFreeAt); err != nil {
 		return t, "", err
 	}
 	// Other resources keep away from the result of a confirmed create, so status confirms a create
 	// only when nothing else can stop it.
-	if err := e.records.ConfirmCreate(ctx, cr); err != nil {
+	if err := e.records.ConfirmCreate(ctx); err != nil {
 		return t, "", err
 	}
 	// That write took time, and the reservation has to outlast the create.
-	return t, fingerprint, e.owners.ReserveAndLock(cr, c.Attempt, c.lockFreeAt)
+	return t, fingerprint, e.owners.ReserveAndLock(c.Attempt, c.lockFreeAt)
 }
 
 // rollBack deletes a recreated subscription whose response revealed another gateway. The resource
 // keeps its baseline, or the original could never be revoked.
-func (e *external) rollBack(ctx context.Context, cr *v1alpha1.Subscription, c creation, s *gateway.Subscription) error {
+func (e *external) rollBack(ctx context.Context, c creation, s *gateway.Subscription) error {
 	if e.Policies.ShouldDelete() && e.Gateway.DeleteSubscription(ctx, s.ID) == nil {
-		e.closeAttempt(cr, c)
+		e.closeAttempt(c)
 	} else {
 		// The create stays pending, to be recovered if a user accepts this gateway.
-		e.Recorder.Event(cr, events.LeftAtUnexpectedGateway("subscription", s.ID, s.GatewayID))
+		e.Recorder.Event(e.CR, events.LeftAtUnexpectedGateway("subscription", s.ID, s.GatewayID))
 	}
 	return remote.GatewayChanged(c.Baseline, e.Target.Endpoint, s.GatewayID)
 }
@@ -202,9 +202,9 @@ func describeRecreated(oldID, newID string) string {
 
 // closeAttempt records that a create made nothing, and frees its reservations. A create that was
 // sent before without a response stays pending until it has settled.
-func (e *external) closeAttempt(cr *v1alpha1.Subscription, c creation) {
+func (e *external) closeAttempt(c creation) {
 	if !c.earlierInFlight {
-		e.owners.ReleaseAll(cr)
-		records.SetRefused(cr)
+		e.owners.ReleaseAll()
+		records.SetRefused(e.CR)
 	}
 }

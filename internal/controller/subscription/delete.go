@@ -22,13 +22,11 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -43,15 +41,14 @@ type deletion struct {
 }
 
 // observeDeleted is the phase for a resource that is being deleted.
-func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*observation, error) {
-	conditions.Set(cr, xpv2.Deleting())
+func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observation, error) {
 	find := e.findBothToDelete
 	if in.Baseline == nil {
 		find = e.findPendingToDelete
 	}
-	live, err := find(ctx, cr, in)
-	if live == nil && err == nil && !e.DeleteAcknowledged() {
-		e.owners.ReportLeftBehind(cr)
+	live, err := find(ctx, in)
+	if live == nil && err == nil && !e.memory.deleted {
+		e.owners.ReportLeftBehind()
 	}
 	if live == nil || err != nil {
 		return &observation{}, err
@@ -61,12 +58,12 @@ func (e *external) observeDeleted(ctx context.Context, cr *v1alpha1.Subscription
 
 // findBothToDelete returns the second subscription of a replacement, and then the owned subscription.
 // A failure to read the second subscription does not keep the owned subscription alive.
-func (e *external) findBothToDelete(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*gateway.Subscription, error) {
-	second, secondErr := e.replacer.ReadSecond(ctx, cr, in.Baseline, true)
+func (e *external) findBothToDelete(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
+	second, secondErr := e.replacer.ReadSecond(ctx, in.Baseline, true)
 	if second != nil {
 		return second, nil
 	}
-	live, err := e.findOwnedToDelete(ctx, cr, in)
+	live, err := e.findOwnedToDelete(ctx, in)
 	if live == nil && err == nil {
 		return nil, secondErr
 	}
@@ -74,35 +71,35 @@ func (e *external) findBothToDelete(ctx context.Context, cr *v1alpha1.Subscripti
 }
 
 // findOwnedToDelete returns the recorded subscription, or nil if it is gone or another resource's.
-func (e *external) findOwnedToDelete(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*gateway.Subscription, error) {
+func (e *external) findOwnedToDelete(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
 	b := in.Baseline
-	if stored, err := record.ReadBaseline(cr); err == nil && stored != nil && stored.ID != b.ID {
+	if stored, err := record.ReadBaseline(e.CR); err == nil && stored != nil && stored.ID != b.ID {
 		// Once the subscription in status is gone, an edited annotation would be believed.
-		if err := e.records.StoreBaseline(ctx, cr, b); err != nil {
+		if err := e.records.StoreBaseline(ctx, b); err != nil {
 			return nil, err
 		}
 	}
-	if lost, err := e.owners.LosesRecorded(ctx, cr, b); err != nil || lost {
+	if lost, err := e.owners.Loses(ctx, in, owner.Recorded, nil); err != nil || lost {
 		return nil, err
 	}
-	live, err := e.readToDelete(ctx, cr, in)
+	live, err := e.readToDelete(ctx, in)
 	switch {
 	case gateway.IsAbsent(err):
-		if err := e.ConfirmGone(ctx, b); err != nil {
+		if err := e.confirmDeleted(ctx, b); err != nil {
 			return nil, err
 		}
-		if e.ReadLag(cr, b) != nil {
+		if e.ReadLag(b) != nil {
 			return &gateway.Subscription{ID: b.ID}, nil //nolint:nilerr // Reads may lag behind the create, but a DELETE does not.
 		}
 		// A recreate may be pending.
-		return e.findPendingToDelete(ctx, cr, in)
+		return e.findPendingToDelete(ctx, in)
 	case err != nil:
 		return nil, err
 	}
-	if e.owners.IsCopy(cr, b, live) {
-		return nil, e.refuseGateway(cr, in, live.GatewayID)
+	if e.owners.IsCopy(b, live) {
+		return nil, e.refuseGateway(in, live.GatewayID)
 	}
-	if lost, err := e.owners.LosesFound(ctx, cr, in, live); err != nil || lost {
+	if lost, err := e.owners.Loses(ctx, in, owner.Found, live); err != nil || lost {
 		return nil, err
 	}
 	if fits, err := e.owners.FitsBaseline(ctx, b, live); err != nil {
@@ -112,57 +109,65 @@ func (e *external) findOwnedToDelete(ctx context.Context, cr *v1alpha1.Subscript
 		if err := remote.CheckGateway(b, e.Target); err != nil {
 			return nil, err
 		}
-		e.Recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("subscription %q has another API or application than this Subscription recorded, so it is not deleted", live.ID)))
+		e.Recorder.Event(e.CR, event.Warning("NotHeld", fmt.Errorf("subscription %q has another API or application than this Subscription recorded, so it is not deleted", live.ID)))
 		return nil, nil
 	}
 	if b.Endpoint != e.Target.Endpoint || b.GatewayID != live.GatewayID {
 		// After the delete, its absence counts only on the recorded gateway.
-		return live, e.records.StoreBaseline(ctx, cr, e.records.WithLocation(*b, live))
+		return live, e.records.StoreBaseline(ctx, e.records.WithLocation(*b, live))
 	}
 	return live, nil
 }
 
+// confirmDeleted checks that a 404 comes from the recorded gateway. An acknowledged delete has shown that already.
+func (e *external) confirmDeleted(ctx context.Context, b *record.Baseline) error {
+	if e.memory.deleted {
+		return remote.CheckGateway(b, e.Target)
+	}
+	return e.ConfirmGone(ctx, b)
+}
+
 // readToDelete reads the owned subscription, unless the delete needs no read.
-func (e *external) readToDelete(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*gateway.Subscription, error) {
+func (e *external) readToDelete(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
 	if in.Assumed != nil {
 		return in.Assumed, nil
 	}
 	live, err := e.Gateway.ObserveSubscription(ctx, e.Read, in.Baseline.ID)
 	if err == nil {
-		e.NoteRead(cr)
+		e.noteRead()
 	}
 	return live, err
 }
 
 // findPendingToDelete returns the result of a pending create, or nil. Until that create has settled,
 // finding nothing proves nothing.
-func (e *external) findPendingToDelete(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*gateway.Subscription, error) {
+func (e *external) findPendingToDelete(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
 	a := in.Attempt
 	if a == nil || a.Outcome != record.Pending {
 		return nil, nil
 	}
 	if a.Endpoint != e.Target.Endpoint {
 		// This endpoint may be an alias. An ID that is this resource's UID can be no other resource's.
-		if e.records.PendingElsewhere(cr) && a.RequestedID == string(cr.GetUID()) {
-			if found, _, err := e.owners.FindResult(ctx, cr, in); err != nil || found != nil && found.ID == a.RequestedID {
+		if e.records.PendingElsewhere() && a.RequestedID == string(e.CR.GetUID()) {
+			if found, _, err := e.owners.FindResult(ctx, in); err != nil || found != nil && found.ID == a.RequestedID {
 				return found, err
 			}
 		}
-		e.Recorder.Event(cr, events.LeftElsewhere(events.BecauseDeleted, "subscription", a))
+		e.Recorder.Event(e.CR, events.LeftElsewhere(events.BecauseDeleted, "subscription", a))
 		return nil, nil
 	}
 	// Twice, as the create may take effect and settle during the first list.
 	for range 2 {
-		switch found, ambiguous, err := e.owners.FindResult(ctx, cr, in); {
+		switch found, ambiguous, err := e.owners.FindResult(ctx, in); {
 		case ambiguous != nil:
-			e.Recorder.Event(cr, events.LeftBehind(errors.Wrap(ambiguous, events.BecauseDeleted+", and")))
+			e.Recorder.Event(e.CR, events.LeftBehind(errors.Wrap(ambiguous, events.BecauseDeleted+", and")))
 			return nil, nil
 		case found != nil && e.Target.Unconfirmed(in.Baseline, found.GatewayID):
-			return nil, e.refuseGateway(cr, in, found.GatewayID)
+			return nil, e.refuseGateway(in, found.GatewayID)
 		case found != nil || err != nil:
 			return found, err
 		}
-		if wait := e.records.UntilSettled(cr); wait > 0 {
+		if wait := e.records.UntilSettled(); wait > 0 {
 			return nil, scheduling.RetryAfter(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the deletion waits until that create has expired", a.RequestedID), wait)
 		}
 	}

@@ -21,16 +21,37 @@ limitations under the License.
 // phases for a new, a missing and an existing subscription, and plan.go, which has their result.
 //
 // This package puts the phases in order, and creates, imports and deletes subscriptions. Each folder is a
-// part that owns its state, and imports only parts above it in this list:
+// part that imports only the parts above it in this list. Each field of status has one writer:
 //
-//	spec         the desired state, as a value
+//	part         job                                                     writes in status
 //	token        a token, and whether the gateway has it; no I/O
-//	remote       the gateway: lists, missing APIs, and reads that lag behind a create
-//	records      every write to Kubernetes, and the order of those writes
+//	spec         the desired state and the findings, as values
+//	remote       the gateway: lists, missing APIs, and reads that lag
+//	records      every write to Kubernetes, in a crash-safe order        the subscription, the pending create
 //	references   resolves the API and the plan
-//	secrets      reads, schedules and publishes the token; publish.go has every write of a token
-//	owner        decides whether a subscription is this resource's
-//	leaks        decides which subscriptions a leaked token closes, and when a leak has ended
-//	update       changes a subscription in place, and gets a revocation through
-//	replacement  changes token or plan by way of a second subscription
+//	secrets      reads, schedules and publishes the token                token, its times, handledRotation
+//	owner        decides whether a subscription is this resource's       unownedIds
+//	leaks        decides which subscriptions a leak closes, and its end  leaks
+//	update       changes a subscription, and gets a revocation through   updatedAt, ignoredUpdate
+//	replacement  changes token or plan by way of a second subscription   replacement, retiring
+//
+// The one exception: when the resource gets another subscription, records starts status.atProvider anew.
+// The parts only note findings for the conditions. conditions.go sets all conditions, at the end of each call.
+//
+// A resource can get its subscription in six ways:
+//
+//	way       when                                           evidence                         code
+//	create    nothing below applies                          the response                     post
+//	recover   the response to a create was lost              the record of that create        recoverPending
+//	adopt     a create got a 409                             the ID, or the token             adopt
+//	import    the external-name names a subscription         the immutable fields fit         observeImport
+//	reattach  a restored connection Secret names one         the Secret                       observeTakeover
+//	takeover  the provider config's ownership is Exclusive   it is the application's only one observeTakeover
+//
+// Observe can run again within one reconcile, in three ways:
+//
+//   - Before an update, with fresh reads, because the first run may have read a stale cache. See
+//     scheduling.recordingClient.
+//   - After a create, to write status in the same reconcile. Env.Confirming is then true. See package shims.
+//   - Inside Update, from observeExisting on, once the gateway has said whether it has the token. See checkToken.
 package subscription

@@ -24,6 +24,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -41,7 +42,7 @@ func (c *controller) closable() *scheduling.Closable[*v1alpha1.Subscription] {
 			if err != nil {
 				return err
 			}
-			return e.closeAll(ctx, cr)
+			return e.closeAll(ctx)
 		},
 	}
 }
@@ -57,22 +58,22 @@ func decideEnding(cr *v1alpha1.Subscription, now time.Time) *scheduling.Ending {
 }
 
 // closeAll closes the subscription in status, and the second subscription of a replacement.
-func (e *external) closeAll(ctx context.Context, cr *v1alpha1.Subscription) error {
-	at := &cr.Status.AtProvider
-	if !cr.Status.Deployed || at.CreationStamp == nil || !e.Target.Matches(at.Endpoint, at.GatewayID) {
+func (e *external) closeAll(ctx context.Context) error {
+	at := e.CR.Status.AtProvider
+	if !e.CR.Status.Deployed || at.CreationStamp == nil || !e.Target.Matches(at.Endpoint, at.GatewayID) {
 		return scheduling.Unproven()
 	}
-	status, err := e.closeOne(ctx, cr, at.ID, at.CreationStamp)
+	status, err := e.closeOne(ctx, at.ID, at.CreationStamp)
 	if err == nil {
-		at.Status = status
+		records.ReportStatus(e.CR, status)
 	}
-	if r := cr.Status.Replacement; r != nil {
+	if r := e.CR.Status.Replacement; r != nil {
 		// A failure for one subscription must not leave the other's token working.
-		if _, secondErr := e.closeOne(ctx, cr, r.SecondID, r.SecondCreationStamp); err == nil {
+		if _, secondErr := e.closeOne(ctx, r.SecondID, r.SecondCreationStamp); err == nil {
 			err = secondErr
 		}
 	}
-	if err == nil && mayOwnMore(cr) {
+	if err == nil && mayOwnMore(e.CR) {
 		return scheduling.Unproven()
 	}
 	return err
@@ -80,14 +81,14 @@ func (e *external) closeAll(ctx context.Context, cr *v1alpha1.Subscription) erro
 
 // closeOne suspends or revokes a subscription in status, if that is active, and returns its status. One that
 // is gone counts as closed. created is nil for a second subscription that no read has shown yet.
-func (e *external) closeOne(ctx context.Context, cr *v1alpha1.Subscription, id string, created *metav1.MicroTime) (string, error) {
-	at, closed := cr.Status.AtProvider, spec.Suspended(spec.Value(cr.Spec.ForProvider.Status))
+func (e *external) closeOne(ctx context.Context, id string, created *metav1.MicroTime) (string, error) {
+	at, closed := e.CR.Status.AtProvider, spec.Suspended(spec.Value(e.CR.Spec.ForProvider.Status))
 	b := &record.Baseline{
 		ID: id, Endpoint: at.Endpoint, GatewayID: at.GatewayID, APIInternalID: at.APIInternalID,
 		Fields: spec.Desired{ApplicationID: strings.TrimSpace(at.ApplicationID)}.Fields(),
 	}
 	// A restored status may name a subscription that another resource has taken over since.
-	if lost, err := e.owners.LosesRecorded(ctx, cr, b); err != nil {
+	if lost, err := e.owners.Loses(ctx, spec.Inputs{Baseline: b}, owner.Recorded, nil); err != nil {
 		return "", err
 	} else if lost {
 		return "", scheduling.Unproven()
@@ -105,7 +106,7 @@ func (e *external) closeOne(ctx context.Context, cr *v1alpha1.Subscription, id s
 	}
 	after, err := e.updater.Put(ctx, id, gateway.SubscriptionUpdate{Status: closed})
 	if id == at.ID {
-		e.updater.ExpectUpdatedAt(cr, live, err)
+		e.updater.ExpectUpdatedAt(live, err)
 	}
 	if err != nil {
 		return "", err

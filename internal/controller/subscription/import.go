@@ -40,8 +40,8 @@ import (
 
 // observeImport is the phase for a resource that owns nothing. It returns nil if a create or a
 // recovery is next.
-func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*observation, error) {
-	id, _, p := requestedID(cr, nil)
+func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observation, error) {
+	id, _, p := requestedID(e.CR, nil)
 	pending, mayCreate := e.records.PendingHere(in), e.Policies.ShouldCreate()
 	switch {
 	case p != nil:
@@ -51,13 +51,13 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 		return nil, nil
 	case in.Desired.APIProblem != nil:
 		return nil, in.Desired.APIProblem
-	case !e.namesImport(cr) && spec.OnlyTakesOver(cr, e.Policies):
-		records.ClearObserved(cr)
-		return reportAbsent(cr, v1alpha1.ReasonNothingToTakeOver, e.nothingToTakeOver(in.Desired)), nil
-	case !e.namesImport(cr) && !mayCreate:
-		records.ClearObserved(cr)
-		return reportAbsent(cr, v1alpha1.ReasonRefused, "this Subscription may not create a subscription, and names none to import; set the annotation crossplane.io/external-name to the ID of an existing subscription, or add Create to spec.managementPolicies"), nil
-	case !e.namesImport(cr):
+	case !e.namesImport() && spec.OnlyTakesOver(e.CR, e.Policies):
+		records.ClearOwned(e.CR)
+		return e.reportNothingToTakeOver(in.Desired), nil
+	case !e.namesImport() && !mayCreate:
+		records.ClearOwned(e.CR)
+		return e.reportAbsent(v1alpha1.ReasonRefused, "this Subscription may not create a subscription, and names none to import; set the annotation crossplane.io/external-name to the ID of an existing subscription, or add Create to spec.managementPolicies"), nil
+	case !e.namesImport():
 		return nil, nil
 	}
 
@@ -65,20 +65,20 @@ func (e *external) observeImport(ctx context.Context, cr *v1alpha1.Subscription,
 	case err != nil:
 		return nil, err
 	case !exists:
-		return nil, e.refuseMistyped(ctx, cr, in, id)
+		return nil, e.refuseMistyped(ctx, in, id)
 	case pending && in.Attempt.RequestedID == id && mayCreate:
 		return nil, nil
 	case pending:
-		if o, err := e.recoverBeforeImport(ctx, cr, in, id); o != nil || err != nil {
+		if o, err := e.recoverBeforeImport(ctx, in, id); o != nil || err != nil {
 			return o, err
 		}
 	}
-	return e.importSubscription(ctx, cr, in, id)
+	return e.importSubscription(ctx, in, id)
 }
 
 // namesImport reports whether a resource that owns nothing names a subscription to import.
-func (e *external) namesImport(cr *v1alpha1.Subscription) bool {
-	return meta.GetExternalName(cr) != "" || !e.Policies.ShouldCreate() && cr.Spec.ForProvider.ExternalRefID != nil
+func (e *external) namesImport() bool {
+	return meta.GetExternalName(e.CR) != "" || !e.Policies.ShouldCreate() && e.CR.Spec.ForProvider.ExternalRefID != nil
 }
 
 // mayExist asks the gateway only if an absent subscription would be created. Otherwise an absent
@@ -92,49 +92,49 @@ func (e *external) mayExist(ctx context.Context, id string) (bool, error) {
 
 // importSubscription records the baseline of a subscription that matches the spec, and compares
 // the two.
-func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, id string) (*observation, error) {
-	live, err := e.findImport(ctx, cr, in, id)
+func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id string) (*observation, error) {
+	live, err := e.findImport(ctx, in, id)
 	if err != nil {
 		return nil, err
 	}
 	if e.Policies.ShouldOnlyObserve() {
-		e.owners.NoteObserver(cr, live)
-		e.leaks.ObserveOnly(cr)
-		e.records.ReportObserved(ctx, cr, in, live)
-		e.updater.ReportDrift(cr, update.Change{Inputs: in, Live: *live})
+		e.owners.NoteObserver(live)
+		e.leaks.ObserveOnly()
+		e.records.ReportObserved(ctx, in, live)
+		e.updater.ReportDrift(update.Change{Inputs: in, Live: *live})
 		return &observation{exists: true}, nil
 	}
 
 	d, late := in.Desired, e.Policies.ShouldLateInitialize()
 	var filled []string
 	if late {
-		filled = lateInitialize(cr, live)
-		d.BillingCustomerID, d.BillingSubscriptionID = spec.Value(cr.Spec.ForProvider.BillingCustomerID), spec.Value(cr.Spec.ForProvider.BillingSubscriptionID)
+		filled = lateInitialize(e.CR, live)
+		d.BillingCustomerID, d.BillingSubscriptionID = spec.Value(e.CR.Spec.ForProvider.BillingCustomerID), spec.Value(e.CR.Spec.ForProvider.BillingSubscriptionID)
 	} else if e.Policies.ShouldUpdate() && d.Plan.ID == "" && d.Plan.Problem == nil && live.SubscriptionPlanID != "" {
-		e.Recorder.Event(cr, event.Normal("PlanCleared", fmt.Sprintf("The spec names no plan, so plan %q is removed from imported subscription %q", live.SubscriptionPlanID, live.ID)))
+		e.Recorder.Event(e.CR, event.Normal("PlanCleared", fmt.Sprintf("The spec names no plan, so plan %q is removed from imported subscription %q", live.SubscriptionPlanID, live.ID)))
 	}
 	in.Baseline = e.records.WithLocation(record.Baseline{Fields: d.Fields(), PlanChoice: d.Plan.Choice, LateInitialized: append(filled, spec.FieldStatus)}, live)
-	if name := meta.GetExternalName(cr); name != "" && name != id {
+	if name := meta.GetExternalName(e.CR); name != "" && name != id {
 		// A takeover found the successor of the subscription that the manifest names.
 		in.Baseline.FormerIDs = []string{name}
 	}
 
-	if err := e.records.StoreImport(ctx, cr, in.Baseline); err != nil {
+	if err := e.records.StoreImport(ctx, in.Baseline); err != nil {
 		return nil, err
 	}
 
 	// Differences are written in this reconcile, so a plan's name needs a fresh read.
-	if in.Desired, err = e.resolve(ctx, cr, in, e.Read.Fresh()); err != nil {
+	if in.Desired, err = e.resolve(ctx, in, e.Read.Fresh()); err != nil {
 		return nil, err
 	}
-	e.leaks.Reopen(cr)
-	o, err := e.observeExisting(ctx, cr, in, live)
+	e.leaks.Reopen()
+	o, err := e.observeExisting(ctx, in, live)
 	if err != nil && late {
 		// After an error the runtime does not store the baseline, so nothing is owned yet.
-		records.ClearOwned(cr)
+		records.ClearOwned(e.CR)
 		return nil, err
 	}
-	e.Recorder.Event(cr, event.Normal("Imported", fmt.Sprintf("Imported subscription %q from the gateway", live.ID)))
+	e.Recorder.Event(e.CR, event.Normal("Imported", fmt.Sprintf("Imported subscription %q from the gateway", live.ID)))
 	if err != nil {
 		return nil, err
 	}
@@ -144,31 +144,31 @@ func (e *external) importSubscription(ctx context.Context, cr *v1alpha1.Subscrip
 
 // findImport returns the named subscription and reserves it, if it matches the spec and has no
 // other owner.
-func (e *external) findImport(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, id string) (*gateway.Subscription, error) {
+func (e *external) findImport(ctx context.Context, in spec.Inputs, id string) (*gateway.Subscription, error) {
 	if err := e.CheckAPI(ctx, in.Desired); err != nil {
 		return nil, err
 	}
-	listed, err := e.listForImport(ctx, cr, in.Desired.APIID, id)
+	listed, err := e.listForImport(ctx, in.Desired.APIID, id)
 	if err != nil {
 		return nil, e.NoteMissingAPI(in.Desired, err)
 	}
 	if live := owner.Decide(in.Desired, listed, nil, owner.Named(id)).Ours; live != nil {
-		lost, err := e.owners.LosesImport(ctx, cr, in, live)
+		lost, err := e.owners.Loses(ctx, in, owner.Imported, live)
 		if err != nil {
 			return nil, err
 		}
-		if !lost && e.owners.Reserve(cr, live) {
+		if !lost && e.owners.Reserve(live) {
 			return live, nil
 		}
 	}
-	records.ClearObserved(cr)
+	records.ClearOwned(e.CR)
 	return nil, owner.ImportRefused(in.Desired.APIID, id)
 }
 
 // listForImport lists the subscriptions on an API. For an observe-only resource that found its
 // subscription there before, a cached read is enough.
-func (e *external) listForImport(ctx context.Context, cr *v1alpha1.Subscription, api, id string) ([]gateway.Subscription, error) {
-	if was := cr.Status.AtProvider; e.Policies.ShouldOnlyObserve() && was.ID == id && was.APIID == api && was.Endpoint == e.Target.Endpoint {
+func (e *external) listForImport(ctx context.Context, api, id string) ([]gateway.Subscription, error) {
+	if was := e.CR.Status.AtProvider; e.Policies.ShouldOnlyObserve() && was.ID == id && was.APIID == api && was.Endpoint == e.Target.Endpoint {
 		live, err := e.Gateway.ObserveSubscription(ctx, e.Read, id)
 		switch {
 		case err == nil && live.APIID == was.APIInternalID:
@@ -186,10 +186,10 @@ const causeMistyped rules.Cause = "mistyped"
 // refuseMistyped refuses to create a subscription under an external-name that was probably
 // meant for an import: no externalRefId asks for the ID, and the application has a subscription
 // on the API that no resource owns. A create would give the application a second live token.
-func (e *external) refuseMistyped(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, id string) error {
+func (e *external) refuseMistyped(ctx context.Context, in spec.Inputs, id string) error {
 	d := in.Desired
 	// The result of a pending create looks unowned too, and is recovered next.
-	if d.ExternalRefID != "" || e.records.PendingHere(in) || e.records.PendingElsewhere(cr) {
+	if d.ExternalRefID != "" || e.records.PendingHere(in) || e.records.PendingElsewhere() {
 		return nil
 	}
 	if err := e.CheckAPI(ctx, d); err != nil {
@@ -206,7 +206,7 @@ func (e *external) refuseMistyped(ctx context.Context, cr *v1alpha1.Subscription
 		if unowned && !similar {
 			continue
 		}
-		taken, err := e.owners.TakenByOther(ctx, cr, in, &s)
+		taken, err := e.owners.Loses(ctx, in, owner.Candidate, &s)
 		if err != nil {
 			return err
 		}
@@ -229,11 +229,11 @@ func (e *external) refuseMistyped(ctx context.Context, cr *v1alpha1.Subscription
 // lateInitializeAgain fills in the plan and the status of an import whose record is gone, and
 // reports whether it did. kubectl replace drops the filled fields together with the record. The
 // spec would then remove the plan, and so the limit, and no longer enforce a revocation.
-func (e *external) lateInitializeAgain(cr *v1alpha1.Subscription, b *record.Baseline) bool {
-	if metav1.HasAnnotation(cr.ObjectMeta, v1alpha1.AnnotationBaseline) || !records.Imported(b) || !e.Policies.ShouldLateInitialize() {
+func (e *external) lateInitializeAgain(b *record.Baseline) bool {
+	if metav1.HasAnnotation(e.CR.ObjectMeta, v1alpha1.AnnotationBaseline) || !records.Imported(b) || !e.Policies.ShouldLateInitialize() {
 		return false
 	}
-	at, status := cr.Status.AtProvider, cr.Spec.ForProvider.Status
-	filled := lateInitialize(cr, &gateway.Subscription{SubscriptionPlanID: at.SubscriptionPlanID, Status: at.Status})
-	return len(filled) > 0 || cr.Spec.ForProvider.Status != status
+	at, status := e.CR.Status.AtProvider, e.CR.Spec.ForProvider.Status
+	filled := lateInitialize(e.CR, &gateway.Subscription{SubscriptionPlanID: at.SubscriptionPlanID, Status: at.Status})
+	return len(filled) > 0 || e.CR.Spec.ForProvider.Status != status
 }

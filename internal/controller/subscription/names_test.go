@@ -19,6 +19,7 @@ package subscription
 import (
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -49,14 +50,12 @@ const (
 )
 
 var (
-	appliedReason        = records.AppliedReason
 	confirmedCreate      = records.ConfirmedCreate
 	generatesToken       = spec.GeneratesToken
 	isConnectionSecretOf = records.IsConnectionSecretOf
 	operatorAnnotations  = records.OperatorAnnotations
 	overlaps             = spec.Overlaps
 	replaceable          = spec.Replaceable
-	reportsTokenApplied  = secrets.ReportsInForce
 	rotationRequested    = secrets.RotationRequested
 	sameMillisecond      = remote.SameMillisecond
 	secondID             = records.SecondID
@@ -69,3 +68,7 @@ func value[T ~string](s *T) string { return spec.Value(s) }
 func updatedAtInStatus(cr *v1alpha1.Subscription) time.Time {
 	return ptr.Deref(cr.Status.AtProvider.UpdatedAt, metav1.MicroTime{}).Time
 }
+
+func appliedReason(cr *v1alpha1.Subscription) xpv2.ConditionReason { return spec.PreviousOf(cr).Reason }
+
+func reportsTokenApplied(cr *v1alpha1.Subscription) bool { return spec.PreviousOf(cr).TokenInForce }

@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"context"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
@@ -29,130 +28,130 @@ import (
 )
 
 // loadInputs loads the records, and drops the state that an earlier reconcile has outdated.
-func (e *external) loadInputs(ctx context.Context, cr *v1alpha1.Subscription) (spec.Inputs, error) {
-	records.ForgetUnnamedSecret(cr)
-	secrets.SkipPastRotation(cr)
+func (e *external) loadInputs(ctx context.Context) (spec.Inputs, error) {
+	records.ForgetUnnamedSecret(e.CR)
+	secrets.SkipPastRotation(e.CR)
 	if e.Veto.Changed {
 		// The spec's generation stays the same, but nobody has undone the last update.
-		e.contests.Settled(cr.GetUID())
+		e.contests.Settled(e.CR.GetUID())
 	}
-	in, err := e.records.Load(ctx, cr)
+	in, err := e.records.Load(ctx)
 	if err != nil {
 		return in, err
 	}
-	if err := e.replacer.Restore(ctx, cr, in); err != nil {
+	if err := e.replacer.Restore(ctx, in); err != nil {
 		return in, err
 	}
 	if !e.records.PendingHere(in) && !e.Confirming {
 		// An earlier reconcile's reservations are recorded by now, or came to nothing.
-		e.owners.ReleaseAll(cr)
+		e.owners.ReleaseAll()
 	}
-	in.Assumed = e.updater.Assume(cr, in)
+	in.Assumed = e.updater.Assume(in)
 	return in, nil
 }
 
 // resolveInputs adds the resolved spec to the records.
-func (e *external) resolveInputs(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (_ spec.Inputs, err error) {
-	if in.Desired, err = e.resolve(ctx, cr, in, e.Read); err != nil {
+func (e *external) resolveInputs(ctx context.Context, in spec.Inputs) (_ spec.Inputs, err error) {
+	if in.Desired, err = e.resolve(ctx, in, e.Read); err != nil {
 		return in, err
 	}
 	e.memory.resolvedPlan = in.Desired.Plan.ID
-	e.FollowAPI(cr, in)
-	if in.RotationOpen, err = e.tokens.RestoreHandledRotation(ctx, cr); err != nil && !in.Desired.Revokes() {
+	e.FollowAPI(in)
+	if in.RotationOpen, err = e.tokens.RestoreHandledRotation(ctx); err != nil && !in.Desired.Revokes() {
 		return in, err
 	}
 	return in, nil
 }
 
-func (e *external) resolve(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, opts connection.ReadOptions) (spec.Desired, error) {
-	return e.references.Resolve(ctx, cr, in, opts, e.updater.Revoking(cr, in.Baseline))
+func (e *external) resolve(ctx context.Context, in spec.Inputs, opts connection.ReadOptions) (spec.Desired, error) {
+	return e.references.Resolve(ctx, in, opts, e.updater.Revoking(in.Baseline))
 }
 
 // observeNew runs the phases for a resource that owns no subscription yet.
-func (e *external) observeNew(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (o *observation, err error) {
+func (e *external) observeNew(ctx context.Context, in spec.Inputs) (o *observation, err error) {
 	e.tokens.ResetCheck()
-	if in, o, err = e.observeTakeover(ctx, cr, in); o != nil || err != nil {
+	if in, o, err = e.observeTakeover(ctx, in); o != nil || err != nil {
 		return o, err
 	}
-	if o, err = e.observeImport(ctx, cr, in); o != nil && o.exists || err != nil {
+	if o, err = e.observeImport(ctx, in); o != nil && o.exists || err != nil {
 		return o, err
 	}
-	if o = cmp.Or(e.observeLeaksWithout(ctx, cr, in), o); o != nil {
+	if o = cmp.Or(e.observeLeaksWithout(ctx, in), o); o != nil {
 		return o, nil
 	}
-	if o, err = e.recoverPending(ctx, cr, in); o != nil || err != nil {
+	if o, err = e.recoverPending(ctx, in); o != nil || err != nil {
 		return o, err
 	}
-	return e.prepareCreate(ctx, cr, in, false)
+	return e.prepareCreate(ctx, in, false)
 }
 
 // observeGone runs the phases for an owned subscription that the gateway lacks.
-func (e *external) observeGone(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*observation, error) {
+func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observation, error) {
 	// A replacement may have deleted the subscription.
-	in, step, err := e.replacer.Observe(ctx, cr, in, nil)
+	in, step, err := e.replacer.Observe(ctx, in, nil)
 	if step != nil || err != nil {
 		return &observation{exists: true, replace: step}, err
 	}
 	// The gateway's database may have been restored, with other subscriptions in place of this one.
 	e.tokens.ForgetOutdatedAnswers()
-	e.leaks.Reopen(cr)
-	e.leaks.FindRevived(ctx, cr, in)
+	e.leaks.Reopen()
+	e.leaks.FindRevived(ctx, in)
 	if len(e.leaks.State().Revived) > 0 {
 		return &observation{exists: true, revived: true}, nil
 	}
-	keepToken, o, err := e.checkRecreate(ctx, cr, in)
+	keepToken, o, err := e.checkRecreate(ctx, in)
 	if o != nil && o.create == nil {
-		e.leaks.ObserveAbsent(ctx, cr, in)
+		e.leaks.ObserveAbsent(ctx, in)
 	}
 	if o != nil || err != nil {
 		return o, err
 	}
-	if in.Baseline, err = e.followRenamedAPI(ctx, cr, in); err != nil {
+	if in.Baseline, err = e.followRenamedAPI(ctx, in); err != nil {
 		return nil, err
 	}
 	in.Desired = desiredForRecreate(in.Baseline, in.Desired)
 
 	// The records may be from a backup, and the subscription have a successor.
-	if in, o, err = e.observeTakeover(ctx, cr, in); o != nil || err != nil {
+	if in, o, err = e.observeTakeover(ctx, in); o != nil || err != nil {
 		return o, err
 	}
-	if renamed := records.CheckExternalName(in.Baseline, cr); renamed != nil {
+	if renamed := records.CheckExternalName(in.Baseline, e.CR); renamed != nil {
 		return nil, renamed
 	}
-	if o = e.observeLeaksWithout(ctx, cr, in); o != nil {
+	if o = e.observeLeaksWithout(ctx, in); o != nil {
 		return o, nil
 	}
-	if o, err = e.recoverPending(ctx, cr, in); o != nil || err != nil {
+	if o, err = e.recoverPending(ctx, in); o != nil || err != nil {
 		return o, err
 	}
-	if o, err = e.observeRestoredToken(ctx, cr, in); o != nil || err != nil {
+	if o, err = e.observeRestoredToken(ctx, in); o != nil || err != nil {
 		return o, err
 	}
-	return e.prepareCreate(ctx, cr, in, keepToken)
+	return e.prepareCreate(ctx, in, keepToken)
 }
 
 // observeExisting runs the phases for an owned subscription that exists.
-func (e *external) observeExisting(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (o *observation, err error) {
-	e.owners.ReportUnowned(cr, live)
+func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (o *observation, err error) {
+	e.owners.ReportUnowned(live)
 	in.Immutable = checkImmutable(in.Baseline, in.Desired, live)
 	e.memory.hadSubscription = true
 
-	if in, o, err = e.observeToken(ctx, cr, in, live); o != nil || err != nil {
+	if in, o, err = e.observeToken(ctx, in, live); o != nil || err != nil {
 		return o, err
 	}
-	scheduled, err := e.tokens.ScheduleRotation(ctx, cr, in, live)
+	scheduled, err := e.tokens.ScheduleRotation(ctx, in, live)
 	if err != nil {
 		return nil, err
 	}
 	in.RotationDue = in.RotationDue || scheduled
 
 	o = &observation{exists: true}
-	if in, o.replace, err = e.replacer.Observe(ctx, cr, in, live); o.replace != nil || err != nil {
+	if in, o.replace, err = e.replacer.Observe(ctx, in, live); o.replace != nil || err != nil {
 		return o, err
 	}
-	if e.keepsInheritedToken(cr, in, live) {
+	if e.keepsInheritedToken(in, live) {
 		in.Refusal = inheritedTokenKept(live.ID)
 	}
-	o.change, err = e.updater.Compare(ctx, cr, in, live, e.replacer.Wanted(cr))
+	o.change, err = e.updater.Compare(ctx, in, live, e.replacer.Wanted())
 	return o, err
 }

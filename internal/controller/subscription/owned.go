@@ -20,21 +20,16 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -42,24 +37,20 @@ import (
 
 // readOwned reads the subscription that the baseline records. It returns nil if the gateway does
 // not have it.
-func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*gateway.Subscription, error) {
+func (e *external) readOwned(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
 	b := in.Baseline
-	if lost, err := e.owners.LosesRecorded(ctx, cr, b); err != nil {
+	if lost, err := e.owners.Loses(ctx, in, owner.Recorded, nil); err != nil {
 		return nil, err
 	} else if lost {
-		return nil, e.reportLost(cr, b)
+		return nil, e.reportLost(b)
 	}
-	if !e.Policies.ShouldUpdate() {
-		// Nothing would keep the condition true.
-		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce)
-	}
-	renamed := records.CheckExternalName(b, cr)
-	if renamed == nil && records.NeedsStoring(cr, b) {
-		if err := e.records.StoreBaseline(ctx, cr, b); err != nil {
+	renamed := records.CheckExternalName(b, e.CR)
+	if renamed == nil && records.NeedsStoring(e.CR, b) {
+		if err := e.records.StoreBaseline(ctx, b); err != nil {
 			return nil, err
 		}
 	}
-	if !e.Read.Urgent && in.Desired.APIProblem == nil && in.Desired.APIID == b.Fields[spec.FieldAPIID] && records.AppliedReason(cr) == v1alpha1.ReasonAPIMissing {
+	if !e.Read.Urgent && in.Desired.APIProblem == nil && in.Desired.APIID == b.Fields[spec.FieldAPIID] && e.Previous.Reason == v1alpha1.ReasonAPIMissing {
 		// A subscription that was deleted with its API is not read until the API is back.
 		if err := e.CheckAPI(ctx, in.Desired.WithBaseline(b)); err != nil {
 			return nil, err
@@ -69,26 +60,26 @@ func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in 
 	if in.Assumed != nil && e.updater.NeedsRevoking(in.Desired, in.Assumed) {
 		return in.Assumed, nil
 	}
-	if created := e.TakeCreated(); created != nil && e.Confirming {
+	created := e.memory.created
+	if e.memory.created = nil; created != nil && e.Confirming {
 		return created, nil
 	}
 
 	opts := e.Read
-	if e.LostWithAPI() {
-		// The cache may have the create's response from after that.
-		opts = opts.Live()
-		e.EndReadLag(cr)
+	if sent := e.memory.createSent; !sent.IsZero() && e.APIWentSince(sent) {
+		// The subscription was deleted with its API, but the cache may still have the create's response.
+		opts, e.memory.createSent = opts.Live(), time.Time{}
+		e.EndReadLag()
 	}
-	lagging := e.ReadLag(cr, b)
-	lastReadFailed := cr.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionTrue
-	if lagging != nil && lastReadFailed {
-		// The cache may have that read's 404.
+	lagging := e.ReadLag(b)
+	if lagging != nil && !e.Previous.Synced {
+		// The cache may have the 404 that made the last reconcile fail.
 		opts = opts.Live()
 	}
-	live, err := e.updater.ReadOwned(ctx, cr, b, opts)
+	live, err := e.updater.ReadOwned(ctx, b, opts)
 	switch {
 	case err == nil:
-		e.NoteRead(cr)
+		e.noteRead()
 	case gateway.IsNotFound(err) && lagging == nil:
 		return nil, nil
 	case gateway.IsNotFound(err):
@@ -100,32 +91,40 @@ func (e *external) readOwned(ctx context.Context, cr *v1alpha1.Subscription, in 
 	return live, err
 }
 
+// noteRead ends the read lag after a successful read. With a cache, the result may be the create's own
+// response, so ReadLag asks the cache instead.
+func (e *external) noteRead() {
+	if !e.Gateway.CachesReads() {
+		e.EndReadLag()
+	}
+}
+
 // verifyOwned checks that a subscription with the recorded ID is this resource's, and returns the
 // baseline with its current location. An observation is returned for a subscription that cannot be
 // verified, and is revoked all the same.
-func (e *external) verifyOwned(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (*record.Baseline, *observation, error) {
+func (e *external) verifyOwned(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*record.Baseline, *observation, error) {
 	b := in.Baseline
-	if e.owners.IsCopy(cr, b, live) {
-		o, err := e.observeCopy(ctx, cr, in, live)
+	if e.owners.IsCopy(b, live) {
+		o, err := e.observeCopy(ctx, in, live)
 		return nil, o, err
 	}
-	if lost, err := e.owners.LosesFound(ctx, cr, in, live); err != nil {
+	if lost, err := e.owners.Loses(ctx, in, owner.Found, live); err != nil {
 		return nil, nil, err
 	} else if lost {
-		return nil, nil, e.reportLost(cr, b)
+		return nil, nil, e.reportLost(b)
 	}
 	if !e.records.AsRecorded(b, live) {
 		listed, o, err := e.listUnlessRevoking(ctx, in, live)
 		if o != nil || err != nil {
 			return nil, o, err
 		}
-		if b, err = e.relocate(ctx, cr, b, listed); err != nil {
+		if b, err = e.relocate(ctx, b, listed); err != nil {
 			return nil, nil, err
 		}
 	}
-	e.owners.NoteOwner(cr, b)
+	e.owners.NoteOwner(b)
 	if !e.Confirming {
-		e.owners.ReleaseRecorded(cr, in.Baseline)
+		e.owners.ReleaseRecorded(in.Baseline)
 	}
 	return b, nil, nil
 }
@@ -150,32 +149,30 @@ func (e *external) listUnlessRevoking(ctx context.Context, in spec.Inputs, live 
 }
 
 // relocate checks a subscription that is not as recorded like an import, and records its location.
-func (e *external) relocate(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, listed []gateway.Subscription) (*record.Baseline, error) {
+func (e *external) relocate(ctx context.Context, b *record.Baseline, listed []gateway.Subscription) (*record.Baseline, error) {
 	live := owner.Decide(spec.Desired{}.WithBaseline(b), listed, nil, owner.Named(b.ID)).Ours
 	if live == nil {
-		if secrets.ReportsInForce(cr) {
-			conditions.Set(cr, token.Unsure(fmt.Sprintf("the gateway does not list subscription %q under its recorded API and application", b.ID)))
-		}
-		if !e.owners.ConfirmedByStatus(cr, b) {
+		e.Found.TokenDoubt = fmt.Sprintf("the gateway does not list subscription %q under its recorded API and application", b.ID)
+		if !e.owners.ConfirmedByStatus(b) {
 			return nil, owner.Unproven()
 		}
 		return nil, owner.ImportRefused(b.Fields[spec.FieldAPIID], b.ID)
 	}
 	b = e.records.WithLocation(*b, live)
-	if records.CheckExternalName(b, cr) != nil {
+	if records.CheckExternalName(b, e.CR) != nil {
 		// Storing the baseline would overwrite the external-name that the user edited.
 		return b, nil //nolint:nilerr // Updater.Compare reports the edit.
 	}
-	return b, e.records.StoreBaseline(ctx, cr, b)
+	return b, e.records.StoreBaseline(ctx, b)
 }
 
 // observeCopy refuses to own a copy. The copy grants access all the same, so it is revoked.
-func (e *external) observeCopy(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (*observation, error) {
-	p := e.refuseGateway(cr, in, live.GatewayID)
+func (e *external) observeCopy(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*observation, error) {
+	p := e.refuseGateway(in, live.GatewayID)
 	if !e.updater.NeedsRevoking(in.Desired, live) {
 		return nil, p
 	}
-	if lost, err := e.owners.LosesFound(ctx, cr, in, live); err != nil || lost {
+	if lost, err := e.owners.Loses(ctx, in, owner.Found, live); err != nil || lost {
 		return nil, cmp.Or[error](err, p)
 	}
 	if fits, err := e.owners.FitsBaseline(ctx, in.Baseline, live); err != nil || !fits {
@@ -186,23 +183,23 @@ func (e *external) observeCopy(ctx context.Context, cr *v1alpha1.Subscription, i
 
 // refuseGateway reports that the gateway that answers is not the recorded gateway, and that a pending
 // create may have left a subscription there.
-func (e *external) refuseGateway(cr *v1alpha1.Subscription, in spec.Inputs, gatewayID string) *rules.Problem {
+func (e *external) refuseGateway(in spec.Inputs, gatewayID string) *rules.Problem {
 	if e.records.PendingHere(in) {
 		what := fmt.Sprintf("subscription to API %q", in.Attempt.APIID)
 		if in.Attempt.ApplicationID != "" {
 			what += fmt.Sprintf(" for application %q", in.Attempt.ApplicationID)
 		}
-		events.ReportPendingCreate(e.Recorder, cr, what, gatewayID)
+		events.ReportPendingCreate(e.Recorder, e.CR, what, gatewayID)
 	}
 	return remote.GatewayChanged(in.Baseline, e.Target.Endpoint, gatewayID)
 }
 
 // reportLost reports that the recorded subscription is another resource's, and clears status.
-func (e *external) reportLost(cr *v1alpha1.Subscription, b *record.Baseline) *rules.Problem {
-	confirmed := e.owners.ConfirmedByStatus(cr, b)
-	records.ReportRefusedID(cr, b.ID)
-	replacement.Drop(cr)
-	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce, v1alpha1.TypeContested, v1alpha1.TypeDrifted)
+func (e *external) reportLost(b *record.Baseline) *rules.Problem {
+	confirmed := e.owners.ConfirmedByStatus(b)
+	records.ReportRefusedID(e.CR, b.ID)
+	replacement.Drop(e.CR)
+	e.Found.Outcome = spec.Disowned
 	if !confirmed {
 		return owner.Unproven()
 	}

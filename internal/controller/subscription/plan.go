@@ -88,7 +88,7 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 		p.ID, p.Steps = a.RequestedID, []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
 		p.Subscription = &plan.Subscription{
 			API: a.APIID, NewPlan: a.PlanID, Application: a.ApplicationID, Siblings: a.Known, IDTaken: !a.AbsentBefore,
-			MayAdopt: e.owners.AdoptionPolicy(cr) != v1alpha1.SubscriptionAdoptNever,
+			MayAdopt: e.owners.AdoptionPolicy() != v1alpha1.SubscriptionAdoptNever,
 		}
 	case o.change != nil:
 		e.updater.Describe(&p, *o.change)
@@ -99,7 +99,7 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 	case o.revived:
 		p.Steps = append(p.Steps, plan.Step{Action: plan.Delete, Reason: plan.Leaked, Notes: []string{"a replaced subscription is back at the gateway, and may have a leaked token"}})
 	case o.replace != nil && !o.replace.Waits():
-		e.replacer.Describe(&p, cr, *o.replace)
+		e.replacer.Describe(&p, *o.replace)
 	}
 	return p
 }

@@ -32,11 +32,11 @@ import (
 
 // recoverPending is the phase that finds the result of a create whose response was lost. It returns
 // nil if there is none. A create at another endpoint counts too, as that may be an alias.
-func (e *external) recoverPending(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*observation, error) {
-	if !e.records.PendingHere(in) && !e.records.PendingElsewhere(cr) {
+func (e *external) recoverPending(ctx context.Context, in spec.Inputs) (*observation, error) {
+	if !e.records.PendingHere(in) && !e.records.PendingElsewhere() {
 		return nil, nil
 	}
-	found, ambiguous, err := e.owners.FindResult(ctx, cr, in)
+	found, ambiguous, err := e.owners.FindResult(ctx, in)
 	switch {
 	case found != nil:
 		return recovered(in, found), nil
@@ -53,15 +53,15 @@ func recovered(in spec.Inputs, s *gateway.Subscription) *observation {
 
 // recoverBeforeImport keeps an import from orphaning the result of a pending create. It returns nil
 // if the import may go ahead, which also settles an ambiguous result.
-func (e *external) recoverBeforeImport(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, id string) (*observation, error) {
-	found, ambiguous, err := e.owners.FindResult(ctx, cr, in)
-	switch wait := e.records.UntilSettled(cr); {
+func (e *external) recoverBeforeImport(ctx context.Context, in spec.Inputs, id string) (*observation, error) {
+	found, ambiguous, err := e.owners.FindResult(ctx, in)
+	switch wait := e.records.UntilSettled(); {
 	case err != nil:
 		return nil, err
 	case found != nil && e.Policies.ShouldCreate():
 		return recovered(in, found), nil
 	case found != nil && found.ID != id:
-		e.Recorder.Event(cr, events.LeftBehind(fmt.Errorf("an earlier create made subscription %q, but this Subscription imports %q and spec.managementPolicies lacks Create; delete the first subscription on the gateway, or import it with another Subscription", found.ID, id)))
+		e.Recorder.Event(e.CR, events.LeftBehind(fmt.Errorf("an earlier create made subscription %q, but this Subscription imports %q and spec.managementPolicies lacks Create; delete the first subscription on the gateway, or import it with another Subscription", found.ID, id)))
 	case found == nil && ambiguous == nil && wait > 0:
 		return nil, scheduling.RetryAfter(errors.Errorf("the gateway did not answer the create of subscription %q, and may still carry it out; the import of %q waits until that create has expired", in.Attempt.RequestedID, id), wait)
 	}
@@ -70,12 +70,12 @@ func (e *external) recoverBeforeImport(ctx context.Context, cr *v1alpha1.Subscri
 
 // recoverNamed recovers the result of an ambiguous recreate that the user names in the
 // external-name. It returns nil if the name is no such result.
-func (e *external) recoverNamed(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*observation, error) {
+func (e *external) recoverNamed(ctx context.Context, in spec.Inputs) (*observation, error) {
 	if !e.records.PendingHere(in) || !e.Policies.ShouldCreate() {
 		return nil, nil
 	}
-	found, _, err := e.owners.FindResult(ctx, cr, in)
-	if found == nil || found.ID != meta.GetExternalName(cr) {
+	found, _, err := e.owners.FindResult(ctx, in)
+	if found == nil || found.ID != meta.GetExternalName(e.CR) {
 		return nil, err
 	}
 	return recovered(in, found), nil
@@ -83,20 +83,20 @@ func (e *external) recoverNamed(ctx context.Context, cr *v1alpha1.Subscription, 
 
 // recordRecovered records the result of an earlier create, with the fields that this create
 // requested. An edit since then counts as an edit of the subscription.
-func (e *external) recordRecovered(cr *v1alpha1.Subscription, c creation, s *gateway.Subscription) error {
+func (e *external) recordRecovered(c creation, s *gateway.Subscription) error {
 	a := c.Attempt
 	if e.Target.Unconfirmed(c.Baseline, s.GatewayID) {
-		return e.refuseGateway(cr, c.Inputs, s.GatewayID)
+		return e.refuseGateway(c.Inputs, s.GatewayID)
 	}
-	if !e.owners.Reserve(cr, s) {
-		return e.owners.Conflict(cr, a)
+	if !e.owners.Reserve(s) {
+		return e.owners.Conflict(a)
 	}
 	sent := spec.Desired{APIID: a.APIID, ApplicationID: a.ApplicationID, BillingCustomerID: a.BillingCustomerID, BillingSubscriptionID: a.BillingSubscriptionID}
 	if c.Baseline != nil {
 		sent = sent.WithBaseline(c.Baseline)
-	} else if a.RequestedID != string(cr.GetUID()) && (!a.Preset || spec.Value(cr.Spec.ForProvider.ExternalRefID) == a.RequestedID) {
+	} else if a.RequestedID != string(e.CR.GetUID()) && (!a.Preset || spec.Value(e.CR.Spec.ForProvider.ExternalRefID) == a.RequestedID) {
 		sent.ExternalRefID = a.RequestedID
 	}
-	e.recordCreated(cr, c, s, sent.Fields(), v1alpha1.OriginCreated, nil)
+	e.recordCreated(c, s, sent.Fields(), v1alpha1.OriginCreated, nil)
 	return nil
 }

@@ -40,10 +40,10 @@ import (
 // followRenamedAPI returns the baseline to recreate a subscription with. A renamed RestApi has
 // another handle, and the gateway has deleted the subscription with the old API. The Subscription
 // then follows its reference, or its consumers could never use their token again.
-func (e *external) followRenamedAPI(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*record.Baseline, error) {
+func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (*record.Baseline, error) {
 	b, resolved := in.Baseline, in.Desired
 	// The result of a pending create can only be found on the recorded API.
-	if cr.Spec.ForProvider.APIIDRef == nil || resolved.APIProblem != nil || resolved.APIID == b.Fields[spec.FieldAPIID] || e.records.PendingHere(in) {
+	if e.CR.Spec.ForProvider.APIIDRef == nil || resolved.APIProblem != nil || resolved.APIID == b.Fields[spec.FieldAPIID] || e.records.PendingHere(in) {
 		return b, nil //nolint:nilerr // The create reports an API that does not resolve.
 	}
 	if _, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: b.Fields[spec.FieldAPIID]}); !gateway.IsAPIMissing(err) {

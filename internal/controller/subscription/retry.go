@@ -24,16 +24,15 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -46,6 +45,8 @@ type refusalMemory struct {
 	fingerprint, obstacles string
 	// cause identifies the problem that the last Observe reported.
 	cause rules.Cause
+	// nothingToTakeOver is the last search that found no subscription to take over.
+	nothingToTakeOver search
 }
 
 // shouldRetry ends the blocked back-off of a refused Subscription, if a change on the gateway may
@@ -55,7 +56,7 @@ func (c *controller) shouldRetry(ctx context.Context, cr *v1alpha1.Subscription,
 	if err != nil {
 		return false, err
 	}
-	in, err := e.records.Load(ctx, cr)
+	in, err := e.records.Load(ctx)
 	if err != nil {
 		return false, err
 	}
@@ -64,7 +65,7 @@ func (c *controller) shouldRetry(ctx context.Context, cr *v1alpha1.Subscription,
 		return true, nil
 	}
 	// Plans come last: a list of plans that hangs must not delay a revocation.
-	if retry, err := e.gatewayChangeMatters(ctx, cr, in); retry || err != nil {
+	if retry, err := e.gatewayChangeMatters(ctx, in); retry || err != nil {
 		return retry, err
 	}
 	if name := cr.Spec.ForProvider.SubscriptionPlanName; name != nil {
@@ -73,14 +74,14 @@ func (c *controller) shouldRetry(ctx context.Context, cr *v1alpha1.Subscription,
 		}
 	}
 	before := e.memory.refusals.obstacles
-	e.noteTokenRivals(ctx, cr, in.Baseline)
+	e.noteTokenRivals(ctx, in.Baseline, e.Previous.Reason)
 	return e.memory.refusals.obstacles != before, nil
 }
 
-func (e *external) gatewayChangeMatters(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (bool, error) {
-	reason := records.AppliedReason(cr)
+func (e *external) gatewayChangeMatters(ctx context.Context, in spec.Inputs) (bool, error) {
+	reason := e.Previous.Reason
 	if reason == v1alpha1.ReasonAPIMissing {
-		if back, err := e.apiIsBack(ctx, cr, in); !back || in.Baseline == nil {
+		if back, err := e.apiIsBack(ctx, in); !back || in.Baseline == nil {
 			return back, err
 		}
 	}
@@ -89,20 +90,20 @@ func (e *external) gatewayChangeMatters(ctx context.Context, cr *v1alpha1.Subscr
 		// The user removed the record, as the message advised.
 		return true, nil
 	case in.Baseline != nil:
-		return e.ownedChanged(ctx, cr, in.Baseline)
+		return e.ownedChanged(ctx, in)
 	case e.memory.refusals.cause == causeMistyped:
-		return e.noLongerMistyped(ctx, cr, in)
-	case conditions.HasConflict(cr) && in.Attempt != nil && e.memory.refusals.obstacles != "":
-		return e.obstaclesChanged(ctx, cr, in)
-	case reason == v1alpha1.ReasonImmutableField && e.namesImport(cr):
-		return e.importable(ctx, cr, in)
+		return e.noLongerMistyped(ctx, in)
+	case e.Previous.Conflict && in.Attempt != nil && e.memory.refusals.obstacles != "":
+		return e.obstaclesChanged(ctx, in)
+	case reason == v1alpha1.ReasonImmutableField && e.namesImport():
+		return e.importable(ctx, in)
 	}
 	return false, nil
 }
 
 // apiIsBack reports whether the gateway no longer lacks the API.
-func (e *external) apiIsBack(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (bool, error) {
-	d, err := e.resolve(ctx, cr, in, e.Read)
+func (e *external) apiIsBack(ctx context.Context, in spec.Inputs) (bool, error) {
+	d, err := e.resolve(ctx, in, e.Read)
 	if in.Baseline != nil {
 		d = d.WithBaseline(in.Baseline)
 	}
@@ -115,61 +116,62 @@ func (e *external) apiIsBack(ctx context.Context, cr *v1alpha1.Subscription, in 
 
 // ownedChanged reports whether the owned subscription was deleted externally, is back, or has
 // another status or perhaps another token, or a second subscription no longer matches it.
-func (e *external) ownedChanged(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) (bool, error) {
-	if lost, err := e.owners.LosesRecorded(ctx, cr, b); err != nil || lost {
+func (e *external) ownedChanged(ctx context.Context, in spec.Inputs) (bool, error) {
+	b := in.Baseline
+	if lost, err := e.owners.Loses(ctx, in, owner.Recorded, nil); err != nil || lost {
 		return false, err
 	}
-	renamed := records.CheckExternalName(b, cr) != nil
-	live, err := e.updater.ReadOwned(ctx, cr, b, e.Read)
+	renamed := records.CheckExternalName(b, e.CR) != nil
+	live, err := e.updater.ReadOwned(ctx, b, e.Read)
 	switch {
 	case gateway.IsNotFound(err):
-		return !renamed && !e.Target.Changed(b) && !e.contests.RecreationPaused(cr.GetUID(), e.Now()), nil //nolint:nilerr // A 404 is the result here.
+		return !renamed && !e.Target.Changed(b) && !e.contests.RecreationPaused(e.CR.GetUID(), e.Now()), nil //nolint:nilerr // A 404 is the result here.
 	case err != nil:
 		return false, err
 	}
-	if e.replacer.SecondChanged(ctx, cr, b, live) && e.Policies.ShouldUpdate() {
+	if e.replacer.SecondChanged(ctx, b, live) && e.Policies.ShouldUpdate() {
 		return true, nil
 	}
-	isCopy := e.owners.IsCopy(cr, b, live)
-	gatewayIsBack := !isCopy && records.AppliedReason(cr) == v1alpha1.ReasonGatewayChanged && records.MatchesBaseline(b, live)
-	if gatewayIsBack || secrets.ReportsInForce(cr) && e.records.AsRecorded(b, live) && e.updater.MayHaveOtherToken(e.updater.AcceptedUpdatedAt(cr), live) {
+	isCopy := e.owners.IsCopy(b, live)
+	gatewayIsBack := !isCopy && e.Previous.Reason == v1alpha1.ReasonGatewayChanged && records.MatchesBaseline(b, live)
+	if gatewayIsBack || e.Previous.TokenInForce && e.records.AsRecorded(b, live) && e.updater.MayHaveOtherToken(live) {
 		return true, nil
 	}
-	status := e.references.DesiredStatus(cr, b)
+	status := e.references.DesiredStatus(b)
 	if status == "" || !e.Policies.ShouldUpdate() {
 		return false, nil
 	}
 	// A revocation always ends the back-off. Granting access does not if it would be refused.
-	mayGrant := !renamed && !isCopy && !e.contests.UpdatesPaused(cr.GetUID(), cr.GetGeneration(), e.Now())
+	mayGrant := !renamed && !isCopy && !e.contests.UpdatesPaused(e.CR.GetUID(), e.CR.GetGeneration(), e.Now())
 	return status != live.Status && (status != gateway.SubscriptionActive || mayGrant), nil
 }
 
 // noLongerMistyped reports whether the named subscription exists now, or the unowned subscription is gone.
-func (e *external) noLongerMistyped(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (bool, error) {
-	id := meta.GetExternalName(cr)
+func (e *external) noLongerMistyped(ctx context.Context, in spec.Inputs) (bool, error) {
+	id := meta.GetExternalName(e.CR)
 	exists, err := e.mayExist(ctx, id)
 	if exists || err != nil {
 		return exists, err
 	}
-	if in.Desired, err = e.resolve(ctx, cr, in, e.Read); err != nil {
+	if in.Desired, err = e.resolve(ctx, in, e.Read); err != nil {
 		return false, err
 	}
-	err = e.refuseMistyped(ctx, cr, in, id)
+	err = e.refuseMistyped(ctx, in, id)
 	return err == nil, resource.Ignore(remote.IsProblem, err)
 }
 
 // obstaclesChanged reports whether the subscriptions that a create conflicted with have changed.
-func (e *external) obstaclesChanged(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (changed bool, err error) {
-	if in.Desired, err = e.resolve(ctx, cr, in, e.Read); err != nil || in.Desired.APIProblem != nil {
+func (e *external) obstaclesChanged(ctx context.Context, in spec.Inputs) (changed bool, err error) {
+	if in.Desired, err = e.resolve(ctx, in, e.Read); err != nil || in.Desired.APIProblem != nil {
 		return false, err
 	}
-	o, err := e.owners.FindObstacles(ctx, cr, in)
+	o, err := e.owners.FindObstacles(ctx, in)
 	return err == nil && o.Key() != e.memory.refusals.obstacles, err
 }
 
 // importable reports whether a refused import would succeed now, or its ID is free to be created.
-func (e *external) importable(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (ok bool, err error) {
-	if in.Desired, err = e.resolve(ctx, cr, in, e.Read); err != nil || in.Desired.APIProblem != nil {
+func (e *external) importable(ctx context.Context, in spec.Inputs) (ok bool, err error) {
+	if in.Desired, err = e.resolve(ctx, in, e.Read); err != nil || in.Desired.APIProblem != nil {
 		return false, err
 	}
 	listed, err := e.ListAPI(ctx, in.Desired.APIID)
@@ -177,9 +179,9 @@ func (e *external) importable(ctx context.Context, cr *v1alpha1.Subscription, in
 		return false, err
 	}
 	// An invalid ID is empty here, and matches nothing.
-	id, _, _ := requestedID(cr, nil)
+	id, _, _ := requestedID(e.CR, nil)
 	if live := owner.Decide(in.Desired, listed, nil, owner.Named(id)).Ours; live != nil {
-		theirs, err := e.owners.OwnedByOther(ctx, cr, in, live)
+		theirs, err := e.owners.Loses(ctx, in, owner.Imported, live)
 		return err == nil && !theirs, err
 	}
 	exists, err := e.mayExist(ctx, id)
@@ -188,8 +190,8 @@ func (e *external) importable(ctx context.Context, cr *v1alpha1.Subscription, in
 
 // noteTokenRivals remembers the API's other subscriptions while the gateway refuses an update's
 // token as taken. One of them has the token, and a change among them may free it.
-func (e *external) noteTokenRivals(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) {
-	if b == nil || !cr.Status.Deployed || records.AppliedReason(cr) != v1alpha1.ReasonConflict {
+func (e *external) noteTokenRivals(ctx context.Context, b *record.Baseline, refusal xpv2.ConditionReason) {
+	if b == nil || !e.CR.Status.Deployed || refusal != v1alpha1.ReasonConflict {
 		return
 	}
 	// A revocation may be queued behind this list.
@@ -222,8 +224,9 @@ func occupies(cr *v1alpha1.Subscription) scheduling.UniqueValues {
 // awaits returns the keys of the unique values that a resource was refused.
 func awaits(cr *v1alpha1.Subscription) []string {
 	// An import that another resource owns reports ImmutableField, like a mismatch.
-	refusedImport := !cr.Status.Deployed && records.AppliedReason(cr) == v1alpha1.ReasonImmutableField
-	if !conditions.HasConflict(cr) && !refusedImport {
+	previous := spec.PreviousOf(cr)
+	refusedImport := !cr.Status.Deployed && previous.Reason == v1alpha1.ReasonImmutableField
+	if !previous.Conflict && !refusedImport {
 		return nil
 	}
 	api := cr.Status.AtProvider.APIID

@@ -41,21 +41,18 @@ import (
 
 // Setup adds the controller of Subscriptions to a manager, once their CRD is there.
 func Setup(mgr ctrl.Manager, o scheduling.Options) error {
-	c := newController(o.Clock.Now)
+	c := newController()
 	k := newKind(c, mgr.GetClient())
-	k.Survey = func(all iter.Seq[*v1alpha1.Subscription]) { o.Gateways.SetSubscriptionOwners(c.surveyOf(all)) }
+	k.Survey = func(all iter.Seq[*v1alpha1.Subscription]) {
+		o.Gateways.SetSubscriptionOwners(c.surveyOf(all, o.Clock.Now))
+	}
 	k.Export = o.Metrics.ExportDeadlines
 	return k.Setup(mgr, o)
 }
 
 // Kind returns the definition of a new Subscription controller.
 func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Subscription] {
-	return KindWithClock(kube, time.Now)
-}
-
-// KindWithClock is Kind for tests that set the time.
-func KindWithClock(kube client.Client, now func() time.Time) *scheduling.Kind[*v1alpha1.Subscription] {
-	return newKind(newController(now), kube)
+	return newKind(newController(), kube)
 }
 
 func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subscription] {
@@ -101,7 +98,7 @@ func secretNames(cr *v1alpha1.Subscription) (names []string) {
 // dueTimes returns when a Subscription has work that only the clock triggers.
 func dueTimes(cr *v1alpha1.Subscription) (due []time.Time) {
 	at := cr.Status.AtProvider
-	if t := cr.Spec.ExpiresAt; t != nil && (at.Status == gateway.SubscriptionActive || records.AppliedReason(cr) == v1alpha1.ReasonApplied) {
+	if t := cr.Spec.ExpiresAt; t != nil && (at.Status == gateway.SubscriptionActive || spec.PreviousOf(cr).Reason == v1alpha1.ReasonApplied) {
 		due = append(due, t.Time)
 	}
 	if at.NextRotationAt != nil {

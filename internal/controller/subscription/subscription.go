@@ -24,7 +24,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
@@ -34,7 +33,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	obs "github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -51,13 +49,12 @@ import (
 //     takes them from the spec, and an import first completes the spec: see recordCreated and lateInitialize.
 
 // Observe decides the reconcile. It never writes to the gateway.
-func (e *external) Observe(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalObservation, error) {
-	e.leaks.Store(ctx, cr)
-	defer e.leaks.Report(ctx, cr)
-	o, err := e.observe(ctx, cr)
+func (e *external) Observe(ctx context.Context, _ *v1alpha1.Subscription) (managed.ExternalObservation, error) {
+	e.leaks.Store(ctx)
+	o, err := e.observe(ctx)
 	e.memory.refusals.cause = rules.CauseOf(err)
-	if err != nil {
-		return managed.ExternalObservation{}, e.reportError(cr, err, false)
+	if err := e.finish(ctx, err, false); err != nil {
+		return managed.ExternalObservation{}, err
 	}
 	e.observation = *o
 	return o.result(), nil
@@ -65,109 +62,110 @@ func (e *external) Observe(ctx context.Context, cr *v1alpha1.Subscription) (mana
 
 // observe runs the phases in order. The first phase that returns an observation or an error
 // decides the reconcile.
-func (e *external) observe(ctx context.Context, cr *v1alpha1.Subscription) (*observation, error) {
-	in, err := e.loadInputs(ctx, cr)
+func (e *external) observe(ctx context.Context) (*observation, error) {
+	in, err := e.loadInputs(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if meta.WasDeleted(cr) {
+	if meta.WasDeleted(e.CR) {
 		// A deletion needs the records, and nothing of the spec.
-		return e.observeDeleted(ctx, cr, in)
+		return e.observeDeleted(ctx, in)
 	}
-	if e.lateInitializeAgain(cr, in.Baseline) {
+	if e.lateInitializeAgain(in.Baseline) {
 		// The runtime stores the fields, and that change brings the next reconcile.
 		return &observation{exists: true, lateInitialized: true}, nil
 	}
-	if in, err = e.resolveInputs(ctx, cr, in); err != nil {
+	if in, err = e.resolveInputs(ctx, in); err != nil {
 		return nil, err
 	}
 	if in.Baseline == nil {
-		return e.observeNew(ctx, cr, in)
+		return e.observeNew(ctx, in)
 	}
 
-	live, err := e.readOwned(ctx, cr, in)
+	live, err := e.readOwned(ctx, in)
 	if err != nil {
 		return nil, err
 	}
 	if live == nil {
-		return e.observeGone(ctx, cr, in)
+		return e.observeGone(ctx, in)
 	}
 	var o *observation
-	if in.Baseline, o, err = e.verifyOwned(ctx, cr, in, live); o != nil || err != nil {
+	if in.Baseline, o, err = e.verifyOwned(ctx, in, live); o != nil || err != nil {
 		return o, err
 	}
-	return e.observeExisting(ctx, cr, in, live)
+	return e.observeExisting(ctx, in, live)
 }
 
 // Create sends a create, and adopts the subscription that the create conflicts with. If Observe has found
 // the result of an earlier create, Create only records that result.
-func (e *external) Create(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalCreation, error) {
-	defer e.leaks.Report(ctx, cr)
-	return managed.ExternalCreation{}, e.reportError(cr, e.create(ctx, cr, *e.observation.create), true)
+func (e *external) Create(ctx context.Context, _ *v1alpha1.Subscription) (managed.ExternalCreation, error) {
+	return managed.ExternalCreation{}, e.finish(ctx, e.create(ctx, *e.observation.create), true)
 }
 
-func (e *external) create(ctx context.Context, cr *v1alpha1.Subscription, c creation) error {
+func (e *external) create(ctx context.Context, c creation) error {
 	if c.recovered != nil {
-		return e.recordRecovered(cr, c, c.recovered)
+		return e.recordRecovered(c, c.recovered)
 	}
-	t, fingerprint, err := e.beforePost(ctx, cr, c)
+	t, fingerprint, err := e.beforePost(ctx, c)
 	if err != nil {
 		// Nothing was sent, so no result can turn up later.
-		e.closeAttempt(cr, c)
+		e.closeAttempt(c)
 		return err
 	}
-	return e.post(ctx, cr, c, t, fingerprint)
+	return e.post(ctx, c, t, fingerprint)
 }
 
 // Update changes the subscription in place, or takes the next step of its replacement.
-func (e *external) Update(ctx context.Context, cr *v1alpha1.Subscription) (_ managed.ExternalUpdate, err error) {
-	defer e.leaks.Report(ctx, cr)
-	o := &e.observation
+func (e *external) Update(ctx context.Context, _ *v1alpha1.Subscription) (managed.ExternalUpdate, error) {
+	return managed.ExternalUpdate{}, e.finish(ctx, e.update(ctx, &e.observation), false)
+}
+
+func (e *external) update(ctx context.Context, o *observation) (err error) {
 	if o.check != nil {
-		if o, err = e.checkToken(ctx, cr, *o.check); err != nil || o.check != nil || o.result().ResourceUpToDate {
-			return managed.ExternalUpdate{}, e.reportError(cr, err, false)
+		if o, err = e.checkToken(ctx, *o.check); err != nil || o.check != nil || o.result().ResourceUpToDate {
+			return err
 		}
 	}
 	if o.ask != nil || o.revived {
-		return managed.ExternalUpdate{}, e.reportError(cr, e.prepareNext(ctx, cr, o), false)
+		return e.prepareNext(ctx, o)
 	}
 
 	var b *record.Baseline
 	if o.replace != nil {
-		b, err = o.replace.Baseline, e.replacer.Take(ctx, cr, *o.replace)
+		b, err = o.replace.Baseline, e.replacer.Take(ctx, *o.replace)
 	} else {
-		b, err = o.change.Baseline, e.updater.Apply(ctx, cr, *o.change)
+		b, err = o.change.Baseline, e.updater.Apply(ctx, *o.change)
 		if err == nil && e.leaks.State().Replaces {
 			// The next reconcile lets the new token through.
 			scheduling.ReconcileAt(ctx, e.Now().Add(leaks.Pause))
 		}
 	}
 	if gateway.IsNotFound(err) {
-		err = scheduling.RetryAfter(errors.Errorf("the gateway did not find subscription %q to update; reading it again", b.ID), 0)
+		return scheduling.RetryAfter(errors.Errorf("the gateway did not find subscription %q to update; reading it again", b.ID), 0)
 	}
-	err = e.reportError(cr, err, false)
-	e.noteTokenRivals(ctx, cr, b)
-	return managed.ExternalUpdate{}, err
+	if p := problemOf(err); p != nil {
+		e.noteTokenRivals(ctx, b, p.Reason)
+	}
+	return err
 }
 
 // Delete deletes the subscription that Observe found.
 func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalDelete, error) {
 	d := e.observation.remove
-	conditions.Set(cr, xpv2.Deleting())
 	err := e.Gateway.DeleteSubscription(ctx, d.id)
 	if err != nil && !gateway.IsNotFound(err) {
 		return managed.ExternalDelete{}, err
 	}
 	if d.Baseline == nil {
 		// The subscription was the result of a pending create.
-		e.owners.ReleaseAll(cr)
+		e.owners.ReleaseAll()
 		records.SetRefused(cr)
-		return managed.ExternalDelete{}, e.records.StoreResultDeleted(ctx, cr)
+		return managed.ExternalDelete{}, e.records.StoreResultDeleted(ctx)
 	}
-	e.NoteDeleted(err == nil && d.id != records.SecondID(cr))
+	e.memory.deleted = err == nil && d.id != records.SecondID(cr)
 	if d.id == d.Baseline.ID {
-		e.owners.ReportLeftBehind(cr)
-		e.EndReadLag(cr)
+		e.owners.ReportLeftBehind()
+		e.EndReadLag()
 	}
 	if d.Busy(cr) {
 		// The next reconcile looks for a second subscription, or the result of a pending create.
@@ -175,7 +173,7 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	}
 	if err != nil {
 		if err := e.ConfirmGone(ctx, d.Baseline); err != nil {
-			return managed.ExternalDelete{}, e.reportError(cr, err, false)
+			return managed.ExternalDelete{}, e.finish(ctx, err, false)
 		}
 	}
 	scheduling.Deleted(ctx)
@@ -231,7 +229,7 @@ func immutable(field, was, is string) *rules.Problem {
 }
 
 // post sends the create, and records its outcome.
-func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, c creation, t token.Token, fingerprint string) error {
+func (e *external) post(ctx context.Context, c creation, t token.Token, fingerprint string) error {
 	d, sent := c.Desired, e.Now()
 	s, err := e.Gateway.CreateSubscription(ctx, gateway.SubscriptionCreate{
 		ExternalRefID:         c.Attempt.RequestedID,
@@ -246,10 +244,10 @@ func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, c creati
 	switch {
 	case gateway.IsConflict(err):
 		e.memory.refusals.fingerprint = fingerprint
-		return e.adopt(ctx, cr, c, t)
+		return e.adopt(ctx, c, t)
 	case err != nil:
 		if !gateway.MayHaveBeenApplied(err) {
-			e.closeAttempt(cr, c)
+			e.closeAttempt(c)
 		}
 		if gateway.IsAPIMissing(err) && c.Baseline != nil {
 			e.Gateway.ReportParent(remote.APIParent(d.APIID), obs.Lost)
@@ -258,94 +256,95 @@ func (e *external) post(ctx context.Context, cr *v1alpha1.Subscription, c creati
 		}
 		return e.NoteMissingAPI(d, err)
 	case e.Target.Unconfirmed(c.Baseline, s.GatewayID):
-		return e.rollBack(ctx, cr, c, s)
+		return e.rollBack(ctx, c, s)
 	}
-	e.owners.ReserveCreated(cr, c.Attempt, s)
+	e.owners.ReserveCreated(c.Attempt, s)
 	// Before the lock is free, so that the next create's shared list includes this subscription.
 	e.Gateway.CacheSubscription(e.Read, s)
-	e.owners.Unlock(cr)
-	e.NoteCreated(cr, s, sent)
-	e.recordCreated(cr, c, s, d.Fields(), v1alpha1.OriginCreated, &t)
+	e.owners.Unlock()
+	e.StartReadLag()
+	e.memory.created, e.memory.createSent = s, sent
+	e.recordCreated(c, s, d.Fields(), v1alpha1.OriginCreated, &t)
 	return nil
 }
 
 // adopt handles the 409 of a create. It adopts the conflicting subscription if that is provably
 // this resource's, and reports a conflict otherwise.
-func (e *external) adopt(ctx context.Context, cr *v1alpha1.Subscription, c creation, t token.Token) error {
+func (e *external) adopt(ctx context.Context, c creation, t token.Token) error {
 	if c.earlierPending {
 		// The create may have conflicted with the late result of this resource's earlier create.
-		switch found, ambiguous, err := e.owners.FindResult(ctx, cr, c.Inputs); {
+		switch found, ambiguous, err := e.owners.FindResult(ctx, c.Inputs); {
 		case err != nil:
 			return err
 		case ambiguous != nil:
 			return ambiguous
 		case found != nil:
-			return e.recordRecovered(cr, c, found)
+			return e.recordRecovered(c, found)
 		}
 	}
 
 	// Reading the conflicting subscription also reveals the gateway's generation.
-	there, err := e.owners.FindObstacles(ctx, cr, c.Inputs)
+	there, err := e.owners.FindObstacles(ctx, c.Inputs)
 	if err != nil {
 		return err
 	}
-	if err := e.checkMissedRead(cr, c, there); err != nil {
+	if err := e.checkMissedRead(c, there); err != nil {
 		return err
 	}
 	e.memory.refusals.obstacles = there.Key()
 
-	switch v := e.owners.DecideConflict(cr, c.Inputs, there); {
-	case v.Ours != nil && e.owners.Reserve(cr, v.Ours):
-		e.recordAdopted(cr, c, v.Ours, nil)
+	switch v := e.owners.DecideConflict(c.Inputs, there); {
+	case v.Ours != nil && e.owners.Reserve(v.Ours):
+		e.recordAdopted(c, v.Ours, nil)
 		return nil
 	case v.NeedsProof && e.Policies.ShouldUpdate(): // The proof is an update.
 		for _, s := range v.Candidates {
-			if proven, err := e.prove(ctx, cr, c, t, &s); err != nil {
+			if proven, err := e.prove(ctx, c, t, &s); err != nil {
 				return err
 			} else if proven {
-				e.recordAdopted(cr, c, &s, &t)
+				e.recordAdopted(c, &s, &t)
 				return nil
 			}
 		}
 	}
-	return e.refuseConflict(cr, c, t, there)
+	return e.refuseConflict(c, t, there)
 }
 
 // recordCreated records the baseline of a created, recovered or adopted subscription, in the
 // annotations that the runtime stores after Create. t is nil if the subscription's token is unknown.
-func (e *external) recordCreated(cr *v1alpha1.Subscription, c creation, s *gateway.Subscription, fields map[string]string, origin v1alpha1.Origin, t *token.Token) {
+func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map[string]string, origin v1alpha1.Origin, t *token.Token) {
 	b := record.Baseline{Fields: fields, PlanChoice: c.Desired.Plan.Choice}
-	rotation := cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	rotation := e.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	if c.RotationOpen && c.Baseline == nil {
 		// Keeper.PublishBeforeCreate has handled the request, unless it had to keep the token.
-		rotation = cr.Status.AtProvider.HandledRotation
+		rotation = e.CR.Status.AtProvider.HandledRotation
 	}
 	orphaned := e.Gateway.TakeOrphaned(e.Subscriber())
 	if was := c.Baseline; was != nil {
 		if !orphaned {
 			// Otherwise the deletion counts against the RestApi, or was the provider's own.
-			e.contests.Recreated(cr.GetUID(), e.Now())
+			e.contests.Recreated(e.CR.GetUID(), e.Now())
 		}
-		e.Recorder.Event(cr, events.Recreated(describeRecreated(was.ID, s.ID)))
+		e.Recorder.Event(e.CR, events.Recreated(describeRecreated(was.ID, s.ID)))
 		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDs
 		b.SuspendedForLeak = was.SuspendedForLeak
-		if was.ID != s.ID && spec.Replaceable(cr) {
-			b.FormerIDs = records.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(cr))
+		if was.ID != s.ID && spec.Replaceable(e.CR) {
+			b.FormerIDs = records.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(e.CR))
 		}
 		if t == nil || c.keepToken {
 			// The subscription may lack the token that a rotation requested.
-			rotation = cr.Status.AtProvider.HandledRotation
+			rotation = e.CR.Status.AtProvider.HandledRotation
 		}
 	}
-	records.SetCreated(cr, e.records.WithLocation(b, s), origin, rotation)
+	records.SetCreated(e.CR, e.records.WithLocation(b, s), origin, rotation)
 	e.forgetSubscription()
 	switch {
 	case t != nil:
-		e.tokens.MarkCreated(cr, *t)
-	case origin == v1alpha1.OriginAdopted || !e.Legacy():
+		e.tokens.MarkCreated(*t)
+	case origin == v1alpha1.OriginAdopted || !e.Gateway.UpdatesOnlyStatus():
 		// The token is unknown until an update sets it. A legacy gateway has no such update, but
 		// there a new token waits until earlier creates have settled, so the annotation is right.
-		records.RemoveCreateToken(cr)
+		records.RemoveCreateToken(e.CR)
 	}
 }
 

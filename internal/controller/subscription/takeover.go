@@ -33,7 +33,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -43,11 +42,11 @@ import (
 // observeTakeover is the phase that finds the subscription of a predecessor, after a cluster was
 // rebuilt. It goes by a restored connection Secret or, under ownership Exclusive, by the application.
 // It returns no observation if an import or a create is next.
-func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (spec.Inputs, *observation, error) {
-	if !e.mayHavePredecessor(cr, in) {
+func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.Inputs, *observation, error) {
+	if !e.mayHavePredecessor(in) {
 		return in, nil, nil
 	}
-	secret, err := e.records.ReadRestoredSecret(ctx, cr, in)
+	secret, err := e.records.ReadRestoredSecret(ctx, in)
 	recorded := in.Baseline != nil && secret.ID == in.Baseline.ID && !secret.Abandoned()
 	if err != nil || (secret.ID == "" || recorded) && !e.Gateway.Exclusive() {
 		return in, nil, err
@@ -60,28 +59,28 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 	if err != nil {
 		return in, nil, err
 	}
-	v, unowned, err := e.owners.FindPredecessor(ctx, cr, in, listed, secret)
+	v, unowned, err := e.owners.FindPredecessor(ctx, in, listed, secret)
 	if err != nil {
 		return in, nil, err
 	}
 	if v.Ours == nil {
 		// Even if the takeover is refused below, the user learns that these may have a leaked token.
-		e.leaks.NoteUnowned(cr, unowned)
+		e.leaks.NoteUnowned(unowned)
 	}
-	named, only := meta.GetExternalName(cr), spec.OnlyTakesOver(cr, e.Policies)
+	named, only := meta.GetExternalName(e.CR), spec.OnlyTakesOver(e.CR, e.Policies)
 	bySecret := v.Ours != nil && v.Ours.ID == secret.ID
 	namesExisting := in.Baseline == nil && slices.ContainsFunc(listed, spec.HasID(named))
 	switch {
 	case namesExisting && (!bySecret || !v.Has(named)):
 		// The user has chosen an import. The Secret adds nothing, but may be from an older backup.
 		if i := slices.IndexFunc(unowned, spec.HasID(named)); i >= 0 && e.Gateway.Exclusive() {
-			in, err = e.claimWith(ctx, cr, in, &unowned[i], secret)
+			in, err = e.claimWith(ctx, in, &unowned[i], secret)
 		}
 		return in, nil, err
-	case bySecret && named != secret.ID && !e.owners.MayReattach(cr):
-		return in, nil, owner.ReattachRefused(cr, secret.ID)
+	case bySecret && named != secret.ID && !e.owners.MayReattach():
+		return in, nil, owner.ReattachRefused(e.CR, secret.ID)
 	case v.Ours != nil:
-		o, err := e.takeOver(ctx, cr, in, v, secret)
+		o, err := e.takeOver(ctx, in, v, secret)
 		if err != nil {
 			return in, nil, err
 		}
@@ -89,14 +88,14 @@ func (e *external) observeTakeover(ctx context.Context, cr *v1alpha1.Subscriptio
 		return in, o, nil
 	case v.NeedsPlan:
 		return in, nil, in.Desired.Plan.Problem
-	case v.Doubt != nil && (in.Baseline != nil || spec.GeneratesToken(cr) || only):
+	case v.Doubt != nil && (in.Baseline != nil || spec.GeneratesToken(e.CR) || only):
 		// A create would add a token, or bring back a token that a replacement withdrew. Only a first create
 		// with a user's token goes ahead, because its 409 says more.
-		return in, nil, e.owners.RefuseCandidates(cr, in.Desired, v.Candidates, v.Doubt)
+		return in, nil, e.owners.RefuseCandidates(in.Desired, v.Candidates, v.Doubt)
 	case only:
 		return in, nil, nil
 	}
-	in, err = e.claimForCreate(ctx, cr, in, secret, unowned)
+	in, err = e.claimForCreate(ctx, in, secret, unowned)
 	return in, nil, err
 }
 
@@ -111,49 +110,49 @@ func decideAdoption(id, externalName, idInSecret string) plan.Reason {
 
 // mayHavePredecessor reports whether a takeover is worth a look. The next phases report an API that does not
 // resolve, and recover a pending create.
-func (e *external) mayHavePredecessor(cr *v1alpha1.Subscription, in spec.Inputs) bool {
-	switch only := spec.OnlyTakesOver(cr, e.Policies); {
-	case only && e.stillNothingToTakeOver(cr, in.Desired), !only && !e.Policies.ShouldCreate():
+func (e *external) mayHavePredecessor(in spec.Inputs) bool {
+	switch only := spec.OnlyTakesOver(e.CR, e.Policies); {
+	case only && e.stillNothingToTakeOver(in.Desired), !only && !e.Policies.ShouldCreate():
 		return false
-	case in.Desired.APIProblem != nil, e.records.PendingHere(in), e.records.PendingElsewhere(cr):
+	case in.Desired.APIProblem != nil, e.records.PendingHere(in), e.records.PendingElsewhere():
 		return false
 	}
-	return in.Baseline == nil || e.mayHaveSuccessor(cr)
+	return in.Baseline == nil || e.mayHaveSuccessor()
 }
 
 // mayHaveSuccessor reports whether another subscription may have replaced the recorded subscription. A leak
 // causes a replacement under every policy, and records from a backup do not show it.
-func (e *external) mayHaveSuccessor(cr *v1alpha1.Subscription) bool {
-	return spec.Replaceable(cr) || e.Gateway.Exclusive() && !e.memory.hadSubscription
+func (e *external) mayHaveSuccessor() bool {
+	return spec.Replaceable(e.CR) || e.Gateway.Exclusive() && !e.memory.hadSubscription
 }
 
 // takeOver records a subscription, and compares it with the spec. The Secret is claimed first, so that
 // a takeover that is interrupted finds it again.
-func (e *external) takeOver(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, v owner.Verdict, secret records.RestoredSecret) (o *observation, err error) {
+func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict, secret records.RestoredSecret) (o *observation, err error) {
 	for _, s := range []*gateway.Subscription{v.Ours, v.Second} {
-		if s != nil && !e.owners.Reserve(cr, s) {
+		if s != nil && !e.owners.Reserve(s) {
 			return nil, scheduling.RetryAfter(errors.New("waiting for another Subscription, which is taking over a subscription of the same application"), owner.LockPause)
 		}
 	}
-	if in, err = e.claimWith(ctx, cr, in, v.Ours, secret); err != nil {
+	if in, err = e.claimWith(ctx, in, v.Ours, secret); err != nil {
 		return nil, err
 	}
-	was, named := in.Baseline, meta.GetExternalName(cr)
-	e.replacer.Inherit(cr, v, secret)
+	was, named := in.Baseline, meta.GetExternalName(e.CR)
+	e.replacer.Inherit(v, secret)
 	if was == nil && named != "" {
 		// The manifest is that of an import, and may lack the fields that were filled in.
-		o, err = e.importSubscription(ctx, cr, in, v.Ours.ID)
-		if !cr.Status.Deployed {
-			replacement.Drop(cr)
+		o, err = e.importSubscription(ctx, in, v.Ours.ID)
+		if !e.CR.Status.Deployed {
+			replacement.Drop(e.CR)
 		}
 		return o, err
 	}
 
-	records.RemoveCreateToken(cr)
+	records.RemoveCreateToken(e.CR)
 	e.forgetSubscription()
 	e.tokens.ResetCheck()
 	if secret.ID == v.Ours.ID {
-		if err := e.tokens.Inherit(ctx, cr, secret); err != nil {
+		if err := e.tokens.Inherit(ctx, secret); err != nil {
 			return nil, err
 		}
 	}
@@ -163,19 +162,19 @@ func (e *external) takeOver(ctx context.Context, cr *v1alpha1.Subscription, in s
 		b.SuspendedForLeak = was.SuspendedForLeak
 	}
 	in.Baseline, in.Attempt = e.records.WithLocation(b, v.Ours), nil
-	if err := e.records.StoreTakeover(ctx, cr, in.Baseline); err != nil {
-		replacement.Drop(cr)
+	if err := e.records.StoreTakeover(ctx, in.Baseline); err != nil {
+		replacement.Drop(e.CR)
 		return nil, err
 	}
-	e.owners.NoteOwner(cr, in.Baseline)
-	e.reportAdopted(cr, v.Ours)
-	e.leaks.Reopen(cr)
-	return e.observeExisting(ctx, cr, in, v.Ours)
+	e.owners.NoteOwner(in.Baseline)
+	e.reportAdopted(v.Ours)
+	e.leaks.Reopen()
+	return e.observeExisting(ctx, in, v.Ours)
 }
 
 // claimWith claims the Secret of a subscription that is taken over. A restored Secret may be older than
 // that subscription, and name another that is gone.
-func (e *external) claimWith(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, owned *gateway.Subscription, secret records.RestoredSecret) (spec.Inputs, error) {
+func (e *external) claimWith(ctx context.Context, in spec.Inputs, owned *gateway.Subscription, secret records.RestoredSecret) (spec.Inputs, error) {
 	if secret.ID != owned.ID {
 		if !secret.Abandoned() {
 			return in, nil
@@ -184,61 +183,68 @@ func (e *external) claimWith(ctx context.Context, cr *v1alpha1.Subscription, in 
 			return in, err
 		}
 	}
-	return e.claim(ctx, cr, in, secret)
+	return e.claim(ctx, in, secret)
 }
 
 // claimForCreate claims a restored Secret whose subscription the gateway has lost, so that the create can
 // publish its token. It refuses a generated token that a rotation may have withdrawn.
-func (e *external) claimForCreate(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, secret records.RestoredSecret, unowned []gateway.Subscription) (spec.Inputs, error) {
+func (e *external) claimForCreate(ctx context.Context, in spec.Inputs, secret records.RestoredSecret, unowned []gateway.Subscription) (spec.Inputs, error) {
 	if !secret.Abandoned() {
 		return in, nil
 	}
 	if exists, err := e.ExistsShared(ctx, e.Read, secret.ID); exists || err != nil {
 		return in, err
 	}
-	if i := slices.IndexFunc(unowned, secret.Predates); i >= 0 && spec.GeneratesToken(cr) {
+	if i := slices.IndexFunc(unowned, secret.Predates); i >= 0 && spec.GeneratesToken(e.CR) {
 		return in, remote.RetryWithin(e.Options.PollInterval, rules.Problemf(v1alpha1.ReasonAdoptionRefused, "connection Secret %q names subscription %q, which the unowned subscription %q seems to have replaced; "+
-			"set the provider config's spec.ownership to Exclusive, restore a later copy of the Secret, or name another Secret in spec.writeConnectionSecretToRef, which gets a new token", connectionsecret.Name(cr), secret.ID, unowned[i].ID))
+			"set the provider config's spec.ownership to Exclusive, restore a later copy of the Secret, or name another Secret in spec.writeConnectionSecretToRef, which gets a new token", connectionsecret.Name(e.CR), secret.ID, unowned[i].ID))
 	}
-	if err := records.LeaveToItsWriter(ctx, e.Kube, cr, connectionsecret.Name(cr)); err != nil {
+	if err := records.LeaveToItsWriter(ctx, e.Kube, e.CR, connectionsecret.Name(e.CR)); err != nil {
 		return in, err
 	}
-	if dropped, err := e.dropIfWithdrawn(ctx, cr, in, secret); dropped || err != nil {
+	if dropped, err := e.dropIfWithdrawn(ctx, in, secret); dropped || err != nil {
 		return in, err
 	}
-	return e.claim(ctx, cr, in, secret)
+	return e.claim(ctx, in, secret)
 }
 
 // claim takes over a predecessor's Secret, and with it the record of the last rotation.
-func (e *external) claim(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, r records.RestoredSecret) (spec.Inputs, error) {
-	claimed, err := e.records.ClaimSecret(ctx, cr, r)
+func (e *external) claim(ctx context.Context, in spec.Inputs, r records.RestoredSecret) (spec.Inputs, error) {
+	claimed, err := e.records.ClaimSecret(ctx, r)
 	if claimed && err == nil {
-		in.RotationOpen, err = e.tokens.RestoreHandledRotation(ctx, cr)
+		in.RotationOpen, err = e.tokens.RestoreHandledRotation(ctx)
 	}
 	return in, err
 }
 
-// nothingToTakeOver is the message of a Subscription that only takes over, and has no candidate.
-func (e *external) nothingToTakeOver(d spec.Desired) string {
+// A search has the values that decide whether a Subscription can take a subscription over, beside its spec.
+type search struct {
+	api       string
+	exclusive bool
+}
+
+// reportNothingToTakeOver is the result for a Subscription that only takes over, and has no candidate.
+func (e *external) reportNothingToTakeOver(d spec.Desired) *observation {
+	e.memory.refusals.nothingToTakeOver = search{d.APIID, e.Gateway.Exclusive()}
 	why := "the provider config's spec.ownership is not Exclusive"
 	if e.Gateway.Exclusive() {
 		why = fmt.Sprintf("API %q has no unowned subscription for %s on the spec's plan", d.APIID, owner.DescribeApplication(d.ApplicationID))
 	}
-	return "there is nothing to take over, because " + why + "; to create a subscription, add Create to spec.managementPolicies"
+	return e.reportAbsent(v1alpha1.ReasonNothingToTakeOver, "there is nothing to take over, because "+why+"; to create a subscription, add Create to spec.managementPolicies")
 }
 
 // stillNothingToTakeOver spares a list per poll for each waiting request for access. After the first
-// look, the count of unowned subscriptions shows when another list is worthwhile.
-func (e *external) stillNothingToTakeOver(cr *v1alpha1.Subscription, d spec.Desired) bool {
-	return !e.namesImport(cr) && conditions.GenerationObserved(cr) &&
-		cr.GetCondition(v1alpha1.TypeApplied).Message == e.nothingToTakeOver(d) && !e.Gateway.MayHaveUnowned(d.ApplicationID)
+// search, the count of unowned subscriptions shows when another list is worthwhile.
+func (e *external) stillNothingToTakeOver(d spec.Desired) bool {
+	searched := e.Previous.SawSpec && e.Previous.Reason == v1alpha1.ReasonNothingToTakeOver && e.memory.refusals.nothingToTakeOver == search{d.APIID, e.Gateway.Exclusive()}
+	return searched && !e.namesImport() && !e.Gateway.MayHaveUnowned(d.ApplicationID)
 }
 
 // keepsInheritedToken reports whether a subscription that was taken over keeps its token for now. Without
 // a create, the token can neither be checked nor get its overlap.
-func (e *external) keepsInheritedToken(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) bool {
-	source, _ := spec.TokenSource(cr)
-	return spec.OnlyTakesOver(cr, e.Policies) && source != "" && !records.Imported(in.Baseline) && e.tokens.LastApplied(cr, in, live) == nil
+func (e *external) keepsInheritedToken(in spec.Inputs, live *gateway.Subscription) bool {
+	source, _ := spec.TokenSource(e.CR)
+	return spec.OnlyTakesOver(e.CR, e.Policies) && source != "" && !records.Imported(in.Baseline) && e.tokens.LastApplied(in, live) == nil
 }
 
 func inheritedTokenKept(id string) *rules.Problem {

@@ -48,7 +48,7 @@ func (w *world) survey() owner.Survey {
 	for i := range l.Items {
 		all = append(all, &l.Items[i])
 	}
-	return w.controller.surveyOf(slices.Values(all))
+	return w.controller.surveyOf(slices.Values(all), w.h.Now)
 }
 
 // wantUnowned counts as the provider config's controller does, from the last list.

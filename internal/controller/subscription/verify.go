@@ -42,32 +42,32 @@ import (
 
 // observeToken is the phase that closes leaked tokens, and finds out which token an owned subscription has.
 // It returns no observation if the later phases can go ahead. A revocation in the spec never waits for an answer.
-func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, given spec.Inputs, live *gateway.Subscription) (in spec.Inputs, _ *observation, err error) {
-	seen := leaks.Observed{Owned: live, Accepted: e.updater.AcceptedUpdatedAt(cr), PhaseOver: e.replacer.PhaseIsOver(cr)}
-	if len(cr.Status.Leaks) > 0 || e.tokens.MayDoubt(cr) {
-		if seen.Second, err = e.replacer.ReadSecond(ctx, cr, given.Baseline, given.Desired.Revokes()); err != nil {
+func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *gateway.Subscription) (in spec.Inputs, _ *observation, err error) {
+	seen := leaks.Observed{Owned: live, Accepted: e.updater.AcceptedUpdatedAt(), PhaseOver: e.replacer.PhaseIsOver()}
+	if len(e.CR.Status.Leaks) > 0 || e.tokens.MayDoubt() {
+		if seen.Second, err = e.replacer.ReadSecond(ctx, given.Baseline, given.Desired.Revokes()); err != nil {
 			// The replacement's phase reports the error. Until then, assume the worst.
-			seen.Second = &gateway.Subscription{ID: records.SecondID(cr), Status: gateway.SubscriptionActive}
+			seen.Second = &gateway.Subscription{ID: records.SecondID(e.CR), Status: gateway.SubscriptionActive}
 		}
 	}
 	e.tokens.ForgetOutdatedAnswers(live, seen.Second)
-	if in, err = e.leaks.Observe(ctx, cr, given, seen); err != nil {
+	if in, err = e.leaks.Observe(ctx, given, seen); err != nil {
 		return in, nil, err
 	}
-	if len(leak.Record(cr.Status.Leaks).Open()) > 0 {
+	if len(leak.Record(e.CR.Status.Leaks).Open()) > 0 {
 		// The spec's generation stays the same, but nobody has undone the last update.
-		e.contests.Settled(cr.GetUID())
+		e.contests.Settled(e.CR.GetUID())
 	}
 	found := e.leaks.State()
 	revokes := found.Closing || given.Desired.Revokes() && slices.ContainsFunc([]*gateway.Subscription{live, seen.Second}, func(s *gateway.Subscription) bool {
 		return s != nil && s.Status == gateway.SubscriptionActive
 	})
 
-	t, err := e.tokens.Doubted(ctx, cr, in, live, seen.Second, seen.Accepted)
+	t, err := e.tokens.Doubted(ctx, in, live, seen.Second, seen.Accepted)
 	if t != nil && (revokes || !e.tokens.MayAsk()) {
-		in.TokenInDoubt, t = e.tokens.HoldBack(cr), nil
+		in.TokenInDoubt, t = e.tokens.HoldBack(), nil
 	} else if t == nil && err == nil && !revokes {
-		t, err = e.unproven(ctx, cr, in, live)
+		t, err = e.unproven(ctx, in, live)
 	}
 
 	o := &observation{exists: true}
@@ -77,30 +77,30 @@ func (e *external) observeToken(ctx context.Context, cr *v1alpha1.Subscription, 
 	case len(found.Revived) > 0:
 		o.revived = true
 	case found.Ask != "":
-		o.ask = question(cr, in, found.Ask)
+		o.ask = question(e.CR, in, found.Ask)
 	case t != nil:
 		o.check = &update.Change{Inputs: given, Live: *live, Token: *t}
 	default:
 		return in, nil, nil
 	}
-	e.records.ReportReplacing(ctx, cr, in, live)
-	e.replacer.ReportOverlap(cr)
+	e.records.ReportReplacing(ctx, in, live)
+	e.replacer.ReportOverlap()
 	return in, o, nil
 }
 
 // unproven returns the token to check after a takeover, or nil. Beside an unowned subscription, as one from an
 // overlap, the check's 409 may be that subscription's. So the check is repeated once that subscription is gone.
-func (e *external) unproven(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
+func (e *external) unproven(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
 	if e.memory.checkedBesideUnowned {
-		if unowned, err := e.owners.ListUnowned(ctx, cr, in); err == nil && len(unowned) == 0 {
+		if unowned, err := e.owners.ListUnowned(ctx, in); err == nil && len(unowned) == 0 {
 			e.memory.checkedBesideUnowned = false
 			e.tokens.ForgetApplied()
-			e.tokens.CheckAgain(cr)
+			e.tokens.CheckAgain()
 		}
 	}
-	t, err := e.tokens.Unproven(ctx, cr, in, live)
-	if t != nil && !spec.GeneratesToken(cr) {
-		unowned, _ := e.owners.ListUnowned(ctx, cr, in) // The check goes ahead without this list.
+	t, err := e.tokens.Unproven(ctx, in, live)
+	if t != nil && !spec.GeneratesToken(e.CR) {
+		unowned, _ := e.owners.ListUnowned(ctx, in) // The check goes ahead without this list.
 		e.memory.checkedBesideUnowned = len(unowned) > 0
 	}
 	return t, err
@@ -108,10 +108,10 @@ func (e *external) unproven(ctx context.Context, cr *v1alpha1.Subscription, in s
 
 // observeLeaksWithout is the phase that settles the leaks of a resource without a subscription. It returns no
 // observation unless the gateway has to be asked first.
-func (e *external) observeLeaksWithout(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) *observation {
-	e.leaks.ObserveAbsent(ctx, cr, in)
+func (e *external) observeLeaksWithout(ctx context.Context, in spec.Inputs) *observation {
+	e.leaks.ObserveAbsent(ctx, in)
 	if value := e.leaks.State().Ask; value != "" {
-		return &observation{exists: true, ask: question(cr, in, value)}
+		return &observation{exists: true, ask: question(e.CR, in, value)}
 	}
 	return nil
 }
@@ -124,17 +124,17 @@ func question(cr *v1alpha1.Subscription, in spec.Inputs, value gateway.Secret) *
 }
 
 // checkToken runs the check, and then the phases that waited for it.
-func (e *external) checkToken(ctx context.Context, cr *v1alpha1.Subscription, c update.Change) (*observation, error) {
-	if err := e.tokens.Check(ctx, cr, c.Baseline, c.Token, e.started); err != nil {
+func (e *external) checkToken(ctx context.Context, c update.Change) (*observation, error) {
+	if err := e.tokens.Check(ctx, c.Baseline, c.Token, e.started); err != nil {
 		return nil, err
 	}
-	return e.observeExisting(ctx, cr, c.Inputs, &c.Live)
+	return e.observeExisting(ctx, c.Inputs, &c.Live)
 }
 
 // prepareNext sends the requests whose result the next reconcile needs, and asks for that reconcile.
-func (e *external) prepareNext(ctx context.Context, cr *v1alpha1.Subscription, o *observation) (err error) {
+func (e *external) prepareNext(ctx context.Context, o *observation) (err error) {
 	if o.revived {
-		err = e.leaks.DeleteRevived(ctx, cr)
+		err = e.leaks.DeleteRevived(ctx)
 	} else {
 		_, err = e.tokens.Ask(ctx, *o.ask)
 	}
@@ -146,20 +146,20 @@ func (e *external) prepareNext(ctx context.Context, cr *v1alpha1.Subscription, o
 
 // observeRestoredToken is the phase that keeps a recreate from sending a generated token that was withdrawn
 // after a backup. It returns no observation if the create is next.
-func (e *external) observeRestoredToken(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*observation, error) {
-	if e.memory.hadSubscription || !spec.GeneratesToken(cr) || in.Desired.APIProblem != nil || e.records.PendingHere(in) {
+func (e *external) observeRestoredToken(ctx context.Context, in spec.Inputs) (*observation, error) {
+	if e.memory.hadSubscription || !spec.GeneratesToken(e.CR) || in.Desired.APIProblem != nil || e.records.PendingHere(in) {
 		return nil, nil //nolint:nilerr // The create reports an API that does not resolve.
 	}
-	secret, err := e.records.ReadRestoredSecret(ctx, cr, in)
+	secret, err := e.records.ReadRestoredSecret(ctx, in)
 	if err != nil || secret.ID != in.Baseline.ID || secret.Token() == "" {
 		return nil, err
 	}
-	unowned, err := e.owners.ListUnowned(ctx, cr, in)
+	unowned, err := e.owners.ListUnowned(ctx, in)
 	if err != nil {
 		return nil, err
 	}
 	if !slices.ContainsFunc(unowned, secret.Predates) {
-		_, err = e.dropIfWithdrawn(ctx, cr, in, secret)
+		_, err = e.dropIfWithdrawn(ctx, in, secret)
 		return nil, err
 	}
 	if survived, err := e.apiSurvived(ctx, in, secret); err != nil || !survived {
@@ -169,25 +169,25 @@ func (e *external) observeRestoredToken(ctx context.Context, cr *v1alpha1.Subscr
 	switch e.tokens.Answer(secret.Token()) {
 	case token.Unasked:
 		if e.tokens.MayAsk() {
-			return &observation{exists: true, ask: question(cr, in, secret.Token())}, nil
+			return &observation{exists: true, ask: question(e.CR, in, secret.Token())}, nil
 		}
 	case token.Present:
 		return nil, nil
 	case token.Absent, token.Refused:
 	}
-	return nil, e.dropToken(ctx, cr, secret)
+	return nil, e.dropToken(ctx, secret)
 }
 
 // dropIfWithdrawn removes the generated token from a restored Secret whose subscription the gateway lacks,
 // and reports whether it did. The token stays if the gateway has lost the whole API: then nobody withdrew it.
-func (e *external) dropIfWithdrawn(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, secret records.RestoredSecret) (bool, error) {
-	if !secret.Abandoned() || !spec.GeneratesToken(cr) || secret.Token() == "" {
+func (e *external) dropIfWithdrawn(ctx context.Context, in spec.Inputs, secret records.RestoredSecret) (bool, error) {
+	if !secret.Abandoned() || !spec.GeneratesToken(e.CR) || secret.Token() == "" {
 		return false, nil
 	}
 	if survived, err := e.apiSurvived(ctx, in, secret); err != nil || !survived {
 		return false, err
 	}
-	return true, e.dropToken(ctx, cr, secret)
+	return true, e.dropToken(ctx, secret)
 }
 
 // apiSurvived reports whether the gateway still has the very API that a restored token was issued for.
@@ -199,10 +199,10 @@ func (e *external) apiSurvived(ctx context.Context, in spec.Inputs, secret recor
 	return e.Gateway.ParentPredates(ctx, gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: in.Desired.APIID}, secret.IssuedAt())
 }
 
-func (e *external) dropToken(ctx context.Context, cr *v1alpha1.Subscription, secret records.RestoredSecret) error {
-	if err := e.records.ClaimSecretWithoutToken(ctx, cr, secret); err != nil {
+func (e *external) dropToken(ctx context.Context, secret records.RestoredSecret) error {
+	if err := e.records.ClaimSecretWithoutToken(ctx, secret); err != nil {
 		return err
 	}
-	e.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the token in the restored Secret %q, which may have leaked since the backup; a new token replaces it", connectionsecret.Name(cr))))
+	e.Recorder.Event(e.CR, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the token in the restored Secret %q, which may have leaked since the backup; a new token replaces it", connectionsecret.Name(e.CR))))
 	return nil
 }

@@ -108,9 +108,8 @@ func newWorld(t tester, g emulator.Generation, objects ...client.Object) *world 
 func newWorldWith(t tester, o scenario.Options, objects ...client.Object) *world {
 	t.Helper()
 	w := &world{}
-	o.Clock = scenario.NewClock()
 	w.h = scenario.New(t, func(kube client.Client) *scheduling.Kind[*v1alpha1.Subscription] {
-		w.controller = newController(o.Clock.Now)
+		w.controller = newController()
 		return newKind(w.controller, kube)
 	}, o, objects...)
 	w.testGateway, w.kube = testGateway{Server: w.h.Gateway, t: t}, w.h.Kube

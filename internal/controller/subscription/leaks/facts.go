@@ -42,16 +42,16 @@ type Observed struct {
 }
 
 // gatherFacts reads the resource's Secrets. It first reopens the leaks whose proof may be out of date.
-func (g *Guard) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, o Observed) (f facts, err error) {
-	f = facts{Leaks: cr.Status.Leaks, Generated: spec.GeneratesToken(cr), AskFailed: g.tokens.AskFailed()}
-	if f.Spec, err = g.readSpec(ctx, cr); err != nil {
+func (g *Guard) gatherFacts(ctx context.Context, in spec.Inputs, o Observed) (f facts, err error) {
+	f = facts{Leaks: g.CR.Status.Leaks, Generated: spec.GeneratesToken(g.CR), AskFailed: g.tokens.AskFailed()}
+	if f.Spec, err = g.readSpec(ctx); err != nil {
 		return f, err
 	}
-	written := !g.Legacy() && !o.Accepted.IsZero() && !remote.SameMillisecond(o.Accepted, o.Owned.UpdatedAt)
+	written := !g.Gateway.UpdatesOnlyStatus() && !o.Accepted.IsZero() && !remote.SameMillisecond(o.Accepted, o.Owned.UpdatedAt)
 	if written && o.Owned.UpdatedAt.Before(o.Accepted) {
-		g.Reopen(cr) // The gateway's database was restored.
+		g.Reopen() // The gateway's database was restored.
 	}
-	last := g.tokens.LastApplied(cr, in, o.Owned)
+	last := g.tokens.LastApplied(in, o.Owned)
 	for i, l := range f.Leaks {
 		if l.Confirmed && f.Spec.Is(l) && (written || last == nil || token.SameVersion(last, f.Spec.Version)) {
 			leak.Set(&f.Leaks[i], v1alpha1.LeakReported)
@@ -62,7 +62,7 @@ func (g *Guard) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in s
 	}
 
 	current := o.Owned
-	if state := cr.Status.Replacement; state != nil && (o.Second != nil || token.PublishedInSecond(state.Phase)) {
+	if state := g.CR.Status.Replacement; state != nil && (o.Second != nil || token.PublishedInSecond(state.Phase)) {
 		f.Phase, f.Due, f.SpecIsOther = state.Phase, o.PhaseOver, token.SameVersion(state.Token, f.Spec.Version)
 		if token.PublishedInSecond(state.Phase) && o.Second != nil {
 			// Only the replacement of a leaked generated token changes the second subscription's token.
@@ -70,13 +70,13 @@ func (g *Guard) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in s
 		}
 	}
 	// The provider's own suspension of a leaked token changes updatedAt too.
-	f.SpecIsCurrent = g.tokens.IsLastApplied(cr, in, o.Owned, f.Spec.Token) && (!written || f.leaked(f.Spec) && !isActive(current))
-	if connectionsecret.Name(cr) != "" {
-		if s, _ := connectionsecret.Read(ctx, g.Kube, cr); s != nil && records.IsConnectionSecretOf(s, cr) {
+	f.SpecIsCurrent = g.tokens.IsLastApplied(in, o.Owned, f.Spec.Token) && (!written || f.leaked(f.Spec) && !isActive(current))
+	if connectionsecret.Name(g.CR) != "" {
+		if s, _ := connectionsecret.Read(ctx, g.Kube, g.CR); s != nil && records.IsConnectionSecretOf(s, g.CR) {
 			f.Published = g.withAnswer(token.Token{Value: gateway.Secret(s.Data[records.KeyToken])})
 			f.Previous = g.withAnswer(token.Token{Value: gateway.Secret(s.Data[records.KeyPreviousToken])})
 			f.Leaks.NoteMatches(f.Published.Value.Reveal(), f.Previous.Value.Reveal())
-			if records.Commits(s, cr.Status.Replacement) {
+			if records.Commits(s, g.CR.Status.Replacement) {
 				// A crash has left status behind: the published token is the one that status calls the other.
 				f.Published, f.SpecIsCurrent = candidate{}, false
 			}
@@ -86,12 +86,12 @@ func (g *Guard) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in s
 }
 
 // readSpec reads the spec's token. A Secret that cannot be read is no error, which would block a revocation.
-func (g *Guard) readSpec(ctx context.Context, cr *v1alpha1.Subscription) (candidate, error) {
-	if name, _ := spec.TokenSource(cr); name == "" {
+func (g *Guard) readSpec(ctx context.Context) (candidate, error) {
+	if name, _ := spec.TokenSource(g.CR); name == "" {
 		return candidate{}, nil
 	}
-	t, err := secrets.ReadAnyToken(ctx, g.Kube, cr)
-	leak.Record(cr.Status.Leaks).NoteMatches(t.Value.Reveal(), t.Uncleaned.Reveal())
+	t, err := secrets.ReadAnyToken(ctx, g.Kube, g.CR)
+	leak.Record(g.CR.Status.Leaks).NoteMatches(t.Value.Reveal(), t.Uncleaned.Reveal())
 	return g.withAnswer(t), err
 }
 

@@ -26,7 +26,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
@@ -88,31 +87,31 @@ func (g *Guard) State() State { return g.found }
 
 // Store stores a new report before anything is done about it. If a GitOps tool removed the annotation
 // now, the last write of status would fail with a conflict, and the report would be lost.
-func (g *Guard) Store(ctx context.Context, cr *v1alpha1.Subscription) {
-	if g.NewLeak && cr.Status.Deployed {
+func (g *Guard) Store(ctx context.Context) {
+	if g.NewLeak && g.CR.Status.Deployed {
 		g.memory.unmatched = true
-		_ = g.records.StoreLeaks(ctx, cr) // If this write fails, the token is closed all the same.
+		_ = g.records.StoreLeaks(ctx) // If this write fails, the token is closed all the same.
 	}
 }
 
 // Reopen drops all proof about the leaks, because the resource has another subscription than before, or the
 // gateway has gone back in time.
-func (g *Guard) Reopen(cr *v1alpha1.Subscription) {
-	leak.Record(cr.Status.Leaks).Reopen()
+func (g *Guard) Reopen() {
+	leak.Record(g.CR.Status.Leaks).Reopen()
 }
 
 // Observe is the phase that ends leaked tokens. It suspends each subscription that has such a token, and has
 // the later phases replace the token without the usual waits. secrets.ReadToken keeps a leaked token from ever
 // being applied again.
-func (g *Guard) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, o Observed) (spec.Inputs, error) {
+func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o Observed) (spec.Inputs, error) {
 	g.found, g.unproven = State{}, ""
-	if len(cr.Status.Leaks) == 0 {
+	if len(g.CR.Status.Leaks) == 0 {
 		return in, nil
 	}
 	if !in.Desired.Revokes() || o.Owned.Status == in.Desired.Status {
-		g.FindRevived(ctx, cr, in)
+		g.FindRevived(ctx, in)
 	}
-	f, err := g.gatherFacts(ctx, cr, in, o)
+	f, err := g.gatherFacts(ctx, in, o)
 	if err != nil {
 		return in, err
 	}
@@ -124,10 +123,10 @@ func (g *Guard) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.
 	s.Replaces = s.ClosesCurrent || f.Generated && in.TokenLeaked
 	// A good generated token stays, even if the gateway has gone back to a leaked token.
 	in.RotationDue = s.Replaces && (in.TokenLeaked || f.Spec.Value == "")
-	s.ClosesOwned, s.ClosesSecond = s.closes(cr.Status.Replacement)
+	s.ClosesOwned, s.ClosesSecond = s.closes(g.CR.Status.Replacement)
 	s.Closing = s.ClosesOwned && isActive(o.Owned) || s.ClosesSecond && isActive(o.Second)
 
-	in = g.resumeImport(ctx, cr, in, o.Owned)
+	in = g.resumeImport(ctx, in, o.Owned)
 	s.Status = in.Desired.Status
 	switch {
 	case s.ClosesOwned:
@@ -136,7 +135,7 @@ func (g *Guard) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.
 		// The subscription may be suspended for this very leak.
 		in.Desired.Status = spec.Suspended(o.Owned.Status)
 	}
-	g.setStates(ctx, cr, in, f)
+	g.setStates(ctx, in, f)
 	return in, nil
 }
 
@@ -146,14 +145,14 @@ func isActive(s *gateway.Subscription) bool {
 
 // resumeImport has an imported subscription become active again after its leak. Its spec may have no status
 // to go back to, so the baseline records that the suspension is the provider's.
-func (g *Guard) resumeImport(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) spec.Inputs {
+func (g *Guard) resumeImport(ctx context.Context, in spec.Inputs, live *gateway.Subscription) spec.Inputs {
 	b := *in.Baseline
 	if live.Status != gateway.SubscriptionInactive {
 		b.SuspendedForLeak = g.found.ClosesOwned && isActive(live) && in.Desired.Status == ""
 	}
 	if b.SuspendedForLeak != in.Baseline.SuspendedForLeak && g.Policies.ShouldUpdate() {
 		in.Baseline = &b
-		_ = g.records.StoreAnnotations(ctx, cr, &b) // If this write fails, the token is closed all the same.
+		_ = g.records.StoreAnnotations(ctx, &b) // If this write fails, the token is closed all the same.
 	}
 	if b.SuspendedForLeak && in.Desired.Status == "" {
 		in.Desired.Status = gateway.SubscriptionActive

@@ -20,12 +20,9 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
@@ -36,18 +33,16 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // setStates gives the open leaks the states that follow from the decision.
-func (g *Guard) setStates(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, f facts) {
+func (g *Guard) setStates(ctx context.Context, in spec.Inputs, f facts) {
 	s, m := g.found, g.memory
 	for i, l := range f.Leaks {
-		if l.State != v1alpha1.LeakRemoved && !l.Located && f.Spec.Is(l) && g.isAcknowledged(cr, f) {
+		if l.State != v1alpha1.LeakRemoved && !l.Located && f.Spec.Is(l) && g.isAcknowledged(f) {
 			// Stored at once, because the token's replacement erases the evidence.
 			f.Leaks[i].Located = true
-			_ = g.records.StoreLeaks(ctx, cr) // If this write fails, the token is closed all the same.
+			_ = g.records.StoreLeaks(ctx) // If this write fails, the token is closed all the same.
 		}
 	}
 	closes, state := s.ClosesCurrent || s.ClosesOther, v1alpha1.LeakRemoved
@@ -60,20 +55,20 @@ func (g *Guard) setStates(ctx context.Context, cr *v1alpha1.Subscription, in spe
 	}
 	m.unmatched = m.unmatched && !closes && !in.TokenLeaked
 	before := slices.Clone(f.Leaks)
-	g.setOpen(ctx, cr, in, f, state)
-	if state == v1alpha1.LeakRemoved && !g.isAcknowledged(cr, f) {
+	g.setOpen(ctx, in, f, state)
+	if state == v1alpha1.LeakRemoved && !g.isAcknowledged(f) {
 		g.distrustAnswers(f, before)
 	}
 	if m.unmatched && len(f.Leaks.Open()) == 0 {
 		m.unmatched = false
-		g.Recorder.Event(cr, event.Warning("LeakUnknown", errors.New("the reported hash matches none of this Subscription's tokens, so no token was disabled; kubectl apiplatform whose finds a token's owner")))
+		g.Recorder.Event(g.CR, event.Warning("LeakUnknown", errors.New("the reported hash matches none of this Subscription's tokens, so no token was disabled; kubectl apiplatform whose finds a token's owner")))
 	}
 }
 
 // isAcknowledged reports whether the gateway has accepted the spec's token for this very subscription. Any other
 // proof is a 409, as after a takeover, and another subscription may have caused that.
-func (g *Guard) isAcknowledged(cr *v1alpha1.Subscription, f facts) bool {
-	return f.SpecIsCurrent && (!g.Gateway.Exclusive() || f.Generated || records.CreateToken(cr) != nil)
+func (g *Guard) isAcknowledged(f facts) bool {
+	return f.SpecIsCurrent && (!g.Gateway.Exclusive() || f.Generated || records.CreateToken(g.CR) != nil)
 }
 
 // distrustAnswers keeps leaks unconfirmed while another subscription may have caused the 409 that cleared the
@@ -96,25 +91,25 @@ func (g *Guard) distrustAnswers(f facts, before leak.Record) {
 }
 
 // ObserveAbsent is Observe for a resource that has no subscription at the gateway.
-func (g *Guard) ObserveAbsent(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) {
+func (g *Guard) ObserveAbsent(ctx context.Context, in spec.Inputs) {
 	// A pending create may yet bring a leaked token to the gateway.
-	if len(cr.Status.Leaks) == 0 || g.records.PendingHere(in) || in.Desired.APIProblem != nil {
+	if len(g.CR.Status.Leaks) == 0 || g.records.PendingHere(in) || in.Desired.APIProblem != nil {
 		return
 	}
-	inSpec, err := g.readSpec(ctx, cr)
+	inSpec, err := g.readSpec(ctx)
 	if err != nil {
 		return
 	}
-	g.setOpen(ctx, cr, in, facts{Leaks: cr.Status.Leaks, Generated: spec.GeneratesToken(cr), Spec: inSpec}, v1alpha1.LeakRemoved)
-	for i := range cr.Status.Leaks {
+	g.setOpen(ctx, in, facts{Leaks: g.CR.Status.Leaks, Generated: spec.GeneratesToken(g.CR), Spec: inSpec}, v1alpha1.LeakRemoved)
+	for i := range g.CR.Status.Leaks {
 		// A restore of the gateway can bring a subscription back, so the next reconcile must check again.
-		cr.Status.Leaks[i].Confirmed = false
+		g.CR.Status.Leaks[i].Confirmed = false
 	}
 }
 
 // setOpen gives the open leaks the state that the resource's own subscriptions justify. A leak stays Reported
 // while another subscription may have its token, as after a rebuild or a migration.
-func (g *Guard) setOpen(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, f facts, own v1alpha1.LeakState) {
+func (g *Guard) setOpen(ctx context.Context, in spec.Inputs, f facts, own v1alpha1.LeakState) {
 	listed := false
 	for i, l := range f.Leaks {
 		state := own
@@ -130,10 +125,10 @@ func (g *Guard) setOpen(ctx context.Context, cr *v1alpha1.Subscription, in spec.
 		}
 		if !listed {
 			listed = true
-			g.unproven = g.describeUnowned(ctx, cr, in)
+			g.unproven = g.describeUnowned(ctx, in)
 		}
 		if g.unproven == "" && state == v1alpha1.LeakRemoved && !f.Generated && f.Spec.Is(l) {
-			g.unproven = g.describeOthers(ctx, cr, in, f.Spec.Token)
+			g.unproven = g.describeOthers(ctx, in, f.Spec.Token)
 		}
 		if g.unproven != "" {
 			f.Leaks[i].State = v1alpha1.LeakReported
@@ -144,8 +139,8 @@ func (g *Guard) setOpen(ctx context.Context, cr *v1alpha1.Subscription, in spec.
 const listFailed = "the gateway did not list the API's subscriptions; the provider retries"
 
 // describeUnowned describes the application's active subscriptions without an owner, or returns "".
-func (g *Guard) describeUnowned(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) string {
-	unowned, err := g.listUnowned(ctx, cr, in)
+func (g *Guard) describeUnowned(ctx context.Context, in spec.Inputs) string {
+	unowned, err := g.listUnowned(ctx, in)
 	if err != nil {
 		return listFailed
 	}
@@ -162,8 +157,8 @@ func (g *Guard) describeActive(unowned []gateway.Subscription) string {
 
 // describeOthers returns "" if no other active subscription to the API has a user's leaked token. Such a token
 // can be older than the resource, and be in use under another application.
-func (g *Guard) describeOthers(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, t token.Token) string {
-	d, ours := in.Desired, []string{records.SecondID(cr)}
+func (g *Guard) describeOthers(ctx context.Context, in spec.Inputs, t token.Token) string {
+	d, ours := in.Desired, []string{records.SecondID(g.CR)}
 	if in.Baseline != nil {
 		d, ours = d.WithBaseline(in.Baseline), append(ours, in.Baseline.ID)
 	}
@@ -187,33 +182,33 @@ func (g *Guard) describeOthers(ctx context.Context, cr *v1alpha1.Subscription, i
 	return "another subscription to the API may have it; delete that subscription, or report the leak on its Subscription, before you change the Secret"
 }
 
-// NoteUnowned has Report name the active subscriptions among these, if a leak is open.
-func (g *Guard) NoteUnowned(cr *v1alpha1.Subscription, unowned []gateway.Subscription) {
-	if len(leak.Record(cr.Status.Leaks).Open()) > 0 {
+// NoteUnowned has Explain name the active subscriptions among these, if a leak is open.
+func (g *Guard) NoteUnowned(unowned []gateway.Subscription) {
+	if len(leak.Record(g.CR.Status.Leaks).Open()) > 0 {
 		g.unproven = g.describeActive(unowned)
 	}
 }
 
 // listUnowned gives up soon, because the rest of the reconcile may be a revocation.
-func (g *Guard) listUnowned(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) ([]gateway.Subscription, error) {
+func (g *Guard) listUnowned(ctx context.Context, in spec.Inputs) ([]gateway.Subscription, error) {
 	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
 	defer cancel()
-	return g.owners.ListUnowned(ctx, cr, in)
+	return g.owners.ListUnowned(ctx, in)
 }
 
 // FindRevived looks for subscriptions that this resource has replaced, and that a restore of the gateway's
 // database has brought back. Any of them may have a leaked token.
-func (g *Guard) FindRevived(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) {
+func (g *Guard) FindRevived(ctx context.Context, in spec.Inputs) {
 	b := in.Baseline
-	if len(cr.Status.Leaks) == 0 || len(b.FormerIDs) == 0 {
+	if len(g.CR.Status.Leaks) == 0 || len(b.FormerIDs) == 0 {
 		return
 	}
-	unowned, _ := g.listUnowned(ctx, cr, in) // The next reconcile lists again.
+	unowned, _ := g.listUnowned(ctx, in) // The next reconcile lists again.
 	for _, s := range unowned {
 		if !slices.Contains(b.FormerIDs, s.ID) || !records.MatchesBaseline(b, &s) {
 			continue
 		}
-		g.Reopen(cr)
+		g.Reopen()
 		if g.Policies.ShouldUpdate() && g.Policies.ShouldDelete() {
 			g.found.Revived = append(g.found.Revived, s.ID)
 		}
@@ -221,61 +216,33 @@ func (g *Guard) FindRevived(ctx context.Context, cr *v1alpha1.Subscription, in s
 }
 
 // DeleteRevived deletes the subscriptions that FindRevived has found.
-func (g *Guard) DeleteRevived(ctx context.Context, cr *v1alpha1.Subscription) error {
+func (g *Guard) DeleteRevived(ctx context.Context) error {
 	for _, id := range g.found.Revived {
 		if err := g.Gateway.DeleteSubscription(ctx, id); err != nil && !gateway.IsNotFound(err) {
 			return err
 		}
-		g.Recorder.Event(cr, event.Warning("Replaced", errors.Errorf("deleted the replaced subscription %q again: it was back at the gateway, and may have had a leaked token", id)))
+		g.Recorder.Event(g.CR, event.Warning("Replaced", errors.Errorf("deleted the replaced subscription %q again: it was back at the gateway, and may have had a leaked token", id)))
 	}
 	return nil
 }
 
 // ObserveOnly follows the read of a subscription that the resource only observes, and whose token it has
 // never known.
-func (g *Guard) ObserveOnly(cr *v1alpha1.Subscription) {
-	g.Reopen(cr)
-	g.found.Undecided, g.unproven = len(cr.Status.Leaks) > 0, ""
+func (g *Guard) ObserveOnly() {
+	g.Reopen()
+	g.found.Undecided, g.unproven = len(g.CR.Status.Leaks) > 0, ""
 }
 
-// Report keeps a resource from being Ready while its current token is closed or may have leaked, and says
-// why a leak is still open. A problem that the other phases have found stays, since that problem may keep the
-// token from being replaced.
-func (g *Guard) Report(ctx context.Context, cr *v1alpha1.Subscription) {
-	if len(leak.Record(cr.Status.Leaks).Open()) > 0 {
-		// The proof may be the deletion of another subscription, which does not enqueue this resource.
-		scheduling.KeepPolling(ctx)
-	}
-	if message := g.problem(cr); message != "" {
-		if applied := cr.GetCondition(v1alpha1.TypeApplied); applied.Status != corev1.ConditionFalse || applied.Reason == v1alpha1.ReasonReplacing {
-			conditions.Set(cr, conditions.NotApplied(v1alpha1.ReasonCredentialLeaked, message))
-		}
-		conditions.Set(cr, xpv2.Unavailable().WithMessage(message))
-	}
-	if g.unproven == "" {
-		return
-	}
-	applied, note := cr.GetCondition(v1alpha1.TypeApplied), "a leaked token may still work, because "+g.unproven
-	switch {
-	case applied.Reason == "":
-		applied = conditions.NotApplied(v1alpha1.ReasonCredentialLeaked, note)
-	case applied.Message == "":
-		applied.Message = note
-	case !strings.Contains(applied.Message, g.unproven):
-		applied.Message += "; " + note
-	}
-	conditions.Set(cr, applied)
-}
-
-// problem returns the message of a resource that a leak keeps from being Ready, or "".
-func (g *Guard) problem(cr *v1alpha1.Subscription) string {
+// Explain returns the message of a resource that a leak keeps from being Ready, and the reason why a leak stays
+// open although no subscription of the resource has the token. Either may be empty.
+func (g *Guard) Explain() (problem, unproven string) {
 	switch s := g.found; {
 	case (s.Replaces || s.ClosesOther || s.Undecided) && !g.Policies.ShouldUpdate():
-		return "a leaked token may still work, because spec.managementPolicies lacks Update; add Create, Update and Delete and, for a new token, spec.writeConnectionSecretToRef"
+		return "a leaked token may still work, because spec.managementPolicies lacks Update; add Create, Update and Delete and, for a new token, spec.writeConnectionSecretToRef", g.unproven
 	case s.Replaces:
-		return secrets.LeakProblem(cr).Message
+		return secrets.LeakProblem(g.CR).Message, g.unproven
 	case s.Undecided && s.Ask == "" && !s.ClosesOther:
-		return "a leaked token may still work, because the provider cannot find out which token the subscription has; rotate the token, or add Create to spec.managementPolicies if it is missing"
+		return "a leaked token may still work, because the provider cannot find out which token the subscription has; rotate the token, or add Create to spec.managementPolicies if it is missing", g.unproven
 	}
-	return ""
+	return "", g.unproven
 }

@@ -35,17 +35,17 @@ import (
 )
 
 // DecideConflict says whether a create that got a 409 has collided with this resource's own subscription.
-func (j *Judge) DecideConflict(cr *v1alpha1.Subscription, in spec.Inputs, there Obstacles) Verdict {
+func (j *Judge) DecideConflict(in spec.Inputs, there Obstacles) Verdict {
 	return Decide(in.Desired, there.Listed, there.taken.Has, collision{
-		Policy: j.AdoptionPolicy(cr), Exclusive: j.Gateway.Exclusive(), Generation: j.Gateway.Generation(),
+		Policy: j.AdoptionPolicy(), Exclusive: j.Gateway.Exclusive(), Generation: j.Gateway.Generation(),
 		RequestedID: in.Attempt.RequestedID, RequestedExists: there.exists,
 	})
 }
 
 // AdoptionPolicy resolves IfExclusive. Under ownership Exclusive every policy but Never acts as IfProven,
 // because IfUnique accepts a 409 that another application's token may have caused.
-func (j *Judge) AdoptionPolicy(cr *v1alpha1.Subscription) v1alpha1.SubscriptionAdoptionPolicy {
-	switch p := cr.Spec.AdoptionPolicy; {
+func (j *Judge) AdoptionPolicy() v1alpha1.SubscriptionAdoptionPolicy {
+	switch p := j.CR.Spec.AdoptionPolicy; {
 	case p != v1alpha1.SubscriptionAdoptNever && j.Gateway.Exclusive():
 		return v1alpha1.SubscriptionAdoptIfProven
 	case p == v1alpha1.SubscriptionAdoptIfExclusive:
@@ -82,7 +82,7 @@ func (o Obstacles) Key() string {
 }
 
 // FindObstacles reads the subscriptions that the recorded create could conflict with.
-func (j *Judge) FindObstacles(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (Obstacles, error) {
+func (j *Judge) FindObstacles(ctx context.Context, in spec.Inputs) (Obstacles, error) {
 	listed, err := j.ListAPI(ctx, in.Desired.APIID)
 	if err != nil {
 		return Obstacles{}, err
@@ -93,7 +93,7 @@ func (j *Judge) FindObstacles(ctx context.Context, cr *v1alpha1.Subscription, in
 	}
 	// Another application's subscription is never adopted, so its owner does not matter.
 	for _, s := range spec.OfApplication(listed, in.Desired.ApplicationID) {
-		if taken, err := j.TakenByOther(ctx, cr, in, &s); err != nil {
+		if taken, err := j.Loses(ctx, in, Candidate, &s); err != nil {
 			return Obstacles{}, err
 		} else if taken {
 			o.taken.Insert(s.ID)
@@ -104,38 +104,38 @@ func (j *Judge) FindObstacles(ctx context.Context, cr *v1alpha1.Subscription, in
 
 // ConflictWith reports a 409 that led to no adoption. It names candidates only under ownership
 // Exclusive, which trusts every user of the provider config.
-func (j *Judge) ConflictWith(cr *v1alpha1.Subscription, in spec.Inputs, there Obstacles) *rules.Problem {
+func (j *Judge) ConflictWith(in spec.Inputs, there Obstacles) *rules.Problem {
 	candidates := unownedCandidates(in.Desired, there.Listed, there.taken.Has)
 	if !j.Gateway.Exclusive() || len(candidates) == 0 || in.Baseline != nil {
-		return j.Conflict(cr, in.Attempt)
+		return j.Conflict(in.Attempt)
 	}
 	why := &Doubt{
 		"the gateway refuses the ID or the token as taken, and does not show that one of these has it",
 		"If none is this Subscription's, choose another token or spec.forProvider.externalRefId",
 	}
-	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
+	if j.CR.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
 		why = doubtOfPolicy()
 	}
-	return j.RefuseCandidates(cr, in.Desired, candidates, why)
+	return j.RefuseCandidates(in.Desired, candidates, why)
 }
 
 // Conflict says that the ID or the token is taken. It does not say which, nor by whom: the
 // gateway's response is unreliable there, and the owner may be another tenant.
-func (j *Judge) Conflict(cr *v1alpha1.Subscription, a *record.Attempt) *rules.Problem {
+func (j *Judge) Conflict(a *record.Attempt) *rules.Problem {
 	var afterRebuild string
-	if !j.Gateway.Exclusive() && cr.Spec.AdoptionPolicy != v1alpha1.SubscriptionAdoptNever {
+	if !j.Gateway.Exclusive() && j.CR.Spec.AdoptionPolicy != v1alpha1.SubscriptionAdoptNever {
 		afterRebuild = ". After a rebuild of the gateway's only cluster, set the provider config's spec.ownership to Exclusive instead"
 	}
-	if j.AdoptionPolicy(cr) == v1alpha1.SubscriptionAdoptNever {
+	if j.AdoptionPolicy() == v1alpha1.SubscriptionAdoptNever {
 		return rules.Problemf(v1alpha1.ReasonAdoptionRefused,
-			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is %s; choose another spec.forProvider.externalRefId or another token, or allow adoption%s", a.RequestedID, cr.Spec.AdoptionPolicy, afterRebuild)
+			"the ID %q or the token is taken at the gateway, and spec.adoptionPolicy is %s; choose another spec.forProvider.externalRefId or another token, or allow adoption%s", a.RequestedID, j.CR.Spec.AdoptionPolicy, afterRebuild)
 	}
 	return rules.Problemf(v1alpha1.ReasonConflict,
 		"the ID %q or the token is taken at the gateway by a subscription that this Subscription cannot adopt; choose another spec.forProvider.externalRefId or another token, or import your own subscription by setting the annotation crossplane.io/external-name to its ID%s", a.RequestedID, afterRebuild)
 }
 
 // RefuseCandidates names the unowned subscriptions that may be this resource's, and says how to choose.
-func (j *Judge) RefuseCandidates(cr *v1alpha1.Subscription, d spec.Desired, candidates []gateway.Subscription, why *Doubt) *rules.Problem {
+func (j *Judge) RefuseCandidates(d spec.Desired, candidates []gateway.Subscription, why *Doubt) *rules.Problem {
 	slices.SortFunc(candidates, func(a, b gateway.Subscription) int {
 		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), strings.Compare(a.ID, b.ID))
 	})
@@ -147,7 +147,7 @@ func (j *Judge) RefuseCandidates(cr *v1alpha1.Subscription, d spec.Desired, cand
 		named = append(named, fmt.Sprintf("and %d more", more))
 	}
 	reason := v1alpha1.ReasonConflict
-	if cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
+	if j.CR.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
 		reason = v1alpha1.ReasonAdoptionRefused
 	}
 	return remote.RetryWithin(j.Options.PollInterval, rules.Problemf(reason,

@@ -17,7 +17,7 @@ limitations under the License.
 // Package owner decides whether a subscription belongs to a Subscription.
 //
 // The gateway stores no owner. Decide weighs the evidence, and does no I/O. A Judge gathers the facts for it:
-// rivals.go ranks the resources that want the same subscription, and conflict.go, recover.go and takeover.go
+// claims.go ranks the resources that want the same subscription, and conflict.go, recover.go and takeover.go
 // each serve one kind of evidence. unowned.go reports the subscriptions that no resource owns.
 package owner
 
@@ -119,8 +119,8 @@ func (c collision) weigh(d spec.Desired, listed, candidates []gateway.Subscripti
 type lostCreate struct {
 	Attempt *record.Attempt
 	// Born is when the resource was created.
-	Born    time.Time
-	InPlace bool
+	Born       time.Time
+	AcceptsIDs bool
 }
 
 func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) Verdict {
@@ -132,7 +132,7 @@ func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) 
 			if a.AbsentBefore {
 				return Verdict{Ours: &s}
 			}
-		case !c.InPlace && a.Known != nil && !existedBefore(a, s) && !predates(s, c.Born):
+		case !c.AcceptsIDs && a.Known != nil && !existedBefore(a, s) && !predates(s, c.Born):
 			results = append(results, s)
 		}
 	}

@@ -92,10 +92,10 @@ func addIndex(ctx context.Context, indexer client.FieldIndexer, name string, key
 }
 
 // others returns the other Subscriptions that an index has under a key.
-func (j *Judge) others(ctx context.Context, cr *v1alpha1.Subscription, index, key string) ([]v1alpha1.Subscription, error) {
+func (j *Judge) others(ctx context.Context, index, key string) ([]v1alpha1.Subscription, error) {
 	l := &v1alpha1.SubscriptionList{}
 	err := j.Kube.List(ctx, l, client.MatchingFields{index: key})
-	return slices.DeleteFunc(l.Items, func(o v1alpha1.Subscription) bool { return o.GetUID() == cr.GetUID() }), errors.Wrap(err, "cannot list Subscriptions")
+	return slices.DeleteFunc(l.Items, func(o v1alpha1.Subscription) bool { return o.GetUID() == j.CR.GetUID() }), errors.Wrap(err, "cannot list Subscriptions")
 }
 
 // Fingerprint covers the owners of the ID that a resource wants. A change ends its blocked back-off.

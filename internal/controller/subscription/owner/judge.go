@@ -68,48 +68,48 @@ func (r *Registry) Forget(uid types.UID, now time.Time) {
 
 // Reserve keeps other resources from a subscription until this resource's records show it. It fails if
 // another resource was first.
-func (j *Judge) Reserve(cr *v1alpha1.Subscription, s *gateway.Subscription) bool {
-	return j.registry.reservations.Reserve(cr.GetUID(), j.identify(s), j.Now())
+func (j *Judge) Reserve(s *gateway.Subscription) bool {
+	return j.registry.reservations.Reserve(j.CR.GetUID(), j.identify(s), j.Now())
 }
 
 // ReserveID reserves the requested ID until a create that is sent now has settled.
-func (j *Judge) ReserveID(cr *v1alpha1.Subscription, a *record.Attempt) bool {
-	return j.registry.reservations.ReserveUntil(cr.GetUID(), j.identifyID(a.RequestedID), j.Now(), j.Target.WriteDeadline(j.Now()))
+func (j *Judge) ReserveID(a *record.Attempt) bool {
+	return j.registry.reservations.ReserveUntil(j.CR.GetUID(), j.identifyID(a.RequestedID), j.Now(), j.Target.WriteDeadline(j.Now()))
 }
 
 // ReserveCreated reserves the result of a create, and frees the requested ID if the gateway chose another.
-func (j *Judge) ReserveCreated(cr *v1alpha1.Subscription, a *record.Attempt, s *gateway.Subscription) {
-	j.Reserve(cr, s)
+func (j *Judge) ReserveCreated(a *record.Attempt, s *gateway.Subscription) {
+	j.Reserve(s)
 	if s.ID != a.RequestedID {
-		j.registry.reservations.Release(cr.GetUID(), j.identifyID(a.RequestedID))
+		j.registry.reservations.Release(j.CR.GetUID(), j.identifyID(a.RequestedID))
 	}
 }
 
-func (j *Judge) reservedByOther(cr *v1alpha1.Subscription, s *gateway.Subscription) bool {
-	return j.registry.reservations.Reserved(j.identify(s), cr.GetUID(), j.Now())
+func (j *Judge) reservedByOther(s *gateway.Subscription) bool {
+	return j.registry.reservations.Reserved(j.identify(s), j.CR.GetUID(), j.Now())
 }
 
 // Release frees a subscription that turned out not to be this resource's.
-func (j *Judge) Release(cr *v1alpha1.Subscription, s *gateway.Subscription) {
-	j.registry.reservations.Release(cr.GetUID(), j.identify(s))
+func (j *Judge) Release(s *gateway.Subscription) {
+	j.registry.reservations.Release(j.CR.GetUID(), j.identify(s))
 }
 
 // ReleaseRecorded frees the reservation of a subscription whose baseline other resources can see by now.
-func (j *Judge) ReleaseRecorded(cr *v1alpha1.Subscription, b *record.Baseline) {
-	j.registry.reservations.Release(cr.GetUID(), identifyBaseline(b))
+func (j *Judge) ReleaseRecorded(b *record.Baseline) {
+	j.registry.reservations.Release(j.CR.GetUID(), identifyBaseline(b))
 }
 
 // ReleaseAll frees the reservations and create locks of a resource.
-func (j *Judge) ReleaseAll(cr *v1alpha1.Subscription) { j.registry.releaseAll(cr.GetUID(), j.Now()) }
+func (j *Judge) ReleaseAll() { j.registry.releaseAll(j.CR.GetUID(), j.Now()) }
 
 // NoteOwner remembers the owner of a recorded subscription, which decides a later tie.
-func (j *Judge) NoteOwner(cr *v1alpha1.Subscription, b *record.Baseline) {
-	j.registry.lastOwners.Set(cr.GetUID(), identifyBaseline(b))
+func (j *Judge) NoteOwner(b *record.Baseline) {
+	j.registry.lastOwners.Set(j.CR.GetUID(), identifyBaseline(b))
 }
 
 // NoteObserver is NoteOwner for an observe-only resource, which has no baseline.
-func (j *Judge) NoteObserver(cr *v1alpha1.Subscription, s *gateway.Subscription) {
-	j.registry.lastOwners.Set(cr.GetUID(), j.identify(s))
+func (j *Judge) NoteObserver(s *gateway.Subscription) {
+	j.registry.lastOwners.Set(j.CR.GetUID(), j.identify(s))
 }
 
 // identifyID identifies a subscription that may exist at this endpoint.

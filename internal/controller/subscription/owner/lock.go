@@ -48,35 +48,35 @@ const (
 
 // AwaitLock returns the time at which the create lock was free, or an error that postpones the
 // create.
-func (j *Judge) AwaitLock(ctx context.Context, cr *v1alpha1.Subscription, d spec.Desired) (time.Time, error) {
-	if j.InPlace() {
+func (j *Judge) AwaitLock(ctx context.Context, d spec.Desired) (time.Time, error) {
+	if j.Gateway.AcceptsIDs() {
 		return time.Time{}, nil
 	}
 	name, now := lockName{j.Target.Endpoint, d.APIID, d.ApplicationID}, j.Now()
-	others, err := j.pendingAfterRestart(ctx, cr, name)
+	others, err := j.pendingAfterRestart(ctx, name)
 	// An earlier process took its locks with it, but its creates may still take effect.
 	inherited := slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
 		return records.SentAt(&o).Before(j.started.Truncate(time.Second)) && now.Before(j.Target.WriteDeadline(records.SentAt(&o)))
 	})
-	if err == nil && (inherited || j.registry.locks.heldByOther(cr.GetUID(), name, now)) {
+	if err == nil && (inherited || j.registry.locks.heldByOther(j.CR.GetUID(), name, now)) {
 		err = lockHeld(name)
 	}
 	return now, err
 }
 
 // ReserveAndLock reserves the requested ID and takes the create lock, which was seen free at freeAt.
-func (j *Judge) ReserveAndLock(cr *v1alpha1.Subscription, a *record.Attempt, freeAt time.Time) error {
-	if !j.ReserveID(cr, a) {
-		return j.Conflict(cr, a)
+func (j *Judge) ReserveAndLock(a *record.Attempt, freeAt time.Time) error {
+	if !j.ReserveID(a) {
+		return j.Conflict(a)
 	}
-	if name := lockOf(a); !j.InPlace() && !j.registry.locks.take(cr.GetUID(), name, freeAt, j.Target.WriteDeadline(j.Now())) {
+	if name := lockOf(a); !j.Gateway.AcceptsIDs() && !j.registry.locks.take(j.CR.GetUID(), name, freeAt, j.Target.WriteDeadline(j.Now())) {
 		return lockHeld(name)
 	}
 	return nil
 }
 
 // Unlock frees the create locks of a resource.
-func (j *Judge) Unlock(cr *v1alpha1.Subscription) { j.registry.locks.release(cr.GetUID(), j.Now()) }
+func (j *Judge) Unlock() { j.registry.locks.release(j.CR.GetUID(), j.Now()) }
 
 // LockExpiredSince reports whether an unanswered create for the same API and application could take effect after a time.
 func (j *Judge) LockExpiredSince(a *record.Attempt, t time.Time) bool {
@@ -89,11 +89,11 @@ func lockHeld(name lockName) error {
 
 // pendingAfterRestart returns the other unpaused resources with a confirmed create under a lock,
 // but only within restartPatience.
-func (j *Judge) pendingAfterRestart(ctx context.Context, cr *v1alpha1.Subscription, name lockName) ([]v1alpha1.Subscription, error) {
+func (j *Judge) pendingAfterRestart(ctx context.Context, name lockName) ([]v1alpha1.Subscription, error) {
 	if j.Now().Sub(j.started) > restartPatience {
 		return nil, nil
 	}
-	others, err := j.others(ctx, cr, IndexPending, name.key())
+	others, err := j.others(ctx, IndexPending, name.key())
 	return slices.DeleteFunc(others, func(o v1alpha1.Subscription) bool {
 		a := records.ConfirmedCreate(&o)
 		return a == nil || a.Endpoint != name.endpoint || meta.IsPaused(&o)

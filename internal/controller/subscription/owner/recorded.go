@@ -42,9 +42,9 @@ func (j *Judge) FitsBaseline(ctx context.Context, b *record.Baseline, live *gate
 // IsCopy reports whether a subscription may come from this resource's recreate on another gateway
 // at the same endpoint. Owning the copy would abandon the original, which is recognised by its
 // creation time, whatever ID its gateway reports.
-func (j *Judge) IsCopy(cr *v1alpha1.Subscription, b *record.Baseline, s *gateway.Subscription) bool {
-	created := cr.Status.AtProvider.CreationStamp
-	recreated := b.RecreateSent && b.Endpoint == j.Target.Endpoint || records.ConfirmedCreate(cr) != nil
+func (j *Judge) IsCopy(b *record.Baseline, s *gateway.Subscription) bool {
+	created := j.CR.Status.AtProvider.CreationStamp
+	recreated := b.RecreateSent && b.Endpoint == j.Target.Endpoint || records.ConfirmedCreate(j.CR) != nil
 	original := created != nil && remote.SameMillisecond(created.Time, s.CreatedAt)
 	return recreated && !original && j.Target.Unconfirmed(b, s.GatewayID)
 }

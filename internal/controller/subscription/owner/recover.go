@@ -39,23 +39,23 @@ import (
 
 // FindResult returns the subscription that the pending create made, or a problem if there are
 // several candidates. At most one of its results is set.
-func (j *Judge) FindResult(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (*gateway.Subscription, *rules.Problem, error) {
-	listed, lost, err := j.listCandidates(ctx, cr, in)
+func (j *Judge) FindResult(ctx context.Context, in spec.Inputs) (*gateway.Subscription, *rules.Problem, error) {
+	listed, lost, err := j.listCandidates(ctx, in)
 	if err != nil {
 		return nil, nil, err
 	}
-	a, born := in.Attempt, cr.GetCreationTimestamp().Time
-	found, ambiguous := decideRecovery(a, born, listed, j.InPlace(), lost.Has)
-	if name := meta.GetExternalName(cr); ambiguous != nil && in.Baseline != nil && name != in.Baseline.ID {
+	a, born := in.Attempt, j.CR.GetCreationTimestamp().Time
+	found, ambiguous := decideRecovery(a, born, listed, j.Gateway.AcceptsIDs(), lost.Has)
+	if name := meta.GetExternalName(j.CR); ambiguous != nil && in.Baseline != nil && name != in.Baseline.ID {
 		// The user names the right candidate.
 		unnamed := func(id string) bool { return id != name || lost.Has(id) }
-		if named, _ := decideRecovery(a, born, listed, j.InPlace(), unnamed); named != nil {
+		if named, _ := decideRecovery(a, born, listed, j.Gateway.AcceptsIDs(), unnamed); named != nil {
 			found, ambiguous = named, nil
 		}
 	}
 
 	// Any user can write a record that status does not confirm.
-	confirmed, here := records.ConfirmedCreate(cr) != nil, a.Endpoint == j.Target.Endpoint
+	confirmed, here := records.ConfirmedCreate(j.CR) != nil, a.Endpoint == j.Target.Endpoint
 	switch {
 	case ambiguous != nil && !confirmed:
 		// Its author must not learn the candidates' IDs.
@@ -63,21 +63,21 @@ func (j *Judge) FindResult(ctx context.Context, cr *v1alpha1.Subscription, in sp
 	case found == nil, !here && !confirmed:
 		return nil, ambiguous, nil
 	}
-	switch theirs, err := j.createdForOther(ctx, cr, in, found); {
+	switch theirs, err := j.createdForOther(ctx, in, found); {
 	case theirs && confirmed && here:
 		return nil, nil, scheduling.RetryAfter(errors.New("waiting for an older Subscription, whose unconfirmed create may have made this subscription"), LockPause)
 	case theirs || err != nil:
 		return nil, nil, err
 	}
-	if err := j.awaitOtherCreates(ctx, cr, a, found); err != nil {
+	if err := j.awaitOtherCreates(ctx, a, found); err != nil {
 		return nil, nil, err
 	}
 	return found, nil, nil
 }
 
 // decideRecovery returns the result of a pending create, or a problem that names the candidates.
-func decideRecovery(a *record.Attempt, born time.Time, listed []gateway.Subscription, inPlace bool, taken func(id string) bool) (*gateway.Subscription, *rules.Problem) {
-	v := Decide(spec.Desired{ApplicationID: a.ApplicationID}, listed, taken, lostCreate{Attempt: a, Born: born, InPlace: inPlace})
+func decideRecovery(a *record.Attempt, born time.Time, listed []gateway.Subscription, acceptsIDs bool, taken func(id string) bool) (*gateway.Subscription, *rules.Problem) {
+	v := Decide(spec.Desired{ApplicationID: a.ApplicationID}, listed, taken, lostCreate{Attempt: a, Born: born, AcceptsIDs: acceptsIDs})
 	if len(v.Candidates) == 0 {
 		return v.Ours, nil
 	}
@@ -92,7 +92,7 @@ func decideRecovery(a *record.Attempt, born time.Time, listed []gateway.Subscrip
 
 // listCandidates lists the subscriptions on the pending create's API, without those created at
 // another time. It also returns the IDs that belong to other resources.
-func (j *Judge) listCandidates(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) ([]gateway.Subscription, sets.Set[string], error) {
+func (j *Judge) listCandidates(ctx context.Context, in spec.Inputs) ([]gateway.Subscription, sets.Set[string], error) {
 	a := in.Attempt
 	var listed []gateway.Subscription
 	var err error
@@ -106,29 +106,33 @@ func (j *Judge) listCandidates(ctx context.Context, cr *v1alpha1.Subscription, i
 	if err != nil {
 		return nil, nil, err
 	}
-	lost, err := j.lostToOthers(ctx, cr, listed)
-	if err != nil {
-		return nil, nil, err
+	lost := sets.New[string]()
+	for _, s := range listed {
+		if loses, err := j.Loses(ctx, in, result, &s); err != nil {
+			return nil, nil, err
+		} else if loses {
+			lost.Insert(s.ID)
+		}
 	}
-	if !j.InPlace() {
-		others, err := j.others(ctx, cr, IndexPending, lockOf(a).key())
+	if !j.Gateway.AcceptsIDs() {
+		others, err := j.others(ctx, IndexPending, lockOf(a).key())
 		if err != nil {
 			return nil, nil, err
 		}
 		var later []*record.Attempt
 		for i := range others {
-			if o := records.ConfirmedCreate(&others[i]); o != nil && o.Endpoint == a.Endpoint && records.SentAt(&others[i]).After(j.Target.CreateDeadline(cr, cr.Status.CreateAttempt, j.Now())) {
+			if o := records.ConfirmedCreate(&others[i]); o != nil && o.Endpoint == a.Endpoint && records.SentAt(&others[i]).After(j.Target.CreateDeadline(j.CR, j.CR.Status.CreateAttempt, j.Now())) {
 				later = append(later, o)
 			}
 		}
 		listed = withoutResultsOf(later, a, listed)
 	}
-	sent := record.LastSent(cr, cr.Status.CreateAttempt)
+	sent := record.LastSent(j.CR, j.CR.Status.CreateAttempt)
 	return slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return !record.CreatedNear(sent, s.CreatedAt) }), lost, nil
 }
 
-// withoutResultsOf drops the subscriptions that did not exist yet when later creates were sent. The
-// create a had settled by then, so they are not its result.
+// withoutResultsOf drops the subscriptions that did not exist yet when later creates were sent. Those
+// subscriptions appeared after the pending create had timed out for good, so that create did not make them.
 func withoutResultsOf(later []*record.Attempt, a *record.Attempt, listed []gateway.Subscription) []gateway.Subscription {
 	return slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool {
 		return s.ID != a.RequestedID && slices.ContainsFunc(later, func(o *record.Attempt) bool { return o.Known != nil && !existedBefore(o, s) })
@@ -137,16 +141,16 @@ func withoutResultsOf(later []*record.Attempt, a *record.Attempt, listed []gatew
 
 // awaitOtherCreates waits while a subscription may as well be the result of another resource's
 // create: a create in flight, or an older resource's create that an earlier process left pending.
-func (j *Judge) awaitOtherCreates(ctx context.Context, cr *v1alpha1.Subscription, a *record.Attempt, found *gateway.Subscription) error {
+func (j *Judge) awaitOtherCreates(ctx context.Context, a *record.Attempt, found *gateway.Subscription) error {
 	wait := scheduling.RetryAfter(errors.New("waiting for another Subscription, whose pending create may have made this subscription"), LockPause)
-	if j.reservedByOther(cr, found) || j.registry.locks.heldByOther(cr.GetUID(), lockOf(a), j.Now()) {
+	if j.reservedByOther(found) || j.registry.locks.heldByOther(j.CR.GetUID(), lockOf(a), j.Now()) {
 		return wait
 	}
-	others, err := j.pendingAfterRestart(ctx, cr, lockOf(a))
+	others, err := j.pendingAfterRestart(ctx, lockOf(a))
 	if slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
 		// Only a requested ID says whose result a subscription is.
 		theirs := records.ConfirmedCreate(&o).RequestedID == found.ID || found.ID != a.RequestedID
-		return theirs && ownership.Older(&o, cr) && record.CreatedNear(o.Status.CreateAttempt, found.CreatedAt)
+		return theirs && ownership.Older(&o, j.CR) && record.CreatedNear(o.Status.CreateAttempt, found.CreatedAt)
 	}) {
 		return wait
 	}
@@ -177,23 +181,23 @@ func (j *Judge) ExistingIDs(ctx context.Context, read connection.ReadOptions, d 
 // createdForOther reports whether a subscription may be the result of another resource's create, at
 // any alias: its ID is that resource's UID, or that resource's status confirms a matching create.
 // If this resource's create matches too, the older resource recovers first.
-func (j *Judge) createdForOther(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) (bool, error) {
-	if statusNames(cr, j.identify(s)) || s.ID == string(cr.GetUID()) {
+func (j *Judge) createdForOther(ctx context.Context, in spec.Inputs, s *gateway.Subscription) (bool, error) {
+	if statusNames(j.CR, j.identify(s)) || s.ID == string(j.CR.GetUID()) {
 		return false, nil
 	}
-	if theirs, err := j.isOthersUID(ctx, cr, s.ID); err != nil || theirs {
+	if theirs, err := j.isOthersUID(ctx, s.ID); err != nil || theirs {
 		return theirs, err
 	}
 	mine := false
-	if j.createdHere(cr) {
+	if j.createdHere(j.CR) {
 		var err error
-		if mine, err = j.mayHaveCreated(ctx, cr, s, in.Desired.APIID); err != nil {
+		if mine, err = j.mayHaveCreated(ctx, j.CR, s, in.Desired.APIID); err != nil {
 			return false, err
 		}
 	}
 	recordedHere := in.Baseline != nil && in.Baseline.ID == s.ID && in.Baseline.Endpoint == j.Target.Endpoint
 	for _, key := range []string{idKey(s.ID), applicationKey(spec.ApplicationOf(s))} {
-		others, err := j.others(ctx, cr, indexConfirmed, key)
+		others, err := j.others(ctx, indexConfirmed, key)
 		if err != nil {
 			return false, err
 		}
@@ -201,7 +205,7 @@ func (j *Judge) createdForOther(ctx context.Context, cr *v1alpha1.Subscription, 
 			o := &others[i]
 			// An old create at another endpoint must not block a restored owner for ever.
 			expired := recordedHere && !j.createdHere(o) && record.Stale(o.Status.CreateAttempt, j.Now())
-			if expired || mine && !j.recoversFirst(o, cr) {
+			if expired || mine && !j.recoversFirst(o) {
 				continue
 			}
 			if theirs, err := j.mayHaveCreated(ctx, o, s, in.Desired.APIID); err != nil || theirs {
@@ -222,10 +226,10 @@ func (j *Judge) createdHere(cr *v1alpha1.Subscription) bool {
 // process has started.
 const recoveryPatience = 10 * time.Minute
 
-// recoversFirst reports whether another resource with a matching create goes before cr: it is
-// older, and its create had not settled when that of cr was sent. The wait for it is limited.
-func (j *Judge) recoversFirst(o, cr *v1alpha1.Subscription) bool {
-	if !ownership.Older(o, cr) || meta.IsPaused(o) {
+// recoversFirst reports whether another resource with a matching create goes before this resource: it is
+// older, and its create had not settled when this resource's create was sent. The wait for it is limited.
+func (j *Judge) recoversFirst(o *v1alpha1.Subscription) bool {
+	if !ownership.Older(o, j.CR) || meta.IsPaused(o) {
 		return false
 	}
 	settled := j.Target.WriteDeadline(records.SentAt(o))
@@ -236,10 +240,10 @@ func (j *Judge) recoversFirst(o, cr *v1alpha1.Subscription) bool {
 			return false
 		}
 		// It may be sending create after create to another gateway.
-		waitFrom = j.Target.WriteDeadline(records.SentAt(cr))
+		waitFrom = j.Target.WriteDeadline(records.SentAt(j.CR))
 	}
 	patient := j.Now().Before(waitFrom.Add(recoveryPatience)) || j.Now().Before(j.started.Add(recoveryPatience))
-	return patient && !settled.Before(records.SentAt(cr))
+	return patient && !settled.Before(records.SentAt(j.CR))
 }
 
 // mayHaveCreated reports whether a subscription on api can be the result of the create in a

@@ -36,26 +36,26 @@ import (
 
 // FindPredecessor looks for a predecessor's subscription among those of the application. It also returns
 // the subscriptions that no resource owns.
-func (j *Judge) FindPredecessor(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, listed []gateway.Subscription, secret records.RestoredSecret) (_ Verdict, unowned []gateway.Subscription, err error) {
+func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []gateway.Subscription, secret records.RestoredSecret) (_ Verdict, unowned []gateway.Subscription, err error) {
 	p := predecessor{
-		Exclusive: j.Gateway.Exclusive(), Never: j.AdoptionPolicy(cr) == v1alpha1.SubscriptionAdoptNever,
-		Secret: secret, OnlyTakesOver: spec.OnlyTakesOver(cr, j.Policies),
+		Exclusive: j.Gateway.Exclusive(), Never: j.AdoptionPolicy() == v1alpha1.SubscriptionAdoptNever,
+		Secret: secret, OnlyTakesOver: spec.OnlyTakesOver(j.CR, j.Policies),
 	}
 	if in.Baseline != nil {
-		p.Chosen = meta.GetExternalName(cr)
+		p.Chosen = meta.GetExternalName(j.CR)
 	}
 	for _, s := range listed {
-		if in.Baseline != nil && !maySucceed(cr, in.Baseline, s, secret) {
+		if in.Baseline != nil && !maySucceed(j.CR, in.Baseline, s, secret) {
 			continue
 		}
-		if taken, err := j.TakenByOther(ctx, cr, in, &s); err != nil {
+		if taken, err := j.Loses(ctx, in, Candidate, &s); err != nil {
 			return Verdict{}, nil, err
 		} else if !taken {
 			unowned = append(unowned, s)
 		}
 	}
 	if candidates := unownedCandidates(in.Desired, unowned, nil); p.Exclusive && len(candidates) == 1 {
-		if p.HasRival, err = j.hasRival(ctx, cr, in.Desired, candidates[0]); err != nil {
+		if p.HasRival, err = j.hasRival(ctx, in.Desired, candidates[0]); err != nil {
 			return Verdict{}, nil, err
 		}
 	}
@@ -77,8 +77,8 @@ func maySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscri
 
 // hasRival reports whether another Subscription may fit a subscription. A resource that owns a
 // subscription counts too, because the candidate may be left from its overlap.
-func (j *Judge) hasRival(ctx context.Context, cr *v1alpha1.Subscription, d spec.Desired, s gateway.Subscription) (bool, error) {
-	others, err := j.others(ctx, cr, indexApplication, d.ApplicationID)
+func (j *Judge) hasRival(ctx context.Context, d spec.Desired, s gateway.Subscription) (bool, error) {
+	others, err := j.others(ctx, indexApplication, d.ApplicationID)
 	if err != nil {
 		return false, err
 	}
@@ -97,7 +97,7 @@ func (j *Judge) hasRival(ctx context.Context, cr *v1alpha1.Subscription, d spec.
 		}
 		// A RestApi that is not deployed yet may have any handle but that of this resource's own RestApi.
 		api = cmp.Or(o.Status.AtProvider.APIID, api)
-		if api != d.APIID && (api != "" || cr.Spec.ForProvider.APIID == nil) && meta.GetExternalName(o) != s.ID {
+		if api != d.APIID && (api != "" || j.CR.Spec.ForProvider.APIID == nil) && meta.GetExternalName(o) != s.ID {
 			continue
 		}
 		if out, err := j.ruledOutByPlan(ctx, o, s); err != nil {
@@ -124,9 +124,9 @@ func (j *Judge) ruledOutByPlan(ctx context.Context, other *v1alpha1.Subscription
 
 // MayReattach reports whether the adoption policy accepts a connection Secret. Any tenant can write a
 // Secret, so that is no proof. But an in-place gateway lets IfProven adopt by ID anyway.
-func (j *Judge) MayReattach(cr *v1alpha1.Subscription) bool {
-	p := j.AdoptionPolicy(cr)
-	return p != v1alpha1.SubscriptionAdoptNever && (p != v1alpha1.SubscriptionAdoptIfProven || j.InPlace() || j.Gateway.Exclusive())
+func (j *Judge) MayReattach() bool {
+	p := j.AdoptionPolicy()
+	return p != v1alpha1.SubscriptionAdoptNever && (p != v1alpha1.SubscriptionAdoptIfProven || j.Gateway.AcceptsIDs() || j.Gateway.Exclusive())
 }
 
 // ReattachRefused says that the adoption policy does not accept a connection Secret.

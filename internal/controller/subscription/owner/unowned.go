@@ -141,38 +141,38 @@ const ellipsis = "…"
 // shownID shortens an ID on a shared in-place gateway, where a tenant who knows the ID could adopt
 // the subscription without its token.
 func shownID(g *connection.Gateway, id string) string {
-	if g.Exclusive() || g.Generation() == connection.GenerationLegacy {
+	if g.Exclusive() || g.ChoosesIDs() {
 		return id
 	}
 	return fmt.Sprintf("%.*s", min(8, len(id)/2), id) + ellipsis
 }
 
 // ReportUnowned updates status.unownedIds, and warns of an ID that is new there.
-func (j *Judge) ReportUnowned(cr *v1alpha1.Subscription, live *gateway.Subscription) {
-	was, of := cr.Status.UnownedIDs, connection.ConsumerOf(live)
-	cr.Status.UnownedIDs = unownedBeside(j.Gateway, cr, of, live.ID)
-	if slices.ContainsFunc(cr.Status.UnownedIDs, func(id string) bool { return !slices.Contains(was, id) }) {
-		j.Recorder.Event(cr, event.Warning("UnownedSubscription", errors.New(describeUnowned(of.ApplicationID, cr.Status.UnownedIDs))))
+func (j *Judge) ReportUnowned(live *gateway.Subscription) {
+	was, of := j.CR.Status.UnownedIDs, connection.ConsumerOf(live)
+	j.CR.Status.UnownedIDs = unownedBeside(j.Gateway, j.CR, of, live.ID)
+	if slices.ContainsFunc(j.CR.Status.UnownedIDs, func(id string) bool { return !slices.Contains(was, id) }) {
+		j.Recorder.Event(j.CR, event.Warning("UnownedSubscription", errors.New(describeUnowned(of.ApplicationID, j.CR.Status.UnownedIDs))))
 	}
 }
 
 // ReportLeftBehind warns that the application keeps its access although this resource is deleted.
-func (j *Judge) ReportLeftBehind(cr *v1alpha1.Subscription) {
-	of := consumerInStatus(cr)
-	if ids := unownedBeside(j.Gateway, cr, of, cr.Status.AtProvider.ID); len(ids) > 0 {
-		j.Recorder.Event(cr, events.LeftBehind(errors.New(events.BecauseDeleted+", but "+describeUnowned(of.ApplicationID, ids))))
+func (j *Judge) ReportLeftBehind() {
+	of := consumerInStatus(j.CR)
+	if ids := unownedBeside(j.Gateway, j.CR, of, j.CR.Status.AtProvider.ID); len(ids) > 0 {
+		j.Recorder.Event(j.CR, events.LeftBehind(errors.New(events.BecauseDeleted+", but "+describeUnowned(of.ApplicationID, ids))))
 	}
 }
 
 // WithUnowned adds to the message of the condition Applied that the application can still call the
 // API, if the owned subscription denies access. Under ownership Exclusive no subscription should be
 // unowned, so the warning is always added.
-func (j *Judge) WithUnowned(cr *v1alpha1.Subscription, message string) string {
-	at := &cr.Status.AtProvider
-	if len(cr.Status.UnownedIDs) == 0 || at.Status == "" || at.Status == gateway.SubscriptionActive && !j.Gateway.Exclusive() {
+func (j *Judge) WithUnowned(message string) string {
+	at := &j.CR.Status.AtProvider
+	if len(j.CR.Status.UnownedIDs) == 0 || at.Status == "" || at.Status == gateway.SubscriptionActive && !j.Gateway.Exclusive() {
 		return message
 	}
-	warning := describeUnowned(strings.TrimSpace(at.ApplicationID), cr.Status.UnownedIDs)
+	warning := describeUnowned(strings.TrimSpace(at.ApplicationID), j.CR.Status.UnownedIDs)
 	if message == "" {
 		return warning
 	}
@@ -180,17 +180,17 @@ func (j *Judge) WithUnowned(cr *v1alpha1.Subscription, message string) string {
 }
 
 // ListUnowned lists the subscriptions of a resource's application and API that no resource owns.
-func (j *Judge) ListUnowned(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (unowned []gateway.Subscription, err error) {
+func (j *Judge) ListUnowned(ctx context.Context, in spec.Inputs) (unowned []gateway.Subscription, err error) {
 	d, owned := in.Desired, ""
 	if in.Baseline != nil {
 		d, owned = d.WithBaseline(in.Baseline), in.Baseline.ID
 	}
 	listed, err := j.ListApplication(ctx, j.Read, d)
 	for _, s := range listed {
-		if s.ID == owned || s.ID == records.SecondID(cr) {
+		if s.ID == owned || s.ID == records.SecondID(j.CR) {
 			continue
 		}
-		if taken, err := j.TakenByOther(ctx, cr, in, &s); err != nil {
+		if taken, err := j.Loses(ctx, in, Candidate, &s); err != nil {
 			return nil, err
 		} else if !taken {
 			unowned = append(unowned, s)

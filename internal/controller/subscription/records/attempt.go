@@ -45,19 +45,19 @@ func SetAttempt(cr *v1alpha1.Subscription, in spec.Inputs, a *record.Attempt, se
 }
 
 // ConfirmCreate repeats the stored record of a create in status, right before the request.
-func (w Writer) ConfirmCreate(ctx context.Context, cr *v1alpha1.Subscription) error {
-	return persist.RecordCreateInStatus(ctx, w.Kube, cr, &cr.Status.CreateAttempt, w.Now())
+func (w Writer) ConfirmCreate(ctx context.Context) error {
+	return persist.RecordCreateInStatus(ctx, w.Kube, w.CR, &w.CR.Status.CreateAttempt, w.Now())
 }
 
 // StoreCreate stores a replacement's create as pending, in the annotations and then in status.
-func (w Writer) StoreCreate(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) error {
-	record.WriteAttempt(cr, *in.Attempt)
+func (w Writer) StoreCreate(ctx context.Context, in spec.Inputs) error {
+	record.WriteAttempt(w.CR, *in.Attempt)
 	// Without status, recovery takes the time of a create from the runtime's annotation.
-	meta.SetExternalCreatePending(cr, w.Now())
-	if err := w.StoreAnnotations(ctx, cr, in.Baseline); err != nil {
+	meta.SetExternalCreatePending(w.CR, w.Now())
+	if err := w.StoreAnnotations(ctx, in.Baseline); err != nil {
 		return err
 	}
-	return w.ConfirmCreate(ctx, cr)
+	return w.ConfirmCreate(ctx)
 }
 
 // SetConflict adds the fingerprint of a 409 to the record of a create, so that a restart does not repeat
@@ -83,8 +83,8 @@ func RemoveAttempt(cr *v1alpha1.Subscription) {
 }
 
 // StoreResultDeleted stores that the result of a pending create was deleted.
-func (w Writer) StoreResultDeleted(ctx context.Context, cr *v1alpha1.Subscription) error {
-	return persist.RecordDeleted(ctx, w.Kube, cr)
+func (w Writer) StoreResultDeleted(ctx context.Context) error {
+	return persist.RecordDeleted(ctx, w.Kube, w.CR)
 }
 
 // ConfirmedCreate returns the pending create that status confirms, or nil.
@@ -98,8 +98,8 @@ func (w Writer) PendingHere(in spec.Inputs) bool {
 }
 
 // PendingElsewhere reports whether a confirmed create at another endpoint may have succeeded.
-func (w Writer) PendingElsewhere(cr *v1alpha1.Subscription) bool {
-	a := ConfirmedCreate(cr)
+func (w Writer) PendingElsewhere() bool {
+	a := ConfirmedCreate(w.CR)
 	return a != nil && a.Endpoint != w.Target.Endpoint
 }
 
@@ -120,8 +120,8 @@ func SentAt(cr *v1alpha1.Subscription) time.Time {
 }
 
 // UntilSettled returns how much longer an unanswered create may still take effect.
-func (w Writer) UntilSettled(cr *v1alpha1.Subscription) time.Duration {
-	return w.Target.CreateDeadline(cr, cr.Status.CreateAttempt, w.Now()).Sub(w.Now())
+func (w Writer) UntilSettled() time.Duration {
+	return w.Target.CreateDeadline(w.CR, w.CR.Status.CreateAttempt, w.Now()).Sub(w.Now())
 }
 
 // CreateToken returns the version of the Secret whose token the last create sent, or nil.

@@ -51,64 +51,64 @@ func SetCreated(cr *v1alpha1.Subscription, b *record.Baseline, origin v1alpha1.O
 }
 
 // StoreImport records the baseline of an imported subscription.
-func (w Writer) StoreImport(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
+func (w Writer) StoreImport(ctx context.Context, b *record.Baseline) error {
 	// The records of an earlier create say nothing about an imported subscription.
 	obsolete := []string{v1alpha1.AnnotationCreateAttempt, v1alpha1.AnnotationTokenMemory}
 	if w.Policies.ShouldLateInitialize() {
 		// The runtime stores the filled fields, and the baseline with them.
-		setBaseline(cr, b, append(OperatorAnnotations(), obsolete...)...)
-	} else if err := w.StoreBaseline(ctx, cr, b, obsolete...); err != nil {
+		setBaseline(w.CR, b, append(OperatorAnnotations(), obsolete...)...)
+	} else if err := w.StoreBaseline(ctx, b, obsolete...); err != nil {
 		return err
 	}
-	cr.Status.AtProvider.Origin = v1alpha1.OriginImported
+	w.CR.Status.AtProvider.Origin = v1alpha1.OriginImported
 	return nil
 }
 
 // StoreTakeover records the baseline of a predecessor's subscription. It fails if the resource is out of date.
-func (w Writer) StoreTakeover(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
-	setBaseline(cr, b, append(OperatorAnnotations(), v1alpha1.AnnotationCreateAttempt)...)
-	if err := persist.StoreAnnotations(ctx, w.Kube, cr); err != nil {
+func (w Writer) StoreTakeover(ctx context.Context, b *record.Baseline) error {
+	setBaseline(w.CR, b, append(OperatorAnnotations(), v1alpha1.AnnotationCreateAttempt)...)
+	if err := persist.StoreAnnotations(ctx, w.Kube, w.CR); err != nil {
 		return errors.Wrapf(err, "cannot record the baseline of subscription %q", b.ID)
 	}
-	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{Origin: originOf(b, v1alpha1.OriginAdopted), HandledRotation: cr.Status.AtProvider.HandledRotation}
+	w.CR.Status.AtProvider = v1alpha1.SubscriptionObservation{Origin: originOf(b, v1alpha1.OriginAdopted), HandledRotation: w.CR.Status.AtProvider.HandledRotation}
 	return nil
 }
 
 // StoreReplacement stores status, and then the annotations. After a crash between the two writes, the next
 // reconcile trusts status.
-func (w Writer) StoreReplacement(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
+func (w Writer) StoreReplacement(ctx context.Context, b *record.Baseline) error {
 	// The response would overwrite the annotations that are yet to be stored.
-	stored := cr.DeepCopy()
+	stored := w.CR.DeepCopy()
 	if err := w.Kube.Status().Update(ctx, stored); err != nil {
 		return errors.Wrap(err, "cannot record the replacement in status")
 	}
-	cr.SetResourceVersion(stored.GetResourceVersion())
-	return w.StoreAnnotations(ctx, cr, b)
+	w.CR.SetResourceVersion(stored.GetResourceVersion())
+	return w.StoreAnnotations(ctx, b)
 }
 
 // StoreAnnotations stores the baseline and the last create. An external-name that the user edited stays,
 // for Updater.Compare to report.
-func (w Writer) StoreAnnotations(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
-	name, renamed := meta.GetExternalName(cr), CheckExternalName(b, cr) != nil
-	if setBaseline(cr, b); renamed {
-		meta.SetExternalName(cr, name)
+func (w Writer) StoreAnnotations(ctx context.Context, b *record.Baseline) error {
+	name, renamed := meta.GetExternalName(w.CR), CheckExternalName(b, w.CR) != nil
+	if setBaseline(w.CR, b); renamed {
+		meta.SetExternalName(w.CR, name)
 	}
-	return persist.StoreAnnotations(ctx, w.Kube, cr)
+	return persist.StoreAnnotations(ctx, w.Kube, w.CR)
 }
 
 // StoreBaseline is setBaseline with a patch, for Observe, whose annotations the runtime does not
 // store. It also removes the operator's annotations.
-func (w Writer) StoreBaseline(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, obsolete ...string) error {
+func (w Writer) StoreBaseline(ctx context.Context, b *record.Baseline, obsolete ...string) error {
 	obsolete = append(OperatorAnnotations(), obsolete...)
-	setBaseline(cr, b, obsolete...)
+	setBaseline(w.CR, b, obsolete...)
 	patch := map[string]*string{
-		v1alpha1.AnnotationBaseline:    new(cr.GetAnnotations()[v1alpha1.AnnotationBaseline]),
-		meta.AnnotationKeyExternalName: new(meta.GetExternalName(cr)),
+		v1alpha1.AnnotationBaseline:    new(w.CR.GetAnnotations()[v1alpha1.AnnotationBaseline]),
+		meta.AnnotationKeyExternalName: new(meta.GetExternalName(w.CR)),
 	}
 	for _, k := range obsolete {
 		patch[k] = nil
 	}
-	return errors.Wrapf(persist.PatchMetadata(ctx, w.Kube, cr, map[string]any{"annotations": patch}), "cannot record the baseline of subscription %q", b.ID)
+	return errors.Wrapf(persist.PatchMetadata(ctx, w.Kube, w.CR, map[string]any{"annotations": patch}), "cannot record the baseline of subscription %q", b.ID)
 }
 
 // setBaseline sets the baseline and the external-name in memory, and removes obsolete annotations.

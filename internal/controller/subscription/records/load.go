@@ -38,12 +38,12 @@ import (
 type Writer struct{ *remote.Env }
 
 // Load returns the baseline and the last create of a Subscription.
-func (w Writer) Load(ctx context.Context, cr *v1alpha1.Subscription) (spec.Inputs, error) {
-	r, err := rules.LoadRecords(cr, cr.Status.CreateAttempt)
+func (w Writer) Load(ctx context.Context) (spec.Inputs, error) {
+	r, err := rules.LoadRecords(w.CR, w.CR.Status.CreateAttempt)
 	if err != nil {
 		return spec.Inputs{}, err
 	}
-	b, err := w.preferStatus(ctx, cr, baselineOrStatus(cr, r.Baseline))
+	b, err := w.preferStatus(ctx, baselineOrStatus(w.CR, r.Baseline))
 	return spec.Inputs{Baseline: b, Attempt: r.Attempt}, err
 }
 
@@ -113,11 +113,11 @@ func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
 // preferStatus replaces an edited baseline by the baseline from status. The application of an ID
 // never changes. Another ID may also mean that status was not written since a recreate, but then
 // the subscription in status is gone.
-func (w Writer) preferStatus(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) (*record.Baseline, error) {
-	if b == nil || !cr.Status.Deployed || cr.Status.AtProvider.ID == "" {
+func (w Writer) preferStatus(ctx context.Context, b *record.Baseline) (*record.Baseline, error) {
+	if b == nil || !w.CR.Status.Deployed || w.CR.Status.AtProvider.ID == "" {
 		return b, nil
 	}
-	fromStatus := baselineFromStatus(cr)
+	fromStatus := baselineFromStatus(w.CR)
 	switch {
 	case sameSubscription(fromStatus, b):
 		return b, nil

@@ -56,15 +56,15 @@ func (r RestoredSecret) IssuedAt() time.Time { return IssuedAtOf(r.secret) }
 func (r RestoredSecret) Predates(s gateway.Subscription) bool { return s.CreatedAt.After(r.IssuedAt()) }
 
 // ReadRestoredSecret reads the connection Secret, if that exists and names a subscription on this API.
-func (w Writer) ReadRestoredSecret(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (RestoredSecret, error) {
-	name := connectionsecret.Name(cr)
+func (w Writer) ReadRestoredSecret(ctx context.Context, in spec.Inputs) (RestoredSecret, error) {
+	name := connectionsecret.Name(w.CR)
 	if name == "" {
 		return RestoredSecret{}, nil
 	}
-	if cached, err := w.CachedVersion(ctx, cr, name, KeyToken); cached == nil {
+	if cached, err := w.CachedVersion(ctx, name, KeyToken); cached == nil {
 		return RestoredSecret{}, err
 	}
-	s, err := connectionsecret.Read(ctx, w.Kube, cr)
+	s, err := connectionsecret.Read(ctx, w.Kube, w.CR)
 	if s == nil {
 		return RestoredSecret{}, err
 	}
@@ -82,18 +82,18 @@ func (w Writer) ReadRestoredSecret(ctx context.Context, cr *v1alpha1.Subscriptio
 
 // ClaimSecret makes the resource the owner of its predecessor's Secret, and changes no key. It reports
 // whether the owner has changed.
-func (w Writer) ClaimSecret(ctx context.Context, cr *v1alpha1.Subscription, r RestoredSecret) (bool, error) {
-	if metav1.IsControlledBy(r.secret, cr) {
+func (w Writer) ClaimSecret(ctx context.Context, r RestoredSecret) (bool, error) {
+	if metav1.IsControlledBy(r.secret, w.CR) {
 		return false, nil
 	}
-	return true, GiveSecret(ctx, w.Kube, r.secret, cr)
+	return true, GiveSecret(ctx, w.Kube, r.secret, w.CR)
 }
 
 // ClaimSecretWithoutToken is ClaimSecret for a Secret whose token must not be sent. It is one write, because
 // only a Secret without an owner is known to be restored.
-func (w Writer) ClaimSecretWithoutToken(ctx context.Context, cr *v1alpha1.Subscription, r RestoredSecret) error {
+func (w Writer) ClaimSecretWithoutToken(ctx context.Context, r RestoredSecret) error {
 	change := connectionsecret.Change{Data: map[string][]byte{KeyToken: nil, KeyPreviousToken: nil}}
-	_, err := connectionsecret.Write(ctx, w.Kube, cr, v1alpha1.SubscriptionGroupVersionKind, r.secret, change)
+	_, err := connectionsecret.Write(ctx, w.Kube, w.CR, v1alpha1.SubscriptionGroupVersionKind, r.secret, change)
 	return err
 }
 

@@ -47,20 +47,20 @@ const (
 
 // StoreSecret merges details into the connection Secret. issuedAt is zero unless details has a newly generated
 // token, or a replacement's token. It returns the Secret's version before and after.
-func (w Writer) StoreSecret(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
-	if i := cr.Spec.Invocation; i != nil {
+func (w Writer) StoreSecret(ctx context.Context, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+	if i := w.CR.Spec.Invocation; i != nil {
 		details[KeyAPIURL], details[KeyHeader] = []byte(connectionsecret.APIURL(w.Gateway.InvocationURL(), i.Path)), []byte(i.Header)
 	}
-	if before, after, err = writeSecret(ctx, w.Kube, cr, details, issuedAt); err != nil {
+	if before, after, err = writeSecret(ctx, w.Kube, w.CR, details, issuedAt); err != nil {
 		return nil, nil, err
 	}
-	ReportSecretWritten(cr)
+	ReportSecretWritten(w.CR)
 	return before, after, nil
 }
 
 // CheckSecretWritable is a dry run of StoreSecret.
-func (w Writer) CheckSecretWritable(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte) error {
-	_, _, err := writeSecret(ctx, client.NewDryRunClient(w.Kube), cr, details, time.Time{})
+func (w Writer) CheckSecretWritable(ctx context.Context, details map[string][]byte) error {
+	_, _, err := writeSecret(ctx, client.NewDryRunClient(w.Kube), w.CR, details, time.Time{})
 	return err
 }
 
@@ -173,10 +173,10 @@ func ForeignSecret(cr *v1alpha1.Subscription, name string) *rules.Problem {
 }
 
 // CachedVersion returns the version of a Secret in the metadata cache, or nil.
-func (w Writer) CachedVersion(ctx context.Context, cr *v1alpha1.Subscription, name, key string) (*v1alpha1.TokenVersion, error) {
+func (w Writer) CachedVersion(ctx context.Context, name, key string) (*v1alpha1.TokenVersion, error) {
 	m := &metav1.PartialObjectMetadata{}
 	m.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
-	if err := w.Cache.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, m); err != nil {
+	if err := w.Cache.Get(ctx, types.NamespacedName{Namespace: w.CR.GetNamespace(), Name: name}, m); err != nil {
 		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read the metadata of Secret %q", name)
 	}
 	return VersionOf(m, key), nil

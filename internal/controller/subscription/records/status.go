@@ -21,7 +21,6 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -33,35 +32,29 @@ import (
 )
 
 // ReportOwned writes the owned subscription into status, which from then on confirms the baseline.
-func (w Writer) ReportOwned(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) {
-	w.reportLive(ctx, cr, in, s)
-	cr.Status.Deployed = true
+func (w Writer) ReportOwned(ctx context.Context, in spec.Inputs, s *gateway.Subscription) {
+	w.reportLive(ctx, in, s)
+	w.CR.Status.Deployed = true
 }
 
 // ReportReplacing is ReportOwned during a replacement, whose pending create stays confirmed.
-func (w Writer) ReportReplacing(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) {
-	pending := cr.Status.CreateAttempt
-	w.ReportOwned(ctx, cr, in, s)
+func (w Writer) ReportReplacing(ctx context.Context, in spec.Inputs, s *gateway.Subscription) {
+	pending := w.CR.Status.CreateAttempt
+	w.ReportOwned(ctx, in, s)
 	if PendingReplacement(in) != nil {
-		cr.Status.CreateAttempt = pending
+		w.CR.Status.CreateAttempt = pending
 	}
 }
 
 // ReportObserved writes the subscription of an observe-only resource into status.
-func (w Writer) ReportObserved(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) {
-	w.reportLive(ctx, cr, in, s)
-	cr.Status.AtProvider.Origin = v1alpha1.OriginImported
+func (w Writer) ReportObserved(ctx context.Context, in spec.Inputs, s *gateway.Subscription) {
+	w.reportLive(ctx, in, s)
+	w.CR.Status.AtProvider.Origin = v1alpha1.OriginImported
 }
 
-// ClearObserved removes the subscription from the status of a resource that has no baseline.
-func ClearObserved(cr *v1alpha1.Subscription) {
-	cr.Status.AtProvider = v1alpha1.SubscriptionObservation{}
-}
-
-// ClearOwned undoes ReportOwned.
+// ClearOwned removes the subscription from the status of a resource that owns none.
 func ClearOwned(cr *v1alpha1.Subscription) {
-	ClearObserved(cr)
-	cr.Status.Deployed = false
+	cr.Status.AtProvider, cr.Status.Deployed = v1alpha1.SubscriptionObservation{}, false
 }
 
 // ReportRefusedID writes into status that the subscription in the baseline is another resource's.
@@ -71,16 +64,16 @@ func ReportRefusedID(cr *v1alpha1.Subscription, id string) {
 }
 
 // StoreLeaks stores status.leaks at once, even if the resource is out of date.
-func (w Writer) StoreLeaks(ctx context.Context, cr *v1alpha1.Subscription) error {
-	return persist.StoreLeaks(ctx, w.Kube, cr, cr.Status.Leaks)
+func (w Writer) StoreLeaks(ctx context.Context) error {
+	return persist.StoreLeaks(ctx, w.Kube, w.CR, w.CR.Status.Leaks)
 }
 
 // reportLive writes a subscription that was read into status.
-func (w Writer) reportLive(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) {
-	at := &cr.Status.AtProvider
+func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subscription) {
+	at := &w.CR.Status.AtProvider
 	if at.ID == "" && !in.RotationOpen {
 		// Only a change of the annotation requests a rotation, not an initial or restored value.
-		at.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+		at.HandledRotation = w.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	}
 	if at.Origin == "" && Imported(in.Baseline) {
 		at.Origin = v1alpha1.OriginImported
@@ -90,34 +83,37 @@ func (w Writer) reportLive(ctx context.Context, cr *v1alpha1.Subscription, in sp
 	if in.Baseline != nil {
 		// The spec may have a refused edit.
 		at.APIID = cmp.Or(in.Baseline.Fields[spec.FieldAPIID], at.APIID)
-		cr.Status.FormerIDs = in.Baseline.FormerIDs
+		w.CR.Status.FormerIDs = in.Baseline.FormerIDs
 	}
 	at.BillingCustomerID, at.BillingSubscriptionID = s.BillingCustomerID, s.BillingSubscriptionID
 	at.GatewayID, at.Endpoint = s.GatewayID, w.Target.Endpoint
 	if !(ownership.Candidate{ObjectCreatedAt: at.CreationStamp}).HasObserved(s.CreatedAt) {
 		at.CreatedAt, at.CreationStamp = conditions.Seconds(s.CreatedAt), conditions.Microseconds(s.CreatedAt)
 	}
-	w.ReportMutable(ctx, cr, in.Desired, s)
-	cr.Status.RefusedID, cr.Status.CreateAttempt = "", nil
+	w.ReportMutable(ctx, in.Desired, s)
+	w.CR.Status.RefusedID, w.CR.Status.CreateAttempt = "", nil
 }
 
 // ReportMutable writes the status and plan of a subscription into the resource's status.
-func (w Writer) ReportMutable(ctx context.Context, cr *v1alpha1.Subscription, d spec.Desired, s *gateway.Subscription) {
-	at := &cr.Status.AtProvider
-	at.Status, at.SubscriptionPlanID, at.SubscriptionPlanName = s.Status, s.SubscriptionPlanID, w.planName(ctx, cr, d, s.SubscriptionPlanID)
+func (w Writer) ReportMutable(ctx context.Context, d spec.Desired, s *gateway.Subscription) {
+	at := &w.CR.Status.AtProvider
+	at.Status, at.SubscriptionPlanID, at.SubscriptionPlanName = s.Status, s.SubscriptionPlanID, w.planName(ctx, d, s.SubscriptionPlanID)
 }
 
+// ReportStatus writes only the status of the owned subscription into the resource's status.
+func ReportStatus(cr *v1alpha1.Subscription, status string) { cr.Status.AtProvider.Status = status }
+
 // planName returns a plan's name from its SubscriptionPlan or from the spec, for display only.
-func (w Writer) planName(ctx context.Context, cr *v1alpha1.Subscription, d spec.Desired, id string) string {
+func (w Writer) planName(ctx context.Context, d spec.Desired, id string) string {
 	if id == "" {
 		return ""
 	}
 	fromSpec := ""
 	if id == d.Plan.ID {
-		fromSpec = spec.Value(cr.Spec.ForProvider.SubscriptionPlanName)
+		fromSpec = spec.Value(w.CR.Spec.ForProvider.SubscriptionPlanName)
 	}
 	l := &v1alpha1.SubscriptionPlanList{}
-	if err := w.Kube.List(ctx, l, client.InNamespace(cr.GetNamespace()), client.MatchingFields{indexPlanID: id}); err == nil {
+	if err := w.Kube.List(ctx, l, client.InNamespace(w.CR.GetNamespace()), client.MatchingFields{indexPlanID: id}); err == nil {
 		for _, p := range l.Items {
 			if w.DeployedHere(p.Status.AtProvider.Endpoint) {
 				return cmp.Or(p.Status.AtProvider.PlanName, fromSpec)
@@ -138,9 +134,4 @@ func AddIndex(ctx context.Context, indexer client.FieldIndexer) error {
 		}
 		return nil
 	}), "cannot index %s", indexPlanID)
-}
-
-// AppliedReason returns the reason of the condition Applied.
-func AppliedReason(cr *v1alpha1.Subscription) xpv2.ConditionReason {
-	return cr.GetCondition(v1alpha1.TypeApplied).Reason
 }

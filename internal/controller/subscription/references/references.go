@@ -42,33 +42,33 @@ type Resolver struct{ *remote.Env }
 // Resolve resolves the spec, through the cache. A reference that does not resolve
 // is a problem in the result and no error, so that it cannot block a revocation. revoking limits
 // the wait for the list of plans.
-func (r Resolver) Resolve(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, opts connection.ReadOptions, revoking bool) (spec.Desired, error) {
-	p := cr.Spec.ForProvider
+func (r Resolver) Resolve(ctx context.Context, in spec.Inputs, opts connection.ReadOptions, revoking bool) (spec.Desired, error) {
+	p := r.CR.Spec.ForProvider
 	d := spec.Desired{
 		ExternalRefID:         spec.Value(p.ExternalRefID),
 		ApplicationID:         strings.TrimSpace(spec.Value(p.ApplicationID)),
 		BillingCustomerID:     spec.Value(p.BillingCustomerID),
 		BillingSubscriptionID: spec.Value(p.BillingSubscriptionID),
-		Status:                r.DesiredStatus(cr, in.Baseline),
+		Status:                r.DesiredStatus(in.Baseline),
 	}
 	var err error
-	if d.APIID, d.APIProblem, err = r.ResolveAPI(ctx, cr, in); err != nil {
+	if d.APIID, d.APIProblem, err = r.ResolveAPI(ctx, r.CR, in); err != nil {
 		return spec.Desired{}, err
 	}
 	if cause := r.Veto.PlanCause; cause != "" {
 		d.Plan.Problem = rules.Problemf(v1alpha1.ReasonPlanRefused, "the subscription does not get the plan in the spec, because %s", cause)
 		return d, nil
 	}
-	d.Plan, err = r.ResolvePlan(ctx, cr, in.Baseline, opts, revoking)
+	d.Plan, err = r.ResolvePlan(ctx, r.CR, in.Baseline, opts, revoking)
 	return d, err
 }
 
 // DesiredStatus defaults to ACTIVE, except for an import.
-func (r Resolver) DesiredStatus(cr *v1alpha1.Subscription, b *record.Baseline) string {
+func (r Resolver) DesiredStatus(b *record.Baseline) string {
 	if records.Imported(b) || b == nil && r.Policies.ShouldOnlyObserve() {
-		return spec.Status(cr, r.Now(), r.Veto)
+		return spec.Status(r.CR, r.Now(), r.Veto)
 	}
-	return cmp.Or(spec.Status(cr, r.Now(), r.Veto), gateway.SubscriptionActive)
+	return cmp.Or(spec.Status(r.CR, r.Now(), r.Veto), gateway.SubscriptionActive)
 }
 
 // ResolveAPI returns the handle of the API that a spec names.

@@ -33,8 +33,8 @@ import (
 )
 
 // FollowAPI has the resource reconciled as soon as the provider learns that its API went or came.
-func (e *Env) FollowAPI(cr *v1alpha1.Subscription, in spec.Inputs) {
-	at := cr.Status.AtProvider
+func (e *Env) FollowAPI(in spec.Inputs) {
+	at := e.CR.Status.AtProvider
 	api, internalID := cmp.Or(in.Desired.APIID, at.APIID), at.APIInternalID
 	if b := in.Baseline; b != nil {
 		api, internalID = b.Fields[spec.FieldAPIID], b.APIInternalID

@@ -21,27 +21,28 @@ limitations under the License.
 package remote
 
 import (
-	"context"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// An Env is the gateway and the cluster, as one reconcile of one Subscription sees them.
+// An Env is the gateway and the cluster, as one reconcile of one Subscription sees them. All parts share it.
 type Env struct {
-	scheduling.Environment
+	rules.Env
 
-	Target gatewayidentity.Target
-	Now    func() time.Time
+	// CR is the Subscription that is being reconciled.
+	CR *v1alpha1.Subscription
+	// Previous describes the reconcile before, and Found collects the facts for this reconcile's conditions.
+	Previous spec.Previous
+	Found    spec.Findings
 
 	shared *Shared
-	memory *Memory
 
 	// began is when the reconcile began, and parents are set by FollowAPI.
 	began   time.Time
@@ -49,12 +50,8 @@ type Env struct {
 }
 
 // NewEnv returns the environment of a reconcile that begins now.
-func NewEnv(ctx context.Context, env scheduling.Environment, now func() time.Time, shared *Shared, m *Memory) (*Env, error) {
-	target, err := gatewayidentity.Of(ctx, env.Kube, env.Gateway)
-	if err != nil {
-		return nil, err
-	}
-	return &Env{Environment: env, Target: target, Now: now, shared: shared, memory: m, began: now()}, nil
+func NewEnv(env rules.Env, cr *v1alpha1.Subscription, shared *Shared) *Env {
+	return &Env{Env: env, CR: cr, Previous: spec.PreviousOf(cr), shared: shared, began: env.Now()}
 }
 
 // Shared holds the missing APIs and the read lags, for all reconciles.
@@ -65,13 +62,6 @@ type Shared struct {
 
 // Forget drops the state of a resource that is gone.
 func (s *Shared) Forget(uid types.UID) { s.lag.End(uid) }
-
-// Legacy reports whether the gateway is known to choose IDs and to update only the status.
-func (e *Env) Legacy() bool { return e.Gateway.Generation() == connection.GenerationLegacy }
-
-// InPlace reports whether the gateway is known to accept IDs and to update plan and token. A
-// gateway of unknown generation is neither legacy nor InPlace.
-func (e *Env) InPlace() bool { return e.Gateway.Generation() == connection.GenerationInPlace }
 
 // DeployedHere reports whether another resource's status has this endpoint, or none yet.
 func (e *Env) DeployedHere(endpoint string) bool {

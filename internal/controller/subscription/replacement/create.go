@@ -23,7 +23,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -40,96 +39,96 @@ import (
 
 // createSecond creates a subscription with the spec's token and plan beside the owned subscription.
 // If that fails, the status is sent alone, as after a refused update.
-func (r *Replacer) createSecond(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
-	t, err := r.tokens.ToSend(ctx, cr, step.Baseline, step.Token, false)
+func (r *Replacer) createSecond(ctx context.Context, step Step) error {
+	t, err := r.tokens.ToSend(ctx, step.Baseline, step.Token, false)
 	if err == nil {
 		step.Token = t
-		step, err = r.prepareSecond(ctx, cr, step)
+		step, err = r.prepareSecond(ctx, step)
 	}
 	if err != nil {
-		return r.sendStatusAlone(ctx, cr, step, err)
+		return r.sendStatusAlone(ctx, step, err)
 	}
 	r.memory.sentToken = t.Value
 	s, err := r.postReplacement(ctx, step, step.Attempt.PlanID)
 	switch {
 	case err == nil:
-		return r.recordCreate(ctx, cr, step, s, nil)
+		return r.recordCreate(ctx, step, s, nil)
 	case gateway.IsConflict(err):
-		return r.handleTakenToken(ctx, cr, step, err)
+		return r.handleTakenToken(ctx, step, err)
 	case remote.Rejected(err) && t.State == token.Unknown && step.Attempt.PlanID == step.Live.SubscriptionPlanID:
 		// Probably only the Secret was restored, and the plan takes no new subscriptions.
-		return r.giveUpOnSecond(ctx, cr, step)
+		return r.giveUpOnSecond(ctx, step)
 	case !gateway.MayHaveBeenApplied(err):
-		err = cmp.Or(r.forgetCreate(ctx, cr, step.Baseline), err)
+		err = cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
 	}
-	return r.sendStatusAlone(ctx, cr, step, err)
+	return r.sendStatusAlone(ctx, step, err)
 }
 
-func (r *Replacer) sendStatusAlone(ctx context.Context, cr *v1alpha1.Subscription, step Step, cause error) error {
+func (r *Replacer) sendStatusAlone(ctx context.Context, step Step, cause error) error {
 	if remote.Rejected(cause) {
 		cause = remote.ProblemOf(cause)
 	}
 	if step.Token.State == token.Applied {
 		// The ID that a restored plan gave is published here, as no reconcile compares while the new
 		// plan is refused. Should that fail, the refusal matters more.
-		if version, err := r.tokens.PublishApplied(ctx, cr, step.Baseline, step.Token); err == nil {
-			secrets.MarkUnchanged(cr, version)
+		if version, err := r.tokens.PublishApplied(ctx, step.Baseline, step.Token); err == nil {
+			secrets.MarkUnchanged(r.CR, version)
 		}
 	}
-	_, err := r.updater.PutStatus(ctx, cr, step.Change, cause)
+	_, err := r.updater.PutStatus(ctx, step.Change, cause)
 	return err
 }
 
 // prepareSecond records a create like that of any subscription, so that a lost response is
 // recovered in the same way. It returns the step with that create.
-func (r *Replacer) prepareSecond(ctx context.Context, cr *v1alpha1.Subscription, step Step) (Step, error) {
+func (r *Replacer) prepareSecond(ctx context.Context, step Step) (Step, error) {
 	d := step.Desired.WithBaseline(step.Baseline)
-	freeAt, err := r.owners.AwaitLock(ctx, cr, d)
+	freeAt, err := r.owners.AwaitLock(ctx, d)
 	if err != nil {
 		return step, err
 	}
 	a := record.Attempt{
-		RequestedID: r.newSecondID(cr), AbsentBefore: true,
+		RequestedID: r.newSecondID(), AbsentBefore: true,
 		Endpoint: r.Target.Endpoint, Outcome: record.Pending,
 		APIID: d.APIID, ApplicationID: d.ApplicationID, PlanID: d.Plan.ID,
 		// An import's spec may lack the billing IDs.
 		BillingCustomerID: step.Live.BillingCustomerID, BillingSubscriptionID: step.Live.BillingSubscriptionID,
-		Replaces: &record.Replaces{ID: step.Baseline.ID, Token: step.Token.Version, Rotation: cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]},
+		Replaces: &record.Replaces{ID: step.Baseline.ID, Token: step.Token.Version, Rotation: r.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]},
 	}
-	if !r.InPlace() {
+	if !r.Gateway.AcceptsIDs() {
 		if a.Known, err = r.owners.ExistingIDs(ctx, r.Read.Live(), d); err != nil {
 			return step, err
 		}
 	}
 	step.Attempt = &a
-	if err = r.owners.ReserveAndLock(cr, &a, freeAt); err != nil {
+	if err = r.owners.ReserveAndLock(&a, freeAt); err != nil {
 		return step, err
 	}
-	if err = r.records.StoreCreate(ctx, cr, step.Inputs); err != nil {
+	if err = r.records.StoreCreate(ctx, step.Inputs); err != nil {
 		// Nothing was sent. If the record stays all the same, the next create waits for it to settle.
-		_ = r.forgetCreate(ctx, cr, step.Baseline)
+		_ = r.forgetCreate(ctx, step.Baseline)
 	}
 	return step, err
 }
 
 // newSecondID returns an ID that no other client can guess, and so has not taken. It stays the same
 // while a create keeps failing, because the gateway client's errors quote it.
-func (r *Replacer) newSecondID(cr *v1alpha1.Subscription) string {
-	at := cr.Status.AtProvider
-	sum := r.key.MAC(gateway.Secret(fmt.Sprint(cr.GetUID(), at.ID, at.Token, records.SecondID(cr))))
+func (r *Replacer) newSecondID() string {
+	at := r.CR.Status.AtProvider
+	sum := r.key.MAC(gateway.Secret(fmt.Sprint(r.CR.GetUID(), at.ID, at.Token, records.SecondID(r.CR))))
 	return fmt.Sprintf("%x-%x-%x-%x-%x", sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
 }
 
 // endCreate removes the pending create in memory.
-func (r *Replacer) endCreate(cr *v1alpha1.Subscription) {
-	r.owners.Unlock(cr)
-	records.RemoveAttempt(cr)
+func (r *Replacer) endCreate() {
+	r.owners.Unlock()
+	records.RemoveAttempt(r.CR)
 }
 
 // forgetCreate removes a create that made nothing, or whose result is recorded.
-func (r *Replacer) forgetCreate(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline) error {
-	r.endCreate(cr)
-	return r.records.StoreAnnotations(ctx, cr, b)
+func (r *Replacer) forgetCreate(ctx context.Context, b *record.Baseline) error {
+	r.endCreate()
+	return r.records.StoreAnnotations(ctx, b)
 }
 
 func (r *Replacer) postReplacement(ctx context.Context, step Step, planID string) (*gateway.Subscription, error) {
@@ -146,77 +145,77 @@ func (r *Replacer) postReplacement(ctx context.Context, step Step, planID string
 
 // handleTakenToken handles the 409 of createSecond: a subscription to the API has the token. The
 // gateway checks the plan first, so the 409 also shows that the plan is active and offered.
-func (r *Replacer) handleTakenToken(ctx context.Context, cr *v1alpha1.Subscription, step Step, conflict error) error {
+func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict error) error {
 	switch {
-	case !r.Legacy():
-		return r.giveUpOnSecond(ctx, cr, step)
+	case !r.Gateway.UpdatesOnlyStatus():
+		return r.giveUpOnSecond(ctx, step)
 	case step.Token.State == token.Applied:
-		return r.deleteAndCreate(ctx, cr, step)
+		return r.deleteAndCreate(ctx, step)
 	case step.Token.State == token.Changed:
 		if step.second != nil {
 			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token (if it is the previous token of this Subscription, it can return once its overlap has ended)")
 		}
-		return r.sendStatusAlone(ctx, cr, step, cmp.Or(r.forgetCreate(ctx, cr, step.Baseline), conflict))
+		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step.Baseline), conflict))
 	}
 	listed, err := r.ListAPI(ctx, step.Attempt.APIID)
-	if err == nil && len(listed) > 1 && !spec.GeneratesToken(cr) {
-		return r.giveUpOnSecond(ctx, cr, step)
+	if err == nil && len(listed) > 1 && !spec.GeneratesToken(r.CR) {
+		return r.giveUpOnSecond(ctx, step)
 	}
 	if err == nil {
 		// No other subscription can have the token.
-		r.tokens.MarkApplied(cr, step.Token.Value, step.Token.Version)
+		r.tokens.MarkApplied(step.Token.Value, step.Token.Version)
 	}
-	return cmp.Or(r.forgetCreate(ctx, cr, step.Baseline), err)
+	return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
 }
 
 // giveUpOnSecond follows a refused create whose token may well be the owned subscription's. An
 // in-place gateway gets a normal update. On a legacy gateway the token stays unknown, and the
 // record of the create keeps it from being tried again.
-func (r *Replacer) giveUpOnSecond(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
-	if r.endCreate(cr); r.Legacy() {
-		records.SetReplacementRefused(cr, step.Attempt.Replaces)
+func (r *Replacer) giveUpOnSecond(ctx context.Context, step Step) error {
+	if r.endCreate(); r.Gateway.UpdatesOnlyStatus() {
+		records.SetReplacementRefused(r.CR, step.Attempt.Replaces)
 	}
-	if err := r.records.StoreAnnotations(ctx, cr, step.Baseline); err != nil || r.Legacy() {
+	if err := r.records.StoreAnnotations(ctx, step.Baseline); err != nil || r.Gateway.UpdatesOnlyStatus() {
 		return err
 	}
-	_, err := r.updater.PutAll(ctx, cr, step.Change)
+	_, err := r.updater.PutAll(ctx, step.Change)
 	return err
 }
 
 // deleteAndCreate applies a new plan under the same token. Nothing is stored between the two
 // requests, because a router that polls between them refuses the token until its next poll.
-func (r *Replacer) deleteAndCreate(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
+func (r *Replacer) deleteAndCreate(ctx context.Context, step Step) error {
 	a, replaces := *step.Attempt, *step.Attempt.Replaces
 	replaces.DeletesFirst, replaces.PlanID = true, step.Live.SubscriptionPlanID
 	a.Replaces, step.Attempt = &replaces, &a
-	if err := r.records.StoreCreate(ctx, cr, step.Inputs); err != nil {
+	if err := r.records.StoreCreate(ctx, step.Inputs); err != nil {
 		return err
 	}
 	if err := r.Gateway.DeleteSubscription(ctx, step.Baseline.ID); err != nil && !gateway.IsNotFound(err) {
 		if gateway.MayHaveBeenApplied(err) {
-			secrets.ReportInDoubt(cr, err)
+			r.tokens.NoteInDoubt(err)
 			return err
 		}
-		return cmp.Or(r.forgetCreate(ctx, cr, step.Baseline), err)
+		return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
 	}
-	return r.createOrRestore(ctx, cr, step, false)
+	return r.createOrRestore(ctx, step, false)
 }
 
 // createAgain repeats the create of deleteAndCreate.
-func (r *Replacer) createAgain(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
+func (r *Replacer) createAgain(ctx context.Context, step Step) error {
 	step.Token = step.sent
-	if err := r.owners.ReserveAndLock(cr, step.Attempt, r.Now()); err != nil {
+	if err := r.owners.ReserveAndLock(step.Attempt, r.Now()); err != nil {
 		return err
 	}
-	if err := r.records.StoreCreate(ctx, cr, step.Inputs); err != nil {
+	if err := r.records.StoreCreate(ctx, step.Inputs); err != nil {
 		return err
 	}
-	return r.createOrRestore(ctx, cr, step, true)
+	return r.createOrRestore(ctx, step, true)
 }
 
 // createOrRestore creates the deleted subscription with the new plan, or else with its old plan.
 // Gateways also answer 500 to invalid input, so a 500 counts as a refusal if the create is repeated.
-func (r *Replacer) createOrRestore(ctx context.Context, cr *v1alpha1.Subscription, step Step, repeated bool) error {
+func (r *Replacer) createOrRestore(ctx context.Context, step Step, repeated bool) error {
 	refused := func(err error) bool { return remote.Rejected(err) && !gateway.IsConflict(err) }
 	s, refusal := r.postReplacement(connection.ForRestore(ctx), step, step.Attempt.PlanID)
 	err := refusal
@@ -225,12 +224,12 @@ func (r *Replacer) createOrRestore(ctx context.Context, cr *v1alpha1.Subscriptio
 	}
 	switch {
 	case err == nil:
-		return r.recordCreate(ctx, cr, step, s, refusal)
+		return r.recordCreate(ctx, step, s, refusal)
 	case refused(err):
 		// The subscription now counts as deleted externally, and is recreated from the spec.
-		return cmp.Or(r.forgetCreate(ctx, cr, step.Baseline), refusal)
+		return cmp.Or(r.forgetCreate(ctx, step.Baseline), refusal)
 	}
-	conditions.Set(cr, xpv2.Unavailable().WithMessage(beingCreatedAgain(step.Baseline)))
+	r.Found.Unready = beingCreatedAgain(step.Baseline)
 	return err
 }
 
@@ -240,30 +239,30 @@ func beingCreatedAgain(b *record.Baseline) string {
 
 // recordCreate records the result of a replacement's create. refusal is the gateway's reason for
 // refusing the new plan, if that is known.
-func (r *Replacer) recordCreate(ctx context.Context, cr *v1alpha1.Subscription, step Step, s *gateway.Subscription, refusal error) error {
+func (r *Replacer) recordCreate(ctx context.Context, step Step, s *gateway.Subscription, refusal error) error {
 	replaces := step.Attempt.Replaces
-	if !r.owners.Reserve(cr, s) {
-		return r.owners.Conflict(cr, step.Attempt)
+	if !r.owners.Reserve(s) {
+		return r.owners.Conflict(step.Attempt)
 	}
 	if !replaces.DeletesFirst {
 		// The new token is accepted, so an earlier overlap ends.
-		if err := r.deleteSecond(ctx, cr, step); err != nil {
+		if err := r.deleteSecond(ctx, step); err != nil {
 			return err
 		}
-		r.endCreate(cr)
-		return r.save(ctx, cr, step.Baseline, &v1alpha1.Replacement{
+		r.endCreate()
+		return r.save(ctx, step.Baseline, &v1alpha1.Replacement{
 			SecondID: s.ID, Phase: v1alpha1.ReplacementPropagating, Since: *conditions.Microseconds(r.Now()),
 			RouterBacklog: r.routerBacklog(), Token: replaces.Token, Rotation: replaces.Rotation,
 		})
 	}
 
-	r.endCreate(cr)
-	r.StartReadLag(cr)
+	r.endCreate()
+	r.StartReadLag()
 	r.memory.sentToken = ""
-	r.Recorder.Event(cr, replacedEvent(replaces.ID, s.ID))
+	r.Recorder.Event(r.CR, replacedEvent(replaces.ID, s.ID))
 	if s.SubscriptionPlanID != step.Attempt.PlanID {
-		r.memory.noteRestored(cr.GetGeneration(), r.Now())
-		r.Recorder.Event(cr, event.Warning("PlanRestored", errors.Wrapf(cmp.Or(refusal, errors.New("the create failed")), "subscription %q has the old plan instead of plan %q", s.ID, step.Attempt.PlanID)))
+		r.memory.noteRestored(r.CR.GetGeneration(), r.Now())
+		r.Recorder.Event(r.CR, event.Warning("PlanRestored", errors.Wrapf(cmp.Or(refusal, errors.New("the create failed")), "subscription %q has the old plan instead of plan %q", s.ID, step.Attempt.PlanID)))
 	}
-	return r.save(ctx, cr, r.own(ctx, cr, step.Inputs, s), cr.Status.Replacement)
+	return r.save(ctx, r.own(ctx, step.Inputs, s), r.CR.Status.Replacement)
 }

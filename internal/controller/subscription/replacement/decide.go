@@ -77,8 +77,8 @@ const (
 
 // replacementFacts describe a Subscription that may be, or is being, replaced.
 type replacementFacts struct {
-	// Legacy is true if the gateway changes only a subscription's status.
-	Legacy bool
+	// UpdatesOnlyStatus is true if the gateway cannot change a subscription's plan or token.
+	UpdatesOnlyStatus bool
 
 	// Wanted is true if the spec has a replacement policy for a legacy gateway, or an overlap for an
 	// in-place gateway. Allowed is true if the management policies include Create and Delete.
@@ -130,7 +130,7 @@ func decideReplacement(f replacementFacts) stepKind {
 		return stepStatus
 	case f.Create != createNone:
 		return decidePendingCreate(f)
-	case f.LeakSparesOldToken && f.Phase != "" && !f.SecondGone && (f.bridging() || f.Legacy && f.Allowed):
+	case f.LeakSparesOldToken && f.Phase != "" && !f.SecondGone && (f.bridging() || f.UpdatesOnlyStatus && f.Allowed):
 		// In the remaining kind of overlap, a normal update reaches the current token.
 		return stepReplaceLeaked
 	case f.propagating() && (f.Due || f.Published):
@@ -159,7 +159,7 @@ func (f replacementFacts) secondIsObsolete() bool {
 		return true
 	case f.Phase == v1alpha1.ReplacementPropagating:
 		// One apply edits a Secret and a spec in turn, and a legacy gateway cannot add the plan later.
-		return f.SecondGone || !f.HasSentToken || f.Legacy && f.SecondPlanDiffers
+		return f.SecondGone || !f.HasSentToken || f.UpdatesOnlyStatus && f.SecondPlanDiffers
 	}
 	return f.Phase == v1alpha1.ReplacementRetiring && (f.SecondGone || f.Due)
 }
@@ -167,7 +167,7 @@ func (f replacementFacts) secondIsObsolete() bool {
 // retiresOnOldPlan reports whether the old token of an overlap can get the spec's plan, and lacks it. A
 // new token or status goes first, by a normal update.
 func (f replacementFacts) retiresOnOldPlan() bool {
-	return !f.Legacy && f.SecondPlanDiffers && !f.Blocked && !f.StatusDiffers && !f.newToken()
+	return !f.UpdatesOnlyStatus && f.SecondPlanDiffers && !f.Blocked && !f.StatusDiffers && !f.newToken()
 }
 
 // newToken reports whether the spec's token is, or may be, new to the gateway.
@@ -177,7 +177,7 @@ func (f replacementFacts) newToken() bool {
 
 // decideStart decides whether a change needs a new subscription.
 func decideStart(f replacementFacts) stepKind {
-	recreates := f.Legacy && f.AllowDowntime && f.PlanDiffers
+	recreates := f.UpdatesOnlyStatus && f.AllowDowntime && f.PlanDiffers
 	switch {
 	case f.Gone, f.Blocked, !f.Wanted, !f.newToken() && !recreates:
 		return stepNone

@@ -29,7 +29,7 @@ import (
 func drawReplacementFacts(t *rapid.T) replacementFacts {
 	flag := func(name string) bool { return rapid.Bool().Draw(t, name) }
 	f := replacementFacts{
-		Legacy: flag("legacy"), Wanted: flag("wanted"), Allowed: flag("allowed"), Blocked: flag("blocked"),
+		UpdatesOnlyStatus: flag("legacy"), Wanted: flag("wanted"), Allowed: flag("allowed"), Blocked: flag("blocked"),
 		AllowDowntime: flag("downtime"), PlanRestoredRecently: flag("restored"),
 		Token: spectest.OneOf(t, "token", token.Unmanaged, token.Applied, token.Changed, token.Unknown, token.Missing), TokenUnverifiable: flag("tried"),
 		Gone: spectest.OneOf(t, "gone", false, false, true), HasSentToken: flag("sent"),

@@ -20,8 +20,6 @@ import (
 	"context"
 	"slices"
 
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
@@ -31,7 +29,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -42,20 +39,20 @@ import (
 // Observe is the phase that starts or continues a replacement. live is nil if the gateway
 // lacks the owned subscription. If the reconcile needs no step of a replacement, it returns no
 // step, and the inputs for the next phases.
-func (r *Replacer) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (spec.Inputs, *Step, error) {
-	r.ReportOverlap(cr)
-	active := cr.Status.Replacement != nil || records.PendingReplacement(in) != nil
-	if !r.Policies.ShouldUpdate() || !active && (!r.Wanted(cr) || live == nil) {
+func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (spec.Inputs, *Step, error) {
+	r.ReportOverlap()
+	active := r.CR.Status.Replacement != nil || records.PendingReplacement(in) != nil
+	if !r.Policies.ShouldUpdate() || !active && (!r.Wanted() || live == nil) {
 		return in, nil, nil
 	}
-	step, f, err := r.gatherFacts(ctx, cr, in, live)
+	step, f, err := r.gatherFacts(ctx, in, live)
 	if err != nil {
 		return in, nil, err
 	}
 	next := decideReplacement(f)
 	if next == stepForgetCreate {
 		// This is no Update, whose success would reset the back-off of a create that keeps failing.
-		if err := r.forgetCreate(ctx, cr, in.Baseline); err != nil {
+		if err := r.forgetCreate(ctx, in.Baseline); err != nil {
 			return in, nil, err
 		}
 		in.Attempt, f.Create, f.DeletesFirst = nil, createNone, false
@@ -63,7 +60,7 @@ func (r *Replacer) Observe(ctx context.Context, cr *v1alpha1.Subscription, in sp
 	}
 	if f.bridging() && live != nil && in.TokenInDoubt == nil {
 		// An external write is not answered now: the end of the overlap sends the token anyway.
-		r.updater.AcceptUpdatedAt(cr, live)
+		r.updater.AcceptUpdatedAt(live)
 	}
 	if in.Refusal = refusalOf(next); in.Refusal != nil || next == stepNone {
 		return in, nil, nil //nolint:nilerr // Updater.Compare reports the refusal, and still sends the status.
@@ -71,55 +68,55 @@ func (r *Replacer) Observe(ctx context.Context, cr *v1alpha1.Subscription, in sp
 
 	step.Inputs, step.kind = in, next
 	if next == stepAwaitRouter {
-		scheduling.ReconcileAt(ctx, r.phaseEnd(cr))
+		scheduling.ReconcileAt(ctx, r.phaseEnd())
 	}
-	r.reportStep(ctx, cr, step, live)
+	r.reportStep(ctx, step, live)
 	return in, &step, nil
 }
 
 // Wanted reports whether a new token gets a new subscription.
-func (r *Replacer) Wanted(cr *v1alpha1.Subscription) bool {
-	return r.Legacy() && (spec.Replaceable(cr) || r.leaks.State().Replaces) || r.InPlace() && spec.Overlaps(cr) && !r.leaks.State().ClosesCurrent
+func (r *Replacer) Wanted() bool {
+	return r.Gateway.UpdatesOnlyStatus() && (spec.Replaceable(r.CR) || r.leaks.State().Replaces) || r.Gateway.UpdatesToken() && spec.Overlaps(r.CR) && !r.leaks.State().ClosesCurrent
 }
 
 // gatherFacts reads the token, the second subscription and the result of a pending create.
-func (r *Replacer) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (step Step, f replacementFacts, err error) {
+func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (step Step, f replacementFacts, err error) {
 	d, b := in.Desired, in.Baseline
-	step = Step{Change: update.Change{Inputs: in}, status: spec.StatusForCreate(cr, in)}
+	step = Step{Change: update.Change{Inputs: in}, status: spec.StatusForCreate(r.CR, in)}
 	f = replacementFacts{
-		Legacy: r.Legacy(), Gone: live == nil,
-		Wanted: r.Wanted(cr), AllowDowntime: cr.Spec.ReplacementPolicy == v1alpha1.ReplaceAllowDowntime,
+		UpdatesOnlyStatus: r.Gateway.UpdatesOnlyStatus(), Gone: live == nil,
+		Wanted: r.Wanted(), AllowDowntime: r.CR.Spec.ReplacementPolicy == v1alpha1.ReplaceAllowDowntime,
 		Allowed: r.Policies.ShouldCreate() && r.Policies.ShouldDelete(),
 
-		LeakSparesOldToken: spec.GeneratesToken(cr) && r.leaks.State().ClosesCurrent && !r.leaks.State().ClosesOther,
+		LeakSparesOldToken: spec.GeneratesToken(r.CR) && r.leaks.State().ClosesCurrent && !r.leaks.State().ClosesOther,
 
-		PlanRestoredRecently: r.memory.restoredRecently(cr.GetGeneration(), r.Now()),
+		PlanRestoredRecently: r.memory.restoredRecently(r.CR.GetGeneration(), r.Now()),
 	}
 	if live == nil {
 		if err := r.ConfirmGone(ctx, b); err != nil {
 			return step, f, err
 		}
 	} else {
-		if step.Token, err = r.tokens.Observe(ctx, cr, in, live, false); err != nil {
+		if step.Token, err = r.tokens.Observe(ctx, in, live, false); err != nil {
 			return step, f, err
 		}
-		r.tokens.Remember(ctx, cr, step.Token)
-		step.Live, step.status = *live, statusForBoth(cr, in, live)
-		f.Blocked = step.Blocked(cr)
+		r.tokens.Remember(ctx, step.Token)
+		step.Live, step.status = *live, statusForBoth(r.CR, in, live)
+		f.Blocked = step.Blocked(r.CR)
 		f.Token, f.TokenUnverifiable = step.Token.State, tokenUnverifiable(in, step.Token)
 		f.StatusDiffers = step.status != live.Status
 		f.MustRevoke = f.StatusDiffers && d.Revokes()
 		f.PlanDiffers = d.Plan.ID != live.SubscriptionPlanID
 	}
 
-	if state := cr.Status.Replacement; state != nil {
-		if step.second, step.secondErr = r.ReadSecond(ctx, cr, b, d.Revokes()); step.secondErr != nil {
+	if state := r.CR.Status.Replacement; state != nil {
+		if step.second, step.secondErr = r.ReadSecond(ctx, b, d.Revokes()); step.secondErr != nil {
 			if !d.Revokes() {
 				return step, f, step.secondErr
 			}
 			step.second = &gateway.Subscription{ID: state.SecondID}
 		}
-		f.Phase, f.Due, f.SecondGone = state.Phase, !r.Now().Before(r.phaseEnd(cr)), step.second == nil
+		f.Phase, f.Due, f.SecondGone = state.Phase, !r.Now().Before(r.phaseEnd()), step.second == nil
 		step.secondStatus = r.statusForSecond(step.status, step.second, step.Live)
 		f.SecondStatusDiffers = step.second != nil && step.second.Status != step.secondStatus
 		f.SecondPlanDiffers = step.second != nil && step.second.SubscriptionPlanID != d.Plan.ID
@@ -136,27 +133,27 @@ func (r *Replacer) gatherFacts(ctx context.Context, cr *v1alpha1.Subscription, i
 		return step, f, nil
 	}
 	if pending != nil {
-		if f.Create, step.found, err = r.findCreate(ctx, cr, in); err != nil {
+		if f.Create, step.found, err = r.findCreate(ctx, in); err != nil {
 			return step, f, err
 		}
 	}
-	if step.sent, f.Published, err = r.publishedToken(ctx, cr); !f.Published && err == nil {
-		step.sent, err = r.sentToken(ctx, cr, pending)
+	if step.sent, f.Published, err = r.publishedToken(ctx); !f.Published && err == nil {
+		step.sent, err = r.sentToken(ctx, pending)
 	}
 	f.HasSentToken = step.sent.Value != ""
 	return step, f, err
 }
 
 // findCreate looks for the result of a replacement's pending create.
-func (r *Replacer) findCreate(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (createState, *gateway.Subscription, error) {
-	state := cr.Status.Replacement
+func (r *Replacer) findCreate(ctx context.Context, in spec.Inputs) (createState, *gateway.Subscription, error) {
+	state := r.CR.Status.Replacement
 	if in.Attempt.Replaces.ID != in.Baseline.ID || state != nil && state.Phase == v1alpha1.ReplacementPropagating {
 		// Status has the result, and the annotations were not written after it.
 		return createOver, nil, nil
 	}
 	// The create may take effect and settle during the list.
-	settled := r.records.UntilSettled(cr) <= 0
-	found, ambiguous, err := r.owners.FindResult(ctx, cr, in)
+	settled := r.records.UntilSettled() <= 0
+	found, ambiguous, err := r.owners.FindResult(ctx, in)
 	switch {
 	case err != nil:
 		return createNone, nil, err
@@ -172,9 +169,9 @@ func (r *Replacer) findCreate(ctx context.Context, cr *v1alpha1.Subscription, in
 
 // sentToken returns the token that the replacement sent and has yet to publish. The value is empty
 // if the spec names another token now, or a restart lost a generated token.
-func (r *Replacer) sentToken(ctx context.Context, cr *v1alpha1.Subscription, pending *record.Replaces) (token.Token, error) {
+func (r *Replacer) sentToken(ctx context.Context, pending *record.Replaces) (token.Token, error) {
 	var version *v1alpha1.TokenVersion
-	state := cr.Status.Replacement
+	state := r.CR.Status.Replacement
 	switch {
 	case state != nil && token.Unpublished(state.Phase):
 		version = state.Token
@@ -183,7 +180,7 @@ func (r *Replacer) sentToken(ctx context.Context, cr *v1alpha1.Subscription, pen
 	default:
 		return token.Token{}, nil
 	}
-	t, err := secrets.ReadToken(ctx, r.Kube, cr)
+	t, err := secrets.ReadToken(ctx, r.Kube, r.CR)
 	switch {
 	case err != nil:
 		return token.Token{}, err
@@ -191,7 +188,7 @@ func (r *Replacer) sentToken(ctx context.Context, cr *v1alpha1.Subscription, pen
 		return token.Token{}, t.Problem
 	case version != nil && (token.SameVersion(version, t.Version) || t.Value == r.memory.sentToken):
 		return t, nil
-	case version != nil || !spec.GeneratesToken(cr):
+	case version != nil || !spec.GeneratesToken(r.CR):
 		return token.Token{}, nil
 	}
 	return token.Token{Value: r.memory.sentToken, Rotate: true}, nil
@@ -199,16 +196,16 @@ func (r *Replacer) sentToken(ctx context.Context, cr *v1alpha1.Subscription, pen
 
 // publishedToken returns the replacement's token if the connection Secret has it already, although
 // status does not say so yet.
-func (r *Replacer) publishedToken(ctx context.Context, cr *v1alpha1.Subscription) (t token.Token, published bool, err error) {
-	state := cr.Status.Replacement
-	if state == nil || !token.Unpublished(state.Phase) || connectionsecret.Name(cr) == "" {
+func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published bool, err error) {
+	state := r.CR.Status.Replacement
+	if state == nil || !token.Unpublished(state.Phase) || connectionsecret.Name(r.CR) == "" {
 		return token.Token{}, false, nil
 	}
-	s, err := connectionsecret.Read(ctx, r.Kube, cr)
+	s, err := connectionsecret.Read(ctx, r.Kube, r.CR)
 	if s == nil || !records.Commits(s, state) {
 		return token.Token{}, false, err
 	}
-	if leak.Record(cr.Status.Leaks).Has(string(s.Data[records.KeyToken])) {
+	if leak.Record(r.CR.Status.Leaks).Has(string(s.Data[records.KeyToken])) {
 		// Nobody may use that token, so there is nothing to finish.
 		return token.Token{}, false, nil
 	}
@@ -235,16 +232,16 @@ func refusalOf(s stepKind) *rules.Problem {
 }
 
 // reportStep writes status for a reconcile that takes a step.
-func (r *Replacer) reportStep(ctx context.Context, cr *v1alpha1.Subscription, step Step, live *gateway.Subscription) {
+func (r *Replacer) reportStep(ctx context.Context, step Step, live *gateway.Subscription) {
 	if live == nil {
-		conditions.Set(cr, xpv2.Unavailable().WithMessage(beingCreatedAgain(step.Baseline)))
+		r.Found.Unready = beingCreatedAgain(step.Baseline)
 		return
 	}
-	r.records.ReportReplacing(ctx, cr, step.Inputs, live)
+	r.records.ReportReplacing(ctx, step.Inputs, live)
 	if slices.Contains([]stepKind{stepCreate, stepRecordCreate, stepAwaitCreate, stepAwaitRouter, stepRotateOwned}, step.kind) {
-		conditions.Set(cr, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new token or plan is being applied; the old token works meanwhile"))
+		r.Found.Outcome = spec.Replacing
 		if step.Token.State == token.Changed {
-			conditions.Set(cr, token.NotYetInForce())
+			r.Found.Token = &spec.TokenFinding{State: token.Changed, Replaces: true}
 		}
 	}
 }

@@ -19,7 +19,6 @@ package replacement
 import (
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
@@ -92,12 +91,12 @@ type Step struct {
 func (s *Step) Waits() bool { return s.kind == stepAwaitRouter }
 
 // Describe adds a step to a plan, with the changes that the following steps make.
-func (r *Replacer) Describe(p *plan.Plan, cr *v1alpha1.Subscription, step Step) {
-	if step.kind == stepMoveToken || step.kind == stepDeleteSecond && step.second != nil && !token.Unpublished(cr.Status.Replacement.Phase) {
+func (r *Replacer) Describe(p *plan.Plan, step Step) {
+	if step.kind == stepMoveToken || step.kind == stepDeleteSecond && step.second != nil && !token.Unpublished(r.CR.Status.Replacement.Phase) {
 		p.Steps = append(p.Steps, plan.Step{Action: plan.Delete, Reason: plan.OverlapEnded, Notes: []string{"the overlap ends, so the old token stops working"}})
 	}
 	write := plan.Step{Action: plan.Update}
-	if _, planOrToken := step.Changes(); r.Legacy() && len(planOrToken) > 0 {
+	if _, planOrToken := step.Changes(); r.Gateway.UpdatesOnlyStatus() && len(planOrToken) > 0 {
 		write = plan.Step{Action: plan.Replace, Notes: []string{"this legacy gateway cannot change the plan or the token, so the subscription gets a new ID, as spec.replacementPolicy allows"}}
 		// The gateway checks the plan of a new subscription, even if that is the present plan.
 		p.Subscription.NewPlan = step.Live.SubscriptionPlanID

@@ -33,8 +33,8 @@ import (
 )
 
 // ReadSecond reads the second subscription. It returns nil if there is none.
-func (r *Replacer) ReadSecond(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, urgent bool) (*gateway.Subscription, error) {
-	state, opts := cr.Status.Replacement, r.Read
+func (r *Replacer) ReadSecond(ctx context.Context, b *record.Baseline, urgent bool) (*gateway.Subscription, error) {
+	state, opts := r.CR.Status.Replacement, r.Read
 	if state == nil {
 		return nil, nil
 	}
@@ -58,9 +58,9 @@ func (r *Replacer) ReadSecond(ctx context.Context, cr *v1alpha1.Subscription, b 
 
 // SecondChanged reports whether the second subscription is gone, or no longer has the status that goes with
 // the owned subscription's.
-func (r *Replacer) SecondChanged(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, live *gateway.Subscription) bool {
-	second, _ := r.ReadSecond(ctx, cr, b, false)
-	return cr.Status.Replacement != nil && (second == nil || second.Status != r.statusForSecond(live.Status, second, *live))
+func (r *Replacer) SecondChanged(ctx context.Context, b *record.Baseline, live *gateway.Subscription) bool {
+	second, _ := r.ReadSecond(ctx, b, false)
+	return r.CR.Status.Replacement != nil && (second == nil || second.Status != r.statusForSecond(live.Status, second, *live))
 }
 
 // statusForBoth is the spec's status. If that is unset or may not be granted, the second

@@ -39,26 +39,26 @@ import (
 )
 
 // save stores a new state of a replacement, which may be nil.
-func (r *Replacer) save(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, state *v1alpha1.Replacement) error {
-	if was := cr.Status.Replacement; was != nil && was.Phase != v1alpha1.ReplacementPropagating && (state == nil || state.SecondID != was.SecondID) && !slices.Contains(b.FormerIDs, was.SecondID) {
+func (r *Replacer) save(ctx context.Context, b *record.Baseline, state *v1alpha1.Replacement) error {
+	if was := r.CR.Status.Replacement; was != nil && was.Phase != v1alpha1.ReplacementPropagating && (state == nil || state.SecondID != was.SecondID) && !slices.Contains(b.FormerIDs, was.SecondID) {
 		// A restore of the gateway's database can bring this subscription back, with a token that has leaked since.
 		ended := *b
-		ended.FormerIDs = records.WithFormerID(b.FormerIDs, was.SecondID, meta.GetExternalName(cr))
+		ended.FormerIDs = records.WithFormerID(b.FormerIDs, was.SecondID, meta.GetExternalName(r.CR))
 		b = &ended
 	}
-	cr.Status.Replacement = state
-	r.ReportOverlap(cr)
+	r.CR.Status.Replacement = state
+	r.ReportOverlap()
 	if state == nil {
 		r.Gateway.ForgetSecond(r.Subscriber())
 	}
-	return r.records.StoreReplacement(ctx, cr, b)
+	return r.records.StoreReplacement(ctx, b)
 }
 
 // Restore copies the state of a replacement from the baseline to a status that was lost.
 // Any user can write a baseline, so the second subscription is checked like an import.
-func (r *Replacer) Restore(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) error {
-	state := records.ReplacementOf(cr)
-	if state == nil || cr.Status.Replacement != nil {
+func (r *Replacer) Restore(ctx context.Context, in spec.Inputs) error {
+	state := records.ReplacementOf(r.CR)
+	if state == nil || r.CR.Status.Replacement != nil {
 		return nil
 	}
 	s, err := r.Gateway.GetSubscription(ctx, state.SecondID)
@@ -66,24 +66,24 @@ func (r *Replacer) Restore(ctx context.Context, cr *v1alpha1.Subscription, in sp
 		return err
 	}
 	if err == nil && s.ID != in.Baseline.ID && records.MatchesBaseline(in.Baseline, s) {
-		taken, err := r.owners.TakenByOther(ctx, cr, in, s)
+		taken, err := r.owners.Loses(ctx, in, owner.Candidate, s)
 		if err != nil {
 			return err
 		}
 		if !taken {
 			state.SecondCreationStamp = conditions.Microseconds(s.CreatedAt)
-			cr.Status.Replacement = state
+			r.CR.Status.Replacement = state
 			return nil
 		}
 	}
-	r.Recorder.Event(cr, event.Warning("NotHeld", fmt.Errorf("the second subscription %q in the annotation %s is gone or is not this Subscription's, so it is left alone", state.SecondID, v1alpha1.AnnotationBaseline)))
+	r.Recorder.Event(r.CR, event.Warning("NotHeld", fmt.Errorf("the second subscription %q in the annotation %s is gone or is not this Subscription's, so it is left alone", state.SecondID, v1alpha1.AnnotationBaseline)))
 	return nil
 }
 
 // Inherit continues any overlap that a restored Secret shows.
-func (r *Replacer) Inherit(cr *v1alpha1.Subscription, v owner.Verdict, secret records.RestoredSecret) {
+func (r *Replacer) Inherit(v owner.Verdict, secret records.RestoredSecret) {
 	if v.Second == nil {
-		Drop(cr)
+		Drop(r.CR)
 		return
 	}
 	sent := slices.MaxFunc([]time.Time{v.Ours.CreatedAt, v.Second.CreatedAt, secret.IssuedAt()}, time.Time.Compare)
@@ -95,40 +95,40 @@ func (r *Replacer) Inherit(cr *v1alpha1.Subscription, v owner.Verdict, secret re
 		SecondID: v.Second.ID, SecondCreationStamp: conditions.Microseconds(v.Second.CreatedAt),
 		Phase: v1alpha1.ReplacementRetiring, Since: *conditions.Microseconds(since),
 	}
-	if r.InPlace() {
+	if r.Gateway.UpdatesToken() {
 		// Whichever subscription has the published token, the owned subscription has that token after this phase.
 		state.Phase = v1alpha1.ReplacementBridging
 	}
-	cr.Status.Replacement = state
+	r.CR.Status.Replacement = state
 }
 
 // Drop removes the state of a replacement whose subscriptions the resource does not own after all.
 func Drop(cr *v1alpha1.Subscription) { cr.Status.Replacement = nil }
 
 // ReportOverlap derives status.atProvider.retiring from the state of the replacement.
-func (r *Replacer) ReportOverlap(cr *v1alpha1.Subscription) {
-	cr.Status.AtProvider.Retiring = nil
-	if state := cr.Status.Replacement; state != nil && !token.Unpublished(state.Phase) {
-		cr.Status.AtProvider.Retiring = &v1alpha1.Retiring{ID: state.SecondID, Until: metav1.NewTime(r.phaseEnd(cr).UTC().Truncate(time.Second))}
+func (r *Replacer) ReportOverlap() {
+	r.CR.Status.AtProvider.Retiring = nil
+	if state := r.CR.Status.Replacement; state != nil && !token.Unpublished(state.Phase) {
+		r.CR.Status.AtProvider.Retiring = &v1alpha1.Retiring{ID: state.SecondID, Until: metav1.NewTime(r.phaseEnd().UTC().Truncate(time.Second))}
 	}
 }
 
 // PhaseIsOver reports whether a replacement's phase has had its time, even without a leak.
-func (r *Replacer) PhaseIsOver(cr *v1alpha1.Subscription) bool {
-	return cr.Status.Replacement != nil && !r.Now().Before(r.plannedPhaseEnd(cr))
+func (r *Replacer) PhaseIsOver() bool {
+	return r.CR.Status.Replacement != nil && !r.Now().Before(r.plannedPhaseEnd())
 }
 
 // phaseEnd returns when the phase of a replacement is over. A leak ends it at once.
-func (r *Replacer) phaseEnd(cr *v1alpha1.Subscription) time.Time {
+func (r *Replacer) phaseEnd() time.Time {
 	if r.leaks.State().ClosesOther {
-		return cr.Status.Replacement.Since.Time
+		return r.CR.Status.Replacement.Since.Time
 	}
-	return r.plannedPhaseEnd(cr)
+	return r.plannedPhaseEnd()
 }
 
 // plannedPhaseEnd follows edits of the overlap.
-func (r *Replacer) plannedPhaseEnd(cr *v1alpha1.Subscription) time.Time {
-	state, rotation := cr.Status.Replacement, cr.Spec.Rotation
+func (r *Replacer) plannedPhaseEnd() time.Time {
+	state, rotation := r.CR.Status.Replacement, r.CR.Spec.Rotation
 	if token.Unpublished(state.Phase) {
 		return timing.AtRouter(state.Since.Time, r.Target.EventPoll(), ptr.Deref(state.RouterBacklog, metav1.Duration{}).Duration)
 	}
@@ -146,14 +146,13 @@ func (r *Replacer) routerBacklog() *metav1.Duration {
 }
 
 // own makes a new subscription the owned subscription, in memory, and returns the new baseline.
-func (r *Replacer) own(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, s *gateway.Subscription) *record.Baseline {
+func (r *Replacer) own(ctx context.Context, in spec.Inputs, s *gateway.Subscription) *record.Baseline {
 	was := in.Baseline
 	in.Baseline = r.records.WithLocation(*was, s)
-	in.Baseline.FormerIDs = records.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(cr))
-	r.records.ReportOwned(ctx, cr, in, s)
-	r.updater.AcceptUpdatedAt(cr, s)
-	cr.Status.AtProvider.IgnoredUpdate = nil
-	r.owners.NoteOwner(cr, in.Baseline)
+	in.Baseline.FormerIDs = records.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(r.CR))
+	r.records.ReportOwned(ctx, in, s)
+	r.updater.StartOver(s)
+	r.owners.NoteOwner(in.Baseline)
 	return in.Baseline
 }
 

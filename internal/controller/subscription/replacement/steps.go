@@ -25,7 +25,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -45,31 +44,31 @@ import (
 const updatePause = time.Second
 
 // Take takes the step that Observe chose, and asks for the reconcile that takes the next step.
-func (r *Replacer) Take(ctx context.Context, cr *v1alpha1.Subscription, step Step) (err error) {
+func (r *Replacer) Take(ctx context.Context, step Step) (err error) {
 	var pause time.Duration
 	switch step.kind { //nolint:exhaustive // Observe handles the other steps.
 	case stepStatus:
-		pause, err = updatePause, r.putStatuses(ctx, cr, step)
+		pause, err = updatePause, r.putStatuses(ctx, step)
 	case stepPlan:
-		pause, err = updatePause, r.putPlans(ctx, cr, step)
+		pause, err = updatePause, r.putPlans(ctx, step)
 	case stepCreate:
-		err = r.createSecond(ctx, cr, step)
+		err = r.createSecond(ctx, step)
 	case stepRecreate:
-		err = r.createAgain(ctx, cr, step)
+		err = r.createAgain(ctx, step)
 	case stepRecordCreate:
-		err = r.recordCreate(ctx, cr, step, step.found, nil)
+		err = r.recordCreate(ctx, step, step.found, nil)
 	case stepAwaitCreate:
-		err = rules.WaitFor(r.records.UntilSettled(cr), fmt.Sprintf("the gateway did not answer a request that replaces subscription %q, and may still carry it out; the replacement waits until that request has expired", step.Baseline.ID))
+		err = rules.WaitFor(r.records.UntilSettled(), fmt.Sprintf("the gateway did not answer a request that replaces subscription %q, and may still carry it out; the replacement waits until that request has expired", step.Baseline.ID))
 	case stepPublish:
-		err = r.publishSent(ctx, cr, step)
+		err = r.publishSent(ctx, step)
 	case stepRotateOwned:
-		err = r.rotateOwned(ctx, cr, step)
+		err = r.rotateOwned(ctx, step)
 	case stepReplaceLeaked:
-		err = r.replaceLeaked(ctx, cr, step)
+		err = r.replaceLeaked(ctx, step)
 	case stepDeleteSecond:
-		err = r.endReplacement(ctx, cr, step)
+		err = r.endReplacement(ctx, step)
 	case stepMoveToken:
-		err = r.moveTokenToOwned(ctx, cr, step)
+		err = r.moveTokenToOwned(ctx, step)
 	}
 	if err == nil {
 		scheduling.ReconcileAt(ctx, r.Now().Add(pause))
@@ -78,13 +77,13 @@ func (r *Replacer) Take(ctx context.Context, cr *v1alpha1.Subscription, step Ste
 }
 
 // putStatuses sends the status to each subscription that lacks it, even if the other request fails.
-func (r *Replacer) putStatuses(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
+func (r *Replacer) putStatuses(ctx context.Context, step Step) error {
 	var ownedErr, secondErr error
 	if step.Live.ID != "" && step.Live.Status != step.status {
 		var after *gateway.Subscription
 		after, ownedErr = r.updater.Put(ctx, step.Live.ID, gateway.SubscriptionUpdate{Status: step.status})
-		if r.updater.ExpectUpdatedAt(cr, &step.Live, ownedErr); ownedErr == nil {
-			r.records.ReportMutable(ctx, cr, step.Desired, after)
+		if r.updater.ExpectUpdatedAt(&step.Live, ownedErr); ownedErr == nil {
+			r.records.ReportMutable(ctx, step.Desired, after)
 		}
 	}
 	if step.second != nil && step.second.Status != step.secondStatus {
@@ -94,7 +93,7 @@ func (r *Replacer) putStatuses(ctx context.Context, cr *v1alpha1.Subscription, s
 }
 
 // putPlans sends the plan to both subscriptions of an in-place overlap.
-func (r *Replacer) putPlans(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
+func (r *Replacer) putPlans(ctx context.Context, step Step) error {
 	for _, s := range []*gateway.Subscription{step.second, &step.Live} {
 		if s.SubscriptionPlanID == step.Desired.Plan.ID {
 			continue
@@ -106,101 +105,101 @@ func (r *Replacer) putPlans(ctx context.Context, cr *v1alpha1.Subscription, step
 		if p := update.CheckIgnored(false, after.SubscriptionPlanID != step.Desired.Plan.ID, false); p != nil {
 			return p
 		}
-		r.records.ReportMutable(ctx, cr, step.Desired, after)
+		r.records.ReportMutable(ctx, step.Desired, after)
 	}
 	return nil
 }
 
 // publishSent hands the new token to consumers, which begins the overlap.
-func (r *Replacer) publishSent(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
-	state, second, t := cr.Status.Replacement, step.second, step.sent
+func (r *Replacer) publishSent(ctx context.Context, step Step) error {
+	state, second, t := r.CR.Status.Replacement, step.second, step.sent
 	next := &v1alpha1.Replacement{SecondID: state.SecondID, SecondCreationStamp: state.SecondCreationStamp, Phase: v1alpha1.ReplacementRetiring, Since: *conditions.Microseconds(r.Now())}
 	b, ownedID := step.Baseline, step.Baseline.ID
 	switch {
 	case state.Phase == v1alpha1.ReplacementRotating:
-	case r.InPlace() && second.ExternalRefID != "":
+	case r.Gateway.UpdatesToken() && second.ExternalRefID != "":
 		// A provider config can declare a generation that the gateway does not have.
 		next.Phase = v1alpha1.ReplacementBridging
 	default:
-		ownedID, next.SecondID, next.SecondCreationStamp = second.ID, b.ID, cr.Status.AtProvider.CreationStamp
+		ownedID, next.SecondID, next.SecondCreationStamp = second.ID, b.ID, r.CR.Status.AtProvider.CreationStamp
 	}
 
-	version, err := r.tokens.PublishReplacement(ctx, cr, b.Fields[spec.FieldAPIID], ownedID, t, state.Since.Time)
+	version, err := r.tokens.PublishReplacement(ctx, b.Fields[spec.FieldAPIID], ownedID, t, state.Since.Time)
 	if err != nil {
 		return err
 	}
 	if ownedID != b.ID {
-		r.Recorder.Event(cr, replacedEvent(b.ID, ownedID))
-		b = r.own(ctx, cr, step.Inputs, second)
-		records.SetCreateToken(cr, version)
+		r.Recorder.Event(r.CR, replacedEvent(b.ID, ownedID))
+		b = r.own(ctx, step.Inputs, second)
+		records.SetCreateToken(r.CR, version)
 	}
-	r.tokens.MarkApplied(cr, t.Value, version)
+	r.tokens.MarkApplied(t.Value, version)
 	r.memory.sentToken = ""
 	if state.Token == nil {
-		secrets.MarkRotated(cr, state)
+		secrets.MarkRotated(r.CR, state)
 	}
 	r.Options.Metrics.Rotated()
-	r.Recorder.Event(cr, event.Normal("TokenRotated", "The gateway accepts the new token, and the old token until the overlap ends"))
-	return r.save(ctx, cr, b, next)
+	r.Recorder.Event(r.CR, event.Normal("TokenRotated", "The gateway accepts the new token, and the old token until the overlap ends"))
+	return r.save(ctx, b, next)
 }
 
 // rotateOwned replaces the oldest token by a new token, which ends the first overlap. The second
 // subscription keeps the published token for the next overlap.
-func (r *Replacer) rotateOwned(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
-	t, err := r.tokens.ToSend(ctx, cr, step.Baseline, step.Token, false)
+func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
+	t, err := r.tokens.ToSend(ctx, step.Baseline, step.Token, false)
 	if err != nil {
 		return err
 	}
 	_, err = r.updater.Put(ctx, step.Baseline.ID, gateway.SubscriptionUpdate{SubscriptionToken: t.Value})
 	if gateway.IsConflict(err) && t.State == token.Unknown {
 		// The Secret changed while its token did not: the second subscription has that token.
-		r.tokens.MarkApplied(cr, t.Value, t.Version)
+		r.tokens.MarkApplied(t.Value, t.Version)
 		return nil
 	}
 	if err != nil {
 		return err
 	}
 	r.memory.sentToken = t.Value
-	next := *cr.Status.Replacement
+	next := *r.CR.Status.Replacement
 	next.Phase, next.Since, next.RouterBacklog = v1alpha1.ReplacementRotating, *conditions.Microseconds(r.Now()), r.routerBacklog()
-	next.Token, next.Rotation = t.Version, cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
-	return r.save(ctx, cr, step.Baseline, &next)
+	next.Token, next.Rotation = t.Version, r.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	return r.save(ctx, step.Baseline, &next)
 }
 
 // replaceLeaked gives the current token's subscription a new generated token during an overlap, whose old
 // token goes on working. Until the new token is published the Secret has the leaked token, so after a crash the
 // step is repeated.
-func (r *Replacer) replaceLeaked(ctx context.Context, cr *v1alpha1.Subscription, step Step) (err error) {
-	if step.Token, err = r.tokens.ToSend(ctx, cr, step.Baseline, step.Token, false); err != nil {
+func (r *Replacer) replaceLeaked(ctx context.Context, step Step) (err error) {
+	if step.Token, err = r.tokens.ToSend(ctx, step.Baseline, step.Token, false); err != nil {
 		return err
 	}
-	if !r.Legacy() {
+	if !r.Gateway.UpdatesOnlyStatus() {
 		if _, err := r.updater.Put(ctx, step.second.ID, gateway.SubscriptionUpdate{SubscriptionToken: step.Token.Value}); err != nil {
 			return err
 		}
-		return r.tokens.PublishAfterUpdate(ctx, cr, step.Baseline, step.Token)
+		return r.tokens.PublishAfterUpdate(ctx, step.Baseline, step.Token)
 	}
 	// The overlap has both subscriptions that a resource may have, so the leaked token's subscription goes first.
 	step.Desired.Plan = spec.Plan{ID: step.Live.SubscriptionPlanID}
-	if step, err = r.prepareSecond(ctx, cr, step); err != nil {
+	if step, err = r.prepareSecond(ctx, step); err != nil {
 		return err
 	}
-	if err := r.deleteAndCreate(ctx, cr, step); err != nil {
+	if err := r.deleteAndCreate(ctx, step); err != nil {
 		return err
 	}
-	b, err := records.LoadBaseline(cr)
+	b, err := records.LoadBaseline(r.CR)
 	if err != nil {
 		return err
 	}
-	if err := r.tokens.PublishAfterUpdate(ctx, cr, b, step.Token); err != nil {
+	if err := r.tokens.PublishAfterUpdate(ctx, b, step.Token); err != nil {
 		return err
 	}
-	records.SetCreateToken(cr, cr.Status.AtProvider.Token)
-	return r.save(ctx, cr, b, cr.Status.Replacement)
+	records.SetCreateToken(r.CR, r.CR.Status.AtProvider.Token)
+	return r.save(ctx, b, r.CR.Status.Replacement)
 }
 
 // deleteSecond deletes the second subscription, if it exists.
-func (r *Replacer) deleteSecond(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
+func (r *Replacer) deleteSecond(ctx context.Context, step Step) error {
 	second := step.second
 	if second == nil {
 		return nil
@@ -208,8 +207,8 @@ func (r *Replacer) deleteSecond(ctx context.Context, cr *v1alpha1.Subscription, 
 	if err := r.Gateway.DeleteSubscription(ctx, second.ID); err != nil && !gateway.IsNotFound(err) {
 		return err
 	}
-	if cr.Status.Replacement.Phase == v1alpha1.ReplacementRetiring {
-		r.Recorder.Event(cr, overlapEnded())
+	if r.CR.Status.Replacement.Phase == v1alpha1.ReplacementRetiring {
+		r.Recorder.Event(r.CR, overlapEnded())
 	}
 	return nil
 }
@@ -220,39 +219,39 @@ func overlapEnded() event.Event {
 
 // lostOverlap reports whether an overlap ends early, because the gateway has lost the subscription
 // with the old token.
-func (r *Replacer) lostOverlap(cr *v1alpha1.Subscription, step Step) bool {
-	phase := cr.Status.Replacement.Phase
-	return phase == v1alpha1.ReplacementBridging || phase == v1alpha1.ReplacementRetiring && step.second == nil && r.Now().Before(r.phaseEnd(cr))
+func (r *Replacer) lostOverlap(step Step) bool {
+	phase := r.CR.Status.Replacement.Phase
+	return phase == v1alpha1.ReplacementBridging || phase == v1alpha1.ReplacementRetiring && step.second == nil && r.Now().Before(r.phaseEnd())
 }
 
 // endReplacement deletes the second subscription, and removes the state.
-func (r *Replacer) endReplacement(ctx context.Context, cr *v1alpha1.Subscription, step Step) error {
-	if token.Unpublished(cr.Status.Replacement.Phase) && step.second != nil {
+func (r *Replacer) endReplacement(ctx context.Context, step Step) error {
+	if token.Unpublished(r.CR.Status.Replacement.Phase) && step.second != nil {
 		// This write fails if the cache is stale, and so may hide that the token was published.
-		if err := r.records.StoreAnnotations(ctx, cr, step.Baseline); err != nil {
+		if err := r.records.StoreAnnotations(ctx, step.Baseline); err != nil {
 			return err
 		}
 	}
-	if err := r.deleteSecond(ctx, cr, step); err != nil {
+	if err := r.deleteSecond(ctx, step); err != nil {
 		return err
 	}
-	if r.lostOverlap(cr, step) {
-		r.Recorder.Event(cr, event.Warning("OverlapEnded", errors.New("the gateway has lost the subscription with the old token, so the overlap has ended early; give the current token to all consumers")))
+	if r.lostOverlap(step) {
+		r.Recorder.Event(r.CR, event.Warning("OverlapEnded", errors.New("the gateway has lost the subscription with the old token, so the overlap has ended early; give the current token to all consumers")))
 	}
-	if state := cr.Status.Replacement; token.Unpublished(state.Phase) && state.Token == nil {
-		secrets.ReopenRotation(cr)
+	if state := r.CR.Status.Replacement; token.Unpublished(state.Phase) && state.Token == nil {
+		secrets.ReopenRotation(r.CR)
 	}
 	r.memory.sentToken = ""
-	r.tokens.CheckAgain(cr)
-	return r.save(ctx, cr, step.Baseline, nil)
+	r.tokens.CheckAgain()
+	return r.save(ctx, step.Baseline, nil)
 }
 
 // moveTokenToOwned ends an overlap on an in-place gateway. A token is unique on its API, so the second
 // subscription has to go first, and nothing is read or stored between the two requests.
-func (r *Replacer) moveTokenToOwned(ctx context.Context, cr *v1alpha1.Subscription, step Step) (err error) {
+func (r *Replacer) moveTokenToOwned(ctx context.Context, step Step) (err error) {
 	if step.second != nil {
 		observed := step.Token.Version
-		if step.Token, err = r.tokens.ToSend(ctx, cr, step.Baseline, step.Token, false); err != nil {
+		if step.Token, err = r.tokens.ToSend(ctx, step.Baseline, step.Token, false); err != nil {
 			return err
 		}
 		if !token.SameVersion(observed, step.Token.Version) {
@@ -260,8 +259,8 @@ func (r *Replacer) moveTokenToOwned(ctx context.Context, cr *v1alpha1.Subscripti
 			return nil
 		}
 	}
-	if err := r.deleteSecond(ctx, cr, step); err != nil {
-		secrets.ReportInDoubt(cr, err)
+	if err := r.deleteSecond(ctx, step); err != nil {
+		r.tokens.NoteInDoubt(err)
 		return err
 	}
 	// A plan that the gateway refuses must not take the token with it.
@@ -270,10 +269,10 @@ func (r *Replacer) moveTokenToOwned(ctx context.Context, cr *v1alpha1.Subscripti
 		// The subscription was suspended for the token that it now loses.
 		step.Desired.Status = step.secondStatus
 	}
-	if _, err := r.updater.PutAll(connection.ForRestore(ctx), cr, step.Change); err != nil {
-		conditions.Set(cr, xpv2.Unavailable().WithMessage(fmt.Sprintf("the overlap has ended, and subscription %q does not have the new token yet", step.Baseline.ID)))
+	if _, err := r.updater.PutAll(connection.ForRestore(ctx), step.Change); err != nil {
+		r.Found.Unready = fmt.Sprintf("the overlap has ended, and subscription %q does not have the new token yet", step.Baseline.ID)
 		return err
 	}
-	r.Recorder.Event(cr, overlapEnded())
-	return r.save(ctx, cr, step.Baseline, nil)
+	r.Recorder.Event(r.CR, overlapEnded())
+	return r.save(ctx, step.Baseline, nil)
 }

@@ -77,7 +77,7 @@ func (k *Keeper) ForgetOutdatedAnswers(subscriptions ...*gateway.Subscription) {
 	for _, s := range subscriptions {
 		switch {
 		case s == nil:
-		case k.Legacy():
+		case k.Gateway.UpdatesOnlyStatus():
 			about += s.ID
 		default:
 			about += fmt.Sprint(s.ID, s.UpdatedAt.UnixMilli())

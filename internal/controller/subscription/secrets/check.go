@@ -37,24 +37,24 @@ import (
 
 // Unproven returns the token of a subscription that was taken over without proof of that token, or nil.
 // Without the check, the resource could be Ready and publish a token that the gateway never got.
-func (k *Keeper) Unproven(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
-	state := cr.Status.Replacement
+func (k *Keeper) Unproven(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
+	state := k.CR.Status.Replacement
 	allowed := k.Gateway.Exclusive() && k.MayAsk() && k.Policies.ShouldDelete()
-	known := k.memory.applied != nil || k.LastApplied(cr, in, live) != nil
+	known := k.memory.applied != nil || k.LastApplied(in, live) != nil
 	// The new subscription of a replacement would cause the 409 itself.
 	replacing := records.PendingReplacement(in) != nil || state != nil && token.Unpublished(state.Phase)
 	revocationFirst := in.Desired.Revokes() && (live.Status != in.Desired.Status || state != nil)
 	if !allowed || known || replacing || revocationFirst {
 		return nil, nil
 	}
-	t, err := k.Observe(ctx, cr, in, live, false)
-	if err != nil || t.Value == "" || k.Answer(t.Value) == token.Refused || k.Answer(t.Value) == token.Absent && !spec.GeneratesToken(cr) {
+	t, err := k.Observe(ctx, in, live, false)
+	if err != nil || t.Value == "" || k.Answer(t.Value) == token.Refused || k.Answer(t.Value) == token.Absent && !spec.GeneratesToken(k.CR) {
 		return nil, err
 	}
-	if ignored := cr.Status.AtProvider.IgnoredUpdate; ignored != nil && token.SameVersion(ignored.Token, t.Version) {
+	if ignored := k.CR.Status.AtProvider.IgnoredUpdate; ignored != nil && token.SameVersion(ignored.Token, t.Version) {
 		return nil, nil
 	}
-	if t.MayBeWithdrawn = spec.GeneratesToken(cr) && !t.IssuedAt.After(k.lastTokenChange(live)); !t.MayBeWithdrawn && k.Answer(t.Value) == token.Absent {
+	if t.MayBeWithdrawn = spec.GeneratesToken(k.CR) && !t.IssuedAt.After(k.lastTokenChange(live)); !t.MayBeWithdrawn && k.Answer(t.Value) == token.Absent {
 		return nil, nil
 	}
 	return &t, nil
@@ -62,25 +62,25 @@ func (k *Keeper) Unproven(ctx context.Context, cr *v1alpha1.Subscription, in spe
 
 // lastTokenChange returns the latest time at which a subscription may have got its token.
 func (k *Keeper) lastTokenChange(s *gateway.Subscription) time.Time {
-	if k.Legacy() {
+	if k.Gateway.UpdatesOnlyStatus() {
 		return s.CreatedAt
 	}
 	return s.UpdatedAt
 }
 
 // MayDoubt reports whether Doubted needs the second subscription.
-func (k *Keeper) MayDoubt(cr *v1alpha1.Subscription) bool {
-	return k.InPlace() && spec.GeneratesToken(cr) && k.Policies.ShouldUpdate() && !k.memory.trusted
+func (k *Keeper) MayDoubt() bool {
+	return k.Gateway.UpdatesToken() && spec.GeneratesToken(k.CR) && k.Policies.ShouldUpdate() && !k.memory.trusted
 }
 
 // Doubted returns a generated token that a later token may have replaced, or nil. After a restore, the
 // connection Secret can be older than the gateway, and an update would bring back a leaked token and end its
 // replacement. accepted is the updatedAt that the resource last accepted.
-func (k *Keeper) Doubted(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live, second *gateway.Subscription, accepted time.Time) (*token.Token, error) {
-	if !k.InPlace() || !spec.GeneratesToken(cr) || !k.Policies.ShouldUpdate() {
+func (k *Keeper) Doubted(ctx context.Context, in spec.Inputs, live, second *gateway.Subscription, accepted time.Time) (*token.Token, error) {
+	if !k.Gateway.UpdatesToken() || !spec.GeneratesToken(k.CR) || !k.Policies.ShouldUpdate() {
 		return nil, nil
 	}
-	t, err := k.Observe(ctx, cr, in, live, false)
+	t, err := k.Observe(ctx, in, live, false)
 	if err != nil || t.Rotate {
 		return nil, err
 	}
@@ -90,23 +90,23 @@ func (k *Keeper) Doubted(ctx context.Context, cr *v1alpha1.Subscription, in spec
 		k.memory.trusted = true
 		return nil, nil
 	}
-	if t, err = k.Load(ctx, cr, t); err != nil || t.Value == "" {
+	if t, err = k.Load(ctx, t); err != nil || t.Value == "" {
 		return nil, err
 	}
-	at := cr.Status.AtProvider
-	f := token.DoubtFacts{
+	at := k.CR.Status.AtProvider
+	f := doubtFacts{
 		Trusted:         k.memory.trusted,
 		Unchanged:       unchanged,
 		Restored:        t.State != token.Applied && (at.Token == nil || at.Token.UID != t.Version.UID),
 		OlderThanStatus: at.TokenIssuedAt != nil && !t.IssuedAt.IsZero() && t.IssuedAt.Before(at.TokenIssuedAt.Time),
 		IssuedAt:        t.IssuedAt, UpdatedAt: live.UpdatedAt, Accepted: accepted,
 	}
-	if state := cr.Status.Replacement; state != nil && token.PublishedInSecond(state.Phase) && second != nil {
+	if state := k.CR.Status.Replacement; state != nil && token.PublishedInSecond(state.Phase) && second != nil {
 		// The second subscription has the published token, and its ID is new in each overlap.
 		f.Accepted, f.UpdatedAt, f.Unchanged = time.Time{}, second.UpdatedAt, remote.SameMillisecond(second.CreatedAt, second.UpdatedAt)
 		f.Restored = f.Restored && (t.SecondID != second.ID || !f.Unchanged)
 	}
-	if t.MayBeWithdrawn = token.DecideDoubt(f); t.MayBeWithdrawn && k.Answer(t.Value) != token.Refused {
+	if t.MayBeWithdrawn = decideDoubt(f); t.MayBeWithdrawn && k.Answer(t.Value) != token.Refused {
 		return &t, nil
 	}
 	k.memory.trusted = true
@@ -114,8 +114,8 @@ func (k *Keeper) Doubted(ctx context.Context, cr *v1alpha1.Subscription, in spec
 }
 
 // HoldBack returns the problem that keeps a doubted token from being sent before its check.
-func (k *Keeper) HoldBack(cr *v1alpha1.Subscription) *rules.Problem {
-	name, _ := spec.TokenSource(cr)
+func (k *Keeper) HoldBack() *rules.Problem {
+	name, _ := spec.TokenSource(k.CR)
 	if k.MayAsk() {
 		return remote.RetryWithin(time.Second, rules.Problemf(v1alpha1.ReasonReplacing, "the provider asks the gateway whether the token in Secret %q is still current", name))
 	}
@@ -125,7 +125,7 @@ func (k *Keeper) HoldBack(cr *v1alpha1.Subscription) *rules.Problem {
 
 // Check asks the gateway whether it has the spec's token, and records the answer. started is when
 // this process began to reconcile.
-func (k *Keeper) Check(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, t token.Token, started time.Time) error {
+func (k *Keeper) Check(ctx context.Context, b *record.Baseline, t token.Token, started time.Time) error {
 	if last := k.memory.asked; !last.finished && !t.MayBeWithdrawn {
 		// An absent token is sent next, and would conflict with the late result of an earlier check.
 		if wait := k.Target.WriteDeadline(slices.MaxFunc([]time.Time{last.sent, started}, time.Time.Compare)).Sub(k.Now()); wait > 0 {
@@ -138,21 +138,21 @@ func (k *Keeper) Check(ctx context.Context, cr *v1alpha1.Subscription, b *record
 	}
 	switch {
 	case answer == token.Present:
-		k.MarkApplied(cr, t.Value, t.Version)
-		cr.Status.AtProvider.IgnoredUpdate = nil
+		k.MarkApplied(t.Value, t.Version)
+		k.CR.Status.AtProvider.IgnoredUpdate = nil
 	case answer == token.Absent && t.MayBeWithdrawn:
 		// The Secret is from before a rotation, and a withdrawn token must not be sent again. The
 		// current token counts as lost.
 		k.memory.withdrawn = true
-		return k.unpublishStale(ctx, cr)
+		return k.unpublishStale(ctx)
 	}
 	return err
 }
 
 // CheckAgain has the token checked again once a second subscription is gone, if no create of this
 // resource sent the token: the check may have found it in that second subscription.
-func (k *Keeper) CheckAgain(cr *v1alpha1.Subscription) {
-	if k.Gateway.Exclusive() && records.CreateToken(cr) == nil {
-		k.MarkUnknown(cr)
+func (k *Keeper) CheckAgain() {
+	if k.Gateway.Exclusive() && records.CreateToken(k.CR) == nil {
+		k.MarkUnknown()
 	}
 }

@@ -24,8 +24,6 @@ import (
 	"context"
 	"crypto/hmac"
 
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -34,7 +32,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
 )
 
@@ -70,28 +67,28 @@ type Memory struct {
 }
 
 // LastApplied returns the version of the Secret whose token was last applied, or nil.
-func (k *Keeper) LastApplied(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) *v1alpha1.TokenVersion {
+func (k *Keeper) LastApplied(in spec.Inputs, live *gateway.Subscription) *v1alpha1.TokenVersion {
 	switch {
-	case cr.Status.AtProvider.Token != nil:
-		return cr.Status.AtProvider.Token
+	case k.CR.Status.AtProvider.Token != nil:
+		return k.CR.Status.AtProvider.Token
 	case live != nil && k.records.PendingHere(in):
 		// It is unknown which of several creates took effect.
 		return nil
-	case live != nil && !k.Legacy() && !remote.SameMillisecond(live.CreatedAt, live.UpdatedAt):
+	case live != nil && !k.Gateway.UpdatesOnlyStatus() && !remote.SameMillisecond(live.CreatedAt, live.UpdatedAt):
 		// An update may have replaced the create's token, and a restore have lost that status.
 		return nil
 	}
-	return records.CreateToken(cr)
+	return records.CreateToken(k.CR)
 }
 
 // IsLastApplied reports whether a token that was just read is the last applied token.
-func (k *Keeper) IsLastApplied(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription, t token.Token) bool {
-	return t.Value != "" && (token.SameVersion(k.LastApplied(cr, in, live), t.Version) || hmac.Equal(k.memory.applied, k.key.MAC(t.Value)))
+func (k *Keeper) IsLastApplied(in spec.Inputs, live *gateway.Subscription, t token.Token) bool {
+	return t.Value != "" && (token.SameVersion(k.LastApplied(in, live), t.Version) || hmac.Equal(k.memory.applied, k.key.MAC(t.Value)))
 }
 
 // MarkApplied records that the gateway has a token, which is in that version of its Secret.
-func (k *Keeper) MarkApplied(cr *v1alpha1.Subscription, value gateway.Secret, version *v1alpha1.TokenVersion) {
-	k.memory.applied, k.memory.trusted, cr.Status.AtProvider.Token = k.key.MAC(value), true, version
+func (k *Keeper) MarkApplied(value gateway.Secret, version *v1alpha1.TokenVersion) {
+	k.memory.applied, k.memory.trusted, k.CR.Status.AtProvider.Token = k.key.MAC(value), true, version
 }
 
 // MarkUnchanged records that the applied token is also in a later version of its Secret.
@@ -100,8 +97,8 @@ func MarkUnchanged(cr *v1alpha1.Subscription, version *v1alpha1.TokenVersion) {
 }
 
 // MarkCreated is MarkApplied for Create, after which the runtime stores the annotations but not status.
-func (k *Keeper) MarkCreated(cr *v1alpha1.Subscription, t token.Token) {
-	records.SetCreateToken(cr, t.Version)
+func (k *Keeper) MarkCreated(t token.Token) {
+	records.SetCreateToken(k.CR, t.Version)
 	k.memory.applied, k.memory.trusted = k.key.MAC(t.Value), true
 }
 
@@ -109,8 +106,8 @@ func (k *Keeper) MarkCreated(cr *v1alpha1.Subscription, t token.Token) {
 func (k *Keeper) MarkIgnored(t token.Token) { k.memory.ignored = k.key.MAC(t.Value) }
 
 // MarkUnknown records that the gateway may have any token.
-func (k *Keeper) MarkUnknown(cr *v1alpha1.Subscription) {
-	k.memory.applied, k.memory.trusted, cr.Status.AtProvider.Token = nil, false, nil
+func (k *Keeper) MarkUnknown() {
+	k.memory.applied, k.memory.trusted, k.CR.Status.AtProvider.Token = nil, false, nil
 }
 
 // ForgetApplied drops the memory of a token that was applied to another subscription.
@@ -120,11 +117,11 @@ func (k *Keeper) ForgetApplied() {
 
 // Remember learns the MAC of an applied token after a restart. Without the MAC, the next edit
 // of its Secret could not be told from a new token but by a create.
-func (k *Keeper) Remember(ctx context.Context, cr *v1alpha1.Subscription, t token.Token) {
-	if k.memory.applied != nil || t.State != token.Applied || spec.GeneratesToken(cr) {
+func (k *Keeper) Remember(ctx context.Context, t token.Token) {
+	if k.memory.applied != nil || t.State != token.Applied || spec.GeneratesToken(k.CR) {
 		return
 	}
-	if read, err := k.Load(ctx, cr, t); err == nil && token.SameVersion(read.Version, t.Version) && read.Uncleaned == read.Value {
+	if read, err := k.Load(ctx, t); err == nil && token.SameVersion(read.Version, t.Version) && read.Uncleaned == read.Value {
 		k.memory.applied = k.key.MAC(read.Value)
 	}
 }
@@ -139,28 +136,23 @@ func (k *Keeper) Recall(ctx context.Context, kube client.Reader, cr *v1alpha1.Su
 
 // Inherit records the spec's token as the last applied token, if the restored Secret has that token. If the
 // restored Secret has another token, the spec's token is a new token.
-func (k *Keeper) Inherit(ctx context.Context, cr *v1alpha1.Subscription, r records.RestoredSecret) error {
-	t, err := ReadToken(ctx, k.Kube, cr)
+func (k *Keeper) Inherit(ctx context.Context, r records.RestoredSecret) error {
+	t, err := ReadToken(ctx, k.Kube, k.CR)
 	if err != nil || r.Token() == "" {
 		return err
 	}
 	if t.Problem == nil && (t.Value == r.Token() || t.Uncleaned == r.Token()) {
-		records.SetCreateToken(cr, t.Version)
+		records.SetCreateToken(k.CR, t.Version)
 	} else {
 		k.memory.applied = k.key.MAC(r.Token())
 	}
 	return nil
 }
 
-// ReportsInForce reports whether the condition TokenInForce is True.
-func ReportsInForce(cr *v1alpha1.Subscription) bool {
-	return cr.GetCondition(v1alpha1.TypeTokenInForce).Status == corev1.ConditionTrue
-}
-
-// ReportInDoubt follows a failed request that ends the published token. Other failed requests
+// NoteInDoubt follows a failed request that ends the published token. Other failed requests
 // leave Ready as it is.
-func ReportInDoubt(cr *v1alpha1.Subscription, err error) {
+func (k *Keeper) NoteInDoubt(err error) {
 	if gateway.MayHaveBeenApplied(err) {
-		conditions.Set(cr, xpv2.Unavailable().WithMessage("the gateway may have carried out a failed request, and may refuse the published token until the provider has repeated that request"))
+		k.Found.Unready = "the gateway may have carried out a failed request, and may refuse the published token until the provider has repeated that request"
 	}
 }

@@ -24,7 +24,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -54,8 +53,8 @@ import (
 //
 // After a crash, the next reconcile reads the token from the Secret, and creates the subscription with it.
 // Until then the resource is not Ready.
-func (k *Keeper) PublishBeforeCreate(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, keepToken bool) (token.Token, error) {
-	t, err := k.Observe(ctx, cr, in, nil, keepToken)
+func (k *Keeper) PublishBeforeCreate(ctx context.Context, in spec.Inputs, keepToken bool) (token.Token, error) {
+	t, err := k.Observe(ctx, in, nil, keepToken)
 	switch {
 	case err != nil:
 		return token.Token{}, err
@@ -63,7 +62,7 @@ func (k *Keeper) PublishBeforeCreate(ctx context.Context, cr *v1alpha1.Subscript
 		return token.Token{}, t.Problem
 	case t.State == token.Unmanaged:
 		return token.Token{}, rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "a subscription needs a token: name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef to have a token generated")
-	case cr.GetWriteConnectionSecretToReference() == nil:
+	case k.CR.GetWriteConnectionSecretToReference() == nil:
 		return t, nil
 	}
 	details := k.details(in.Desired.APIID, "")
@@ -71,16 +70,16 @@ func (k *Keeper) PublishBeforeCreate(ctx context.Context, cr *v1alpha1.Subscript
 		t.Value = k.Gateway.NewCredential()
 		details[records.KeyToken] = []byte(t.Value.Reveal())
 	}
-	_, after, err := k.publish(ctx, cr, details, t.Issued(k.Now()))
+	_, after, err := k.publish(ctx, details, t.Issued(k.Now()))
 	if err != nil {
 		return token.Token{}, err
 	}
-	if spec.GeneratesToken(cr) {
+	if spec.GeneratesToken(k.CR) {
 		t.Version = after
 	}
-	if t.Rotate && RotationRequested(cr) {
+	if t.Rotate && RotationRequested(k.CR) {
 		// The next create sends this token, so no further token is to be generated.
-		cr.Status.AtProvider.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+		k.CR.Status.AtProvider.HandledRotation = k.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	}
 	t.Rotate = false
 	return t, nil
@@ -91,30 +90,30 @@ func (k *Keeper) PublishBeforeCreate(ctx context.Context, cr *v1alpha1.Subscript
 // After a crash that follows the write, status still names the old version of the Secret. The next reconcile
 // sends the Secret's token again, or rotates once more if rotate-token asked for this token. A crash
 // before the write loses a generated token: callers are refused until the next reconcile generates another.
-func (k *Keeper) PublishAfterUpdate(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, t token.Token) error {
-	conditions.Set(cr, token.InForce())
+func (k *Keeper) PublishAfterUpdate(ctx context.Context, b *record.Baseline, t token.Token) error {
+	k.Found.Token, k.Found.TokenDoubt = &spec.TokenFinding{State: token.Applied}, ""
 	if t.State == token.Changed {
 		k.Options.Metrics.Rotated()
-		k.Recorder.Event(cr, event.Normal("TokenRotated", "The gateway accepts the new token and no longer the old token"))
+		k.Recorder.Event(k.CR, event.Normal("TokenRotated", "The gateway accepts the new token and no longer the old token"))
 	}
-	if !spec.GeneratesToken(cr) {
-		k.MarkApplied(cr, t.Value, t.Version)
+	if !spec.GeneratesToken(k.CR) {
+		k.MarkApplied(t.Value, t.Version)
 	}
-	if cr.GetWriteConnectionSecretToReference() == nil {
+	if k.CR.GetWriteConnectionSecretToReference() == nil {
 		return nil
 	}
-	_, version, err := k.publish(ctx, cr, k.detailsWithToken(b, t), t.Issued(k.Now()))
+	_, version, err := k.publish(ctx, k.detailsWithToken(b, t), t.Issued(k.Now()))
 	switch {
-	case !spec.GeneratesToken(cr) && err != nil && t.State != token.Applied:
-		conditions.Set(cr, xpv2.Unavailable().WithMessage("the gateway has the spec's token, but that token could not be written to the connection Secret; see the condition Synced"))
-	case !spec.GeneratesToken(cr):
+	case !spec.GeneratesToken(k.CR) && err != nil && t.State != token.Applied:
+		k.Found.Unready = "the gateway has the spec's token, but that token could not be written to the connection Secret; see the condition Synced"
+	case !spec.GeneratesToken(k.CR):
 	case err != nil:
 		const why = "the gateway accepted a generated token that could not be written to the connection Secret; another token is generated once the Secret is writable"
-		conditions.Set(cr, xpv2.Unavailable().WithMessage(why), token.Unsure(why))
+		k.Found.Unready, k.Found.TokenDoubt = why, why
 	default:
 		// A generated token counts only once it is published. Until then each retry generates anew.
-		k.MarkApplied(cr, t.Value, version)
-		cr.Status.AtProvider.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+		k.MarkApplied(t.Value, version)
+		k.CR.Status.AtProvider.HandledRotation = k.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	}
 	return err
 }
@@ -125,23 +124,23 @@ func (k *Keeper) PublishAfterUpdate(ctx context.Context, cr *v1alpha1.Subscripti
 // This write commits the replacement. After a crash, both tokens work and status still calls the new token
 // unpublished. The next reconcile recognises the token by issuedAt, and finishes the step. A crash before the
 // write loses a generated token that no caller has, and the replacement starts again.
-func (k *Keeper) PublishReplacement(ctx context.Context, cr *v1alpha1.Subscription, apiID, id string, t token.Token, issuedAt time.Time) (*v1alpha1.TokenVersion, error) {
-	if cr.GetWriteConnectionSecretToReference() == nil {
+func (k *Keeper) PublishReplacement(ctx context.Context, apiID, id string, t token.Token, issuedAt time.Time) (*v1alpha1.TokenVersion, error) {
+	if k.CR.GetWriteConnectionSecretToReference() == nil {
 		return t.Version, nil
 	}
 	details := k.details(apiID, id)
 	details[records.KeyToken] = []byte(t.Value.Reveal())
 	if t.Rotate {
-		previous, err := ReadToken(ctx, k.Kube, cr)
+		previous, err := ReadToken(ctx, k.Kube, k.CR)
 		if err != nil {
 			return nil, err
 		}
-		if details[records.KeyPreviousToken] = nil; spec.Overlaps(cr) {
+		if details[records.KeyPreviousToken] = nil; spec.Overlaps(k.CR) {
 			details[records.KeyPreviousToken] = []byte(previous.Value.Reveal())
 		}
 	}
-	_, after, err := k.publish(ctx, cr, details, issuedAt)
-	if spec.GeneratesToken(cr) {
+	_, after, err := k.publish(ctx, details, issuedAt)
+	if spec.GeneratesToken(k.CR) {
 		return after, err
 	}
 	return t.Version, err
@@ -152,38 +151,38 @@ func (k *Keeper) PublishReplacement(ctx context.Context, cr *v1alpha1.Subscripti
 // shows the Secret as it was left. It returns the token's version, which the write changes for a generated token.
 //
 // After a crash, callers have the right token. At worst the next reconcile sends that token once more.
-func (k *Keeper) PublishApplied(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, t token.Token) (*v1alpha1.TokenVersion, error) {
-	if cr.GetWriteConnectionSecretToReference() == nil {
+func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token.Token) (*v1alpha1.TokenVersion, error) {
+	if k.CR.GetWriteConnectionSecretToReference() == nil {
 		return t.Version, nil
 	}
-	overlapping := cr.Status.Replacement != nil
+	overlapping := k.CR.Status.Replacement != nil
 	state := func(source, secret *v1alpha1.TokenVersion) string {
-		return fmt.Sprintf("%q %q %q %v %q %v %v %t", b.Fields[spec.FieldAPIID], b.ID, k.Gateway.InvocationURL(), cr.Spec.Invocation, connectionsecret.Metadata(cr), source, secret, overlapping)
+		return fmt.Sprintf("%q %q %q %v %q %v %v %t", b.Fields[spec.FieldAPIID], b.ID, k.Gateway.InvocationURL(), k.CR.Spec.Invocation, connectionsecret.Metadata(k.CR), source, secret, overlapping)
 	}
-	cached, err := k.records.CachedVersion(ctx, cr, connectionsecret.Name(cr), records.KeyToken)
+	cached, err := k.records.CachedVersion(ctx, connectionsecret.Name(k.CR), records.KeyToken)
 	if err != nil {
 		return nil, err
 	}
 	if cached != nil && k.memory.secretState == state(t.Version, cached) {
 		// The status with this name may not have been stored.
-		records.ReportSecretWritten(cr)
+		records.ReportSecretWritten(k.CR)
 		return t.Version, nil
 	}
 
-	details, generated := k.details(b.Fields[spec.FieldAPIID], b.ID), spec.GeneratesToken(cr)
+	details, generated := k.details(b.Fields[spec.FieldAPIID], b.ID), spec.GeneratesToken(k.CR)
 	if !overlapping {
 		details[records.KeyPreviousToken] = nil
 	}
 	if t.State == token.Applied && !generated {
-		read, err := k.Load(ctx, cr, t)
+		read, err := k.Load(ctx, t)
 		if err == nil && token.SameVersion(read.Version, t.Version) {
-			details[records.KeyToken], err = k.tokenToPublish(ctx, cr, read)
+			details[records.KeyToken], err = k.tokenToPublish(ctx, read)
 		}
 		if err != nil {
 			return nil, err
 		}
 	}
-	before, after, err := k.publish(ctx, cr, details, time.Time{})
+	before, after, err := k.publish(ctx, details, time.Time{})
 	if err != nil {
 		return nil, err
 	}
@@ -201,29 +200,29 @@ func (k *Keeper) PublishApplied(ctx context.Context, cr *v1alpha1.Subscription, 
 // unpublishStale removes a token that a rotation has withdrawn from a restored connection Secret.
 //
 // A crash makes no difference: the next reconcile finds no token and generates a new token.
-func (k *Keeper) unpublishStale(ctx context.Context, cr *v1alpha1.Subscription) error {
-	_, _, err := k.publish(ctx, cr, map[string][]byte{records.KeyToken: nil, records.KeyPreviousToken: nil}, time.Time{})
+func (k *Keeper) unpublishStale(ctx context.Context) error {
+	_, _, err := k.publish(ctx, map[string][]byte{records.KeyToken: nil, records.KeyPreviousToken: nil}, time.Time{})
 	return err
 }
 
 // publish writes the connection Secret. A newly generated token starts the next period of the schedule.
-func (k *Keeper) publish(ctx context.Context, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
-	before, after, err = k.records.StoreSecret(ctx, cr, details, issuedAt)
-	if err == nil && !issuedAt.IsZero() && spec.GeneratesToken(cr) {
-		cr.Status.AtProvider.TokenIssuedAt = conditions.Seconds(issuedAt)
-		k.pacer.Forget(cr.GetUID())
+func (k *Keeper) publish(ctx context.Context, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+	before, after, err = k.records.StoreSecret(ctx, details, issuedAt)
+	if err == nil && !issuedAt.IsZero() && spec.GeneratesToken(k.CR) {
+		k.CR.Status.AtProvider.TokenIssuedAt = conditions.Seconds(issuedAt)
+		k.pacer.Forget(k.CR.GetUID())
 	}
 	return before, after, err
 }
 
 // tokenToPublish returns the form of an applied token that the connection Secret repeats. If an
 // earlier release sent it uncleaned, the gateway accepts only the copy that is published already.
-func (k *Keeper) tokenToPublish(ctx context.Context, cr *v1alpha1.Subscription, t token.Token) ([]byte, error) {
+func (k *Keeper) tokenToPublish(ctx context.Context, t token.Token) ([]byte, error) {
 	if sentByThisProcess := k.memory.applied != nil; sentByThisProcess || t.Uncleaned == t.Value {
 		return []byte(t.Value.Reveal()), nil
 	}
-	s, name := &corev1.Secret{}, connectionsecret.Name(cr)
-	if err := k.Kube.Get(ctx, types.NamespacedName{Namespace: cr.GetNamespace(), Name: name}, s); client.IgnoreNotFound(err) != nil {
+	s, name := &corev1.Secret{}, connectionsecret.Name(k.CR)
+	if err := k.Kube.Get(ctx, types.NamespacedName{Namespace: k.CR.GetNamespace(), Name: name}, s); client.IgnoreNotFound(err) != nil {
 		return nil, errors.Wrapf(err, "cannot read connection Secret %q", name)
 	}
 	if published := s.Data[records.KeyToken]; gateway.Secret(published) == t.Uncleaned {

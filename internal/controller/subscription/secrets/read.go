@@ -42,21 +42,21 @@ import (
 
 // Observe compares the spec's token with the last applied token, and reads the Secret only if
 // its version differs. live is nil before a create.
-func (k *Keeper) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription, keepToken bool) (token.Token, error) {
-	name, key := spec.TokenSource(cr)
+func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subscription, keepToken bool) (token.Token, error) {
+	name, key := spec.TokenSource(k.CR)
 	if name == "" {
 		return token.Token{State: token.Unmanaged}, nil
 	}
-	last := k.LastApplied(cr, in, live)
-	requested := spec.GeneratesToken(cr) && (RotationRequested(cr) || in.RotationDue) && !keepToken
+	last := k.LastApplied(in, live)
+	requested := spec.GeneratesToken(k.CR) && (RotationRequested(k.CR) || in.RotationDue) && !keepToken
 	if in.TokenInDoubt != nil && !requested {
 		return token.Token{State: token.Missing, Problem: in.TokenInDoubt}, nil
 	}
-	ignored := cr.Status.AtProvider.IgnoredUpdate != nil && cr.Status.AtProvider.IgnoredUpdate.Token != nil
+	ignored := k.CR.Status.AtProvider.IgnoredUpdate != nil && k.CR.Status.AtProvider.IgnoredUpdate.Token != nil
 	// A gateway that was wrongly taken for a legacy gateway may have applied the ignored token.
-	unsure := ignored && !k.Legacy()
+	unsure := ignored && !k.Gateway.UpdatesOnlyStatus()
 
-	cached, err := k.records.CachedVersion(ctx, cr, name, key)
+	cached, err := k.records.CachedVersion(ctx, name, key)
 	if err != nil {
 		return token.Token{}, err
 	}
@@ -64,12 +64,12 @@ func (k *Keeper) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec
 		return token.Token{State: token.Applied, Version: last}, nil
 	}
 
-	t, err := ReadToken(ctx, k.Kube, cr)
+	t, err := ReadToken(ctx, k.Kube, k.CR)
 	if err != nil {
 		return token.Token{}, err
 	}
-	state, rotate := token.Decide(token.Facts{
-		Deployed: live != nil, Generated: spec.GeneratesToken(cr), RotationRequested: requested,
+	state, rotate := decideToken(tokenFacts{
+		Deployed: live != nil, Generated: spec.GeneratesToken(k.CR), RotationRequested: requested,
 		Missing:    t.Problem != nil,
 		Unreadable: t.Unreadable,
 		Known:      last != nil || k.memory.withdrawn || in.Baseline != nil && !records.Imported(in.Baseline),
@@ -90,8 +90,8 @@ func (k *Keeper) Observe(ctx context.Context, cr *v1alpha1.Subscription, in spec
 
 // ToSend reads or generates the token, and checks that a generated token can be published.
 // ignored is true if the gateway is known to ignore the token.
-func (k *Keeper) ToSend(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, observed token.Token, ignored bool) (token.Token, error) {
-	t, err := k.Load(ctx, cr, observed)
+func (k *Keeper) ToSend(ctx context.Context, b *record.Baseline, observed token.Token, ignored bool) (token.Token, error) {
+	t, err := k.Load(ctx, observed)
 	switch {
 	case err != nil:
 		return t, err
@@ -101,7 +101,7 @@ func (k *Keeper) ToSend(ctx context.Context, cr *v1alpha1.Subscription, b *recor
 		return t, nil
 	}
 	// A token that cannot be published must not replace the token that clients have.
-	if err := k.records.CheckSecretWritable(ctx, cr, k.detailsWithToken(b, t)); err != nil {
+	if err := k.records.CheckSecretWritable(ctx, k.detailsWithToken(b, t)); err != nil {
 		return t, err
 	}
 	if t.Lost {
@@ -109,13 +109,13 @@ func (k *Keeper) ToSend(ctx context.Context, cr *v1alpha1.Subscription, b *recor
 		if ignored {
 			outcome = "this legacy gateway cannot replace the token, so it stays valid until the subscription is replaced, revoked or deleted"
 		}
-		k.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated token, as after its deletion or a new name in spec.writeConnectionSecretToRef; %s", connectionsecret.Name(cr), outcome)))
+		k.Recorder.Event(k.CR, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated token, as after its deletion or a new name in spec.writeConnectionSecretToRef; %s", connectionsecret.Name(k.CR), outcome)))
 	}
 	return t, nil
 }
 
 // Load returns a token with its value, which it reads or generates if necessary.
-func (k *Keeper) Load(ctx context.Context, cr *v1alpha1.Subscription, t token.Token) (token.Token, error) {
+func (k *Keeper) Load(ctx context.Context, t token.Token) (token.Token, error) {
 	if t.Value != "" || t.State == token.Unmanaged || t.State == token.Missing {
 		return t, nil
 	}
@@ -123,7 +123,7 @@ func (k *Keeper) Load(ctx context.Context, cr *v1alpha1.Subscription, t token.To
 		t.Value = k.Gateway.NewCredential()
 		return t, nil
 	}
-	read, err := ReadToken(ctx, k.Kube, cr)
+	read, err := ReadToken(ctx, k.Kube, k.CR)
 	if read.Problem == nil {
 		read.State = t.State
 	}

@@ -28,7 +28,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -58,22 +57,22 @@ func SkipPastRotation(cr *v1alpha1.Subscription) {
 // RestoreHandledRotation stands in for a status that is not written yet, or was lost. The connection
 // Secret has the value of rotate-token under which its token was generated. Without that record, a
 // value counts as handled: an import or a restore must not rotate. It reports whether a request is open.
-func (k *Keeper) RestoreHandledRotation(ctx context.Context, cr *v1alpha1.Subscription) (open bool, err error) {
-	at := &cr.Status.AtProvider
+func (k *Keeper) RestoreHandledRotation(ctx context.Context) (open bool, err error) {
+	at := &k.CR.Status.AtProvider
 	if at.ID != "" {
 		return false, nil
 	}
-	if at.HandledRotation = cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]; at.HandledRotation == "" || !spec.GeneratesToken(cr) {
+	if at.HandledRotation = k.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]; at.HandledRotation == "" || !spec.GeneratesToken(k.CR) {
 		return false, nil
 	}
-	s, err := connectionsecret.Read(ctx, k.Kube, cr)
-	if s == nil || !records.IsConnectionSecretOf(s, cr) {
+	s, err := connectionsecret.Read(ctx, k.Kube, k.CR)
+	if s == nil || !records.IsConnectionSecretOf(s, k.CR) {
 		return false, err
 	}
 	if handled, ok := s.GetAnnotations()[v1alpha1.AnnotationRotateToken]; ok {
 		at.HandledRotation = handled
 	}
-	return RotationRequested(cr), nil
+	return RotationRequested(k.CR), nil
 }
 
 // MarkRotated records the request and the time under which a replacement generated its token.
@@ -85,44 +84,44 @@ func MarkRotated(cr *v1alpha1.Subscription, state *v1alpha1.Replacement) {
 func ReopenRotation(cr *v1alpha1.Subscription) { cr.Status.AtProvider.HandledRotation = "" }
 
 // ReportIgnoredRotation warns, once for each request, that rotate-token cannot rotate a user's token.
-func (k *Keeper) ReportIgnoredRotation(cr *v1alpha1.Subscription) {
-	ref, requested := cr.Spec.ForProvider.SubscriptionTokenSecretRef, cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
-	if ref != nil && RotationRequested(cr) && requested != k.memory.ignoredRotation {
+func (k *Keeper) ReportIgnoredRotation() {
+	ref, requested := k.CR.Spec.ForProvider.SubscriptionTokenSecretRef, k.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
+	if ref != nil && RotationRequested(k.CR) && requested != k.memory.ignoredRotation {
 		k.memory.ignoredRotation = requested
-		k.Recorder.Event(cr, event.Warning("RotationIgnored", errors.Errorf("the annotation rotate-token rotates only generated tokens; to rotate this token, edit Secret %q", ref.Name)))
+		k.Recorder.Event(k.CR, event.Warning("RotationIgnored", errors.Errorf("the annotation rotate-token rotates only generated tokens; to rotate this token, edit Secret %q", ref.Name)))
 	}
 }
 
 // ScheduleRotation is the phase that sets the time of the next rotation, and reports whether to
 // rotate now.
-func (k *Keeper) ScheduleRotation(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) (bool, error) {
-	at, r, now := &cr.Status.AtProvider, cr.Spec.Rotation, k.Now()
-	if r == nil || r.Every == nil || !spec.GeneratesToken(cr) || !k.Policies.ShouldUpdate() || cmp.Or(in.Desired.Status, live.Status) != gateway.SubscriptionActive {
+func (k *Keeper) ScheduleRotation(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (bool, error) {
+	at, r, now := &k.CR.Status.AtProvider, k.CR.Spec.Rotation, k.Now()
+	if r == nil || r.Every == nil || !spec.GeneratesToken(k.CR) || !k.Policies.ShouldUpdate() || cmp.Or(in.Desired.Status, live.Status) != gateway.SubscriptionActive {
 		at.NextRotationAt = nil
 		return false, nil
 	}
 	due := func() bool { return !now.Before(at.TokenIssuedAt.Add(r.Every.Duration)) }
-	turn := at.TokenIssuedAt != nil && due() && k.mayRotateNow(ctx, cr, now)
+	turn := at.TokenIssuedAt != nil && due() && k.mayRotateNow(ctx, now)
 	if at.TokenIssuedAt == nil || turn {
 		// The Secret has the time beside the token, and so also knows a rotation that status missed.
-		t, err := ReadToken(ctx, k.Kube, cr)
+		t, err := ReadToken(ctx, k.Kube, k.CR)
 		if err != nil {
 			return false, err
 		}
-		at.TokenIssuedAt = conditions.Seconds(token.IssueTime(t.IssuedAt, at.TokenIssuedAt, cmp.Or(live.CreatedAt, now)))
+		at.TokenIssuedAt = conditions.Seconds(issueTime(t.IssuedAt, at.TokenIssuedAt, cmp.Or(live.CreatedAt, now)))
 	}
 	at.NextRotationAt = conditions.Seconds(at.TokenIssuedAt.Add(r.Every.Duration))
 	if !due() {
-		k.pacer.Forget(cr.GetUID())
+		k.pacer.Forget(k.CR.GetUID())
 		return false, nil
 	}
-	return k.mayRotateNow(ctx, cr, now), nil
+	return k.mayRotateNow(ctx, now), nil
 }
 
 // mayRotateNow reports whether a rotation that is due may start, and otherwise has the resource
 // reconciled when it may.
-func (k *Keeper) mayRotateNow(ctx context.Context, cr *v1alpha1.Subscription, now time.Time) bool {
-	if turn := k.pacer.Turn(cr.GetUID(), now); now.Before(turn) {
+func (k *Keeper) mayRotateNow(ctx context.Context, now time.Time) bool {
+	if turn := k.pacer.Turn(k.CR.GetUID(), now); now.Before(turn) {
 		scheduling.ReconcileAt(ctx, turn)
 		return false
 	}

@@ -27,6 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
 )
 
@@ -38,8 +39,9 @@ func TestRotationsAreSpread(t *testing.T) {
 	perSecond := map[int64]int{}
 	for i := range n {
 		cr := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{UID: types.UID(fmt.Sprint(i))}}
-		now, turn := k.mayRotateNow(t.Context(), cr, start), k.pacer.Turn(cr.UID, start)
-		if now != turn.Equal(start) || !k.mayRotateNow(t.Context(), cr, turn) {
+		k.Env = &remote.Env{CR: cr}
+		now, turn := k.mayRotateNow(t.Context(), start), k.pacer.Turn(cr.UID, start)
+		if now != turn.Equal(start) || !k.mayRotateNow(t.Context(), turn) {
 			t.Fatalf("a rotation does not start at its turn, %s", turn)
 		}
 		perSecond[turn.Unix()]++

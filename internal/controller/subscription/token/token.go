@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package token decides whether the gateway has a Subscription's token, and whether a new token is needed.
-// It does no I/O. The waits and the pace that ApiKeys share are in package timing.
+// Package token has a Subscription's token as a value, with the provider's knowledge of whether the gateway has
+// that token. It does no I/O.
 package token
 
 import (
@@ -106,4 +106,14 @@ func (k Key) MAC(value gateway.Secret) []byte {
 	h := hmac.New(sha256.New, []byte(k))
 	_, _ = h.Write([]byte(value.Reveal()))
 	return h.Sum(nil)
+}
+
+// Unpublished reports whether a phase has a new token that is yet to be published.
+func Unpublished(p v1alpha1.ReplacementPhase) bool {
+	return p == v1alpha1.ReplacementPropagating || p == v1alpha1.ReplacementRotating
+}
+
+// PublishedInSecond reports whether, in a phase of a replacement, the second subscription has the published token.
+func PublishedInSecond(p v1alpha1.ReplacementPhase) bool {
+	return p == v1alpha1.ReplacementBridging || p == v1alpha1.ReplacementRotating
 }

@@ -22,47 +22,44 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // Apply sends the request that Compare decided on.
-func (u *Updater) Apply(ctx context.Context, cr *v1alpha1.Subscription, c Change) error {
-	after, err := u.send(ctx, cr, c)
+func (u *Updater) Apply(ctx context.Context, c Change) error {
+	after, err := u.send(ctx, c)
 	if fields := spec.Differs(c.Desired, after); err != nil && len(fields) > 0 {
 		// Even if the gateway is unavailable now, these fields are known to differ.
-		conditions.Set(cr, xpv2.Unavailable().WithMessage(spec.DescribeDifferences(c.Desired, after, fields)))
+		u.Found.Unready = spec.DescribeDifferences(c.Desired, after, fields)
 	}
 	if p := (*rules.Problem)(nil); c.Token.Lost && errors.As(err, &p) && p.Reason == v1alpha1.ReasonLegacyGateway {
-		return rules.Problemf(p.Reason, "connection Secret %q no longer has the generated token, and this legacy gateway cannot change the token of a subscription; %s, or restore the Secret", connectionsecret.Name(cr), allowReplacement)
+		return rules.Problemf(p.Reason, "connection Secret %q no longer has the generated token, and this legacy gateway cannot change the token of a subscription; %s, or restore the Secret", connectionsecret.Name(u.CR), allowReplacement)
 	}
 	return err
 }
 
 // send carries out the update. Like PutAll and PutStatus, it returns the last known state of the
 // subscription, also with an error.
-func (u *Updater) send(ctx context.Context, cr *v1alpha1.Subscription, c Change) (gateway.Subscription, error) {
+func (u *Updater) send(ctx context.Context, c Change) (gateway.Subscription, error) {
 	switch decided := c.decision; {
 	case decided.Action == actionFull:
-		return u.PutAll(ctx, cr, c)
+		return u.PutAll(ctx, c)
 	case decided.Action == actionStatus:
-		return u.PutStatus(ctx, cr, c, decided.Problem)
+		return u.PutStatus(ctx, c, decided.Problem)
 	case decided.Problem == nil:
 		return c.Live, nil
 	case decided.Waiting && c.Desired.Revokes():
 		return c.Live, scheduling.RetryAfter(decided.Problem, planPatience-u.Now().Sub(u.memory.plans.pendingSince))
 	case decided.Contested:
-		u.reportContested(cr, conditions.Contested(spec.Differs(c.Desired, c.Live)))
+		u.Found.Contested, u.Found.Undone = true, spec.Differs(c.Desired, c.Live)
 	}
 	return c.Live, c.decision.Problem
 }
@@ -74,68 +71,67 @@ func Full(d spec.Desired, t token.Token) gateway.SubscriptionUpdate {
 
 // PutAll sends status, plan and token in one request. If the token cannot be read or published, or
 // the gateway refuses plan or token, the status is sent alone.
-func (u *Updater) PutAll(ctx context.Context, cr *v1alpha1.Subscription, c Change) (gateway.Subscription, error) {
-	t, err := u.tokens.ToSend(ctx, cr, c.Baseline, c.Token, u.Legacy())
+func (u *Updater) PutAll(ctx context.Context, c Change) (gateway.Subscription, error) {
+	t, err := u.tokens.ToSend(ctx, c.Baseline, c.Token, u.Gateway.UpdatesOnlyStatus())
 	if err != nil {
-		return u.PutStatus(ctx, cr, c, err)
+		return u.PutStatus(ctx, c, err)
 	}
 	after, err := u.Put(ctx, c.Baseline.ID, Full(c.Desired, t))
 	if err != nil {
-		u.ExpectUpdatedAt(cr, &c.Live, err)
-		if !u.Legacy() && (t.State == token.Changed || t.State == token.Unknown) {
-			secrets.ReportInDoubt(cr, err)
+		u.ExpectUpdatedAt(&c.Live, err)
+		if !u.Gateway.UpdatesOnlyStatus() && (t.State == token.Changed || t.State == token.Unknown) {
+			u.tokens.NoteInDoubt(err)
 		}
 		if retryStatusAlone(err, c.Desired) {
-			return u.PutStatus(ctx, cr, c, remote.ProblemOf(err))
+			return u.PutStatus(ctx, c, remote.ProblemOf(err))
 		}
 		return c.Live, err
 	}
 	// Deferred, so that an applied token is published first.
-	defer u.recordUpdatedAt(ctx, cr, c, after)
-	return *after, u.recordUpdated(ctx, cr, c, t, after)
+	defer u.recordUpdatedAt(ctx, c, after)
+	return *after, u.recordUpdated(ctx, c, t, after)
 }
 
 // recordUpdated records and reports a full update that the gateway accepted.
-func (u *Updater) recordUpdated(ctx context.Context, cr *v1alpha1.Subscription, c Change, t token.Token, after *gateway.Subscription) error {
+func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, after *gateway.Subscription) error {
 	if fields := spec.Differs(c.Desired, c.Live); len(fields) > 0 {
-		u.contests.Wrote(cr.GetUID(), cr.GetGeneration(), fields, u.Now())
+		u.contests.Wrote(u.CR.GetUID(), u.CR.GetGeneration(), fields, u.Now())
 	}
 	if u.memory.updates.noteFull(c.decision.ExternalWrite, u.Now()) {
-		u.Recorder.Event(cr, event.Normal("Rewritten", "Another client updated the subscription on the gateway, so the spec was sent again"))
+		u.Recorder.Event(u.CR, event.Normal("Rewritten", "Another client updated the subscription on the gateway, so the spec was sent again"))
 	}
-	u.records.ReportMutable(ctx, cr, c.Desired, after)
+	u.records.ReportMutable(ctx, c.Desired, after)
 
-	if !u.Legacy() && t.State != token.Unmanaged {
-		if err := u.tokens.PublishAfterUpdate(ctx, cr, c.Baseline, t); err != nil {
+	if !u.Gateway.UpdatesOnlyStatus() && t.State != token.Unmanaged {
+		if err := u.tokens.PublishAfterUpdate(ctx, c.Baseline, t); err != nil {
 			return err
 		}
 	}
-	if p := CheckIgnored(u.Legacy(), after.SubscriptionPlanID != c.Desired.Plan.ID, t.State == token.Changed); p != nil {
-		if u.Legacy() {
-			cr.Status.AtProvider.IgnoredUpdate = requestedChange(cr, c.Desired, c.Token)
+	if p := CheckIgnored(u.Gateway.UpdatesOnlyStatus(), after.SubscriptionPlanID != c.Desired.Plan.ID, t.State == token.Changed); p != nil {
+		if u.Gateway.UpdatesOnlyStatus() {
+			u.CR.Status.AtProvider.IgnoredUpdate = requestedChange(u.CR, c.Desired, c.Token)
 			u.tokens.MarkIgnored(t)
 		}
 		return p
 	}
-	cr.Status.AtProvider.IgnoredUpdate = nil
-	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeContested)
-	u.reportApplied(cr)
+	u.CR.Status.AtProvider.IgnoredUpdate = nil
+	u.Found.Outcome = spec.Applied
 	return nil
 }
 
 // PutStatus sends the status alone, if it differs, and returns the cause that blocked the rest. The
 // new updatedAt is not accepted: it may hide a token that was replaced a moment before, so a full
 // update has to follow.
-func (u *Updater) PutStatus(ctx context.Context, cr *v1alpha1.Subscription, c Change, cause error) (gateway.Subscription, error) {
+func (u *Updater) PutStatus(ctx context.Context, c Change, cause error) (gateway.Subscription, error) {
 	live, status := c.Live, c.Desired.Status
 	if status == "" || status == live.Status {
 		return live, cause
 	}
 	after, err := u.Put(ctx, c.Baseline.ID, gateway.SubscriptionUpdate{Status: status})
 	// The resource's status must not show a copy of the subscription at another gateway.
-	owned := !u.owners.IsCopy(cr, c.Baseline, &live)
+	owned := !u.owners.IsCopy(c.Baseline, &live)
 	if owned {
-		u.ExpectUpdatedAt(cr, &live, err)
+		u.ExpectUpdatedAt(&live, err)
 	}
 	switch {
 	case remote.Rejected(err):
@@ -145,16 +141,16 @@ func (u *Updater) PutStatus(ctx context.Context, cr *v1alpha1.Subscription, c Ch
 	}
 	u.Options.Metrics.SentStatusOnly()
 	if owned {
-		u.records.ReportMutable(ctx, cr, c.Desired, after)
+		u.records.ReportMutable(ctx, c.Desired, after)
 	}
-	if owned && secrets.ReportsInForce(cr) && !u.Legacy() {
-		conditions.Set(cr, token.WrittenOver())
+	if owned && !u.Gateway.UpdatesOnlyStatus() {
+		u.Found.TokenDoubt = spec.TokenOverwritten
 	}
 	why := "a request to the Kubernetes API server failed"
 	if remote.IsProblem(cause) || gateway.ReasonOf(cause) != "" {
 		why = cause.Error()
 	}
-	u.Recorder.Event(cr, event.Normal("StatusApplied", fmt.Sprintf("Set only the status to %s, because plan and token cannot be applied: %s", status, why)))
+	u.Recorder.Event(u.CR, event.Normal("StatusApplied", fmt.Sprintf("Set only the status to %s, because plan and token cannot be applied: %s", status, why)))
 	live.Status = after.Status
 	return live, cause
 }

@@ -25,7 +25,6 @@ import (
 	"context"
 	"fmt"
 
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -36,7 +35,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 )
@@ -84,99 +82,99 @@ func (c Change) Differences() []string {
 
 // Compare is the phase for an owned subscription that exists. It reports the subscription in
 // status, and returns the change to apply, or nil. replaces is true if a new token gets a replacement.
-func (u *Updater) Compare(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription, replaces bool) (*Change, error) {
-	accepted := u.AcceptedUpdatedAt(cr)
-	t, err := u.tokens.Observe(ctx, cr, in, live, false)
+func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Subscription, replaces bool) (*Change, error) {
+	accepted := u.AcceptedUpdatedAt()
+	t, err := u.tokens.Observe(ctx, in, live, false)
 	if err != nil {
 		return nil, err
 	}
 	if t.SentBefore {
 		// The Secret changed, and not the token.
-		cr.Status.AtProvider.IgnoredUpdate.Token = t.Version
+		u.CR.Status.AtProvider.IgnoredUpdate.Token = t.Version
 	}
-	if t.State == token.Unmanaged && !u.Legacy() {
+	if t.State == token.Unmanaged && !u.Gateway.UpdatesOnlyStatus() {
 		// The token is no longer enforced, so it is unknown should the spec name a token again.
-		u.tokens.MarkUnknown(cr)
+		u.tokens.MarkUnknown()
 	}
 
 	d, now := in.Desired, u.Now()
 	decided := decideUpdate(updateFacts{
-		Desired:          d,
-		Observed:         *live,
-		Renamed:          records.CheckExternalName(in.Baseline, cr),
-		Immutable:        in.Immutable,
-		Token:            t.State,
-		TokenProblem:     t.Problem,
-		Refusal:          in.Refusal,
-		Accepted:         accepted,
-		PlanPendingFor:   u.memory.plans.pendingFor(cr, d.Plan, now),
-		ResentRecently:   u.memory.updates.resentRecently(now),
-		Legacy:           u.Legacy(),
-		KeepsBeingUndone: u.contests.FieldsPaused(cr.GetUID(), cr.GetGeneration(), spec.Differs(d, *live), now),
-		SentAlready:      equality.Semantic.DeepEqual(cr.Status.AtProvider.IgnoredUpdate, requestedChange(cr, d, t)),
+		Desired:           d,
+		Observed:          *live,
+		Renamed:           records.CheckExternalName(in.Baseline, u.CR),
+		Immutable:         in.Immutable,
+		Token:             t.State,
+		TokenProblem:      t.Problem,
+		Refusal:           in.Refusal,
+		Accepted:          accepted,
+		PlanPendingFor:    u.memory.plans.pendingFor(u.Previous, d.Plan, now),
+		ResentRecently:    u.memory.updates.resentRecently(now),
+		UpdatesOnlyStatus: u.Gateway.UpdatesOnlyStatus(),
+		KeepsBeingUndone:  u.contests.FieldsPaused(u.CR.GetUID(), u.CR.GetGeneration(), spec.Differs(d, *live), now),
+		SentAlready:       equality.Semantic.DeepEqual(u.CR.Status.AtProvider.IgnoredUpdate, requestedChange(u.CR, d, t)),
 	})
 	c := Change{Inputs: in, Live: *live, Token: t, decision: decided}
 
-	if changed := drifted(d, cr.Status.AtProvider, *live, decided.Action); len(changed) > 0 && conditions.GenerationObserved(cr) && u.Policies.ShouldUpdate() {
-		u.Recorder.Event(cr, events.Drifted(changed))
+	if changed := drifted(d, u.CR.Status.AtProvider, *live, decided.Action); len(changed) > 0 && u.Previous.SawSpec && u.Policies.ShouldUpdate() {
+		u.Recorder.Event(u.CR, events.Drifted(changed))
 	}
-	u.records.ReportOwned(ctx, cr, in, live)
+	u.records.ReportOwned(ctx, in, live)
 	if accepted.IsZero() {
 		// Whatever else is wrong, an external write from now on has to be noticed.
-		u.AcceptUpdatedAt(cr, live)
+		u.AcceptUpdatedAt(live)
 	}
 	if !u.Policies.ShouldUpdate() {
-		if _, err := u.tokens.PublishApplied(ctx, cr, in.Baseline, t); err != nil {
+		if _, err := u.tokens.PublishApplied(ctx, in.Baseline, t); err != nil {
 			return nil, err
 		}
-		u.ReportDrift(cr, c)
-		return nil, u.reportUnverified(ctx, cr, c)
+		u.ReportDrift(c)
+		return nil, u.reportUnverified(ctx, c)
 	}
-	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
-	conditions.Set(cr, u.tokenCondition(cr, c, accepted, replaces))
-	u.tokens.ReportIgnoredRotation(cr)
+	u.Found.Token = &spec.TokenFinding{State: t.State, Problem: t.Problem, Replaces: replaces}
+	if u.MayHaveOtherToken(live) {
+		u.Found.TokenDoubt = spec.TokenOverwritten
+	}
+	u.Found.ForeignWrites = decided.Contested && decided.ExternalWrite
+	u.tokens.ReportIgnoredRotation()
 
 	switch {
 	case decided.Action == actionNone && decided.Problem == nil:
-		return nil, u.upToDate(ctx, cr, c)
+		return nil, u.upToDate(ctx, c)
 	case decided.Action == actionNone:
 		// The applied token stays published. Should that fail, the spec's problem matters more.
-		_, _ = u.tokens.PublishApplied(ctx, cr, in.Baseline, t)
+		_, _ = u.tokens.PublishApplied(ctx, in.Baseline, t)
 	}
 	return &c, nil
 }
 
 // upToDate records and reports that the gateway has all of the spec.
-func (u *Updater) upToDate(ctx context.Context, cr *v1alpha1.Subscription, c Change) error {
+func (u *Updater) upToDate(ctx context.Context, c Change) error {
 	if b := *c.Baseline; b.PlanChoice != c.Desired.Plan.Choice {
 		// A selector keeps its choice once that plan is applied.
 		b.PlanChoice = c.Desired.Plan.Choice
-		if err := u.records.StoreBaseline(ctx, cr, &b); err != nil {
+		if err := u.records.StoreBaseline(ctx, &b); err != nil {
 			return err
 		}
 	}
-	version, err := u.tokens.PublishApplied(ctx, cr, c.Baseline, c.Token)
+	version, err := u.tokens.PublishApplied(ctx, c.Baseline, c.Token)
 	if err != nil {
 		return err
 	}
 	if c.Token.State == token.Applied {
-		secrets.MarkUnchanged(cr, version)
+		secrets.MarkUnchanged(u.CR, version)
 	}
-	if c.decision.Contested {
-		u.reportContested(cr, foreignWrites())
-	} else {
-		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeContested)
-		u.contests.Settled(cr.GetUID())
-		u.AcceptUpdatedAt(cr, &c.Live)
+	if !c.decision.Contested {
+		u.contests.Settled(u.CR.GetUID())
+		u.AcceptUpdatedAt(&c.Live)
 		u.memory.updates.mayHaveWritten = false
 	}
-	if n := cr.Status.AtProvider.IgnoredUpdate; n != nil && n.Token == nil {
+	if n := u.CR.Status.AtProvider.IgnoredUpdate; n != nil && n.Token == nil {
 		// The ignored plan was reverted. An ignored token has to be remembered for longer.
-		cr.Status.AtProvider.IgnoredUpdate = nil
+		u.CR.Status.AtProvider.IgnoredUpdate = nil
 	}
-	u.reportApplied(cr)
-	if c.decision.Contested && c.Live.UpdatedAt.Before(u.AcceptedUpdatedAt(cr)) {
-		conditions.Set(cr, xpv2.Unavailable().WithMessage("the gateway has gone back to an earlier state of the subscription, and may have an earlier token; the token is sent again within ten minutes"))
+	u.Found.Outcome = spec.Applied
+	if c.decision.Contested && c.Live.UpdatedAt.Before(u.AcceptedUpdatedAt()) {
+		u.Found.Unready = "the gateway has gone back to an earlier state of the subscription, and may have an earlier token; the token is sent again within ten minutes"
 	}
 	return nil
 }

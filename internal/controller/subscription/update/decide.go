@@ -54,9 +54,8 @@ type updateFacts struct {
 	// KeepsBeingUndone is true if the same update was undone several times in a row.
 	KeepsBeingUndone bool
 
-	// Legacy is true if the gateway updates only the status. SentAlready is true if it has
-	// ignored this plan and token before.
-	Legacy, SentAlready bool
+	// SentAlready is true if a gateway that updates only the status has ignored this plan and token before.
+	UpdatesOnlyStatus, SentAlready bool
 }
 
 // An action is the request that Update sends.
@@ -90,9 +89,9 @@ func decideUpdate(f updateFacts) decision {
 	d := f.Desired
 	statusDiffers := d.Status != "" && d.Status != f.Observed.Status
 	planDiffers := d.Plan.ID != f.Observed.SubscriptionPlanID
-	tokenDiffers := f.Token == token.Changed || f.Token == token.Unknown && !f.Legacy
+	tokenDiffers := f.Token == token.Changed || f.Token == token.Unknown && !f.UpdatesOnlyStatus
 	anyDiffers := statusDiffers || planDiffers || tokenDiffers
-	externalWrite := writtenSince(f.Accepted, f.Observed) && !f.Legacy
+	externalWrite := writtenSince(f.Accepted, f.Observed) && !f.UpdatesOnlyStatus
 	statusOnly := func(p *rules.Problem) decision {
 		if statusDiffers {
 			return decision{Action: actionStatus, Problem: p}
@@ -110,9 +109,9 @@ func decideUpdate(f updateFacts) decision {
 		return statusOnly(d.Plan.Problem)
 	case d.Plan.Pending:
 		return decision{Problem: d.Plan.Problem, Waiting: true}
-	case f.Legacy && (planDiffers || tokenDiffers) && f.SentAlready:
+	case f.UpdatesOnlyStatus && (planDiffers || tokenDiffers) && f.SentAlready:
 		return statusOnly(legacyProblem(planDiffers, tokenDiffers))
-	case f.Legacy && (planDiffers || tokenDiffers):
+	case f.UpdatesOnlyStatus && (planDiffers || tokenDiffers):
 		return decision{Action: actionFull}
 	case anyDiffers && f.KeepsBeingUndone && !(statusDiffers && d.Revokes()):
 		return decision{Contested: true, Problem: rules.Problemf(v1alpha1.ReasonRefused,

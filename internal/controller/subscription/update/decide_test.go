@@ -68,7 +68,7 @@ func TestDecideUpdate(t *testing.T) {
 		"MovedUnset":  {reason: "Nor without a status.", change: func(c *updateFacts) { c.Renamed, c.Desired.Status, c.Observed.Status = moved, "", "REVOKED" }, want: decision{Problem: moved}},
 		"MovedLess":   {reason: "But what takes it away.", change: func(c *updateFacts) { c.Renamed, c.Desired.Status, c.Desired.Plan.ID = moved, "REVOKED", "silver" }, want: decision{Action: actionStatus, Problem: moved}},
 		"MovedDone":   {reason: "Once.", change: func(c *updateFacts) { c.Renamed, c.Desired.Status, c.Observed.Status = moved, "REVOKED", "REVOKED" }, want: decision{Problem: moved}},
-		"MovedLegacy": {reason: "On every gateway.", change: func(c *updateFacts) { c.Renamed, c.Legacy, c.Desired.Status = moved, true, "INACTIVE" }, want: decision{Action: actionStatus, Problem: moved}},
+		"MovedLegacy": {reason: "On every gateway.", change: func(c *updateFacts) { c.Renamed, c.UpdatesOnlyStatus, c.Desired.Status = moved, true, "INACTIVE" }, want: decision{Action: actionStatus, Problem: moved}},
 		"MovedPending": {reason: "Whatever else it would wait for.", change: func(c *updateFacts) {
 			waitsFor(pending, "REVOKED", 0)(c)
 			c.Renamed = moved
@@ -123,20 +123,20 @@ func TestDecideUpdate(t *testing.T) {
 		"RewrittenToken": {reason: "And no token.", change: func(c *updateFacts) {
 			c.Accepted, c.ResentRecently, c.Token = stamp.Add(time.Second), true, token.Changed
 		}, want: decision{Action: actionFull}},
-		"LegacyForeign":   {reason: "On a legacy gateway no drift is left to correct.", change: func(c *updateFacts) { c.Legacy, c.Accepted = true, stamp.Add(time.Second) }, want: decision{}},
+		"LegacyForeign":   {reason: "On a legacy gateway no drift is left to correct.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Accepted = true, stamp.Add(time.Second) }, want: decision{}},
 		"LostPlan":        {reason: "What does not last is not written again and again.", change: func(c *updateFacts) { c.KeepsBeingUndone, c.Observed.SubscriptionPlanID = true, "silver" }, want: decision{Contested: true, Problem: &rules.Problem{Reason: v1alpha1.ReasonRefused}}},
 		"LostAccess":      {reason: "Not to give access either.", change: func(c *updateFacts) { c.KeepsBeingUndone, c.Observed.Status = true, "SUSPENDED" }, want: decision{Contested: true, Problem: &rules.Problem{Reason: v1alpha1.ReasonRefused}}},
 		"LostRevocation":  {reason: "But always to take it away.", change: func(c *updateFacts) { c.KeepsBeingUndone, c.Desired.Status = true, "REVOKED" }, want: decision{Action: actionFull}},
-		"LegacyToken":     {reason: "A legacy gateway is sent a token once.", change: func(c *updateFacts) { c.Legacy, c.Token = true, token.Changed }, want: decision{Action: actionFull}},
-		"LegacyTokenSent": {reason: "And then told of.", change: func(c *updateFacts) { c.Legacy, c.SentAlready, c.Token = true, true, token.Changed }, want: decision{Problem: legacyProblem(false, true)}},
-		"LegacyPlan":      {reason: "So is a plan.", change: func(c *updateFacts) { c.Legacy, c.Desired.Plan.ID = true, "silver" }, want: decision{Action: actionFull}},
-		"LegacyPlanSent":  {reason: "And then told of.", change: func(c *updateFacts) { c.Legacy, c.SentAlready, c.Desired.Plan.ID = true, true, "silver" }, want: decision{Problem: legacyProblem(true, false)}},
+		"LegacyToken":     {reason: "A legacy gateway is sent a token once.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Token = true, token.Changed }, want: decision{Action: actionFull}},
+		"LegacyTokenSent": {reason: "And then told of.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready, c.Token = true, true, token.Changed }, want: decision{Problem: legacyProblem(false, true)}},
+		"LegacyPlan":      {reason: "So is a plan.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Desired.Plan.ID = true, "silver" }, want: decision{Action: actionFull}},
+		"LegacyPlanSent":  {reason: "And then told of.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready, c.Desired.Plan.ID = true, true, "silver" }, want: decision{Problem: legacyProblem(true, false)}},
 		"LegacyBothStatus": {reason: "Which delays no status.", change: func(c *updateFacts) {
-			c.Legacy, c.SentAlready, c.Desired.Plan.ID, c.Token, c.Desired.Status = true, true, "silver", token.Changed, "REVOKED"
+			c.UpdatesOnlyStatus, c.SentAlready, c.Desired.Plan.ID, c.Token, c.Desired.Status = true, true, "silver", token.Changed, "REVOKED"
 		}, want: decision{Action: actionStatus, Problem: legacyProblem(true, true)}},
-		"LegacyUnknown":    {reason: "A token of which nothing is known is not sent there.", change: func(c *updateFacts) { c.Legacy, c.Token = true, token.Unknown }, want: decision{}},
-		"LegacyStatus":     {reason: "A status is.", change: func(c *updateFacts) { c.Legacy, c.Desired.Status = true, "REVOKED" }, want: decision{Action: actionFull}},
-		"LegacySentBefore": {reason: "What is as it should be is not complained about.", change: func(c *updateFacts) { c.Legacy, c.SentAlready = true, true }, want: decision{}},
+		"LegacyUnknown":    {reason: "A token of which nothing is known is not sent there.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Token = true, token.Unknown }, want: decision{}},
+		"LegacyStatus":     {reason: "A status is.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Desired.Status = true, "REVOKED" }, want: decision{Action: actionFull}},
+		"LegacySentBefore": {reason: "What is as it should be is not complained about.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready = true, true }, want: decision{}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -163,14 +163,14 @@ func waitsFor(p *rules.Problem, status string, since time.Duration) func(*update
 
 func drawUpdateFacts(t *rapid.T) updateFacts {
 	c := updateFacts{
-		Desired:          spectest.Desired(t),
-		Observed:         spectest.Subscription(t, "id"),
-		Token:            spectest.OneOf(t, "token", token.Unmanaged, token.Applied, token.Changed, token.Unknown, token.Missing),
-		PlanPendingFor:   spectest.OneOf(t, "pending for", 0, planPatience-1, planPatience, time.Hour),
-		ResentRecently:   rapid.Bool().Draw(t, "rewritten"),
-		KeepsBeingUndone: rapid.Bool().Draw(t, "lost"),
-		Legacy:           rapid.Bool().Draw(t, "legacy"),
-		SentAlready:      rapid.Bool().Draw(t, "sent already"),
+		Desired:           spectest.Desired(t),
+		Observed:          spectest.Subscription(t, "id"),
+		Token:             spectest.OneOf(t, "token", token.Unmanaged, token.Applied, token.Changed, token.Unknown, token.Missing),
+		PlanPendingFor:    spectest.OneOf(t, "pending for", 0, planPatience-1, planPatience, time.Hour),
+		ResentRecently:    rapid.Bool().Draw(t, "rewritten"),
+		KeepsBeingUndone:  rapid.Bool().Draw(t, "lost"),
+		UpdatesOnlyStatus: rapid.Bool().Draw(t, "legacy"),
+		SentAlready:       rapid.Bool().Draw(t, "sent already"),
 	}
 	if c.Token == token.Missing {
 		c.TokenProblem = rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "missing")
@@ -214,10 +214,10 @@ func TestDecideUpdateInvariants(t *testing.T) {
 		check(!stranded && c.Desired.Plan.Problem == nil || u.Problem != nil, "what cannot be is complained about")
 		check(u.Waiting == waits, "only for a plan that is about to be there is there anything to wait for")
 		check(!u.ExternalWrite || !c.Accepted.IsZero() && !remote.SameMillisecond(c.Accepted, c.Observed.UpdatedAt), "somebody else wrote only if updatedAt is another one than the known one")
-		check(!c.Legacy || !u.ExternalWrite && (u.Action != actionFull || !c.SentAlready || differs && !planDiffers), "a legacy gateway is sent plan and token once")
+		check(!c.UpdatesOnlyStatus || !u.ExternalWrite && (u.Action != actionFull || !c.SentAlready || differs && !planDiffers), "a legacy gateway is sent plan and token once")
 		inForce := !stranded && c.Desired.Plan.Problem == nil && !differs && !planDiffers && (c.Token == token.Applied || c.Token == token.Unmanaged)
 		check(!inForce || !c.Accepted.IsZero() && !remote.SameMillisecond(c.Accepted, c.Observed.UpdatedAt) || reflect.DeepEqual(u, decision{}), "nothing is done about what is applied")
-		check(!reflect.DeepEqual(u, decision{}) || inForce || !stranded && !differs && !planDiffers && c.Legacy && c.Token == token.Unknown, "nothing is done only about what is applied")
+		check(!reflect.DeepEqual(u, decision{}) || inForce || !stranded && !differs && !planDiffers && c.UpdatesOnlyStatus && c.Token == token.Unknown, "nothing is done only about what is applied")
 		check(reflect.DeepEqual(u, decideUpdate(c)), "the same is judged the same")
 
 		// Apply the decision, without any external write.
@@ -228,7 +228,7 @@ func TestDecideUpdateInvariants(t *testing.T) {
 			if after.Desired.Status != "" {
 				after.Observed.Status = after.Desired.Status
 			}
-			if !c.Legacy {
+			if !c.UpdatesOnlyStatus {
 				after.Observed.SubscriptionPlanID = after.Desired.Plan.ID
 				if after.Token != token.Unmanaged {
 					after.Token = token.Applied

@@ -26,9 +26,9 @@ import (
 )
 
 // CheckIgnored reports a change that the gateway accepted and did not make.
-func CheckIgnored(legacy, planKept, tokenChanges bool) *rules.Problem {
+func CheckIgnored(updatesOnlyStatus, planKept, tokenChanges bool) *rules.Problem {
 	switch {
-	case legacy && (planKept || tokenChanges):
+	case updatesOnlyStatus && (planKept || tokenChanges):
 		return legacyProblem(planKept, tokenChanges)
 	case planKept:
 		return rules.Problemf(v1alpha1.ReasonRefused, "the gateway accepted the new subscriptionPlanId, but kept the old plan; check the gateway's log, or revert the plan")

@@ -20,8 +20,6 @@ import (
 	"cmp"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
@@ -34,10 +32,9 @@ type Memory struct {
 	plans    planMemory
 }
 
-// NewMemory returns the memory of a resource that this process has not seen before.
-func NewMemory(cr *v1alpha1.Subscription) Memory {
-	// An earlier process may have sent a part of a spec that is not applied.
-	unapplied := cr.Status.Deployed && cr.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionTrue
+// NewMemory returns the memory of a resource that this process has not seen before. If the resource's spec is
+// not applied, an earlier process may have sent a part of that spec.
+func NewMemory(unapplied bool) Memory {
 	return Memory{updates: updateMemory{mayHaveWritten: unapplied}}
 }
 
@@ -106,14 +103,14 @@ func (m *statusMemory) noteRevoked(readBegan time.Time) {
 type planMemory struct{ pendingSince time.Time }
 
 // pendingFor returns how long the spec has been waiting for its plan.
-func (m *planMemory) pendingFor(cr *v1alpha1.Subscription, plan spec.Plan, now time.Time) time.Duration {
+func (m *planMemory) pendingFor(previous spec.Previous, plan spec.Plan, now time.Time) time.Duration {
 	if !plan.Pending {
 		m.pendingSince = time.Time{}
 	} else if m.pendingSince.IsZero() {
 		m.pendingSince = now
-		if c := cr.GetCondition(v1alpha1.TypeApplied); c.Reason == v1alpha1.ReasonPlanPending && c.LastTransitionTime.Time.Before(now) {
+		if previous.Reason == v1alpha1.ReasonPlanPending && previous.Since.Before(now) {
 			// An earlier process waited as well.
-			m.pendingSince = c.LastTransitionTime.Time
+			m.pendingSince = previous.Since
 		}
 	}
 	return now.Sub(m.pendingSince)

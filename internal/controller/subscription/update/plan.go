@@ -28,11 +28,11 @@ import (
 func (u *Updater) Describe(p *plan.Plan, c Change) {
 	status, rest := c.Changes()
 	problem := c.decision.Problem
-	if u.Legacy() && c.decision.Action == actionFull {
-		problem = CheckIgnored(true, c.ChangesPlan(), c.Token.State == token.Changed)
+	if u.Gateway.UpdatesOnlyStatus() && c.decision.Action == actionFull {
+		problem = CheckIgnored(true, c.changesPlan(), c.Token.State == token.Changed)
 	}
 	if problem == nil {
-		c.Describe(p, plan.Step{Action: plan.Update}, c.decision.ExternalWrite || c.Token.State == token.Unknown && !u.Legacy())
+		c.Describe(p, plan.Step{Action: plan.Update}, c.decision.ExternalWrite || c.Token.State == token.Unknown && !u.Gateway.UpdatesOnlyStatus())
 		return
 	}
 	p.Problem, p.HeldBack = &plan.Problem{Reason: problem.Reason, Message: problem.Message}, rest
@@ -51,7 +51,7 @@ func (c Change) Describe(p *plan.Plan, s plan.Step, unverified bool) {
 		s.Reason = plan.InProgress
 	}
 	p.Steps = append(p.Steps, s)
-	if c.ChangesPlan() {
+	if c.changesPlan() {
 		p.Subscription.NewPlan = c.Desired.Plan.ID
 	}
 	if unverified && c.Token.State != token.Changed {
@@ -66,7 +66,7 @@ func (c Change) Changes() (status, rest []plan.Change) {
 	if slices.Contains(spec.Differs(c.Desired, c.Live), spec.FieldStatus) {
 		status = append(status, plan.Field(spec.FieldStatus, c.Live.Status, c.Desired.Status))
 	}
-	if c.ChangesPlan() {
+	if c.changesPlan() {
 		rest = append(rest, plan.Field(spec.FieldSubscriptionPlanID, c.Live.SubscriptionPlanID, c.Desired.Plan.ID))
 	}
 	if c.Token.State == token.Changed {
@@ -75,7 +75,7 @@ func (c Change) Changes() (status, rest []plan.Change) {
 	return status, rest
 }
 
-// ChangesPlan reports whether the spec resolves to another plan than the subscription has.
-func (c Change) ChangesPlan() bool {
+// changesPlan reports whether the spec resolves to another plan than the subscription has.
+func (c Change) changesPlan() bool {
 	return slices.Contains(spec.Differs(c.Desired, c.Live), spec.FieldSubscriptionPlanID)
 }

@@ -19,10 +19,6 @@ package update
 import (
 	"context"
 
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
-
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -52,21 +48,20 @@ func revocationPending(f revocationFacts) bool {
 }
 
 // Revoking reports whether this reconcile may have to revoke access, and so must not wait for lists.
-func (u *Updater) Revoking(cr *v1alpha1.Subscription, b *record.Baseline) bool {
+func (u *Updater) Revoking(b *record.Baseline) bool {
 	return b != nil && u.Policies.ShouldUpdate() && revocationPending(revocationFacts{
-		Desired:  spec.Status(cr, u.Now(), u.Veto),
-		Observed: cr.Status.AtProvider.Status,
-		// Ready stays as it is while the gateway cannot be read.
-		ObservedSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),
+		Desired:           spec.Status(u.CR, u.Now(), u.Veto),
+		Observed:          u.CR.Status.AtProvider.Status,
+		ObservedSinceEdit: u.Previous.ReadSinceEdit,
 		MayBeUndone:       u.memory.statuses.mayBeUndone(),
-		HasSecond:         cr.Status.Replacement != nil,
+		HasSecond:         u.CR.Status.Replacement != nil,
 	})
 }
 
 // ReadOwned reads the owned subscription. For a revocation it does not fail with the shared list, and
 // waits for it only briefly, in a burst.
-func (u *Updater) ReadOwned(ctx context.Context, cr *v1alpha1.Subscription, b *record.Baseline, opts connection.ReadOptions) (*gateway.Subscription, error) {
-	if !u.Revoking(cr, b) {
+func (u *Updater) ReadOwned(ctx context.Context, b *record.Baseline, opts connection.ReadOptions) (*gateway.Subscription, error) {
+	if !u.Revoking(b) {
 		return u.Gateway.ObserveSubscription(ctx, opts, b.ID)
 	}
 	opts.Urgent = true
@@ -77,7 +72,7 @@ func (u *Updater) ReadOwned(ctx context.Context, cr *v1alpha1.Subscription, b *r
 	}
 	began := u.Now()
 	live, err := u.Gateway.ObserveSubscription(connection.ForRevocation(ctx), opts, b.ID)
-	if err == nil && live.Status == spec.Status(cr, u.Now(), u.Veto) {
+	if err == nil && live.Status == spec.Status(u.CR, u.Now(), u.Veto) {
 		u.memory.statuses.noteRevoked(began)
 	}
 	return live, err
@@ -131,25 +126,25 @@ func decideAssume(f assumeFacts) bool {
 
 // Assume returns the owned subscription as status describes it, if a revocation or a deletion may
 // be sent without a read. Otherwise it returns nil.
-func (u *Updater) Assume(cr *v1alpha1.Subscription, in spec.Inputs) *gateway.Subscription {
-	at, b := cr.Status.AtProvider, in.Baseline
-	if b == nil || at.CreationStamp == nil || !u.Legacy() && !u.InPlace() {
+func (u *Updater) Assume(in spec.Inputs) *gateway.Subscription {
+	at, b := u.CR.Status.AtProvider, in.Baseline
+	if b == nil || at.CreationStamp == nil || !u.Gateway.ChoosesIDs() && !u.Gateway.AcceptsIDs() {
 		return nil
 	}
 	s := &gateway.Subscription{
 		ID: at.ID, ExternalRefID: at.ExternalRefID, APIID: at.APIInternalID, ApplicationID: at.ApplicationID,
 		SubscriptionPlanID: at.SubscriptionPlanID, BillingCustomerID: at.BillingCustomerID, BillingSubscriptionID: at.BillingSubscriptionID,
-		GatewayID: at.GatewayID, Status: at.Status, CreatedAt: at.CreationStamp.Time, UpdatedAt: u.AcceptedUpdatedAt(cr),
+		GatewayID: at.GatewayID, Status: at.Status, CreatedAt: at.CreationStamp.Time, UpdatedAt: u.AcceptedUpdatedAt(),
 	}
 	if !decideAssume(assumeFacts{
-		Current: cr.Status.Deployed && at.ID == b.ID && u.records.AsRecorded(b, s) && u.Target.Matches(at.Endpoint, at.GatewayID) &&
+		Current: u.CR.Status.Deployed && at.ID == b.ID && u.records.AsRecorded(b, s) && u.Target.Matches(at.Endpoint, at.GatewayID) &&
 			u.memory.statuses.agreesWith(at.Status),
-		Healthy: cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue && cr.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue,
-		Busy:    in.Busy(cr),
+		Healthy: u.Previous.Ready && u.Previous.Synced,
+		Busy:    in.Busy(u.CR),
 
 		// Only an in-place gateway reports an externalRefId, and accepts IDs.
-		GatewayChoseID: at.ExternalRefID == "" && u.Legacy(),
-		IDIsUID:        at.ID == string(cr.GetUID()),
+		GatewayChoseID: at.ExternalRefID == "" && u.Gateway.ChoosesIDs(),
+		IDIsUID:        at.ID == string(u.CR.GetUID()),
 		RecreateSent:   b.RecreateSent,
 	}) {
 		return nil

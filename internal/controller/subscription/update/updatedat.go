@@ -32,14 +32,20 @@ import (
 
 // AcceptedUpdatedAt is the subscription's updatedAt when it last matched the spec, from status or,
 // if that write was lost, from memory. Tokens cannot be read, so only updatedAt reveals a new token.
-func (u *Updater) AcceptedUpdatedAt(cr *v1alpha1.Subscription) time.Time {
-	return u.memory.updates.acceptedGiven(updatedAtInStatus(cr))
+func (u *Updater) AcceptedUpdatedAt() time.Time {
+	return u.memory.updates.acceptedGiven(updatedAtInStatus(u.CR))
 }
 
 // AcceptUpdatedAt records that a subscription's updatedAt hides no other client's write.
-func (u *Updater) AcceptUpdatedAt(cr *v1alpha1.Subscription, s *gateway.Subscription) {
-	reportUpdatedAt(cr, s.UpdatedAt)
-	u.memory.updates.accepted = updatedAtInStatus(cr)
+func (u *Updater) AcceptUpdatedAt(s *gateway.Subscription) {
+	reportUpdatedAt(u.CR, s.UpdatedAt)
+	u.memory.updates.accepted = updatedAtInStatus(u.CR)
+}
+
+// StartOver follows a replacement, whose new subscription has had no update.
+func (u *Updater) StartOver(s *gateway.Subscription) {
+	u.AcceptUpdatedAt(s)
+	u.CR.Status.AtProvider.IgnoredUpdate = nil
 }
 
 // ForgetUpdatedAt drops the updatedAt of a subscription that the resource no longer owns.
@@ -47,26 +53,26 @@ func (u *Updater) ForgetUpdatedAt() { u.memory.updates.accepted = time.Time{} }
 
 // ExpectUpdatedAt notes that an update may have changed updatedAt. The full update that follows is
 // then not blamed on an external write, unless there was such a write before.
-func (u *Updater) ExpectUpdatedAt(cr *v1alpha1.Subscription, before *gateway.Subscription, err error) {
-	if err != nil && !gateway.MayHaveBeenApplied(err) || writtenSince(u.AcceptedUpdatedAt(cr), *before) {
+func (u *Updater) ExpectUpdatedAt(before *gateway.Subscription, err error) {
+	if err != nil && !gateway.MayHaveBeenApplied(err) || writtenSince(u.AcceptedUpdatedAt(), *before) {
 		return
 	}
-	u.AcceptUpdatedAt(cr, before)
+	u.AcceptUpdatedAt(before)
 	u.memory.updates.mayHaveWritten = true
 }
 
 // recordUpdatedAt accepts the updatedAt of a full update, from its response. After a suspected
 // external write it reads the subscription instead, and keeps doing so if the two times differ: a
 // database without time zones would turn every update into the next suspicion.
-func (u *Updater) recordUpdatedAt(ctx context.Context, cr *v1alpha1.Subscription, c Change, written *gateway.Subscription) {
+func (u *Updater) recordUpdatedAt(ctx context.Context, c Change, written *gateway.Subscription) {
 	live := written
 	if !c.decision.ExternalWrite && !u.memory.updates.timesDiffer {
 		u.Gateway.CacheSubscription(u.Read, written)
 	} else if live = u.readBack(ctx, written); live == nil {
 		return
 	}
-	u.memory.updates.stale = updatedAtInStatus(cr)
-	u.AcceptUpdatedAt(cr, live)
+	u.memory.updates.stale = updatedAtInStatus(u.CR)
+	u.AcceptUpdatedAt(live)
 }
 
 // readBack reads a subscription after a write. It returns nil if there was an external write already,
@@ -96,8 +102,8 @@ func updatedAtInStatus(cr *v1alpha1.Subscription) time.Time {
 }
 
 // MayHaveOtherToken reports whether a write since the accepted updatedAt may have replaced the token.
-func (u *Updater) MayHaveOtherToken(accepted time.Time, live *gateway.Subscription) bool {
-	return !u.Legacy() && writtenSince(accepted, *live)
+func (u *Updater) MayHaveOtherToken(live *gateway.Subscription) bool {
+	return !u.Gateway.UpdatesOnlyStatus() && writtenSince(u.AcceptedUpdatedAt(), *live)
 }
 
 func writtenSince(accepted time.Time, s gateway.Subscription) bool {

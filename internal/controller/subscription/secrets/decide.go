@@ -14,18 +14,18 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package token
+package secrets
 
 import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 )
 
-// Facts describe a token whose Secret is not the last applied version.
-type Facts struct {
+// tokenFacts describe a token whose Secret is not the last applied version.
+type tokenFacts struct {
 	// Deployed is true if the subscription exists, and Generated if the provider generates its token.
 	Deployed, Generated, RotationRequested bool
 
@@ -42,36 +42,36 @@ type Facts struct {
 	Ignored bool
 }
 
-// Decide returns the state of a token, and whether to generate a new token.
-func Decide(f Facts) (s State, rotate bool) {
+// decideToken returns the state of a token, and whether to generate a new token.
+func decideToken(f tokenFacts) (s token.State, rotate bool) {
 	switch {
 	case f.Unreadable:
-		return Missing, false
+		return token.Missing, false
 	case f.RotationRequested && f.Deployed:
-		return Changed, true
+		return token.Changed, true
 	case f.RotationRequested:
-		return Unknown, true
+		return token.Unknown, true
 	case f.Missing && !f.Generated:
-		return Missing, false
+		return token.Missing, false
 	case f.Missing && !f.Deployed:
-		return Unknown, true
+		return token.Unknown, true
 	case f.Missing && !f.Known:
 		// An import keeps its token until a rotation is requested.
-		return Unmanaged, false
+		return token.Unmanaged, false
 	case f.Missing:
-		return Changed, true
+		return token.Changed, true
 	case !f.Comparable && f.Ignored:
-		return Changed, false
+		return token.Changed, false
 	case !f.Comparable:
-		return Unknown, false
+		return token.Unknown, false
 	case f.Equal:
-		return Applied, false
+		return token.Applied, false
 	}
-	return Changed, false
+	return token.Changed, false
 }
 
-// DoubtFacts describe a generated token in its Secret, and the subscription that should have the token.
-type DoubtFacts struct {
+// doubtFacts describe a generated token in its Secret, and the subscription that should have the token.
+type doubtFacts struct {
 	// Trusted is true if this process has known that the gateway had the resource's token.
 	Trusted bool
 	// Unchanged is true if nobody has updated the subscription since status recorded its token.
@@ -84,8 +84,8 @@ type DoubtFacts struct {
 	IssuedAt, UpdatedAt, Accepted time.Time
 }
 
-// DecideDoubt reports whether the gateway may have a later token than the Secret.
-func DecideDoubt(f DoubtFacts) bool {
+// decideDoubt reports whether the gateway may have a later token than the Secret.
+func decideDoubt(f doubtFacts) bool {
 	switch {
 	case f.OlderThanStatus:
 		return true
@@ -96,9 +96,9 @@ func DecideDoubt(f DoubtFacts) bool {
 	return !f.IssuedAt.After(f.UpdatedAt) && !f.UpdatedAt.Before(f.Accepted)
 }
 
-// IssueTime is the later of the times in the Secret and in status. A token that has neither is as
+// issueTime is the later of the times in the Secret and in status. A token that has neither is as
 // old as its subscription.
-func IssueTime(inSecret time.Time, inStatus *metav1.Time, created time.Time) time.Time {
+func issueTime(inSecret time.Time, inStatus *metav1.Time, created time.Time) time.Time {
 	switch {
 	case inStatus != nil && inStatus.After(inSecret):
 		return inStatus.Time
@@ -106,14 +106,4 @@ func IssueTime(inSecret time.Time, inStatus *metav1.Time, created time.Time) tim
 		return created
 	}
 	return inSecret
-}
-
-// Unpublished reports whether a phase has a new token that is yet to be published.
-func Unpublished(p v1alpha1.ReplacementPhase) bool {
-	return p == v1alpha1.ReplacementPropagating || p == v1alpha1.ReplacementRotating
-}
-
-// PublishedInSecond reports whether, in a phase of a replacement, the second subscription has the published token.
-func PublishedInSecond(p v1alpha1.ReplacementPhase) bool {
-	return p == v1alpha1.ReplacementBridging || p == v1alpha1.ReplacementRotating
 }

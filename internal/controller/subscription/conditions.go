@@ -1,0 +1,264 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	obs "github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// This file alone sets a Subscription's conditions: Ready, Applied, TokenInForce, Drifted and Contested.
+// A condition that no finding is about keeps its value.
+
+// finish is the closing step of Observe, Create, Update and Delete. It turns the findings and the error of the
+// call into conditions, each line overruling the lines above it. It returns the error for the runtime.
+func (e *external) finish(ctx context.Context, err error, creating bool) error {
+	f := e.Found
+	e.Found = spec.Findings{}
+	e.dropOutdated(f)
+	e.setContested(f)
+	e.setTokenInForce(f)
+	e.setOutcome(f)
+	if f.Unready != "" {
+		e.setUnready(f.Unready)
+	}
+	err = e.setError(err, creating)
+	e.setLeak(ctx)
+	return err
+}
+
+func (e *external) is(t xpv2.ConditionType) bool {
+	return e.CR.GetCondition(t).Status == corev1.ConditionTrue
+}
+
+func (e *external) drop(types ...xpv2.ConditionType) {
+	conditions.Drop(&e.CR.Status.ConditionedStatus, types...)
+}
+
+func (e *external) setUnready(why string) { conditions.Set(e.CR, xpv2.Unavailable().WithMessage(why)) }
+
+// dropOutdated removes the conditions that no reconcile would keep up to date.
+func (e *external) dropOutdated(f spec.Findings) {
+	if e.Policies.ShouldUpdate() {
+		e.drop(v1alpha1.TypeDrifted)
+	} else {
+		e.drop(v1alpha1.TypeTokenInForce)
+	}
+	switch f.Outcome {
+	case spec.Absent, spec.Disowned, spec.Observed:
+		e.drop(v1alpha1.TypeTokenInForce, v1alpha1.TypeContested)
+		if f.Outcome != spec.Observed {
+			e.drop(v1alpha1.TypeDrifted)
+		}
+	case spec.Applied:
+		if !f.ForeignWrites {
+			e.drop(v1alpha1.TypeContested)
+		}
+	case spec.Open, spec.Replacing:
+	}
+}
+
+func (e *external) setContested(f spec.Findings) {
+	c := conditions.Contested(f.Undone)
+	switch {
+	case f.ForeignWrites:
+		c.Reason, c.Message = "ForeignWrites", "another client keeps updating this subscription on the gateway, so the spec is sent again at most every ten minutes; stop that client, or set spec.managementPolicies to Observe"
+	case !f.Contested:
+		return
+	}
+	if !e.is(c.Type) {
+		e.Recorder.Event(e.CR, event.Warning("Contested", errors.New(c.Message)))
+	}
+	conditions.Set(e.CR, c)
+}
+
+func (e *external) setTokenInForce(f spec.Findings) {
+	switch {
+	case f.Token != nil && f.ForeignWrites:
+		conditions.Set(e.CR, tokenUnsure("another client updated this subscription on the gateway, and may have changed its token"))
+	case f.Token != nil:
+		conditions.Set(e.CR, tokenCondition(*f.Token, e.Gateway.UpdatesOnlyStatus(), spec.Replaceable(e.CR)))
+	case f.Gone != "" && f.Outcome != spec.Absent:
+		conditions.Set(e.CR, tokenUnsure(f.Gone))
+	}
+	if f.TokenDoubt != "" && e.is(v1alpha1.TypeTokenInForce) {
+		conditions.Set(e.CR, tokenUnsure(f.TokenDoubt))
+	}
+}
+
+func tokenUnsure(why string) xpv2.Condition {
+	return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionUnknown, "Unknown", why)
+}
+
+func tokenCondition(t spec.TokenFinding, updatesOnlyStatus, replaceable bool) xpv2.Condition {
+	notInForce := func(r xpv2.ConditionReason, message string) xpv2.Condition {
+		return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionFalse, r, message)
+	}
+	switch {
+	case t.State == token.Applied:
+		return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionTrue, "InForce", "")
+	case t.State == token.Changed && updatesOnlyStatus && !t.Replaces:
+		return notInForce(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change a token, and still accepts the token that the subscription was created with")
+	case t.State == token.Changed:
+		return notInForce("NotApplied", "the token was changed, and the new token is not in force yet")
+	case t.State == token.Missing:
+		return notInForce(t.Problem.Reason, t.Problem.Message)
+	case t.State == token.Unknown:
+		return tokenUnsure("the gateway does not reveal tokens, and the provider does not know which token it applied last, so it does not publish the token; under the provider config's spec.ownership Exclusive it checks the token of an adopted or imported subscription")
+	case updatesOnlyStatus && !replaceable:
+		return tokenUnsure("the token was set outside the provider; it stays valid, and this legacy gateway cannot replace it unless spec.replacementPolicy allows that")
+	}
+	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef and give the annotation " + v1alpha1.AnnotationRotateToken + " a new value (its value at the import requests nothing)")
+}
+
+// setOutcome sets Ready, Applied and Drifted.
+func (e *external) setOutcome(f spec.Findings) {
+	switch {
+	case meta.WasDeleted(e.CR):
+		conditions.Set(e.CR, xpv2.Deleting())
+	case f.Outcome == spec.Applied:
+		conditions.Set(e.CR, e.applied(), xpv2.Available())
+	case f.Outcome == spec.Replacing:
+		conditions.Set(e.CR, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new token or plan is being applied; the old token works meanwhile"))
+	case f.Outcome == spec.Observed && f.Drift == "":
+		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(""))
+	case f.Outcome == spec.Observed:
+		conditions.Set(e.CR, xpv2.Available(), conditions.New(v1alpha1.TypeDrifted, corev1.ConditionTrue, "Drifted", f.Drift))
+		e.drop(v1alpha1.TypeApplied)
+	case f.Outcome == spec.Absent:
+		f.Absence.SetConditions(e.CR)
+	case f.Gone != "" && e.is(xpv2.TypeReady):
+		// A failed request or a wait on the way to the create would leave Ready as it is.
+		e.setUnready(f.Gone)
+	}
+}
+
+// applied returns Applied for a gateway that has all of the spec. It announces a new suspension that the spec does not show.
+func (e *external) applied() xpv2.Condition {
+	cr, c := e.CR, conditions.Applied("")
+	suspend := func(reason xpv2.ConditionReason, cause, message string) {
+		if c.Reason, c.Message = reason, message; cr.GetCondition(c.Type).Reason != reason {
+			e.Recorder.Event(cr, event.Normal(event.Reason(reason), "Suspended the subscription, because "+cause))
+		}
+	}
+	switch active := cr.Status.AtProvider.Status == gateway.SubscriptionActive; {
+	case !active && spec.Expired(cr, e.Now()):
+		suspend(v1alpha1.ReasonExpired, "spec.expiresAt has passed",
+			fmt.Sprintf("access expired at %s; to restore access, set a later spec.expiresAt or remove the field", cr.Spec.ExpiresAt.UTC().Format(time.RFC3339)))
+		if cr.Spec.ForProvider.Status == nil && cr.Status.AtProvider.Origin == v1alpha1.OriginImported {
+			c.Message += ", and set spec.forProvider.status to ACTIVE"
+		}
+	case !active && e.Veto.Cause != "":
+		suspend(v1alpha1.ReasonWithdrawn, e.Veto.Cause, "the access is suspended, because "+e.Veto.Cause)
+	case cr.Spec.Rotation != nil && e.Gateway.UpdatesOnlyStatus() && !spec.Replaceable(cr):
+		c.Message = "spec.rotation cannot work on this legacy gateway unless spec.replacementPolicy is ZeroDowntime or AllowDowntime"
+	}
+	c.Message = e.owners.WithUnowned(c.Message)
+	return c
+}
+
+// problemOf returns the reason and message of an error for Applied, or nil if the error has none.
+func problemOf(err error) (p *rules.Problem) {
+	if !errors.As(err, &p) && gateway.ReasonOf(err) != "" {
+		return remote.ProblemOf(err)
+	}
+	return p
+}
+
+// setError sets Applied and Ready from an error, and returns the error with its back-off.
+func (e *external) setError(err error, creating bool) error {
+	p := problemOf(err)
+	if p == nil {
+		if err != nil && !scheduling.IsRetryAfter(err) {
+			// Applied may describe an earlier problem, which is not this error's cause.
+			e.drop(v1alpha1.TypeApplied)
+		}
+		return err
+	}
+	reported := *p
+	reported.Creating, reported.Message = creating, e.owners.WithUnowned(p.Message)
+	switch {
+	case p.Reason == v1alpha1.ReasonGatewayUnavailable, obs.IsShared(err):
+		// Nothing was read of this subscription, so Ready keeps its value.
+		conditions.Set(e.CR, conditions.Unknown(err))
+		return err
+	case meta.WasDeleted(e.CR):
+		conditions.Set(e.CR, conditions.NotApplied(p.Reason, p.Message))
+		return scheduling.Blocked(p)
+	case scheduling.IsRetryAfter(err):
+		// A revocation that waits for its plan has its own retry, in place of the blocked back-off.
+		reported.SetConditions(e.CR)
+		return err
+	}
+	return rules.Report(e.CR, &reported)
+}
+
+// setLeak keeps a resource from being Ready while its current token is closed or may have leaked, and says why
+// a leak is still open. Another problem stays in Applied, since that problem may keep the token from being replaced.
+func (e *external) setLeak(ctx context.Context) {
+	if len(leak.Record(e.CR.Status.Leaks).Open()) > 0 {
+		// The proof may be the deletion of another subscription, which does not enqueue this resource.
+		scheduling.KeepPolling(ctx)
+	}
+	problem, unproven := e.leaks.Explain()
+	applied := e.CR.GetCondition(v1alpha1.TypeApplied)
+	if problem != "" {
+		if applied.Status != corev1.ConditionFalse || applied.Reason == v1alpha1.ReasonReplacing {
+			applied = conditions.NotApplied(v1alpha1.ReasonCredentialLeaked, problem)
+			conditions.Set(e.CR, applied)
+		}
+		e.setUnready(problem)
+	}
+	if unproven == "" {
+		return
+	}
+	note := "a leaked token may still work, because " + unproven
+	switch {
+	case applied.Reason == "":
+		applied = conditions.NotApplied(v1alpha1.ReasonCredentialLeaked, note)
+	case applied.Message == "":
+		applied.Message = note
+	case !strings.Contains(applied.Message, unproven): // The message may be from an earlier call.
+		applied.Message += "; " + note
+	}
+	conditions.Set(e.CR, applied)
+}
+
+// reportAbsent is the result for a subscription that does not exist and may not be created.
+func (e *external) reportAbsent(reason xpv2.ConditionReason, message string) *observation {
+	e.Found.Outcome, e.Found.Absence = spec.Absent, &rules.Problem{Reason: reason, Message: message}
+	return &observation{}
+}

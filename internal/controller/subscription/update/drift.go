@@ -1,0 +1,60 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package update
+
+import (
+	"context"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+)
+
+// ReportDrift reports a subscription that may not be updated.
+func (u *Updater) ReportDrift(c Change) {
+	if c.Token.State != token.Unmanaged && u.MayHaveOtherToken(&c.Live) {
+		// The old updatedAt stays, so that a full update follows once Update is allowed.
+		c.decision.ExternalWrite = true
+	} else {
+		reportUpdatedAt(u.CR, c.Live.UpdatedAt)
+	}
+	u.Found.Outcome, u.Found.Drift = spec.Observed, spec.DescribeDifferences(c.Desired, c.Live, c.Differences())
+}
+
+// reportUnverified keeps a subscription that may not be updated from being Ready, if the gateway may refuse
+// its published token. After a restore of either side, only a write could tell.
+func (u *Updater) reportUnverified(ctx context.Context, c Change) error {
+	last := u.CR.Status.AtProvider.Token
+	restored := c.Token.State == token.Unknown && (last == nil || last.UID != c.Token.Version.UID)
+	unsure := restored || u.MayHaveOtherToken(&c.Live)
+	changed := c.Token.State == token.Changed
+	if u.Gateway.UpdatesOnlyStatus() || connectionsecret.Name(u.CR) == "" || !unsure && !changed {
+		return nil
+	}
+	s, err := connectionsecret.Read(ctx, u.Kube, u.CR)
+	if s == nil || len(s.Data[records.KeyToken]) == 0 {
+		return err
+	}
+	// A rotation that is only requested leaves the applied token published, and a restore does not.
+	published := token.Token{Value: gateway.Secret(s.Data[records.KeyToken]), Version: records.VersionOf(s, records.KeyToken)}
+	if unsure || !u.tokens.IsLastApplied(c.Inputs, &c.Live, published) {
+		u.Found.Unready = "the gateway may have another token than the connection Secret; add Create and Update to spec.managementPolicies, so that the provider can check the token"
+	}
+	return nil
+}
